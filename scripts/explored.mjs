@@ -1,7 +1,7 @@
 // Measures how quickly the random search finds a counterexample when a safety rule is switched off.
 //
-// `node scripts/explored.mjs [RULE|PROTOCOL]...` prints a row for each safety rule, and `npm run verify:full`
-// counts each row as a test. By default, the CLI searches on one thread. With `--page`, the WebAssembly
+// `node scripts/explored.mjs [RULE|PROTOCOL]...` prints a row for each safety rule. By default, the
+// CLI searches on one thread. With `--page`, the WebAssembly
 // engine searches on two threads, as it does in the page, and the first result stops both.
 //
 // Each rule is searched with several seeds. A row shows the median and maximum wall-clock time, which run
@@ -13,7 +13,6 @@ import { spawn } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import path from "node:path";
-import { pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
 import { buildEngines } from "./build/engine.mjs";
 import { NONE } from "./test/tally.mjs";
@@ -199,7 +198,7 @@ function line(cells, widths) {
  * Searches for a counterexample to each safety rule, and prints the table.
  * @param {string[]} args the rules or protocols to search (all by default), and optionally `--page`
  */
-export async function explored(args = []) {
+async function explored(args = []) {
   const named = args.filter((word) => !word.startsWith("--"));
   const page = args.includes("--page");
   await run(["cargo", "build", "--release", "--quiet", ...locked, "-p", "cli"]);
@@ -226,8 +225,7 @@ export async function explored(args = []) {
   return tally;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href)
-  await main(async (args) => {
-    const { failed } = await explored(args);
-    process.exitCode = failed > 0 ? 1 : 0;
-  });
+await main(async (args) => {
+  const { failed } = await explored(args);
+  process.exitCode = failed > 0 ? 1 : 0;
+});

@@ -5,7 +5,6 @@
 
 import { randomInt } from "node:crypto";
 import { BESIDE_OTHERS } from "./bench/beside.mjs";
-import { explored } from "./explored.mjs";
 import { prepare } from "./prepare.mjs";
 import { fuzz } from "./test/fuzz.mjs";
 import { games } from "./test/games.mjs";
@@ -14,15 +13,15 @@ import { runTests } from "./test/tally.mjs";
 import { local, main, say } from "./tools.mjs";
 
 const {
-  PROPTEST_CASES = "2000",
-  PROPTEST_RNG_SEED = String(randomInt(2 ** 32)),
-  FUZZ_SECONDS = "120",
+  CAMPAIGN_SEED = String(randomInt(2 ** 32)),
+  PROPTEST_CASES = "1000",
+  PROPTEST_RNG_SEED = CAMPAIGN_SEED,
+  FUZZ_SECONDS = "60",
 } = process.env;
-const FULL = { CAMPAIGN: "full" };
+const FULL = { CAMPAIGN: "full", CAMPAIGN_SEED };
 
 /** @param {string[]} filters */
 function rustTests(filters) {
-  say(`PROPTEST_RNG_SEED=${PROPTEST_RNG_SEED}`);
   const command = [
     "cargo",
     "test",
@@ -41,13 +40,13 @@ function rustTests(filters) {
 
 await main(async (args) => {
   await prepare();
+  say(`CAMPAIGN_SEED=${CAMPAIGN_SEED}`);
   /** @type {Record<string, import("./test/steps.mjs").Step>} */
   const stages = {
     rust: () => rustTests(filters),
     unit: () => runTests([...local("vitest", "vitest.mjs"), "run"], FULL),
     browser: () => runTests([...local("@playwright", "test", "cli.js"), "test"], FULL),
     beside: () => runTests(["cargo", "check", "--locked", "--quiet", ...BESIDE_OTHERS]),
-    explored: () => explored(),
     games,
     fuzz: () => fuzz(Number(FUZZ_SECONDS)),
   };

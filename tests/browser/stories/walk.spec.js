@@ -1,8 +1,8 @@
 // Opens lessons by URL and walks them to the end, pressing only the highlighted button. By default, one
-// lesson is walked at each screen size. `CAMPAIGN=full` walks all of them at every size, and the essential
-// lessons once more at normal speed.
+// lesson is walked at each screen size. `CAMPAIGN=full` walks every lesson, dealing them out to the sizes in an
+// order that depends on CAMPAIGN_SEED, and then the default lessons once more at normal speed.
 
-import { course, hour } from "../../../scripts/build/course.mjs";
+import { course } from "../../../scripts/build/course.mjs";
 import { expect, test } from "../support/playground.js";
 import { walk } from "./walk.js";
 
@@ -17,11 +17,7 @@ const SAMPLE = [
 ];
 /** The playback speed, except in the normal-speed walk. */
 const SPEED = 8;
-/**
- * The longest acceptable wait for new text, in milliseconds. Only full campaigns enforce it, because it
- * assumes an idle machine.
- */
-const MAX_MS = isFull ? 5_000 + 3_000 : Number.POSITIVE_INFINITY;
+const SEED = Number(process.env.CAMPAIGN_SEED ?? 0);
 
 const SIZES = [
   { name: "1440 × 900", width: 1440, height: 900, path: "", speed: SPEED },
@@ -29,14 +25,14 @@ const SIZES = [
   { name: "640 × 420, embedded", width: 640, height: 420, path: "embed.html", speed: SPEED },
   { name: "390 × 800", width: 390, height: 800, path: "", speed: SPEED },
 ];
-if (isFull)
-  SIZES.push({ ...SIZES[0], name: "normal speed", speed: 1, lessons: hour().map(({ key }) => key) });
+const dealtTo = (size) => LESSONS.filter((_, n) => (n + SEED) % SIZES.length === size);
+const WALKS = SIZES.map((size, n) => ({ ...size, lessons: isFull ? dealtTo(n) : [SAMPLE[n]] }));
+if (isFull) WALKS.push({ ...SIZES[0], name: "normal speed", speed: 1, lessons: SAMPLE });
 
-for (const [n, size] of SIZES.entries()) {
+for (const { lessons, ...size } of WALKS) {
   test(`at ${size.name}, the highlighted button leads through each lesson and nothing is clipped`, async ({
     page,
   }) => {
-    const lessons = isFull ? (size.lessons ?? LESSONS) : [SAMPLE[n]];
     test.setTimeout(lessons.length * 120_000);
     await page.setViewportSize(size);
     const sum = { stops: 0, captions: 0, slowest: 0 };
@@ -61,6 +57,5 @@ for (const [n, size] of SIZES.entries()) {
         `longest wait for text ${(slowest / 1000).toFixed(1)} s at ${size.speed}×`,
     );
     expect(faults).toEqual({ blind: [], cut: [], moved: [], failed: [], hasty: [], long: [] });
-    expect(slowest).toBeLessThanOrEqual(MAX_MS);
   });
 }

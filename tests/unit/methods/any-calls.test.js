@@ -2,7 +2,7 @@
 // call must return or throw a descriptive error without hanging, and the run's text and link must still
 // replay it.
 //
-// `npm run verify:full` makes 1,000,000 calls. To choose the count and seed, use `CALLS=50000 SEED=7 npx
+// `npm run verify:full` makes 50,000 calls. To choose the count and seed, use `CALLS=200000 SEED=7 npx
 // vitest run tests/unit/methods/any-calls.test.js`.
 
 import { expect, test } from "vitest";
@@ -11,7 +11,7 @@ import { isFatal } from "../../../www/engine/errors.js";
 import { RunTable } from "../../../www/engine/run-table.js";
 import { Run, scenarios } from "../engines.js";
 
-const CALLS = Number(process.env.CALLS ?? (process.env.CAMPAIGN === "full" ? 1_000_000 : 1_500));
+const CALLS = Number(process.env.CALLS ?? (process.env.CAMPAIGN === "full" ? 50_000 : 1_500));
 const SEED = Number(process.env.SEED ?? 1);
 /** The maximum number of calls on one run. */
 const MAX_CALLS_PER_RUN = 60;

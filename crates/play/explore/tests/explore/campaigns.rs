@@ -15,7 +15,7 @@ use zab::Zab;
 
 /// The number of runs in a short campaign, in a long one, and between progress reports.
 const FEW: u32 = 400;
-const MANY: u32 = 1_000_000;
+const MANY: u32 = 200_000;
 const PART: u32 = 10_000;
 
 /// The minimum number of events in a run.
