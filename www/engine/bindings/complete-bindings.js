@@ -12,7 +12,8 @@ import { CLASSES, checkAnswer, checkedArguments } from "./arguments.js";
 export default function completeBindings(classes) {
   for (const [name, made] of Object.entries(classes)) {
     if ("act" in made.prototype) addMethods(made.prototype);
-    for (const method of Object.keys(CLASSES[name]))
+    // Only our own workers call `Program` and `Attack`, so they have no signatures.
+    for (const method of Object.keys(CLASSES[name] ?? {}))
       for (const holder of [made, made.prototype])
         if (Object.hasOwn(holder, method)) checkArguments(holder, method, CLASSES[name]);
   }
