@@ -720,7 +720,6 @@ export type PastActionView = {
   /** The position after the action. */ position: number,
   /** The action as a scenario line. */ text: string,
   /** Why the action was refused; empty if it succeeded. */ refused: string,
-  /** The sides of the partition that the servers were in after the action, if there was one. */ groups?: Array<Array<string>>,
 };
 
 /** A point where the scenario waits for the user. */

@@ -5,10 +5,16 @@
 import type * as Answers from "./answers.js";
 import type {
   ActionView, BranchView, Causes, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Feed, Heard, HistoryPicture, HistoryView, Inside, LinkView, MessageFrame, Moment, NamedBranch, OfferView,
-  OptionView, PastActionView, Remark, RuleView, SearchView, Shared, Why,
+  OptionView, Remark, RuleView, SearchView, Shared, Why,
 } from "./answers.js";
 
 export type * from "./answers.js";
+
+/** An action that was performed, or attempted, in the run. */
+export type PastActionView = Answers.PastActionView & {
+  /** The sides of the partition that the servers were in after the action, if there was one. */
+  groups?: string[][];
+};
 
 /** Argument kinds. Their descriptions are copied to `bindings/signatures.js` and appear in error messages. */
 

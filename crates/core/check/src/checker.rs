@@ -8,6 +8,7 @@ use crate::invariant::{Invariant, InvariantKeys};
 use crate::log::Entry;
 use crate::members::Configurations;
 use crate::orders::Orders;
+use crate::program::ProgramState;
 use crate::since::FirstTests;
 use crate::slots::{Acceptance, Proposal};
 use crate::term::{Leadership, Vote};
@@ -138,6 +139,7 @@ pub struct Checker {
     /// Whether the log order is tried when the linearizability search gives up, as it is since engine 5.
     pub(crate) tries_log_order: bool,
     pub(crate) since: FirstTests,
+    pub(crate) program: ProgramState,
     pub(crate) violations: Arc<Vec<Violation>>,
 }
 
@@ -167,6 +169,7 @@ impl Checker {
             judges_disks: false,
             tries_log_order: true,
             since: FirstTests::default(),
+            program: ProgramState::default(),
             violations: Arc::default(),
         }
     }
@@ -189,7 +192,7 @@ impl Checker {
 
     /// The keys of the invariants being checked. These are the ones in the spec that the checker implements.
     pub fn promises(&self) -> impl Iterator<Item = &'static str> {
-        self.invariant_keys.keys()
+        self.invariant_keys.keys().filter(|key| !self.is_hint(key))
     }
 
     /// All violations, in event order. Only the first is kept for each combination of invariant and servers.
@@ -255,7 +258,8 @@ impl Checker {
             let harm = invariant.into();
             let violation =
                 Violation { promise: key, harm, position, at, node, other, text, witnesses, evidence };
-            Arc::make_mut(&mut self.violations).push(violation);
+            let list = if self.is_hint(key) { &mut self.program.hints } else { &mut self.violations };
+            Arc::make_mut(list).push(violation);
         }
     }
 
@@ -267,7 +271,7 @@ impl Checker {
         let same = |known: &Violation| {
             known.promise == key && (known.node.min(known.other), known.node.max(known.other)) == pair
         };
-        (!self.violations.iter().any(same)).then_some(key)
+        (!self.violations.iter().chain(self.hints()).any(same)).then_some(key)
     }
 
     /// Looks up the content with this hash.
@@ -442,6 +446,9 @@ impl Observer for Checker {
 impl<P: Protocol> Watch<P> for Checker {
     fn begin(&mut self, event: &Event) {
         self.at_event(Moment { position: event.position, at: event.at });
+        if P::IS_PROGRAM && event.what == What::Boot {
+            self.invariant_keys = InvariantKeys::with_hints(self.spec, P::hints());
+        }
     }
 
     fn sent(&mut self, flight: &Flight<P::Message>, covered: bool) {
@@ -463,6 +470,9 @@ impl<P: Protocol> Watch<P> for Checker {
 
     fn concluded(&mut self, operation: &Operation) {
         self.on_concluded(operation);
+        if P::IS_PROGRAM {
+            self.note_progress();
+        }
     }
 
     fn wrote(&mut self, node: NodeId, disk: &P::Durable) {
@@ -499,6 +509,9 @@ impl<P: Protocol> Watch<P> for Checker {
             if let Some(status) = core.map(Protocol::status) {
                 self.on_booted(node, status.last, status.log_hash);
             }
+        }
+        if P::IS_PROGRAM {
+            self.check_program(event, sim);
         }
     }
 }

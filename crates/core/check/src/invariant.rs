@@ -2,7 +2,7 @@
 //!
 //! A protocol opts in to an invariant by listing its key in its spec.
 
-use protocol::ProtocolSpec;
+use protocol::{PromiseInfo, ProtocolSpec};
 
 /// An invariant that the checker implements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,10 +37,12 @@ pub(crate) enum Invariant {
     CommitOnQuorum,
     SameState,
     SingleSystemImage,
+    NoErrors,
+    Progress,
 }
 
 /// The key of each invariant. A key ending in a dash is completed with the protocol's word for a term.
-const INVARIANTS: [(Invariant, &str); 30] = [
+const INVARIANTS: [(Invariant, &str); 32] = [
     (Invariant::ElectionSafety, "election-safety"),
     (Invariant::LeaderAppendOnly, "leader-append-only"),
     (Invariant::LogMatching, "log-matching"),
@@ -71,10 +73,13 @@ const INVARIANTS: [(Invariant, &str); 30] = [
     (Invariant::CommitOnQuorum, "commit-on-quorum"),
     (Invariant::SameState, "same-state"),
     (Invariant::SingleSystemImage, "single-system-image"),
+    (Invariant::NoErrors, "no-errors"),
+    (Invariant::Progress, "progress"),
 ];
 
 /// The invariants, ordered by how directly a violation affects the cluster's users.
 const BY_SEVERITY: [Invariant; INVARIANTS.len()] = [
+    Invariant::NoErrors,
     // Clients get impossible results, or data is lost, changed, stale or duplicated.
     Invariant::Linearizability,
     Invariant::NoStaleReads,
@@ -87,6 +92,7 @@ const BY_SEVERITY: [Invariant; INVARIANTS.len()] = [
     Invariant::TotalOrder,
     Invariant::OrderedExecution,
     Invariant::Validity,
+    Invariant::Progress,
     // Committed entries are at risk, or there are two leaders.
     Invariant::LeaderCompleteness,
     Invariant::QuorumDurability,
@@ -111,7 +117,7 @@ const BY_SEVERITY: [Invariant; INVARIANTS.len()] = [
 ];
 
 /// The position in [`BY_SEVERITY`] of the first invariant whose violation is only visible internally.
-const INNER: Harm = Harm(20);
+const INNER: Harm = Harm(22);
 
 /// The severity of a violation. Smaller values affect the cluster's users more directly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -147,12 +153,17 @@ pub(crate) struct InvariantKeys([Option<&'static str>; INVARIANTS.len()]);
 
 impl InvariantKeys {
     pub(crate) fn by(spec: &'static ProtocolSpec) -> InvariantKeys {
+        InvariantKeys::with_hints(spec, &[])
+    }
+
+    /// Returns a protocol's invariants together with some that are only checked as hints.
+    pub(crate) fn with_hints(spec: &'static ProtocolSpec, hints: &[PromiseInfo]) -> InvariantKeys {
         let find = |(_, key): (Invariant, &str)| {
             let says = |listed: &&str| match key.strip_suffix('-') {
                 Some(_) => listed.strip_prefix(key) == Some(spec.term),
                 None => *listed == key,
             };
-            spec.promises.iter().map(|invariant| invariant.key).find(says)
+            spec.promises.iter().chain(hints).map(|invariant| invariant.key).find(says)
         };
         InvariantKeys(INVARIANTS.map(find))
     }

@@ -42,6 +42,8 @@
 //! | `no-stale-reads`: a read never returns a value already known to be overwritten | §8 | reply | O(1), or a search |
 //! | `session-consistency`: a client's reads from one server never go back in time | Zab | reply | O(versions of the key) |
 //! | `single-system-image`: a client's reads don't go back in time when it changes servers | ZooKeeper | reply | O(versions of the key) |
+//! | `no-errors`: a user's program throws no exception | | any event | O(servers) |
+//! | `progress`: a user's program answers its clients once the faults stop | | any event | O(servers) |
 //! | `linearizability`: a single order of operations explains all results | §8 | reply | O(1), or a search |
 //! | `integrity`: an applied entry was proposed by a leader of its term | Zab | apply | O(1) |
 //! | `total-order`: servers apply entries in the same order, without gaps | Zab | apply | O(1) |
@@ -65,7 +67,7 @@
 //! same records provide [`Checker::chosen`], which lists the committed entries and the servers that had each
 //! one on disk.
 //!
-//! Invariants only cover safety. For liveness, a [`Meter`] detects a cluster that could make progress but
+//! The built-in protocols' invariants only cover safety. For liveness, a [`Meter`] detects a cluster that could make progress but
 //! doesn't, and long stalls are included in a run's verdict.
 //!
 //! # Left out
@@ -85,6 +87,7 @@ mod members;
 mod meter;
 mod news;
 mod orders;
+mod program;
 mod quorum;
 mod reach;
 mod safe;
@@ -102,6 +105,7 @@ pub use checker::Checker;
 pub use invariant::Harm;
 pub use meter::{LONG, Meter, Stall};
 pub use news::CheckerEvent;
+pub use program::{MAX_IN_FLIGHT, MAX_PATIENCE};
 pub use reach::Group;
 pub use sim::AppendOnlyList;
 pub use violation::{Chosen, Evidence, Subject, Violation, Witness};

@@ -369,7 +369,7 @@ impl Checker {
             self.check_validity(node, index, content);
             return self.check_applied_is_chosen(node, index, content);
         };
-        if first.content != content {
+        if first.content != content && !self.may_differ(first.content, content) {
             self.check_validity(node, index, content);
             self.check_total_order(node, index, content, true);
             self.applied_otherwise(node, index, content, first);

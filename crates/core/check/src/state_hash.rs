@@ -36,6 +36,7 @@ impl Checker {
             judges_disks: _,
             tries_log_order: _,
             since: _,
+            program: _,
             violations,
         } = self;
         let who = |node: NodeId| names.node(node);

@@ -60,6 +60,13 @@ pub enum Evidence {
     TwoChosen,
     /// This server returned an older state than the client had already seen.
     OldAnswer(NodeId),
+    /// A program threw an exception. See [`protocol::Exception`].
+    Exception {
+        /// The line of the program, or 0 if it is unknown.
+        line: u32,
+        /// True if the program exceeded a time or memory limit.
+        is_fatal: bool,
+    },
 }
 
 /// The content of a log entry that a witness refers to.

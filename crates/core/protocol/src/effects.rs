@@ -320,7 +320,7 @@ impl<'a, P: Protocol, O: Observer> Effects<'a, P, O> {
     /// entirely.
     pub fn trust(&self, rules: &[RuleId]) -> Trust {
         let matters = |rule: &RuleId| {
-            let promise = P::SPEC.rule(*rule).promise;
+            let promise = P::spec().rule(*rule).promise;
             !promise.is_empty() && !CLIENT_INVARIANTS.contains(&promise)
         };
         match self.off.iter().filter(matters).map(|rule| rules.contains(&rule)).min() {

@@ -31,6 +31,7 @@ mod claim;
 mod command;
 mod digest;
 mod effects;
+mod exception;
 mod fact;
 mod ids;
 mod log;
@@ -52,6 +53,7 @@ pub use claim::{Claim, Deed, Share, Trust};
 pub use command::{Answer, Command, Content, Entry, Op, Reply};
 pub use digest::Digest;
 pub use effects::{DeltaOf, Effects, Input, Observer, Outlet, Output, OutputOf, TimerId, WriteId};
+pub use exception::Exception;
 pub use fact::{Fact, Requirement};
 pub use ids::{ClientId, Index, NodeId, Term};
 pub use log::{Entries, Log, Prefix};
@@ -191,6 +193,32 @@ pub trait Protocol: Clone + Debug + Hash {
     /// protocol's behaviour depends on server ids, for example because ballots contain them or they break
     /// ties between votes.
     const RENAMING: Option<Renaming<Self>> = None;
+    /// True if the protocol is a program that a user wrote. Such a protocol may throw exceptions and has to
+    /// make progress, and its writes always reach the disk within the event that makes them.
+    const IS_PROGRAM: bool = false;
+
+    /// Returns [`Protocol::SPEC`]. A program overrides this, because its messages and timers are only known
+    /// once it has been loaded.
+    #[inline(always)]
+    fn spec() -> &'static ProtocolSpec {
+        Self::SPEC
+    }
+
+    /// The invariants that a program probably relies on. Violating one guides a search and explains a
+    /// failure, but isn't a failure itself.
+    fn hints() -> &'static [PromiseInfo] {
+        &[]
+    }
+
+    /// The exception that a program threw in this node's last step, if any.
+    fn exception(&self) -> Option<&Exception> {
+        None
+    }
+
+    /// The number of times that this node has called a program since it booted, and the last request.
+    fn last_call(&self) -> Option<(u32, String)> {
+        None
+    }
 
     /// Whether each node sees its own clock, which may run fast or slow. Otherwise all nodes see the true
     /// time, and clock drift only affects the duration of their timers.
@@ -265,7 +293,7 @@ pub trait Protocol: Clone + Debug + Hash {
     /// Explains a rule firing at node `me`. The default fills in the rule's template. Override it when the
     /// wording depends on the values.
     fn sentence(me: NodeId, firing: &Firing) -> String {
-        Self::SPEC.rule(firing.rule).sentence(me, firing)
+        Self::spec().rule(firing.rule).sentence(me, firing)
     }
 
     /// Returns what [`Protocol::sentence`] claims about the cluster. Only used by tests.

@@ -314,6 +314,14 @@ impl ProtocolSpec {
         presets: None,
     };
 
+    /// The key of a program that a user wrote.
+    pub const PROGRAM: &'static str = "program";
+
+    /// Whether this describes a user's program, about whose design nothing can be assumed.
+    pub fn is_program(&self) -> bool {
+        self.key == Self::PROGRAM
+    }
+
     /// Lists the syntax of the operations that clients can submit.
     pub fn operations(&self) -> &'static str {
         if self.no_sync.is_empty() {

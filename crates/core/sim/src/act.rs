@@ -49,8 +49,8 @@ impl<P: Protocol> Sim<P> {
         match action {
             Action::Submit { client, to, op } => {
                 self.check_endpoint(Addr::Client(*client))?;
-                if matches!(op, Op::Sync { .. }) && !P::SPEC.no_sync.is_empty() {
-                    return refuse(P::SPEC.no_sync);
+                if matches!(op, Op::Sync { .. }) && !P::spec().no_sync.is_empty() {
+                    return refuse(P::spec().no_sync);
                 }
                 to.map_or(Ok(()), |to| self.node(to).map(drop))
             }
@@ -342,7 +342,7 @@ impl<P: Protocol> Sim<P> {
     fn check_fire(&self, target: Target, timer: TimerId) -> ActResult {
         let node = self.live(target)?;
         let machine = &self.machines[node.slot()];
-        let name = P::SPEC.timers.get(usize::from(timer.0)).map_or("timer", |timer| timer.name);
+        let name = P::spec().timers.get(usize::from(timer.0)).map_or("timer", |timer| timer.name);
         if machine.paused {
             return refuse(format!("{node} is paused"));
         }
@@ -354,8 +354,8 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn check_transfer(&self, from: Target, to: Target) -> ActResult {
-        if !P::SPEC.no_transfer.is_empty() {
-            return refuse(P::SPEC.no_transfer);
+        if !P::spec().no_transfer.is_empty() {
+            return refuse(P::spec().no_transfer);
         }
         let (from, to) = (self.leading(from)?, self.node(to)?);
         if from == to {
@@ -370,8 +370,8 @@ impl<P: Protocol> Sim<P> {
 
     /// Checks that the leader can be asked for a membership change, and resolves its targets.
     fn check_change(&self, change: &Change, at: Target) -> Result<MemberChange, Refusal> {
-        if !P::SPEC.no_members.is_empty() {
-            return refuse(P::SPEC.no_members);
+        if !P::spec().no_members.is_empty() {
+            return refuse(P::spec().no_members);
         }
         let at = self.leading(at)?;
         let members =
@@ -427,6 +427,7 @@ impl<P: Protocol> Sim<P> {
     fn check_disk(&self, target: Target, takes: Disk) -> ActResult {
         self.node(target)?;
         match takes {
+            _ if P::IS_PROGRAM => refuse("a program's writes always reach the disk at once"),
             Disk::Takes { least, most } if least > most || most > HOUR => {
                 refuse("a write takes one hour at the most")
             }
@@ -435,8 +436,8 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn check_damage(&self, target: Target, index: Index) -> ActResult {
-        if !P::SPEC.no_damage.is_empty() {
-            return refuse(P::SPEC.no_damage);
+        if !P::spec().no_damage.is_empty() {
+            return refuse(P::spec().no_damage);
         }
         let node = self.node(target)?;
         let disk = &self.machines[node.slot()].disk;
@@ -450,8 +451,8 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn check_snapshot(&self, target: Target) -> ActResult {
-        if !P::SPEC.no_snapshot.is_empty() {
-            return refuse(P::SPEC.no_snapshot);
+        if !P::spec().no_snapshot.is_empty() {
+            return refuse(P::spec().no_snapshot);
         }
         let node = self.live(target)?;
         let machine = &self.machines[node.slot()];
@@ -526,12 +527,12 @@ impl<P: Protocol> Sim<P> {
         match usize::from(message.nth).checked_sub(1).and_then(|nth| flights.get(nth)) {
             Some((slot, _)) => Ok(*slot),
             None if flights.is_empty() => {
-                refuse(format!("no {} is in flight from {from} to {to}", message.kind.name(P::SPEC)))
+                refuse(format!("no {} is in flight from {from} to {to}", message.kind.name(P::spec())))
             }
             None => refuse(format!(
                 "only {} {} in flight from {from} to {to}, there is no #{}",
                 flights.len(),
-                message.kind.name(P::SPEC),
+                message.kind.name(P::spec()),
                 message.nth
             )),
         }

@@ -152,7 +152,7 @@ impl<P: Protocol> Sim<P> {
         let mut rest = Vec::new();
         let mut both = held;
         if held.kind.is_none() && released.kind.is_some() {
-            let own = (0..P::SPEC.kinds.len()).filter_map(|kind| u8::try_from(kind).ok());
+            let own = (0..P::spec().kinds.len()).filter_map(|kind| u8::try_from(kind).ok());
             let kinds = own.map(Kind::Protocol).chain([Kind::Request, Kind::Reply]).map(Some);
             rest.extend(kinds.filter(|kind| *kind != released.kind).map(|kind| Filter { kind, ..both }));
             both.kind = released.kind;

@@ -82,7 +82,7 @@ impl<P: Protocol> Machine<P> {
             rate: 1_000_000,
             clock_set: (Time(0), clock_began),
             clock_began,
-            timers: vec![Timer::default(); P::SPEC.timers.len()],
+            timers: vec![Timer::default(); P::spec().timers.len()],
             issued: WriteId(0),
             durable: WriteId(0),
             writes: VecDeque::new(),

@@ -52,7 +52,11 @@ pub struct Sim<P: Protocol> {
 
 impl<P: Protocol> Sim<P> {
     /// Creates a cluster. Its servers boot in the first event.
-    pub fn new(config: Config) -> Sim<P> {
+    pub fn new(mut config: Config) -> Sim<P> {
+        if P::IS_PROGRAM {
+            // A program has no way to wait for a write, so a slow disk would break even a correct one.
+            config.disk = crate::Disk::Sync;
+        }
         let servers = (1..=config.servers).map(|n| Addr::Server(NodeId(n)));
         let places: Vec<Addr> =
             servers.chain((1..=config.clients).map(|n| Addr::Client(ClientId(n)))).collect();

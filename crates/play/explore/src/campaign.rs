@@ -170,7 +170,7 @@ fn arrived_before(moves: &[Move], key: &MessageKey) -> bool {
 
 /// Plays the runs numbered `from..to` for a seed, each with at least `events` events.
 pub fn campaign<P: Protocol>(seed: u64, from: u32, to: u32, events: u32) -> Tally {
-    let mut tally = Tally { rules: vec![[0; 2]; P::SPEC.rules.len()], ..Tally::default() };
+    let mut tally = Tally { rules: vec![[0; 2]; P::spec().rules.len()], ..Tally::default() };
     for run in from..to {
         one_run::<P>(seed, run, events, &mut tally);
     }

@@ -123,7 +123,7 @@ impl<P: Protocol> Walk<P> {
             return None;
         }
         let kinds: Vec<u8> = (0..64).filter(|kind| self.late >> kind & 1 == 1).collect();
-        let any = u8::try_from(random.below(P::SPEC.kinds.len())).unwrap_or_default();
+        let any = u8::try_from(random.below(P::spec().kinds.len())).unwrap_or_default();
         let kind = *random.pick(&kinds).filter(|_| random.percent(80)).unwrap_or(&any);
         let all = self.servers(|_| true);
         let mut end = |chance: u32| random.pick(&all).copied().filter(|_| random.percent(chance));

@@ -55,7 +55,7 @@ impl<P: Protocol> Walk<P> {
         self.servers(|_| true).into_iter().filter_map(commit).max() > commit(node)
     }
 
-    fn status(&self, node: NodeId) -> Option<Status> {
+    pub(crate) fn status(&self, node: NodeId) -> Option<Status> {
         self.stage.sim.machines()[node.slot()].core.as_deref().map(P::status)
     }
 }

@@ -28,6 +28,8 @@
 //! **Shrinking** (`shrink`) removes unnecessary moves, and then renames and reorders the rest for readability
 //! (`tidy`). The result is a [`Schedule`] of settings and actions, ready to be written out as a scenario.
 //!
+//! **A user's program** has no rules to guide the search, so it gets a search of its own (`attack`).
+//!
 //! **The `exhaustive` crate** tries every schedule within bounds instead of sampling them. Its
 //! counterexamples are replayed, shrunk and written out here (`by_hand`).
 //!
@@ -36,6 +38,7 @@
 //! Wiped disks and faulty clocks, since no rule here is meant to survive them. Counterexamples don't need a
 //! move for message loss, because a message that is never delivered is as good as lost.
 
+mod attack;
 mod by_hand;
 mod campaign;
 mod deposed;
@@ -56,6 +59,7 @@ mod tidy;
 mod trial;
 mod walk;
 
+pub use attack::{Attack, Threats};
 pub use by_hand::{ByHand, Shrinking};
 pub use campaign::{Sometimes, Tally, campaign};
 pub use moves::{MessageHold, MessageKey, Move};

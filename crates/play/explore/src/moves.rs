@@ -65,6 +65,10 @@ pub enum Move {
     Transfer(NodeId, NodeId),
     /// A leader changes the membership.
     Change(NodeId, MemberChange),
+    /// These servers (bit 0 is n1) are partitioned from the other servers and from every client.
+    Isolate(u16),
+    /// Time passes until a program has answered its clients, or has taken too long.
+    Settle,
 }
 
 /// Selects messages to hold by kind, sender and recipient. `None` matches anything.
@@ -128,13 +132,14 @@ impl Move {
                 Move::Change(names.node(*at), change.renamed(|node| names.node(node)))
             }
             Move::Split(servers) => Move::Split(names.set(*servers)),
+            Move::Isolate(servers) => Move::Isolate(names.set(*servers)),
             Move::Hold(MessageHold { kind, from, to }) => Move::Hold(MessageHold {
                 kind: *kind,
                 from: from.map(|node| names.node(node)),
                 to: to.map(|node| names.node(node)),
             }),
             Move::Stall(node) => Move::Stall(names.node(*node)),
-            Move::Heal | Move::Release | Move::Wake | Move::Wait(_) => self.clone(),
+            Move::Heal | Move::Release | Move::Wake | Move::Wait(_) | Move::Settle => self.clone(),
         }
     }
 }
@@ -247,6 +252,11 @@ pub(crate) fn action<P: Protocol>(sim: &Sim<P>, step: &Move) -> Option<Action> {
         Move::Split(servers) => {
             let side = |set: u16| members(set, sim.machines().len()).map(server).collect();
             Action::Partition(vec![side(*servers), side(!*servers)])
+        }
+        Move::Isolate(servers) if P::IS_PROGRAM => {
+            let side = |set: u16| members(set, sim.machines().len()).map(server);
+            let clients = sim.clients().iter().map(|client| Place::Client(client.id));
+            Action::Partition(vec![side(*servers).collect(), side(!*servers).chain(clients).collect()])
         }
         Move::Heal => Action::Heal,
         Move::Hold(MessageHold { kind, from, to }) => {

@@ -3,6 +3,7 @@
 use crate::moves::{self, Move};
 use crate::shape::{Clock, Setting};
 use crate::stage::{Stage, holds};
+use crate::tidy;
 use check::Violation;
 use protocol::{NodeId, Protocol, Span};
 use sim::{Action, Config};
@@ -64,13 +65,15 @@ pub(crate) fn write_down<P: Protocol>(setting: &Setting, moves: &[Move], promise
     }
     let mut fork = None;
     for step in moves {
-        steps.push(match step {
-            Move::Wait(span) => Step::Run(*span),
-            _ => Step::Act(moves::action(&stage.sim, step)?),
-        });
+        let (began, action) = (stage.sim.now(), moves::action(&stage.sim, step));
         if !stage.make(step) {
             return None;
         }
+        steps.push(match step {
+            Move::Wait(span) => Step::Run(*span),
+            Move::Settle => Step::Run(tidy::round(stage.sim.now() - began)),
+            _ => Step::Act(action?),
+        });
         if fork.is_none() {
             let first = stage.observer.first_overridden;
             fork = first.map(|(node, firing)| (steps.len() - 1, P::sentence(node, &firing)));

@@ -162,7 +162,7 @@ impl Results {
 /// Returns a spec's target: the invariant it names, or the one that the disabled rule protects. If clients
 /// couldn't notice a violation of that one, any violation that they could notice will do.
 pub(crate) fn aim_of<P: Protocol>(spec: &SearchSpec) -> Aim {
-    let is_inner = |key: &str| Harm::of(P::SPEC, key).is_some_and(Harm::is_inner);
+    let is_inner = |key: &str| Harm::of(P::spec(), key).is_some_and(Harm::is_inner);
     let promise = spec.promise.or_else(|| spec.promise::<P>().filter(|key| !is_inner(key)));
     Aim { fixed: Fixed { off: spec.off, config: spec.config.clone() }, promise }
 }
@@ -171,8 +171,8 @@ impl SearchSpec {
     /// Returns the invariant that the spec names. Failing that, returns the one protected by the disabled
     /// rule, provided that there is exactly one such rule and its invariant is checked.
     pub fn promise<P: Protocol>(&self) -> Option<&'static str> {
-        let rules: Vec<_> = self.off.iter().map(|rule| P::SPEC.rule(rule).promise).collect();
-        let checked = |key: &&str| P::SPEC.promises.iter().any(|promise| promise.key == *key);
+        let rules: Vec<_> = self.off.iter().map(|rule| P::spec().rule(rule).promise).collect();
+        let checked = |key: &&str| P::spec().promises.iter().any(|promise| promise.key == *key);
         let of_rule = if let [promise] = rules[..] { Some(promise).filter(checked) } else { None };
         self.promise.or(of_rule)
     }

@@ -72,7 +72,7 @@ impl Setting {
 
 /// Draws a run's settings. They meet the needs of the disabled rules, and are otherwise random.
 pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
-    let spec = P::SPEC;
+    let spec = P::spec();
     let mut config = Config::of(spec);
     config.off = fixed.off;
     let wanted: Vec<&Shape> = fixed.off.iter().map(|rule| &spec.rule(rule).shape).collect();

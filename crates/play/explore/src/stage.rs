@@ -152,9 +152,9 @@ pub(crate) struct Stage<P: Protocol> {
 impl<P: Protocol> Stage<P> {
     /// Returns a cluster that has just booted.
     pub(crate) fn new(config: &Config, clock: Clock, counts: bool) -> Stage<P> {
-        let rules = if counts { P::SPEC.rules.len() } else { 0 };
+        let rules = if counts { P::spec().rules.len() } else { 0 };
         let observer = StageObserver {
-            checker: Checker::new(P::SPEC, config.servers).of_engine(config.engine),
+            checker: Checker::new(P::spec(), config.servers).of_engine(config.engine),
             overridden: 0,
             first_overridden: None,
             last_overridden: None,
@@ -164,7 +164,7 @@ impl<P: Protocol> Stage<P> {
             votes: Vec::new(),
             significant: 0,
             notable: 0,
-            accepted: P::SPEC.slots.then(Vec::new),
+            accepted: P::spec().slots.then(Vec::new),
             firings: vec![[0; 2]; rules],
             facts: Vec::new(),
         };
@@ -208,6 +208,9 @@ impl<P: Protocol> Stage<P> {
         if let Move::Wait(span) = step {
             return self.clock != Clock::Still && self.wait(*span);
         }
+        if P::IS_PROGRAM && *step == Move::Settle {
+            return self.settle();
+        }
         let Some(action) = moves::action(&self.sim, step) else { return false };
         // Check first, so that an impossible action doesn't even count as an event.
         self.sim.check(&action).is_ok() && self.sim.act(&action, &mut self.observer).is_ok()
@@ -215,8 +218,24 @@ impl<P: Protocol> Stage<P> {
 
     fn wait(&mut self, span: Span) -> bool {
         let end = self.sim.now() + span;
-        while self.sim.step_until(end, &mut self.observer) {}
+        while !self.has_run_away() && self.sim.step_until(end, &mut self.observer) {}
         self.sim.advance(end);
+        true
+    }
+
+    /// Whether a program has failed or is flooding the network, so that playing on could take very long.
+    pub(crate) fn has_run_away(&self) -> bool {
+        P::IS_PROGRAM && (self.sim.in_flight() > check::MAX_IN_FLIGHT || self.broken(None).is_some())
+    }
+
+    /// Lets time pass until a program has made the progress that it owes, or has taken too long.
+    fn settle(&mut self) -> bool {
+        const SLICE: Span = Span::ms(100);
+        let end = self.sim.now() + check::MAX_PATIENCE + Span::ms(1_000);
+        self.wait(SLICE);
+        while !self.has_run_away() && self.observer.checker.is_waiting(&self.sim) && self.sim.now() < end {
+            self.wait(SLICE);
+        }
         true
     }
 
@@ -238,14 +257,15 @@ impl<P: Protocol> Stage<P> {
     /// Scores how close the cluster is to a failure: the number of violations, plus one if the latest
     /// committed or chosen entry is on too few servers to be safe.
     pub(crate) fn nearness(&self) -> usize {
-        self.observer.checker.violations().len() + usize::from(self.lacking() != 0)
+        let checker = &self.observer.checker;
+        checker.violations().len() + checker.hints().len() + usize::from(self.lacking() != 0)
     }
 
     /// Returns the servers (bit 0 is n1) that lack the latest committed or chosen entry, or 0 if a majority
     /// has it.
     pub(crate) fn lacking(&self) -> u32 {
         let (checker, of) = (&self.observer.checker, self.sim.machines().len());
-        let holders = if P::SPEC.slots {
+        let holders = if P::spec().slots {
             checker.chosen().last().map(|chosen| self.observer.holding(chosen.index, chosen.content))
         } else {
             checker.last_committed_on().map(|on| u32::try_from(on.bits()).unwrap_or(u32::MAX))

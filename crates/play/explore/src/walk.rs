@@ -30,11 +30,11 @@ pub(crate) struct Walk<P: Protocol> {
     left: u32,
     /// Bit sets of the message kinds that need to arrive late, and of those that need to arrive twice.
     pub(crate) late: u64,
-    twice: u64,
+    pub(crate) twice: u64,
     /// The IDs of the messages that have been held back.
     held_back: Vec<u32>,
     /// The number of commands submitted.
-    requests: usize,
+    pub(crate) requests: usize,
     /// True if clients need to read from a server that they used before.
     pub(crate) reads: bool,
     /// The last client to submit a command, and the server it used.
@@ -95,10 +95,15 @@ impl<P: Protocol> Walk<P> {
         if self.stage.sim.in_flight() > MAX_IN_FLIGHT && !Stage::<P>::FIFO {
             self.lose_one();
         }
+        self.step_by_hand(random);
+        true
+    }
+
+    /// Makes the current phase's next delivery, or starts a new phase.
+    pub(crate) fn step_by_hand(&mut self, random: &mut Random) {
         if !self.deliver(random) {
             self.begin(random);
         }
-        true
     }
 
     /// Drops the oldest routine message or, if there is none, the oldest message that isn't being held back.
@@ -169,7 +174,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     /// Returns true if a message can be delivered and stays within the group.
-    fn passes(&self, group: u32, flight: &Flight<P::Message>) -> bool {
+    pub(crate) fn passes(&self, group: u32, flight: &Flight<P::Message>) -> bool {
         let within = |addr: Addr| match addr {
             Addr::Server(node) => group >> node.slot() & 1 == 1 && self.is_up(node),
             Addr::Client(_) => true,
@@ -203,7 +208,7 @@ impl<P: Protocol> Walk<P> {
 
     pub(crate) fn leads(&self, node: NodeId) -> bool {
         let core = self.stage.sim.machines()[node.slot()].core.as_deref();
-        core.is_some_and(|core| P::SPEC.roles[usize::from(core.status().role)].kind == RoleKind::Leading)
+        core.is_some_and(|core| P::spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading)
     }
 
     pub(crate) fn servers(&self, wanted: impl Fn(NodeId) -> bool) -> Vec<NodeId> {
@@ -392,7 +397,7 @@ impl<P: Protocol> Walk<P> {
     /// Picks a client's next operation, usually a write of a unique value.
     fn operation(&self, random: &mut Random) -> Op {
         let key = "x".into();
-        let syncs = P::SPEC.no_sync.is_empty();
+        let syncs = P::spec().no_sync.is_empty();
         if self.synced && self.reads && random.percent(80) {
             return Op::Get { key }; // a sync is only useful before a read
         }
@@ -416,7 +421,7 @@ impl<P: Protocol> Walk<P> {
     fn submit(&mut self, random: &mut Random) -> Option<NodeId> {
         let mut may = self.servers(|node| self.is_up(node));
         // If any server can answer reads, a lagging one will show how stale they can be.
-        let behind = self.servers(|node| self.reads && P::SPEC.no_sync.is_empty() && self.is_behind(node));
+        let behind = self.servers(|node| self.reads && P::spec().no_sync.is_empty() && self.is_behind(node));
         if !behind.is_empty() && random.percent(60) {
             may = behind;
         }

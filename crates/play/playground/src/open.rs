@@ -21,6 +21,11 @@ impl Playable {
     pub const fn of<P: Protocol + 'static>() -> Playable {
         Playable { spec: P::SPEC, boot: |config| Box::new(Sim::<P>::new(config)) }
     }
+
+    /// Returns the registry entry for a protocol whose spec is only known at run time.
+    pub fn loaded<P: Protocol + 'static>() -> Playable {
+        Playable { spec: P::spec(), ..Playable::of::<P>() }
+    }
 }
 
 /// The protocols that a program can play.

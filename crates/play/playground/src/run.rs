@@ -6,7 +6,7 @@ use crate::explain::feed::{self, CausesView, FeedView};
 use crate::explain::heard::LastMessageView;
 use crate::explain::rules::RuleView;
 use crate::explain::why::WhyView;
-use crate::frame::{Caption, ClientFrame, Frame, FrameLimits, OpView};
+use crate::frame::{Caption, ClientFrame, Frame, FrameLimits, OpView, ViolationView};
 use crate::page::draw;
 use crate::page::inside::Inside;
 use crate::page::links::LinkView;
@@ -20,7 +20,7 @@ use crate::views::{
     PastActionView, Sentence, Shared, Timeline,
 };
 use check::Violation;
-use protocol::{ProtocolSpec, RuleSet, Time};
+use protocol::{PromiseInfo, ProtocolSpec, RuleSet, Time};
 use scenario::{Line, Moment, Scenario, link, parse_action, print};
 use sim::{Action, Scale, Target};
 
@@ -64,6 +64,11 @@ pub trait Playback {
     fn why(&self, about: &str) -> Result<WhyView, Error>;
     /// Returns up to 500 moments between two positions.
     fn moments(&self, from: u32, to: u32) -> Vec<MomentView>;
+    /// Returns the sides of the partition that the servers were in after the action that leads to `position`.
+    /// The result is empty if there was no partition.
+    fn partition_after(&self, _position: u32) -> Vec<Vec<String>> {
+        Vec::new()
+    }
 }
 
 /// A simulated run of any protocol. Errors are messages for the user.
@@ -197,6 +202,14 @@ pub trait Run: Playback {
     /// If the cluster is stuck at the furthest computed point, says for how long and why progress should be
     /// possible.
     fn stuck(&self) -> Option<String>;
+    /// Returns the requests that the event before the cursor made to a user's program, one for each server.
+    fn program_calls(&self) -> Vec<String> {
+        Vec::new()
+    }
+    /// Returns the violations of a program's `hints` in the part of the run computed so far, earliest first.
+    fn hint_violations(&self, _hints: &[PromiseInfo]) -> Vec<ViolationView> {
+        Vec::new()
+    }
 }
 
 impl Playback for Session {
@@ -254,7 +267,6 @@ impl Playback for Session {
             position: done.position + 1,
             text: done.text.clone(),
             refused: done.refused.clone(),
-            groups: done.groups.clone(),
         });
         let mut ops = Vec::new();
         for client in self.head.cluster.clients() {
@@ -277,6 +289,11 @@ impl Playback for Session {
             });
         }
         Timeline { window, known, actions: actions.collect(), ops }
+    }
+
+    fn partition_after(&self, position: u32) -> Vec<Vec<String>> {
+        let found = self.past_actions.binary_search_by_key(&position, |done| done.position + 1);
+        found.map_or_else(|_| Vec::new(), |index| self.past_actions[index].groups.clone())
     }
 
     fn heard(&self, place: &str) -> Vec<LastMessageView> {
@@ -569,6 +586,18 @@ impl Run for Session {
 
     fn stuck(&self) -> Option<String> {
         crate::page::liveness::verdict(&self.head.meter, self.head.cluster.now())
+    }
+
+    fn program_calls(&self) -> Vec<String> {
+        crate::page::inside::program_calls(self)
+    }
+
+    fn hint_violations(&self, hints: &[PromiseInfo]) -> Vec<ViolationView> {
+        let view = |violation: &Violation| {
+            let info = hints.iter().find(|info| info.key == violation.promise)?;
+            Some(draw::violation_view(self.spec(), info, violation))
+        };
+        self.head.checker.hints().iter().filter_map(view).collect()
     }
 }
 

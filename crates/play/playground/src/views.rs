@@ -127,10 +127,6 @@ pub struct PastActionView {
     pub text: String,
     /// Why the action was refused; empty if it succeeded.
     pub refused: String,
-    /// The sides of the partition that the servers were in after the action, if there was one.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<Vec<String>>>"))]
-    pub groups: Vec<Vec<String>>,
 }
 
 /// An operation, drawn as a bar on its client's lane.

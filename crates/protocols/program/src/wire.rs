@@ -38,6 +38,9 @@ use serde_json::{Value, json};
 /// The most servers and clients that a cluster can have.
 const MAX_ID: u8 = 12;
 
+/// The event that boots a server.
+pub(crate) const START: &str = r#"["start"]"#;
+
 /// A line of a response.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Effect<'a> {
@@ -170,7 +173,9 @@ mod tests {
 
     #[test]
     fn malformed_effects_are_rejected() {
-        for line in ["", "send", "send n0 0 {}", "send n13 0 {}", "timer 0 5", "reply [{},1]", "error {}", "go 1"] {
+        for line in
+            ["", "send", "send n0 0 {}", "send n13 0 {}", "timer 0 5", "reply [{},1]", "error {}", "go 1"]
+        {
             assert_eq!(effect(line), None, "{line}");
         }
     }

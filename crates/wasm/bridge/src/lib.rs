@@ -1,10 +1,11 @@
-//! Converts Rust values and errors for JavaScript, in the same way for all three WebAssembly engines.
+//! Converts Rust values and errors for JavaScript, in the same way for all the WebAssembly engines.
 //!
 //! Views cross as plain objects (maps as objects, integers up to 2^53) and timelines as typed arrays. Errors are thrown as
 //! an `Error` with a message for the user. A panic is printed to the console; the instance is unusable afterwards, so the
 //! page starts a new one and reopens the run from its text.
 
 mod playback;
+mod run;
 pub mod views;
 
 pub use console_error_panic_hook::set_once as log_panics;
@@ -18,6 +19,11 @@ pub type Fallible<T> = Result<T, JsValue>;
 /// Creates a JavaScript `Error`.
 pub fn fault(message: impl AsRef<str>) -> JsValue {
     Error::new(message.as_ref()).into()
+}
+
+/// Prints a warning to the console.
+pub fn warn(message: &str) {
+    web_sys::console::warn_1(&message.into());
 }
 
 /// Converts a value to a plain JavaScript object.

@@ -1,6 +1,7 @@
 //! Exports the methods of [`playground::Playback`], which simulated runs and parsed logs have in common.
 
-/// Adds the playback methods to a `wasm_bindgen` class that has a `run` field and a `sent` field for the last frame sent.
+/// Adds the playback methods to a `wasm_bindgen` class that has a `run` field, a `playback` method that borrows it,
+/// and a `sent` field for the last frame sent.
 ///
 /// The calling module imports `wasm_bindgen`'s prelude, and this crate's `Fallible`, `fault` and `to_js`.
 #[macro_export]
@@ -61,7 +62,8 @@ macro_rules! bind_playback {
             ) -> Fallible<js_sys::Object> {
                 let scale = $crate::views::scale_of(scale)?;
                 let (start, end) = ($crate::views::micros(from), $crate::views::micros(to));
-                $crate::views::rows(from, to, &self.run.window(start.0, end.0, pixels.min(10_000), scale))
+                let timeline = self.run.window(start.0, end.0, pixels.min(10_000), scale);
+                $crate::views::rows(self.playback(), from, to, &timeline)
             }
 
             pub fn heard(&self, place: &str) -> Fallible<JsValue> {

@@ -3,7 +3,8 @@
 use crate::{Fallible, fault, to_js};
 use js_sys::{Array, Float64Array, JSON, Object, Reflect};
 use playground::frame::Frame;
-use playground::{Scale, Time, Timeline};
+use playground::{PastActionView, Playback, Remark, Scale, Time, Timeline, Verified};
+use serde::Serialize;
 use wasm_bindgen::JsValue;
 
 /// The largest integer that a JavaScript number represents exactly.
@@ -31,8 +32,28 @@ pub fn number(value: u64) -> f64 {
     value as f64
 }
 
-/// Converts a timeline to an object of typed arrays.
-pub fn rows(from: f64, to: f64, timeline: &Timeline) -> Fallible<Object> {
+/// Converts the result of verifying a scenario.
+pub fn verdict(verified: Verified) -> Fallible<JsValue> {
+    #[derive(Serialize)]
+    struct Verdict {
+        remarks: Vec<Remark>,
+        stuck: Option<String>,
+    }
+    let stuck = verified.played.and_then(|opened| opened.run.stuck());
+    to_js(&Verdict { remarks: verified.remarks, stuck })
+}
+
+/// Converts an action, adding the sides of the partition that followed it, if there was one.
+fn action(run: &(impl Playback + ?Sized), action: &PastActionView) -> Fallible<JsValue> {
+    let (row, groups) = (to_js(action)?, run.partition_after(action.position));
+    if !groups.is_empty() {
+        Reflect::set(&row, &"groups".into(), &to_js(&groups)?)?;
+    }
+    Ok(row)
+}
+
+/// Converts a run's timeline to an object of typed arrays.
+pub fn rows(run: &(impl Playback + ?Sized), from: f64, to: f64, timeline: &Timeline) -> Fallible<Object> {
     let object = Object::new();
     let put = |key: &str, value: &JsValue| Reflect::set(&object, &key.into(), value).map(|_| ());
     put("from", &from.into())?;
@@ -59,7 +80,8 @@ pub fn rows(from: f64, to: f64, timeline: &Timeline) -> Fallible<Object> {
         ops.push(&row);
     }
     put("ops", &ops)?;
-    put("actions", &to_js(&timeline.actions)?)?;
+    let actions: Fallible<Array> = timeline.actions.iter().map(|one| action(run, one)).collect();
+    put("actions", &actions?.into())?;
     Ok(object)
 }
 

@@ -2,18 +2,11 @@
 
 use bridge::{Fallible, fault, to_js};
 use protocols::PROTOCOLS;
-use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
 /// Stateless functions on scenario text.
 #[wasm_bindgen]
 pub struct Author;
-
-#[derive(Serialize)]
-struct Verdict {
-    remarks: Vec<playground::Remark>,
-    stuck: Option<String>,
-}
 
 #[wasm_bindgen]
 impl Author {
@@ -26,9 +19,7 @@ impl Author {
     }
 
     pub fn verify(text: &str) -> Fallible<JsValue> {
-        let verified = PROTOCOLS.verify(text);
-        let stuck = verified.played.and_then(|opened| opened.run.stuck());
-        to_js(&Verdict { remarks: verified.remarks, stuck })
+        bridge::views::verdict(PROTOCOLS.verify(text))
     }
 
     pub fn written(source: &str, text: &str) -> Fallible<String> {

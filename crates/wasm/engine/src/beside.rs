@@ -37,7 +37,7 @@ impl Beside {
     pub fn window(&mut self, side: u32, from: f64, to: f64, pixels: u32) -> Fallible<Object> {
         let run = self.beside.run(side as usize).map_err(fault)?;
         let timeline = run.window(micros(from).0, micros(to).0, pixels.min(20_000), Scale::Time);
-        rows(from, to, &timeline)
+        rows(&*run, from, to, &timeline)
     }
 
     pub fn frame(&mut self, side: u32, at: f64) -> Fallible<JsValue> {

@@ -72,4 +72,10 @@ impl Observed {
     }
 }
 
+impl Observed {
+    fn playback(&self) -> &Recording {
+        &self.run
+    }
+}
+
 bridge::bind_playback!(Observed);

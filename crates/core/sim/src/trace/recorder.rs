@@ -264,7 +264,7 @@ fn count(length: usize) -> u32 {
 fn look_at<P: Protocol>(sim: &Sim<P>, slot: usize) -> LaneState {
     let machine = &sim.machines()[slot];
     let status = machine.core.as_deref().map(Protocol::status).unwrap_or_default();
-    let role = match P::SPEC.roles[usize::from(status.role)].kind {
+    let role = match P::spec().roles[usize::from(status.role)].kind {
         RoleKind::Idle => 0,
         RoleKind::Seeking => 1,
         RoleKind::Leading => 2,
@@ -347,7 +347,7 @@ impl<P: Protocol> Watch<P> for Trace {
         let refusal = matches!(&flight.body, Body::Protocol(message) if message.refuses());
         let (kind, reply, routine, term) = match &flight.body {
             Body::Protocol(message) => {
-                let reply = P::SPEC.kinds[usize::from(message.kind())].reply;
+                let reply = P::spec().kinds[usize::from(message.kind())].reply;
                 (message.kind(), reply, self.is_routine(message, from, to), message.term())
             }
             Body::Request(_) => (MessageRow::REQUEST, false, false, Term::default()),
@@ -434,7 +434,7 @@ impl<P: Protocol> Watch<P> for Trace {
         let record = &mut self.records[event.position as usize];
         let (before, firings) = self.firings.split_at(record.firings_from as usize);
         let news = firings.iter().filter(|one| !self.is_heartbeat || !is_repeated(before, one));
-        let loudest = news.map(|(_, firing)| P::SPEC.rule(firing.rule).grade(firing.verdict)).max();
+        let loudest = news.map(|(_, firing)| P::spec().rule(firing.rule).grade(firing.verdict)).max();
         record.grade = self.grade.max(loudest.unwrap_or_default());
         self.digest = Digest::from(self.digest.finish());
         record.fingerprint = self.digest.finish();

@@ -111,7 +111,6 @@ impl Axis<'_> {
             .iter()
             .filter(|violation| (self.from..=self.to).contains(&self.coordinate(violation.position)));
         let view = inside.map(|violation| PastActionView {
-            groups: Vec::new(),
             at: self.recording.observed.times[violation.position],
             position: views::position(violation.position),
             text: violation.rule.rule().name.to_owned(),

@@ -94,6 +94,8 @@ impl<'a> EventSummary<'a> {
         };
         if !self.session.scenario.config.presets.is_empty() {
             format!("{start} with disk contents preset by the scenario.")
+        } else if self.spec().is_program() {
+            format!("{start}.")
         } else if self.spec().has_leader {
             format!("{start}. There's no leader yet.")
         } else {
@@ -125,6 +127,12 @@ impl<'a> EventSummary<'a> {
                     }
                     _ => return None,
                 }
+            }
+            (false, _) if self.spec().is_program() => {
+                format!(
+                    "{name} receives {} from {from} and adds to its log at {unit} {index}.",
+                    self.kind_of(row)
+                )
             }
             (false, true) => {
                 format!("{name} {stores} the command forwarded by {from} at {unit} {index}{pending}.")
@@ -235,7 +243,7 @@ impl<'a> EventSummary<'a> {
             },
             Some(Family::Commit) if row.routine => format!("{name} hears from {from}."),
             Some(Family::Commit) => format!("{from} tells {name} what has been {}.", spec.committed),
-            None => String::new(),
+            None => format!("{name} receives {kind} from {from}."),
         }
     }
 
@@ -251,6 +259,9 @@ impl<'a> EventSummary<'a> {
         }
         match self.role() {
             role if Some(role) == before.map(|before| before.role) => {}
+            _ if spec.is_program() => {
+                return self.role_changes().into_iter().map(|one| one.sentence).collect();
+            }
             LEADING if spec.has_leader => return format!("{name} becomes the leader."),
             LEADING => return format!("{name} now {}.", spec.leads),
             SEEKING if spec.has_leader => return format!("{name} wants a new leader."),
@@ -314,9 +325,11 @@ impl<'a> EventSummary<'a> {
         row.kind().name(self.spec())
     }
 
-    /// Returns a message's purpose, or `None` if it is to or from a client.
+    /// Returns a message's purpose, or `None` if it is to or from a client. The purpose of a program's message
+    /// is only a guess, so no sentence may rely on it.
     fn family(&self, row: &MessageRow) -> Option<Family> {
-        self.spec().kinds.get(usize::from(row.kind)).map(|kind| kind.family)
+        let kind = self.spec().kinds.get(usize::from(row.kind));
+        kind.filter(|_| !self.spec().is_program()).map(|kind| kind.family)
     }
 
     fn lane(&self, lane: u8) -> String {

@@ -62,7 +62,9 @@ pub(crate) fn harm(
     let first = *violations.first()?;
     let scene = Scene { cluster, checker, frame, violations };
     let is_seen = SEEN_BY_CLIENTS.contains(&first.promise);
-    let (broken, account) = scene.lost_write().unwrap_or_else(|| (first, scene.account(first, is_seen)));
+    // A program may keep its data outside the log that the frame shows, so its writes can't be declared lost.
+    let lost = if cluster.spec().is_program() { None } else { scene.lost_write() };
+    let (broken, account) = lost.unwrap_or_else(|| (first, scene.account(first, is_seen)));
     let Account { harm, how, clients, faults, writes } = account;
     let writes = writes.unwrap_or_else(|| {
         broken.witnesses.iter().filter_map(|one| one.command.as_ref()).map(stored).collect()
@@ -99,6 +101,10 @@ impl<'a> Scene<'a> {
             }
             "leader-completeness" => self.led_without(first),
             "election-safety" => self.two_leaders(first),
+            "no-errors" | "progress" => {
+                let [harm, how] = first.witnesses.each_ref().map(|witness| format!("{}.", witness.text));
+                Account { harm, how, clients: Some(String::new()), ..Account::default() }
+            }
             _ => inner::account(first, self.cluster.spec()),
         }
     }

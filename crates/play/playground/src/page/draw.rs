@@ -17,8 +17,8 @@ use crate::play::session::Session;
 use crate::text::role_words;
 use check::{Checker, Violation, Witness};
 use protocol::{
-    Index, Lease, Members, NodeId, NodeSet, NodeView, ProtocolSpec, RoleKind, RuleSet, Status, Tally, Term,
-    Time,
+    Index, Lease, Members, NodeId, NodeSet, NodeView, PromiseInfo, ProtocolSpec, RoleKind, RuleSet, Status,
+    Tally, Term, Time,
 };
 use scenario::{Answer, Invitation, Line, LookAt, print_action};
 use sim::{Action, Client, Kind, Place};
@@ -406,23 +406,28 @@ fn violations(checker: &Checker) -> Vec<&Violation> {
     violations.into_iter().map(|(_, violation)| violation).collect()
 }
 
+pub(crate) fn violation_view(
+    spec: &ProtocolSpec,
+    info: &PromiseInfo,
+    violation: &Violation,
+) -> ViolationView {
+    ViolationView {
+        key: info.key,
+        name: info.name,
+        words: info.words,
+        source: info.source,
+        text: violation.text.clone(),
+        position: violation.position + 1,
+        at: violation.at.0,
+        witnesses: violation.witnesses.each_ref().map(|one| witness(spec, one)),
+    }
+}
+
 fn checks(session: &Session, violations: &[&Violation]) -> Checks {
     let spec = session.spec();
     let checker = &session.cursor.checker;
     let promise = |key: &str| spec.promises.iter().find(|promise| promise.key == key);
-    let broken = violations.iter().filter_map(|violation| {
-        let info = promise(violation.promise)?;
-        Some(ViolationView {
-            key: info.key,
-            name: info.name,
-            words: info.words,
-            source: info.source,
-            text: violation.text.clone(),
-            position: violation.position + 1,
-            at: violation.at.0,
-            witnesses: violation.witnesses.each_ref().map(|one| witness(spec, one)),
-        })
-    });
+    let broken = violations.iter().filter_map(|one| Some(violation_view(spec, promise(one.promise)?, one)));
     let promises: Vec<PromiseView> = spec
         .promises
         .iter()

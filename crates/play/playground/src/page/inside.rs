@@ -51,7 +51,7 @@ pub struct PeerInside {
 /// Returns a server's internal state at the cursor, compared with its state before the current moment.
 pub(crate) fn inside(session: &Session, name: &str) -> Option<Inside> {
     let now = look(session.cluster(), name)?;
-    let before = look(&*before(session).cluster, name)?;
+    let before = look(&*replay_to(session, shown_from(session)).cluster, name)?;
     let facts = now.view.facts.into_iter().filter(|fact| now.up || fact.durable);
     let facts = facts.map(|fact| {
         let old = before.view.facts.iter().find(|old| old.key == fact.key);
@@ -94,9 +94,17 @@ fn compared(peer: PeerView, before: &[PeerView]) -> PeerInside {
     PeerInside { node: peer.node, facts: facts.collect() }
 }
 
-/// Replays the run to just before the moment being shown.
-fn before(session: &Session) -> ScriptRunner {
-    let position = shown_from(session);
+/// Returns the requests that the event before the cursor made to a user's program.
+pub(crate) fn program_calls(session: &Session) -> Vec<String> {
+    let before = replay_to(session, session.position().saturating_sub(1));
+    let servers = session.cluster().servers().zip(before.cluster.servers());
+    let calls = servers
+        .filter_map(|(now, before)| now.last_call().filter(|call| Some(call) != before.last_call().as_ref()));
+    calls.map(|(_, request)| request).collect()
+}
+
+/// Replays the run from the nearest checkpoint up to a position.
+fn replay_to(session: &Session, position: u32) -> ScriptRunner {
     let near = session.checkpoints.partition_point(|checkpoint| checkpoint.cluster.position() <= position);
     let mut replay = session.checkpoints[near.saturating_sub(1)].clone();
     while replay.cluster.position() < position {

@@ -116,6 +116,7 @@ pub(crate) trait Server {
     fn content_at(&self, index: Index) -> Option<&Content>;
     fn prefix_hash(&self, index: Index) -> Option<u64>;
     fn value_of(&self, key: &str) -> Option<&str>;
+    fn last_call(&self) -> Option<(u32, String)>;
 }
 
 /// A message in flight.
@@ -216,7 +217,7 @@ impl<P: Protocol + 'static> Cluster for Sim<P> {
         Box::new(Sim::<P>::new(config))
     }
     fn spec(&self) -> &'static ProtocolSpec {
-        P::SPEC
+        P::spec()
     }
     fn sentence(&self, node: NodeId, firing: &Firing) -> String {
         P::sentence(node, firing)
@@ -392,5 +393,8 @@ impl<P: Protocol> Server for Machine<P> {
     }
     fn value_of(&self, key: &str) -> Option<&str> {
         self.core.as_deref()?.value_of(key)
+    }
+    fn last_call(&self) -> Option<(u32, String)> {
+        self.core.as_deref()?.last_call()
     }
 }

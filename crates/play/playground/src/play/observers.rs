@@ -123,7 +123,7 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
         match &mut self.recording {
             Recording::None => {}
             Recording::Trace(trace) => Watch::<P>::sent(*trace, flight, covered),
-            Recording::Other(recorder) => recorder.sent(&Message::of(flight), P::SPEC),
+            Recording::Other(recorder) => recorder.sent(&Message::of(flight), P::spec()),
         }
     }
 
@@ -137,7 +137,7 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
         match &mut self.recording {
             Recording::None => {}
             Recording::Trace(trace) => Watch::<P>::ended(*trace, flight, fate, at),
-            Recording::Other(recorder) => recorder.ended(&Message::of(flight), fate, P::SPEC),
+            Recording::Other(recorder) => recorder.ended(&Message::of(flight), fate, P::spec()),
         }
     }
 

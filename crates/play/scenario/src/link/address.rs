@@ -37,6 +37,8 @@ pub enum Address {
     },
     /// A plan, in the planner's own syntax: `etcd/virginia=3`. It's empty for the default plan.
     Plan(String),
+    /// A user's program and its run: `program1=…`. Only the page and the npm package can decode it.
+    Program(String),
     /// Anything else, which is usually a run's link that was truncated or edited.
     Unknown(String),
 }
@@ -71,6 +73,9 @@ impl Address {
             return Ok(Address::Run(text));
         }
         let restored = pasted::restored(fragment);
+        if is_program(&restored) {
+            return Ok(Address::Program(restored));
+        }
         // A slug can look like any other kind of link, so look for a valid checksum first.
         if let Some(code) = intact_code(&restored) {
             return Ok(Address::Run(code));
@@ -84,7 +89,9 @@ impl Address {
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Address::Run(fragment) | Address::Unknown(fragment) => f.write_str(fragment),
+            Address::Run(fragment) | Address::Program(fragment) | Address::Unknown(fragment) => {
+                f.write_str(fragment)
+            }
             Address::Lesson { name, step } if step.is_empty() => f.write_str(name),
             Address::Lesson { name, step } => write!(f, "{name}/{step}"),
             Address::Game { protocol, start } => match start {
@@ -129,6 +136,12 @@ fn split_while(text: &str, is_part: impl Fn(char) -> bool) -> (&str, &str) {
 /// or start a run's code.
 fn is_after_name(rest: &str) -> bool {
     !rest.trim_start_matches(['-', '.']).starts_with(char::is_alphanumeric)
+}
+
+fn is_program(text: &str) -> bool {
+    let (version, rest) =
+        split_while(text.strip_prefix("program").unwrap_or_default(), |c| c.is_ascii_digit());
+    !version.is_empty() && rest.starts_with('=')
 }
 
 fn game(words: &str) -> Result<Option<Address>, LinkError> {

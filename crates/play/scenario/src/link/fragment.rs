@@ -33,6 +33,8 @@ pub enum FragmentError {
     Game,
     /// The link opens a plan.
     Plan,
+    /// The link opens a user's program.
+    Program,
 }
 
 impl fmt::Display for FragmentError {
@@ -43,6 +45,9 @@ impl fmt::Display for FragmentError {
             FragmentError::Escape => f.write_str("this link was truncated or edited (invalid `%` escape)"),
             FragmentError::Game => f.write_str("this link opens a game, not a run"),
             FragmentError::Plan => f.write_str("this link opens a plan, not a run"),
+            FragmentError::Program => {
+                f.write_str("this link contains a program; open it on the Write your own page")
+            }
         }
     }
 }
@@ -59,6 +64,7 @@ pub fn from_fragment(fragment: &str, specs: &dyn ProtocolSpecs) -> Result<Fragme
     let fragment = match Address::parse(fragment).map_err(FragmentError::Link)? {
         Address::Game { .. } => return Err(FragmentError::Game),
         Address::Plan(_) => return Err(FragmentError::Plan),
+        Address::Program(_) => return Err(FragmentError::Program),
         // A link that was truncated within its slug looks like a lesson's address.
         other => other.to_string(),
     };

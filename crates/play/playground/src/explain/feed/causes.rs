@@ -70,7 +70,12 @@ pub(super) fn causes(narrator: Narrator<'_>, event: &KeyEvent) -> CausesView {
         .iter()
         .find_map(|key| spec.rule_named(key).or_else(|| spec.rule_named(named(key)?.key)));
     let mut why = Why { narrator, event, causes: Vec::new(), rule: usual, note: "" };
-    why.collect();
+    // The reasons of a user's program are unknown, so what its servers did is only explained by the caption.
+    let is_observed =
+        matches!(event.what, Happening::Retried { .. } | Happening::Answered { .. } | Happening::Violated(_));
+    if narrator.style != Style::Program || is_observed {
+        why.collect();
+    }
     if why.causes.is_empty() && !matches!(event.what, Happening::Acted(_)) {
         let (text, _) = caption::sentence(narrator.session, event.moment.position - 1);
         why.add(event.moment, say("{0}", &[&text]));
@@ -326,7 +331,7 @@ impl<'a> Why<'a> {
     fn elected(&mut self, node: NodeId, votes: Count) {
         let template = match self.narrator.style {
             _ if !votes.is_majority() => "It counted {0}, which isn't a majority.",
-            Style::Votes => "The votes of {0} made a majority.",
+            Style::Votes | Style::Program => "The votes of {0} made a majority.",
             Style::Promises | Style::Decree => "The promises of {0} made a majority.",
             Style::Syncs => "A majority has now saved {1}'s history.",
         };

@@ -36,6 +36,7 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
     match impact {
         Some(impact) => draft.violation(impact),
         None if narrator.style == Style::Decree => draft.decree(),
+        None if narrator.style == Style::Program => draft.program(),
         None => draft.cluster(),
     }
     draft.add_news();
@@ -165,6 +166,22 @@ impl<'a> Draft<'a> {
             [leader] => self.led(leader),
             [newest, stale, ..] => self.two_leaders(newest, stale, leaders.len()),
         }
+    }
+
+    /// Describes a user's program. Its design is unknown, so this reports its roles and predicts nothing.
+    fn program(&mut self) {
+        match self.with_role(RoleKind::Leading)[..] {
+            [] => self.title(HeadlineKind::Election, "No server is the leader.", &[]),
+            [leader] => self.title(HeadlineKind::Steady, "{0} is the leader.", &[&leader.id]),
+            ref leaders => {
+                let leaders = names(NodeSet::of(leaders.iter().map(|leader| leader.id)));
+                self.title(HeadlineKind::TwoLeaders, "{0} each think they're the leader.", &[&leaders]);
+            }
+        }
+        if let Some(event) = self.news.first() {
+            self.report(event, true);
+        }
+        self.add_absent(None);
     }
 
     fn discard(&mut self, event: &KeyEvent) {

@@ -83,6 +83,7 @@ impl Narrator<'_> {
                     Style::Promises => "{0} *became the leader* of {1} with {2} promises.",
                     Style::Decree => "{0} *got {2} promises* for {1}.",
                     Style::Syncs => "{0} *established* {1} and synced its followers.",
+                    Style::Program => "{0} *became the leader* of {1}.",
                 };
                 say(template, &[node, &self.term(*term), votes])
             }
@@ -179,6 +180,8 @@ impl Narrator<'_> {
     fn campaigned(&self, node: NodeId, term: Term, start: Start) -> Sentence {
         let template = match (start, self.style) {
             (_, Style::Syncs) => "{0} *won the vote* and proposed {1}.",
+            (Start::Timeout, Style::Program) => "{0} *timed out* and entered {1}.",
+            (_, Style::Program) => "{0} *entered* {1}.",
             (Start::Poll, _) => "{0} *timed out* and asked for pre-votes.",
             (Start::Timeout, Style::Votes) => "{0} *timed out* and started an election for {1}.",
             (Start::Backed, _) => "{0} *won the pre-vote* and started an election for {1}.",
@@ -247,7 +250,9 @@ impl Narrator<'_> {
             _ if is_lost => "*Committed entry lost.* {0} dropped {1}{3}.",
             Style::Decree => "{0} *replaced* {1} with another value.",
             Style::Promises => "{0} *replaced* {1} in {4}{3}.",
-            Style::Votes | Style::Syncs => "{0} *truncated* its log at {2}, dropping {1}{3}.",
+            Style::Votes | Style::Syncs | Style::Program => {
+                "{0} *truncated* its log at {2}, dropping {1}{3}."
+            }
         };
         let more = if count > 1 { format!(" and {} more", count - 1) } else { String::new() };
         let chip = Chip(&entry.content, EntryState::Discarded);

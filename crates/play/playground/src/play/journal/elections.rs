@@ -133,6 +133,7 @@ impl Journal {
         }
         let start = match cx.sender() {
             _ if !is_new_term && self.style() != Style::Votes => return,
+            _ if self.style() == Style::Program && !cx.is_timeout => Start::Other,
             _ if cx.is_timeout && !is_new_term && cx.has_fired(node, "ask-before-", Verdict::Held) => {
                 Start::Poll
             }

@@ -122,7 +122,8 @@ impl Journal {
         // Entries that a crash took from a server weren't discarded by the protocol.
         let Some(first) = gone.first().filter(|_| before.is_some()) else { return };
         // A correct protocol may discard one copy of a committed entry, because a majority still has it.
-        let lost = gone.iter().find(|entry| is_committed(entry) && !cx.checker.violations().is_empty());
+        let has_failed = !cx.checker.violations().is_empty() || !cx.checker.hints().is_empty();
+        let lost = gone.iter().find(|entry| is_committed(entry) && has_failed);
         let command = gone.iter().find(|entry| entry.content.command().is_some());
         let entry = lost.or(command).unwrap_or(first).clone();
         let (from, count, is_lost) = (first.index, gone.len(), lost.is_some());

@@ -58,6 +58,8 @@ pub(crate) enum Style {
     Decree,
     /// The servers agree on a leader, which then synchronizes them, as in ZAB.
     Syncs,
+    /// A user's program, for which only what is observed can be reported.
+    Program,
 }
 
 /// What the simulator has reported during the current event.
@@ -180,7 +182,7 @@ pub(crate) struct Journal {
     commits: usize,
     violations: usize,
     highest_commit: Index,
-    /// False if one of the [`MAJORITY_RULES`] is off.
+    /// False for a user's program, and if one of the [`MAJORITY_RULES`] is off.
     needs_majority: bool,
     now: Moment,
     message: Option<u32>,
@@ -205,7 +207,8 @@ impl Journal {
             commits: 0,
             violations: 0,
             highest_commit: 0,
-            needs_majority: !off.any(|key| MAJORITY_RULES.iter().any(|start| key.starts_with(start))),
+            needs_majority: !spec.is_program()
+                && !off.any(|key| MAJORITY_RULES.iter().any(|start| key.starts_with(start))),
             now: Moment::default(),
             message: None,
             has_changed: false,
@@ -214,6 +217,7 @@ impl Journal {
 
     pub(crate) fn style(&self) -> Style {
         match (self.spec.slots, self.spec.has_leader) {
+            _ if self.spec.is_program() => Style::Program,
             (_, false) => Style::Decree,
             (true, true) => Style::Promises,
             _ if self.spec.roles.iter().any(|role| role.kind == RoleKind::Syncing) => Style::Syncs,

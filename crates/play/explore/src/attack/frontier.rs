@@ -1,0 +1,176 @@
+//! Remembers the situations that an attack has reached, so that it can continue from the promising ones.
+//!
+//! This follows Go-Explore (Ecoffet et al., 2021). A *situation* is a coarse summary of the cluster that
+//! ignores the names of servers and the numbers of terms. The frontier keeps the shortest path to each.
+//!
+//! A path is promising if the logs have diverged or a hint is violated. It is also promising if a server has
+//! reacted to a message in a way that few schedules have seen, since bugs live in code that rarely runs.
+
+use crate::random::Random;
+use crate::walk::Walk;
+use protocol::{Digest, Message, NodeId, Protocol, Status};
+use std::collections::BTreeMap;
+
+/// The most promising of this many random paths is continued.
+const TOURNAMENT: usize = 6;
+
+/// Longer paths take too long to shrink.
+const MAX_MOVES: usize = 160;
+
+/// A reaction is rare if fewer than one in this many schedules include it.
+const RARE: u32 = 12;
+
+/// A schedule so far, and what has happened in it.
+#[derive(Clone, Debug)]
+pub(super) struct Path<P: Protocol> {
+    pub(super) walk: Walk<P>,
+    /// The reactions that have occurred, as bits numbered by [`Frontier::reactions`].
+    reactions: u128,
+    /// The servers that have removed entries from their logs. Bit 0 is n1.
+    truncated: u32,
+    /// The number of times that a message from an earlier term has changed a server's state.
+    stale_effects: u32,
+}
+
+impl<P: Protocol> Path<P> {
+    pub(super) fn new(walk: Walk<P>) -> Path<P> {
+        Path { walk, reactions: 0, truncated: 0, stale_effects: 0 }
+    }
+}
+
+#[derive(Debug)]
+struct Saved<P: Protocol> {
+    path: Path<P>,
+    worth: i64,
+    visits: i64,
+}
+
+#[derive(Debug)]
+pub(super) struct Frontier<P: Protocol> {
+    saved: Vec<Saved<P>>,
+    /// The index in `saved` for the hash of each situation.
+    situations: BTreeMap<u64, usize>,
+    /// The hash of each kind of reaction seen so far, and the number of schedules that included it.
+    reactions: Vec<(u64, u32)>,
+    schedules: u32,
+}
+
+impl<P: Protocol> Default for Frontier<P> {
+    fn default() -> Frontier<P> {
+        Frontier { saved: Vec::new(), situations: BTreeMap::new(), reactions: Vec::new(), schedules: 0 }
+    }
+}
+
+impl<P: Protocol> Frontier<P> {
+    /// Records how a server reacted to a message. `before` is its status beforehand.
+    pub(super) fn note_reaction(
+        &mut self,
+        path: &mut Path<P>,
+        node: NodeId,
+        message: &P::Message,
+        before: Status,
+    ) {
+        let Some(core) = path.walk.stage.sim.machines()[node.slot()].core.as_deref() else { return };
+        let after = core.status();
+        if after.state_hash == before.state_hash {
+            return;
+        }
+        let age = message.term().cmp(&before.term);
+        let truncates = before.last > 0 && core.prefix_hash(before.last) != Some(before.log_hash);
+        path.truncated |= u32::from(truncates) << node.slot();
+        path.stale_effects += u32::from(age.is_lt() && message.term().number > 0);
+
+        let change = (after.role, after.last > before.last, truncates, after.commit > before.commit);
+        let reaction = Digest::of((message.kind(), message.refuses(), age, before.role, change));
+        let known = self.reactions.iter().position(|(known, _)| *known == reaction);
+        let bit = known.unwrap_or(self.reactions.len());
+        if bit < u128::BITS as usize {
+            self.reactions.extend(known.is_none().then_some((reaction, 0)));
+            path.reactions |= 1 << bit;
+        }
+    }
+
+    /// Counts the reactions of a finished schedule.
+    pub(super) fn finish(&mut self, path: &Path<P>) {
+        self.schedules += 1;
+        for (bit, (_, count)) in self.reactions.iter_mut().enumerate() {
+            *count += u32::from(path.reactions >> bit & 1 == 1);
+        }
+    }
+
+    /// Saves a path if its situation is new, or if it gets there in fewer moves.
+    pub(super) fn offer(&mut self, path: &Path<P>) {
+        let moves = path.walk.moves.len();
+        if moves > MAX_MOVES || path.walk.stage.has_run_away() {
+            return;
+        }
+        let (situation, worth) = situation(path);
+        let situation = Digest::of((situation, path.reactions & self.rare()));
+        let worth = worth - i64::try_from(moves / 15).unwrap_or_default();
+        match self.situations.get(&situation).map(|index| &mut self.saved[*index]) {
+            Some(saved) if moves < saved.path.walk.moves.len() => {
+                (saved.path, saved.worth) = (path.clone(), worth)
+            }
+            Some(_) => {}
+            None => {
+                self.situations.insert(situation, self.saved.len());
+                self.saved.push(Saved { path: path.clone(), worth, visits: 0 });
+            }
+        }
+    }
+
+    /// Returns a promising path to continue. Each use makes a path less attractive.
+    pub(super) fn pick(&mut self, random: &mut Random) -> Option<Path<P>> {
+        let rare = self.rare();
+        let score = |index: &usize| {
+            let saved = self.saved.get(*index)?;
+            Some(
+                saved.worth + 2 * i64::from((saved.path.reactions & rare).count_ones().min(2)) - saved.visits,
+            )
+        };
+        let index = (0..TOURNAMENT).map(|_| random.below(self.saved.len())).max_by_key(score)?;
+        let saved = self.saved.get_mut(index)?;
+        saved.visits += 1;
+        Some(saved.path.clone())
+    }
+
+    fn rare(&self) -> u128 {
+        let rare = self.reactions.iter().enumerate().filter(|(_, (_, count))| count * RARE < self.schedules);
+        rare.fold(0, |set, (bit, _)| set | 1 << bit)
+    }
+}
+
+/// Returns the hash of a path's situation, and a score for how close it is to a failure.
+fn situation<P: Protocol>(path: &Path<P>) -> (u64, i64) {
+    let stage = &path.walk.stage;
+    let observer = &stage.observer;
+    let cores = || stage.sim.machines().iter().filter_map(|one| Some((one.id, one.core.as_deref()?)));
+    let highest = cores().map(|(_, core)| core.status().term).max();
+    let conflicts = |one: &P| {
+        let differs = |(_, other): &(NodeId, &P)| {
+            let index = one.status().last.min(other.status().last);
+            one.prefix_hash(index) != other.prefix_hash(index)
+        };
+        cores().any(|other| differs(&other))
+    };
+    let servers = Digest::of_set(cores().map(|(_, core)| {
+        let status = core.status();
+        (
+            status.role,
+            Some(status.term) == highest,
+            status.last.min(3),
+            status.applied.min(2),
+            conflicts(core),
+        )
+    }));
+    let signs = [
+        (6, u32::try_from(stage.nearness().min(3)).unwrap_or_default()),
+        (3, cores().any(|(_, core)| conflicts(core)).into()),
+        (2, cores().any(|(_, core)| core.status().applied > 0).into()),
+        (2, (path.truncated & observer.led != 0).into()),
+        (2, path.stale_effects.min(1)),
+        (1, observer.led.count_ones().min(3)),
+        (1, observer.rivalled.min(1)),
+    ];
+    (Digest::of((servers, signs)), signs.iter().map(|(weight, count)| weight * i64::from(*count)).sum())
+}

@@ -1,0 +1,185 @@
+//! The attack on a user's program: a search that has no rules to guide it.
+//!
+//! Most consensus bugs need several changes of leader, each of which leaves something half done. Uniformly
+//! random schedules rarely get that far, so an attack combines three techniques:
+//!
+//! * Schedules are built from **rounds** (`round`), which elect a leader, give it commands and let only part
+//!   of the cluster hear about them. The explorer's ordinary random moves are mixed in.
+//! * The **frontier** (`frontier`) remembers each new situation, and most schedules continue from one that
+//!   looks close to a failure.
+//! * Some schedules end in a **calm** (`calm`), in which the faults stop and the program has to make progress.
+//!
+//! An attack is split into batches that share nothing, so they can run on any number of threads.
+
+mod calm;
+mod frontier;
+mod round;
+
+use crate::random::Random;
+use crate::replay::{Broken, Schedule, replay, write_down};
+use crate::shape::{Clock, Setting};
+use crate::shrink::Shrink;
+use crate::trial::{Hit, Tried};
+use crate::walk::Walk;
+use check::{Evidence, Violation};
+use frontier::{Frontier, Path};
+use protocol::Protocol;
+use round::Rounds;
+use sim::Config;
+
+/// Enough clients that one is usually idle, although many never get a reply while the clock is stopped.
+const CLIENTS: u8 = 6;
+
+/// The first schedules of a batch all start from a new cluster. After that, this percentage continues from the
+/// frontier.
+const FRESH_SCHEDULES: u64 = 30;
+const FORK_PERCENT: u32 = 80;
+
+/// The percentage of schedules that end in a calm.
+const CALM_PERCENT: u32 = 12;
+
+/// A failure of at most this many steps is good enough. After a longer one, the batch looks for others, up to
+/// `MAX_FAILURES` in `MAX_LATER_SCHEDULES` more schedules.
+const SHORT: usize = 30;
+const MAX_FAILURES: u32 = 6;
+const MAX_LATER_SCHEDULES: u64 = 600;
+
+/// What an attack may do to a cluster. It can always delay, lose and duplicate messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Threats {
+    /// The size of the cluster.
+    pub servers: u8,
+    /// True if clients submit commands.
+    pub has_clients: bool,
+    /// True if servers crash, and a minority may stay down.
+    pub has_crashes: bool,
+    /// True if a minority may stay cut off.
+    pub has_partitions: bool,
+}
+
+/// One batch of an attack, which can be advanced in slices.
+#[derive(Debug)]
+pub struct Attack<P: Protocol> {
+    threats: Threats,
+    setting: Setting,
+    random: Random,
+    frontier: Frontier<P>,
+    /// The number of schedules after which the search stops.
+    budget: u64,
+    tried: Tried,
+    /// The number of schedules that it took to find the first failure.
+    found_after: Option<u64>,
+    failures: u32,
+    shrink: Option<(Shrink<P>, &'static str)>,
+    best: Option<Schedule>,
+}
+
+impl<P: Protocol> Attack<P> {
+    /// Creates a batch of `schedules` schedules, which are determined by the seed and the batch's number.
+    pub fn new(threats: Threats, seed: u64, batch: u32, schedules: u32) -> Attack<P> {
+        // Clients keep retrying, so that a program gets all the time that it is allowed.
+        let config = Config {
+            servers: threats.servers,
+            clients: CLIENTS,
+            client_retries: u8::MAX,
+            ..Config::of(P::spec())
+        };
+        Attack {
+            threats,
+            setting: Setting { clock: Clock::Running, ..Setting::by_hand(config) },
+            random: Random::new(seed, batch.into()),
+            frontier: Frontier::default(),
+            budget: schedules.into(),
+            tried: Tried::default(),
+            found_after: None,
+            failures: 0,
+            shrink: None,
+            best: None,
+        }
+    }
+
+    /// Plays one schedule, or tries one simplification of a failure. Returns false once the batch is over.
+    pub fn advance(&mut self) -> bool {
+        if let Some((shrink, invariant)) = &mut self.shrink {
+            if shrink.advance().is_none() {
+                let (best, invariant) = (shrink.best.clone(), *invariant);
+                self.shrink = None;
+                self.keep(&best, invariant);
+            }
+        } else if !self.is_over() {
+            self.play_schedule();
+        }
+        !self.is_over()
+    }
+
+    /// Whether the batch has finished, with or without a failure.
+    pub fn is_over(&self) -> bool {
+        self.shrink.is_none() && self.tried.schedules >= self.budget
+    }
+
+    /// Whether a failure has been found. It may still be being shrunk.
+    pub fn has_failed(&self) -> bool {
+        self.found_after.is_some()
+    }
+
+    /// Returns the work done so far. Schedules are only counted up to the first failure.
+    pub fn tried(&self) -> Tried {
+        Tried { schedules: self.found_after.unwrap_or(self.tried.schedules), ..self.tried }
+    }
+
+    /// Returns the shortest failure, once the batch is over.
+    pub fn failure(&self) -> Option<&Schedule> {
+        self.best.as_ref().filter(|_| self.is_over())
+    }
+
+    fn play_schedule(&mut self) {
+        let random = &mut self.random;
+        let forks = self.tried.schedules >= FRESH_SCHEDULES && random.percent(FORK_PERCENT);
+        let (mut path, rounds) = match forks.then(|| self.frontier.pick(random)).flatten() {
+            Some(path) => (path, 1 + random.below(3)),
+            None => (Path::new(Walk::new(&self.setting, random, false)), 2 + random.below(5)),
+        };
+        let began = path.walk.stage.sim.position();
+        Rounds::new(&mut path, &mut self.frontier, self.threats, &self.setting, random).play(rounds);
+        self.frontier.finish(&path);
+        let mut walk = path.walk;
+        // The first schedule always ends in a calm, so that a program that does nothing fails at once.
+        let is_checked = P::spec().promises.iter().any(|invariant| invariant.key == "progress");
+        if walk.moves.is_empty() || is_checked && (self.tried.schedules == 0 || random.percent(CALM_PERCENT))
+        {
+            walk.calm_down(self.threats, random);
+        }
+        self.tried.schedules += 1;
+        self.tried.events += u64::from(walk.stage.sim.position() - began);
+        if let Some(violation) = walk.stage.broken(None) {
+            self.note_failure(&walk, violation);
+        }
+    }
+
+    fn note_failure(&mut self, walk: &Walk<P>, violation: &Violation) {
+        // We can only show a violation that replaying the moves reproduces.
+        let Some(broken) = replay::<P>(&self.setting, &walk.moves, violation.promise).1 else { return };
+        if self.found_after.is_none() {
+            self.found_after = Some(self.tried.schedules);
+            self.budget = self.tried.schedules + MAX_LATER_SCHEDULES;
+        }
+        if matches!(violation.evidence, Evidence::Exception { is_fatal: true, .. }) {
+            self.keep(&broken, violation.promise);
+            self.budget = 0;
+        } else {
+            let hit =
+                Hit { setting: broken.setting, moves: broken.moves, promise: violation.promise, aimed: true };
+            self.shrink = Some((Shrink::new(&hit, true), hit.promise));
+        }
+    }
+
+    /// Keeps a failure if it is the shortest so far, and ends the batch if that is short enough.
+    fn keep(&mut self, broken: &Broken, invariant: &str) {
+        let schedule = write_down::<P>(&broken.setting, &broken.moves, invariant);
+        self.best = self.best.take().into_iter().chain(schedule).min_by_key(|one| one.steps.len());
+        self.failures += 1;
+        if self.failures >= MAX_FAILURES || self.best.as_ref().is_some_and(|best| best.steps.len() <= SHORT) {
+            self.budget = 0;
+        }
+    }
+}

@@ -1,0 +1,414 @@
+//! Generates the moves of an attack, a round at a time.
+//!
+//! A round picks a server and tries to make it the leader with the votes of a bare majority. It then submits a
+//! few commands and lets the leader talk to part of the cluster, often without hearing back. Whatever isn't
+//! delivered stays in flight, and arrives in some later round when it is out of date. Partitioning the cluster
+//! afresh for each leader follows Twins (Bano et al., 2021).
+//!
+//! Nothing here depends on the names of messages. For a program without recognisable roles, a round is simply
+//! a timeout and some commands, each followed by deliveries within a group.
+
+use super::Threats;
+use super::frontier::{Frontier, Path};
+use crate::mix::{Mix, STARTS, Start};
+use crate::moves::Move;
+use crate::random::Random;
+use crate::shape::{Clock, Setting};
+use crate::walk::{Phase, Walk};
+use protocol::{Message, NodeId, Op, Protocol, Span};
+use sim::{Addr, Body, Flight};
+
+/// A schedule ends once this many messages are in flight, so that a calm doesn't start with a flood.
+const MAX_IN_FLIGHT: usize = 200;
+/// The maximum number of deliveries in one exchange.
+const MAX_DELIVERIES: usize = 40;
+/// How often a server campaigns before a round gives up. It may need one attempt to learn the current term.
+const MAX_ATTEMPTS: usize = 3;
+
+/// The percentages that shape a schedule's rounds. Each schedule draws its own, as in [`Mix`].
+#[derive(Clone, Copy)]
+struct Style {
+    /// A round consists of the explorer's ordinary random moves instead.
+    wander: u32,
+    /// A server crashes.
+    crash: u32,
+    /// A round keeps an existing leader.
+    stay: u32,
+    /// A former leader campaigns.
+    again: u32,
+    /// A rival campaigns at the same time.
+    duel: u32,
+    /// An election is left unfinished.
+    abandon: u32,
+    /// Messages from earlier rounds arrive.
+    late: u32,
+    /// A message is duplicated before it is delivered.
+    double: u32,
+    /// A command is a read.
+    read: u32,
+    /// The clock runs for a while.
+    wait: u32,
+}
+
+impl Style {
+    fn draw(threats: Threats, random: &mut Random) -> Style {
+        let mut some = |of: &[u32]| random.pick(of).copied().unwrap_or_default();
+        Style {
+            wander: some(&[0, 0, 15, 70]),
+            crash: if threats.has_crashes { some(&[0, 0, 15, 40]) } else { 0 },
+            stay: some(&[10, 25, 50]),
+            again: some(&[20, 50, 70]),
+            duel: some(&[0, 0, 30]),
+            abandon: some(&[0, 0, 30]),
+            late: some(&[0, 30, 60]),
+            double: some(&[0, 0, 5, 20]),
+            read: some(&[0, 0, 30]),
+            wait: some(&[0, 0, 0, 15]),
+        }
+    }
+}
+
+/// The messages that an exchange delivers.
+#[derive(Clone, Copy)]
+struct Exchange {
+    /// The servers that take part. Bit 0 is n1.
+    group: u32,
+    /// Only messages with this ID or higher are delivered.
+    since: u32,
+    /// A server that only hears refusals, so that its acknowledgements stay in flight.
+    deaf: Option<NodeId>,
+    limit: usize,
+}
+
+pub(super) struct Rounds<'a, P: Protocol> {
+    path: &'a mut Path<P>,
+    frontier: &'a mut Frontier<P>,
+    threats: Threats,
+    random: &'a mut Random,
+    style: Style,
+    /// The ID of the first message of the current round. Earlier messages are late.
+    round_began: u32,
+}
+
+impl<'a, P: Protocol> Rounds<'a, P> {
+    pub(super) fn new(
+        path: &'a mut Path<P>,
+        frontier: &'a mut Frontier<P>,
+        threats: Threats,
+        setting: &Setting,
+        random: &'a mut Random,
+    ) -> Rounds<'a, P> {
+        prepare_wandering(&mut path.walk, threats, setting, random);
+        Rounds { path, frontier, threats, style: Style::draw(threats, random), random, round_began: 0 }
+    }
+
+    pub(super) fn play(&mut self, rounds: usize) {
+        for _ in 0..rounds {
+            self.round_began = self.walk().stage.sim.sent();
+            if self.random.percent(self.style.wander) {
+                self.wander();
+            } else {
+                self.round();
+            }
+            self.frontier.offer(self.path);
+        }
+    }
+
+    fn walk(&self) -> &Walk<P> {
+        &self.path.walk
+    }
+
+    fn is_over(&self) -> bool {
+        self.walk().stage.has_run_away() || self.walk().stage.sim.in_flight() > MAX_IN_FLIGHT
+    }
+
+    fn make(&mut self, step: Move) -> bool {
+        !self.is_over() && self.path.walk.make(step)
+    }
+
+    fn wander(&mut self) {
+        self.path.walk.phase = Phase::default();
+        for _ in 0..5 + self.random.below(20) {
+            if !self.is_over() {
+                self.path.walk.step_by_hand(self.random);
+            }
+        }
+    }
+
+    fn round(&mut self) {
+        self.crash_or_restart();
+        let leaders = self.walk().servers(|node| self.walk().leads(node));
+        let staying = self.random.pick(&leaders).copied().filter(|_| self.random.percent(self.style.stay));
+        let Some(leader) = staying.or_else(|| self.elect()) else { return };
+        self.frontier.offer(self.path);
+        self.deliver_late(leader);
+        let commands =
+            if self.threats.has_clients { self.random.weighted_index(&[3, 5, 3]).unwrap_or(0) } else { 0 };
+        let since = self.walk().stage.sim.sent();
+        (0..commands).for_each(|_| self.submit(leader));
+        self.deliver_late(leader);
+        if self.walk().stage.sim.sent() == since || self.random.percent(25) {
+            self.fire(leader);
+        }
+        self.spread(leader, since);
+        if self.random.percent(30) {
+            // A second exchange carries the news of a commit, possibly to other servers.
+            let since = self.walk().stage.sim.sent();
+            self.fire(leader);
+            self.spread(leader, since);
+        }
+        self.read_anywhere();
+        if self.random.percent(self.style.wait) {
+            let span = self.random.pick(&[50, 200, 600]).copied().map(Span::ms).unwrap_or_default();
+            self.make(Move::Wait(span));
+        }
+    }
+
+    fn crash_or_restart(&mut self) {
+        for node in self.walk().servers(|node| !self.walk().is_up(node)) {
+            if self.random.percent(60) {
+                self.make(Move::Restart(node));
+            }
+        }
+        if !self.random.percent(self.style.crash) {
+            return;
+        }
+        // A restart is what reveals forgotten state, so servers usually come straight back.
+        let share = if self.random.percent(25) { 100 } else { 40 };
+        for node in self.walk().servers(|_| true) {
+            if self.random.percent(share) && self.make(Move::Crash(node)) && self.random.percent(85) {
+                self.make(Move::Restart(node));
+            }
+        }
+    }
+
+    /// Runs an election. Returns the new leader, or the candidate if the program shows no leader at all.
+    fn elect(&mut self) -> Option<NodeId> {
+        let candidate = self.candidate()?;
+        let (servers, lacking) = (self.walk().stage.sim.machines().len(), self.walk().stage.lacking());
+        let mut group = self.group(candidate, servers / 2 + 1);
+        if lacking >> candidate.slot() & 1 == 1 && self.random.percent(60) {
+            group = lacking;
+        }
+        for _ in 0..MAX_ATTEMPTS {
+            let (since, led) = (self.walk().stage.sim.sent(), self.leaders());
+            self.fire(candidate);
+            if self.random.percent(self.style.duel) {
+                let rival = self.candidate()?;
+                self.fire(rival);
+            }
+            self.deliver_late(candidate);
+            let mut exchange = Exchange { group, since, deaf: None, limit: MAX_DELIVERIES };
+            if self.random.percent(self.style.abandon) {
+                exchange.limit = self.random.below(servers);
+                self.exchange(exchange, |_| false);
+                return None;
+            }
+            self.exchange(exchange, |rounds| rounds.leaders() & !led != 0);
+            let elected = self.leaders() & !led;
+            if elected != 0 {
+                return self.walk().servers(|node| elected >> node.slot() & 1 == 1).first().copied();
+            }
+            if self.walk().leads(candidate) {
+                break;
+            }
+            if self.random.percent(50) {
+                group = self.group(candidate, servers);
+            }
+        }
+        Some(candidate).filter(|node| self.walk().leads(*node) || self.walk().stage.observer.led == 0)
+    }
+
+    /// Picks a server to campaign, often one that has led before or that lacks a committed entry.
+    fn candidate(&mut self) -> Option<NodeId> {
+        let walk = &self.path.walk;
+        let newest =
+            walk.servers(|_| true).into_iter().filter_map(|node| Some(walk.status(node)?.term)).max();
+        let is_in_office =
+            |node: NodeId| walk.leads(node) && walk.status(node).map(|status| status.term) == newest;
+        let among = |set: u32| {
+            walk.servers(|node| set >> node.slot() & 1 == 1 && walk.is_up(node) && !is_in_office(node))
+        };
+        let lacking = if self.random.percent(50) { walk.stage.lacking() } else { 0 };
+        let former = if self.random.percent(self.style.again) { walk.stage.observer.led } else { 0 };
+        let choices = [lacking, former, u32::MAX].into_iter().map(among).find(|nodes| !nodes.is_empty())?;
+        self.random.pick(&choices).copied()
+    }
+
+    /// Returns the leaders as a bit set.
+    fn leaders(&self) -> u32 {
+        self.walk().servers(|node| self.walk().leads(node)).iter().fold(0, |set, node| set | 1 << node.slot())
+    }
+
+    /// Draws a group of up to `size` running servers that includes `node`.
+    fn group(&mut self, node: NodeId, size: usize) -> u32 {
+        let mut rest = self.walk().servers(|other| other != node && self.walk().is_up(other));
+        let others = (size - 1).min(rest.len());
+        (0..others).fold(1 << node.slot(), |group, _| {
+            group | 1 << rest.swap_remove(self.random.below(rest.len())).slot()
+        })
+    }
+
+    fn fire(&mut self, node: NodeId) {
+        if !self.is_over() {
+            let is_leading = self.walk().leads(node);
+            self.path.walk.fire(is_leading, 1 << node.slot(), self.random);
+        }
+    }
+
+    fn submit(&mut self, node: NodeId) {
+        let op = if self.random.percent(self.style.read) {
+            Op::Get { key: "x".into() }
+        } else {
+            self.walk().store()
+        };
+        self.request(node, op);
+    }
+
+    /// Has the first idle client send a command, and delivers it.
+    fn request(&mut self, node: NodeId, op: Op) {
+        let idle = self.walk().stage.sim.clients().iter().find(|client| client.busy_with().is_none());
+        let (Some(client), id) = (idle.map(|client| client.id), self.walk().stage.sim.sent()) else { return };
+        if self.make(Move::Submit(client, node, op)) {
+            self.path.walk.requests += 1;
+            self.deliver(id);
+        }
+    }
+
+    /// Sometimes reads from a server that may be out of date, such as a deposed leader.
+    fn read_anywhere(&mut self) {
+        if !self.threats.has_clients || !self.random.percent(self.style.read) {
+            return;
+        }
+        let (deposed, up) = (self.walk().deposed(), self.walk().servers(|node| self.walk().is_up(node)));
+        let Some(node) = self.random.pick(&deposed).or(self.random.pick(&up)).copied() else { return };
+        let since = self.walk().stage.sim.sent();
+        self.request(node, Op::Get { key: "x".into() });
+        let size = 1 + self.random.below(2);
+        let group = self.group(node, size);
+        self.exchange(Exchange { group, since, deaf: None, limit: 6 }, |_| false);
+    }
+
+    /// Lets a leader talk to some of the servers. Messages from before `since` are usually left for later.
+    fn spread(&mut self, leader: NodeId, since: u32) {
+        let servers = self.walk().stage.sim.machines().len();
+        let size = [1, 2, servers / 2 + 1, servers][self.random.weighted_index(&[3, 3, 4, 2]).unwrap_or(0)];
+        let exchange = Exchange {
+            group: self.group(leader, size),
+            since: if self.random.percent(25) { self.round_began } else { since },
+            deaf: Some(leader).filter(|_| self.random.percent(30)),
+            limit: if self.random.percent(20) { 1 + self.random.below(6) } else { MAX_DELIVERIES },
+        };
+        self.exchange(exchange, |_| false);
+    }
+
+    /// Delivers messages within a group until there are none left or `is_done` returns true.
+    fn exchange(
+        &mut self,
+        Exchange { group, since, deaf, limit }: Exchange,
+        is_done: impl Fn(&Self) -> bool,
+    ) {
+        let shuffles = self.random.percent(40);
+        for _ in 0..limit {
+            let walk = &self.path.walk;
+            let is_unheard = |flight: &Flight<P::Message>| {
+                deaf.map(Addr::Server) == Some(flight.to)
+                    && matches!(&flight.body, Body::Protocol(message) if !message.refuses())
+            };
+            let wanted = |flight: &Flight<P::Message>| {
+                flight.id >= since && walk.passes(group, flight) && !is_unheard(flight)
+            };
+            let next = if shuffles { walk.any(self.random, wanted) } else { walk.first(wanted) };
+            if !next.is_some_and(|id| self.deliver(id)) || is_done(self) {
+                return;
+            }
+        }
+    }
+
+    /// Sometimes delivers a few messages from earlier rounds, most of them to `node`, and then the replies.
+    fn deliver_late(&mut self, node: NodeId) {
+        if !self.random.percent(self.style.late) {
+            return;
+        }
+        let since = self.walk().stage.sim.sent();
+        let is_to_node = self.random.percent(60);
+        for _ in 0..=self.random.below(3) {
+            let (walk, began) = (&self.path.walk, self.round_began);
+            let is_late = |flight: &Flight<P::Message>| flight.id < began && walk.passes(u32::MAX, flight);
+            let involves = |flight: &Flight<P::Message>| {
+                (if is_to_node { flight.to } else { flight.from }) == Addr::Server(node)
+            };
+            // Most late messages are of the kind that was broadcast, so choose the kind first.
+            let mut kinds: Vec<_> = walk
+                .stage
+                .sim
+                .each_flight()
+                .filter(|one| is_late(one) && involves(one))
+                .map(|one| one.body.kind())
+                .collect();
+            kinds.sort_unstable();
+            kinds.dedup();
+            let next = match self.random.pick(&kinds).filter(|_| self.random.percent(80)) {
+                Some(kind) => {
+                    walk.any(self.random, |one| is_late(one) && involves(one) && one.body.kind() == *kind)
+                }
+                None => walk.any(self.random, is_late),
+            };
+            next.map(|id| self.deliver(id));
+        }
+        if !is_to_node && self.random.percent(60) {
+            self.exchange(Exchange { group: u32::MAX, since, deaf: None, limit: 2 }, |_| false);
+        }
+    }
+
+    /// Delivers a message, and tells the frontier how the recipient reacted.
+    fn deliver(&mut self, id: u32) -> bool {
+        if self.is_over() {
+            return false;
+        }
+        let walk = &mut self.path.walk;
+        if self.random.percent(self.style.double) {
+            walk.with_message(Some(id), Move::Duplicate);
+        }
+        let arrival = walk.stage.sim.each_flight().find(|flight| flight.id == id).and_then(|flight| {
+            let (Addr::Server(node), Body::Protocol(message)) = (flight.to, &flight.body) else {
+                return None;
+            };
+            Some((node, message.clone(), walk.status(node)?))
+        });
+        let is_delivered = walk.with_message(Some(id), Move::Deliver);
+        if let Some((node, message, before)) = arrival.filter(|_| is_delivered) {
+            self.frontier.note_reaction(self.path, node, &message, before);
+        }
+        is_delivered
+    }
+}
+
+/// Draws the probabilities for the explorer's ordinary moves. For a built-in protocol, the rule that is switched
+/// off says which messages need to be late or duplicated. Here each schedule has to guess.
+fn prepare_wandering<P: Protocol>(
+    walk: &mut Walk<P>,
+    threats: Threats,
+    setting: &Setting,
+    random: &mut Random,
+) {
+    let mut kinds = |chance: u32| {
+        let set =
+            (0..P::spec().kinds.len()).filter(|_| random.percent(50)).fold(0, |set, kind| set | 1 << kind);
+        if random.percent(chance) { set } else { 0 }
+    };
+    (walk.late, walk.twice) = (kinds(50), kinds(30));
+    walk.reads = threats.has_clients && random.percent(30);
+    let (crashes, rivals) = (random.percent(40), random.percent(40));
+    let shape = Setting { clock: Clock::Still, late: walk.late, crashes, rivals, ..setting.clone() };
+    walk.mix = Mix::draw(random, &shape, false);
+    for (start, weight) in STARTS.iter().zip(&mut walk.mix.starts) {
+        let is_allowed = match start {
+            Start::Crash | Start::Return | Start::Blackout => threats.has_crashes,
+            Start::Submit => threats.has_clients,
+            Start::Probe => false,
+            _ => true,
+        };
+        *weight *= u32::from(is_allowed);
+    }
+}

@@ -1,0 +1,97 @@
+//! The stages: what an attack may do to a program, and which invariants the program has to keep.
+
+use playground::{Error, did_you_mean};
+use serde::Serialize;
+
+/// A level of difficulty. Links refer to stages by key.
+#[derive(Debug)]
+pub struct Stage {
+    key: &'static str,
+    pub(crate) invariants: &'static [&'static str],
+    /// The cluster sizes, which batches use in turn.
+    pub(crate) servers: &'static [u8],
+    pub(crate) has_clients: bool,
+    pub(crate) has_crashes: bool,
+    pub(crate) has_partitions: bool,
+}
+
+const REPLICATE: Stage = Stage {
+    key: "replicate",
+    invariants: &["no-errors", "state-machine-safety", "validity", "progress"],
+    servers: &[3],
+    has_clients: true,
+    has_crashes: false,
+    has_partitions: false,
+};
+const PARTITIONS: Stage =
+    Stage { key: "partitions", servers: &[3, 5], has_crashes: true, has_partitions: true, ..REPLICATE };
+const SAFETY: Stage = Stage {
+    key: "safety",
+    invariants: &["no-errors", "state-machine-safety", "validity", "exactly-once", "linearizability"],
+    ..PARTITIONS
+};
+
+/// The workshop's five stages, followed by two for protocols that don't guarantee progress.
+pub const STAGES: &[Stage] = &[
+    Stage {
+        key: "elect",
+        invariants: &["no-errors", "election-safety", "progress"],
+        servers: &[3, 5],
+        has_clients: false,
+        ..REPLICATE
+    },
+    REPLICATE,
+    Stage { key: "crashes", has_crashes: true, ..REPLICATE },
+    PARTITIONS,
+    Stage {
+        key: "retries",
+        invariants: &[
+            "no-errors",
+            "state-machine-safety",
+            "validity",
+            "exactly-once",
+            "linearizability",
+            "progress",
+        ],
+        ..PARTITIONS
+    },
+    SAFETY,
+    Stage { key: "byzantine", servers: &[4], ..SAFETY },
+];
+
+/// A stage, as the page sees it.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StageView {
+    key: &'static str,
+    invariants: Vec<InvariantView>,
+    servers: &'static [u8],
+    has_clients: bool,
+    has_crashes: bool,
+    has_partitions: bool,
+}
+
+#[derive(Debug, Serialize)]
+struct InvariantView {
+    key: &'static str,
+    name: &'static str,
+    words: &'static str,
+}
+
+impl Stage {
+    pub(crate) fn named(key: &str) -> Result<&'static Stage, Error> {
+        STAGES.iter().find(|stage| stage.key == key).ok_or_else(|| {
+            let keys: Vec<&str> = STAGES.iter().map(|stage| stage.key).collect();
+            format!("unknown stage “{key}”{}", did_you_mean(key, &keys))
+        })
+    }
+
+    /// Describes the stage.
+    pub fn view(&self) -> StageView {
+        let Stage { key, invariants, servers, has_clients, has_crashes, has_partitions } = *self;
+        let infos = invariants.iter().filter_map(|key| program::invariant(key));
+        let invariants =
+            infos.map(|info| InvariantView { key: info.key, name: info.name, words: info.words });
+        StageView { key, invariants: invariants.collect(), servers, has_clients, has_crashes, has_partitions }
+    }
+}

@@ -1,0 +1,131 @@
+//! Builds the spec that a built-in protocol writes by hand, from what a program declares.
+
+use crate::loaded::Description;
+use crate::names::intern;
+use protocol::{Family, KindInfo, PromiseInfo, ProtocolSpec, RoleInfo, RoleKind, TimerInfo};
+
+const fn role(name: &'static str, kind: RoleKind) -> RoleInfo {
+    RoleInfo { name, kind }
+}
+
+/// The roles that are recognised. The first stands for any other.
+pub(crate) const ROLES: &[RoleInfo] = &[
+    role("Server", RoleKind::Idle),
+    role("Follower", RoleKind::Idle),
+    role("Backup", RoleKind::Idle),
+    role("Acceptor", RoleKind::Idle),
+    role("Candidate", RoleKind::Seeking),
+    role("ViewChange", RoleKind::Seeking),
+    role("Proposer", RoleKind::Seeking),
+    role("Recovering", RoleKind::Syncing),
+    role("Leader", RoleKind::Leading),
+    role("Primary", RoleKind::Leading),
+];
+
+const fn info(key: &'static str, name: &'static str, words: &'static str) -> PromiseInfo {
+    PromiseInfo { key, name, words, source: "" }
+}
+
+const ELECTION_SAFETY: PromiseInfo =
+    info("election-safety", "Election Safety", "At most one server becomes the leader in each term.");
+
+/// The invariants that a program can fail on.
+const INVARIANTS: [PromiseInfo; 7] = [
+    info("no-errors", "No exceptions", "The program never throws an exception."),
+    ELECTION_SAFETY,
+    info(
+        "state-machine-safety",
+        "State Machine Safety",
+        "Servers never apply different commands at the same index.",
+    ),
+    info("validity", "Validity", "Servers only apply commands that clients sent."),
+    info(
+        "exactly-once",
+        "Exactly once",
+        "A command takes effect at most once, however often its client retries.",
+    ),
+    info(
+        "linearizability",
+        "Linearizability",
+        "Each operation appears to take effect at one instant between its request and its reply.",
+    ),
+    info("progress", "Progress", "Once the faults stop, a connected majority gets its work done in time."),
+];
+
+/// Raft's internal invariants. They are hints for a program that has Raft's variables.
+pub(crate) const RAFT_HINTS: &[PromiseInfo] = &[
+    ELECTION_SAFETY,
+    info("vote-once-a-term", "One vote per term", "A server votes for at most one candidate in each term."),
+    info(
+        "leader-completeness",
+        "Leader Completeness",
+        "A leader has every entry committed in earlier terms.",
+    ),
+    info("leader-append-only", "Leader Append-Only", "A leader never removes entries from its own log."),
+    info(
+        "log-matching",
+        "Log Matching",
+        "Logs that have the same term at an index are identical up to there.",
+    ),
+    info(
+        "commit-on-majority",
+        "Commit rule",
+        "A leader only commits an entry from its own term that a majority has stored.",
+    ),
+    info("quorum-durability", "Quorum durability", "A committed entry stays on a majority of the servers."),
+    info(
+        "commit-never-goes-back",
+        "Commits are final",
+        "A server never takes back an entry that it committed.",
+    ),
+];
+
+/// Returns the invariant with this key, if a program can fail on it.
+pub fn invariant(key: &str) -> Option<PromiseInfo> {
+    INVARIANTS.into_iter().find(|invariant| invariant.key == key)
+}
+
+/// The spec before any program has been loaded.
+pub(crate) const EMPTY: ProtocolSpec = ProtocolSpec {
+    key: ProtocolSpec::PROGRAM,
+    name: "Your protocol",
+    no_sync: "programs have no sync operation",
+    no_transfer: "programs have no leadership transfer",
+    no_snapshot: "programs don't take snapshots",
+    no_members: "a program's cluster has a fixed membership",
+    no_damage: "a program's disk is never damaged",
+    roles: ROLES,
+    ..ProtocolSpec::BLANK
+};
+
+/// Returns a program's spec, which is never freed. `term` is the program's word for a term.
+pub(crate) fn build(description: &Description<'_>, term: &'static str) -> &'static ProtocolSpec {
+    let invariants = description.invariants.iter().filter_map(|key| invariant(key));
+    Box::leak(Box::new(ProtocolSpec {
+        term,
+        kinds: Vec::leak(description.kinds.iter().map(|name| kind(name)).collect()),
+        timers: Vec::leak(description.timers.iter().map(|name| timer(name)).collect()),
+        promises: Vec::leak(invariants.collect()),
+        ..EMPTY
+    }))
+}
+
+/// Guesses a message's purpose from its name. This only affects how it is drawn.
+fn kind(name: &str) -> KindInfo {
+    let lower = name.to_ascii_lowercase();
+    let endings = ["reply", "response", "result", "ok", "ack", "granted", "promise", "accepted"];
+    let reply = lower == "vote" || endings.iter().any(|ending| lower.ends_with(ending));
+    let family = match (lower.contains("vote") || lower.contains("viewchange"), reply) {
+        (true, false) => Family::Solicit,
+        (true, true) => Family::Support,
+        (false, false) => Family::Propose,
+        (false, true) => Family::Acknowledge,
+    };
+    KindInfo { name: intern(name), family, reply }
+}
+
+fn timer(key: &str) -> TimerInfo {
+    let lower = key.to_ascii_lowercase();
+    let ring = ["elect", "view", "timeout"].iter().any(|word| lower.contains(word));
+    TimerInfo { key: intern(key), name: intern(&format!("{key} timer")), ring }
+}

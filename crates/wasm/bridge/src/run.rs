@@ -1,0 +1,227 @@
+//! Exports [`playground::Run`] as a class, for the two engines that simulate runs.
+
+/// Defines a `wasm_bindgen` class with the methods of a run under their JavaScript names, which
+/// `www/engine/types.d.ts` documents. `$protocols` is the registry to open runs with.
+///
+/// The calling module imports `wasm_bindgen`'s prelude, and this crate's `Fallible`, `fault` and `to_js`.
+#[macro_export]
+macro_rules! bind_run {
+    ($class:ident, $protocols:expr) => {
+        /// A run of one scenario.
+        #[wasm_bindgen]
+        pub struct $class {
+            run: Box<dyn playground::Run>,
+            open_at: Option<playground::OpenAt>,
+            differs: Option<String>,
+            sent: playground::LastSent,
+        }
+
+        impl $class {
+            fn playback(&self) -> &dyn playground::Run {
+                self.run.as_ref()
+            }
+        }
+
+        impl From<playground::Opened> for $class {
+            fn from(opened: playground::Opened) -> $class {
+                if let Some(differs) = &opened.differs {
+                    // A page that embeds the engine may never show this notice, so log it too.
+                    $crate::warn(differs);
+                }
+                let playground::Opened { run, open_at, differs, .. } = opened;
+                $class { run, open_at, differs, sent: playground::LastSent::default() }
+            }
+        }
+
+        #[wasm_bindgen]
+        impl $class {
+            #[wasm_bindgen(js_name = fromText)]
+            pub fn from_text(text: &str) -> Fallible<$class> {
+                $protocols.open_text(text).map($class::from).map_err(fault)
+            }
+
+            #[wasm_bindgen(js_name = fromLink)]
+            pub fn from_link(fragment: &str) -> Fallible<$class> {
+                $protocols.open_link(fragment).map($class::from).map_err(fault)
+            }
+
+            #[wasm_bindgen(js_name = repairLink)]
+            pub fn repair_link(link: &str) -> Fallible<String> {
+                let address = playground::Address::parse(link).map_err(|error| fault(error.to_string()))?;
+                Ok(address.to_string())
+            }
+
+            pub fn info(&self) -> Fallible<JsValue> {
+                to_js(&playground::info(self.run.as_ref(), self.open_at))
+            }
+
+            pub fn differs(&self) -> Option<String> {
+                self.differs.clone()
+            }
+
+            pub fn inside(&self, node: &str) -> Fallible<JsValue> {
+                to_js(&self.run.inside(node).map_err(fault)?)
+            }
+
+            pub fn clients(&self) -> Fallible<JsValue> {
+                to_js(&self.run.clients())
+            }
+
+            pub fn logs(&self, from: u32, count: u32) -> Fallible<JsValue> {
+                to_js(&self.run.logs(from.into(), count.into()))
+            }
+
+            pub fn ahead(&mut self, until: f64) -> f64 {
+                $crate::views::number(self.run.ahead($crate::views::micros(until)).0)
+            }
+
+            /// Continues past the line at which the scenario is waiting. The user's answer doesn't affect the run.
+            pub fn proceed(&mut self, _answer: Option<u32>) {
+                self.run.proceed();
+            }
+
+            pub fn leave(&mut self) {
+                self.run.leave();
+            }
+
+            #[wasm_bindgen(js_name = seekLine)]
+            pub fn seek_line(&mut self, line: u32) {
+                self.run.seek_line(line as usize);
+            }
+
+            #[wasm_bindgen(js_name = toStory)]
+            pub fn back_to_story(&mut self) {
+                self.run.back_to_story();
+            }
+
+            pub fn rules(&mut self) -> Fallible<JsValue> {
+                to_js(&self.run.rules())
+            }
+
+            pub fn options(&self) -> Fallible<JsValue> {
+                to_js(&playground::options(self.run.as_ref()))
+            }
+
+            pub fn declines(&self) -> Fallible<JsValue> {
+                to_js(&self.run.spec().declines)
+            }
+
+            #[wasm_bindgen(js_name = switchRule)]
+            pub fn switch_rule(&mut self, rule: &str, on: bool) -> Fallible<()> {
+                self.run.switch_rule(rule, on).map_err(fault)
+            }
+
+            #[wasm_bindgen(js_name = toFiring)]
+            pub fn to_firing(&mut self, rule: &str, forward: bool) -> bool {
+                self.run.to_firing(rule, forward)
+            }
+
+            pub fn feed(&mut self, until: u32, limit: u32) -> Fallible<JsValue> {
+                to_js(&self.run.feed(until, limit as usize))
+            }
+
+            pub fn causes(&mut self, id: u32) -> Fallible<JsValue> {
+                to_js(&self.run.causes(id as usize).map_err(fault)?)
+            }
+
+            #[wasm_bindgen(js_name = toKeyEvent)]
+            pub fn to_key_event(&mut self, forward: bool) -> bool {
+                self.run.to_key_event(forward)
+            }
+
+            pub fn links(&self) -> Fallible<JsValue> {
+                to_js(&self.run.links())
+            }
+
+            pub fn captions(&self, from: u32) -> Fallible<JsValue> {
+                to_js(&self.run.captions(from))
+            }
+
+            pub fn actions(&self, target: &str) -> Fallible<JsValue> {
+                to_js(&self.run.actions(target))
+            }
+
+            pub fn act(&mut self, line: &str) -> Fallible<()> {
+                self.run.act(line).map_err(fault)
+            }
+
+            pub fn submit(&mut self, client: &str, target: Option<String>, command: &str) -> Fallible<()> {
+                match target {
+                    Some(target) => self.act(&format!("submit {client} -> {target} {command}")),
+                    None => self.act(&format!("submit {client} {command}")),
+                }
+            }
+
+            pub fn partition(&mut self, groups: &js_sys::Array) -> Fallible<()> {
+                let groups: Vec<String> =
+                    groups.iter().map(|group| String::from(js_sys::Array::from(&group).join(" "))).collect();
+                self.act(&format!("partition {}", groups.join(" | ")))
+            }
+
+            pub fn deliver(&mut self, message: u32) -> Fallible<()> {
+                self.act(&self.run.message_line("deliver", message).map_err(fault)?)
+            }
+
+            pub fn drop(&mut self, message: u32) -> Fallible<()> {
+                self.act(&self.run.message_line("drop", message).map_err(fault)?)
+            }
+
+            pub fn duplicate(&mut self, message: u32) -> Fallible<()> {
+                self.act(&self.run.message_line("duplicate", message).map_err(fault)?)
+            }
+
+            pub fn delay(&mut self, message: u32, micros: u32) -> Fallible<()> {
+                let line = self.run.message_line("delay", message).map_err(fault)?;
+                self.act(&format!("{line} by {micros}us"))
+            }
+
+            pub fn branches(&self) -> Fallible<JsValue> {
+                to_js(&self.run.branches())
+            }
+
+            pub fn ways(&self) -> Fallible<JsValue> {
+                to_js(&self.run.ways())
+            }
+
+            pub fn difference(&self, other: &str) -> Fallible<JsValue> {
+                to_js(&self.run.difference(other).map_err(fault)?)
+            }
+
+            pub fn narrate(&mut self) {
+                self.run.narrate();
+            }
+
+            #[wasm_bindgen(js_name = switchBranch)]
+            pub fn switch_branch(&mut self, id: u32) -> Fallible<()> {
+                self.run.switch_branch(id as usize).map_err(fault)
+            }
+
+            pub fn text(&self) -> String {
+                self.run.text()
+            }
+
+            pub fn link(&mut self, at_cursor: bool) -> Fallible<String> {
+                self.run.link(at_cursor).map_err(fault)
+            }
+
+            pub fn shared(&self, title: &str, sentence: &str) -> Fallible<JsValue> {
+                to_js(&self.run.shared(title, sentence).map_err(fault)?)
+            }
+
+            #[wasm_bindgen(js_name = asTold)]
+            pub fn as_told(&self, line: u32, answer: u32) -> Fallible<String> {
+                self.run.as_told(line as usize, answer as usize).map_err(fault)
+            }
+
+            pub fn fingerprint(&self) -> String {
+                format!("{:016x}", self.run.fingerprint(self.run.position()))
+            }
+
+            pub fn lines(&mut self, from: u32, count: u32) -> Vec<String> {
+                self.run.lines(from, count)
+            }
+        }
+
+        $crate::bind_playback!($class);
+    };
+}
