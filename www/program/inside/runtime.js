@@ -1,0 +1,440 @@
+// Runs a program's events inside the sandbox. For each event, it restores the server's variables, calls the
+// handler, and passes the new state and the effects to the host.
+
+/** @import { Outline } from "../instrument.js" */
+/** @import { Limits } from "../limits.js" */
+/** @import { Input } from "../values.js" */
+/** @import { Boot, Variables } from "./boot.js" */
+/** @import { BuiltIns } from "./harden.js" */
+/** @import { Tracer } from "./tracer.js" */
+
+/**
+ * The instrumented program. `begin` refills its fuel, and `boot` runs its top level.
+ * @typedef {(hooks: ReturnType<Runtime["hooks"]>) => {
+ *   begin(isBooting: boolean): void,
+ *   boot(api: object, declare: (fixed: [string, () => unknown][]) => void): Variables,
+ * }} Loader
+ */
+
+/**
+ * A host function returns false if its argument has to be packed first.
+ * @typedef {object} Host
+ * @property {(message: unknown) => string | false | Problem} encodeMessage Returns the message's text.
+ * @property {(state: unknown[]) => number | false | Problem} saveState Takes the memory, the disk and the line
+ *   that just ran, and returns the length of the state's text.
+ */
+
+/** @typedef {{ line: number, message: string }} Problem */
+
+/** @typedef {Problem & { isFatal: boolean, isOutOfMemory?: boolean }} Failure */
+
+/**
+ * @typedef {object} Setup
+ * @property {Limits} limits
+ * @property {Outline} outline
+ * @property {string} tag
+ * @property {string} file The program's name in stack traces.
+ * @property {boolean} isTraced
+ */
+
+/**
+ * The other classes in this folder.
+ * @typedef {object} Parts
+ * @property {typeof Boot} Boot
+ * @property {typeof import("./effects.js").Effects} Effects
+ * @property {typeof import("./failures.js").Failures} Failures
+ * @property {typeof import("./packer.js").Packer} Packer
+ * @property {typeof import("./store.js").Store} Store
+ * @property {typeof Tracer} Tracer
+ */
+
+export class Runtime {
+  /**
+   * @param {Parts} parts
+   * @param {Setup} setup
+   * @param {Loader} loader
+   * @param {BuiltIns} builtIns
+   * @param {Host} host
+   */
+  constructor(parts, { limits, outline, tag, file, isTraced }, loader, builtIns, host) {
+    this.parts = parts;
+    this.limits = limits;
+    this.outline = outline;
+    this.isTraced = isTraced;
+    this.builtIns = builtIns;
+    this.host = host;
+    this.store = new parts.Store(limits);
+    this.effects = new parts.Effects(this, limits);
+    this.packer = new parts.Packer(this, tag);
+    this.failures = new parts.Failures(limits, file);
+    /** @type {Tracer | null} */
+    this.tracer = null;
+    /**
+     * The message kinds and timers that have a handler on any server.
+     * @type {{ on: string[], onTimer: string[] }}
+     */
+    this.names = { on: [], onTimer: [] };
+    /** @type {Map<string, Boot>} */
+    this.boots = new Map();
+    this.boot = new parts.Boot(this, "n1", 1);
+    /**
+     * The input of the start event that is running, whose disk `persistent` returns.
+     * @type {Input | null}
+     */
+    this.starting = null;
+    this.isCollecting = false;
+    this.isBooting = false;
+    /** Whether the state may contain values that have to be packed. */
+    this.needsPacking = false;
+    /**
+     * The arrays whose properties this event has assigned.
+     * @type {unknown[][]}
+     */
+    this.touched = [];
+    this.api = this.createApi();
+    this.program = loader(this.hooks());
+  }
+
+  /** Returns the functions that the instrumented program calls. */
+  hooks() {
+    const { isArray } = Array;
+    return {
+      stop: (/** @type {number} */ line) => this.failures.outOfFuel(line),
+      thrown: (/** @type {number} */ line, /** @type {unknown} */ value) => this.failures.thrown(line, value),
+      caught: (/** @type {unknown} */ error) => this.failures.caught(error),
+      /** @type {Boot["watch"]} */
+      watch: (name, line, get) => this.boot.watch(name, line, get),
+      keep: (/** @type {number} */ line, /** @type {unknown} */ value) => {
+        if (this.isBooting) this.boot.watch("class", line, () => value);
+        return value;
+      },
+      touch: (/** @type {unknown} */ object) => {
+        if (!isArray(object) || this.needsPacking || this.touched.includes(object)) return object;
+        // Packing finds the same problems, so use it instead of checking a long list.
+        this.needsPacking = this.touched.push(object) > 20;
+        return object;
+      },
+      at: (/** @type {number} */ line) => this.tracer?.moveTo(line),
+      enter: () => this.tracer?.line,
+    };
+  }
+
+  /** Returns the API functions, which all servers share. */
+  createApi() {
+    const { effects } = this;
+    const log = Object.freeze((/** @type {unknown[]} */ ...values) => void this.tracer?.log(values));
+    /** @type {Record<string, (a: any, b: any, c: any) => unknown>} */
+    const functions = {
+      persistent: (initial) => this.persistent(initial),
+      on: (kind, handler) => this.register("on", kind, handler),
+      onTimer: (name, handler) => this.register("onTimer", name, handler),
+      onRequest: (handler) => this.register("onRequest", "", handler),
+      send: (to, kind, message) => {
+        effects.checkServer(to);
+        effects.send([to], kind, message);
+      },
+      broadcast: (kind, message) => effects.send(this.boot.others, kind, message),
+      setTimer: (name, min, max) => effects.setTimer(name, min, max),
+      cancelTimer: (name) => effects.cancelTimer(name),
+      apply: (index, command) => effects.apply(index, command),
+      read: (command) => effects.read(command),
+      reply: (command, result) => effects.reply(command, result),
+      redirect: (command, server) => effects.redirect(command, server),
+    };
+    Object.values(functions).forEach(Object.freeze);
+    const assert = Object.freeze((/** @type {unknown} */ holds, /** @type {unknown[]} */ ...values) =>
+      holds ? undefined : log("Assertion failed", ...values),
+    );
+    const levels = ["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map((name) => [name, log]);
+    return { ...functions, console: Object.freeze({ ...Object.fromEntries(levels), assert }) };
+  }
+
+  /** @param {unknown} initial */
+  persistent(initial) {
+    if (!this.isBooting || this.boot.disk) {
+      throw new Error("Call persistent({ … }) once, at the top level, with everything that must survive a crash.");
+    }
+    if (typeof initial !== "object" || initial === null) {
+      throw new Error("persistent needs an object, as in `const disk = persistent({ term: 0 })`.");
+    }
+    if (this.starting?.slots) this.packer.unpack(this.starting.slots, new Map());
+    this.boot.disk = this.starting?.disk ?? initial;
+    return this.boot.disk;
+  }
+
+  /**
+   * @param {"on" | "onTimer" | "onRequest"} registrar
+   * @param {any} name
+   * @param {unknown} handler
+   */
+  register(registrar, name, handler) {
+    if (!this.isBooting) throw new Error(`Call ${registrar}(…) at the top level, not inside a handler.`);
+    if (typeof handler !== "function") {
+      throw new Error(`${registrar}(…) needs a handler function, but got ${this.effects.show(handler)}.`);
+    }
+    const index = registrar === "onRequest" ? 0 : this.indexOf(registrar, name);
+    const handlers = this.boot.handlers[registrar];
+    if (handlers[index]) this.tracer?.warn(this.tracer.line, "This handler replaces an earlier one.");
+    handlers[index] = handler;
+  }
+
+  /**
+   * Returns the index of a message kind or a timer, adding it if it is new. Scenarios refer to these names, so
+   * they must be words in the scenario language, which ignores the case of message kinds.
+   * @param {"on" | "onTimer"} registrar
+   * @param {any} name
+   */
+  indexOf(registrar, name) {
+    const names = this.names[registrar];
+    if (names.includes(name)) return names.indexOf(name);
+    const { nameLength } = this.limits;
+    const refuse = (/** @type {string} */ reason) =>
+      this.failures.stop(new Error(`Can't use the name ${this.effects.show(name)}: ${reason}.`));
+    if (typeof name !== "string" || name.length > nameLength || !/^[A-Za-z](-?\w)*$/.test(name)) {
+      refuse(`it must start with a letter, and have at most ${nameLength} letters, digits, \`_\` and \`-\``);
+    }
+    if (!this.isCollecting) refuse("a server must register the same handlers every time it starts");
+    if (registrar === "on") {
+      if (/^(Client(Request|Reply)|[nc]\d+|leader|follower|last-crashed|for)$/i.test(name)) {
+        if (/^Client/i.test(name)) refuse("it's reserved. Use onRequest and reply to talk to clients");
+        if (name === name.toLowerCase()) refuse("it has another meaning in scenarios");
+      }
+      const twin = names.find((other) => other.toLowerCase() === name.toLowerCase());
+      if (twin) refuse(`it only differs from "${twin}" in case`);
+    }
+    if (names.length === this.limits.names) {
+      refuse(`a program can have at most ${this.limits.names} ${registrar === "on" ? "message kinds" : "timers"}`);
+    }
+    return names.push(name) - 1;
+  }
+
+  /**
+   * Runs the top level, which makes `this.boot` a new boot.
+   * @param {string} me
+   * @param {number} size
+   * @param {Input | null} starting
+   */
+  runTop(me, size, starting) {
+    const boot = new this.parts.Boot(this, me, size);
+    const { servers, others } = boot;
+    this.boot = boot;
+    this.starting = starting;
+    this.packer.waiting = [];
+    this.begin(true, {}, 0);
+    boot.variables = this.program.boot({ ...this.api, me, servers, others, majority: (size >> 1) + 1 }, (fixed) => {
+      boot.fixed = new Map(fixed);
+    });
+    this.isBooting = false;
+    for (const [instance, name] of this.packer.waiting.splice(0)) this.packer.instantiate(instance, name);
+    this.failures.check();
+  }
+
+  /**
+   * @param {boolean} isBooting
+   * @param {Record<string, string>} values
+   * @param {number} applied
+   */
+  begin(isBooting, values, applied) {
+    this.isBooting = isBooting;
+    this.store.values = values;
+    this.store.applied = applied;
+    this.needsPacking = this.outline.hasPrototypes;
+    this.touched = [];
+    this.failures.last = null;
+    this.effects.clear();
+    this.program.begin(isBooting);
+  }
+
+  /**
+   * Collects the names of the handlers on every server of every cluster size. A program may refuse some sizes
+   * by throwing, so this also returns the first size that works, or else the first failure.
+   */
+  collect() {
+    let [size, failure] = [0, /** @type {Failure | null} */ (null)];
+    this.isCollecting = true;
+    for (let turn = 0; turn < this.limits.servers; turn++) {
+      const count = ((turn + 2) % this.limits.servers) + 1;
+      try {
+        for (let server = 1; server <= count; server++) this.runTop(`n${server}`, count, null);
+        size ||= count;
+      } catch (error) {
+        const described = this.failures.describe(error);
+        if (described.isFatal) return { size: 0, failure: described };
+        failure ??= described;
+      }
+    }
+    this.isCollecting = false;
+    return { size, failure: size ? null : failure, names: this.names };
+  }
+
+  /**
+   * The sandbox's entry point. Returns the effects of an event, or its failure. A traced runtime returns the
+   * trace instead.
+   * @param {Input | "collect" | { names: Runtime["names"] }} input
+   */
+  handle(input) {
+    if (input === "collect") return this.collect();
+    if ("names" in input) {
+      this.names = input.names;
+      return null;
+    }
+    const key = `${input.me}/${input.size}`;
+    const tracer = this.isTraced ? new this.parts.Tracer(this) : null;
+    let result;
+    try {
+      this.tracer = null;
+      if (input.event[0] === "start") this.start(input, key, tracer);
+      else this.dispatch(input, key, tracer);
+      this.failures.check();
+      this.boot.checkCaptured();
+      this.saveState(tracer?.line ?? 0);
+      result = this.effects.text;
+    } catch (error) {
+      // The event may have changed a captured variable.
+      this.boots.delete(key);
+      result = this.failures.describe(error);
+    }
+    return tracer ? tracer.finish() : result;
+  }
+
+  /**
+   * Makes `this.boot` the boot that handles a server's events. It ran on an empty disk, and without effects.
+   * @param {Input} input
+   * @param {string} key
+   */
+  reuseBoot({ me, size }, key) {
+    const cached = this.boots.get(key);
+    if (cached && (cached.anchors.size === 0 || cached.clearAnchors())) {
+      this.boot = cached;
+      return;
+    }
+    this.runTop(me, size, null);
+    this.boot.seal();
+    this.boot.clearAnchors();
+    this.boots.set(key, this.boot);
+  }
+
+  /**
+   * @param {Input} input
+   * @param {string} key
+   * @param {Tracer | null} tracer
+   */
+  start(input, key, tracer) {
+    if (tracer && input.disk) this.reuseBoot(input, key);
+    const usual = tracer && input.disk ? this.boot.captured : [];
+    this.tracer = tracer;
+    this.runTop(input.me, input.size, input);
+    this.boot.seal();
+    this.needsPacking = true;
+    for (const { id, name, line, value } of this.boot.captured) {
+      if (Object(value) === value || usual.every((other) => other.id !== id || other.value === value)) continue;
+      tracer?.warn(line, `\`${name}\` depends on the disk, so handlers only see its value if it's at the top level.`);
+    }
+  }
+
+  /**
+   * @param {Input} input
+   * @param {string} key
+   * @param {Tracer | null} tracer
+   */
+  dispatch(input, key, tracer) {
+    this.reuseBoot(input, key);
+    const { boot } = this;
+    if (input.slots) {
+      const saved = Object.entries(input.memory.$anchors ?? {}).filter(([id]) => boot.anchors.has(id));
+      this.packer.unpack(input.slots, new Map(saved.map(([id, packed]) => [packed, boot.anchors.get(id)])));
+    }
+    const { memory, disk, event } = input;
+    boot.disk = disk;
+    boot.variables.load(memory, disk);
+    this.begin(false, memory.$store, memory.$applied);
+    if (input.slots?.length) this.needsPacking = true;
+    this.tracer = tracer;
+    const type = event[0];
+    const { on, onTimer, onRequest } = boot.handlers;
+    const handler = type === "message" ? on[event[1]] : type === "timer" ? onTimer[event[1]] : onRequest[0];
+    if (!handler) tracer?.warn(0, `${input.me} ignores this ${type}, because it has no handler for it.`);
+    else if (type === "message") handler(event[3], event[2]);
+    else if (type === "timer") handler();
+    else handler(event[1]);
+  }
+
+  /**
+   * Returns the keys of an array, a Set or a Map that aren't array indexes.
+   * @param {object} collection
+   */
+  namedKeys(collection) {
+    const keys = Object.keys(collection);
+    if (!Array.isArray(collection)) return keys;
+    // Indexes come first.
+    let first = keys.length;
+    while (first > 0 && String(Number(keys[first - 1]) >>> 0) !== keys[first - 1]) first--;
+    return keys.slice(first);
+  }
+
+  /** Whether the host would lose information, or take too long, if values weren't packed first. */
+  mustPack() {
+    for (let i = 0; i < this.touched.length && !this.needsPacking; i++) {
+      const array = this.touched[i];
+      this.needsPacking = array.length > this.limits.text || this.namedKeys(array).length > 0;
+    }
+    return this.needsPacking;
+  }
+
+  /** @param {unknown} message */
+  encodeMessage(message) {
+    const text =
+      (!this.mustPack() && this.host.encodeMessage(message)) ||
+      this.host.encodeMessage(this.packer.packValue("message", message));
+    if (typeof text === "string") return text;
+    throw new Error(text ? text.message : "The message is too large.");
+  }
+
+  /**
+   * Passes the state to the host, and returns its length.
+   * @param {number} line The line that just ran.
+   */
+  saveState(line) {
+    const { variables, disk, anchors } = this.boot;
+    const memory = variables.save(this.store.values, this.store.applied);
+    if (anchors.size > 0) memory.$anchors = Object.fromEntries(anchors);
+    const result =
+      (!this.mustPack() && this.host.saveState([memory, disk, line])) ||
+      this.host.saveState([...this.packer.packState(memory, disk), line]);
+    if (typeof result === "number") return result;
+    throw result ? this.errorAt(result.line, result.message) : new Error("The server's state is too large.");
+  }
+
+  /**
+   * Returns the name of the top-level class with this prototype, if there is one.
+   * @param {object} prototype
+   */
+  className(prototype) {
+    if (!this.isBooting) return this.boot.classNames.get(prototype);
+    for (const [name, get] of this.boot.fixed) {
+      try {
+        if (get()?.prototype === prototype) return name;
+      } catch {
+        // The declaration hasn't run yet.
+      }
+    }
+    return undefined;
+  }
+
+  /**
+   * Returns the line that declares a top-level variable, or 0.
+   * @param {string} name
+   */
+  lineOf(name) {
+    return Object.hasOwn(this.outline.lines, name) ? this.outline.lines[name] : 0;
+  }
+
+  /**
+   * Returns an error to throw. It points at `line` unless the program is running, which gives a better line.
+   * @param {number} line
+   * @param {string} message
+   */
+  errorAt(line, message) {
+    return this.failures.thrown(line, new Error(message));
+  }
+}

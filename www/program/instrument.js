@@ -1,0 +1,234 @@
+// Turns a checked program into the code that the interpreter runs. The code gives the runtime access to the
+// top-level variables, and calls hooks whose names start with `$$` (see `hooks` in inside/runtime.js). Every
+// line keeps its number, so stack traces refer to the user's source.
+
+import { API } from "./api.js";
+import { LIMITS } from "./limits.js";
+import { assignedBy, isFunction, lineOf } from "./syntax.js";
+
+/** @import { AnyNode } from "acorn" */
+/** @import { Syntax, Variable } from "./syntax.js" */
+
+/**
+ * What the runtime needs to know about a program's source.
+ * @typedef {object} Outline
+ * @property {Record<string, number>} lines The line that declares each top-level variable.
+ * @property {string} diskName The variable that holds the disk.
+ * @property {boolean} hasPrototypes Whether the program may create objects other than plain ones and arrays.
+ */
+
+const HOOKS = ["stop", "watch", "keep", "touch", "thrown", "caught", "at", "enter"];
+
+/**
+ * How far each construct may overdraw the fuel. An endless `while` loop usually contains shorter loops and
+ * calls, and the error should point at the `while`.
+ * @type {Record<string, number>}
+ */
+const LOOP_OVERDRAFT = {
+  WhileStatement: 0,
+  DoWhileStatement: 0,
+  ForStatement: 1_000,
+  ForInStatement: 2_000,
+  ForOfStatement: 2_000,
+};
+const CALL_OVERDRAFT = 3_000;
+
+/** Text to insert into a source. Inner ranges must be wrapped before outer ones. */
+class Insertions {
+  /** @type {Map<number, string>} */
+  #opening = new Map();
+  /** @type {Map<number, string>} */
+  #closing = new Map();
+
+  /**
+   * @param {{ start: number, end: number }} range
+   * @param {string} before
+   * @param {string} [after]
+   */
+  wrap({ start, end }, before, after = "") {
+    // The space separates the text from a keyword, as in `throw"x"`.
+    this.#opening.set(start, ` ${before}${this.#opening.get(start) ?? ""}${start === end ? after : ""}`);
+    if (start < end) this.#closing.set(end, (this.#closing.get(end) ?? "") + after);
+  }
+
+  /** @param {string} source */
+  applyTo(source) {
+    const positions = [...new Set([...this.#opening.keys(), ...this.#closing.keys()])].sort((a, b) => a - b);
+    const pieces = positions.map(
+      (at, i) => source.slice(positions[i - 1] ?? 0, at) + (this.#closing.get(at) ?? "") + (this.#opening.get(at) ?? ""),
+    );
+    return pieces.join("") + source.slice(positions.at(-1) ?? 0);
+  }
+}
+
+/**
+ * Returns a JavaScript expression whose value is a `Loader` (see inside/runtime.js).
+ * @param {Syntax} syntax
+ * @param {boolean} isTraced Whether every statement reports its line.
+ */
+export function instrument(syntax, isTraced) {
+  const insertions = new Insertions();
+  const captures = syntax.captures();
+  const assigned = new Set(syntax.nodes.flatMap(assignedBy));
+  for (const node of syntax.nodes) {
+    if (node.type === "MemberExpression" && assigned.has(node) && node.object.type !== "Super") {
+      insertions.wrap(node.object, "$$touch(", ")");
+    }
+    guard(node, syntax, insertions);
+    if (isTraced) trace(node, syntax, insertions);
+    watch(node, syntax, captures, insertions);
+  }
+  const names = (/** @type {Variable[]} */ variables) => variables.map(({ name }) => name);
+  const disks = syntax.globals.filter(({ value }) => syntax.isDisk(value));
+  const fixed = syntax.globals.filter((variable) => isFixed(variable, syntax));
+  const state = names(syntax.globals.filter((variable) => !disks.includes(variable) && !fixed.includes(variable)));
+  const assignments = [
+    ...state.map((name) => `${name}=$$memory.${name}`),
+    ...names(disks).map((name) => `${name}=$$disk`),
+  ];
+  // Only arrow functions surround the program, so it can't reach them through `this` or `arguments`.
+  return [
+    `($$hooks)=>{"use strict";const{${HOOKS.map((name) => `${name}:$$${name}`)}}=$$hooks;`,
+    "let $$fuel=0,$$isBooting=false;",
+    `return{begin:(isBooting)=>{$$fuel=${LIMITS.fuel};$$isBooting=isBooting},`,
+    `boot:($$api,$$declare)=>{const{${API.map(({ name }) => name.split(".")[0])}}=$$api;return(()=>{`,
+    `$$declare([${names(fixed).map((name) => `["${name}",()=>${name}]`)}]);`,
+    insertions.applyTo(withoutConstants(syntax)),
+    `\n;return{save:($$store,$$applied)=>({${[...state, "$store:$$store", "$applied:$$applied"]}}),`,
+    `load:($$memory,$$disk)=>{${assignments.join(";")}}}})()}}}`,
+  ].join("");
+}
+
+/**
+ * @param {Syntax} syntax
+ * @returns {Outline}
+ */
+export function outline(syntax) {
+  const disk = syntax.nodes.find((node) => syntax.isDisk(node));
+  const diskName = syntax.globals.find(({ value }) => value === disk)?.name ?? "disk";
+  const lines = Object.fromEntries(syntax.globals.map(({ name, id }) => [name, lineOf(id)]));
+  if (disk) lines[diskName] = lineOf(disk);
+  // The binary format rejects a Set or a Map, but it would silently drop an object's prototype.
+  const hasPrototypes = syntax.nodes.some((node) => {
+    if (node.type === "NewExpression") return node.callee.type !== "Identifier" || !!syntax.resolve(node.callee);
+    if (node.type === "Property") return syntax.source.slice(node.key.start, node.key.end).includes("__proto__");
+    const property = node.type === "MemberExpression" && "name" in node.property ? node.property.name : "";
+    return property === "create" || property === "groupBy";
+  });
+  return { lines, diskName, hasPrototypes };
+}
+
+/**
+ * Whether a top-level variable is the same after every boot and never changes, so that it needn't be saved.
+ * Constants with lower-case names are saved anyway, because the picture may read them.
+ * @param {Variable} variable
+ * @param {Syntax} syntax
+ */
+function isFixed({ name, kind, value, writes }, syntax) {
+  if (!value || writes.length > 0) return false;
+  if (isFunction(value) || value.type.startsWith("Class")) return true;
+  if (kind !== "const") return false;
+  if (value.type === "MemberExpression") return syntax.isBuiltIn(value.object, "console");
+  return value.type === "Literal" && !("regex" in value) && name === name.toUpperCase();
+}
+
+/**
+ * Returns the source with `let` for every top-level `const`, so that the runtime can restore the variables.
+ * @param {Syntax} syntax
+ */
+function withoutConstants({ source, root }) {
+  let text = source;
+  for (const node of root.body) {
+    if (node.type !== "VariableDeclaration" || node.kind !== "const") continue;
+    text = `${text.slice(0, node.start)}let  ${text.slice(node.start + "const".length)}`;
+  }
+  return text;
+}
+
+/**
+ * Returns the range between a block's braces.
+ * @param {AnyNode} block
+ */
+const inside = (block) => ({ start: block.start + 1, end: block.end - 1 });
+
+/**
+ * Makes loops and calls use fuel, and reports exceptions.
+ * @param {AnyNode} node
+ * @param {Syntax} syntax
+ * @param {Insertions} insertions
+ */
+function guard(node, syntax, insertions) {
+  const burn = (/** @type {number} */ overdraft) => `--$$fuel<${-overdraft}&&$$stop(${lineOf(node)})`;
+  if (isFunction(node)) {
+    if (node.expression) insertions.wrap(node.body, `(${burn(CALL_OVERDRAFT)},`, ")");
+    else insertions.wrap(inside(node.body), `${burn(CALL_OVERDRAFT)};`);
+  } else if (node.type in LOOP_OVERDRAFT && "body" in node) {
+    insertions.wrap(/** @type {AnyNode} */ (node.body), `{${burn(LOOP_OVERDRAFT[node.type])};`, "}");
+  } else if (node.type === "ThrowStatement") {
+    insertions.wrap(node.argument, `$$thrown(${lineOf(node)},(`, "))");
+  } else if (node.type === "TryStatement") {
+    insertions.wrap(node.block, "{try", "catch($$error){throw $$caught($$error)}}");
+  } else if (node.type === "UnaryExpression" && syntax.source.startsWith("<!--", node.start - 1)) {
+    // QuickJS would read this as the start of an HTML comment.
+    insertions.wrap(node, "");
+  }
+}
+
+/**
+ * Reports each statement's line, and the return to the caller's line after a call.
+ * @param {AnyNode} node
+ * @param {Syntax} syntax
+ * @param {Insertions} insertions
+ */
+function trace(node, syntax, insertions) {
+  if (isFunction(node)) {
+    const [enter, leave] = ["const $$caller=$$enter();try{", "}finally{$$at($$caller)}"];
+    if (node.expression) insertions.wrap(node.body, `{${enter}$$at(${lineOf(node.body)});return`, `${leave}}`);
+    else insertions.wrap(inside(node.body), enter, leave);
+    return;
+  }
+  const parent = syntax.parents.get(node);
+  const isStatement = /^(?!Block|Empty)\w+Statement$|^VariableDeclaration$/.test(node.type);
+  if (!isStatement || !parent || parent.type === "LabeledStatement") return;
+  if (parent.type.startsWith("For") && "body" in parent && parent.body !== node) return;
+  const isInList = /^(Program|BlockStatement|StaticBlock|SwitchCase)$/.test(parent.type);
+  const report = `$$at(${lineOf(node)});`;
+  insertions.wrap(node, isInList ? report : `{${report}`, isInList ? "" : "}");
+}
+
+/**
+ * Reports the local variables that closures capture while the top level runs, because they outlive the event.
+ * @param {AnyNode} node
+ * @param {Syntax} syntax
+ * @param {Map<AnyNode, Map<string, number>>} captures
+ * @param {Insertions} insertions
+ */
+function watch(node, syntax, captures, insertions) {
+  const parent = syntax.parents.get(node);
+  const isMethod = parent?.type === "MethodDefinition" || (parent?.type === "Property" && parent.method);
+  if (isMethod && parent.value === node) return;
+  // A method or a hoisted function can't be wrapped, so its object or block reports for it.
+  /** @type {AnyNode[]} */
+  let closures = node.type === "FunctionDeclaration" ? [] : [node];
+  if (node.type === "ObjectExpression") {
+    closures = node.properties.flatMap((part) => (part.type === "Property" && part.method ? [part.value] : []));
+  } else if (node.type === "BlockStatement" || node.type === "StaticBlock") {
+    closures = node.body.filter(({ type }) => type === "FunctionDeclaration");
+  }
+  const captured = new Map(closures.flatMap((closure) => [...(captures.get(closure) ?? [])]));
+  if (node.type === "ClassDeclaration" && node.id && parent !== syntax.root) {
+    captured.set(node.id.name, lineOf(node));
+  }
+  // Methods can reach their class through `super`, even if nothing else refers to it.
+  if (node.type === "ClassExpression") insertions.wrap(node, `($$keep(${lineOf(node)},`, "))");
+  if (captured.size === 0) return;
+  const calls = [...captured].map(([name, line]) => `$$watch("${name}",${line},()=>${name})`);
+  const report = `$$isBooting&&(${calls})`;
+  if (node.type.endsWith("Expression")) {
+    insertions.wrap(node, `(${report},`, ")");
+  } else if (node.type === "ClassDeclaration") {
+    insertions.wrap(node, `;${report};`);
+  } else if ("body" in node && Array.isArray(node.body)) {
+    insertions.wrap(node.body[0], `${report};`);
+  }
+}

@@ -1,0 +1,234 @@
+// Runs a user's program as a pure function from a server's state and one event to its next state and effects.
+// The engine caches and replays these steps, so a response must only ever depend on its request.
+//
+// compile.js checks the source and instrument.js prepares it. The code in inside/ then runs it in the sandbox of
+// quickjs.js, and values.js converts its state to and from text.
+
+import { UNSUPPORTED } from "./binary.js";
+import { compile } from "./compile.js";
+import { Boot } from "./inside/boot.js";
+import { Effects } from "./inside/effects.js";
+import { Failures } from "./inside/failures.js";
+import { Packer } from "./inside/packer.js";
+import { Runtime } from "./inside/runtime.js";
+import { Store } from "./inside/store.js";
+import { Tracer } from "./inside/tracer.js";
+import { instrument, outline } from "./instrument.js";
+import { LIMITS } from "./limits.js";
+import { ProgramError } from "./mistake.js";
+import { writeNotes } from "./notes.js";
+import { Abort, openSandbox, PROGRAM_FILE } from "./quickjs.js";
+import { decodeRequest, encodeMessage, encodeState, TAG, TOO_LARGE, ValueError } from "./values.js";
+
+export { setQuickJSWasm } from "./quickjs.js";
+
+/** @import { Failure, Setup } from "./inside/runtime.js" */
+/** @import { Snapshot } from "./notes.js" */
+/** @import { Entry, Realm } from "./quickjs.js" */
+/** @import { Syntax } from "./syntax.js" */
+/** @import { Interpreter } from "./types" */
+
+const ABORTS = {
+  time: "This event takes too long. Is there an endless loop or a very slow regular expression?",
+  memory: `This event needs more than ${LIMITS.memoryMb} MB of memory. Does something grow without limit?`,
+  stack: "The program or its data is nested too deeply.",
+  syntax: "The interpreter doesn't support this syntax.",
+};
+
+/**
+ * Loads a program. Rejects with a `ProgramError` if it has a mistake or can't start.
+ * @param {string} source
+ * @param {Realm} [realm] Runs the program instead of the sandbox, for tools that trust it.
+ * @returns {Promise<Interpreter>}
+ */
+export async function openInterpreter(source, realm) {
+  const syntax = compile(source);
+  const program = new LoadedProgram(syntax, realm ?? (await openSandbox()));
+  try {
+    const { on: kinds, onTimer: timers } = program.load();
+    return {
+      kinds,
+      timers,
+      step: (request) => program.step(request),
+      explain: (request) => program.explain(request),
+      close: () => program.close(),
+    };
+  } catch (error) {
+    program.close();
+    throw error;
+  }
+}
+
+/**
+ * Returns the code that creates the runtime inside the sandbox.
+ * @param {Setup} setup
+ */
+function runtimeCode(setup) {
+  const parts = Object.entries({ Boot, Effects, Failures, Packer, Store, Tracer });
+  return `(loader, builtIns, encodeMessage, saveState) => {
+    const parts = { ${parts.map(([name, part]) => `${name}: ${part}`)} };
+    const host = { encodeMessage, saveState };
+    const runtime = new (${Runtime})(parts, JSON.parse(${JSON.stringify(JSON.stringify(setup))}), loader, builtIns, host);
+    return (input) => runtime.handle(input);
+  }`;
+}
+
+class LoadedProgram {
+  /** @type {Runtime["names"]} */
+  #names = { on: [], onTimer: [] };
+  /**
+   * The ordinary and the traced copy of the program, once they are needed.
+   * @type {Map<boolean, Entry>}
+   */
+  #entries = new Map();
+  /**
+   * The states that the current event has reported. The last one is its result.
+   * @type {Snapshot[]}
+   */
+  #snapshots = [];
+  #isClosed = false;
+
+  /**
+   * @param {Syntax} syntax
+   * @param {Realm} realm
+   */
+  constructor(syntax, realm) {
+    this.syntax = syntax;
+    this.outline = outline(syntax);
+    this.realm = realm;
+  }
+
+  /** Finds the program's message kinds and timers, and checks that a server can start. */
+  load() {
+    const collected = this.#run(false, "collect");
+    let failure = "size" in collected ? collected.failure : collected;
+    if (!failure) {
+      this.#names = collected.names;
+      const started = this.#handle(`["n1",${collected.size}]\n\n\n["start"]`);
+      if (typeof started === "string") return this.#names;
+      failure = started;
+    }
+    throw new ProgramError(failure.isOutOfMemory ? ABORTS.memory : failure.message, failure.line);
+  }
+
+  /** @param {string} request */
+  step(request) {
+    const result = this.#handle(request);
+    if (typeof result === "string") return result;
+    const [, memory, disk] = request.split("\n");
+    const { line, message, isFatal } = result;
+    return `${memory}\n${disk}\nerror ${JSON.stringify({ line, message, isFatal })}`;
+  }
+
+  /** @param {string} request */
+  explain(request) {
+    const result = this.#handle(request);
+    const error = typeof result === "string" ? null : { line: result.line, column: 0, message: result.message };
+    this.#snapshots = [];
+    const traced = isDead(request) ? {} : this.#run(true, decodeRequest(request));
+    const snapshots = this.#snapshots;
+    if (typeof result !== "string" && result.isFatal) this.#reset();
+    const program = { kinds: this.#names.on, timers: this.#names.onTimer, diskName: this.outline.diskName };
+    return writeNotes(request, program, { lines: [], output: [], warnings: [], ...traced, snapshots, error });
+  }
+
+  close() {
+    if (!this.#isClosed) this.realm.close();
+    this.#isClosed = true;
+  }
+
+  /**
+   * Returns the response to a request, or the failure.
+   * @param {string} request
+   * @returns {string | Failure}
+   */
+  #handle(request) {
+    if (isDead(request)) return `\n${request.split("\n")[2]}`;
+    let result = this.#run(false, decodeRequest(request));
+    // Earlier events may have left garbage behind, so only a failure in a fresh sandbox counts.
+    if (result.isOutOfMemory) result = this.#run(false, decodeRequest(request));
+    if (typeof result === "string") return this.#snapshots[this.#snapshots.length - 1].state + result;
+    const message = result.isOutOfMemory ? ABORTS.memory : result.message;
+    // The engine's JSON parser rejects half of a surrogate pair.
+    return { ...result, message: message.replace(/\p{Surrogate}/gu, "\uFFFD") };
+  }
+
+  /**
+   * Calls the runtime. If that exhausts the sandbox, this resets it and returns a `Failure`.
+   * @param {boolean} isTraced
+   * @param {any} input
+   */
+  #run(isTraced, input) {
+    if (this.#isClosed) throw new Error("the interpreter is closed");
+    this.#snapshots = [];
+    try {
+      const result = (this.#entries.get(isTraced) ?? this.#link(isTraced))(input, !input.slots);
+      if (result.isOutOfMemory) this.#reset();
+      return result;
+    } catch (error) {
+      if (!(error instanceof Abort)) throw error;
+      this.#reset();
+      const line = Number(error.message.split(`${PROGRAM_FILE}:`)[1]?.match(/^\d+/)?.[0] ?? 0);
+      return { line, message: ABORTS[error.reason], isFatal: true, isOutOfMemory: error.reason === "memory" };
+    }
+  }
+
+  /** @param {boolean} isTraced */
+  #link(isTraced) {
+    const setup = { limits: LIMITS, outline: this.outline, tag: TAG, file: PROGRAM_FILE, isTraced };
+    const entry = this.realm.link(runtimeCode(setup), instrument(this.syntax, isTraced), [
+      (message, isPlain) => this.#encodeMessage(message, isPlain),
+      (state, isPlain) => this.#saveState(state, isPlain),
+    ]);
+    entry({ names: this.#names }, true);
+    this.#entries.set(isTraced, entry);
+    return entry;
+  }
+
+  #reset() {
+    this.realm.reset();
+    this.#entries.clear();
+  }
+
+  /**
+   * @param {unknown} message
+   * @param {boolean} isPlain
+   */
+  #encodeMessage(message, isPlain) {
+    try {
+      return message !== UNSUPPORTED && encodeMessage(message, isPlain);
+    } catch (error) {
+      if (!(error instanceof ValueError)) throw error;
+      return { line: 0, message: `The message ${error.message}.` };
+    }
+  }
+
+  /**
+   * @param {[Record<string, unknown>, object | null, number] | typeof UNSUPPORTED} value
+   * @param {boolean} isPlain
+   */
+  #saveState(value, isPlain) {
+    if (value === UNSUPPORTED) return false;
+    try {
+      const state = encodeState(value[0], value[1], isPlain);
+      if (state !== this.#snapshots.at(-1)?.state) this.#snapshots.push({ line: value[2], state });
+      return state.length;
+    } catch (error) {
+      if (!(error instanceof ValueError)) throw error;
+      const name = error.path[0] === "disk" ? this.outline.diskName : String(error.path[1] ?? "");
+      const line = Object.hasOwn(this.outline.lines, name) ? this.outline.lines[name] : 0;
+      const suspect = line > 0 ? ` Does \`${name}\` grow without limit?` : "";
+      const isLarge = error.message === TOO_LARGE;
+      const message = isLarge ? `The server's state ${TOO_LARGE}.${suspect}` : `\`${name}\` ${error.message}.`;
+      return { line, message };
+    }
+  }
+}
+
+/**
+ * Whether a request is for a server that failed to start. Such a server ignores events until it restarts.
+ * @param {string} request
+ */
+function isDead(request) {
+  return request[request.indexOf("\n") + 1] === "\n" && !request.endsWith('\n["start"]');
+}

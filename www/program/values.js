@@ -1,0 +1,216 @@
+// Converts a server's state and messages to and from the JSON in requests and responses. The text ends up in
+// the fingerprints of published links, so its form must not change.
+//
+// Plain data is written as `JSON.stringify` writes it. Anything else becomes an object with a `$type`:
+//
+//   {"$type":"undefined"}, and likewise "Infinity", "-Infinity", "NaN" and an array's "hole"
+//   {"$type":"Set","items":[1]}           {"$type":"Map","items":[["a",1]]}
+//   {"$type":"class Entry","term":1}      {"$type":"Array","items":[],"fields":{"n2":1}}
+//
+// inside/packer.js has the full list. A program's own `$type` key gains another `$`. An object that occurs
+// twice is written twice, so that the engine can read the state as a tree, and the memory's `$shared` lists the
+// pairs of paths that lead to the same object.
+
+import { LIMITS } from "./limits.js";
+
+/** The key that stands for `$type` in objects on their way into and out of the sandbox. */
+export const TAG = "\0$type";
+
+/** @type {Record<string, unknown>} */
+const PRIMITIVES = { __proto__: null, undefined, Infinity, "-Infinity": -Infinity, NaN };
+
+/** @typedef {(string | number)[]} Path */
+
+/** A value that can't be written. The message continues a sentence about the value. */
+export class ValueError extends Error {
+  /**
+   * @param {string} message
+   * @param {Path} path
+   */
+  constructor(message, path) {
+    super(message);
+    this.path = path;
+  }
+}
+
+export const TOO_LARGE = `is larger than ${LIMITS.text.toLocaleString("en")} characters of JSON`;
+
+/** Writes values, and records which objects they share. */
+class Encoder {
+  constructor() {
+    /** @type {Map<object, Path>} */
+    this.seen = new Map();
+    /** @type {object[]} */
+    this.open = [];
+    /** @type {Path} */
+    this.path = [];
+    /** @type {[Path, Path][]} */
+    this.shared = [];
+    this.isCopying = false;
+    this.allowsCycles = false;
+    this.count = 0;
+  }
+
+  /**
+   * @param {string | number} key
+   * @param {any} value
+   * @returns {string}
+   */
+  child(key, value) {
+    // Shared objects can make the text exponentially larger than the data, so stop early.
+    if (++this.count > LIMITS.text) throw new ValueError(TOO_LARGE, this.path);
+    if (value === undefined || (typeof value === "number" && !Number.isFinite(value))) {
+      return `{"$type":"${value}"}`;
+    }
+    if (typeof value === "string") this.count += value.length;
+    if (typeof value !== "object" || value === null) return JSON.stringify(value);
+    this.path.push(key);
+    const text = this.#reference(value);
+    this.path.pop();
+    return text;
+  }
+
+  /** @param {object} object */
+  #reference(object) {
+    const first = this.seen.get(object);
+    const { isCopying } = this;
+    if (!first) this.seen.set(object, [...this.path]);
+    else if (!isCopying) this.shared.push([[...this.path], first]);
+    if (first && this.open.includes(object)) {
+      if (this.allowsCycles) return "null";
+      throw new ValueError("contains itself", this.path);
+    }
+    if (this.open.push(object) > LIMITS.depth) {
+      throw new ValueError(`is nested more than ${LIMITS.depth} levels deep`, this.path);
+    }
+    this.isCopying = first !== undefined;
+    const text = Array.isArray(object)
+      ? `[${object.map((item, index) => this.child(index, item))}]`
+      : `{${Object.entries(object).map(([key, value]) => this.#field(key, value))}}`;
+    this.isCopying = isCopying;
+    this.open.pop();
+    return text;
+  }
+
+  /**
+   * @param {string} key
+   * @param {unknown} value
+   */
+  #field(key, value) {
+    const name = key === TAG ? "$type" : /^\$+type$/.test(key) ? `$${key}` : key;
+    return `${JSON.stringify(name)}:${this.child(key, value)}`;
+  }
+}
+
+/**
+ * Returns the text of a message. Throws a `ValueError` if it has none.
+ * @param {unknown} message
+ * @param {boolean} isPlain Whether `JSON.stringify` is known to be enough.
+ */
+export function encodeMessage(message, isPlain) {
+  const text = isPlain ? JSON.stringify(message) : new Encoder().child("message", message);
+  if (text.length > LIMITS.text) throw new ValueError(TOO_LARGE, []);
+  return text;
+}
+
+/**
+ * Returns the two lines of a server's state. Throws a `ValueError` whose path starts with `memory` or `disk`.
+ * @param {Record<string, unknown>} memory
+ * @param {object | null} disk
+ * @param {boolean} isPlain Whether `JSON.stringify` is known to be enough.
+ */
+export function encodeState(memory, disk, isPlain) {
+  if (isPlain) {
+    const text = `${JSON.stringify(memory)}\n${disk ? JSON.stringify(disk) : ""}`;
+    // A larger state continues below, to find the variable to blame.
+    if (text.length <= LIMITS.text) return text;
+  }
+  const encoder = new Encoder();
+  const diskText = disk ? encoder.child("disk", disk) : "";
+  // The disk must make sense without the memory's `$shared`, which a crash erases.
+  encoder.allowsCycles = true;
+  let memoryText = encoder.child("memory", memory);
+  if (encoder.shared.length > 0) {
+    memoryText = `${memoryText.slice(0, -1)},"$shared":${JSON.stringify(encoder.shared)}}`;
+  }
+  if (memoryText.length + diskText.length < LIMITS.text) return `${memoryText}\n${diskText}`;
+  const sizes = Object.entries(JSON.parse(memoryText)).map(([name, value]) => ({
+    path: ["memory", name],
+    size: JSON.stringify(value).length,
+  }));
+  sizes.push({ path: ["disk"], size: diskText.length });
+  throw new ValueError(TOO_LARGE, sizes.reduce((a, b) => (b.size > a.size ? b : a)).path);
+}
+
+/**
+ * An event and the state that it applies to, on their way into the sandbox.
+ * @typedef {object} Input
+ * @property {string} me
+ * @property {number} size The number of servers.
+ * @property {any} memory
+ * @property {any} disk
+ * @property {any[]} event
+ * @property {[any, string][] | null} slots The object and key of every value that the sandbox must unpack. This
+ *   is null if the input is a tree of plain data.
+ */
+
+/**
+ * Parses a request.
+ * @param {string} request
+ * @returns {Input}
+ */
+export function decodeRequest(request) {
+  const [server, memory, disk, event] = request.split("\n");
+  const isPlain = !/"\$(\$*type|shared|anchors)":/.test(request);
+  const [[me, size], ...values] = JSON.parse(
+    `[${server},${memory || null},${disk || null},${event}]`,
+    isPlain ? undefined : retag,
+  );
+  /** @type {Input} */
+  const input = { me, size, memory: values[0], disk: values[1], event: values[2], slots: null };
+  if (isPlain) return input;
+  /** @type {(path: Path) => any} */
+  const follow = (path) => path.reduce((/** @type {any} */ object, key) => object[key], input);
+  for (const [copy, first] of input.memory?.$shared ?? []) follow(copy.slice(0, -1))[copy.at(-1)] = follow(first);
+  delete input.memory?.$shared;
+  input.slots = findSlots(input);
+  return input;
+}
+
+/**
+ * A reviver for `JSON.parse` that turns `$type` back into `TAG`, and removes the extra `$` from a program's keys.
+ * @param {string} _
+ * @param {any} value
+ */
+function retag(_, value) {
+  if (typeof value !== "object" || !value || !Object.keys(value).some((key) => key.endsWith("$type"))) {
+    return value;
+  }
+  const rename = (/** @type {string} */ key) => (key === "$type" ? TAG : key.replace(/^\$(\$+type)$/, "$1"));
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [rename(key), field]));
+}
+
+/**
+ * Restores tagged primitives, and returns the locations of the other tagged values and of anchors.
+ * @param {Input} input
+ */
+function findSlots(input) {
+  const anchors = Object.values(input.memory?.$anchors ?? {});
+  /** @type {[any, string][]} */
+  const slots = [];
+  /** @type {Set<any>} */
+  const holders = new Set([input]);
+  for (const holder of holders) {
+    for (const key of Object.keys(holder)) {
+      const value = holder[key];
+      if (typeof value !== "object" || value === null) continue;
+      if (TAG in value && value[TAG] in PRIMITIVES) {
+        holder[key] = PRIMITIVES[value[TAG]];
+        continue;
+      }
+      if (TAG in value || anchors.includes(value)) slots.push([holder, key]);
+      holders.add(value);
+    }
+  }
+  return slots;
+}
