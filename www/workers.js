@@ -3,6 +3,7 @@
 
 import { startAnywhere } from "./engine/worker/start-anywhere.js";
 import engineAddress from "./engine/worker.js?worker&url";
+import programAddress from "./program/worker.js?worker&url";
 
 /** Starts the engine for one page or figure. */
 export const startEngineWorker = () =>
@@ -14,6 +15,13 @@ export const startEngineWorker = () =>
 /** Connects to the engine shared by all pages of this origin. */
 export const shareEngineWorker = () =>
   new SharedWorker(new URL("./engine/worker.js", import.meta.url), { type: "module" });
+
+/** Starts a worker that runs a user's program. */
+export const startProgramWorker = () =>
+  startAnywhere(
+    () => new Worker(new URL("./program/worker.js", import.meta.url), { type: "module" }),
+    programAddress,
+  );
 
 export const startSearchWorker = () =>
   new Worker(new URL("./search/search-worker.js", import.meta.url), { type: "module" });

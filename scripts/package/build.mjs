@@ -40,7 +40,16 @@ function description() {
     engines: { node: ">=20.19" }, // only the build tools exclude some later versions
     peerDependencies: { "@resvg/resvg-js": `^${devDependencies["@resvg/resvg-js"]}` },
     peerDependenciesMeta: { "@resvg/resvg-js": { optional: true } }, // only needed for PNG output
-    files: ["bin", "element", "engine", "types", "custom-elements.json", "licences.md", "LICENSE-*"],
+    files: [
+      "bin",
+      "element",
+      "engine",
+      "examples",
+      "types",
+      "custom-elements.json",
+      "licences.md",
+      "LICENSE-*",
+    ],
     bin: { [name]: "bin/cli.js" },
     exports: {
       ".": { types, default: `./${ELEMENT}` },
@@ -49,6 +58,8 @@ function description() {
         node: "./engine/node.js",
         default: "./engine/browser.js",
       },
+      "./program": { types: "./types/program.d.ts" },
+      "./examples/*": "./examples/*",
       "./react": { types: "./types/react.d.ts" },
       "./custom-elements.json": "./custom-elements.json",
       "./package.json": "./package.json",
@@ -75,6 +86,7 @@ const substitutes = new Map([[path.join(www, "workers.js"), path.join(files, "wo
 const entries = {
   embed: path.join(www, "embed.js"),
   "assets/engine-worker": path.join(www, "engine", "worker.js"),
+  "assets/program-worker": path.join(www, "program", "worker.js"),
 };
 
 /** Bundles the element and everything that it loads on demand. */
@@ -102,12 +114,19 @@ async function writeElement() {
 }
 
 /**
- * Writes the `./engine` export. It shares the element's WebAssembly file, so the package only needs one copy.
+ * Returns the path of one of the element's WebAssembly files, relative to another folder of the package. The
+ * element, the `./engine` export and the CLI share these files, so the package only needs one copy of each.
+ * @param {string} name the file's name before bundling, without the extension
  */
+function sharedWasm(name) {
+  const assets = readdirSync(path.join(folder, "element", "assets"));
+  const file = assets.find((one) => one.startsWith(`${name}-`) && one.endsWith(".wasm"));
+  if (!file) throw new Error(`the element doesn't include ${name}.wasm`);
+  return `../element/assets/${file}`;
+}
+
+/** Writes the `./engine` export. */
 function writeEngineEntry() {
-  const wasm = readdirSync(path.join(folder, "element", "assets")).find((file) =>
-    /^engine_bg-.*\.wasm$/.test(file),
-  );
   const sources = {
     "bindings.js": at("www", "wasm", "engine.js"),
     "browser.js": path.join(files, "engine-browser.js"),
@@ -115,25 +134,38 @@ function writeEngineEntry() {
   };
   mkdirSync(path.join(folder, "engine"));
   for (const [name, source] of Object.entries(sources)) {
-    const code = readFileSync(source, "utf8").replaceAll("engine_bg.wasm", `../element/assets/${wasm}`);
+    const code = readFileSync(source, "utf8").replaceAll("engine_bg.wasm", sharedWasm("engine_bg"));
     writeFileSync(path.join(folder, "engine", name), code);
   }
 }
 
-/**
- * Bundles the drawing code into one module, since the package doesn't include the page's sources.
- * @param {string} to relative to the package root
- */
-async function writeDrawing(to) {
+/** Bundles the CLI and its worker thread, since the package doesn't include the page's sources. */
+async function writeCli() {
   const { build } = await import("vite"); // imported late, as in writeElement
+  const input = {
+    cli: path.join(files, "cli.js"),
+    "program-worker": path.join(files, "cli", "program-worker.js"),
+  };
   const { output } = await build({
     configFile: false,
     root: at(),
     logLevel: "warn",
     ssr: { noExternal: true },
-    build: { ssr: at("scripts", "picture", "moments.mjs"), write: false, minify: true },
+    build: {
+      ssr: true,
+      write: false,
+      minify: true,
+      // All chunks are in one folder, so that relative URLs mean the same in each.
+      rolldownOptions: { input, output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" } },
+    },
   });
-  writeFileSync(path.join(folder, to), output[0].code);
+  mkdirSync(path.join(folder, "bin"));
+  const wasmUrl = /(?<=new URL\(["`])(?:\.\.\/\.\.\/wasm\/)?([\w-]+)\.wasm(?=["`])/g;
+  for (const { fileName, code } of output)
+    writeFileSync(
+      path.join(folder, "bin", fileName),
+      code.replace(wasmUrl, (_, name) => sharedWasm(name)),
+    );
 }
 
 /** Assembles the package, using the most recently built engines. */
@@ -142,14 +174,14 @@ export async function writePackage() {
   await writeElement();
   writeEngineEntry();
   put(path.join(files, "engine.d.ts"), "engine/types.d.ts");
-  put(path.join(files, "cli.js"), "bin/cli.js");
-  put(path.join(files, "preview.js"), "bin/preview.js");
-  put(at("www", "panel", "editor", "decode-text.js"), "bin/decode-text.js");
-  await writeDrawing("bin/drawing.js");
+  await writeCli();
   const { fontFiles, fontLicence } = await import("../picture/stills.mjs");
   for (const file of [...fontFiles, fontLicence]) put(file, `bin/fonts/${path.basename(file)}`);
   put(path.join(files, "README.md"), "README.md");
   put(path.join(files, "react.d.ts"), "types/react.d.ts");
+  put(at("www", "program", "api.d.ts"), "types/program.d.ts");
+  const examples = readdirSync(at("www", "program", "examples")).filter((name) => /^[\w-]+\.js$/.test(name));
+  for (const name of examples) put(at("www", "program", "examples", name), `examples/${name}`);
   for (const file of ["engine/types.d.ts", "engine/answers.d.ts", "embed/types.d.ts"])
     put(path.join(www, file), `types/${file}`);
   for (const file of readdirSync(at()).filter((name) => name.startsWith("LICENSE"))) put(at(file), file);

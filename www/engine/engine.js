@@ -4,7 +4,8 @@
 import { EngineDied, Superseded } from "./errors.js";
 
 /** @import { Call, Host } from "./worker-host.js" */
-/** @import { Frame, Run } from "./types" */
+/** @import { Calls } from "./calls" */
+/** @import { Frame } from "./types" */
 
 /**
  * The largest arrays in a frame, which workers send as deltas.
@@ -13,10 +14,11 @@ import { EngineDied, Superseded } from "./errors.js";
 
 /**
  * What to open, and optionally the story step to open it at. `beside` sets the protocols that a scenario is
- * compared with (an empty list removes them), and `branches` compares two branches side by side.
+ * compared with (an empty list removes them), and `branches` compares two branches side by side. `program` is
+ * the user's program that a scenario with `protocol program` runs; only the host for programs accepts it.
  * @typedef {({ text: string, beside?: string[] } | { link: string } | { files: File[] } |
  *   { branches: import("./types").NamedBranch[], seen: { time: number, steps: number } }) &
- *   { step?: number }} Source
+ *   { step?: number, program?: { source: string, stage: string } }} Source
  */
 
 /** A filter applied to the engine's results. It may make further calls through `ask`. */
@@ -72,11 +74,13 @@ export const CURSOR_MOVES = /** @type {const} */ ([
   "toFiring",
   "toKeyEvent",
 ]);
+/** The read-only methods that only a program's run has. */
+const PROGRAM_QUERIES = ["notes", "hints"];
 /** How long a pending `open` may continue once a newer one is waiting, in milliseconds. */
 const CANCEL_DELAY_MS = 300;
 
 /** @type {Set<string>} */
-const READ_ONLY = new Set([...QUERIES, ...CURSOR_MOVES]);
+const READ_ONLY = new Set([...QUERIES, ...PROGRAM_QUERIES, ...CURSOR_MOVES]);
 
 export class Engine {
   /**
@@ -155,7 +159,7 @@ export class Engine {
       else if (isNew && !(error instanceof Superseded)) await this.revive();
       if (!(error instanceof EngineDied)) throw error;
       if (!error.byThis) return this.open(source);
-      throw new Error(`The engine stopped: ${error.message}.`);
+      throw error.cause ?? new Error(`The engine stopped: ${error.message}.`);
     }
     const { keeps, source: before, place, clockIsBehind } = this;
     if (keeps) this.kept = { opened: keeps, closings, run: this.run, source: before, place, clockIsBehind };
@@ -219,14 +223,14 @@ export class Engine {
 
   /**
    * Calls one method: `engine.do("seek", 12)`.
-   * @template {keyof Run} M
+   * @template {keyof Calls} M
    * @param {M} method
-   * @param {Parameters<Run[M]>} args
-   * @returns {Promise<ReturnType<Run[M]>>}
+   * @param {Parameters<Calls[M]>} args
+   * @returns {Promise<ReturnType<Calls[M]>>}
    */
   async do(method, ...args) {
     const [result] = await this.all([[method, args]]);
-    return /** @type {ReturnType<Run[M]>} */ (result);
+    return /** @type {ReturnType<Calls[M]>} */ (result);
   }
 
   /**
@@ -242,8 +246,7 @@ export class Engine {
     try {
       const results = await this.send([...this.catchUp(calls), ...asked]);
       results.splice(0, results.length - asked.length);
-      // Saved as text because links have a lower size limit.
-      if (changes) this.source = { text: String(results.pop()) };
+      if (changes) this.save(String(results.pop()));
       this.rememberPosition(calls, results);
       return this.hideAnswer ? await this.hideAnswer(calls, results, (more) => this.send(more)) : results;
     } catch (error) {
@@ -254,6 +257,15 @@ export class Engine {
       const undone = changes ? " while doing that, so nothing was changed" : "";
       throw new Error(`The engine stopped${undone}: ${error.message}. The run is back where it was.`);
     }
+  }
+
+  /**
+   * Remembers the run for recovery. It is saved as text because links have a lower size limit.
+   * @param {string} text
+   */
+  save(text) {
+    const program = this.source?.program;
+    this.source = program ? { text, program } : { text };
   }
 
   /**
@@ -381,7 +393,8 @@ export class Engine {
  * @param {Source} source
  * @returns {Call}
  */
-function openingCall(source) {
+function openingCall({ program, ...source }) {
+  if (program) return ["withProgram", [program, openingCall(source)]];
   if ("files" in source) return ["fromFiles", [source.files]];
   if ("branches" in source) return ["fromBranches", [source.branches, source.seen]];
   if ("link" in source) return ["fromLink", [source.link]];

@@ -1,6 +1,9 @@
 // Error types for the engine, and helpers that distinguish an engine crash from a failed call.
 
-/** Thrown when the engine has crashed. The instance must not be used again. */
+/**
+ * Thrown when the engine has crashed. The instance must not be used again. If the user's program is at fault,
+ * `cause` is the error to report for it.
+ */
 export class EngineDied extends Error {
   /**
    * @param {string} why

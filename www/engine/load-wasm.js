@@ -1,5 +1,5 @@
-// Loads the WebAssembly engines. One engine plays every run. The log and history readers and the planner have
-// engines of their own, because most visitors never need them.
+// Loads the WebAssembly engines. One engine plays every built-in protocol. The log and history readers, the
+// planner and users' programs have engines of their own, because most visitors never need them.
 
 import { isFatal, messageOf } from "./errors.js";
 import { importBindings, sizeOf, urlOf } from "./wasm-files.js";
@@ -33,6 +33,11 @@ export function loadFiles() {
 /** @returns {Promise<PlannerEngine>} */
 export function loadPlanner() {
   return load("plan");
+}
+
+/** Loads the engine for users' programs, which the `program` folder describes as `ProgramEngine`. */
+export function loadPrograms() {
+  return load("program");
 }
 
 let isPrefetched = false;

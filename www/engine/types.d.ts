@@ -463,8 +463,8 @@ export interface PlannerEngine {
   Planner: { new (words: string): Planner; choices(): PlanChoices };
 }
 
-/** The three WebAssembly engines. */
-export type EngineName = "engine" | "files" | "plan";
+/** The WebAssembly engines. */
+export type EngineName = "engine" | "files" | "plan" | "program";
 
 /** The classes of the engine that plays every run. */
 export interface MainEngine {

@@ -5,17 +5,17 @@
 /** @import { Size } from "./worker/loading.js" */
 
 /** @type {Record<string, () => Promise<*>>} */
-const BINDINGS = import.meta.glob("../wasm/{engine,files,plan}.js");
+const BINDINGS = import.meta.glob("../wasm/{engine,files,plan,program}.js");
 
 /** @type {Record<string, string>} */
-const URLS = import.meta.glob("../wasm/{engine,files,plan}{.js,_bg.wasm}", {
+const URLS = import.meta.glob("../wasm/{engine,files,plan,program}{.js,_bg.wasm}", {
   eager: true,
   query: "?url",
   import: "default",
 });
 
 /** @type {Record<string, Size>} */
-const SIZES = import.meta.glob("../wasm/{engine,files,plan}_bg.wasm", {
+const SIZES = import.meta.glob("../wasm/{engine,files,plan,program}_bg.wasm", {
   eager: true,
   query: "?size",
   import: "default",

@@ -1,19 +1,24 @@
 #!/usr/bin/env node
-// The npm package's CLI. It checks scenarios and creates links and pictures from them, and only requires
-// Node.
+// The npm package's CLI. It checks scenarios, creates links and pictures from them, and attacks users'
+// programs. It only requires Node.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
-import { loadEngine } from "../engine/node.js";
-import { decodeText } from "./decode-text.js";
+import { attack } from "./cli/attack.js";
+import { loadEngine } from "./cli/engines.js";
+import { read } from "./cli/files.js";
+import { messageOf, printError } from "./cli/output.js";
+import { link, open, verify } from "./cli/scenarios.js";
 
 const USAGE = `usage:
   consensus-playground verify FILE...              run scenarios; exit 1 if an expectation fails
   consensus-playground link FILE [--page ADDRESS]  print a scenario's link, optionally as a full URL
   consensus-playground picture FILE|LINK [FILE.svg|FILE.png] [--at STEP|TIME] [--colours light|dark|auto] [--width N]
                                                    draw one moment (default: where the scenario opens, or its end)
-  consensus-playground preview FILE|FOLDER...      preview scenarios in a browser as you edit them`;
+  consensus-playground preview FILE|FOLDER...      preview scenarios in a browser as you edit them
+  consensus-playground attack FILE... [--stage NAME] [--seed N] [--schedules N] [--servers N] [--page ADDRESS] [--json]
+                                                   search for a run that breaks each program; exit 1 if one is found`;
 
 /** The commands that only exist in the Rust CLI, `consensus`. */
 const RUST_COMMANDS = [
@@ -31,68 +36,10 @@ const RUST_COMMANDS = [
   "trace",
 ];
 
-/** In GitHub Actions, remarks are also printed as annotations on their lines. */
-const annotates = process.env.GITHUB_ACTIONS === "true";
-
-/** Returns the message for an error. */
-function messageOf(error) {
-  if (error?.code === "ENOENT") return `${error.path}: no such file`;
-  return error instanceof Error ? error.message : error;
-}
-
-function read(file) {
-  const bytes = readFileSync(file);
-  try {
-    return decodeText(bytes);
-  } catch ({ message }) {
-    throw new Error(`${file}:${message}`);
-  }
-}
-
-async function verify(files) {
-  const { Author } = await loadEngine();
-  const codes = files.map((file) => {
-    let text;
-    try {
-      text = read(file);
-    } catch (error) {
-      console.error(messageOf(error));
-      return 2; // the remaining files are still checked
-    }
-    const { remarks, stuck } = Author.verify(text);
-    const passed = remarks.every(({ kind }) => kind === "hint");
-    console.log(`${passed ? "ok   " : "FAIL "} ${file}${passed && stuck ? ` (${stuck})` : ""}`);
-    for (const { line, column, kind, text } of remarks) {
-      console.log(`${file}:${line}:${column}: ${kind === "hint" ? "hint: " : ""}${text}`);
-      if (annotates) annotate(file, line, column, kind, text);
-    }
-    return remarks.some(({ kind }) => kind === "error") ? 2 : Number(!passed);
-  });
-  return Math.max(...codes);
-}
-
-function annotate(file, line, column, kind, text) {
-  const how = kind === "hint" ? "notice" : "error";
-  const escaped = text.replaceAll("%", "%25").replaceAll("\n", "%0A");
-  console.log(`::${how} file=${file},line=${line},col=${column}::${escaped}`);
-}
-
-async function open(file) {
-  const { Author, Run } = await loadEngine();
-  const text = read(file);
-  const errors = Author.check(text).remarks.filter(({ kind }) => kind === "error");
-  const messages = errors.map(({ line, column, text }) => `${file}:${line}:${column}: ${text}`);
-  if (messages.length > 0) throw new Error(messages.join("\n"));
-  return Run.fromText(text);
-}
-
-async function link(file, page = "") {
-  console.log(`${page}#${(await open(file)).link(false)}`);
-  return 0;
-}
+const loadDrawing = () => import("../../scripts/picture/moments.mjs");
 
 async function picture(args) {
-  const { momentOf, readPicture, svgOf } = await import("./drawing.js");
+  const { momentOf, readPicture, svgOf } = await loadDrawing();
   const { run: what, file, where, look } = readPicture(args);
   const run = /#|:\/\//.test(what) ? (await loadEngine()).Run.fromLink(what) : await open(what);
   const svg = svgOf(momentOf(run, where), look);
@@ -102,7 +49,7 @@ async function picture(args) {
 }
 
 async function pngOf(svg) {
-  const { FACES, fileOf, pngWith } = await import("./drawing.js");
+  const { FACES, fileOf, pngWith } = await loadDrawing();
   const { Resvg } = await loadResvg();
   const fonts = FACES.map((face) => fileURLToPath(new URL(`fonts/${fileOf(face)}`, import.meta.url)));
   return pngWith(Resvg, fonts, svg);
@@ -116,7 +63,7 @@ async function loadResvg() {
   const name = "@resvg/resvg-js";
   const fromHere = createRequire(`${process.cwd()}/`);
   try {
-    return await import(name).catch(() => fromHere(name));
+    return await import(/* @vite-ignore */ name).catch(() => fromHere(name));
   } catch {
     throw new Error(
       `PNG output needs an extra package: run npm install ${name} in this folder, or write an SVG instead.`,
@@ -167,6 +114,7 @@ async function main([command, ...rest]) {
   if (command === "link" && rest.length === 3 && rest[1] === "--page") return link(rest[0], rest[2]);
   if (command === "picture" && rest.length > 0) return picture(rest);
   if (command === "preview" && rest.length > 0) return preview(rest);
+  if (command === "attack") return attack(rest);
   if (RUST_COMMANDS.includes(command)) {
     console.error(`\`${command}\` is a command of the Rust CLI, \`consensus\`. ${installHint()}`);
     return 2;
@@ -179,6 +127,6 @@ async function main([command, ...rest]) {
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {
-  console.error(messageOf(error));
+  printError(error);
   process.exitCode = 2;
 }

@@ -14,3 +14,9 @@ export const startEngineWorker = () =>
 
 export const shareEngineWorker = () =>
   new SharedWorker(new URL("./engine-worker.js", import.meta.here), { type: "module" });
+
+export const startProgramWorker = () =>
+  startAnywhere(
+    () => new Worker(new URL("./program-worker.js", import.meta.here), { type: "module" }),
+    new URL("./program-worker.js", import.meta.here).href,
+  );

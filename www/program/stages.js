@@ -1,0 +1,59 @@
+// The stages of the attack, for code that needs them before the engine has loaded. The engine defines them,
+// and a test keeps this copy in sync.
+
+/** @import { Stage, StageKey } from "./types" */
+
+/** @type {Record<string, { name: string, words: string }>} */
+const INVARIANTS = {
+  "no-errors": { name: "No errors", words: "The program never throws an exception." },
+  "election-safety": { name: "Election Safety", words: "At most one leader can be elected in a given term." },
+  "state-machine-safety": {
+    name: "State Machine Safety",
+    words: "No two servers apply different entries at the same index.",
+  },
+  validity: {
+    name: "Validity",
+    words: "Every applied entry is either a client's command or an empty entry.",
+  },
+  "exactly-once": {
+    name: "Exactly once",
+    words: "A client's command takes effect at most once, no matter how often the client sends it.",
+  },
+  linearizability: {
+    name: "Linearizability",
+    words: "Each operation appears to take effect at a single instant between its request and its response.",
+  },
+  progress: { name: "Progress", words: "The cluster makes progress while a majority is up and connected." },
+};
+
+/** @param {string[]} keys */
+const invariants = (...keys) => keys.map((key) => ({ key, ...INVARIANTS[key] }));
+
+const ELECTION = invariants("no-errors", "election-safety", "progress");
+const REPLICATION = invariants("no-errors", "state-machine-safety", "validity", "progress");
+const SAFETY = invariants("no-errors", "state-machine-safety", "validity", "exactly-once", "linearizability");
+const EVERYTHING = [...SAFETY, ...invariants("progress")];
+
+const NO_FAULTS = { hasClients: true, hasCrashes: false, hasPartitions: false };
+const ALL_FAULTS = { hasClients: true, hasCrashes: true, hasPartitions: true };
+
+/** @type {Stage[]} */
+export const STAGES = [
+  { key: "elect", invariants: ELECTION, servers: [3, 5], ...NO_FAULTS, hasClients: false },
+  { key: "replicate", invariants: REPLICATION, servers: [3], ...NO_FAULTS },
+  { key: "crashes", invariants: REPLICATION, servers: [3], ...NO_FAULTS, hasCrashes: true },
+  { key: "partitions", invariants: REPLICATION, servers: [3, 5], ...ALL_FAULTS },
+  { key: "retries", invariants: EVERYTHING, servers: [3, 5], ...ALL_FAULTS },
+  { key: "safety", invariants: SAFETY, servers: [3, 5], ...ALL_FAULTS },
+  { key: "byzantine", invariants: SAFETY, servers: [4], ...ALL_FAULTS },
+];
+
+/**
+ * Returns the scenario of a cluster in which nothing has happened yet. Its clients keep retrying, so that a
+ * stall becomes visible.
+ * @param {StageKey} stage
+ * @param {number} [servers] defaults to the stage's smallest cluster
+ */
+export function freshProgramCluster(stage, servers = STAGES.find(({ key }) => key === stage)?.servers[0]) {
+  return `consensus 1\nprotocol program\nservers ${servers}\nclients 2\nseed 1\nclient-retries 255\n`;
+}
