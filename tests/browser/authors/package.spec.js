@@ -74,8 +74,31 @@ test("the CI check in docs/author.md passes for a valid lesson and reports the f
 
 test("it contains each engine only once", () => {
   const files = readdirSync(path.join(project, "node_modules", "consensus-playground"), { recursive: true });
-  const engines = files.flatMap((file) => /(\w+)_bg.*\.wasm$/.exec(file)?.[1] ?? []);
-  expect(engines.sort()).toEqual(["engine", "files", "plan"]);
+  const engines = files.flatMap((file) => /([a-z]+)(?:_bg|-module).*\.wasm$/.exec(file)?.[1] ?? []);
+  expect(engines.sort()).toEqual(["emscripten", "engine", "files", "plan", "program"]);
+});
+
+test("it attacks every program, verifies a failure, and exits with the highest code", () => {
+  const raft = "node_modules/consensus-playground/examples/raft.js";
+  write({
+    "throws.js": 'onRequest(() => {\r\n  throw new Error("\\n::error::forged");\r\n});',
+    "typo.js": "let = ;",
+  });
+  expect(consensus("attack", raft, "--schedules", "20")).toEqual({
+    code: 0,
+    printed: expect.stringMatching(/^ok .+ No failure in 20 schedules .+\n +#program1=[\w-]+\n$/),
+  });
+  const broken = consensus("attack", "throws.js");
+  expect(broken).toEqual({ code: 1, printed: expect.stringMatching(/^FAIL {2}throws\.js:2: .+forged/) });
+  expect(broken.printed).not.toMatch(/^::/m);
+  const { code, printed } = consensus("attack", "typo.js", "throws.js", "--json");
+  const [invalid, { failure }] = JSON.parse(printed);
+  expect([code, invalid.mistake.line, failure.invariant]).toEqual([2, 1, "no-errors"]);
+  write({ "lessons/throws.txt": `# program ../throws.js retries\n${failure.text}` });
+  expect(consensus("verify", "lessons/throws.txt")).toEqual({
+    code: 0,
+    printed: "ok    lessons/throws.txt\n",
+  });
 });
 
 test("it explains how to install the Rust CLI", () => {
