@@ -47,7 +47,7 @@ export function checkSyntax(source) {
 export function compile(source) {
   const { syntax, mistakes } = analyse(source);
   if (syntax && mistakes.length === 0) return syntax;
-  throw new ProgramError(mistakes[0].message, mistakes[0].line, mistakes[0].column);
+  throw new ProgramError(mistakes[0]);
 }
 
 /**

@@ -108,7 +108,7 @@ class LoadedProgram {
       if (typeof started === "string") return this.#names;
       failure = started;
     }
-    throw new ProgramError(failure.isOutOfMemory ? ABORTS.memory : failure.message, failure.line);
+    throw new ProgramError({ line: failure.line, message: failure.isOutOfMemory ? ABORTS.memory : failure.message });
   }
 
   /** @param {string} request */

@@ -4,12 +4,8 @@
 
 /** @implements {Mistake} */
 export class ProgramError extends Error {
-  /**
-   * @param {string} message
-   * @param {number} [line] Counts from 1, and 0 means unknown.
-   * @param {number} [column] Counts from 1, and 0 means unknown.
-   */
-  constructor(message, line = 0, column = 0) {
+  /** @param {{ message: string, line?: number, column?: number }} mistake */
+  constructor({ message, line = 0, column = 0 }) {
     super(message);
     this.name = "ProgramError";
     this.line = line;
