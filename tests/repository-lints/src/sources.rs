@@ -49,11 +49,18 @@ pub(crate) fn is_in(path: &str, folder: &str, extensions: &[&str]) -> bool {
     path.starts_with(folder) && extensions.iter().any(|extension| path.ends_with(extension))
 }
 
-/// Returns true for the page's source files, excluding lessons, the npm package's CLI, tests and build output.
+/// Returns true for the page's source files, excluding lessons, example programs, the npm package's CLI, tests and build output.
 pub(crate) fn is_page(path: &str) -> bool {
-    let is_other = ["www/lessons/", "www/package/", "www/wasm/", "www/dist/"]
-        .iter()
-        .any(|folder| path.starts_with(folder));
+    let is_other = [
+        "www/lessons/",
+        "www/package/",
+        "www/program/examples",
+        "www/program/workshop",
+        "www/wasm/",
+        "www/dist/",
+    ]
+    .iter()
+    .any(|folder| path.starts_with(folder));
     is_in(path, "www/", &[".js", ".html", ".css"]) && !is_other && !path.ends_with(".test.js")
 }
 

@@ -39,10 +39,11 @@ pub(crate) enum Invariant {
     SingleSystemImage,
     NoErrors,
     Progress,
+    KeepWhatMatches,
 }
 
 /// The key of each invariant. A key ending in a dash is completed with the protocol's word for a term.
-const INVARIANTS: [(Invariant, &str); 32] = [
+const INVARIANTS: [(Invariant, &str); 33] = [
     (Invariant::ElectionSafety, "election-safety"),
     (Invariant::LeaderAppendOnly, "leader-append-only"),
     (Invariant::LogMatching, "log-matching"),
@@ -75,6 +76,7 @@ const INVARIANTS: [(Invariant, &str); 32] = [
     (Invariant::SingleSystemImage, "single-system-image"),
     (Invariant::NoErrors, "no-errors"),
     (Invariant::Progress, "progress"),
+    (Invariant::KeepWhatMatches, "keep-what-matches"),
 ];
 
 /// The invariants, ordered by how directly a violation affects the cluster's users.
@@ -114,6 +116,7 @@ const BY_SEVERITY: [Invariant; INVARIANTS.len()] = [
     Invariant::TermNeverGoesBack,
     Invariant::LogTermsNeverDecrease,
     Invariant::PersistBeforeSend,
+    Invariant::KeepWhatMatches,
 ];
 
 /// The position in [`BY_SEVERITY`] of the first invariant whose violation is only visible internally.

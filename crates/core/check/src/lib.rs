@@ -42,6 +42,7 @@
 //! | `no-stale-reads`: a read never returns a value already known to be overwritten | §8 | reply | O(1), or a search |
 //! | `session-consistency`: a client's reads from one server never go back in time | Zab | reply | O(versions of the key) |
 //! | `single-system-image`: a client's reads don't go back in time when it changes servers | ZooKeeper | reply | O(versions of the key) |
+//! | `keep-what-matches`: a follower keeps the entries that its leader has (a hint for programs) | §5.3 | truncation | O(log entries) |
 //! | `no-errors`: a user's program throws no exception | | any event | O(servers) |
 //! | `progress`: a user's program answers its clients once the faults stop | | any event | O(servers) |
 //! | `linearizability`: a single order of operations explains all results | §8 | reply | O(1), or a search |

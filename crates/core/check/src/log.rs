@@ -107,6 +107,7 @@ impl Checker {
             return;
         }
         self.leader_changed_its_log(node, from, "removed");
+        self.check_keeps_what_matches(node, from);
         if from <= commit {
             self.violate(Invariant::CommitNeverGoesBack, node, node, |checker| {
                 let (index_text, done) = (checker.index_text(from), checker.spec.committed);

@@ -11,7 +11,7 @@
 use crate::checker::Checker;
 use crate::invariant::Invariant;
 use crate::violation::{Evidence, Moment, Subject, Violation, Witness};
-use protocol::{Exception, NodeId, NodeSet, Protocol, RoleKind, Span, is_majority};
+use protocol::{Exception, Index, NodeId, NodeSet, Protocol, RoleKind, Span, is_majority};
 use sim::{Addr, Client, Event, Link, Sim, What};
 use std::sync::Arc;
 
@@ -54,6 +54,32 @@ impl Checker {
             subject => subject == Subject::NoOp,
         };
         self.spec.is_program() && is_harmless(one) && is_harmless(other)
+    }
+
+    /// Checks that a follower isn't truncating its log at an entry that the leader of its term has too.
+    pub(crate) fn check_keeps_what_matches(&mut self, node: NodeId, from: Index) {
+        if !self.invariant_keys.has(Invariant::KeepWhatMatches) {
+            return;
+        }
+        let record = &self.records[node.slot()];
+        let (term, removed) = (record.entered.0, self.cut(record.tip, from));
+        let mut servers = (1u8..).map(NodeId).zip(&self.records);
+        let leader = servers.find(|(other, theirs)| {
+            *other != node
+                && record.leads.is_none()
+                && theirs.leads == Some(term)
+                && self.has(theirs.tip, removed)
+        });
+        let Some((leader, _)) = leader else { return };
+        self.violate(Invariant::KeepWhatMatches, node, leader, |checker| {
+            let (what, index) = checker.entry_text(removed);
+            let text =
+                format!("{node} removed {what} from {index}, although its leader {leader} has that entry");
+            (
+                text,
+                [checker.led(leader, term), checker.did(node, format!("{node} removed {what}")).about(&what)],
+            )
+        });
     }
 
     /// Whether a program still owes progress: a reply to a client or, if it doesn't serve clients, a leader.
@@ -144,7 +170,10 @@ impl Checker {
                 let (what, message) =
                     (format!("{node} threw an exception{location}"), message.trim_end_matches('.'));
                 let witness = |text: &str| Witness::of(text.to_owned()).by(node).on(checker.now);
-                (format!("{what}: {message}"), [witness(&what), witness(message)])
+                (
+                    format!("{what}: {message}"),
+                    [witness(&what), witness(&format!("The error was “{message}”"))],
+                )
             },
         );
     }

@@ -62,10 +62,13 @@ impl Checker {
                 } else {
                     format!("of {of} servers, only {} had", with_commas(by))
                 };
-                (
-                    format!("{node} took {what} at {index_text} for {done} without a majority of disks"),
-                    format!("{who} it on disk {}", checker.now),
-                )
+                // The built-in protocols' wording is part of their stored traces.
+                let text = if checker.spec.is_program() {
+                    format!("{node} {done} {what} at {index_text} before a majority had it on disk")
+                } else {
+                    format!("{node} took {what} at {index_text} for {done} without a majority of disks")
+                };
+                (text, format!("{who} it on disk {}", checker.now))
             };
             let evidence = Witness::of(evidence).of_era(entry.term).about(&what);
             (
@@ -149,7 +152,7 @@ impl Checker {
     }
 
     /// Returns an entry's content and its formatted index.
-    fn entry_text(&self, entry: u32) -> (Subject, String) {
+    pub(crate) fn entry_text(&self, entry: u32) -> (Subject, String) {
         self.entries.value(entry).map_or((Subject::Unknown, String::new()), |entry| {
             (self.named(entry.content), self.index_text(entry.index))
         })

@@ -9,16 +9,22 @@ use crate::violation::Moment;
 use protocol::{Fact, Time};
 
 /// The moment at which each invariant was first exercised.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Copy, Debug)]
 pub(crate) struct FirstTests {
     moments: [Option<Moment>; COUNT],
     /// A bit mask of the invariants that have been exercised.
-    known: u32,
+    known: u64,
+}
+
+impl Default for FirstTests {
+    fn default() -> FirstTests {
+        FirstTests { moments: [None; COUNT], known: 0 }
+    }
 }
 
 /// Returns a bit mask of these invariants.
 #[inline]
-const fn bits(invariants: &[Invariant]) -> u32 {
+const fn bits(invariants: &[Invariant]) -> u64 {
     let (mut bits, mut position) = (0, 0);
     while position < invariants.len() {
         bits |= 1 << invariants[position] as u32;
@@ -41,7 +47,7 @@ impl Checker {
     }
 
     #[inline]
-    fn note_tested_bits(&mut self, invariants: u32) {
+    fn note_tested_bits(&mut self, invariants: u64) {
         let new = invariants & !self.since.known;
         if new != 0 {
             self.since.known |= new;

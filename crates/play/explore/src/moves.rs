@@ -204,8 +204,19 @@ pub(crate) fn key<P: Protocol>(flight: &Flight<P::Message>) -> MessageKey {
             format!("{answer:?}").bytes().for_each(|byte| digest.word(u64::from(byte)));
         }
     }
-    MessageKey { kind: flight.body.kind(), from: flight.from, to: flight.to, content: digest.finish() }
+    let content = match &flight.body {
+        Body::Protocol(message) if P::IS_PROGRAM => {
+            let gist = u64::from(message.term().number) << 1 | u64::from(message.refuses());
+            gist << GIST | digest.finish() >> (u64::BITS - GIST)
+        }
+        _ => digest.finish(),
+    };
+    MessageKey { kind: flight.body.kind(), from: flight.from, to: flight.to, content }
 }
+
+/// For a program's message, the bits of the content from this one up hold its term and whether it is a refusal.
+/// They identify a message whose other fields have changed because a command was removed from the run.
+const GIST: u32 = 48;
 
 /// Finds the message in flight that matches a key. If none has the same content, falls back to the latest
 /// message of that kind on that link.
@@ -215,9 +226,11 @@ pub(crate) fn find<P: Protocol>(sim: &Sim<P>, wanted: &MessageKey) -> Option<u32
             && flight.doomed.is_none()
     };
     let best = sim.each_flight().filter(alike).max_by_key(|flight| {
-        let same = key::<P>(flight).content == wanted.content;
+        let content = key::<P>(flight).content;
+        let (same, similar) =
+            (content == wanted.content, P::IS_PROGRAM && content >> GIST == wanted.content >> GIST);
         // Prefer the oldest exact match, and otherwise the newest message.
-        (same, if same { u32::MAX - flight.id } else { flight.id })
+        (same, similar, if same { u32::MAX - flight.id } else { flight.id })
     });
     best.map(|flight| flight.id)
 }

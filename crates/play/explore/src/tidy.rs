@@ -28,7 +28,7 @@ pub(crate) fn candidate(best: &Broken, position: usize) -> Try {
         let names = Names { servers, clients: clients(&best.moves, best.setting.config.clients) };
         let mut setting = best.setting.clone();
         let used = best.moves.iter().filter_map(client_of).map(|client| names.clients[client.slot()].0).max();
-        setting.config.clients = used.unwrap_or(1);
+        setting.config.clients = used.unwrap_or(setting.config.clients.min(1));
         setting.config.members = names.nodes(setting.config.members);
         let moves: Vec<Move> = best.moves.iter().map(|step| step.renamed(&names)).collect();
         let moves = name_values(moves, store);

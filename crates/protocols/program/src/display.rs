@@ -23,12 +23,16 @@ fn format(value: &Value) -> String {
     match value {
         Value::String(text) => text.clone(),
         Value::Array(items) => format!("[{}]", join(items.iter().map(format).collect())),
-        Value::Object(fields) => match fields.iter().next() {
-            // The interpreter wraps values that JSON lacks, such as sets, in an object with one tagged field.
-            Some((tag, inner)) if tag.starts_with('$') && fields.len() == 1 => format(inner),
+        // The interpreter tags the values that JSON lacks, such as sets and `undefined`.
+        Value::Object(fields) => match (value["$type"].as_str(), value.get("items")) {
+            (Some(_), Some(items)) => format(items),
+            (Some(tag), None) if fields.len() == 1 => tag.to_owned(),
             _ => {
-                let fields = fields.iter().map(|(name, value)| format!("{name}: {}", format(value)));
-                format!("{{{}}}", join(fields.collect()))
+                let fields = fields.iter().filter(|(name, _)| *name != "$type");
+                format!(
+                    "{{{}}}",
+                    join(fields.map(|(name, value)| format!("{name}: {}", format(value))).collect())
+                )
             }
         },
         other => other.to_string(),

@@ -72,6 +72,11 @@ pub(crate) const RAFT_HINTS: &[PromiseInfo] = &[
         "Commit rule",
         "A leader only commits an entry from its own term that a majority has stored.",
     ),
+    info(
+        "keep-what-matches",
+        "Truncation rule",
+        "A follower only removes entries that conflict with its leader's log.",
+    ),
     info("quorum-durability", "Quorum durability", "A committed entry stays on a majority of the servers."),
     info(
         "commit-never-goes-back",

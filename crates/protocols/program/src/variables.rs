@@ -75,7 +75,7 @@ impl Variables {
     pub(crate) fn read(json: Text) -> Variables {
         let all = wire::parse(&json.text);
         let objects = all.as_object().into_iter().flatten();
-        let nested = objects.filter(|(name, value)| value.is_object() && *name != "$store");
+        let nested = objects.filter(|(name, value)| value.is_object() && !name.starts_with('$'));
         let scopes: Vec<&Value> = [&all].into_iter().chain(nested.map(|(_, value)| value)).collect();
         let store = all["$store"].as_object().into_iter().flatten();
         Variables {

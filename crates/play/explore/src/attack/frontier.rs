@@ -11,8 +11,14 @@ use crate::walk::Walk;
 use protocol::{Digest, Message, NodeId, Protocol, Status};
 use std::collections::BTreeMap;
 
-/// The most promising of this many random paths is continued.
-const TOURNAMENT: usize = 6;
+/// The most promising of this many random paths is continued. Small tournaments keep the search broad.
+const TOURNAMENTS: [usize; 3] = [3, 12, 30];
+
+/// The average weight of each of the [`signs`].
+const WEIGHTS: [i64; 8] = [2, 1, 2, 2, 2, 2, 1, 2];
+
+/// The weight of a violated hint, which is the surest sign of all.
+const HINT_WEIGHT: i64 = 8;
 
 /// Longer paths take too long to shrink.
 const MAX_MOVES: usize = 160;
@@ -27,14 +33,19 @@ pub(super) struct Path<P: Protocol> {
     /// The reactions that have occurred, as bits numbered by [`Frontier::reactions`].
     reactions: u128,
     /// The servers that have removed entries from their logs. Bit 0 is n1.
-    truncated: u32,
-    /// The number of times that a message from an earlier term has changed a server's state.
-    stale_effects: u32,
+    pub(super) truncated: u32,
+    /// The servers whose logs have become shorter.
+    shortened: u32,
+    /// Whether the most recent leader has taken note of a reply since its election.
+    heard: bool,
+    /// The number of times that a message from an earlier term has changed a server's state, either itself
+    /// or through the reply to it.
+    pub(super) stale_effects: u32,
 }
 
 impl<P: Protocol> Path<P> {
     pub(super) fn new(walk: Walk<P>) -> Path<P> {
-        Path { walk, reactions: 0, truncated: 0, stale_effects: 0 }
+        Path { walk, reactions: 0, truncated: 0, shortened: 0, heard: false, stale_effects: 0 }
     }
 }
 
@@ -47,6 +58,7 @@ struct Saved<P: Protocol> {
 
 #[derive(Debug)]
 pub(super) struct Frontier<P: Protocol> {
+    weights: [i64; WEIGHTS.len()],
     saved: Vec<Saved<P>>,
     /// The index in `saved` for the hash of each situation.
     situations: BTreeMap<u64, usize>,
@@ -55,13 +67,19 @@ pub(super) struct Frontier<P: Protocol> {
     schedules: u32,
 }
 
-impl<P: Protocol> Default for Frontier<P> {
-    fn default() -> Frontier<P> {
-        Frontier { saved: Vec::new(), situations: BTreeMap::new(), reactions: Vec::new(), schedules: 0 }
-    }
-}
-
 impl<P: Protocol> Frontier<P> {
+    /// Creates an empty frontier. Each one weighs the signs differently, so batches chase different bugs.
+    pub(super) fn new(random: &mut Random) -> Frontier<P> {
+        let weights = WEIGHTS.map(|weight| weight * random.pick(&[0, 1, 1, 2, 3]).copied().unwrap_or(1));
+        Frontier {
+            weights,
+            saved: Vec::new(),
+            situations: BTreeMap::new(),
+            reactions: Vec::new(),
+            schedules: 0,
+        }
+    }
+
     /// Records how a server reacted to a message. `before` is its status beforehand.
     pub(super) fn note_reaction(
         &mut self,
@@ -78,6 +96,10 @@ impl<P: Protocol> Frontier<P> {
         let age = message.term().cmp(&before.term);
         let truncates = before.last > 0 && core.prefix_hash(before.last) != Some(before.log_hash);
         path.truncated |= u32::from(truncates) << node.slot();
+        path.shortened |= u32::from(after.last < before.last) << node.slot();
+        if path.walk.leads(node) {
+            path.heard = before.role == after.role;
+        }
         path.stale_effects += u32::from(age.is_lt() && message.term().number > 0);
 
         let change = (after.role, after.last > before.last, truncates, after.commit > before.commit);
@@ -104,9 +126,13 @@ impl<P: Protocol> Frontier<P> {
         if moves > MAX_MOVES || path.walk.stage.has_run_away() {
             return;
         }
-        let (situation, worth) = situation(path);
-        let situation = Digest::of((situation, path.reactions & self.rare()));
-        let worth = worth - i64::try_from(moves / 15).unwrap_or_default();
+        let (signs, nearness) = (signs(path), path.walk.stage.nearness().min(3));
+        let situation =
+            Digest::of((servers(&path.walk), signs, nearness, path.reactions & self.rare(), path.heard));
+        let worth =
+            signs.iter().zip(self.weights).map(|(sign, weight)| weight * i64::from(*sign)).sum::<i64>()
+                + HINT_WEIGHT * i64::try_from(nearness).unwrap_or_default()
+                - i64::try_from(moves / 12).unwrap_or_default();
         match self.situations.get(&situation).map(|index| &mut self.saved[*index]) {
             Some(saved) if moves < saved.path.walk.moves.len() => {
                 (saved.path, saved.worth) = (path.clone(), worth)
@@ -128,7 +154,8 @@ impl<P: Protocol> Frontier<P> {
                 saved.worth + 2 * i64::from((saved.path.reactions & rare).count_ones().min(2)) - saved.visits,
             )
         };
-        let index = (0..TOURNAMENT).map(|_| random.below(self.saved.len())).max_by_key(score)?;
+        let size = *random.pick(&TOURNAMENTS)?;
+        let index = (0..size).map(|_| random.below(self.saved.len())).max_by_key(score)?;
         let saved = self.saved.get_mut(index)?;
         saved.visits += 1;
         Some(saved.path.clone())
@@ -140,37 +167,40 @@ impl<P: Protocol> Frontier<P> {
     }
 }
 
-/// Returns the hash of a path's situation, and a score for how close it is to a failure.
-fn situation<P: Protocol>(path: &Path<P>) -> (u64, i64) {
-    let stage = &path.walk.stage;
-    let observer = &stage.observer;
-    let cores = || stage.sim.machines().iter().filter_map(|one| Some((one.id, one.core.as_deref()?)));
-    let highest = cores().map(|(_, core)| core.status().term).max();
-    let conflicts = |one: &P| {
-        let differs = |(_, other): &(NodeId, &P)| {
-            let index = one.status().last.min(other.status().last);
-            one.prefix_hash(index) != other.prefix_hash(index)
-        };
-        cores().any(|other| differs(&other))
-    };
-    let servers = Digest::of_set(cores().map(|(_, core)| {
-        let status = core.status();
-        (
-            status.role,
-            Some(status.term) == highest,
-            status.last.min(3),
-            status.applied.min(2),
-            conflicts(core),
-        )
-    }));
-    let signs = [
-        (6, u32::try_from(stage.nearness().min(3)).unwrap_or_default()),
-        (3, cores().any(|(_, core)| conflicts(core)).into()),
-        (2, cores().any(|(_, core)| core.status().applied > 0).into()),
-        (2, (path.truncated & observer.led != 0).into()),
-        (2, path.stale_effects.min(1)),
-        (1, observer.led.count_ones().min(3)),
-        (1, observer.rivalled.min(1)),
-    ];
-    (Digest::of((servers, signs)), signs.iter().map(|(weight, count)| weight * i64::from(*count)).sum())
+fn cores<P: Protocol>(walk: &Walk<P>) -> impl Iterator<Item = &P> {
+    walk.stage.sim.machines().iter().filter_map(|machine| machine.core.as_deref())
+}
+
+/// Whether a server's log has an entry that differs from another server's at the same index.
+fn conflicts<P: Protocol>(walk: &Walk<P>, one: &P) -> bool {
+    cores(walk).any(|other| {
+        let index = one.status().last.min(other.status().last);
+        one.prefix_hash(index) != other.prefix_hash(index)
+    })
+}
+
+/// Summarises the running servers, in any order.
+fn servers<P: Protocol>(walk: &Walk<P>) -> u64 {
+    let highest = cores(walk).map(|core| core.status().term).max();
+    Digest::of_set(cores(walk).map(|core| {
+        let Status { role, term, last, applied, .. } = core.status();
+        (role, Some(term) == highest, last.min(3), applied.min(2), conflicts(walk, core))
+    }))
+}
+
+/// Counts the signs that a path has reached a state in which protocols go wrong.
+fn signs<P: Protocol>(path: &Path<P>) -> [u32; WEIGHTS.len()] {
+    let (walk, observer) = (&path.walk, &path.walk.stage.observer);
+    let leads_again = walk.servers(|node| walk.leads(node) && path.truncated >> node.slot() & 1 == 1);
+    let has_uncommitted = |node: NodeId| walk.status(node).is_some_and(|status| status.commit < status.last);
+    [
+        cores(walk).any(|core| conflicts(walk, core)).into(),
+        cores(walk).any(|core| core.status().applied > 0).into(),
+        u32::from(path.truncated & observer.led != 0) + u32::from(path.shortened & observer.led != 0),
+        u32::from(!leads_again.is_empty()),
+        path.stale_effects.min(1),
+        observer.rivalled.min(1),
+        observer.led.count_ones().min(3),
+        u32::from(walk.servers(has_uncommitted).len() > 1),
+    ]
 }

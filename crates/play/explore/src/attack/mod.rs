@@ -13,8 +13,10 @@
 
 mod calm;
 mod frontier;
+mod requests;
 mod round;
 
+use crate::moves::Move;
 use crate::random::Random;
 use crate::replay::{Broken, Schedule, replay, write_down};
 use crate::shape::{Clock, Setting};
@@ -24,6 +26,7 @@ use crate::walk::Walk;
 use check::{Evidence, Violation};
 use frontier::{Frontier, Path};
 use protocol::Protocol;
+use requests::with_direct_requests;
 use round::Rounds;
 use sim::Config;
 
@@ -32,7 +35,7 @@ const CLIENTS: u8 = 6;
 
 /// The first schedules of a batch all start from a new cluster. After that, this percentage continues from the
 /// frontier.
-const FRESH_SCHEDULES: u64 = 30;
+const FRESH_SCHEDULES: u64 = 20;
 const FORK_PERCENT: u32 = 80;
 
 /// The percentage of schedules that end in a calm.
@@ -80,15 +83,16 @@ impl<P: Protocol> Attack<P> {
         // Clients keep retrying, so that a program gets all the time that it is allowed.
         let config = Config {
             servers: threats.servers,
-            clients: CLIENTS,
+            clients: if threats.has_clients { CLIENTS } else { 0 },
             client_retries: u8::MAX,
             ..Config::of(P::spec())
         };
+        let mut random = Random::new(seed, batch.into());
         Attack {
             threats,
             setting: Setting { clock: Clock::Running, ..Setting::by_hand(config) },
-            random: Random::new(seed, batch.into()),
-            frontier: Frontier::default(),
+            frontier: Frontier::new(&mut random),
+            random,
             budget: schedules.into(),
             tried: Tried::default(),
             found_after: None,
@@ -104,7 +108,10 @@ impl<P: Protocol> Attack<P> {
             if shrink.advance().is_none() {
                 let (best, invariant) = (shrink.best.clone(), *invariant);
                 self.shrink = None;
-                self.keep(&best, invariant);
+                match with_direct_requests::<P>(&best, invariant) {
+                    Some(shorter) => self.start_shrinking(shorter, invariant),
+                    None => self.keep(&best, invariant),
+                }
             }
         } else if !self.is_over() {
             self.play_schedule();
@@ -136,8 +143,8 @@ impl<P: Protocol> Attack<P> {
         let random = &mut self.random;
         let forks = self.tried.schedules >= FRESH_SCHEDULES && random.percent(FORK_PERCENT);
         let (mut path, rounds) = match forks.then(|| self.frontier.pick(random)).flatten() {
-            Some(path) => (path, 1 + random.below(3)),
-            None => (Path::new(Walk::new(&self.setting, random, false)), 2 + random.below(5)),
+            Some(path) => (path, 1 + random.weighted_index(&[5, 4, 1]).unwrap_or_default()),
+            None => (Path::new(Walk::new(&self.setting, random, false)), 2 + random.below(3)),
         };
         let began = path.walk.stage.sim.position();
         Rounds::new(&mut path, &mut self.frontier, self.threats, &self.setting, random).play(rounds);
@@ -167,10 +174,13 @@ impl<P: Protocol> Attack<P> {
             self.keep(&broken, violation.promise);
             self.budget = 0;
         } else {
-            let hit =
-                Hit { setting: broken.setting, moves: broken.moves, promise: violation.promise, aimed: true };
-            self.shrink = Some((Shrink::new(&hit, true), hit.promise));
+            self.start_shrinking(broken, violation.promise);
         }
+    }
+
+    fn start_shrinking(&mut self, Broken { setting, moves, .. }: Broken, invariant: &'static str) {
+        self.shrink =
+            Some((Shrink::new(&Hit { setting, moves, promise: invariant, aimed: true }, true), invariant));
     }
 
     /// Keeps a failure if it is the shortest so far, and ends the batch if that is short enough.
@@ -180,6 +190,22 @@ impl<P: Protocol> Attack<P> {
         self.failures += 1;
         if self.failures >= MAX_FAILURES || self.best.as_ref().is_some_and(|best| best.steps.len() <= SHORT) {
             self.budget = 0;
+        } else {
+            self.branch_from(broken);
         }
+    }
+
+    /// Restarts the frontier from the moments of a long failure, since a shorter way to finish it may exist.
+    fn branch_from(&mut self, Broken { setting, moves, .. }: &Broken) {
+        self.frontier = Frontier::new(&mut self.random);
+        let mut setting = setting.clone();
+        setting.config.clients = setting.config.clients.max(self.setting.config.clients);
+        let mut path = Path::new(Walk::new(&setting, &mut self.random, false));
+        for step in moves.iter().take(SHORT) {
+            path.walk.requests += usize::from(matches!(step, Move::Submit(..)));
+            path.walk.make(step.clone());
+            self.frontier.offer(&path);
+        }
+        self.setting = setting;
     }
 }

@@ -46,23 +46,33 @@ struct Style {
     double: u32,
     /// A command is a read.
     read: u32,
+    /// Replies don't reach their clients.
+    mute: u32,
     /// The clock runs for a while.
     wait: u32,
+    /// The weights for how many servers hear from a leader: none, one, a bare majority or all.
+    reach: [u32; 4],
 }
 
 impl Style {
     fn draw(threats: Threats, random: &mut Random) -> Style {
+        let reach = random
+            .pick(&[[3, 3, 4, 2], [2, 7, 1, 0], [5, 3, 3, 1], [1, 1, 5, 3]])
+            .copied()
+            .unwrap_or_default();
         let mut some = |of: &[u32]| random.pick(of).copied().unwrap_or_default();
         Style {
-            wander: some(&[0, 0, 15, 70]),
+            reach,
+            wander: some(&[0, 0, 0, 15, 60]),
             crash: if threats.has_crashes { some(&[0, 0, 15, 40]) } else { 0 },
-            stay: some(&[10, 25, 50]),
+            stay: some(&[0, 15, 50]),
             again: some(&[20, 50, 70]),
             duel: some(&[0, 0, 30]),
             abandon: some(&[0, 0, 30]),
-            late: some(&[0, 30, 60]),
+            late: some(&[0, 30, 70]),
             double: some(&[0, 0, 5, 20]),
             read: some(&[0, 0, 30]),
+            mute: some(&[0, 0, 30, 100]),
             wait: some(&[0, 0, 0, 15]),
         }
     }
@@ -151,8 +161,8 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             self.fire(leader);
         }
         self.spread(leader, since);
-        if self.random.percent(30) {
-            // A second exchange carries the news of a commit, possibly to other servers.
+        // Later exchanges carry the news of a commit, possibly to other servers.
+        for _ in 0..self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
             let since = self.walk().stage.sim.sent();
             self.fire(leader);
             self.spread(leader, since);
@@ -189,6 +199,11 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let mut group = self.group(candidate, servers / 2 + 1);
         if lacking >> candidate.slot() & 1 == 1 && self.random.percent(60) {
             group = lacking;
+        } else if self.random.percent(50) {
+            // The servers with the shortest logs are the most likely to vote for it.
+            group = self.group_by(candidate, servers / 2 + 1, |walk, node| {
+                walk.status(node).map(|status| status.last)
+            });
         }
         for _ in 0..MAX_ATTEMPTS {
             let (since, led) = (self.walk().stage.sim.sent(), self.leaders());
@@ -231,7 +246,10 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         };
         let lacking = if self.random.percent(50) { walk.stage.lacking() } else { 0 };
         let former = if self.random.percent(self.style.again) { walk.stage.observer.led } else { 0 };
-        let choices = [lacking, former, u32::MAX].into_iter().map(among).find(|nodes| !nodes.is_empty())?;
+        let overruled =
+            if self.random.percent(40) { self.path.truncated & walk.stage.observer.led } else { 0 };
+        let choices =
+            [lacking, overruled, former, u32::MAX].into_iter().map(among).find(|nodes| !nodes.is_empty())?;
         self.random.pick(&choices).copied()
     }
 
@@ -242,11 +260,15 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
     /// Draws a group of up to `size` running servers that includes `node`.
     fn group(&mut self, node: NodeId, size: usize) -> u32 {
-        let mut rest = self.walk().servers(|other| other != node && self.walk().is_up(other));
-        let others = (size - 1).min(rest.len());
-        (0..others).fold(1 << node.slot(), |group, _| {
-            group | 1 << rest.swap_remove(self.random.below(rest.len())).slot()
-        })
+        self.group_by(node, size, |_, _| ())
+    }
+
+    /// Draws a group that prefers the servers with the lowest rank.
+    fn group_by<R: Ord>(&mut self, node: NodeId, size: usize, rank: impl Fn(&Walk<P>, NodeId) -> R) -> u32 {
+        let walk = &self.path.walk;
+        let mut others = walk.servers(|other| other != node && walk.is_up(other));
+        others.sort_by_cached_key(|other| (rank(walk, *other), self.random.below(1_000)));
+        others.iter().take(size - 1).fold(1 << node.slot(), |group, other| group | 1 << other.slot())
     }
 
     fn fire(&mut self, node: NodeId) {
@@ -292,9 +314,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     /// Lets a leader talk to some of the servers. Messages from before `since` are usually left for later.
     fn spread(&mut self, leader: NodeId, since: u32) {
         let servers = self.walk().stage.sim.machines().len();
-        let size = [1, 2, servers / 2 + 1, servers][self.random.weighted_index(&[3, 3, 4, 2]).unwrap_or(0)];
+        let size =
+            [1, 2, servers / 2 + 1, servers][self.random.weighted_index(&self.style.reach).unwrap_or(0)];
+        // Former leaders are the most likely to have entries that must be replaced.
+        let former = if self.random.percent(40) { self.walk().stage.observer.led } else { 0 };
         let exchange = Exchange {
-            group: self.group(leader, size),
+            group: self.group_by(leader, size, |_, node| former >> node.slot() & 1 == 0),
             since: if self.random.percent(25) { self.round_began } else { since },
             deaf: Some(leader).filter(|_| self.random.percent(30)),
             limit: if self.random.percent(20) { 1 + self.random.below(6) } else { MAX_DELIVERIES },
@@ -309,11 +334,13 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         is_done: impl Fn(&Self) -> bool,
     ) {
         let shuffles = self.random.percent(40);
+        let loses_replies = self.random.percent(self.style.mute);
         for _ in 0..limit {
             let walk = &self.path.walk;
-            let is_unheard = |flight: &Flight<P::Message>| {
-                deaf.map(Addr::Server) == Some(flight.to)
-                    && matches!(&flight.body, Body::Protocol(message) if !message.refuses())
+            let is_unheard = |flight: &Flight<P::Message>| match &flight.body {
+                Body::Protocol(message) => deaf.map(Addr::Server) == Some(flight.to) && !message.refuses(),
+                Body::Reply { .. } => loses_replies,
+                Body::Request(_) | Body::Register(_) => false,
             };
             let wanted = |flight: &Flight<P::Message>| {
                 flight.id >= since && walk.passes(group, flight) && !is_unheard(flight)
@@ -325,14 +352,13 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         }
     }
 
-    /// Sometimes delivers a few messages from earlier rounds, most of them to `node`, and then the replies.
+    /// Sometimes delivers a few messages from earlier rounds, most of them to or from `node`, and their replies.
     fn deliver_late(&mut self, node: NodeId) {
         if !self.random.percent(self.style.late) {
             return;
         }
-        let since = self.walk().stage.sim.sent();
-        let is_to_node = self.random.percent(60);
-        for _ in 0..=self.random.below(3) {
+        let is_to_node = self.random.percent(50);
+        for _ in 0..=self.random.below(4) {
             let (walk, began) = (&self.path.walk, self.round_began);
             let is_late = |flight: &Flight<P::Message>| flight.id < began && walk.passes(u32::MAX, flight);
             let involves = |flight: &Flight<P::Message>| {
@@ -354,11 +380,34 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 }
                 None => walk.any(self.random, is_late),
             };
-            next.map(|id| self.deliver(id));
+            let Some(id) = next else { return };
+            let (reply, is_stale) = (walk.stage.sim.sent(), self.is_stale(id));
+            self.deliver(id);
+            if self.walk().stage.sim.sent() == reply + 1 && self.random.percent(60) {
+                let before = self.states();
+                self.deliver(reply);
+                self.path.stale_effects += u32::from(is_stale && self.states() != before);
+            }
         }
-        if !is_to_node && self.random.percent(60) {
-            self.exchange(Exchange { group: u32::MAX, since, deaf: None, limit: 2 }, |_| false);
-        }
+    }
+
+    /// Whether a message is from an earlier term than its sender is in now.
+    fn is_stale(&self, id: u32) -> bool {
+        self.walk().stage.sim.each_flight().any(|flight| match (flight.from, &flight.body) {
+            (Addr::Server(from), Body::Protocol(message)) if flight.id == id => {
+                self.walk().status(from).is_some_and(|status| message.term() < status.term)
+            }
+            _ => false,
+        })
+    }
+
+    /// Returns the hashes of the running servers' states.
+    fn states(&self) -> Vec<u64> {
+        self.walk()
+            .servers(|_| true)
+            .into_iter()
+            .filter_map(|node| Some(self.walk().status(node)?.state_hash))
+            .collect()
     }
 
     /// Delivers a message, and tells the frontier how the recipient reacted.

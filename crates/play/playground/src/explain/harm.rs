@@ -75,7 +75,7 @@ pub(crate) fn harm(
         harm,
         reaches_client: is_seen || !confirmed.is_empty() && !faults.is_empty(),
         clients: clients.unwrap_or_else(|| {
-            if !confirmed.is_empty() {
+            if !confirmed.is_empty() || frame.clients.is_empty() && cluster.spec().is_program() {
                 confirmed
             } else if scene.has_been_read_since(broken) {
                 "A client has read from the cluster since then.".to_owned()
@@ -277,7 +277,12 @@ impl<'a> Scene<'a> {
         let [one, other] = &names;
         let leaders = self.leaders();
         let both = names.each_ref().map(|name| leaders.iter().find(|node| node.name == *name));
-        let mut votes = self.violations.iter().filter(|vote| vote.promise.starts_with("vote-once-a-"));
+        let mut votes = self
+            .violations
+            .iter()
+            .copied()
+            .chain(self.checker.hints())
+            .filter(|vote| vote.promise.starts_with("vote-once-a-"));
         let voter = votes.find(|vote| vote.witnesses[0].era == era).map(|vote| name_of(&vote.witnesses[0]));
         let era = era.map(|era| format!("{} {era}", self.cluster.spec().term)).unwrap_or_default();
         let how = |otherwise: &str| {

@@ -152,8 +152,12 @@ pub(super) fn explain(session: &Session, about: &str) -> Result<WhyView, Error> 
         violations.min_by_key(|violation| violation.harm).ok_or("no invariant has been violated so far")?;
     let history = History::of(session);
     let mut chain = Chain { history: &history, spec: session.spec(), sentences: Vec::new() };
-    let root = chain.account(worst).unwrap_or_else(|| chain.inner(worst));
-    chain.add_fault(root);
+    if chain.spec.is_program() {
+        chain.program(worst);
+    } else {
+        let root = chain.account(worst).unwrap_or_else(|| chain.inner(worst));
+        chain.add_fault(root);
+    }
     Ok(WhyView { about: about.to_owned(), value: String::new(), steps: chain.steps(), lacks: Vec::new() })
 }
 
@@ -214,6 +218,23 @@ impl<'a> Chain<'a> {
             ("election-safety", _) => self.two_leaders(worst),
             _ => None,
         }
+    }
+
+    /// Tells what the checker observed in a user's program: the hints that it violated, and then the failure.
+    /// The other accounts assume a protocol whose votes and proposals are known.
+    fn program(&mut self, worst: &Violation) {
+        let checker = &self.history.session.cursor.checker;
+        for hint in
+            checker.hints().iter().take(MAX_SENTENCES - 2).filter(|hint| hint.position <= worst.position)
+        {
+            self.say(hint.position, Part::Link, hint.text.clone());
+        }
+        for witness in &worst.witnesses {
+            if let Some((event, _)) = witness.event.filter(|(event, _)| *event < worst.position) {
+                self.say(event, Part::Premise, EventSummary::of(self.history.session, event).plain());
+            }
+        }
+        self.say(worst.position, Part::Outcome, worst.text.clone());
     }
 
     /// Tells a violation from its two witnesses alone.
