@@ -11,7 +11,7 @@
 use crate::checker::Checker;
 use crate::invariant::Invariant;
 use crate::violation::{Evidence, Moment, Subject, Violation, Witness};
-use protocol::{Exception, Index, NodeId, NodeSet, Protocol, RoleKind, Span, is_majority};
+use protocol::{Exception, Index, NodeId, NodeSet, Protocol, RoleKind, Span, Term, is_majority};
 use sim::{Addr, Client, Event, Link, Sim, What};
 use std::sync::Arc;
 
@@ -34,6 +34,8 @@ pub(crate) struct ProgramState {
     /// The last action or the last progress, whichever came later.
     waits_since: Moment,
     longest_timeout: Span,
+    /// Each server's term when the wait began.
+    terms_then: Vec<Option<Term>>,
 }
 
 impl Checker {
@@ -119,6 +121,10 @@ impl Checker {
         if !is_waiting || matches!(event.what, What::Action(_) | What::Ended(_)) {
             self.note_progress();
         }
+        if self.program.waits_since == self.now {
+            self.program.terms_then.clear();
+            self.program.terms_then.extend(sim.machines().iter().map(|machine| term_of(sim, machine.id)));
+        }
         // If nothing is left to happen, no later event could report the stall.
         let is_idle = is_waiting && sim.in_flight() == 0 && sim.coming().is_none();
         if is_idle || sim.now() >= self.program.waits_since.at + self.patience() {
@@ -148,7 +154,34 @@ impl Checker {
         };
         let servers =
             if majority.len() == sim.machines().len() { "all servers".into() } else { majority.listed() };
-        self.stalled(what, format!("Meanwhile, {servers} were up and connected"));
+        self.stalled(
+            what,
+            format!(
+                "Meanwhile, {servers} were up and connected{}",
+                self.leadership_during_wait(sim, majority)
+            ),
+        );
+    }
+
+    /// Returns a clause on what became of the leadership during a stall, which is usually where to look.
+    fn leadership_during_wait<P: Protocol>(&self, sim: &Sim<P>, majority: NodeSet) -> String {
+        let highest = |term: &dyn Fn(NodeId) -> Option<Term>| {
+            majority.iter().filter_map(term).max().unwrap_or_default()
+        };
+        let then = highest(&|node| *self.program.terms_then.get(node.slot())?);
+        let (now, term) = (highest(&|node| term_of(sim, node)), self.spec.term);
+        let since = self.program.waits_since.position;
+        let elections = self.leaderships.iter().filter(|one| one.moment.position > since).count();
+        let leaders = NodeSet::of(majority.iter().filter(|node| leads(sim, *node)));
+        match (elections, leaders.len()) {
+            (2.., _) => format!(", and a leader was elected {elections} times"),
+            (_, 1) => format!(", and {leaders} is the leader"),
+            (0, 0) if now > then => {
+                format!(". The {term} rose from {then} to {now}, but nobody became the leader")
+            }
+            (0, 0) if now.number > 0 => format!(", but none of them led or entered a new {term}"),
+            _ => String::new(),
+        }
     }
 
     fn stalled(&mut self, what: String, circumstances: String) {
@@ -179,14 +212,20 @@ impl Checker {
     }
 }
 
-/// Whether a server is leading and no server that it can reach is in a later term.
+fn term_of<P: Protocol>(sim: &Sim<P>, node: NodeId) -> Option<Term> {
+    sim.machines()[node.slot()].core.as_deref().map(|core| core.status().term)
+}
+
+fn leads<P: Protocol>(sim: &Sim<P>, node: NodeId) -> bool {
+    let core = sim.machines()[node.slot()].core.as_deref();
+    core.is_some_and(|core| P::spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading)
+}
+
+/// Whether a server is leading and no server that can reach it is in a later term.
 fn has_leader<P: Protocol>(sim: &Sim<P>) -> bool {
-    let statuses = || sim.machines().iter().filter_map(|one| Some((one.id, one.core.as_deref()?.status())));
-    statuses().any(|(node, status)| {
-        P::spec().roles[usize::from(status.role)].kind == RoleKind::Leading
-            && statuses().all(|(other, theirs)| {
-                theirs.term <= status.term || sim.is_cut(Addr::Server(other), Addr::Server(node))
-            })
+    running(sim).filter(|node| leads(sim, *node)).any(|leader| {
+        let is_heard = |other: &NodeId| !sim.is_cut(Addr::Server(*other), Addr::Server(leader));
+        running(sim).filter(is_heard).all(|other| term_of(sim, other) <= term_of(sim, leader))
     })
 }
 

@@ -15,7 +15,7 @@ use std::collections::BTreeMap;
 const TOURNAMENTS: [usize; 3] = [3, 12, 30];
 
 /// The average weight of each of the [`signs`].
-const WEIGHTS: [i64; 8] = [2, 1, 2, 2, 2, 2, 1, 2];
+const WEIGHTS: [i64; 8] = [2, 1, 2, 2, 3, 2, 1, 2];
 
 /// The weight of a violated hint, which is the surest sign of all.
 const HINT_WEIGHT: i64 = 8;

@@ -22,6 +22,8 @@ use sim::{Addr, Body, Flight};
 const MAX_IN_FLIGHT: usize = 200;
 /// The maximum number of deliveries in one exchange.
 const MAX_DELIVERIES: usize = 40;
+/// The maximum number of old messages that a re-elected leader is confronted with.
+const MAX_HAUNTS: usize = 6;
 /// How often a server campaigns before a round gives up. It may need one attempt to learn the current term.
 const MAX_ATTEMPTS: usize = 3;
 
@@ -113,12 +115,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     }
 
     pub(super) fn play(&mut self, rounds: usize) {
-        for _ in 0..rounds {
+        for round in 0..rounds {
             self.round_began = self.walk().stage.sim.sent();
             if self.random.percent(self.style.wander) {
                 self.wander();
             } else {
-                self.round();
+                self.round(round == 0);
             }
             self.frontier.offer(self.path);
         }
@@ -145,27 +147,37 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         }
     }
 
-    fn round(&mut self) {
+    /// Plays one round. If `may_stay` is true, the round is more likely to keep an existing leader.
+    fn round(&mut self, may_stay: bool) {
         self.crash_or_restart();
-        let leaders = self.walk().servers(|node| self.walk().leads(node));
-        let staying = self.random.pick(&leaders).copied().filter(|_| self.random.percent(self.style.stay));
+        let (leaders, former) =
+            (self.walk().servers(|node| self.walk().leads(node)), self.walk().stage.observer.led);
+        let stays = self.random.percent(self.style.stay) || may_stay && self.random.percent(35);
+        let staying = self.random.pick(&leaders).copied().filter(|_| stays);
         let Some(leader) = staying.or_else(|| self.elect()) else { return };
+        if staying.is_none() && former >> leader.slot() & 1 == 1 && self.random.percent(50) {
+            self.haunt(leader);
+        } else {
+            self.deliver_late(leader);
+        }
         self.frontier.offer(self.path);
-        self.deliver_late(leader);
-        let commands =
-            if self.threats.has_clients { self.random.weighted_index(&[3, 5, 3]).unwrap_or(0) } else { 0 };
+
+        let weights = if self.threats.has_clients { [3, 5, 3] } else { [1, 0, 0] };
         let since = self.walk().stage.sim.sent();
-        (0..commands).for_each(|_| self.submit(leader));
+        (0..self.random.weighted_index(&weights).unwrap_or_default()).for_each(|_| self.submit(leader));
         self.deliver_late(leader);
         if self.walk().stage.sim.sent() == since || self.random.percent(25) {
             self.fire(leader);
         }
-        self.spread(leader, since);
-        // Later exchanges carry the news of a commit, possibly to other servers.
+        let mut informed = self.spread(leader, since, 0);
+        // Later exchanges carry the news of a commit, often to the servers that were left out.
         for _ in 0..self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
             let since = self.walk().stage.sim.sent();
             self.fire(leader);
-            self.spread(leader, since);
+            informed |= self.spread(leader, since, informed);
+        }
+        if self.random.percent(40) {
+            self.fire(leader); // leaves up-to-date messages in flight, to arrive in a later round
         }
         self.read_anywhere();
         if self.random.percent(self.style.wait) {
@@ -311,20 +323,26 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.exchange(Exchange { group, since, deaf: None, limit: 6 }, |_| false);
     }
 
-    /// Lets a leader talk to some of the servers. Messages from before `since` are usually left for later.
-    fn spread(&mut self, leader: NodeId, since: u32) {
+    /// Lets a leader talk to some of the servers, and returns that group. Messages from before `since` are
+    /// usually left for later. `informed` are the servers that it has already talked to in this round.
+    fn spread(&mut self, leader: NodeId, since: u32, informed: u32) -> u32 {
         let servers = self.walk().stage.sim.machines().len();
         let size =
             [1, 2, servers / 2 + 1, servers][self.random.weighted_index(&self.style.reach).unwrap_or(0)];
         // Former leaders are the most likely to have entries that must be replaced.
-        let former = if self.random.percent(40) { self.walk().stage.observer.led } else { 0 };
+        let preferred = match self.random.below(10) {
+            0..=3 => self.walk().stage.observer.led,
+            4..=6 => !informed,
+            _ => 0,
+        };
         let exchange = Exchange {
-            group: self.group_by(leader, size, |_, node| former >> node.slot() & 1 == 0),
+            group: self.group_by(leader, size, |_, node| preferred >> node.slot() & 1 == 0),
             since: if self.random.percent(25) { self.round_began } else { since },
             deaf: Some(leader).filter(|_| self.random.percent(30)),
             limit: if self.random.percent(20) { 1 + self.random.below(6) } else { MAX_DELIVERIES },
         };
         self.exchange(exchange, |_| false);
+        exchange.group
     }
 
     /// Delivers messages within a group until there are none left or `is_done` returns true.
@@ -381,13 +399,44 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 None => walk.any(self.random, is_late),
             };
             let Some(id) = next else { return };
-            let (reply, is_stale) = (walk.stage.sim.sent(), self.is_stale(id));
-            self.deliver(id);
-            if self.walk().stage.sim.sent() == reply + 1 && self.random.percent(60) {
-                let before = self.states();
-                self.deliver(reply);
-                self.path.stale_effects += u32::from(is_stale && self.states() != before);
+            let with_reply = self.random.percent(60);
+            self.deliver_old(id, with_reply);
+        }
+    }
+
+    /// Confronts a re-elected leader with the messages that it sent and was sent during its earlier terms.
+    fn haunt(&mut self, leader: NodeId) {
+        let (began, endpoint) = (self.round_began, Addr::Server(leader));
+        if self.random.percent(70) {
+            // The servers that didn't take part in the election first learn of the new term.
+            let term = self.walk().status(leader).map(|status| status.term);
+            for node in
+                self.walk().servers(|node| self.walk().status(node).is_some_and(|one| Some(one.term) < term))
+            {
+                let is_news = |one: &Flight<P::Message>| {
+                    one.id >= began && (one.from, one.to) == (endpoint, Addr::Server(node))
+                };
+                self.walk().first(is_news).map(|id| self.deliver(id));
             }
+        }
+        for _ in 0..MAX_HAUNTS {
+            let walk = &self.path.walk;
+            let is_old = |one: &Flight<P::Message>| {
+                one.id < began && [one.from, one.to].contains(&endpoint) && walk.passes(u32::MAX, one)
+            };
+            let Some(id) = walk.any(self.random, is_old) else { return };
+            self.deliver_old(id, true);
+        }
+    }
+
+    /// Delivers a message from an earlier round and perhaps the reply to it, noting if that has an effect.
+    fn deliver_old(&mut self, id: u32, with_reply: bool) {
+        let (reply, is_stale) = (self.walk().stage.sim.sent(), self.is_stale(id));
+        self.deliver(id);
+        if with_reply && self.walk().stage.sim.sent() == reply + 1 {
+            let before = self.states();
+            self.deliver(reply);
+            self.path.stale_effects += u32::from(is_stale && self.states() != before);
         }
     }
 

@@ -235,6 +235,9 @@ impl<'a> Chain<'a> {
             }
         }
         self.say(worst.position, Part::Outcome, worst.text.clone());
+        if worst.promise == "progress" {
+            self.say(worst.position, Part::Outcome, worst.witnesses[1].text.clone());
+        }
     }
 
     /// Tells a violation from its two witnesses alone.

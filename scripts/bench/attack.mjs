@@ -1,0 +1,94 @@
+// Measures the attack on users' programs: how quickly it finds each planted bug, and whether it accuses a
+// correct example.
+//
+//   node scripts/bench/attack.mjs [BUG…]   attacks each bug with SEEDS seeds (default 10), on all cores
+//   node scripts/bench/attack.mjs correct  attacks each correct example with SCHEDULES schedules (default 200,000)
+//   node scripts/bench/attack.mjs speed    plays schedules of the Raft example on one core
+
+import { readFileSync } from "node:fs";
+import { BUGS, plant } from "../../tests/unit/program/planted-bugs.js";
+import { THREADS } from "../../www/package/cli/threads.js";
+import { attackWith } from "../../www/program/coordinator.js";
+import { openInterpreter } from "../../www/program/interpreter.js";
+import { buildEngines, loadEngine } from "../build/engine.mjs";
+import { at, main } from "../tools.mjs";
+
+const SEEDS = Number(process.env.SEEDS ?? 10);
+const SCHEDULES = Number(process.env.SCHEDULES ?? 200_000);
+/** The correct examples, and their stages. */
+const CORRECT = /** @type {const} */ ([
+  ["raft", "retries"],
+  ["viewstamped", "retries"],
+  ["paxos", "safety"],
+  ["pbft", "byzantine"],
+]);
+/** The number of batches that the speed is measured over, after one to warm up. */
+const BATCHES = 6;
+
+/** @param {string} name */
+const example = (name) => readFileSync(at("www", "program", "examples", `${name}.js`), "utf8");
+
+/** @param {number[]} numbers */
+const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
+
+/** @param {string[]} names */
+async function findBugs(names) {
+  console.log("bug, seeds found, median and maximum of: schedules, seconds (with shrinking), steps");
+  for (const name of names) {
+    const source = plant(example("raft"), BUGS[name]);
+    const found = [];
+    for (let seed = 1; seed <= SEEDS; seed += 1) {
+      const start = performance.now();
+      const result = await attackWith(THREADS, { source, stage: "retries" }, { seed });
+      const seconds = Math.round((performance.now() - start) / 100) / 10;
+      if (result.verdict === "broken") found.push([result.schedules, seconds, result.failure.steps]);
+    }
+    const columns = [0, 1, 2].map((column) => found.map((figures) => figures[column]));
+    const figures = found.length > 0 ? columns.flatMap((all) => [median(all), Math.max(...all)]) : [];
+    const cells = [`${found.length}/${SEEDS}`, ...figures].map((cell) => String(cell).padStart(7));
+    console.log(name.padEnd(26) + cells.join(""));
+  }
+}
+
+async function attackCorrect() {
+  for (const [name, stage] of CORRECT) {
+    const result = await attackWith(THREADS, { source: example(name), stage }, { schedules: SCHEDULES });
+    const verdict = result.verdict === "passed" ? `no failure in ${SCHEDULES} schedules` : JSON.stringify(result);
+    console.log(`${name.padEnd(12)}${verdict}`);
+  }
+}
+
+async function measureSpeed() {
+  const { Attack, Program } = await loadEngine("program");
+  const { kinds, timers, step } = await openInterpreter(example("raft"));
+  let inInterpreter = 0;
+  Program.load(kinds, timers, "retries", (/** @type {string} */ request) => {
+    const start = performance.now();
+    const response = step(request);
+    inInterpreter += performance.now() - start;
+    return response;
+  });
+  const play = (/** @type {number} */ number) => {
+    const batch = Attack.batch(1, number, Program.batchSize(), 0);
+    while (batch.advance());
+    batch.free();
+  };
+  play(BATCHES);
+  inInterpreter = 0;
+  const [start, before] = [performance.now(), Program.statistics()];
+  for (let number = 0; number < BATCHES; number += 1) play(number);
+  const [elapsed, after] = [performance.now() - start, Program.statistics()];
+  const [events, interpreted] = [after.events - before.events, after.interpreted - before.interpreted];
+  const schedules = BATCHES * Program.batchSize();
+  console.log(`${Math.round((1000 * schedules) / elapsed)} schedules a second`);
+  console.log(`${Math.round(events / schedules)} events per schedule, ${Math.round(interpreted / schedules)} of them interpreted`);
+  console.log(`${Math.round((1000 * inInterpreter) / interpreted)} µs per interpreted event`);
+  console.log(`${Math.round((100 * inInterpreter) / elapsed)} % of the time is spent in the interpreter`);
+}
+
+await main(async (args) => {
+  await buildEngines(["program"]);
+  if (args[0] === "correct") await attackCorrect();
+  else if (args[0] === "speed") await measureSpeed();
+  else await findBugs(args.length > 0 ? args : Object.keys(BUGS));
+});
