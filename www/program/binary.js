@@ -145,18 +145,14 @@ export class Writer {
     this.at = 0;
     /** @type {Map<string, number>} */
     this.names = new Map();
-    /** @type {Map<object, number> | null} */
-    this.objects = null;
   }
 
   /**
-   * Writes a document.
+   * Writes a document. QuickJS writes references but doesn't read them, so the value must be a tree.
    * @param {unknown} value
-   * @param {boolean} isTree Whether no object occurs twice, which saves looking for references.
    */
-  write(value, isTree) {
+  write(value) {
     this.names = new Map();
-    this.objects = isTree ? null : new Map();
     this.bytes = this.body;
     this.at = 0;
     this.#value(value);
@@ -223,13 +219,6 @@ export class Writer {
 
   /** @param {any} object */
   #object(object) {
-    const earlier = this.objects?.get(object);
-    if (earlier !== undefined) {
-      this.bytes[this.at++] = REFERENCE;
-      this.#number(earlier);
-      return;
-    }
-    this.objects?.set(object, this.objects.size);
     if (Array.isArray(object)) {
       this.bytes[this.at++] = ARRAY;
       this.#number(object.length);

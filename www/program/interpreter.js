@@ -162,7 +162,7 @@ class LoadedProgram {
     if (this.#isClosed) throw new Error("the interpreter is closed");
     this.#snapshots = [];
     try {
-      const result = (this.#entries.get(isTraced) ?? this.#link(isTraced))(input, !input.slots);
+      const result = (this.#entries.get(isTraced) ?? this.#link(isTraced))(input);
       if (result.isOutOfMemory) this.#reset();
       return result;
     } catch (error) {
@@ -180,7 +180,7 @@ class LoadedProgram {
       (message, isPlain) => this.#encodeMessage(message, isPlain),
       (state, isPlain) => this.#saveState(state, isPlain),
     ]);
-    entry({ names: this.#names }, true);
+    entry({ names: this.#names });
     this.#entries.set(isTraced, entry);
     return entry;
   }

@@ -25,7 +25,7 @@ import { LIMITS } from "./limits.js";
 
 /**
  * Calls the function that `link` produced. Throws an `Abort` if it doesn't return.
- * @typedef {(input: unknown, isTree: boolean) => any} Entry
+ * @typedef {(input: unknown) => any} Entry
  */
 
 /** The file name of the user's program in stack traces. */
@@ -140,9 +140,9 @@ class Sandbox {
       const loader = this.#evaluate(program, PROGRAM_FILE);
       return this.#call(this.#evaluate(runtime, "runtime.js"), [loader, this.builtIns, ...functions]);
     });
-    return (input, isTree) =>
+    return (input) =>
       this.#guard(() => {
-        const argument = this.#copyIn(input, isTree);
+        const argument = this.#copyIn(input);
         const result = this.#call(entry, [argument]);
         const output = this.#copyOut(result);
         ffi.QTS_FreeValuePointer(context, argument);
@@ -177,7 +177,7 @@ class Sandbox {
    */
   #answer(argv, id) {
     const value = this.#copyOut(this.ffi.QTS_ArgvGetJSValueConstPointer(argv, 0));
-    return this.#copyIn(this.#functions[id - 1](value, this.reader.isPlain), true);
+    return this.#copyIn(this.#functions[id - 1](value, this.reader.isPlain));
   }
 
   /**
@@ -216,12 +216,9 @@ class Sandbox {
     throw new Abort(isLate ? "time" : reason, this.module.UTF8ToString(this.ffi.QTS_Dump(this.context, exception)));
   }
 
-  /**
-   * @param {unknown} value
-   * @param {boolean} isTree
-   */
-  #copyIn(value, isTree) {
-    this.writer.write(value, isTree);
+  /** @param {unknown} value */
+  #copyIn(value) {
+    this.writer.write(value);
     return this.#unwrap(this.ffi.QTS_bjson_decode(this.context, this.buffer), "memory");
   }
 

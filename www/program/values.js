@@ -150,8 +150,14 @@ export function encodeState(memory, disk, isPlain) {
  * @property {any} memory
  * @property {any} disk
  * @property {any[]} event
- * @property {[any, string][] | null} slots The object and key of every value that the sandbox must unpack. This
- *   is null if the input is a tree of plain data.
+ * @property {Links} [links] Only present if the sandbox has to unpack something.
+ */
+
+/**
+ * Only trees can enter the sandbox, so shared references are restored inside it. Paths start at the `Input`.
+ * @typedef {object} Links
+ * @property {Path[]} tagged The location of every tagged object.
+ * @property {[Path, Path][]} shared Each further location of an object, with its first location.
  */
 
 /**
@@ -162,55 +168,50 @@ export function encodeState(memory, disk, isPlain) {
 export function decodeRequest(request) {
   const [server, memory, disk, event] = request.split("\n");
   const isPlain = !/"\$(\$*type|shared|anchors)":/.test(request);
-  const [[me, size], ...values] = JSON.parse(
-    `[${server},${memory || null},${disk || null},${event}]`,
-    isPlain ? undefined : retag,
-  );
+  const json = `[${server},${memory || null},${disk || null},${event}]`;
+  const [[me, size], ...values] = JSON.parse(isPlain ? json : retag(json));
   /** @type {Input} */
-  const input = { me, size, memory: values[0], disk: values[1], event: values[2], slots: null };
+  const input = { me, size, memory: values[0], disk: values[1], event: values[2] };
   if (isPlain) return input;
-  /** @type {(path: Path) => any} */
-  const follow = (path) => path.reduce((/** @type {any} */ object, key) => object[key], input);
-  for (const [copy, first] of input.memory?.$shared ?? []) follow(copy.slice(0, -1))[copy.at(-1)] = follow(first);
+  /** @type {Links} */
+  const links = { tagged: [], shared: input.memory?.$shared ?? [] };
   delete input.memory?.$shared;
-  input.slots = findSlots(input);
+  for (const [copy] of links.shared) {
+    copy.slice(0, -1).reduce((/** @type {any} */ object, key) => object[key], input)[copy[copy.length - 1]] = null;
+  }
+  findTagged(input, [], links.tagged);
+  if (links.tagged.length > 0 || links.shared.length > 0 || input.memory?.$anchors) input.links = links;
   return input;
 }
 
 /**
- * A reviver for `JSON.parse` that turns `$type` back into `TAG`, and removes the extra `$` from a program's keys.
- * @param {string} _
- * @param {any} value
+ * Turns `$type` back into `TAG`, and removes the extra `$` from a program's own keys.
+ * @param {string} json
  */
-function retag(_, value) {
-  if (typeof value !== "object" || !value || !Object.keys(value).some((key) => key.endsWith("$type"))) {
-    return value;
-  }
-  const rename = (/** @type {string} */ key) => (key === "$type" ? TAG : key.replace(/^\$(\$+type)$/, "$1"));
-  return Object.fromEntries(Object.entries(value).map(([key, field]) => [rename(key), field]));
+function retag(json) {
+  // Quotes inside strings are escaped, so this only matches whole keys.
+  return json.replace(/([{,])"\$(\$*)type":/g, (_, before, extra) => {
+    return `${before}${JSON.stringify(extra ? `${extra}type` : TAG)}:`;
+  });
 }
 
 /**
- * Restores tagged primitives, and returns the locations of the other tagged values and of anchors.
- * @param {Input} input
+ * Restores the tagged primitives in an object, and adds the paths of the other tagged values to `found`.
+ * @param {any} holder
+ * @param {Path} path
+ * @param {Path[]} found
  */
-function findSlots(input) {
-  const anchors = Object.values(input.memory?.$anchors ?? {});
-  /** @type {[any, string][]} */
-  const slots = [];
-  /** @type {Set<any>} */
-  const holders = new Set([input]);
-  for (const holder of holders) {
-    for (const key of Object.keys(holder)) {
-      const value = holder[key];
-      if (typeof value !== "object" || value === null) continue;
-      if (TAG in value && value[TAG] in PRIMITIVES) {
-        holder[key] = PRIMITIVES[value[TAG]];
-        continue;
-      }
-      if (TAG in value || anchors.includes(value)) slots.push([holder, key]);
-      holders.add(value);
+function findTagged(holder, path, found) {
+  for (const key of Object.keys(holder)) {
+    const value = holder[key];
+    if (typeof value !== "object" || value === null) continue;
+    if (TAG in value && value[TAG] in PRIMITIVES) {
+      holder[key] = PRIMITIVES[value[TAG]];
+      continue;
     }
+    path.push(key);
+    if (TAG in value) found.push([...path]);
+    findTagged(value, path, found);
+    path.pop();
   }
-  return slots;
 }

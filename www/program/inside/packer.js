@@ -2,6 +2,7 @@
 // object, and turns those back into the original values for the next event. It visits the whole state in
 // interpreted code, so the runtime only uses it for programs that need it.
 
+/** @import { Input, Links } from "../values.js" */
 /** @import { Runtime } from "./runtime.js" */
 
 export class Packer {
@@ -143,20 +144,36 @@ export class Packer {
   }
 
   /**
-   * Replaces tagged objects and anchors in place.
-   * @param {[any, string][]} slots The object and key of each one.
-   * @param {Map<object, any>} targets The existing object to fill for each anchor.
+   * Restores the shared references, tagged objects and anchors of an input, in place.
+   * @param {Input} input
+   * @param {Links} links
+   * @param {Map<string, object>} anchors
    */
-  unpack(slots, targets) {
+  unpack(input, { tagged, shared }, anchors) {
+    /** @type {(path: (string | number)[]) => [any, string | number, any]} */
+    const locate = (path) => {
+      /** @type {any} */
+      let holder = input;
+      for (let i = 0; i < path.length - 1; i++) holder = holder[path[i]];
+      const key = path[path.length - 1];
+      return [holder, key, holder[key]];
+    };
+    const slots = tagged.map(locate);
+    for (const [copy, first] of shared) {
+      const [[holder, key], original] = [locate(copy), locate(first)];
+      holder[key] = original[2];
+      slots.push(original, [holder, key, original[2]]);
+    }
+    const targets = new Map();
+    for (const id in input.memory?.$anchors) {
+      if (anchors.has(id)) targets.set(input.memory.$anchors[id], anchors.get(id));
+    }
     // Values can contain each other, so they are all created before any is filled.
-    for (const [holder, key] of slots) {
-      const packed = holder[key];
-      if (packed[this.tag] === "hole") {
-        delete holder[key];
-        continue;
-      }
-      if (!targets.has(packed)) targets.set(packed, this.create(packed));
-      holder[key] = targets.get(packed);
+    for (const [holder, key, packed] of slots) {
+      const type = packed[this.tag];
+      if (type === "hole") delete holder[key];
+      else if (type && !targets.has(packed)) targets.set(packed, this.create(packed));
+      if (targets.has(packed)) holder[key] = targets.get(packed);
     }
     for (const [packed, target] of targets) this.fill(target, packed);
   }
@@ -165,8 +182,6 @@ export class Packer {
   create(packed) {
     const type = packed[this.tag];
     switch (type) {
-      case undefined:
-        return Array.isArray(packed) ? [] : {};
       case "Array":
         return [];
       case "Set":

@@ -157,7 +157,7 @@ export class Runtime {
     if (typeof initial !== "object" || initial === null) {
       throw new Error("persistent needs an object, as in `const disk = persistent({ term: 0 })`.");
     }
-    if (this.starting?.slots) this.packer.unpack(this.starting.slots, new Map());
+    if (this.starting?.links) this.packer.unpack(this.starting, this.starting.links, new Map());
     this.boot.disk = this.starting?.disk ?? initial;
     return this.boot.disk;
   }
@@ -340,15 +340,12 @@ export class Runtime {
   dispatch(input, key, tracer) {
     this.reuseBoot(input, key);
     const { boot } = this;
-    if (input.slots) {
-      const saved = Object.entries(input.memory.$anchors ?? {}).filter(([id]) => boot.anchors.has(id));
-      this.packer.unpack(input.slots, new Map(saved.map(([id, packed]) => [packed, boot.anchors.get(id)])));
-    }
+    if (input.links) this.packer.unpack(input, input.links, boot.anchors);
     const { memory, disk, event } = input;
     boot.disk = disk;
     boot.variables.load(memory, disk);
     this.begin(false, memory.$store, memory.$applied);
-    if (input.slots?.length) this.needsPacking = true;
+    if (input.links?.tagged.length) this.needsPacking = true;
     this.tracer = tracer;
     const type = event[0];
     const { on, onTimer, onRequest } = boot.handlers;
