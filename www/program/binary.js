@@ -6,6 +6,8 @@
 //
 // A document is a version byte, a table of property names and one tagged value. Lengths and indexes are LEB128.
 
+import { LIMITS } from "./limits.js";
+
 const VERSION = 5;
 const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const REFERENCE = 19;
@@ -46,7 +48,7 @@ export class Reader {
       if (name.endsWith("$type")) this.isPlain = false;
       this.names.push(name);
     }
-    const value = this.#value();
+    const value = this.#value(0);
     return this.isSupported ? value : UNSUPPORTED;
   }
 
@@ -73,8 +75,12 @@ export class Reader {
     return text;
   }
 
-  /** @returns {unknown} */
-  #value() {
+  /**
+   * @param {number} depth
+   * @returns {unknown}
+   */
+  #value(depth) {
+    if (depth > LIMITS.depth) this.isPlain = false;
     switch (this.bytes[this.at++]) {
       case NULL:
         return null;
@@ -93,9 +99,9 @@ export class Reader {
       case STRING:
         return this.#string();
       case OBJECT:
-        return this.#object();
+        return this.#object(depth);
       case ARRAY:
-        return this.#array();
+        return this.#array(depth);
       case UNDEFINED:
         this.isPlain = false;
         return undefined;
@@ -108,28 +114,30 @@ export class Reader {
     }
   }
 
-  #object() {
+  /** @param {number} depth */
+  #object(depth) {
     /** @type {Record<string, unknown>} */
     const object = {};
     this.objects.push(object);
     for (let count = this.#number(); count > 0 && this.isSupported; count--) {
       const atom = this.#number();
       const key = atom & 1 ? atom >>> 1 : this.names[(atom >>> 1) - 1];
-      const value = this.#value();
+      const value = this.#value(depth + 1);
       if (key === "__proto__") Object.defineProperty(object, key, { value, enumerable: true, writable: true });
       else object[key] = value;
     }
     return object;
   }
 
-  #array() {
+  /** @param {number} depth */
+  #array(depth) {
     /** @type {unknown[]} */
     const array = [];
     this.objects.push(array);
     for (let count = this.#number(); count > 0 && this.isSupported; count--) {
       // The format doesn't distinguish `undefined` from a hole.
       if (this.bytes[this.at] === UNDEFINED) this.isSupported = false;
-      array.push(this.#value());
+      array.push(this.#value(depth + 1));
     }
     return array;
   }

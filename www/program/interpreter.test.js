@@ -139,7 +139,7 @@ describe("an event fails with a line, and leaves no trace", () => {
   test.each([
     ["while (true) {\nfor (const s of servers); }", /endless loop/],
     ["try { for (;;); } catch {}", /endless loop/],
-    ["const a = []; try { for (;;) a.push('x'.repeat(1e6).toUpperCase()) } catch {}", /64 MB/],
+    ["const a = []; try { for (;;) a.push('€'.repeat(1e6)) } catch {}", /64 MB/],
     ["/(a+)+b/.test('a'.repeat(50))", /takes too long/],
   ])("%s", async (body, message) => {
     expect(await failureOf(body)).toEqual({ line: 2, message: expect.stringMatching(message), isFatal: true });

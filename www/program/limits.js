@@ -17,8 +17,8 @@ export const LIMITS = {
   effectsLength: 2_000_000,
   /** Characters in a server's memory and disk together, and in one message. */
   text: 200_000,
-  /** Levels of nesting in a value. The engine's JSON parser allows 128. */
-  depth: 100,
+  /** Levels of nesting in a value. */
+  depth: 50,
   /** Indexes that one `apply` may skip. */
   skipped: 1_000,
   /** Bytes in a value of the key-value store. */

@@ -40,7 +40,7 @@ const BUFFER_BYTES = 4 * 1024 * 1024;
  * QuickJS polls for an interrupt every 10,000 jumps, calls or steps of a regular expression. The program's own
  * loops run out of fuel much earlier, so this only stops built-ins.
  */
-const MAX_POLLS = 1_000;
+const MAX_POLLS = 500;
 
 /** An exception that the sandboxed code couldn't handle. The sandbox must be reset afterwards. */
 export class Abort extends Error {

@@ -48,7 +48,8 @@ class Encoder {
     this.shared = [];
     this.isCopying = false;
     this.allowsCycles = false;
-    this.count = 0;
+    /** A lower bound on the length of the text so far. */
+    this.length = 0;
   }
 
   /**
@@ -58,11 +59,11 @@ class Encoder {
    */
   child(key, value) {
     // Shared objects can make the text exponentially larger than the data, so stop early.
-    if (++this.count > LIMITS.text) throw new ValueError(TOO_LARGE, this.path);
+    this.length += typeof value === "string" ? value.length + 2 : 2;
+    if (this.length > 2 * LIMITS.text) throw new ValueError(TOO_LARGE, [...this.path, key]);
     if (value === undefined || (typeof value === "number" && !Number.isFinite(value))) {
       return `{"$type":"${value}"}`;
     }
-    if (typeof value === "string") this.count += value.length;
     if (typeof value !== "object" || value === null) return JSON.stringify(value);
     this.path.push(key);
     const text = this.#reference(value);
