@@ -123,7 +123,8 @@ export class Reader {
       const atom = this.#number();
       const key = atom & 1 ? atom >>> 1 : this.names[(atom >>> 1) - 1];
       const value = this.#value(depth + 1);
-      if (key === "__proto__") Object.defineProperty(object, key, { value, enumerable: true, writable: true });
+      if (key === "__proto__")
+        Object.defineProperty(object, key, { value, enumerable: true, writable: true });
       else object[key] = value;
     }
     return object;

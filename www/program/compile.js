@@ -141,9 +141,7 @@ function checkFeature(node, syntax) {
         ? undefined
         : "An object's getters and setters can't be saved between events. Use a method or a class instead.";
     case "Super":
-      return isInObjectMethod(node, syntax)
-        ? "`super` is only available in classes."
-        : undefined;
+      return isInObjectMethod(node, syntax) ? "`super` is only available in classes." : undefined;
     case "FunctionDeclaration":
       return syntax.parents.get(node)?.type === "SwitchCase"
         ? "Declare this function outside the `switch`, or put braces around the case."
@@ -154,7 +152,9 @@ function checkFeature(node, syntax) {
             "`const disk = persistent({ … })` and use its fields, as in `disk.term`."
         : undefined;
     case "MemberExpression":
-      return syntax.isBuiltIn(node.object, "Math") && "name" in node.property && node.property.name === "random"
+      return syntax.isBuiltIn(node.object, "Math") &&
+        "name" in node.property &&
+        node.property.name === "random"
         ? "Random numbers aren't available, because runs must be repeatable. For a random timeout, use " +
             "setTimer(name, min, max)."
         : undefined;

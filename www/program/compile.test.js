@@ -15,7 +15,9 @@ test.each([
   ["let disk = persistent({}); disk = {}", 28, /wouldn't change the disk/],
   ["let $$fuel", 5, /reserved/],
 ])("%s is reported with its position", (source, column, message) => {
-  expect(checkSyntax(`\r\n${source}`)).toEqual([{ line: 2, column, message: expect.stringMatching(message) }]);
+  expect(checkSyntax(`\r\n${source}`)).toEqual([
+    { line: 2, column, message: expect.stringMatching(message) },
+  ]);
 });
 
 test("a program may declare the names of missing globals, and shadow its constants", () => {

@@ -38,7 +38,9 @@ export function formatValue(value, isBrief = false) {
   const list = (/** @type {any[][]} */ pairs) => pairs.map(([key, part]) => `${key}: ${format(part)}`);
   if (Array.isArray(fields.items) && ["Set", "Map", "Array"].includes(type)) {
     const items =
-      type === "Map" ? list(fields.items.map(([key, part]) => [format(key), part])) : fields.items.map(format);
+      type === "Map"
+        ? list(fields.items.map(([key, part]) => [format(key), part]))
+        : fields.items.map(format);
     const text = [...items, ...list(Object.entries(fields.fields ?? {}))].join(", ");
     return type === "Array" ? `[${text}]` : `${type} {${text}}`;
   }
@@ -71,7 +73,8 @@ export function formatChange(before, after) {
     const isBrief = formatValue(before[same], true) !== formatValue(after[same], true);
     texts = [before, after].map((list) => formatValue(list, isBrief));
     if (same > 1 && texts.some((text) => text.length > WIDTH)) {
-      const tail = (/** @type {unknown[]} */ list) => list.slice(same).map((item) => formatValue(item, isBrief));
+      const tail = (/** @type {unknown[]} */ list) =>
+        list.slice(same).map((item) => formatValue(item, isBrief));
       texts = [before, after].map((list) => `[${[`…${same} more`, ...tail(list)].join(", ")}]`);
     }
   }

@@ -5,7 +5,10 @@ const entry = (term, value) => ({ term, command: { client: "c1", seq: 1, op: "se
 
 test("a long list is abbreviated up to its first difference", () => {
   const log = Array.from({ length: 20 }, () => entry(1, "a"));
-  expect(formatChange(log, [...log, entry(1, "b")])).toEqual({ before: "[…20 more]", after: "[…20 more, x=b]" });
+  expect(formatChange(log, [...log, entry(1, "b")])).toEqual({
+    before: "[…20 more]",
+    after: "[…20 more, x=b]",
+  });
 });
 
 test("entries with the same command show their other fields", () => {

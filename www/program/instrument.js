@@ -55,7 +55,10 @@ class Insertions {
   applyTo(source) {
     const positions = [...new Set([...this.#opening.keys(), ...this.#closing.keys()])].sort((a, b) => a - b);
     const pieces = positions.map(
-      (at, i) => source.slice(positions[i - 1] ?? 0, at) + (this.#closing.get(at) ?? "") + (this.#opening.get(at) ?? ""),
+      (at, i) =>
+        source.slice(positions[i - 1] ?? 0, at) +
+        (this.#closing.get(at) ?? "") +
+        (this.#opening.get(at) ?? ""),
     );
     return pieces.join("") + source.slice(positions.at(-1) ?? 0);
   }
@@ -81,7 +84,9 @@ export function instrument(syntax, isTraced) {
   const names = (/** @type {Variable[]} */ variables) => variables.map(({ name }) => name);
   const disks = syntax.globals.filter(({ value }) => syntax.isDisk(value));
   const fixed = syntax.globals.filter((variable) => isFixed(variable, syntax));
-  const state = names(syntax.globals.filter((variable) => !disks.includes(variable) && !fixed.includes(variable)));
+  const state = names(
+    syntax.globals.filter((variable) => !disks.includes(variable) && !fixed.includes(variable)),
+  );
   const assignments = [
     ...state.map((name) => `${name}=$$memory.${name}`),
     ...names(disks).map((name) => `${name}=$$disk`),
@@ -110,8 +115,10 @@ export function outline(syntax) {
   if (disk) lines[diskName] = lineOf(disk);
   // The binary format rejects a Set or a Map, but it would silently drop an object's prototype.
   const hasPrototypes = syntax.nodes.some((node) => {
-    if (node.type === "NewExpression") return node.callee.type !== "Identifier" || !!syntax.resolve(node.callee);
-    if (node.type === "Property") return syntax.source.slice(node.key.start, node.key.end).includes("__proto__");
+    if (node.type === "NewExpression")
+      return node.callee.type !== "Identifier" || !!syntax.resolve(node.callee);
+    if (node.type === "Property")
+      return syntax.source.slice(node.key.start, node.key.end).includes("__proto__");
     const property = node.type === "MemberExpression" && "name" in node.property ? node.property.name : "";
     return property === "create" || property === "groupBy";
   });
@@ -183,7 +190,8 @@ function guard(node, syntax, insertions) {
 function trace(node, syntax, insertions) {
   if (isFunction(node)) {
     const [enter, leave] = ["const $$caller=$$enter();try{", "}finally{$$at($$caller)}"];
-    if (node.expression) insertions.wrap(node.body, `{${enter}$$at(${lineOf(node.body)});return`, `${leave}}`);
+    if (node.expression)
+      insertions.wrap(node.body, `{${enter}$$at(${lineOf(node.body)});return`, `${leave}}`);
     else insertions.wrap(inside(node.body), enter, leave);
     return;
   }
@@ -211,7 +219,9 @@ function watch(node, syntax, captures, insertions) {
   /** @type {AnyNode[]} */
   let closures = node.type === "FunctionDeclaration" ? [] : [node];
   if (node.type === "ObjectExpression") {
-    closures = node.properties.flatMap((part) => (part.type === "Property" && part.method ? [part.value] : []));
+    closures = node.properties.flatMap((part) =>
+      part.type === "Property" && part.method ? [part.value] : [],
+    );
   } else if (node.type === "BlockStatement" || node.type === "StaticBlock") {
     closures = node.body.filter(({ type }) => type === "FunctionDeclaration");
   }

@@ -108,7 +108,10 @@ class LoadedProgram {
       if (typeof started === "string") return this.#names;
       failure = started;
     }
-    throw new ProgramError({ line: failure.line, message: failure.isOutOfMemory ? ABORTS.memory : failure.message });
+    throw new ProgramError({
+      line: failure.line,
+      message: failure.isOutOfMemory ? ABORTS.memory : failure.message,
+    });
   }
 
   /** @param {string} request */
@@ -123,7 +126,8 @@ class LoadedProgram {
   /** @param {string} request */
   explain(request) {
     const result = this.#handle(request);
-    const error = typeof result === "string" ? null : { line: result.line, column: 0, message: result.message };
+    const error =
+      typeof result === "string" ? null : { line: result.line, column: 0, message: result.message };
     this.#snapshots = [];
     const traced = isDead(request) ? {} : this.#run(true, decodeRequest(request));
     const snapshots = this.#snapshots;
@@ -219,7 +223,9 @@ class LoadedProgram {
       const line = Object.hasOwn(this.outline.lines, name) ? this.outline.lines[name] : 0;
       const suspect = line > 0 ? ` Does \`${name}\` grow without limit?` : "";
       const isLarge = error.message === TOO_LARGE;
-      const message = isLarge ? `The server's state ${TOO_LARGE}.${suspect}` : `\`${name}\` ${error.message}.`;
+      const message = isLarge
+        ? `The server's state ${TOO_LARGE}.${suspect}`
+        : `\`${name}\` ${error.message}.`;
       return { line, message };
     }
   }

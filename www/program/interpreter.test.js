@@ -29,7 +29,9 @@ async function start(source) {
 
 /** Returns the error of a timer whose handler is `body`, on line 2. */
 async function failureOf(body, top = "") {
-  const server = await start(`${top};on("M", () => {}); onTimer("ok", () => {}); onTimer("t", () => {\n${body}\n});`);
+  const server = await start(
+    `${top};on("M", () => {}); onTimer("ok", () => {}); onTimer("t", () => {\n${body}\n});`,
+  );
   const { memory } = server;
   const effects = server.step('["timer",1]');
   expect(effects).toEqual([expect.stringMatching(/^error /)]);
@@ -80,10 +82,18 @@ describe("state survives between events", () => {
     ["let a = {}", "a.self = a", "a.self.self === a"],
     ["let o = {}", "o['__proto__'] = { $type: 'Set' }", "o['__proto__'].$type === 'Set' && !o.$type"],
     ["class A { n = 0; up() { this.n++ } } class B extends A {} let b = new B()", "b.up()", "b.n === 2"],
-    ["function A() { this.n = 0 } A.prototype.up = function () { this.n++ }; let a = new A()", "a.up()", "a.n === 2"],
+    [
+      "function A() { this.n = 0 } A.prototype.up = function () { this.n++ }; let a = new A()",
+      "a.up()",
+      "a.n === 2",
+    ],
     ["const node = { n: 0, up() { this.n++ } }", "node.up()", "node.n === 2"],
     ["const a = () => b, b = () => 2; let f = a", "f = f()", "f === 2"],
-    ["let up; class S { n = 0; constructor() { up = () => this.n++ } } const s = new S()", "up()", "s.n === 2"],
+    [
+      "let up; class S { n = 0; constructor() { up = () => this.n++ } } const s = new S()",
+      "up()",
+      "s.n === 2",
+    ],
     ["const s = { log: [] }, up = s.log.push.bind(s.log)", "up(1)", "s.log.length === 2"],
     ["const Role = { A: Symbol(), B: Symbol() }; let role = Role.A", "role = Role.B", "role === Role.B"],
     ["\uFEFFlet n = 0\r\nlet majority = 7\r", "if (n < 5) n++\r\nelse n--", "n === 2 && majority === 7"],
@@ -133,7 +143,11 @@ describe("an event fails with a line, and leaves no trace", () => {
     ["(() => {}).constructor('return 1')()", /not a function/],
     ["const f = () => f(); f()", /endless recursion/],
   ])("%s", async (body, message) => {
-    expect(await failureOf(body)).toEqual({ line: 2, message: expect.stringMatching(message), isFatal: false });
+    expect(await failureOf(body)).toEqual({
+      line: 2,
+      message: expect.stringMatching(message),
+      isFatal: false,
+    });
   });
 
   test.each([
@@ -142,7 +156,11 @@ describe("an event fails with a line, and leaves no trace", () => {
     ["const a = []; try { for (;;) a.push('€'.repeat(1e6)) } catch {}", /64 MB/],
     ["/(a+)+b/.test('a'.repeat(50))", /takes too long/],
   ])("%s", async (body, message) => {
-    expect(await failureOf(body)).toEqual({ line: 2, message: expect.stringMatching(message), isFatal: true });
+    expect(await failureOf(body)).toEqual({
+      line: 2,
+      message: expect.stringMatching(message),
+      isFatal: true,
+    });
   });
 
   test.each([
@@ -185,7 +203,10 @@ test("the API is in scope, and nothing outside is", async () => {
   const server = await start(`
     let types = [${API.map(({ name }) => `typeof ${name}`)}];
     let outside = ["process", "fetch", "Date", "eval", "Function"].filter((name) => name in globalThis);`);
-  expect(JSON.parse(server.memory)).toMatchObject({ types: expect.not.arrayContaining(["undefined"]), outside: [] });
+  expect(JSON.parse(server.memory)).toMatchObject({
+    types: expect.not.arrayContaining(["undefined"]),
+    outside: [],
+  });
 });
 
 test("the store gives the same results as the engine's", async () => {
@@ -237,7 +258,9 @@ test("explain ties changes and output to their lines", async () => {
 });
 
 test("explain limits the output, and shows it up to an error", async () => {
-  const server = await start('onTimer("t", () => { for (let i = 0; i < 300; i++) console.log("x".repeat(2000));\nx() })');
+  const server = await start(
+    'onTimer("t", () => { for (let i = 0; i < 300; i++) console.log("x".repeat(2000));\nx() })',
+  );
   const { output, error } = server.explain();
   expect([output.length, output[0].text.length, error.line]).toEqual([201, 1000, 2]);
 });

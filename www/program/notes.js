@@ -22,7 +22,11 @@ const MAX_CHANGES = 100;
  * @param {Trace & { snapshots: Snapshot[], error: Mistake | null }} trace
  * @returns {StepNotes}
  */
-export function writeNotes(request, { kinds, timers, diskName }, { lines, output, warnings, snapshots, error }) {
+export function writeNotes(
+  request,
+  { kinds, timers, diskName },
+  { lines, output, warnings, snapshots, error },
+) {
   const [server, memory, disk, event] = request.split("\n");
   // A server that is starting has no earlier values, and an event that fails has no effect.
   const history = memory && !error ? [{ line: 0, state: `${memory}\n${disk}` }, ...snapshots] : [];
@@ -32,7 +36,9 @@ export function writeNotes(request, { kinds, timers, diskName }, { lines, output
     lines,
     changes: findChanges(history, diskName),
     output: output.map(({ line, values }) => {
-      const texts = values.map((value) => ("text" in value ? value.text : formatValue(JSON.parse(value.json))));
+      const texts = values.map((value) =>
+        "text" in value ? value.text : formatValue(JSON.parse(value.json)),
+      );
       return { line, text: truncate(texts.join(" "), LIMITS.outputLength) };
     }),
     warnings,
@@ -77,7 +83,11 @@ function findChanges(history, diskName) {
       const last = values.findLastIndex((value) => JSON.stringify(value) !== final) + 1;
       const keys = path.slice(1).map((key) => (/^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${key}]`));
       const name = (path[0] === "$store" ? "store" : path[0]) + keys.join("");
-      return { name: truncate(name, 60), ...formatChange(values[0], values.at(-1)), line: history[last].line };
+      return {
+        name: truncate(name, 60),
+        ...formatChange(values[0], values.at(-1)),
+        line: history[last].line,
+      };
     });
 }
 
@@ -96,7 +106,9 @@ const field = (object, key) => (hasFields(object) && Object.hasOwn(object, key) 
  */
 function differences(before, after, path) {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
-  const canDescend = [before, after].every((value) => hasFields(value) && (!path.length || !isCommand(value)));
+  const canDescend = [before, after].every(
+    (value) => hasFields(value) && (!path.length || !isCommand(value)),
+  );
   if (!canDescend || path.length === MAX_LEVELS || before.$type !== after.$type) return [path];
   const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
   return [...keys].flatMap((key) => differences(field(before, key), field(after, key), [...path, key]));

@@ -112,7 +112,9 @@ class Sandbox {
       try {
         return action();
       } catch (error) {
-        return error instanceof Abort ? error : new Abort(error instanceof WebAssembly.RuntimeError ? "memory" : "stack");
+        return error instanceof Abort
+          ? error
+          : new Abort(error instanceof WebAssembly.RuntimeError ? "memory" : "stack");
       }
     };
     this.guarded = module.cwrap("guarded", null, ["string"]);
@@ -136,7 +138,9 @@ class Sandbox {
   link(runtime, program, host) {
     const { ffi, context } = this;
     const entry = this.#guard(() => {
-      const functions = host.map((fn) => ffi.QTS_NewFunction(context, "host", 1, false, this.#functions.push(fn)));
+      const functions = host.map((fn) =>
+        ffi.QTS_NewFunction(context, "host", 1, false, this.#functions.push(fn)),
+      );
       const loader = this.#evaluate(program, PROGRAM_FILE);
       return this.#call(this.#evaluate(runtime, "runtime.js"), [loader, this.builtIns, ...functions]);
     });
@@ -213,7 +217,10 @@ class Sandbox {
     if (!exception) return result;
     const isLate = this.#polls > MAX_POLLS;
     this.#polls = 0;
-    throw new Abort(isLate ? "time" : reason, this.module.UTF8ToString(this.ffi.QTS_Dump(this.context, exception)));
+    throw new Abort(
+      isLate ? "time" : reason,
+      this.module.UTF8ToString(this.ffi.QTS_Dump(this.context, exception)),
+    );
   }
 
   /** @param {unknown} value */

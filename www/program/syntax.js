@@ -175,7 +175,8 @@ export class Syntax {
     } else if (node.type === "CatchClause") {
       this.#declare(node, "parameter", node.param, null);
     }
-    if (isFunction(node)) for (const parameter of node.params) this.#declare(node, "parameter", parameter, null);
+    if (isFunction(node))
+      for (const parameter of node.params) this.#declare(node, "parameter", parameter, null);
   }
 
   /** @param {AnyNode} node */

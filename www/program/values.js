@@ -178,7 +178,8 @@ export function decodeRequest(request) {
   const links = { tagged: [], shared: input.memory?.$shared ?? [] };
   delete input.memory?.$shared;
   for (const [copy] of links.shared) {
-    copy.slice(0, -1).reduce((/** @type {any} */ object, key) => object[key], input)[copy[copy.length - 1]] = null;
+    copy.slice(0, -1).reduce((/** @type {any} */ object, key) => object[key], input)[copy[copy.length - 1]] =
+      null;
   }
   findTagged(input, [], links.tagged);
   if (links.tagged.length > 0 || links.shared.length > 0 || input.memory?.$anchors) input.links = links;

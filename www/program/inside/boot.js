@@ -103,7 +103,11 @@ export class Boot {
     const { lines, diskName } = this.runtime.outline;
     const state = new Set();
     /** @type {[any, string, number][]} */
-    const queue = Object.entries(this.variables.save({}, 0)).map(([name, value]) => [value, name, lines[name]]);
+    const queue = Object.entries(this.variables.save({}, 0)).map(([name, value]) => [
+      value,
+      name,
+      lines[name],
+    ]);
     queue.push([this.disk, diskName, lines[diskName]]);
     for (const [value, path, line] of queue) {
       if (typeof value === "function" || typeof value === "symbol") roots.push([value, path, line]);
@@ -150,7 +154,8 @@ export class Boot {
       for (const key of ownKeys(value)) {
         const { value: child, get, set } = Object.getOwnPropertyDescriptor(value, key) ?? {};
         if (get || set) queue.push([[get, set], `${path}.${String(key)}`, line]);
-        else if (Object(child) === child || typeof child === "symbol") queue.push([child, `${path}.${String(key)}`, line]);
+        else if (Object(child) === child || typeof child === "symbol")
+          queue.push([child, `${path}.${String(key)}`, line]);
       }
     }
   }

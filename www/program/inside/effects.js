@@ -60,7 +60,8 @@ export class Effects {
     // While the names are being collected, the handler may still be further down.
     if (index >= 0 || this.runtime.isCollecting) return index;
     const what = registrar === "on" ? "message kind" : "timer";
-    if (typeof name !== "string") throw new Error(`Expected the name of a ${what}, but got ${this.show(name)}.`);
+    if (typeof name !== "string")
+      throw new Error(`Expected the name of a ${what}, but got ${this.show(name)}.`);
     const known = names.length > 0 ? ` There are handlers for ${names.join(", ")}.` : "";
     const quoted = this.show(name);
     throw new Error(`The ${what} ${quoted} has no handler. Add ${registrar}(${quoted}, …).${known}`);
@@ -120,15 +121,20 @@ export class Effects {
   apply(index, value) {
     const { store } = this.runtime;
     if (!Number.isInteger(index) || index < 1) {
-      throw new Error(`apply(index, command) needs an index that counts from 1, but got ${this.show(index)}.`);
+      throw new Error(
+        `apply(index, command) needs an index that counts from 1, but got ${this.show(index)}.`,
+      );
     }
     if (index <= store.applied) {
-      throw new Error(`Can't apply index ${index}, because this server has already applied index ${store.applied}.`);
+      throw new Error(
+        `Can't apply index ${index}, because this server has already applied index ${store.applied}.`,
+      );
     }
     if (index - store.applied - 1 > this.limits.skipped) {
       throw new Error(`Applying index ${index} would skip more than ${this.limits.skipped} indexes.`);
     }
-    const command = value === null || value === undefined ? null : this.command(value, "apply(index, command)");
+    const command =
+      value === null || value === undefined ? null : this.command(value, "apply(index, command)");
     this.add(`\napply ${index} ${JSON.stringify(command)}`);
     store.applied = index;
     return command && store.run(command);

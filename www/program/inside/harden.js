@@ -16,20 +16,26 @@
 
 /** @returns {BuiltIns} */
 export function harden() {
-  "use strict";
   const { defineProperty, setPrototypeOf, getPrototypeOf, getOwnPropertyDescriptor } = Object;
   const { ownKeys } = Reflect;
   const bound = new WeakMap();
   /** @type {any[]} */
-  const [global, objects, functions, iterator] = [globalThis, Object.prototype, Function.prototype, [].values()];
+  const [global, objects, functions, iterator] = [
+    globalThis,
+    Object.prototype,
+    Function.prototype,
+    [].values(),
+  ];
   // These prototypes can only be reached through an instance.
   const iterators = [iterator, iterator.drop(0), global.Iterator.from({ next() {} }), "".matchAll(/ /g)];
   iterators.push(new Set().values(), new Map().values(), ""[Symbol.iterator]());
 
-  const allowed = `Object Array String Number Boolean BigInt Symbol Math JSON Set Map RegExp globalThis undefined
+  const allowed =
+    `Object Array String Number Boolean BigInt Symbol Math JSON Set Map RegExp globalThis undefined
     NaN Infinity parseInt parseFloat isNaN isFinite encodeURIComponent decodeURIComponent Error RangeError
     ReferenceError SyntaxError TypeError URIError EvalError InternalError`.split(/\s+/);
-  for (const name of ownKeys(global)) if (!allowed.includes(/** @type {string} */ (name))) delete global[name];
+  for (const name of ownKeys(global))
+    if (!allowed.includes(/** @type {string} */ (name))) delete global[name];
   // These would let a program generate code, or disguise an object whose state can't be saved.
   const remove = (/** @type {any} */ owner, /** @type {string} */ names) => {
     for (const name of names.split(" ")) delete owner[name];

@@ -59,7 +59,8 @@ export class Packer {
     if (type === "undefined") return { [this.tag]: type };
     if (type === "bigint") return { [this.tag]: "BigInt", value: String(value) };
     const { limits } = this.runtime;
-    if (this.path.push(key) > limits.depth) throw this.error(`is nested more than ${limits.depth} levels deep.`, 1);
+    if (this.path.push(key) > limits.depth)
+      throw this.error(`is nested more than ${limits.depth} levels deep.`, 1);
     const packed = type === "object" ? (this.copies.get(value) ?? this.object(value)) : this.constant(value);
     this.path.pop();
     return packed;
@@ -69,7 +70,8 @@ export class Packer {
   constant(value) {
     const id = this.runtime.boot.constantIds.get(value);
     if (id !== undefined && this.isLocal) return { [this.tag]: "constant", id };
-    if (typeof value === "symbol") throw this.error("is a symbol, which can't be saved or sent. Use a string.");
+    if (typeof value === "symbol")
+      throw this.error("is a symbol, which can't be saved or sent. Use a string.");
     const reason = this.isLocal
       ? "was created during an event, so it can't be saved for the next one"
       : "can't be sent or stored on the disk";
@@ -128,7 +130,8 @@ export class Packer {
     for (let i = 0; i < source.length; i++) {
       items[i] = i in source ? this.pack(i, source[i]) : { [this.tag]: "hole" };
     }
-    if (names.length > 0) copy.fields = this.fields(Object.fromEntries(names.map((key) => [key, value[key]])), {});
+    if (names.length > 0)
+      copy.fields = this.fields(Object.fromEntries(names.map((key) => [key, value[key]])), {});
     return copy;
   }
 
@@ -235,7 +238,8 @@ export class Packer {
     for (const key of Object.keys(fields)) {
       if (key === this.tag) continue;
       const value = fields[key];
-      if (key in target) defineProperty(target, key, { value, writable: true, enumerable: true, configurable: true });
+      if (key in target)
+        defineProperty(target, key, { value, writable: true, enumerable: true, configurable: true });
       else target[key] = value;
     }
   }

@@ -145,14 +145,19 @@ export class Runtime {
     const assert = Object.freeze((/** @type {unknown} */ holds, /** @type {unknown[]} */ ...values) =>
       holds ? undefined : log("Assertion failed", ...values),
     );
-    const levels = ["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map((name) => [name, log]);
+    const levels = ["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map((name) => [
+      name,
+      log,
+    ]);
     return { ...functions, console: Object.freeze({ ...Object.fromEntries(levels), assert }) };
   }
 
   /** @param {unknown} initial */
   persistent(initial) {
     if (!this.isBooting || this.boot.disk) {
-      throw new Error("Call persistent({ … }) once, at the top level, with everything that must survive a crash.");
+      throw new Error(
+        "Call persistent({ … }) once, at the top level, with everything that must survive a crash.",
+      );
     }
     if (typeof initial !== "object" || initial === null) {
       throw new Error("persistent needs an object, as in `const disk = persistent({ term: 0 })`.");
@@ -203,7 +208,9 @@ export class Runtime {
       if (twin) refuse(`it only differs from "${twin}" in case`);
     }
     if (names.length === this.limits.names) {
-      refuse(`a program can have at most ${this.limits.names} ${registrar === "on" ? "message kinds" : "timers"}`);
+      refuse(
+        `a program can have at most ${this.limits.names} ${registrar === "on" ? "message kinds" : "timers"}`,
+      );
     }
     return names.push(name) - 1;
   }
@@ -221,9 +228,12 @@ export class Runtime {
     this.starting = starting;
     this.packer.waiting = [];
     this.begin(true, {}, 0);
-    boot.variables = this.program.boot({ ...this.api, me, servers, others, majority: (size >> 1) + 1 }, (fixed) => {
-      boot.fixed = new Map(fixed);
-    });
+    boot.variables = this.program.boot(
+      { ...this.api, me, servers, others, majority: (size >> 1) + 1 },
+      (fixed) => {
+        boot.fixed = new Map(fixed);
+      },
+    );
     this.isBooting = false;
     for (const [instance, name] of this.packer.waiting.splice(0)) this.packer.instantiate(instance, name);
     this.failures.check();
@@ -327,8 +337,12 @@ export class Runtime {
     this.boot.seal();
     this.needsPacking = true;
     for (const { id, name, line, value } of this.boot.captured) {
-      if (Object(value) === value || usual.every((other) => other.id !== id || other.value === value)) continue;
-      tracer?.warn(line, `\`${name}\` depends on the disk, so handlers only see its value if it's at the top level.`);
+      if (Object(value) === value || usual.every((other) => other.id !== id || other.value === value))
+        continue;
+      tracer?.warn(
+        line,
+        `\`${name}\` depends on the disk, so handlers only see its value if it's at the top level.`,
+      );
     }
   }
 

@@ -60,7 +60,8 @@ export class Tracer {
   describe(value) {
     const { outputLength } = this.runtime.limits;
     if (typeof value === "function") return { text: "function" };
-    if (Object(value) !== value || value instanceof Error) return { text: String(value).slice(0, outputLength + 1) };
+    if (Object(value) !== value || value instanceof Error)
+      return { text: String(value).slice(0, outputLength + 1) };
     try {
       const json = this.runtime.encodeMessage(value);
       return json.length > 20 * outputLength ? { text: json.slice(0, outputLength + 1) } : { json };
