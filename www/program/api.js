@@ -1,5 +1,5 @@
 // The names that a program can use, for the editor's completion. docs/program.md describes them in full, and
-// api.d.ts has their types.
+// globals.d.ts has their types.
 
 /** @type {{ name: string, signature: string, summary: string }[]} */
 export const API = [

@@ -7,6 +7,7 @@
 // A document is a version byte, a table of property names and one tagged value. Lengths and indexes are LEB128.
 
 import { LIMITS } from "./limits.js";
+import { TAG } from "./values.js";
 
 const VERSION = 5;
 const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -27,7 +28,7 @@ export class Reader {
     this.names = [];
     /** @type {object[]} */
     this.objects = [];
-    /** Whether the last value is a tree that JSON can represent, without any name that ends in `$type`. */
+    /** Whether the last value is a tree that JSON represents exactly, and has no key that needs escaping. */
     this.isPlain = true;
     this.isSupported = true;
   }
@@ -45,7 +46,7 @@ export class Reader {
     this.isSupported = true;
     for (let count = this.#number(); count > 0; count--) {
       const name = this.#string();
-      if (name.endsWith("$type")) this.isPlain = false;
+      if (name.endsWith("$type") && name !== TAG) this.isPlain = false;
       this.names.push(name);
     }
     const value = this.#value(0);
@@ -94,7 +95,7 @@ export class Reader {
       }
       case FLOAT:
         for (let i = 0; i < 8; i++) floatBytes[i] = this.bytes[this.at++];
-        if (!Number.isFinite(float[0])) this.isPlain = false;
+        if (!Number.isFinite(float[0]) || Object.is(float[0], -0)) this.isPlain = false;
         return float[0];
       case STRING:
         return this.#string();

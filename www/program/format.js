@@ -37,10 +37,9 @@ export function formatValue(value, isBrief = false) {
   const { $type: type = "", ...fields } = value;
   const list = (/** @type {any[][]} */ pairs) => pairs.map(([key, part]) => `${key}: ${format(part)}`);
   if (Array.isArray(fields.items) && ["Set", "Map", "Array"].includes(type)) {
-    const items =
-      type === "Map"
-        ? list(fields.items.map(([key, part]) => [format(key), part]))
-        : fields.items.map(format);
+    /** @type {any[]} */
+    const parts = fields.items;
+    const items = type === "Map" ? list(parts.map(([key, part]) => [format(key), part])) : parts.map(format);
     const text = [...items, ...list(Object.entries(fields.fields ?? {}))].join(", ");
     return type === "Array" ? `[${text}]` : `${type} {${text}}`;
   }

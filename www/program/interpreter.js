@@ -18,7 +18,15 @@ import { LIMITS } from "./limits.js";
 import { ProgramError } from "./mistake.js";
 import { writeNotes } from "./notes.js";
 import { Abort, openSandbox, PROGRAM_FILE } from "./quickjs.js";
-import { decodeRequest, encodeMessage, encodeState, TAG, TOO_LARGE, ValueError } from "./values.js";
+import {
+  decodeRequest,
+  encodeMessage,
+  encodeState,
+  isPlainText,
+  TAG,
+  TOO_LARGE,
+  ValueError,
+} from "./values.js";
 
 export { setQuickJSWasm } from "./quickjs.js";
 
@@ -34,6 +42,9 @@ const ABORTS = {
   stack: "The program or its data is nested too deeply.",
   syntax: "The interpreter doesn't support this syntax.",
 };
+
+/** The total length of the states whose binary form is cached. */
+const MAX_CACHED = 4_000_000;
 
 /**
  * Loads a program. Rejects with a `ProgramError` if it has a mistake or can't start.
@@ -69,7 +80,7 @@ function runtimeCode(setup) {
     const parts = { ${parts.map(([name, part]) => `${name}: ${part}`)} };
     const host = { encodeMessage, saveState };
     const runtime = new (${Runtime})(parts, JSON.parse(${JSON.stringify(JSON.stringify(setup))}), loader, builtIns, host);
-    return (input) => runtime.handle(input);
+    return (input, state) => runtime.handle(input, state);
   }`;
 }
 
@@ -86,6 +97,13 @@ class LoadedProgram {
    * @type {Snapshot[]}
    */
   #snapshots = [];
+  /**
+   * The binary form of recent plain states, by their text. Nearly every request has the state of an earlier
+   * response, which then doesn't have to be converted back.
+   * @type {Map<string, Uint8Array>}
+   */
+  #states = new Map();
+  #cached = 0;
   #isClosed = false;
 
   /**
@@ -148,7 +166,11 @@ class LoadedProgram {
    */
   #handle(request) {
     if (isDead(request)) return `\n${request.split("\n")[2]}`;
-    let result = this.#run(false, decodeRequest(request));
+    const [first, last] = [request.indexOf("\n"), request.lastIndexOf("\n")];
+    const event = request.slice(last + 1);
+    const state = isPlainText(event) ? this.#states.get(request.slice(first + 1, last)) : undefined;
+    const input = state ? JSON.parse(`[${request.slice(1, first - 1)},${event}]`) : decodeRequest(request);
+    let result = this.#run(false, input, state);
     // Earlier events may have left garbage behind, so only a failure in a fresh sandbox counts.
     if (result.isOutOfMemory) result = this.#run(false, decodeRequest(request));
     if (typeof result === "string") return this.#snapshots[this.#snapshots.length - 1].state + result;
@@ -160,13 +182,14 @@ class LoadedProgram {
   /**
    * Calls the runtime. If that exhausts the sandbox, this resets it and returns a `Failure`.
    * @param {boolean} isTraced
-   * @param {any} input
+   * @param {unknown} input
+   * @param {Uint8Array} [state]
    */
-  #run(isTraced, input) {
+  #run(isTraced, input, state) {
     if (this.#isClosed) throw new Error("the interpreter is closed");
     this.#snapshots = [];
     try {
-      const result = (this.#entries.get(isTraced) ?? this.#link(isTraced))(input);
+      const result = (this.#entries.get(isTraced) ?? this.#link(isTraced))(input, state);
       if (result.isOutOfMemory) this.#reset();
       return result;
     } catch (error) {
@@ -182,7 +205,7 @@ class LoadedProgram {
     const setup = { limits: LIMITS, outline: this.outline, tag: TAG, file: PROGRAM_FILE, isTraced };
     const entry = this.realm.link(runtimeCode(setup), instrument(this.syntax, isTraced), [
       (message, isPlain) => this.#encodeMessage(message, isPlain),
-      (state, isPlain) => this.#saveState(state, isPlain),
+      (state, isPlain, bytes) => this.#saveState(state, isPlain, bytes),
     ]);
     entry({ names: this.#names });
     this.#entries.set(isTraced, entry);
@@ -210,12 +233,14 @@ class LoadedProgram {
   /**
    * @param {[Record<string, unknown>, object | null, number] | typeof UNSUPPORTED} value
    * @param {boolean} isPlain
+   * @param {Uint8Array} [bytes]
    */
-  #saveState(value, isPlain) {
+  #saveState(value, isPlain, bytes) {
     if (value === UNSUPPORTED) return false;
     try {
       const state = encodeState(value[0], value[1], isPlain);
       if (state !== this.#snapshots.at(-1)?.state) this.#snapshots.push({ line: value[2], state });
+      if (isPlain && bytes) this.#cache(state, bytes);
       return state.length;
     } catch (error) {
       if (!(error instanceof ValueError)) throw error;
@@ -228,6 +253,20 @@ class LoadedProgram {
         : `\`${name}\` ${error.message}.`;
       return { line, message };
     }
+  }
+
+  /**
+   * @param {string} state
+   * @param {Uint8Array} bytes
+   */
+  #cache(state, bytes) {
+    if (this.#states.has(state) || !isPlainText(state)) return;
+    this.#cached += state.length;
+    if (this.#cached > MAX_CACHED) {
+      this.#states.clear();
+      this.#cached = state.length;
+    }
+    this.#states.set(state, bytes.slice());
   }
 }
 

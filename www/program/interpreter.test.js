@@ -79,6 +79,8 @@ describe("state survives between events", () => {
     ["let m = new Map()", "m.set(m.size, new Set([{ n: 1 }]))", "[...m.get(1)][0].n === 1"],
     ["let n = 0n, re = /a/g", "n++, re.test('aaa')", "n === 2n && re.lastIndex === 2"],
     ["const disk = persistent({ log: [] }), log = disk.log", "log.push(1)", "disk.log.length === 2"],
+    ["let a = new Set(), b = a", "a.add(a.size)", "b.size === 2"],
+    ["let next = [], n = 0", "if (n++ === 0) next.n2 = 1", "next.n2 === 1"],
     ["let a = {}", "a.self = a", "a.self.self === a"],
     ["let o = {}", "o['__proto__'] = { $type: 'Set' }", "o['__proto__'].$type === 'Set' && !o.$type"],
     ["class A { n = 0; up() { this.n++ } } class B extends A {} let b = new B()", "b.up()", "b.n === 2"],
@@ -167,7 +169,7 @@ describe("an event fails with a line, and leaves no trace", () => {
     ["let log = []", "log.push('x'.repeat(200000))", 1, /Does `log` grow/],
     ["let log = []", "log[4e9] = 1", 1, /too many items/],
     ["let a = []", "for (let i = 0; i < 5000; i++) a = [a]", 1, /`a` is nested/],
-    ["let a = []", "for (let i = 0; i < 60; i++) a = [a, a]", 1, /state is larger/],
+    ["let a = []", "for (let i = 0; i < 40; i++) a = [a, a]", 1, /state is larger/],
     ["let waiting = []", "waiting.push(() => {})", 1, /`waiting\[0\]` is a function/],
     ["const next = (() => { let n = 0; return () => n++ })()", "next()", 1, /`n` is inside a function/],
     ["const add = ((a) => () => a.push(1))([])", "add()", 1, /top-level variable/],
@@ -190,6 +192,14 @@ test.each([
 ])("%s doesn't load", async (source, message) => {
   const mistake = { name: "ProgramError", line: 2, message: expect.stringMatching(message) };
   await expect(openInterpreter(`\n${source}`)).rejects.toMatchObject(mistake);
+});
+
+test("a response doesn't depend on whether the interpreter has seen the state before", async () => {
+  const source = 'let n = 1, o = {}; onTimer("t", () => { o[9 - n] = String(1 / o.z); o.z = 0 * -n++ })';
+  const server = await start(source);
+  server.step();
+  const request = `["n1",3]\n${server.memory}\n\n${TIMER}`;
+  expect((await start(source)).interpreter.step(request)).toBe(server.interpreter.step(request));
 });
 
 test("a handler may exist on only some servers", async () => {

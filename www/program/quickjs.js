@@ -11,7 +11,8 @@ import { LIMITS } from "./limits.js";
 
 /**
  * A function that sandboxed code can call. It receives `UNSUPPORTED` if the argument can't be copied.
- * @typedef {(value: any, isPlain: boolean) => unknown} HostFunction
+ * `bytes` is the argument in binary form, and is only valid during the call.
+ * @typedef {(value: any, isPlain: boolean, bytes?: Uint8Array) => unknown} HostFunction
  */
 
 /**
@@ -24,8 +25,9 @@ import { LIMITS } from "./limits.js";
  */
 
 /**
- * Calls the function that `link` produced. Throws an `Abort` if it doesn't return.
- * @typedef {(input: unknown) => any} Entry
+ * Calls the function that `link` produced. Throws an `Abort` if it doesn't return. The optional second
+ * argument is a copy of the `bytes` that a host function received.
+ * @typedef {(input: unknown, bytes?: Uint8Array) => any} Entry
  */
 
 /** The file name of the user's program in stack traces. */
@@ -103,7 +105,8 @@ class Sandbox {
     this.words = new Uint32Array(this.heap.buffer);
     module.callbacks = {
       shouldInterrupt: () => Number(++this.#polls > MAX_POLLS),
-      callFunction: (/** @type {number[]} */ ...[, , , , argv, id]) => this.#answer(argv, id),
+      /** @type {(...values: number[]) => number} */
+      callFunction: (_asyncify, _context, _this, _count, argv, id) => this.#answer(argv, id),
       freeHostRef: () => {},
     };
     // Emscripten restores its stack pointer after a call with a string argument. Catching an exception inside
@@ -144,12 +147,12 @@ class Sandbox {
       const loader = this.#evaluate(program, PROGRAM_FILE);
       return this.#call(this.#evaluate(runtime, "runtime.js"), [loader, this.builtIns, ...functions]);
     });
-    return (input) =>
+    return (input, bytes) =>
       this.#guard(() => {
-        const argument = this.#copyIn(input);
-        const result = this.#call(entry, [argument]);
-        const output = this.#copyOut(result);
-        ffi.QTS_FreeValuePointer(context, argument);
+        const values = bytes ? [this.#copyIn(input), this.#decode(bytes)] : [this.#copyIn(input)];
+        const result = this.#call(entry, values);
+        const output = this.#withCopy(result, (copy) => copy);
+        for (const value of values) ffi.QTS_FreeValuePointer(context, value);
         ffi.QTS_FreeValuePointer(context, result);
         if (output === UNSUPPORTED) throw new Abort("memory");
         return output;
@@ -180,8 +183,8 @@ class Sandbox {
    * @param {number} id
    */
   #answer(argv, id) {
-    const value = this.#copyOut(this.ffi.QTS_ArgvGetJSValueConstPointer(argv, 0));
-    return this.#copyIn(this.#functions[id - 1](value, this.reader.isPlain));
+    const argument = this.ffi.QTS_ArgvGetJSValueConstPointer(argv, 0);
+    return this.#copyIn(this.#withCopy(argument, this.#functions[id - 1]));
   }
 
   /**
@@ -226,24 +229,39 @@ class Sandbox {
   /** @param {unknown} value */
   #copyIn(value) {
     this.writer.write(value);
+    return this.#decode();
+  }
+
+  /**
+   * Creates the value in `bytes`, or else the one that was last written.
+   * @param {Uint8Array} [bytes]
+   */
+  #decode(bytes) {
+    if (bytes) this.writer.target.set(bytes);
     return this.#unwrap(this.ffi.QTS_bjson_decode(this.context, this.buffer), "memory");
   }
 
-  /** @param {number} value */
-  #copyOut(value) {
+  /**
+   * Calls a host function with a copy of a value.
+   * @param {number} value
+   * @param {HostFunction} use
+   */
+  #withCopy(value, use) {
     const { ffi, context } = this;
     const encoded = ffi.QTS_bjson_encode(context, value);
     const exception = ffi.QTS_ResolveException(context, encoded);
-    let copy = UNSUPPORTED;
-    if (exception) {
-      ffi.QTS_FreeValuePointer(context, exception);
-    } else if (ffi.QTS_GetArrayBufferLength(context, encoded) <= BUFFER_BYTES) {
-      const bytes = ffi.QTS_GetArrayBuffer(context, encoded);
-      if (!bytes) throw new Abort("memory");
-      copy = this.reader.read(bytes);
-      this.module._free(bytes);
-    }
+    const length = exception ? Infinity : ffi.QTS_GetArrayBufferLength(context, encoded);
+    const start = length <= BUFFER_BYTES ? ffi.QTS_GetArrayBuffer(context, encoded) : null;
+    if (exception) ffi.QTS_FreeValuePointer(context, exception);
     ffi.QTS_FreeValuePointer(context, encoded);
-    return copy;
+    if (start === null) return use(UNSUPPORTED, false);
+    if (start === 0) throw new Abort("memory");
+    const result = use(
+      this.reader.read(start),
+      this.reader.isPlain,
+      this.heap.subarray(start, start + length),
+    );
+    this.module._free(start);
+    return result;
   }
 }

@@ -26,7 +26,7 @@ export const lineOf = (node) => node.loc?.start.line ?? 0;
  * @returns {node is import("acorn").FunctionDeclaration | import("acorn").FunctionExpression |
  *   import("acorn").ArrowFunctionExpression}
  */
-export const isFunction = (node) => node !== undefined && node.type.includes("Function");
+export const isFunction = (node) => node?.type.includes("Function") === true;
 
 /**
  * Returns the variables and properties that a pattern declares or assigns.

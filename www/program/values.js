@@ -103,13 +103,18 @@ class Encoder {
   }
 }
 
+const TAG_KEY = `${JSON.stringify(TAG)}:`;
+
+/** @param {string} json */
+const untag = (json) => (json.includes("\\") ? json.replaceAll(TAG_KEY, '"$$type":') : json);
+
 /**
  * Returns the text of a message. Throws a `ValueError` if it has none.
  * @param {unknown} message
  * @param {boolean} isPlain Whether `JSON.stringify` is known to be enough.
  */
 export function encodeMessage(message, isPlain) {
-  const text = isPlain ? JSON.stringify(message) : new Encoder().child("message", message);
+  const text = isPlain ? untag(JSON.stringify(message)) : new Encoder().child("message", message);
   if (text.length > LIMITS.text) throw new ValueError(TOO_LARGE, []);
   return text;
 }
@@ -122,7 +127,7 @@ export function encodeMessage(message, isPlain) {
  */
 export function encodeState(memory, disk, isPlain) {
   if (isPlain) {
-    const text = `${JSON.stringify(memory)}\n${disk ? JSON.stringify(disk) : ""}`;
+    const text = untag(`${JSON.stringify(memory)}\n${disk ? JSON.stringify(disk) : ""}`);
     // A larger state continues below, to find the variable to blame.
     if (text.length <= LIMITS.text) return text;
   }
@@ -162,13 +167,19 @@ export function encodeState(memory, disk, isPlain) {
  */
 
 /**
+ * Whether part of a request is a tree without tagged values, so that `JSON.parse` is enough to restore it.
+ * @param {string} text
+ */
+export const isPlainText = (text) => !/\$(?:type|shared|anchors)":/.test(text);
+
+/**
  * Parses a request.
  * @param {string} request
  * @returns {Input}
  */
 export function decodeRequest(request) {
   const [server, memory, disk, event] = request.split("\n");
-  const isPlain = !/"\$(\$*type|shared|anchors)":/.test(request);
+  const isPlain = isPlainText(request);
   const json = `[${server},${memory || null},${disk || null},${event}]`;
   const [[me, size], ...values] = JSON.parse(isPlain ? json : retag(json));
   /** @type {Input} */

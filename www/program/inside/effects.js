@@ -85,13 +85,22 @@ export class Effects {
   }
 
   /**
-   * @param {readonly string[]} receivers
+   * @param {unknown} to
    * @param {unknown} kind
    * @param {unknown} message
    */
-  send(receivers, kind, message = {}) {
-    const rest = ` ${this.indexOf("on", kind)} ${this.runtime.encodeMessage(message)}`;
-    for (let i = 0; i < receivers.length; i++) this.add(`\nsend ${receivers[i]}${rest}`);
+  send(to, kind, message = {}) {
+    this.checkServer(to);
+    this.add(`\nsend ${to} ${this.indexOf("on", kind)} ${this.runtime.encodeMessage(message)}`);
+  }
+
+  /**
+   * @param {unknown} kind
+   * @param {unknown} message
+   */
+  broadcast(kind, message = {}) {
+    const rest = `${this.indexOf("on", kind)} ${this.runtime.encodeMessage(message)}`;
+    for (const to of this.runtime.boot.others) this.add(`\nsend ${to} ${rest}`);
   }
 
   /**

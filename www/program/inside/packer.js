@@ -37,6 +37,25 @@ export class Packer {
   }
 
   /**
+   * Packs only the variables that are Sets or Maps, without visiting their items. This is enough for most
+   * programs, and the host rejects the result if it isn't.
+   * @param {Record<string, unknown>} memory
+   */
+  packCollections(memory) {
+    const copy = { ...memory };
+    /** @type {unknown[]} */
+    const seen = [];
+    for (const name in memory) {
+      const value = memory[name];
+      if (typeof value !== "object" || !(value instanceof Set || value instanceof Map)) continue;
+      if (seen.includes(value) || Object.keys(value).length > 0) return memory;
+      seen.push(value);
+      copy[name] = { [this.tag]: value instanceof Set ? "Set" : "Map", items: [...value] };
+    }
+    return copy;
+  }
+
+  /**
    * Packs a message or the disk.
    * @param {string} name
    * @param {unknown} value
@@ -184,8 +203,11 @@ export class Packer {
   /** @param {any} packed */
   create(packed) {
     const type = packed[this.tag];
+    if (type === "Set" || type === "Map") this.runtime.hasCollections = true;
     switch (type) {
       case "Array":
+        // The host wouldn't notice its named fields.
+        this.runtime.needsPacking = true;
         return [];
       case "Set":
         return new Set();

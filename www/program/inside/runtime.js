@@ -86,6 +86,8 @@ export class Runtime {
     this.isBooting = false;
     /** Whether the state may contain values that have to be packed. */
     this.needsPacking = false;
+    /** Whether the state had a Set or a Map when the event began. */
+    this.hasCollections = false;
     /**
      * The arrays whose properties this event has assigned.
      * @type {unknown[][]}
@@ -129,11 +131,8 @@ export class Runtime {
       on: (kind, handler) => this.register("on", kind, handler),
       onTimer: (name, handler) => this.register("onTimer", name, handler),
       onRequest: (handler) => this.register("onRequest", "", handler),
-      send: (to, kind, message) => {
-        effects.checkServer(to);
-        effects.send([to], kind, message);
-      },
-      broadcast: (kind, message) => effects.send(this.boot.others, kind, message),
+      send: (to, kind, message) => effects.send(to, kind, message),
+      broadcast: (kind, message) => effects.broadcast(kind, message),
       setTimer: (name, min, max) => effects.setTimer(name, min, max),
       cancelTimer: (name) => effects.cancelTimer(name),
       apply: (index, command) => effects.apply(index, command),
@@ -249,7 +248,8 @@ export class Runtime {
     this.store.values = values;
     this.store.applied = applied;
     this.needsPacking = this.outline.hasPrototypes;
-    this.touched = [];
+    this.hasCollections = false;
+    if (this.touched.length > 0) this.touched = [];
     this.failures.last = null;
     this.effects.clear();
     this.program.begin(isBooting);
@@ -280,14 +280,19 @@ export class Runtime {
   /**
    * The sandbox's entry point. Returns the effects of an event, or its failure. A traced runtime returns the
    * trace instead.
-   * @param {Input | "collect" | { names: Runtime["names"] }} input
+   * @param {any} request An `Input`, a setup call, or just `[me, size, event]` if the state comes separately.
+   * @param {any[]} [state] What the host received from an earlier call of `saveState`.
    */
-  handle(input) {
-    if (input === "collect") return this.collect();
-    if ("names" in input) {
-      this.names = input.names;
-      return null;
+  handle(request, state) {
+    if (request === "collect") return this.collect();
+    if (request.names) {
+      this.names = request.names;
+      return true;
     }
+    /** @type {Input} */
+    const input = state
+      ? { me: request[0], size: request[1], memory: state[0], disk: state[1], event: request[2] }
+      : request;
     const key = `${input.me}/${input.size}`;
     const tracer = this.isTraced ? new this.parts.Tracer(this) : null;
     let result;
@@ -354,12 +359,11 @@ export class Runtime {
   dispatch(input, key, tracer) {
     this.reuseBoot(input, key);
     const { boot } = this;
-    if (input.links) this.packer.unpack(input, input.links, boot.anchors);
-    const { memory, disk, event } = input;
-    boot.disk = disk;
-    boot.variables.load(memory, disk);
+    const { memory, event, links } = input;
     this.begin(false, memory.$store, memory.$applied);
-    if (input.links?.tagged.length) this.needsPacking = true;
+    if (links) this.packer.unpack(input, links, boot.anchors);
+    boot.disk = input.disk;
+    boot.variables.load(memory, input.disk);
     this.tracer = tracer;
     const type = event[0];
     const { on, onTimer, onRequest } = boot.handlers;
@@ -409,9 +413,13 @@ export class Runtime {
     const { variables, disk, anchors } = this.boot;
     const memory = variables.save(this.store.values, this.store.applied);
     if (anchors.size > 0) memory.$anchors = Object.fromEntries(anchors);
-    const result =
-      (!this.mustPack() && this.host.saveState([memory, disk, line])) ||
-      this.host.saveState([...this.packer.packState(memory, disk), line]);
+    const { host, packer } = this;
+    /** @type {ReturnType<Host["saveState"]>} */
+    let result = false;
+    if (!this.mustPack()) {
+      result = host.saveState([this.hasCollections ? packer.packCollections(memory) : memory, disk, line]);
+    }
+    result ||= host.saveState([...packer.packState(memory, disk), line]);
     if (typeof result === "number") return result;
     throw result ? this.errorAt(result.line, result.message) : new Error("The server's state is too large.");
   }

@@ -1,7 +1,5 @@
-// The globals of a Consensus Playground program. To check a program in an editor, start it with:
-//
-//   // @ts-check
-//   /// <reference path="api.d.ts" />
+// The globals of a Consensus Playground program. To check a program in an editor, start it with
+// `// @ts-check` and refer to this file with `/// <reference path="…" />`, or list both in a jsconfig.json.
 
 /** A server's name, such as "n1". */
 type Server = string;
