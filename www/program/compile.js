@@ -20,7 +20,7 @@ const UNAVAILABLE = new Map(
     ["setTimeout setInterval setImmediate queueMicrotask", USE_TIMER],
     ["clearTimeout clearInterval", "Use cancelTimer(name) instead."],
     ["Date performance", `Servers don't have a clock. ${USE_TIMER}`],
-    ["Promise", USE_HANDLER],
+    ["Promise Worker", USE_HANDLER],
     ["require module exports", ONE_FILE],
     ["fetch XMLHttpRequest WebSocket", "Use send(to, kind, message) to reach another server."],
     ["localStorage sessionStorage", "Use persistent({ … }) for data that must survive a crash."],

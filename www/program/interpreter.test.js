@@ -139,7 +139,7 @@ describe("an event fails with a line, and leaves no trace", () => {
     ["apply(1001, null); apply(2003, null)", /2003 would skip/],
     ["apply(1, { term: 1 })", /needs a command/],
     [`reply(${command("incr")}, "ok")`, /`incr` must be a number/],
-    ["others.pop()", /./],
+    ["others.pop()", /make a copy/],
     ["Math.n = 1", /top-level variable/],
     ["send.n = 1", /top-level variable/],
     ["(() => {}).constructor('return 1')()", /not a function/],

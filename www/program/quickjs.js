@@ -127,7 +127,7 @@ class Sandbox {
     this.context = ffi.QTS_NewContext(runtime, 0);
     this.undefined = ffi.QTS_GetUndefined();
     this.arguments = module._malloc(64);
-    this.builtIns = this.#evaluate(`(${harden})()`, "harden.js");
+    this.builtIns = this.#evaluate(`"use strict"; (${harden})()`, "harden.js");
     const buffer = module._malloc(BUFFER_BYTES);
     this.buffer = ffi.QTS_NewArrayBuffer(this.context, buffer, BUFFER_BYTES);
     this.reader = new Reader(this.heap);
