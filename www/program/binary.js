@@ -1,10 +1,12 @@
 // Reads and writes QuickJS's binary serialization format, in which all values enter and leave the sandbox.
 //
 // Saving and restoring a server's state is most of an event's cost. QuickJS handles this format about three
-// times as fast as JSON, which leaves the conversion to text to the host's much faster engine. The format also
-// keeps `undefined`, `Infinity` and shared references. It is private to QuickJS, whose version is pinned.
+// times as fast as JSON, which leaves the conversion to text to the host's much faster engine. The format
+// also keeps `undefined`, `Infinity` and shared references. It is private to QuickJS, whose version is
+// pinned.
 //
-// A document is a version byte, a table of property names and one tagged value. Lengths and indexes are LEB128.
+// A document is a version byte, a table of property names and one tagged value. Lengths and indexes are
+// LEB128.
 
 import { LIMITS } from "./limits.js";
 import { TAG } from "./values.js";
@@ -149,7 +151,8 @@ export class Writer {
   /** @param {Uint8Array} target Receives each document. */
   constructor(target) {
     this.target = target;
-    // The table of names comes first but is only known at the end, so the value is written here and then copied.
+    // The table of names comes first but is only known at the end, so the value is written here and then
+    // copied.
     this.body = new Uint8Array(target.length);
     this.bytes = target;
     this.at = 0;

@@ -110,7 +110,7 @@ function checkName(id, syntax) {
   }
   if (!variable.writes.includes(id)) return undefined;
   if (syntax.isDisk(variable.value)) {
-    return `Assigning to \`${name}\` wouldn't change the disk. Assign to its fields, as in \`${name}.term = 1\`.`;
+    return `This wouldn't change the disk. Assign to one of its fields, as in \`${name}.term = 1\`.`;
   }
   return variable.kind === "const"
     ? `\`${name}\` is a constant. Declare it with \`let\` to change it.`
@@ -131,7 +131,7 @@ function checkFeature(node, syntax) {
   }
   if (isFunction(node) && node.generator) return "Generators aren't available. Return an array instead.";
   if ("key" in node && node.key.type === "PrivateIdentifier") {
-    return `Private members can't be saved between events. Rename \`#${node.key.name}\` to \`${node.key.name}\`.`;
+    return `Private members can't be saved between events. Remove the \`#\` from \`#${node.key.name}\`.`;
   }
   switch (node.type) {
     case "MetaProperty":

@@ -9,7 +9,7 @@ test.each([
   ["const fs = require('fs')", 12, /single file/],
   ["import fs from 'fs'", 1, /single file/],
   ["async function f() {}", 1, /can't wait/],
-  ["class A { #n = 0 }", 11, /Rename `#n`/],
+  ["class A { #n = 0 }", 11, /from `#n`/],
   ["const n = 0; n++", 14, /Declare it with `let`/],
   ["let { term } = persistent({})", 5, /wouldn't survive a crash/],
   ["let disk = persistent({}); disk = {}", 28, /wouldn't change the disk/],

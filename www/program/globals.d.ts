@@ -29,7 +29,10 @@ declare const others: readonly Server[];
 /** The smallest number of servers that is more than half of the cluster. */
 declare const majority: number;
 
-/** Returns the disk: an object that survives a crash. It starts as `initial`. Call this once, at the top level. */
+/**
+ * Returns the disk: an object that survives a crash. It starts as `initial`. Call this once, at the top
+ * level.
+ */
 declare function persistent<Disk extends object>(initial: Disk): Disk;
 
 /** Handles messages of this kind. Call this at the top level. */

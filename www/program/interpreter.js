@@ -1,8 +1,8 @@
 // Runs a user's program as a pure function from a server's state and one event to its next state and effects.
 // The engine caches and replays these steps, so a response must only ever depend on its request.
 //
-// compile.js checks the source and instrument.js prepares it. The code in inside/ then runs it in the sandbox of
-// quickjs.js, and values.js converts its state to and from text.
+// compile.js checks the source and instrument.js prepares it. The code in inside/ then runs it in the sandbox
+// of quickjs.js, and values.js converts its state to and from text.
 
 import { UNSUPPORTED } from "./binary.js";
 import { compile } from "./compile.js";
@@ -79,7 +79,8 @@ function runtimeCode(setup) {
   return `(loader, builtIns, encodeMessage, saveState) => {
     const parts = { ${parts.map(([name, part]) => `${name}: ${part}`)} };
     const host = { encodeMessage, saveState };
-    const runtime = new (${Runtime})(parts, JSON.parse(${JSON.stringify(JSON.stringify(setup))}), loader, builtIns, host);
+    const setup = JSON.parse(${JSON.stringify(JSON.stringify(setup))});
+    const runtime = new (${Runtime})(parts, setup, loader, builtIns, host);
     return (input, state) => runtime.handle(input, state);
   }`;
 }

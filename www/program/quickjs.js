@@ -2,7 +2,8 @@
 // functions that it is given, and only copies of plain data cross the boundary.
 //
 // This uses QuickJS's C interface directly, because the handles of the usual wrapper cost more than a small
-// event does. The sandbox has a fixed amount of memory, and can be reset synchronously by restoring a snapshot.
+// event does. The sandbox has a fixed amount of memory, and can be reset synchronously by restoring a
+// snapshot.
 
 import variant from "@jitl/quickjs-wasmfile-release-sync";
 import { Reader, UNSUPPORTED, Writer } from "./binary.js";
@@ -18,8 +19,8 @@ import { LIMITS } from "./limits.js";
 /**
  * What the interpreter needs from a JavaScript engine.
  * @typedef {object} Realm
- * @property {(runtime: string, program: string, host: HostFunction[]) => Entry} link Evaluates two expressions,
- *   and calls the first with the second and the host functions.
+ * @property {(runtime: string, program: string, host: HostFunction[]) => Entry} link Evaluates two
+ *   expressions, and calls the first with the second and the host functions.
  * @property {() => void} reset Discards everything that was linked.
  * @property {() => void} close
  */
@@ -39,8 +40,8 @@ const STACK_BYTES = 64 * 1024;
 /** The size of the largest value that enters or leaves the sandbox. */
 const BUFFER_BYTES = 4 * 1024 * 1024;
 /**
- * QuickJS polls for an interrupt every 10,000 jumps, calls or steps of a regular expression. The program's own
- * loops run out of fuel much earlier, so this only stops built-ins.
+ * QuickJS polls for an interrupt every 10,000 jumps, calls or steps of a regular expression. The program's
+ * own loops run out of fuel much earlier, so this only stops built-ins.
  */
 const MAX_POLLS = 500;
 

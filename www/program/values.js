@@ -8,8 +8,8 @@
 //   {"$type":"class Entry","term":1}      {"$type":"Array","items":[],"fields":{"n2":1}}
 //
 // inside/packer.js has the full list. A program's own `$type` key gains another `$`. An object that occurs
-// twice is written twice, so that the engine can read the state as a tree, and the memory's `$shared` lists the
-// pairs of paths that lead to the same object.
+// twice is written twice, so that the engine can read the state as a tree, and the memory's `$shared` lists
+// the pairs of paths that lead to the same object.
 
 import { LIMITS } from "./limits.js";
 

@@ -180,7 +180,9 @@ export class Boot {
     );
   }
 
-  /** Empties the anchors. Returns false if an event has locked one, in which case the boot can't be reused. */
+  /**
+   * Empties the anchors. Returns false if an event has locked one, in which case the boot can't be reused.
+   */
   clearAnchors() {
     for (const anchor of this.anchors.values()) {
       if (!Object.isExtensible(anchor)) return false;

@@ -103,10 +103,11 @@ export class Failures {
         return `The program threw ${typeof error === "object" ? JSON.stringify(error) : String(error)}`;
       }
       const message = String(error.message) || String(error.name);
-      if (!(error instanceof TypeError && /read-only|not extensible|could not delete/.test(message))) return message;
+      if (!(error instanceof TypeError && /read-only|not extensible|could not delete/.test(message)))
+        return message;
       return (
-        `${message}. \`servers\`, \`others\`, built-ins, functions, classes and objects inside closures can't ` +
-        "change after the server has started. Keep state in a top-level variable, or make a copy."
+        `${message}. \`servers\`, \`others\`, built-ins, functions, classes and objects inside closures ` +
+        "can't change after the server has started. Keep state in a top-level variable, or make a copy."
       );
     } catch {
       return "The program threw a value that can't be shown";

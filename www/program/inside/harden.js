@@ -1,8 +1,8 @@
 // Prepares the sandbox's built-ins, so that a program can neither observe anything that differs between runs
 // nor leave anything behind for the next event.
 //
-// Like everything in this folder, this runs inside QuickJS. It is passed in as the text of a function or class,
-// so it must not refer to anything else in its module, and it can only import types.
+// Like everything in this folder, this runs inside QuickJS. It is passed in as the text of a function or
+// class, so it must not refer to anything else in its module, and it can only import types.
 
 /**
  * What remains of the built-ins for the runtime's own use.

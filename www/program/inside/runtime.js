@@ -20,8 +20,8 @@
  * A host function returns false if its argument has to be packed first.
  * @typedef {object} Host
  * @property {(message: unknown) => string | false | Problem} encodeMessage Returns the message's text.
- * @property {(state: unknown[]) => number | false | Problem} saveState Takes the memory, the disk and the line
- *   that just ran, and returns the length of the state's text.
+ * @property {(state: unknown[]) => number | false | Problem} saveState Takes the memory, the disk and
+ *   the line that just ran, and returns the length of the state's text.
  */
 
 /** @typedef {{ line: number, message: string }} Problem */
@@ -183,8 +183,8 @@ export class Runtime {
   }
 
   /**
-   * Returns the index of a message kind or a timer, adding it if it is new. Scenarios refer to these names, so
-   * they must be words in the scenario language, which ignores the case of message kinds.
+   * Returns the index of a message kind or a timer, adding it if it is new. Scenarios refer to these names,
+   * so they must be words in the scenario language, which ignores the case of message kinds.
    * @param {"on" | "onTimer"} registrar
    * @param {any} name
    */

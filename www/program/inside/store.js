@@ -3,7 +3,9 @@
 
 /** @import { Limits } from "../limits.js" */
 
-/** @typedef {{ client: string, seq: number, op: string, key: string, old?: string, value?: string }} Command */
+/**
+ * @typedef {{ client: string, seq: number, op: string, key: string, old?: string, value?: string }} Command
+ */
 
 export class Store {
   /** @param {Limits} limits */
