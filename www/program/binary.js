@@ -1,10 +1,15 @@
 // Reads and writes QuickJS's binary serialization format, in which all values enter and leave the sandbox.
 //
 // Saving and restoring a server's state is most of an event's cost. QuickJS handles this format about three
-// times as fast as JSON, which leaves the conversion to text to the host's much faster engine. The format also
-// keeps `undefined`, `Infinity` and shared references. It is private to QuickJS, whose version is pinned.
+// times as fast as JSON, which leaves the conversion to text to the host's much faster engine. The format
+// also keeps `undefined`, `Infinity` and shared references. It is private to QuickJS, whose version is
+// pinned.
 //
-// A document is a version byte, a table of property names and one tagged value. Lengths and indexes are LEB128.
+// A document is a version byte, a table of property names and one tagged value. Lengths and indexes are
+// LEB128.
+
+import { LIMITS } from "./limits.js";
+import { TAG } from "./values.js";
 
 const VERSION = 5;
 const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -25,7 +30,7 @@ export class Reader {
     this.names = [];
     /** @type {object[]} */
     this.objects = [];
-    /** Whether the last value is a tree that JSON can represent, without any name that ends in `$type`. */
+    /** Whether the last value is a tree that JSON represents exactly, and has no key that needs escaping. */
     this.isPlain = true;
     this.isSupported = true;
   }
@@ -43,10 +48,10 @@ export class Reader {
     this.isSupported = true;
     for (let count = this.#number(); count > 0; count--) {
       const name = this.#string();
-      if (name.endsWith("$type")) this.isPlain = false;
+      if (name.endsWith("$type") && name !== TAG) this.isPlain = false;
       this.names.push(name);
     }
-    const value = this.#value();
+    const value = this.#value(0);
     return this.isSupported ? value : UNSUPPORTED;
   }
 
@@ -73,8 +78,12 @@ export class Reader {
     return text;
   }
 
-  /** @returns {unknown} */
-  #value() {
+  /**
+   * @param {number} depth
+   * @returns {unknown}
+   */
+  #value(depth) {
+    if (depth > LIMITS.depth) this.isPlain = false;
     switch (this.bytes[this.at++]) {
       case NULL:
         return null;
@@ -88,14 +97,14 @@ export class Reader {
       }
       case FLOAT:
         for (let i = 0; i < 8; i++) floatBytes[i] = this.bytes[this.at++];
-        if (!Number.isFinite(float[0])) this.isPlain = false;
+        if (!Number.isFinite(float[0]) || Object.is(float[0], -0)) this.isPlain = false;
         return float[0];
       case STRING:
         return this.#string();
       case OBJECT:
-        return this.#object();
+        return this.#object(depth);
       case ARRAY:
-        return this.#array();
+        return this.#array(depth);
       case UNDEFINED:
         this.isPlain = false;
         return undefined;
@@ -108,28 +117,31 @@ export class Reader {
     }
   }
 
-  #object() {
+  /** @param {number} depth */
+  #object(depth) {
     /** @type {Record<string, unknown>} */
     const object = {};
     this.objects.push(object);
     for (let count = this.#number(); count > 0 && this.isSupported; count--) {
       const atom = this.#number();
       const key = atom & 1 ? atom >>> 1 : this.names[(atom >>> 1) - 1];
-      const value = this.#value();
-      if (key === "__proto__") Object.defineProperty(object, key, { value, enumerable: true, writable: true });
+      const value = this.#value(depth + 1);
+      if (key === "__proto__")
+        Object.defineProperty(object, key, { value, enumerable: true, writable: true });
       else object[key] = value;
     }
     return object;
   }
 
-  #array() {
+  /** @param {number} depth */
+  #array(depth) {
     /** @type {unknown[]} */
     const array = [];
     this.objects.push(array);
     for (let count = this.#number(); count > 0 && this.isSupported; count--) {
       // The format doesn't distinguish `undefined` from a hole.
       if (this.bytes[this.at] === UNDEFINED) this.isSupported = false;
-      array.push(this.#value());
+      array.push(this.#value(depth + 1));
     }
     return array;
   }
@@ -139,24 +151,21 @@ export class Writer {
   /** @param {Uint8Array} target Receives each document. */
   constructor(target) {
     this.target = target;
-    // The table of names comes first but is only known at the end, so the value is written here and then copied.
+    // The table of names comes first but is only known at the end, so the value is written here and then
+    // copied.
     this.body = new Uint8Array(target.length);
     this.bytes = target;
     this.at = 0;
     /** @type {Map<string, number>} */
     this.names = new Map();
-    /** @type {Map<object, number> | null} */
-    this.objects = null;
   }
 
   /**
-   * Writes a document.
+   * Writes a document. QuickJS writes references but doesn't read them, so the value must be a tree.
    * @param {unknown} value
-   * @param {boolean} isTree Whether no object occurs twice, which saves looking for references.
    */
-  write(value, isTree) {
+  write(value) {
     this.names = new Map();
-    this.objects = isTree ? null : new Map();
     this.bytes = this.body;
     this.at = 0;
     this.#value(value);
@@ -223,13 +232,6 @@ export class Writer {
 
   /** @param {any} object */
   #object(object) {
-    const earlier = this.objects?.get(object);
-    if (earlier !== undefined) {
-      this.bytes[this.at++] = REFERENCE;
-      this.#number(earlier);
-      return;
-    }
-    this.objects?.set(object, this.objects.size);
     if (Array.isArray(object)) {
       this.bytes[this.at++] = ARRAY;
       this.#number(object.length);

@@ -2,6 +2,7 @@
 // object, and turns those back into the original values for the next event. It visits the whole state in
 // interpreted code, so the runtime only uses it for programs that need it.
 
+/** @import { Input, Links } from "../values.js" */
 /** @import { Runtime } from "./runtime.js" */
 
 export class Packer {
@@ -36,6 +37,25 @@ export class Packer {
   }
 
   /**
+   * Packs only the variables that are Sets or Maps, without visiting their items. This is enough for most
+   * programs, and the host rejects the result if it isn't.
+   * @param {Record<string, unknown>} memory
+   */
+  packCollections(memory) {
+    const copy = { ...memory };
+    /** @type {unknown[]} */
+    const seen = [];
+    for (const name in memory) {
+      const value = memory[name];
+      if (typeof value !== "object" || !(value instanceof Set || value instanceof Map)) continue;
+      if (seen.includes(value) || Object.keys(value).length > 0) return memory;
+      seen.push(value);
+      copy[name] = { [this.tag]: value instanceof Set ? "Set" : "Map", items: [...value] };
+    }
+    return copy;
+  }
+
+  /**
    * Packs a message or the disk.
    * @param {string} name
    * @param {unknown} value
@@ -58,7 +78,8 @@ export class Packer {
     if (type === "undefined") return { [this.tag]: type };
     if (type === "bigint") return { [this.tag]: "BigInt", value: String(value) };
     const { limits } = this.runtime;
-    if (this.path.push(key) > limits.depth) throw this.error(`is nested more than ${limits.depth} levels deep.`, 1);
+    if (this.path.push(key) > limits.depth)
+      throw this.error(`is nested more than ${limits.depth} levels deep.`, 1);
     const packed = type === "object" ? (this.copies.get(value) ?? this.object(value)) : this.constant(value);
     this.path.pop();
     return packed;
@@ -68,7 +89,8 @@ export class Packer {
   constant(value) {
     const id = this.runtime.boot.constantIds.get(value);
     if (id !== undefined && this.isLocal) return { [this.tag]: "constant", id };
-    if (typeof value === "symbol") throw this.error("is a symbol, which can't be saved or sent. Use a string.");
+    if (typeof value === "symbol")
+      throw this.error("is a symbol, which can't be saved or sent. Use a string.");
     const reason = this.isLocal
       ? "was created during an event, so it can't be saved for the next one"
       : "can't be sent or stored on the disk";
@@ -127,7 +149,8 @@ export class Packer {
     for (let i = 0; i < source.length; i++) {
       items[i] = i in source ? this.pack(i, source[i]) : { [this.tag]: "hole" };
     }
-    if (names.length > 0) copy.fields = this.fields(Object.fromEntries(names.map((key) => [key, value[key]])), {});
+    if (names.length > 0)
+      copy.fields = this.fields(Object.fromEntries(names.map((key) => [key, value[key]])), {});
     return copy;
   }
 
@@ -143,20 +166,36 @@ export class Packer {
   }
 
   /**
-   * Replaces tagged objects and anchors in place.
-   * @param {[any, string][]} slots The object and key of each one.
-   * @param {Map<object, any>} targets The existing object to fill for each anchor.
+   * Restores the shared references, tagged objects and anchors of an input, in place.
+   * @param {Input} input
+   * @param {Links} links
+   * @param {Map<string, object>} anchors
    */
-  unpack(slots, targets) {
+  unpack(input, { tagged, shared }, anchors) {
+    /** @type {(path: (string | number)[]) => [any, string | number, any]} */
+    const locate = (path) => {
+      /** @type {any} */
+      let holder = input;
+      for (let i = 0; i < path.length - 1; i++) holder = holder[path[i]];
+      const key = path[path.length - 1];
+      return [holder, key, holder[key]];
+    };
+    const slots = tagged.map(locate);
+    for (const [copy, first] of shared) {
+      const [[holder, key], original] = [locate(copy), locate(first)];
+      holder[key] = original[2];
+      slots.push(original, [holder, key, original[2]]);
+    }
+    const targets = new Map();
+    for (const id in input.memory?.$anchors) {
+      if (anchors.has(id)) targets.set(input.memory.$anchors[id], anchors.get(id));
+    }
     // Values can contain each other, so they are all created before any is filled.
-    for (const [holder, key] of slots) {
-      const packed = holder[key];
-      if (packed[this.tag] === "hole") {
-        delete holder[key];
-        continue;
-      }
-      if (!targets.has(packed)) targets.set(packed, this.create(packed));
-      holder[key] = targets.get(packed);
+    for (const [holder, key, packed] of slots) {
+      const type = packed[this.tag];
+      if (type === "hole") delete holder[key];
+      else if (type && !targets.has(packed)) targets.set(packed, this.create(packed));
+      if (targets.has(packed)) holder[key] = targets.get(packed);
     }
     for (const [packed, target] of targets) this.fill(target, packed);
   }
@@ -164,10 +203,11 @@ export class Packer {
   /** @param {any} packed */
   create(packed) {
     const type = packed[this.tag];
+    if (type === "Set" || type === "Map") this.runtime.hasCollections = true;
     switch (type) {
-      case undefined:
-        return Array.isArray(packed) ? [] : {};
       case "Array":
+        // The host wouldn't notice its named fields.
+        this.runtime.needsPacking = true;
         return [];
       case "Set":
         return new Set();
@@ -220,7 +260,8 @@ export class Packer {
     for (const key of Object.keys(fields)) {
       if (key === this.tag) continue;
       const value = fields[key];
-      if (key in target) defineProperty(target, key, { value, writable: true, enumerable: true, configurable: true });
+      if (key in target)
+        defineProperty(target, key, { value, writable: true, enumerable: true, configurable: true });
       else target[key] = value;
     }
   }

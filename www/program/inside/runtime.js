@@ -20,8 +20,8 @@
  * A host function returns false if its argument has to be packed first.
  * @typedef {object} Host
  * @property {(message: unknown) => string | false | Problem} encodeMessage Returns the message's text.
- * @property {(state: unknown[]) => number | false | Problem} saveState Takes the memory, the disk and the line
- *   that just ran, and returns the length of the state's text.
+ * @property {(state: unknown[]) => number | false | Problem} saveState Takes the memory, the disk and
+ *   the line that just ran, and returns the length of the state's text.
  */
 
 /** @typedef {{ line: number, message: string }} Problem */
@@ -86,6 +86,8 @@ export class Runtime {
     this.isBooting = false;
     /** Whether the state may contain values that have to be packed. */
     this.needsPacking = false;
+    /** Whether the state had a Set or a Map when the event began. */
+    this.hasCollections = false;
     /**
      * The arrays whose properties this event has assigned.
      * @type {unknown[][]}
@@ -129,11 +131,8 @@ export class Runtime {
       on: (kind, handler) => this.register("on", kind, handler),
       onTimer: (name, handler) => this.register("onTimer", name, handler),
       onRequest: (handler) => this.register("onRequest", "", handler),
-      send: (to, kind, message) => {
-        effects.checkServer(to);
-        effects.send([to], kind, message);
-      },
-      broadcast: (kind, message) => effects.send(this.boot.others, kind, message),
+      send: (to, kind, message) => effects.send(to, kind, message),
+      broadcast: (kind, message) => effects.broadcast(kind, message),
       setTimer: (name, min, max) => effects.setTimer(name, min, max),
       cancelTimer: (name) => effects.cancelTimer(name),
       apply: (index, command) => effects.apply(index, command),
@@ -145,19 +144,24 @@ export class Runtime {
     const assert = Object.freeze((/** @type {unknown} */ holds, /** @type {unknown[]} */ ...values) =>
       holds ? undefined : log("Assertion failed", ...values),
     );
-    const levels = ["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map((name) => [name, log]);
+    const levels = ["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map((name) => [
+      name,
+      log,
+    ]);
     return { ...functions, console: Object.freeze({ ...Object.fromEntries(levels), assert }) };
   }
 
   /** @param {unknown} initial */
   persistent(initial) {
     if (!this.isBooting || this.boot.disk) {
-      throw new Error("Call persistent({ … }) once, at the top level, with everything that must survive a crash.");
+      throw new Error(
+        "Call persistent({ … }) once, at the top level, with everything that must survive a crash.",
+      );
     }
     if (typeof initial !== "object" || initial === null) {
       throw new Error("persistent needs an object, as in `const disk = persistent({ term: 0 })`.");
     }
-    if (this.starting?.slots) this.packer.unpack(this.starting.slots, new Map());
+    if (this.starting?.links) this.packer.unpack(this.starting, this.starting.links, new Map());
     this.boot.disk = this.starting?.disk ?? initial;
     return this.boot.disk;
   }
@@ -179,8 +183,8 @@ export class Runtime {
   }
 
   /**
-   * Returns the index of a message kind or a timer, adding it if it is new. Scenarios refer to these names, so
-   * they must be words in the scenario language, which ignores the case of message kinds.
+   * Returns the index of a message kind or a timer, adding it if it is new. Scenarios refer to these names,
+   * so they must be words in the scenario language, which ignores the case of message kinds.
    * @param {"on" | "onTimer"} registrar
    * @param {any} name
    */
@@ -203,7 +207,9 @@ export class Runtime {
       if (twin) refuse(`it only differs from "${twin}" in case`);
     }
     if (names.length === this.limits.names) {
-      refuse(`a program can have at most ${this.limits.names} ${registrar === "on" ? "message kinds" : "timers"}`);
+      refuse(
+        `a program can have at most ${this.limits.names} ${registrar === "on" ? "message kinds" : "timers"}`,
+      );
     }
     return names.push(name) - 1;
   }
@@ -221,9 +227,12 @@ export class Runtime {
     this.starting = starting;
     this.packer.waiting = [];
     this.begin(true, {}, 0);
-    boot.variables = this.program.boot({ ...this.api, me, servers, others, majority: (size >> 1) + 1 }, (fixed) => {
-      boot.fixed = new Map(fixed);
-    });
+    boot.variables = this.program.boot(
+      { ...this.api, me, servers, others, majority: (size >> 1) + 1 },
+      (fixed) => {
+        boot.fixed = new Map(fixed);
+      },
+    );
     this.isBooting = false;
     for (const [instance, name] of this.packer.waiting.splice(0)) this.packer.instantiate(instance, name);
     this.failures.check();
@@ -239,7 +248,8 @@ export class Runtime {
     this.store.values = values;
     this.store.applied = applied;
     this.needsPacking = this.outline.hasPrototypes;
-    this.touched = [];
+    this.hasCollections = false;
+    if (this.touched.length > 0) this.touched = [];
     this.failures.last = null;
     this.effects.clear();
     this.program.begin(isBooting);
@@ -270,14 +280,19 @@ export class Runtime {
   /**
    * The sandbox's entry point. Returns the effects of an event, or its failure. A traced runtime returns the
    * trace instead.
-   * @param {Input | "collect" | { names: Runtime["names"] }} input
+   * @param {any} request An `Input`, a setup call, or just `[me, size, event]` if the state comes separately.
+   * @param {any[]} [state] What the host received from an earlier call of `saveState`.
    */
-  handle(input) {
-    if (input === "collect") return this.collect();
-    if ("names" in input) {
-      this.names = input.names;
-      return null;
+  handle(request, state) {
+    if (request === "collect") return this.collect();
+    if (request.names) {
+      this.names = request.names;
+      return true;
     }
+    /** @type {Input} */
+    const input = state
+      ? { me: request[0], size: request[1], memory: state[0], disk: state[1], event: request[2] }
+      : request;
     const key = `${input.me}/${input.size}`;
     const tracer = this.isTraced ? new this.parts.Tracer(this) : null;
     let result;
@@ -327,8 +342,12 @@ export class Runtime {
     this.boot.seal();
     this.needsPacking = true;
     for (const { id, name, line, value } of this.boot.captured) {
-      if (Object(value) === value || usual.every((other) => other.id !== id || other.value === value)) continue;
-      tracer?.warn(line, `\`${name}\` depends on the disk, so handlers only see its value if it's at the top level.`);
+      if (Object(value) === value || usual.every((other) => other.id !== id || other.value === value))
+        continue;
+      tracer?.warn(
+        line,
+        `\`${name}\` depends on the disk, so handlers only see its value if it's at the top level.`,
+      );
     }
   }
 
@@ -340,15 +359,11 @@ export class Runtime {
   dispatch(input, key, tracer) {
     this.reuseBoot(input, key);
     const { boot } = this;
-    if (input.slots) {
-      const saved = Object.entries(input.memory.$anchors ?? {}).filter(([id]) => boot.anchors.has(id));
-      this.packer.unpack(input.slots, new Map(saved.map(([id, packed]) => [packed, boot.anchors.get(id)])));
-    }
-    const { memory, disk, event } = input;
-    boot.disk = disk;
-    boot.variables.load(memory, disk);
+    const { memory, event, links } = input;
     this.begin(false, memory.$store, memory.$applied);
-    if (input.slots?.length) this.needsPacking = true;
+    if (links) this.packer.unpack(input, links, boot.anchors);
+    boot.disk = input.disk;
+    boot.variables.load(memory, input.disk);
     this.tracer = tracer;
     const type = event[0];
     const { on, onTimer, onRequest } = boot.handlers;
@@ -398,9 +413,13 @@ export class Runtime {
     const { variables, disk, anchors } = this.boot;
     const memory = variables.save(this.store.values, this.store.applied);
     if (anchors.size > 0) memory.$anchors = Object.fromEntries(anchors);
-    const result =
-      (!this.mustPack() && this.host.saveState([memory, disk, line])) ||
-      this.host.saveState([...this.packer.packState(memory, disk), line]);
+    const { host, packer } = this;
+    /** @type {ReturnType<Host["saveState"]>} */
+    let result = false;
+    if (!this.mustPack()) {
+      result = host.saveState([this.hasCollections ? packer.packCollections(memory) : memory, disk, line]);
+    }
+    result ||= host.saveState([...packer.packState(memory, disk), line]);
     if (typeof result === "number") return result;
     throw result ? this.errorAt(result.line, result.message) : new Error("The server's state is too large.");
   }
