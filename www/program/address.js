@@ -2,7 +2,7 @@
 
 /** Matches a link up to its data, in a bare fragment, a URL or a redirect. It captures the format's version. */
 export const PROGRAM_PREFIX =
-  /^(?:[^#]*#|[^#]*?(?:%(?:25){0,2}23|\*)|)\W{0,8}program(\d+)(?:=|%(?:25){0,2}3D)/i;
+  /^(?:[^#]*#|[^#]*?(?:%(?:25){0,2}23|\*)|(?!.*#))\W{0,8}program(\d+)(?:=|%(?:25){0,2}3D)/i;
 
 /**
  * True if a URL or fragment is a link to a program. The link may still be damaged or from a newer version.

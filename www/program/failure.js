@@ -20,8 +20,11 @@ const ACTION =
  * @returns {Failure | null}
  */
 export function replayFailure({ Program, Run }, stage, earlier, notesOf) {
-  const lines = earlier.split("\n").map((line) => line.trim());
-  const script = lines.filter((line) => line && !/^expect\b/.test(line));
+  const lines = earlier
+    .trim()
+    .split("\n")
+    .map((line) => line.trim());
+  const script = lines.filter((line) => !/^expect\b/.test(line));
   const invariants = Program.stages().find(({ key }) => key === stage)?.invariants ?? [];
   // Expect every invariant to be violated, and see which of those expectations come true.
   const expectations = invariants.map(({ key }) => `expect violation ${key}`);

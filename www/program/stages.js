@@ -5,25 +5,28 @@
 
 /** @type {Record<string, { name: string, words: string }>} */
 const INVARIANTS = {
-  "no-errors": { name: "No errors", words: "The program never throws an exception." },
-  "election-safety": { name: "Election Safety", words: "At most one leader can be elected in a given term." },
+  "no-errors": { name: "No exceptions", words: "The program never throws an exception." },
+  "election-safety": {
+    name: "Election Safety",
+    words: "At most one server becomes the leader in each term.",
+  },
   "state-machine-safety": {
     name: "State Machine Safety",
-    words: "No two servers apply different entries at the same index.",
+    words: "Servers never apply different commands at the same index.",
   },
-  validity: {
-    name: "Validity",
-    words: "Every applied entry is either a client's command or an empty entry.",
-  },
+  validity: { name: "Validity", words: "Servers only apply commands that clients sent." },
   "exactly-once": {
     name: "Exactly once",
-    words: "A client's command takes effect at most once, no matter how often the client sends it.",
+    words: "A command takes effect at most once, however often its client retries.",
   },
   linearizability: {
     name: "Linearizability",
-    words: "Each operation appears to take effect at a single instant between its request and its response.",
+    words: "Each operation appears to take effect at one instant between its request and its reply.",
   },
-  progress: { name: "Progress", words: "The cluster makes progress while a majority is up and connected." },
+  progress: {
+    name: "Progress",
+    words: "Once the faults stop, a connected majority gets its work done in time.",
+  },
 };
 
 /** @param {string[]} keys */

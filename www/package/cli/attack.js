@@ -27,7 +27,7 @@ import { THREADS } from "./threads.js";
 const DEFAULT_STAGE = "retries";
 const EXIT_CODES = { passed: 0, broken: 1, invalid: 2 };
 const MAX_UINT32 = 2 ** 32 - 1;
-const MAX_SERVERS = 9;
+const MAX_SERVERS = 12;
 
 const OPTIONS = {
   stage: { type: "string" },
