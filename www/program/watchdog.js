@@ -49,8 +49,7 @@ export class WatchedWorker extends Remote {
     this.timer ??= setInterval(() => this.tick(), TICK_MS);
     try {
       const result = await super.call(target, ...rest);
-      const mistake = result?.mistake;
-      if (mistake) throw new ProgramError(mistake.message, mistake.line, mistake.column);
+      if (result?.mistake) throw new ProgramError(result.mistake);
       return result;
     } finally {
       if (this.pending.size === 0) {
@@ -72,7 +71,7 @@ export class WatchedWorker extends Remote {
     this.silentMs += TICK_MS;
     if (this.silentMs < SILENCE_MS) return;
     const error = new EngineDied(HUNG, true);
-    error.cause = new ProgramError(`Stopped because ${HUNG}. ${ADVICE}.`);
+    error.cause = new ProgramError({ line: 0, column: 0, message: `Stopped because ${HUNG}. ${ADVICE}.` });
     const [oldest] = this.pending.values();
     oldest?.reject(error);
     this.lose(HUNG);
