@@ -2,9 +2,9 @@
 // the static pages get theirs at build time (scripts/build/header.mjs). Both are made from this data and
 // styled by header.css.
 
-import { courseAt, landingAt, playgroundAt } from "./urls.js";
+import { courseAt, landingAt, playgroundAt, writeAt } from "./urls.js";
 
-/** @typedef {"learn" | "play" | "sandbox" | "cluster"} SectionKey */
+/** @typedef {"learn" | "play" | "sandbox" | "write" | "cluster"} SectionKey */
 
 export const SITE_NAME = "Consensus Playground";
 
@@ -13,6 +13,7 @@ export const SECTIONS = [
   { key: "learn", name: "Learn", href: courseAt() },
   { key: "play", name: "Play", href: landingAt("play") },
   { key: "sandbox", name: "Sandbox", href: playgroundAt("?play=free") },
+  { key: "write", name: "Write your own", href: writeAt() },
   { key: "cluster", name: "Your cluster", href: landingAt("cluster") },
 ];
 

@@ -19,6 +19,11 @@ export function landingAt(name, part = "") {
   return `./${name}.html${part && `#${part}`}`;
 }
 
+/** Returns the URL of the Write your own page, optionally for a program link or one part of the page. */
+export function writeAt(part = "") {
+  return `./write.html${part && `#${part}`}`;
+}
+
 /**
  * Returns the URL of a lesson's thumbnail, or an empty string if it isn't available as a file.
  * @param {string} key
