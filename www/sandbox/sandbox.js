@@ -2,6 +2,7 @@
 // the page and the embedded figure own one. The screen itself (screen.js) is loaded the first time it's needed.
 
 import { isManual } from "../engine/manual-mode.js";
+import { PROTOCOLS } from "../scenarios/protocols.js";
 import { nothing } from "../ui/element.js";
 import { PanelData } from "./panel-data.js";
 import { withClients } from "./partitions.js";
@@ -21,6 +22,7 @@ import { DEFAULT_RATE, rateOf, setRate } from "./speed.js";
  * @property {() => unknown} renderStory renders the story bar if a story or mode has something to say, or
  *   returns null
  * @property {() => unknown} renderWhy renders the “Why?” box if it is open
+ * @property {(servers: number) => string} [fresh] returns the scenario for a fresh cluster of a user's program
  * @property {() => void} [open] makes the sandbox show
  * @property {() => (() => void) | null} [exit] returns the way back to the story, if there is one
  * @property {() => Promise<Item[]>} [tools] returns the items of the Tools menu
@@ -73,6 +75,11 @@ export class Sandbox {
 
   get isOpen() {
     return this.screen !== null && this.owner.player.info !== null && this.host.isWanted();
+  }
+
+  /** False for a user's program, which has no rules to switch, no experiments and no other protocol. */
+  get isBuiltIn() {
+    return PROTOCOLS.some(({ key }) => key === this.owner.player.info?.protocol.key);
   }
 
   async load() {
@@ -154,7 +161,7 @@ export class Sandbox {
     const { player, story } = this.owner;
     const { frame, info } = player;
     const { own, handed } = host.written?.() ?? { own: "", handed: null };
-    const features = { hasTools: host.tools !== undefined, loadEditor: host.loadEditor };
+    const features = { hasTools: host.tools !== undefined, hasRules: this.isBuiltIn, loadEditor: host.loadEditor };
     if (frame && info)
       this.cachedView ??= {
         frame,

@@ -68,19 +68,31 @@ function start({ owner, host }, text, stopsAtEnd = false) {
 }
 
 /**
+ * Starts a cluster with no story.
+ * @param {Sandbox} sandbox
+ * @param {string} protocol
+ * @param {number} servers
+ */
+function startFresh(sandbox, protocol, servers) {
+  start(sandbox, sandbox.host.fresh?.(servers) ?? freshCluster(protocol, servers));
+}
+
+/**
  * Renders the choice of protocol and cluster size. Changing either starts a new run.
  * @param {Sandbox} sandbox
  * @param {Info} info
  */
 function renderCluster(sandbox, { protocol, servers }) {
   const choose = (/** @type {string} */ key, /** @type {number} */ count) => () => {
-    if (count >= 1 && count <= MAX_SERVERS) start(sandbox, freshCluster(key, count));
+    if (count >= 1 && count <= MAX_SERVERS) startFresh(sandbox, key, count);
   };
+  const protocols = html`
+    <div class="segments" role="group" aria-label="Protocol">
+      ${PROTOCOLS.map(({ key, name }) => html`<button aria-pressed=${key === protocol.key} @click=${choose(key, servers)}>${name}</button>`)}
+    </div>`;
   return html`
     <div class="setup">
-      <div class="segments" role="group" aria-label="Protocol">
-        ${PROTOCOLS.map(({ key, name }) => html`<button aria-pressed=${key === protocol.key} @click=${choose(key, servers)}>${name}</button>`)}
-      </div>
+      ${sandbox.isBuiltIn ? protocols : nothing}
       <span class="label" aria-hidden="true">Servers</span>
       <div class="segments size" role="group" aria-label="Number of servers">
         <button aria-label="Fewer servers" aria-disabled=${servers <= 1} @click=${choose(protocol.key, servers - 1)}>−</button>
@@ -117,7 +129,7 @@ function renderChecks(sandbox, { checks, off, extra }) {
  * @param {Info} info
  */
 function renderTabs(sandbox, info) {
-  const { owner, isExpanded } = sandbox;
+  const { owner, isExpanded, isBuiltIn } = sandbox;
   const { player, stamp } = owner;
   const handle = (/** @type {(detail: any) => unknown} */ handler) => (/** @type {Event} */ event) =>
     owner.reportErrors(Promise.resolve(handler(/** @type {CustomEvent} */ (event).detail)));
@@ -125,6 +137,7 @@ function renderTabs(sandbox, info) {
   const setManual = async (/** @type {{ calls: Call[], on: boolean }} */ { calls, on }) => {
     if (await act(calls)) await player.setScale(on ? "steps" : "time");
   };
+  const tools = html`<button slot="actions" aria-haspopup="menu" @click=${(/** @type {Event} */ event) => offerTools(sandbox, info, event)}>Tools${icon("down")}</button>`;
   return html`
     <section class="tabs" tabindex="-1" aria-label="About this run">
       <playground-panel .view=${sandbox.view} .tab=${sandbox.tab}
@@ -137,10 +150,10 @@ function renderTabs(sandbox, info) {
         @ends=${handle((ends) => sandbox.select({ ends }))}
         @server=${handle((server) => sandbox.select({ server, asked: null }))}
         @jump=${handle((position) => player.go(["seek", [position]]))}>
-        <button slot="actions" aria-haspopup="menu" @click=${(/** @type {Event} */ event) => offerTools(sandbox, info, event)}>Tools${icon("down")}</button>
+        ${isBuiltIn ? tools : nothing}
         <button slot="actions" class="expand" aria-expanded=${isExpanded} aria-label="Enlarge the tabs" title=${isExpanded ? "Show the logs again" : "Enlarge the tabs"} @click=${() => sandbox.expand(!isExpanded)}>${icon(isExpanded ? "cross" : "enlarge")}</button>
         <playground-feed slot="events" .player=${player} .stamp=${stamp}></playground-feed>
-        ${player.window?.actions.length === 0 ? renderExperiments(sandbox, info) : nothing}
+        ${isBuiltIn && player.window?.actions.length === 0 ? renderExperiments(sandbox, info) : nothing}
       </playground-panel>
       ${sandbox.host.renderWhy()}
     </section>`;
@@ -198,7 +211,7 @@ function renderLinks(sandbox, { protocol, servers }) {
     ${
       exit
         ? html`<button class="plain" @click=${exit}>Leave the sandbox</button>`
-        : html`<button class="plain" title="Start again with a fresh cluster" @click=${() => start(sandbox, freshCluster(protocol.key, servers))}>Reset</button>`
+        : html`<button class="plain" title="Start again with a fresh cluster" @click=${() => startFresh(sandbox, protocol.key, servers)}>Reset</button>`
     }`;
 }
 
