@@ -1,0 +1,97 @@
+// Turns what a program did in one event into marks for the editor: the lines that ran, and short notes at the
+// ends of lines for changed variables, console output and exceptions.
+
+/** @import { Mistake, StepNotes } from "../program/types" */
+
+/** @typedef {{ line: number, kind: "change" | "output" | "warning" | "error", text: string }} Annotation */
+/** @typedef {{ lines: number[], annotations: Annotation[] }} Marks */
+
+/** The longest value and the longest line of output that are shown in full, in characters. */
+const MAX_VALUE = 90;
+const MAX_OUTPUT = 200;
+/** How many times one line's output is shown. A loop may print hundreds of times. */
+const MAX_REPEATS = 5;
+
+/**
+ * @param {StepNotes | undefined} notes
+ * @returns {Marks}
+ */
+export function marksOf(notes) {
+  if (!notes) return { lines: [], annotations: [] };
+  const { lines, changes, output, warnings, error } = notes;
+  /** @type {Annotation[]} */
+  const changed = changes.map((change) => ({ line: change.line, kind: "change", text: changeText(change) }));
+  const problems = [...warnings.map((one) => noteFor(one, "warning")), ...(error ? [noteFor(error)] : [])];
+  return { lines, annotations: [...changed, ...outputNotes(output), ...problems] };
+}
+
+/**
+ * @param {Mistake} mistake
+ * @param {Annotation["kind"]} [kind]
+ * @returns {Annotation}
+ */
+export function noteFor({ line, message }, kind = "error") {
+  return { line, kind, text: shorten(message, MAX_OUTPUT) };
+}
+
+/**
+ * @param {StepNotes["output"]} output
+ * @returns {Annotation[]}
+ */
+function outputNotes(output) {
+  return [...new Set(output.map(({ line }) => line))].flatMap((line) => {
+    const texts = output.filter((one) => one.line === line).map(({ text }) => shorten(text, MAX_OUTPUT));
+    const rest = texts.length > MAX_REPEATS ? [`… and ${texts.length - MAX_REPEATS} more`] : [];
+    return [...texts.slice(0, MAX_REPEATS), ...rest].map((text) => ({ line, kind: "output", text }));
+  });
+}
+
+/** @param {StepNotes["changes"][number]} change */
+export function changeText({ name, before, after }) {
+  const [from, to] = withoutCommonStart(before, after).map((value) => shorten(value, MAX_VALUE));
+  return `${name}: ${from} → ${to}`;
+}
+
+/**
+ * Drops the beginning that two long values share, so that shortening them doesn't hide the difference.
+ * @param {string} before
+ * @param {string} after
+ */
+function withoutCommonStart(before, after) {
+  if (Math.max(before.length, after.length) <= MAX_VALUE) return [before, after];
+  let same = 0;
+  while (same < before.length && before[same] === after[same]) same += 1;
+  const cut = before.lastIndexOf(",", Math.max(0, same - 1));
+  return cut < 0 ? [before, after] : [before, after].map((value) => `${value[0]}…${value.slice(cut)}`);
+}
+
+/**
+ * @param {string} text
+ * @param {number} length
+ */
+export function shorten(text, length) {
+  return text.length > length ? `${text.slice(0, length - 1)}…` : text;
+}
+
+/**
+ * Returns the range of lines to scroll to. An event may run lines all over the file, so this picks the stretch
+ * that shows the most: an exception above all, then the changed variables, and the handler's first line.
+ * @param {Marks} marks
+ * @param {number} room how many lines fit in the editor
+ * @returns {[first: number, last: number] | null}
+ */
+export function focusOf({ lines, annotations }, room) {
+  const weighted = [
+    ...lines.map((line, n) => ({ line, weight: n === 0 ? 4 : 1 })),
+    ...annotations.map(({ line, kind }) => ({ line, weight: kind === "error" ? 1000 : 3 })),
+  ].filter(({ line }) => line > 0);
+  /** @type {[number, number] | null} */
+  let best = null;
+  let most = 0;
+  for (const { line: first } of weighted) {
+    const inView = weighted.filter(({ line }) => line >= first && line < first + room);
+    const total = inView.reduce((sum, { weight }) => sum + weight, 0);
+    if (total > most) [best, most] = [[first, Math.max(...inView.map(({ line }) => line))], total];
+  }
+  return best;
+}

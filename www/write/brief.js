@@ -1,0 +1,88 @@
+// The text above the editor. It says what to do next: delete a line, reach a workshop goal, follow a lesson, or
+// agree to run a link's program. The result of an attack takes its place (see verdict.js).
+
+import { EXAMPLES, SUGGESTED_DELETIONS } from "../program/examples.js";
+import { LESSONS } from "../program/lessons.js";
+import { html, nothing } from "../ui/element.js";
+import { deletionIn } from "./deletions.js";
+import { savedDrafts } from "./drafts.js";
+import { renderLesson } from "./lesson.js";
+import { prose } from "./prose.js";
+import { renderClaim, renderVerdict } from "./verdict.js";
+import { renderInstructions, renderStageBar, workshopStep } from "./workshop.js";
+
+/** @import { Draft } from "./drafts.js" */
+/** @import { WritePage } from "./page.js" */
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+export function renderBrief(page, draft) {
+  const step = workshopStep(draft);
+  const deletions = deletionsIn(draft);
+  const restore = deletions
+    .filter(({ isDeleted }) => isDeleted)
+    .map(({ label, toggled }) => html`<button class="plain" title=${label} @click=${() => page.editor.change(toggled)}>Put the line back</button>`);
+  const verdict = renderVerdict(page, draft, restore[0] ?? nothing);
+  const heading = step ? html`<h1>${step.title}</h1>` : renderIntroduction(page, draft, deletions);
+  return html`
+    ${step ? renderStageBar(page, draft) : nothing}
+    <div class="headline" ?data-plain=${Boolean(step && !verdict)}>${draft.isTrusted ? (verdict ?? heading) : renderGate(page)}</div>
+    ${step ? renderInstructions(page, draft, step) : nothing}`;
+}
+
+/**
+ * Returns the suggested lines that can still be deleted or put back, if the draft started as the first example.
+ * @param {Draft} draft
+ */
+function deletionsIn({ example, source }) {
+  const [{ key, source: original }] = EXAMPLES;
+  if (example !== key) return [];
+  return SUGGESTED_DELETIONS.flatMap(({ text, label }) => {
+    const deletion = deletionIn(source, original, text);
+    return deletion ? [{ label, ...deletion }] : [];
+  });
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {ReturnType<typeof deletionsIn>} deletions
+ */
+function renderIntroduction(page, draft, deletions) {
+  const lesson = LESSONS.find(({ key }) => key === page.opening?.lesson);
+  if (lesson && page.cluster.hasStoryBar) return renderLesson(page, lesson);
+  if (deletions.length > 0) return renderInvitation(page, deletions);
+  const example = EXAMPLES.find(({ source }) => source === draft.source);
+  const note = example?.note ?? "Every server runs this program. Edit it and the cluster follows, then press Attack to look for a run that breaks it.";
+  return html`<h1>${draft.name}</h1><p tabindex="0">${prose(note)}</p>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {ReturnType<typeof deletionsIn>} deletions
+ */
+function renderInvitation(page, deletions) {
+  const isReady = deletions.some(({ isDeleted }) => isDeleted);
+  const workshop = savedDrafts().some(({ isWorkshop }) => isWorkshop) ? "Continue the workshop" : "Start from nothing";
+  return html`
+    <h1>${isReady ? "Now press Attack." : "Delete a line of Raft."}</h1>
+    <p>${isReady ? "The cluster may look fine. Attack searches for the run that needs that line." : "We'll find the run that needs it. Pick one below, or edit the code."}
+      <a href="#workshop">${workshop}</a></p>
+    <div class="choices" role="group" aria-label="Lines to delete">
+      ${deletions.map(({ label, isDeleted, toggled }) => html`<button class="deletion" aria-pressed=${isDeleted} title=${isDeleted ? "Put this line back" : "Delete this line"} @click=${() => page.editor.change(toggled)}>${label}</button>`)}
+    </div>`;
+}
+
+/**
+ * Renders the heading for a link's program, none of which has run yet.
+ * @param {WritePage} page
+ */
+function renderGate(page) {
+  const { claim } = page.workbench;
+  if (claim) return renderClaim(page, claim);
+  return html`
+    <h1>Someone shared this program.</h1>
+    <p>None of it has run yet. Press Run to start it on simulated servers, where it can't reach this page, your drafts or the network.</p>`;
+}

@@ -1,0 +1,170 @@
+// The program editor's text area: CodeMirror with JavaScript highlighting, completion for the API, and the marks
+// that show what the program did.
+
+import {
+  acceptCompletion,
+  autocompletion,
+  closeBrackets,
+  closeBracketsKeymap,
+  completionKeymap,
+} from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";
+import { bracketMatching, indentOnInput, syntaxHighlighting, syntaxTree } from "@codemirror/language";
+import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
+import { Decoration, EditorView, keymap, lineNumbers, WidgetType } from "@codemirror/view";
+import { classHighlighter } from "@lezer/highlight";
+import { API } from "../program/api.js";
+import { focusOf } from "./annotations.js";
+
+/** @import { CompletionContext } from "@codemirror/autocomplete" */
+/** @import { Text } from "@codemirror/state" */
+/** @import { Annotation, Marks } from "./annotations.js" */
+
+/** The syntax nodes in which a name from the API makes no sense. */
+const NOT_CODE = ["String", "TemplateString", "LineComment", "BlockComment", "PropertyName", "VariableDefinition"];
+const COMPLETIONS = API.map(({ name, signature, summary }) => ({
+  label: name,
+  detail: signature.startsWith(name) ? signature.slice(name.length) : signature,
+  info: summary.replaceAll("`", ""),
+}));
+
+/** A note at the end of a line. It's always plain text, because it comes from the program. */
+class Note extends WidgetType {
+  /** @param {Annotation} annotation */
+  constructor({ kind, text }) {
+    super();
+    this.kind = kind;
+    this.text = text;
+  }
+
+  /** @param {Note} other */
+  eq(other) {
+    return other.kind === this.kind && other.text === this.text;
+  }
+
+  toDOM() {
+    return Object.assign(document.createElement("span"), { className: `note ${this.kind}`, textContent: this.text });
+  }
+
+  ignoreEvent() {
+    return false;
+  }
+}
+
+/** @type {import("@codemirror/state").StateEffectType<Marks>} */
+const setMarks = StateEffect.define();
+const marks = StateField.define({
+  create: () => Decoration.none,
+  update(shown, { effects, docChanged, newDoc }) {
+    const next = effects.findLast((effect) => effect.is(setMarks))?.value;
+    if (next) return decorationsOf(next, newDoc);
+    return docChanged ? Decoration.none : shown; // the marks describe the text before the edit
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+/**
+ * @param {Marks} marks
+ * @param {Text} doc
+ */
+function decorationsOf({ lines, annotations }, doc) {
+  const exists = (/** @type {number} */ line) => line >= 1 && line <= doc.lines;
+  const style = (/** @type {number} */ line, /** @type {string} */ name) =>
+    Decoration.line({ class: name }).range(doc.line(line).from);
+  const notes = annotations
+    .filter(({ line }) => exists(line))
+    .flatMap((note) => [
+      style(note.line, `has-${note.kind}`),
+      Decoration.widget({ widget: new Note(note), side: 1 }).range(doc.line(note.line).to),
+    ]);
+  return Decoration.set([...lines.filter(exists).map((line) => style(line, "ran")), ...notes], true);
+}
+
+/** @param {CompletionContext} context */
+function completeApi(context) {
+  const word = context.matchBefore(/[\w$.]+/);
+  const isCode = !NOT_CODE.includes(syntaxTree(context.state).resolveInner(context.pos, -1).name);
+  if (!isCode || (!word && !context.explicit)) return null;
+  return { from: word?.from ?? context.pos, options: COMPLETIONS, validFor: /^[\w$]*$/ };
+}
+
+/**
+ * Tab indents once the user has started editing. Until then it moves on, so that tabbing through the page
+ * doesn't change the program. Escape followed by Tab always leaves.
+ */
+const tabKey = [
+  keymap.of([{ key: "Tab", run: acceptCompletion }, indentWithTab]),
+  EditorView.domEventObservers({
+    blur: (_, view) => view.setTabFocusMode(true),
+    pointerup: (_, view) => view.setTabFocusMode(false),
+    beforeinput: (_, view) => view.setTabFocusMode(false),
+  }),
+];
+
+/**
+ * Returns the editor's state for a program, with an empty undo history.
+ * @param {string} source
+ * @param {{ onedit: (source: string) => void, onattack: () => void }} handlers
+ */
+export function programState(source, { onedit, onattack }) {
+  const attack = () => {
+    onattack();
+    return true;
+  };
+  return EditorState.create({
+    doc: source,
+    extensions: [
+      history(),
+      lineNumbers(),
+      javascriptLanguage,
+      syntaxHighlighting(classHighlighter),
+      indentOnInput(),
+      bracketMatching(),
+      closeBrackets(),
+      autocompletion({ override: [completeApi, localCompletionSource], icons: false }),
+      marks,
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({
+        "aria-label": "Program",
+        "aria-description": "To leave the editor, press Escape and then Tab.",
+        tabindex: "0",
+      }),
+      EditorView.updateListener.of(({ docChanged, state }) => docChanged && onedit(state.doc.toString())),
+      Prec.highest(keymap.of([{ key: "Mod-Enter", run: attack }])),
+      keymap.of([...closeBracketsKeymap, ...completionKeymap, ...historyKeymap, ...defaultKeymap]),
+      tabKey,
+    ],
+  });
+}
+
+/**
+ * @param {EditorView} view
+ * @param {Marks} shown
+ */
+export function showMarks(view, shown) {
+  view.dispatch({ effects: setMarks.of(shown) });
+}
+
+/**
+ * Scrolls to the most telling of the marked lines.
+ * @param {EditorView} view
+ * @param {Marks} shown
+ */
+export function scrollToMarks(view, shown) {
+  // Long lines and their notes wrap, so fewer lines fit than the height suggests.
+  const room = Math.floor((0.72 * view.scrollDOM.clientHeight) / view.defaultLineHeight);
+  const focus = focusOf(shown, Math.max(3, room));
+  if (focus) scrollToLine(view, Math.round((focus[0] + focus[1]) / 2));
+}
+
+/**
+ * Scrolls a line to the middle of the editor.
+ * @param {EditorView} view
+ * @param {number} line
+ */
+export function scrollToLine(view, line) {
+  const { doc } = view.state;
+  const { from } = doc.line(Math.max(1, Math.min(line, doc.lines)));
+  view.dispatch({ effects: EditorView.scrollIntoView(from, { y: "center" }) });
+}

@@ -1,0 +1,371 @@
+// <write-page> is the Write your own page: the editor on the left, and the cluster that runs its program on the
+// right. The state is in workbench.js. This element connects it to the editor, the cluster and the address bar.
+
+import "../ui/menu.js";
+import "./editor.js";
+import { move } from "../player/controls.js";
+import { answerKey, isTaken, moveOf } from "../player/keys.js";
+import { attack } from "../program/attack.js";
+import { checkSyntax } from "../program/compile.js";
+import { encodeProgramLink } from "../program/link.js";
+import { iconStyles } from "../sandbox/icons.js";
+import { copyText } from "../ui/copy.js";
+import { BaseElement, define, html, nothing } from "../ui/element.js";
+import { errorMessage, watchParts } from "../ui/failure.js";
+import { capital, formatMoment, grouped } from "../ui/format.js";
+import { base, controls } from "../ui/styles.js";
+import { renderActions, renderFileBar, renderReference } from "./actions.js";
+import { AddressBar, addressOf } from "./address-bar.js";
+import { renderBrief } from "./brief.js";
+import { ProgramCluster } from "./cluster.js";
+import { isUnsaved, newDraft } from "./drafts.js";
+import { readProgram, watchDrops } from "./files.js";
+import { defaultOpening, openingAt } from "./routes.js";
+import { pageStyles } from "./styles.js";
+import { stepName } from "./verdict.js";
+import { Workbench } from "./workbench.js";
+
+/** @import { MenuView } from "../ui/menu.js" */
+/** @import { Draft } from "./drafts.js" */
+/** @import { ProgramEditor } from "./editor.js" */
+/** @import { Item } from "./menus.js" */
+/** @import { Place } from "./review.js" */
+/** @import { Opening } from "./routes.js" */
+
+/** How long the Copy link button says that it has copied, in milliseconds. */
+const COPIED_MS = 2_000;
+/** @type {import("../program/types").Mistake[]} */
+const NO_MISTAKES = [];
+
+export class WritePage extends BaseElement {
+  static properties = {
+    pane: { state: true },
+    isExplained: { state: true },
+    hasReference: { state: true },
+    isCopied: { state: true },
+    notice: { state: true },
+    menu: { state: true },
+  };
+
+  static styles = [base, controls, iconStyles, pageStyles];
+
+  cluster = new ProgramCluster();
+  workbench = new Workbench({
+    runner: this.cluster,
+    attack,
+    checkSyntax,
+    onchange: () => this.onChange(),
+    onerror: (what, error) => this.fail(what, error),
+  });
+  address = new AddressBar(
+    () => this.link(),
+    () => this.openAddress(),
+  );
+  /** @type {Opening | null} */
+  opening = null;
+  /**
+   * The program that was open before this one, to which a workshop solution leads back.
+   * @type {Draft | null}
+   */
+  previous = null;
+  /** False until the user does something that the address they opened doesn't describe. */
+  isTouched = false;
+
+  constructor() {
+    super();
+    /**
+     * The pane that a phone shows.
+     * @type {"code" | "cluster"}
+     */
+    this.pane = "code";
+    this.isExplained = true;
+    this.hasReference = false;
+    this.isCopied = false;
+    /** @type {unknown} */
+    this.notice = "";
+    /** @type {MenuView | null} */
+    this.menu = null;
+    this.cluster.addEventListener("change", () => this.onChange());
+    this.cluster.addEventListener("restart", () => this.workbench.forgetFailure());
+    this.cluster.addEventListener("pointerdown", () => this.touch());
+    addEventListener("keydown", (event) => this.onKey(event));
+    addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
+    watchDrops((file) => this.openFile(file));
+    watchParts((error) => this.fail("", error));
+  }
+
+  get editor() {
+    return /** @type {ProgramEditor} */ (this.renderRoot.querySelector("program-editor"));
+  }
+
+  firstUpdated() {
+    this.openAddress();
+  }
+
+  /** Opens what the address bar names. If that fails, the user's own program stays or is opened instead. */
+  openAddress() {
+    const { address } = this;
+    try {
+      this.open(openingAt(address.fragment, address.draftId));
+    } catch (error) {
+      if (!this.opening) this.open(defaultOpening());
+      address.cancel();
+      address.isProtected = true;
+      this.isTouched = false;
+      this.fail("This link can't be opened", error);
+    }
+  }
+
+  /** @param {string} fragment */
+  navigate(fragment) {
+    this.address.push(fragment);
+    this.openAddress();
+  }
+
+  /**
+   * Opens a program that has no address of its own yet.
+   * @param {Opening} opening
+   */
+  switchTo(opening) {
+    this.address.push("", opening.draft.id);
+    this.open(opening);
+    this.touch();
+  }
+
+  /** @param {Opening} opening */
+  open(opening) {
+    const { workbench } = this;
+    const { draft, start, claim } = opening;
+    Object.assign(this, { opening, previous: workbench.draft, notice: "", isExplained: !opening.isSolution });
+    this.isTouched = false;
+    this.editor.open(draft.source);
+    workbench.open(draft, start, claim);
+  }
+
+  /** @param {File} file */
+  async openFile(file) {
+    try {
+      const source = await readProgram(file);
+      this.switchTo({ draft: newDraft({ name: file.name, source, stage: this.workbench.draft?.stage ?? "retries" }) });
+    } catch (error) {
+      this.fail(`${file.name} can't be opened`, error);
+    }
+  }
+
+  touch() {
+    this.isTouched = true;
+    this.onChange();
+  }
+
+  onChange() {
+    const { workbench, address, cluster } = this;
+    this.requestUpdate();
+    if (!workbench.draft) return;
+    const isOnLesson = cluster.hasStoryBar && cluster.story.onStory && !workbench.saving && this.opening?.lesson;
+    const isOwn = workbench.draft.id !== "" && !address.isProtected;
+    if (isOnLesson || !(this.isTouched || isOwn)) return;
+    address.draftId = workbench.draft.id;
+    address.writeSoon();
+  }
+
+  /** Returns the fragment of a link to the program and the moment on screen. */
+  async link() {
+    const { workbench, cluster } = this;
+    await workbench.queue;
+    const { program, running, start, passed, claim } = workbench;
+    if (!program) return "";
+    const waiting = start && "link" in start ? start.link : "";
+    const run = running ? await cluster.engine.do("link", true) : waiting;
+    return encodeProgramLink({ ...program, run, passed: passed ?? claim });
+  }
+
+  async copyLink() {
+    try {
+      const fragment = await this.link();
+      if (!(await copyText(addressOf(fragment)))) {
+        this.address.write(fragment, this.address.draftId);
+        throw new Error("the browser didn't allow it. Copy the link from the address bar instead.");
+      }
+      this.isCopied = true;
+      setTimeout(() => (this.isCopied = false), COPIED_MS);
+    } catch (error) {
+      this.fail("The link wasn't copied", error);
+    }
+  }
+
+  /** Returns the fingerprint of the run on screen, which is the same in every browser. */
+  async fingerprint() {
+    await this.workbench.queue;
+    return this.cluster.engine.do("fingerprint");
+  }
+
+  async attack() {
+    const { workbench } = this;
+    if (!workbench.draft?.isTrusted) return;
+    this.touch();
+    await workbench.attack();
+    const [mistake] = workbench.mistakes;
+    if (mistake) {
+      this.pane = "code";
+      await this.updateComplete;
+      this.editor.goTo(mistake);
+    } else if (workbench.failure || workbench.passed) this.isExplained = false;
+  }
+
+  /**
+   * Goes to a moment of the failing run, reopening that run if the user has changed it.
+   * @param {Place} place
+   */
+  async visit(place) {
+    if (this.cluster.isChanged) await this.workbench.showFailure();
+    await this.cluster.visit(place);
+  }
+
+  /** @param {number} direction */
+  step(direction) {
+    this.touch();
+    this.cluster.reportErrors(move(this.cluster.player, direction > 0 ? "step" : "stepBack"));
+  }
+
+  /**
+   * @param {string} what
+   * @param {unknown} error
+   */
+  fail(what, error) {
+    this.notice = errorMessage(error, what);
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey(event) {
+    const path = event.composedPath();
+    if (event.key === "Escape") this.notice = "";
+    // The editor keeps its own keys, and text that scrolls needs the space bar and the arrows.
+    const isElsewhere = path.some((one) => one instanceof Element && one.matches("header, dialog, .reference, .instructions"));
+    if (isElsewhere || event.defaultPrevented || isTaken(event.key, path[0])) return;
+    const bar = /** @type {import("../player/story/story-bar.js").StoryBar | null} */ (
+      this.renderRoot.querySelector("playground-story")
+    );
+    const answer = answerKey(event, bar?.content?.answers.length ?? 0);
+    const name = moveOf(event);
+    if (bar && answer >= 0) bar.answer(answer);
+    else if (bar && name === "go") bar.press();
+    else if (bar && name === "back") bar.emit("back");
+    else if (!this.cluster.sandbox.onKey(event)) return;
+    event.preventDefault();
+    this.touch();
+  }
+
+  /**
+   * Opens a menu below the button that was pressed.
+   * @param {string} title
+   * @param {Item[]} items
+   * @param {Event} press
+   */
+  openMenu(title, items, press) {
+    const back = /** @type {HTMLElement} */ (press.currentTarget);
+    const { x, bottom } = back.getBoundingClientRect();
+    this.menu = { title, items, back, at: { x, y: bottom + 4 } };
+  }
+
+  /** @param {Item | null} item null if the menu was dismissed */
+  onChoice(item) {
+    if (item?.more && this.menu) {
+      this.menu = { ...this.menu, items: item.more };
+      return;
+    }
+    /** @type {HTMLElement | undefined} */ (this.menu?.back)?.focus();
+    this.menu = null;
+    item?.open?.();
+  }
+
+  /** The review of the failing run, if that run is on screen. */
+  get shownFailure() {
+    return this.cluster.isChanged ? null : this.workbench.failure;
+  }
+
+  willUpdate() {
+    const { violation, sign, end } = this.shownFailure ?? {};
+    const marks = [sign && { ...sign, label: "first sign of trouble" }, violation && end && { ...end, label: "failure" }];
+    const flags = marks.flatMap((mark) => mark ?? []).map(({ at, position, label }) => ({ at, position, label }));
+    if (JSON.stringify(flags) !== JSON.stringify(this.cluster.flags)) this.cluster.flags = flags;
+  }
+
+  render() {
+    const { pane, menu, notice } = this;
+    const { draft } = this.workbench;
+    const tab = (/** @type {WritePage["pane"]} */ key) =>
+      html`<button aria-pressed=${pane === key} @click=${() => (this.pane = key)}>${capital(key)}</button>`;
+    return html`
+      <div class="page" data-pane=${pane}>
+        <section class="brief" aria-label="What to do">
+          ${notice ? html`<div class="notice" role="alert"><p>${notice}</p><button aria-label="Close this message" @click=${() => (this.notice = "")}>✕</button></div>` : nothing}
+          ${draft ? renderBrief(this, draft) : nothing}
+        </section>
+        <div class="panes switch" role="group" aria-label="Show">${tab("code")}${tab("cluster")}</div>
+        ${this.renderEditor(draft)}
+        ${draft ? renderActions(this, draft) : nothing}
+        <section class="run" aria-label="Cluster">${this.cluster}${this.cluster.program ? nothing : this.renderPlaceholder(draft)}</section>
+      </div>
+      <p class="sr" role="status">${this.announcement}</p>
+      ${menu ? html`<playground-menu .view=${menu} @dismiss=${() => this.onChoice(null)} @choose=${(/** @type {CustomEvent<Item>} */ { detail }) => this.onChoice(detail)}></playground-menu>` : nothing}`;
+  }
+
+  /** What screen readers are told about the attack and the link. */
+  get announcement() {
+    const { attacking, passed, failure } = this.workbench;
+    if (this.isCopied) return "The link was copied.";
+    if (attacking) return "The attack is running.";
+    if (passed) return `No failure in ${grouped(passed.schedules)} schedules.`;
+    if (!failure) return "";
+    return failure.violation ? `Broken: ${failure.violation.text}.` : "This run no longer fails.";
+  }
+
+  /** @param {Draft | null} draft */
+  renderEditor(draft) {
+    const { workbench, cluster, shownFailure: failure } = this;
+    const event = workbench.isCurrent ? cluster.event : null;
+    const { position = -1, at = 0 } = event ?? {};
+    const isTrouble = Boolean(failure?.violation) && [failure?.sign?.position, failure?.end.position].includes(position);
+    const isInFailure = failure && position <= failure.end.position;
+    const label = isInFailure ? stepName(failure.steps, position) : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
+    const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
+      this.isTouched = true;
+      workbench.edit(detail);
+    };
+    return html`
+      <program-editor .mistakes=${this.mistakes} .remark=${this.remark} .event=${event} .label=${label} .isTrouble=${isTrouble} .canStep=${cluster.program !== null}
+        @edit=${onEdit} @attack=${() => this.attack()} @step=${(/** @type {CustomEvent<number>} */ { detail }) => this.step(detail)}>
+        ${draft ? renderFileBar(this, draft) : nothing}
+        ${this.hasReference ? renderReference() : nothing}
+      </program-editor>`;
+  }
+
+  /** The mistakes to show in the editor. An exception gives way to the event on screen, which has its own. */
+  get mistakes() {
+    const { mistakes, exceptions, isCurrent, failure } = this.workbench;
+    if (mistakes.length > 0) return mistakes;
+    return isCurrent && !failure && this.cluster.player.frame?.checks.broken.length ? exceptions : NO_MISTAKES;
+  }
+
+  /** What the strip below the code says if there is no event to describe. */
+  get remark() {
+    const { mistakes, running, draft } = this.workbench;
+    if (mistakes.length > 0) return running ? "The last version that loaded is still running." : "";
+    if (this.mistakes.length > 0) return "The program threw this earlier in the run.";
+    if (!draft?.isTrusted) return "This program hasn't run yet.";
+    return "Edit the code and the cluster follows. Step through the run to see which lines ran and what they changed.";
+  }
+
+  /** @param {Draft | null} draft */
+  renderPlaceholder(draft) {
+    const { workbench } = this;
+    const text = !draft?.isTrusted
+      ? "Press Run to start this program's cluster."
+      : workbench.mistakes.length > 0
+        ? "The cluster will start as soon as the program loads."
+        : "Starting the servers…";
+    return html`<div class="placeholder"><div aria-hidden="true"><i>n1</i><i>n3</i><i>n2</i></div><p>${text}</p></div>`;
+  }
+}
+
+define("write-page", WritePage);

@@ -1,0 +1,82 @@
+// Plays a run ahead of the user to find out whether it fails and where the trouble starts. The page describes a
+// failure from this review and not from the attack's report, so the description stays true after an edit.
+
+/** @import { Engine } from "../engine/engine.js" */
+/** @import { Frame, Harm, TimelineWindow, Violation } from "../engine/types" */
+/** @import { Call } from "../engine/worker-host.js" */
+/** @import { Mistake, StepNotes } from "../program/types" */
+
+/** @typedef {{ at: number, position: number }} Place */
+
+/**
+ * @typedef {object} Review
+ * @property {Violation | null} violation the run's first violation
+ * @property {Harm | null} harm
+ * @property {Violation | null} sign the first sign of trouble, if there is one before the violation
+ * @property {Mistake | null} exception what the program threw, if anything
+ * @property {Place} end where the violation happens, or else where the review stopped
+ * @property {number[]} steps the position of each of the script's steps up to there
+ * @property {number} skipped how many steps were impossible, such as delivering a message that was never sent
+ */
+
+/** How far each request advances a script that waits, and how long it may wait in total, in microseconds. */
+const STRIDE = 500_000;
+const MAX_WAIT = 120_000_000;
+/** Matches the actions that only switch manual mode on or off. */
+const SETUP = /^(hold|release) /;
+
+/**
+ * Reviews the open run, and leaves the engine's cursor anywhere in it.
+ * @param {Engine} engine
+ * @param {Place} [until] where to stop; defaults to the end of the script
+ * @returns {Promise<Review>}
+ */
+export async function reviewRun(engine, until) {
+  const last = until ? await frameAfter(engine, ["seekTime", [until.at]]) : await playScript(engine);
+  const violations = last.checks.broken.toSorted((a, b) => a.position - b.position);
+  const violation = violations[0] ?? null;
+  const { at, position } = violation ?? last;
+  const frame = violation ? await frameAfter(engine, ["seek", [position]]) : last;
+  const [notes, hints, window] = /** @type {[StepNotes[], Violation[], TimelineWindow]} */ (
+    await engine.all([["notes"], ["hints"], ["window", [0, position, 1, "steps"]]])
+  );
+  const actions = window.actions.filter((action) => action.position <= position && !SETUP.test(action.text));
+  return {
+    violation: frame.checks.broken[0] ?? violation,
+    harm: frame.harm ?? last.harm ?? null,
+    sign: (violation && hints.find((hint) => hint.position < position)) ?? null,
+    exception: notes.find(({ error }) => error)?.error ?? null,
+    end: { at, position },
+    steps: actions.map((action) => action.position),
+    skipped: actions.filter(({ refused }) => refused).length,
+  };
+}
+
+/**
+ * Plays until the script ends, pauses or violates an invariant, and returns that frame.
+ * @param {Engine} engine
+ */
+async function playScript(engine) {
+  for (let at = 0; ; at += STRIDE) {
+    const frame = await frameAfter(engine, ["seekTime", [at]]);
+    const isOver = frame.scriptDone || frame.ended || frame.pause || frame.checks.broken.length > 0;
+    if (isOver || at >= MAX_WAIT) return frame;
+  }
+}
+
+/**
+ * @param {Engine} engine
+ * @param {Call} call
+ */
+async function frameAfter(engine, call) {
+  const [, frame] = await engine.all([call, ["frame"]]);
+  return /** @type {Frame} */ (frame);
+}
+
+/**
+ * Removes a scenario's expectations, which were written for another version of the program.
+ * @param {string} text
+ */
+export function withoutExpectations(text) {
+  return text.replace(/^expect .*\n?/gm, "");
+}

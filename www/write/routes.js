@@ -1,0 +1,97 @@
+// Decides which program an address opens. Nothing here saves anything, so following a link can't change a draft.
+
+import { isProgramLink } from "../program/address.js";
+import { EXAMPLES } from "../program/examples.js";
+import { LESSONS } from "../program/lessons.js";
+import { decodeProgramLink } from "../program/link.js";
+import { WORKSHOP } from "../program/workshop.js";
+import { newDraft, readDraft, savedDrafts } from "./drafts.js";
+
+/** @import { ProgramLink, StageKey } from "../program/types" */
+/** @import { Draft } from "./drafts.js" */
+/** @import { Pass, Start } from "./workbench.js" */
+
+/**
+ * What to open. `lesson` is the lesson's key, and `isSolution` marks a workshop solution.
+ * @typedef {{ draft: Draft, start?: Start, claim?: Pass | null, lesson?: string, isSolution?: boolean }} Opening
+ */
+
+/**
+ * Returns what an address opens. Throws if it's a damaged link or names something that doesn't exist.
+ * @param {string} fragment the part after the #
+ * @param {string} [draftId] the draft that this history entry was showing, which may be newer than its link
+ * @returns {Opening}
+ */
+export function openingAt(fragment, draftId = "") {
+  const own = draftId ? readDraft(draftId) : null;
+  if (isProgramLink(fragment)) return openLink(decodeProgramLink(fragment), own);
+  if (own || !fragment) return own ? { draft: own } : defaultOpening();
+  const [kind, key] = fragment.split("/");
+  const example = kind === "example" && EXAMPLES.find((one) => one.key === key);
+  if (example) return { draft: exampleDraft(example) };
+  const lesson = kind === "lesson" && LESSONS.find((one) => one.key === key);
+  if (lesson) return { draft: newDraft({ name: lesson.title, ...lesson.program }), start: { text: lesson.text }, lesson: key };
+  const step = kind === "workshop" && WORKSHOP.find(({ stage }) => !key || stage === key);
+  if (!step) throw new Error("there is no such example, lesson or workshop stage");
+  const draft = savedDrafts().find(({ isWorkshop }) => isWorkshop) ?? workshopDraft(step.stage);
+  return { draft: key ? { ...draft, stage: step.stage } : draft };
+}
+
+/**
+ * Returns the draft that the user last edited, or the first example.
+ * @returns {Opening}
+ */
+export function defaultOpening() {
+  return { draft: savedDrafts()[0] ?? exampleDraft(EXAMPLES[0]) };
+}
+
+/**
+ * Only the user's own drafts and the programs that ship with the page are trusted to run without a click.
+ * @param {ProgramLink} link
+ * @param {Draft | null} own
+ * @returns {Opening}
+ */
+function openLink({ source, stage, run, passed }, own) {
+  const start = run ? { link: run } : null;
+  if (own) return own.source === source && own.stage === stage ? { draft: own, start, claim: passed } : { draft: own };
+  const known = [...savedDrafts(), ...shippedDrafts()].find((draft) => draft.source === source);
+  const draft = known ?? newDraft({ name: "Shared program", source, stage, isTrusted: false });
+  return { draft: { ...draft, stage }, start, claim: passed };
+}
+
+function shippedDrafts() {
+  return [
+    ...EXAMPLES.map(exampleDraft),
+    ...LESSONS.map(({ title, program }) => newDraft({ name: title, ...program })),
+    ...WORKSHOP.map(({ stage }) => solutionDraft(stage)),
+    workshopDraft(WORKSHOP[0].stage),
+  ];
+}
+
+/** @param {(typeof EXAMPLES)[number]} example */
+function exampleDraft({ key, name, source, stage }) {
+  return newDraft({ name, source, stage, example: key });
+}
+
+/**
+ * Returns a new workshop file. Someone who joins at a later stage starts from the previous stage's solution.
+ * @param {StageKey} stage
+ */
+export function workshopDraft(stage) {
+  const index = WORKSHOP.findIndex((step) => step.stage === stage);
+  const source = index > 0 ? WORKSHOP[index - 1].solution : WORKSHOP[0].starter;
+  return newDraft({ name: "Workshop", source, stage, isWorkshop: true, starters: stagesBefore(Math.max(1, index)) });
+}
+
+/** @param {StageKey} stage */
+export function solutionDraft(stage) {
+  const index = WORKSHOP.findIndex((step) => step.stage === stage);
+  const { solution: source } = WORKSHOP[index];
+  const name = `Solution to stage ${index + 1}`;
+  return newDraft({ name, source, stage, isWorkshop: true, starters: stagesBefore(index + 1) });
+}
+
+/** @param {number} index */
+function stagesBefore(index) {
+  return WORKSHOP.slice(0, index).map(({ stage }) => stage);
+}

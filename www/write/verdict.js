@@ -1,0 +1,116 @@
+// Reports what an attack found. A pass only says how many schedules were tried, because an attack can't prove
+// that a program is correct.
+
+import { html, nothing } from "../ui/element.js";
+import { capital, counted, grouped } from "../ui/format.js";
+import { enterStage, workshopStep } from "./workshop.js";
+
+/** @import { Violation } from "../engine/types" */
+/** @import { Draft } from "./drafts.js" */
+/** @import { WritePage } from "./page.js" */
+/** @import { Place, Review } from "./review.js" */
+/** @import { Pass } from "./workbench.js" */
+
+/** Matches client data in a sentence, so that it can look as it does on the servers. */
+const DATA = /\b([a-z]\w*=\w+)/;
+
+/**
+ * Returns the headline and details of the current result, or null if there is none.
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {unknown} restore the button that undoes a suggested deletion
+ */
+export function renderVerdict(page, draft, restore) {
+  const { passed, claim, failure } = page.workbench;
+  if (passed) return renderPass(page, draft, passed);
+  if (claim) return renderClaim(page, claim);
+  if (!failure) return null;
+  return failure.violation ? renderFailure(page, failure, failure.violation, restore) : renderFixed(failure);
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {Pass} pass
+ */
+function renderPass(page, draft, { schedules }) {
+  const next = workshopStep(draft, 1);
+  const isLast = workshopStep(draft) && !next;
+  return html`
+    <h1>No failure in ${grouped(schedules)} schedules.</h1>
+    <p>${isLast ? "That was the last stage. " : ""}This is evidence, not proof. The link has your code and this result, so a teacher can repeat the attack.</p>
+    <div class="choices">
+      ${next ? html`<button class="first" @click=${() => enterStage(page, next.stage)}>Next stage: ${capital(next.stage)}</button>` : nothing}
+      <button @click=${() => page.copyLink()}>Copy a link to this result</button>
+    </div>`;
+}
+
+/**
+ * Renders a pass that a link reports. Anyone can write such a link, so it's only the sender's word.
+ * @param {WritePage} page
+ * @param {Pass} claim
+ */
+export function renderClaim({ workbench }, claim) {
+  return html`
+    <h1 class="long">The sender says this program passed ${grouped(claim.schedules)} schedules.</h1>
+    <p>A link can claim anything. Repeat the attack with the same seed (${claim.seed}) to check it yourself.</p>
+    <div class="choices"><button @click=${() => workbench.attack(claim)}>Repeat this attack</button></div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Review} review
+ * @param {Violation} violation
+ * @param {unknown} restore
+ */
+function renderFailure(page, { harm, sign, end, steps }, violation, restore) {
+  const { cluster, workbench } = page;
+  const what = harm?.harm ?? `${violation.text}.`;
+  const position = cluster.isChanged ? -1 : cluster.player.frame?.position;
+  const jump = (/** @type {string} */ label, /** @type {Place} */ place) =>
+    html`<button class="moment" aria-pressed=${position === place.position} @click=${() => page.visit(place)}>${label}</button>`;
+  const explain = async () => {
+    await page.visit(end);
+    page.pane = "cluster";
+    await cluster.explain();
+  };
+  const isAtSign = sign && position !== end.position;
+  const details = isAtSign
+    ? html`The trouble starts at ${stepName(steps, sign.position).toLowerCase()}: ${withData(sign.text)}.`
+    : withData(`${harm ? `${harm.how} ${harm.clients} ` : ""}That violates ${violation.name}.`);
+  const opening = `${workbench.isReplayed ? "Still broken" : "Broken"} in ${counted(steps.length, "step")}.`;
+  return html`
+    <h1 class="long"><span class="red">${opening}</span> ${withData(what)}</h1>
+    <p tabindex="0">${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons below go back to it." : details}</p>
+    <div class="choices" role="group" aria-label="Moments of the failing run">
+      ${jump("Start", { at: 0, position: steps[0] ?? 0 })}
+      ${sign ? jump("First sign of trouble", sign) : nothing}
+      ${jump("Failure", end)}
+      <button class="plain" @click=${explain}>Why?</button>
+      ${restore}
+    </div>`;
+}
+
+/** @param {Review} review */
+function renderFixed({ skipped, steps }) {
+  const differs = `Your servers now behave differently, so ${skipped} of its ${counted(steps.length, "step")} no longer ${skipped === 1 ? "happens" : "happen"}. `;
+  return html`
+    <h1>This run no longer fails.</h1>
+    <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>`;
+}
+
+/**
+ * Names the step of a failing run that an event belongs to.
+ * @param {number[]} steps
+ * @param {number} position
+ */
+export function stepName(steps, position) {
+  const number = steps.findLastIndex((step) => step <= position) + 1;
+  if (number === 0) return "The start";
+  return `${steps[number - 1] === position ? "Step" : "An event after step"} ${number}`;
+}
+
+/** @param {string} text */
+function withData(text) {
+  return text.split(DATA).map((part, n) => (n % 2 ? html`<span class="data">${part}</span>` : part));
+}

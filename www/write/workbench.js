@@ -1,0 +1,327 @@
+// The state of the Write your own page: the program in the editor, the version of it that is running, and what
+// the last attack found. It saves every edit, reloads the cluster shortly afterwards, and withdraws any result
+// that no longer applies to the code. It has no DOM, so the cluster and the attack are passed in.
+
+import { ProgramError } from "../program/mistake.js";
+import { isUnsaved, markPassed, saveDraft } from "./drafts.js";
+
+/** @import { AttackOptions, AttackResult, Mistake, Program, ProgramLink, StageKey } from "../program/types" */
+/** @import { Draft, SaveOutcome } from "./drafts.js" */
+/** @import { Review } from "./review.js" */
+
+/**
+ * A run to open: a link, a lesson's scenario, or null for a fresh cluster.
+ * @typedef {{ link: string } | { text: string } | null} Start
+ */
+
+/**
+ * What the workbench needs from the cluster. `open` and `replay` reject if the program doesn't load, and leave
+ * the previous one running. They resolve to null if there was nothing to review.
+ * @typedef {object} Runner
+ * @property {(program: Program, start: Start) => Promise<Review | null>} open
+ * @property {(program: Program, isWhole: boolean) => Promise<Review | null>} replay shows the same moment of the
+ *   same scenario, and reviews either the whole script or the part up to that moment
+ * @property {() => void} pause
+ * @property {() => void} close
+ * @property {boolean} isChanged true if the user has acted on the run since it was opened
+ */
+
+/**
+ * @typedef {object} Services
+ * @property {Runner} runner
+ * @property {(program: Program, options: AttackOptions) => Promise<AttackResult>} attack
+ * @property {(source: string) => Mistake[]} checkSyntax
+ * @property {() => void} onchange
+ * @property {(what: string, error: unknown) => void} onerror
+ */
+
+/** @typedef {NonNullable<ProgramLink["passed"]>} Pass */
+/** @typedef {Parameters<NonNullable<AttackOptions["onProgress"]>>[0]} Progress */
+
+/** How long to wait after the last keystroke before reloading, in milliseconds. */
+export const RELOAD_MS = 250;
+/** How many earlier failures an attack replays before it searches. */
+const MAX_EARLIER = 8;
+
+export class Workbench {
+  /** @type {Draft | null} */
+  draft = null;
+  /**
+   * The result of the last save, or null if the program hasn't been edited.
+   * @type {SaveOutcome | null}
+   */
+  saving = null;
+  /**
+   * The last version of the program that loaded.
+   * @type {Program | null}
+   */
+  running = null;
+  /**
+   * The run to open once the program loads.
+   * @type {Start}
+   */
+  start = null;
+  /**
+   * Why the text in the editor doesn't load.
+   * @type {Mistake[]}
+   */
+  mistakes = [];
+  /**
+   * The exception in the part of the run that was replayed, if there was one.
+   * @type {Mistake[]}
+   */
+  exceptions = [];
+  /**
+   * The review of a failing run with the current code. It has no violation if an edit has fixed the run.
+   * @type {Review | null}
+   */
+  failure = null;
+  /** True if the failing run has been replayed after an edit. */
+  isReplayed = false;
+  /**
+   * The attack that the current code passed, and the one that a link claims it passed.
+   * @type {Pass | null}
+   */
+  passed = null;
+  /** @type {Pass | null} */
+  claim = null;
+  /** @type {{ controller: AbortController, progress: Progress | null } | null} */
+  attacking = null;
+  /**
+   * The scenarios of this program's earlier failures, newest first.
+   * @type {string[]}
+   */
+  earlier = [];
+  /** Counts the programs that have been opened, so that slow results for a previous one are ignored. */
+  generation = 0;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  timer = undefined;
+  /**
+   * The last operation on the cluster. They run one at a time.
+   * @type {Promise<void>}
+   */
+  queue = Promise.resolve();
+
+  /** @param {Services} services */
+  constructor(services) {
+    this.services = services;
+  }
+
+  /** @returns {Program | null} */
+  get program() {
+    return this.draft && { source: this.draft.source, stage: this.draft.stage };
+  }
+
+  /** True if the cluster is running exactly the text in the editor. */
+  get isCurrent() {
+    return this.running !== null && this.running.source === this.draft?.source;
+  }
+
+  /**
+   * Opens a program. Nothing is saved until the user edits it, and nothing runs unless it is trusted.
+   * @param {Draft} draft
+   * @param {Start} [start]
+   * @param {Pass | null} [claim]
+   */
+  open(draft, start = null, claim = null) {
+    this.draft = draft;
+    this.saving = isUnsaved(draft) ? "failed" : draft.id ? "saved" : null;
+    this.restart(start);
+    this.claim = claim;
+    return this.reload();
+  }
+
+  /**
+   * Moves the program to another stage, with a fresh cluster.
+   * @param {StageKey} stage
+   */
+  setStage(stage) {
+    if (!this.draft || stage === this.draft.stage) return this.queue;
+    this.amend({ stage });
+    this.restart(null);
+    return this.reload();
+  }
+
+  /**
+   * Forgets the cluster and all results.
+   * @param {Start} start
+   */
+  restart(start) {
+    this.withdraw();
+    this.generation += 1;
+    Object.assign(this, { start, running: null, mistakes: [], exceptions: [], failure: null, earlier: [] });
+    this.services.onchange();
+  }
+
+  /** Runs a program from a link, now that the user has agreed to it. */
+  trust() {
+    this.amend({ isTrusted: true });
+    return this.reload();
+  }
+
+  /**
+   * Changes a draft's details. This alone doesn't turn an example into a draft.
+   * @param {Partial<Draft>} fields
+   */
+  amend(fields) {
+    if (!this.draft) return;
+    this.draft = { ...this.draft, ...fields };
+    if (this.saving) this.save(this.draft);
+    this.services.onchange();
+  }
+
+  /** @param {string} source the editor's new text */
+  edit(source) {
+    if (!this.draft || source === this.draft.source) return;
+    this.withdraw();
+    this.save({ ...this.draft, source });
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.reload(), RELOAD_MS);
+    this.services.onchange();
+  }
+
+  /** @param {Draft} edited */
+  save(edited) {
+    const { draft, outcome } = saveDraft(edited);
+    this.draft = draft;
+    // Keep reporting a fork, because the next keystroke follows too quickly for anyone to read the message.
+    if (outcome !== "saved" || this.saving !== "forked") this.saving = outcome;
+  }
+
+  /** Drops the results that were about the previous code. */
+  withdraw() {
+    this.cancel();
+    this.passed = null;
+    this.claim = null;
+  }
+
+  /** Brings the cluster up to date with the editor. */
+  reload() {
+    clearTimeout(this.timer);
+    return this.enqueue("This run can't be opened", async (isWanted) => {
+      const { draft, program, running, services } = this;
+      if (!draft || !program) return;
+      this.mistakes = this.isCurrent ? [] : services.checkSyntax(program.source);
+      if (this.isCurrent || this.mistakes.length > 0 || !draft.isTrusted) return;
+      const tracksFailure = this.failure !== null && !services.runner.isChanged;
+      const review = await (running ? services.runner.replay(program, tracksFailure) : this.begin(program));
+      if (!isWanted()) return;
+      const isFailing = !running && this.start !== null && Boolean(review?.violation);
+      this.running = program;
+      this.exceptions = review?.exception ? [review.exception] : [];
+      this.isReplayed = tracksFailure;
+      this.failure = tracksFailure || isFailing ? review : null;
+    });
+  }
+
+  /**
+   * Opens the program's first run, or a fresh cluster if that run is damaged.
+   * @param {Program} program
+   */
+  async begin(program) {
+    const { runner, onerror } = this.services;
+    try {
+      return await runner.open(program, this.start);
+    } catch (error) {
+      if (error instanceof ProgramError || !this.start) throw error;
+      onerror("This link's run can't be opened, so a fresh cluster is running instead", error);
+      this.start = null;
+      return runner.open(program, null);
+    }
+  }
+
+  /**
+   * Runs an operation on the cluster after the previous one, unless another program has been opened by then.
+   * @param {string} what what to tell the user if it fails
+   * @param {(isWanted: () => boolean) => Promise<void>} operation
+   */
+  enqueue(what, operation) {
+    const { generation, services } = this;
+    const isWanted = () => generation === this.generation;
+    this.queue = this.queue.then(async () => {
+      if (!isWanted()) return;
+      try {
+        await operation(isWanted);
+      } catch (error) {
+        if (!isWanted()) return;
+        if (error instanceof ProgramError) this.mistakes = [error];
+        else services.onerror(what, error);
+      }
+      if (isWanted() && !this.running) services.runner.close(); // it would be showing another program
+      services.onchange();
+    });
+    return this.queue;
+  }
+
+  /**
+   * Searches for a run that breaks the program, and opens it.
+   * @param {Partial<Pass>} [budget] the seed and number of schedules, to repeat someone else's attack
+   */
+  async attack(budget = {}) {
+    if (this.attacking) return;
+    /** @type {NonNullable<Workbench["attacking"]>} */
+    const attacking = { controller: new AbortController(), progress: null };
+    const { signal } = attacking.controller;
+    const { services } = this;
+    this.attacking = attacking;
+    const onProgress = (/** @type {Progress} */ progress) => {
+      attacking.progress = progress;
+      services.onchange();
+    };
+    try {
+      await this.trust();
+      const { program, earlier } = this;
+      if (signal.aborted || !program || !this.isCurrent) return;
+      services.runner.pause(); // the attack needs every core
+      const result = await services.attack(program, { ...budget, earlier, signal, onProgress });
+      if (!signal.aborted) await this.conclude(program, result);
+    } catch (error) {
+      if (!signal.aborted) services.onerror("The attack stopped", error);
+    } finally {
+      if (this.attacking === attacking) this.attacking = null;
+      services.onchange();
+    }
+  }
+
+  /**
+   * @param {Program} program
+   * @param {AttackResult} result
+   */
+  async conclude(program, result) {
+    Object.assign(this, { passed: null, claim: null });
+    if (result.verdict === "invalid") this.mistakes = [result.mistake];
+    else if (result.verdict === "broken") {
+      this.earlier = [...new Set([result.failure.text, ...this.earlier])].slice(0, MAX_EARLIER);
+      await this.showFailure({ link: result.run });
+    } else {
+      this.passed = { seed: result.seed, schedules: result.schedules };
+      this.failure = null;
+      // An untouched solution isn't the user's own work.
+      if (this.draft?.isWorkshop && this.saving) markPassed(program.stage);
+    }
+  }
+
+  /**
+   * Opens a failing run with the current code. By default, reopens the one that the user has left.
+   * @param {Start} [start]
+   */
+  showFailure(start = this.start) {
+    return this.enqueue("The failing run can't be opened", async (isWanted) => {
+      if (!this.running) return;
+      const review = await this.services.runner.open(this.running, start);
+      if (isWanted()) Object.assign(this, { start, failure: review, isReplayed: false });
+    });
+  }
+
+  /** Called when the user starts another cluster in place of the failing run. */
+  forgetFailure() {
+    Object.assign(this, { failure: null, start: null, exceptions: [] });
+    this.services.onchange();
+  }
+
+  cancel() {
+    this.attacking?.controller.abort();
+    this.attacking = null;
+    this.services.onchange();
+  }
+}

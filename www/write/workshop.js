@@ -1,0 +1,82 @@
+// The workshop's parts of the page: the stage bar, and each stage's goal, explanation, starter code and solution.
+
+import { WORKSHOP } from "../program/workshop.js";
+import { icon } from "../sandbox/icons.js";
+import { html, nothing } from "../ui/element.js";
+import { capital } from "../ui/format.js";
+import { passedStages, savedDrafts } from "./drafts.js";
+import { prose } from "./prose.js";
+import { solutionDraft, workshopDraft } from "./routes.js";
+
+/** @import { StageKey } from "../program/types" */
+/** @import { Draft } from "./drafts.js" */
+/** @import { WritePage } from "./page.js" */
+
+/** @typedef {(typeof WORKSHOP)[number]} WorkshopStep */
+
+/**
+ * Returns the workshop stage that a draft is at, or one that many stages later.
+ * @param {Draft} draft
+ * @returns {WorkshopStep | undefined}
+ */
+export function workshopStep({ isWorkshop, stage }, offset = 0) {
+  const index = isWorkshop ? WORKSHOP.findIndex((step) => step.stage === stage) : -1;
+  return index < 0 ? undefined : WORKSHOP[index + offset];
+}
+
+/**
+ * Moves to another stage with the same file.
+ * @param {WritePage} page
+ * @param {StageKey} stage
+ */
+export function enterStage(page, stage) {
+  page.isExplained = true;
+  page.workbench.setStage(stage);
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+export function renderStageBar(page, draft) {
+  const passed = passedStages();
+  const button = (/** @type {WorkshopStep} */ { stage }, /** @type {number} */ index) => html`
+    <button aria-current=${stage === draft.stage ? "step" : nothing} @click=${() => enterStage(page, stage)}>
+      ${passed.includes(stage) ? html`${icon("tick")}<span class="sr">Passed:</span>` : index + 1} <span class="name">${capital(stage)}</span>
+    </button>`;
+  return html`<nav class="stages" aria-label="Workshop stages">${WORKSHOP.map(button)}</nav>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {WorkshopStep} step
+ */
+export function renderInstructions(page, draft, { stage, explanation, goal, starter }) {
+  const { isExplained, workbench } = page;
+  const addStarter = () => {
+    page.editor.change(`${draft.source.trimEnd()}\n\n${starter.trim()}\n`);
+    workbench.amend({ starters: [...draft.starters, stage] });
+  };
+  const isSolution = !workbench.saving && WORKSHOP.some(({ solution }) => solution === draft.source) && page.opening?.isSolution;
+  const showSolution = () => page.switchTo({ draft: solutionDraft(stage), isSolution: true });
+  const goBack = () => {
+    const own = page.previous?.isWorkshop ? page.previous : savedDrafts().find(({ isWorkshop }) => isWorkshop);
+    page.switchTo({ draft: { ...(own ?? workshopDraft(stage)), stage } });
+  };
+  const needsStarter = starter.trim() && !draft.starters.includes(stage);
+  return html`
+    <div class="instructions" id="instructions" role="region" aria-label="Instructions" tabindex="0" ?hidden=${!isExplained}>
+      <p class="goal"><b>Goal:</b> ${prose(goal)}</p>
+      ${explanation.map((paragraph) => html`<p>${prose(paragraph)}</p>`)}
+    </div>
+    <div class="choices tools">
+      ${needsStarter ? html`<button @click=${addStarter}>Add this stage's starter code</button>` : nothing}
+      <button class="plain" aria-expanded=${isExplained} aria-controls="instructions" @click=${() => (page.isExplained = !isExplained)}>${isExplained ? "Hide" : "Show"} the instructions</button>
+      ${
+        isSolution
+          ? html`<button class="plain" @click=${goBack}>Back to my code</button>`
+          : html`<button class="plain" title="Your own code stays saved" @click=${showSolution}>Open a solution</button>`
+      }
+    </div>`;
+}
