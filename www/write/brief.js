@@ -2,7 +2,6 @@
 // agree to run a link's program. The result of an attack takes its place (see verdict.js).
 
 import { EXAMPLES, SUGGESTED_DELETIONS } from "../program/examples.js";
-import { LESSONS } from "../program/lessons.js";
 import { html, nothing } from "../ui/element.js";
 import { deletionIn } from "./deletions.js";
 import { savedDrafts } from "./drafts.js";
@@ -51,8 +50,7 @@ function deletionsIn({ example, source }) {
  * @param {ReturnType<typeof deletionsIn>} deletions
  */
 function renderIntroduction(page, draft, deletions) {
-  const lesson = LESSONS.find(({ key }) => key === page.opening?.lesson);
-  if (lesson && page.cluster.hasStoryBar) return renderLesson(page, lesson);
+  if (page.cluster.hasStoryBar) return renderLesson(page);
   if (deletions.length > 0) return renderInvitation(page, deletions);
   const example = EXAMPLES.find(({ source }) => source === draft.source);
   const note = example?.note ?? "Every server runs this program. Edit it and the cluster follows, then press Attack to look for a run that breaks it.";

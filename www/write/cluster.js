@@ -5,6 +5,7 @@ import "../player/story/story-bar.js";
 import { WhyBox } from "../panel/why-box.js";
 import { goOn, toFirstStep, toStep } from "../player/controls.js";
 import { VIOLATION } from "../player/story/content.js";
+import { stepsOf } from "../player/story/story.js";
 import { startProgramHost } from "../program/host.js";
 import { ProgramError } from "../program/mistake.js";
 import { freshProgramCluster } from "../program/stages.js";
@@ -101,7 +102,7 @@ export class ProgramCluster extends RunElement {
       await engine.open({ program, ...(start ?? { text: freshProgramCluster(program.stage) }) });
       const [info, frame] = /** @type {[Info, Frame]} */ (await engine.all([["info"], ["frame"]]));
       const place = { at: frame.at, position: frame.position };
-      if (info.openAt || (start && "link" in start)) review = await reviewRun(engine);
+      if (start && "link" in start && stepsOf(info).length === 0) review = await reviewRun(engine);
       await this.show(program, async () => {
         if (review?.violation) await player.goTo(review.end);
         if (review) await player.goTo(place);
@@ -122,7 +123,7 @@ export class ProgramCluster extends RunElement {
   async replay(program, isWhole) {
     const { engine, player, story } = this;
     const { at = 0, position = 0, pause = null } = player.frame ?? {};
-    const step = pause && story.steps[story.now];
+    const stepNumber = pause ? story.now : -1;
     const wasPlaying = player.clock.state === "passes";
     const text = withoutExpectations(await engine.do("text"));
     /** @type {Review | null} */
@@ -133,6 +134,7 @@ export class ProgramCluster extends RunElement {
         review = await reviewRun(engine, isWhole ? undefined : { at, position });
         await this.show(program, async () => {
           if (isWhole && review) await player.goTo(review.end);
+          const step = story.steps[stepNumber];
           await (step ? toStep(player, step.line) : player.goTo({ at, position: wasPlaying ? Infinity : position }));
           this.sandbox.violations = player.frame?.checks.broken.length ?? 0;
           this.replayedAt = player.frame?.position ?? -1;

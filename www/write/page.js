@@ -94,6 +94,10 @@ export class WritePage extends BaseElement {
     watchParts((error) => this.fail("", error));
   }
 
+  get engine() {
+    return this.cluster.engine;
+  }
+
   get editor() {
     return /** @type {ProgramEditor} */ (this.renderRoot.querySelector("program-editor"));
   }
@@ -161,7 +165,7 @@ export class WritePage extends BaseElement {
     const { workbench, address, cluster } = this;
     this.requestUpdate();
     if (!workbench.draft) return;
-    const isOnLesson = cluster.hasStoryBar && cluster.story.onStory && !workbench.saving && this.opening?.lesson;
+    const isOnLesson = cluster.hasStoryBar && cluster.story.onStory && !workbench.saving;
     const isOwn = workbench.draft.id !== "" && !address.isProtected;
     if (isOnLesson || !(this.isTouched || isOwn)) return;
     address.draftId = workbench.draft.id;
@@ -196,7 +200,7 @@ export class WritePage extends BaseElement {
   /** Returns the fingerprint of the run on screen, which is the same in every browser. */
   async fingerprint() {
     await this.workbench.queue;
-    return this.cluster.engine.do("fingerprint");
+    return this.engine.do("fingerprint");
   }
 
   async attack() {

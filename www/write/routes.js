@@ -12,8 +12,8 @@ import { newDraft, readDraft, savedDrafts } from "./drafts.js";
 /** @import { Pass, Start } from "./workbench.js" */
 
 /**
- * What to open. `lesson` is the lesson's key, and `isSolution` marks a workshop solution.
- * @typedef {{ draft: Draft, start?: Start, claim?: Pass | null, lesson?: string, isSolution?: boolean }} Opening
+ * What to open. `isSolution` marks a workshop solution.
+ * @typedef {{ draft: Draft, start?: Start, claim?: Pass | null, isSolution?: boolean }} Opening
  */
 
 /**
@@ -30,7 +30,7 @@ export function openingAt(fragment, draftId = "") {
   const example = kind === "example" && EXAMPLES.find((one) => one.key === key);
   if (example) return { draft: exampleDraft(example) };
   const lesson = kind === "lesson" && LESSONS.find((one) => one.key === key);
-  if (lesson) return { draft: newDraft({ name: lesson.title, ...lesson.program }), start: { text: lesson.text }, lesson: key };
+  if (lesson) return { draft: newDraft({ name: lesson.title, ...lesson.program }), start: { text: lesson.text } };
   const step = kind === "workshop" && WORKSHOP.find(({ stage }) => !key || stage === key);
   if (!step) throw new Error("there is no such example, lesson or workshop stage");
   const draft = savedDrafts().find(({ isWorkshop }) => isWorkshop) ?? workshopDraft(step.stage);
