@@ -161,7 +161,11 @@ export class Sandbox {
     const { player, story } = this.owner;
     const { frame, info } = player;
     const { own, handed } = host.written?.() ?? { own: "", handed: null };
-    const features = { hasTools: host.tools !== undefined, hasRules: this.isBuiltIn, loadEditor: host.loadEditor };
+    const features = {
+      hasTools: host.tools !== undefined,
+      hasRules: this.isBuiltIn,
+      loadEditor: host.loadEditor,
+    };
     if (frame && info)
       this.cachedView ??= {
         frame,

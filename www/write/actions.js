@@ -97,7 +97,9 @@ function renderStageChoice({ workbench }, draft) {
 /** @param {Progress | null} progress */
 function renderProgress(progress) {
   const { phase = "searching", schedules = 0, of = 1 } = progress ?? {};
-  const searching = progress ? `${grouped(schedules)} of ${grouped(of)} schedules tried` : "Starting the attack…";
+  const searching = progress
+    ? `${grouped(schedules)} of ${grouped(of)} schedules tried`
+    : "Starting the attack…";
   const text = phase === "shrinking" ? "Found a failure. Making it shorter…" : searching;
   return html`
     <div class="progress">

@@ -4,7 +4,9 @@ import { changeText, focusOf, marksOf } from "./annotations.js";
 test("a change at the end of a long value stays visible", () => {
   const log = Array.from({ length: 20 }, (_, term) => ({ term }));
   const [before, after] = [log, log.slice(0, -1)].map((value) => JSON.stringify(value));
-  expect(changeText({ name: "log", before, after })).toBe('log: […,{"term":18},{"term":19}] → […,{"term":18}]');
+  expect(changeText({ name: "log", before, after })).toBe(
+    'log: […,{"term":18},{"term":19}] → […,{"term":18}]',
+  );
 });
 
 test("output from a loop is cut short", () => {

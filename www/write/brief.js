@@ -22,7 +22,10 @@ export function renderBrief(page, draft) {
   const deletions = deletionsIn(draft);
   const restore = deletions
     .filter(({ isDeleted }) => isDeleted)
-    .map(({ label, toggled }) => html`<button class="plain" title=${label} @click=${() => page.editor.change(toggled)}>Put the line back</button>`);
+    .map(
+      ({ label, toggled }) =>
+        html`<button class="plain" title=${label} @click=${() => page.editor.change(toggled)}>Put the line back</button>`,
+    );
   const verdict = renderVerdict(page, draft, restore[0] ?? nothing);
   const heading = step ? html`<h1>${step.title}</h1>` : renderIntroduction(page, draft, deletions);
   return html`
@@ -53,7 +56,9 @@ function renderIntroduction(page, draft, deletions) {
   if (page.cluster.hasStoryBar) return renderLesson(page);
   if (deletions.length > 0) return renderInvitation(page, deletions);
   const example = EXAMPLES.find(({ source }) => source === draft.source);
-  const note = example?.note ?? "Every server runs this program. Edit it and the cluster follows, then press Attack to look for a run that breaks it.";
+  const note =
+    example?.note ??
+    "Every server runs this program. Edit it and the cluster follows, then press Attack to look for a run that breaks it.";
   return html`<h1>${draft.name}</h1><p tabindex="0">${prose(note)}</p>`;
 }
 
@@ -63,7 +68,9 @@ function renderIntroduction(page, draft, deletions) {
  */
 function renderInvitation(page, deletions) {
   const isReady = deletions.some(({ isDeleted }) => isDeleted);
-  const workshop = savedDrafts().some(({ isWorkshop }) => isWorkshop) ? "Continue the workshop" : "Start from nothing";
+  const workshop = savedDrafts().some(({ isWorkshop }) => isWorkshop)
+    ? "Continue the workshop"
+    : "Start from nothing";
   return html`
     <h1>${isReady ? "Now press Attack." : "Delete a line of Raft."}</h1>
     <p>${isReady ? "The cluster may look fine. Attack searches for the run that needs that line." : "We'll find the run that needs it. Pick one below, or edit the code."}

@@ -135,7 +135,9 @@ export class ProgramCluster extends RunElement {
         await this.show(program, async () => {
           if (isWhole && review) await player.goTo(review.end);
           const step = story.steps[stepNumber];
-          await (step ? toStep(player, step.line) : player.goTo({ at, position: wasPlaying ? Infinity : position }));
+          await (step
+            ? toStep(player, step.line)
+            : player.goTo({ at, position: wasPlaying ? Infinity : position }));
           this.sandbox.violations = player.frame?.checks.broken.length ?? 0;
           this.replayedAt = player.frame?.position ?? -1;
         });
@@ -246,7 +248,10 @@ export class ProgramCluster extends RunElement {
    */
   async describe({ position, at }) {
     try {
-      const [notes, { event }] = await Promise.all([this.engine.do("notes"), this.engine.do("explain", position)]);
+      const [notes, { event }] = await Promise.all([
+        this.engine.do("notes"),
+        this.engine.do("explain", position),
+      ]);
       return { position, at, text: event, notes, isReplayed: position === this.replayedAt };
     } catch {
       return null; // no event has happened yet, or the engine has failed, which the player reports

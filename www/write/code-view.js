@@ -22,7 +22,14 @@ import { focusOf } from "./annotations.js";
 /** @import { Annotation, Marks } from "./annotations.js" */
 
 /** The syntax nodes in which a name from the API makes no sense. */
-const NOT_CODE = ["String", "TemplateString", "LineComment", "BlockComment", "PropertyName", "VariableDefinition"];
+const NOT_CODE = [
+  "String",
+  "TemplateString",
+  "LineComment",
+  "BlockComment",
+  "PropertyName",
+  "VariableDefinition",
+];
 const COMPLETIONS = API.map(({ name, signature, summary }) => ({
   label: name,
   detail: signature.startsWith(name) ? signature.slice(name.length) : signature,
@@ -44,7 +51,10 @@ class Note extends WidgetType {
   }
 
   toDOM() {
-    return Object.assign(document.createElement("span"), { className: `note ${this.kind}`, textContent: this.text });
+    return Object.assign(document.createElement("span"), {
+      className: `note ${this.kind}`,
+      textContent: this.text,
+    });
   }
 
   ignoreEvent() {

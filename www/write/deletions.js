@@ -14,5 +14,7 @@ export function deletionIn(source, original, text) {
   if (present >= 0) return { isDeleted: false, toggled: lines.toSpliced(present, 1).join("\n") };
   const at = originals.findIndex(isSuggested);
   const gap = lines.findIndex((line, n) => lines[n - 1] === originals[at - 1] && line === originals[at + 1]);
-  return at < 0 || gap < 0 ? null : { isDeleted: true, toggled: lines.toSpliced(gap, 0, originals[at]).join("\n") };
+  return at < 0 || gap < 0
+    ? null
+    : { isDeleted: true, toggled: lines.toSpliced(gap, 0, originals[at]).join("\n") };
 }

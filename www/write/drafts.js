@@ -37,7 +37,16 @@ const unsaved = new Map();
  * @returns {Draft}
  */
 export function newDraft(fields) {
-  return { id: "", example: "", isWorkshop: false, isTrusted: true, starters: [], savedAt: 0, storedAt: 0, ...fields };
+  return {
+    id: "",
+    example: "",
+    isWorkshop: false,
+    isTrusted: true,
+    starters: [],
+    savedAt: 0,
+    storedAt: 0,
+    ...fields,
+  };
 }
 
 /**

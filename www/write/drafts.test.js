@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { stubStorage } from "../testing/fake-storage.js";
-import { deleteDraft, isUnsaved, newDraft, savedDrafts, saveDraft } from "./drafts.js";
+import { deleteDraft, isUnsaved, newDraft, saveDraft, savedDrafts } from "./drafts.js";
 
 const create = (source) => saveDraft(newDraft({ name: "Mine", source, stage: "elect" })).draft;
 const listed = () => savedDrafts().map(({ name, source }) => `${name}: ${source}`);

@@ -57,7 +57,10 @@ export class ProgramEditor extends BaseElement {
    * @param {string} source
    */
   open(source) {
-    const handlers = { onedit: (/** @type {string} */ text) => this.emit("edit", text), onattack: () => this.emit("attack") };
+    const handlers = {
+      onedit: (/** @type {string} */ text) => this.emit("edit", text),
+      onattack: () => this.emit("attack"),
+    };
     this.view.setState(programState(source, handlers));
     this.view.setTabFocusMode(true);
     this.view.scrollDOM.scrollTop = 0;

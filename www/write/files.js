@@ -29,7 +29,10 @@ export function pickFile(onpick) {
 
 /** @param {Draft} draft */
 export function download({ name, source }) {
-  const words = name.replace(/\.m?js$/i, "").toLowerCase().match(/[\p{L}\d]+/gu) ?? ["program"];
+  const words = name
+    .replace(/\.m?js$/i, "")
+    .toLowerCase()
+    .match(/[\p{L}\d]+/gu) ?? ["program"];
   const href = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
   Object.assign(document.createElement("a"), { href, download: `${words.join("-")}.js` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);

@@ -16,7 +16,8 @@ export function renderLesson(page) {
   const content = presenter.content({ title, next: next ? { key: next, title: "" } : null });
   const on = (/** @type {(detail: any) => unknown} */ handler) => (/** @type {CustomEvent} */ event) =>
     cluster.reportErrors(Promise.resolve(handler(event.detail)));
-  const go = (/** @type {string} */ kind) => (kind === "lesson" ? page.navigate(`lesson/${next}`) : presenter.goOn(kind));
+  const go = (/** @type {string} */ kind) =>
+    kind === "lesson" ? page.navigate(`lesson/${next}`) : presenter.goOn(kind);
   const isEdited = program && workbench.draft?.source !== program.source;
   return html`
     <h1 class="lesson">${title}</h1>

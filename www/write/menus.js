@@ -15,7 +15,12 @@ import { defaultOpening, workshopDraft } from "./routes.js";
 
 /** @typedef {MenuItem & { open?: () => unknown }} Item */
 
-const DATE = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" });
+const DATE = new Intl.DateTimeFormat("en-GB", {
+  day: "numeric",
+  month: "short",
+  hour: "2-digit",
+  minute: "2-digit",
+});
 
 /**
  * @param {WritePage} page
@@ -47,7 +52,12 @@ export function fileItems(page, current) {
     deleteDraft(current.id);
     page.switchTo(defaultOpening());
   });
-  const deletion = { label: "Delete this draft", enabled: true, why: "", more: [menuItem("Keep it", () => {}), remove] };
+  const deletion = {
+    label: "Delete this draft",
+    enabled: true,
+    why: "",
+    more: [menuItem("Keep it", () => {}), remove],
+  };
   return [
     menuItem("Start from nothing", () => page.switchTo({ draft: workshopDraft(WORKSHOP[0].stage) })),
     menuItem("Open a file…", () => pickFile((file) => page.openFile(file))),

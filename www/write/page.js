@@ -150,7 +150,9 @@ export class WritePage extends BaseElement {
   async openFile(file) {
     try {
       const source = await readProgram(file);
-      this.switchTo({ draft: newDraft({ name: file.name, source, stage: this.workbench.draft?.stage ?? "retries" }) });
+      this.switchTo({
+        draft: newDraft({ name: file.name, source, stage: this.workbench.draft?.stage ?? "retries" }),
+      });
     } catch (error) {
       this.fail(`${file.name} can't be opened`, error);
     }
@@ -244,7 +246,9 @@ export class WritePage extends BaseElement {
     const path = event.composedPath();
     if (event.key === "Escape") this.notice = "";
     // The editor keeps its own keys, and text that scrolls needs the space bar and the arrows.
-    const isElsewhere = path.some((one) => one instanceof Element && one.matches("header, dialog, .reference, .instructions"));
+    const isElsewhere = path.some(
+      (one) => one instanceof Element && one.matches("header, dialog, .reference, .instructions"),
+    );
     if (isElsewhere || event.defaultPrevented || isTaken(event.key, path[0])) return;
     const bar = /** @type {import("../player/story/story-bar.js").StoryBar | null} */ (
       this.renderRoot.querySelector("playground-story")
@@ -289,8 +293,13 @@ export class WritePage extends BaseElement {
 
   willUpdate() {
     const { violation, sign, end } = this.shownFailure ?? {};
-    const marks = [sign && { ...sign, label: "first sign of trouble" }, violation && end && { ...end, label: "failure" }];
-    const flags = marks.flatMap((mark) => mark ?? []).map(({ at, position, label }) => ({ at, position, label }));
+    const marks = [
+      sign && { ...sign, label: "first sign of trouble" },
+      violation && end && { ...end, label: "failure" },
+    ];
+    const flags = marks
+      .flatMap((mark) => mark ?? [])
+      .map(({ at, position, label }) => ({ at, position, label }));
     if (JSON.stringify(flags) !== JSON.stringify(this.cluster.flags)) this.cluster.flags = flags;
   }
 
@@ -329,9 +338,12 @@ export class WritePage extends BaseElement {
     const { workbench, cluster, shownFailure: failure } = this;
     const event = workbench.isCurrent ? cluster.event : null;
     const { position = -1, at = 0 } = event ?? {};
-    const isTrouble = Boolean(failure?.violation) && [failure?.sign?.position, failure?.end.position].includes(position);
+    const isTrouble =
+      Boolean(failure?.violation) && [failure?.sign?.position, failure?.end.position].includes(position);
     const isInFailure = failure && position <= failure.end.position;
-    const label = isInFailure ? stepName(failure.steps, position) : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
+    const label = isInFailure
+      ? stepName(failure.steps, position)
+      : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
     const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
       this.isTouched = true;
       workbench.edit(detail);
@@ -348,7 +360,9 @@ export class WritePage extends BaseElement {
   get mistakes() {
     const { mistakes, exceptions, isCurrent, failure } = this.workbench;
     if (mistakes.length > 0) return mistakes;
-    return isCurrent && !failure && this.cluster.player.frame?.checks.broken.length ? exceptions : NO_MISTAKES;
+    return isCurrent && !failure && this.cluster.player.frame?.checks.broken.length
+      ? exceptions
+      : NO_MISTAKES;
   }
 
   /** What the strip below the code says if there is no event to describe. */

@@ -30,7 +30,8 @@ export function openingAt(fragment, draftId = "") {
   const example = kind === "example" && EXAMPLES.find((one) => one.key === key);
   if (example) return { draft: exampleDraft(example) };
   const lesson = kind === "lesson" && LESSONS.find((one) => one.key === key);
-  if (lesson) return { draft: newDraft({ name: lesson.title, ...lesson.program }), start: { text: lesson.text } };
+  if (lesson)
+    return { draft: newDraft({ name: lesson.title, ...lesson.program }), start: { text: lesson.text } };
   const step = kind === "workshop" && WORKSHOP.find(({ stage }) => !key || stage === key);
   if (!step) throw new Error("there is no such example, lesson or workshop stage");
   const draft = savedDrafts().find(({ isWorkshop }) => isWorkshop) ?? workshopDraft(step.stage);
@@ -53,7 +54,10 @@ export function defaultOpening() {
  */
 function openLink({ source, stage, run, passed }, own) {
   const start = run ? { link: run } : null;
-  if (own) return own.source === source && own.stage === stage ? { draft: own, start, claim: passed } : { draft: own };
+  if (own)
+    return own.source === source && own.stage === stage
+      ? { draft: own, start, claim: passed }
+      : { draft: own };
   const known = [...savedDrafts(), ...shippedDrafts()].find((draft) => draft.source === source);
   const draft = known ?? newDraft({ name: "Shared program", source, stage, isTrusted: false });
   return { draft: { ...draft, stage }, start, claim: passed };
@@ -80,7 +84,13 @@ function exampleDraft({ key, name, source, stage }) {
 export function workshopDraft(stage) {
   const index = WORKSHOP.findIndex((step) => step.stage === stage);
   const source = index > 0 ? WORKSHOP[index - 1].solution : WORKSHOP[0].starter;
-  return newDraft({ name: "Workshop", source, stage, isWorkshop: true, starters: stagesBefore(Math.max(1, index)) });
+  return newDraft({
+    name: "Workshop",
+    source,
+    stage,
+    isWorkshop: true,
+    starters: stagesBefore(Math.max(1, index)),
+  });
 }
 
 /** @param {StageKey} stage */

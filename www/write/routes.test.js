@@ -22,7 +22,12 @@ test("only a link to the user's own code or to an example is trusted", () => {
   save({ source: "mine" });
   save({ source: "edited but never run", isTrusted: false });
   const sources = ["mine", EXAMPLES[1].source, "theirs", "edited but never run"];
-  expect(sources.map((source) => openingAt(linkTo(source)).draft.isTrusted)).toEqual([true, true, false, false]);
+  expect(sources.map((source) => openingAt(linkTo(source)).draft.isTrusted)).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
 });
 
 test("a reload shows the saved draft even if the address is a keystroke behind", () => {

@@ -58,10 +58,15 @@ export function renderInstructions(page, draft, { stage, explanation, goal, star
     page.editor.change(`${draft.source.trimEnd()}\n\n${starter.trim()}\n`);
     workbench.amend({ starters: [...draft.starters, stage] });
   };
-  const isSolution = !workbench.saving && WORKSHOP.some(({ solution }) => solution === draft.source) && page.opening?.isSolution;
+  const isSolution =
+    !workbench.saving &&
+    WORKSHOP.some(({ solution }) => solution === draft.source) &&
+    page.opening?.isSolution;
   const showSolution = () => page.switchTo({ draft: solutionDraft(stage), isSolution: true });
   const goBack = () => {
-    const own = page.previous?.isWorkshop ? page.previous : savedDrafts().find(({ isWorkshop }) => isWorkshop);
+    const own = page.previous?.isWorkshop
+      ? page.previous
+      : savedDrafts().find(({ isWorkshop }) => isWorkshop);
     page.switchTo({ draft: { ...(own ?? workshopDraft(stage)), stage } });
   };
   const needsStarter = starter.trim() && !draft.starters.includes(stage);

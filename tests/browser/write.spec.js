@@ -1,0 +1,48 @@
+import { encodeProgramLink } from "../../www/program/link.js";
+import { violationsInAnyLight } from "./support/axe.js";
+import { expect, test } from "./support/playground.js";
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+const headline = (page) => page.getByRole("heading", { level: 1 });
+const code = (page) => page.getByRole("textbox", { name: "Program" });
+const strip = (page) => page.getByRole("status", { name: "What the program did" });
+const cluster = (page) => page.getByRole("region", { name: "Cluster" });
+
+test("deleting a line leads to a failing run, which can be stepped through and fixed", async ({ page }) => {
+  await page.goto("./write.html");
+  await page.getByRole("group", { name: "Lines to delete" }).getByRole("button").nth(1).click();
+  await button(page, "Attack").click();
+  await expect(headline(page)).toHaveText(/^Broken in \d+ steps?\. \w/, { timeout: 45_000 });
+
+  await button(page, "Start").click();
+  await button(page, "Next step").click();
+  await expect(strip(page)).toContainText("Step 1");
+  await expect(code(page).locator(".note.change").first()).toContainText("→");
+  expect(await violationsInAnyLight(page)).toEqual([]);
+
+  await button(page, "Put the line back").click();
+  await expect(headline(page)).toHaveText("This run no longer fails.");
+});
+
+test("a link waits for Run and leaves the user's draft alone", async ({ page }) => {
+  await page.goto("./write.html#workshop/elect");
+  await code(page).fill("let mine = 1;\nlet broken = ;");
+  await expect(strip(page)).toContainText("Line 2");
+
+  const source = 'setTimer("tick", 10);\nonTimer("tick", () => {});\n';
+  const link = encodeProgramLink({ source, stage: "elect", run: "", passed: { seed: 1, schedules: 500 } });
+  await page.goto("about:blank");
+  await page.goto(`./write.html#${link}`);
+  await expect(headline(page)).toHaveText("The sender says this program passed 500 schedules.");
+  expect(await page.locator("write-page").evaluate(({ engine }) => engine.host)).toBeNull();
+  await button(page, "Run").click();
+  await cluster(page).getByRole("button", { name: "Pause" }).click();
+  await button(page, "Repeat this attack").click();
+  await expect(headline(page)).toContainText("Broken");
+
+  await page.goto(`./write.html#${link.slice(0, -9)}`);
+  await expect(page.getByRole("alert")).toContainText("truncated");
+  await button(page, "Drafts").click();
+  await page.getByRole("menuitem", { name: /^Workshop/ }).click();
+  await expect(code(page)).toContainText("let mine = 1;");
+});
