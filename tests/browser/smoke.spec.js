@@ -1,4 +1,5 @@
 import { caption, choose, clock, goOnTo, lead, openHeld, server } from "./support/cluster.js";
+import { isProgramRunning, programsPlayedOtherwise } from "./support/play-programs.js";
 import { expect, test } from "./support/playground.js";
 
 test("the page's built-in security policy blocks inline scripts", async ({ page, watch }) => {
@@ -32,4 +33,11 @@ test("a user crashes the leader, sees another server take over and restarts the 
   await page.keyboard.press("Home");
   await expect(clock(page)).toHaveText("0 ms");
   await expect(server(page, leader)).not.toHaveAccessibleName(/down/);
+});
+
+test("frozen links to programs replay as they do in Node", async ({ page }) => {
+  const run = (work, ...args) => page.evaluate(`(${work})(...${JSON.stringify(args)})`);
+  await page.goto("./write.html");
+  await expect.poll(() => run(isProgramRunning)).toBe(true);
+  expect(await programsPlayedOtherwise(run)).toEqual([]);
 });

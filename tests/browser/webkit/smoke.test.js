@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { preview } from "vite";
 import { generated, written } from "../../unit/records.js";
+import { isProgramRunning, programsPlayedOtherwise } from "../support/play-programs.js";
 import { playedOtherwise } from "../support/play-records.js";
 import { patiently, startWebKit } from "./driver.js";
 
@@ -72,4 +73,10 @@ test("at a story stop, one click resumes playback and another pauses it", async 
 test("the engine matches the native engine", async () => {
   const records = [...generated(), ...written()].filter((_, n) => n % EVERY === 0);
   assert.deepEqual(await playedOtherwise((work, ...args) => webkit.run(work, ...args), records), []);
+});
+
+test("frozen links to programs replay as they do in Node", async () => {
+  await webkit.open(`${server.resolvedUrls.local[0]}write.html`);
+  await patiently(() => webkit.run(isProgramRunning), "the program to start");
+  assert.deepEqual(await programsPlayedOtherwise((work, ...args) => webkit.run(work, ...args)), []);
 });

@@ -1,0 +1,15 @@
+// Replays the frozen links to programs (tests/unit/program/frozen.js) in the worker of write.html.
+
+import { changedLinks } from "../../unit/program/frozen.js";
+
+/** True once the page's own program is running. Runs in the page. */
+export const isProgramRunning = () => Boolean(document.querySelector("write-page")?.workbench?.running);
+
+/** Runs in the page. The run's ID only has to differ from that of the run on the stage. */
+const callHere = (calls) => document.querySelector("write-page").cluster.engine.host.call(77, calls);
+
+/**
+ * Returns the names of the links that play differently in the browser.
+ * @param {(work: Function, ...args: unknown[]) => Promise<any>} run evaluates a function in the page
+ */
+export const programsPlayedOtherwise = (run) => changedLinks((calls) => run(callHere, calls));
