@@ -52,11 +52,13 @@ export const STAGES = [
 ];
 
 /**
- * Returns the scenario of a cluster in which nothing has happened yet. Its clients keep retrying, so that a
- * stall becomes visible.
+ * Returns the scenario of a cluster in which nothing has happened yet. Its clients, if the stage has any,
+ * keep retrying so that a stall becomes visible.
  * @param {StageKey} stage
  * @param {number} [servers] defaults to the stage's smallest cluster
  */
-export function freshProgramCluster(stage, servers = STAGES.find(({ key }) => key === stage)?.servers[0]) {
-  return `consensus 1\nprotocol program\nservers ${servers}\nclients 2\nseed 1\nclient-retries 255\n`;
+export function freshProgramCluster(stage, servers) {
+  const { servers: sizes, hasClients } = /** @type {Stage} */ (STAGES.find(({ key }) => key === stage));
+  const settings = `servers ${servers ?? sizes[0]}\nclients ${hasClients ? 2 : 0}\nseed 1\nclient-retries 255`;
+  return `consensus 1\nprotocol program\n${settings}\n`;
 }
