@@ -12,11 +12,11 @@ test("deleting a line leads to a failing run, which can be stepped through and f
   await page.goto("./write.html");
   await page.getByRole("group", { name: "Lines to delete" }).getByRole("button").nth(1).click();
   await button(page, "Attack").click();
-  await expect(headline(page)).toHaveText(/^Broken in \d+ steps?\. \w/, { timeout: 45_000 });
+  await expect(headline(page)).toHaveText(/^Broken in \d+ /, { timeout: 45_000 });
 
   await button(page, "Start").click();
   await button(page, "Next step").click();
-  await expect(strip(page)).toContainText("Step 1");
+  await expect(strip(page)).toContainText("Event 2 of");
   await expect(code(page).locator(".note.change").first()).toContainText("→");
   expect(await violationsInAnyLight(page)).toEqual([]);
 

@@ -3,11 +3,10 @@
 
 /** @import { Mistake, StepNotes } from "../program/types" */
 
-/** @typedef {{ line: number, kind: "change" | "output" | "warning" | "error", text: string }} Annotation */
+/** @typedef {{ line: number, kind: "change" | "output" | "warning" | "error" | "deleted", text: string }} Annotation */
 /** @typedef {{ lines: number[], annotations: Annotation[] }} Marks */
 
-/** The longest value and the longest line of output that are shown in full, in characters. */
-const MAX_VALUE = 90;
+/** The longest message or line of output that is shown in full, in characters. */
 const MAX_OUTPUT = 200;
 /** How many times one line's output is shown. A loop may print hundreds of times. */
 const MAX_REPEATS = 5;
@@ -20,7 +19,7 @@ export function marksOf(notes) {
   if (!notes) return { lines: [], annotations: [] };
   const { lines, changes, output, warnings, error } = notes;
   /** @type {Annotation[]} */
-  const changed = changes.map((change) => ({ line: change.line, kind: "change", text: changeText(change) }));
+  const changed = changes.map(({ line, name, before, after }) => ({ line, kind: "change", text: `${name}: ${before} → ${after}` }));
   const problems = [...warnings.map((one) => noteFor(one, "warning")), ...(error ? [noteFor(error)] : [])];
   return { lines, annotations: [...changed, ...outputNotes(output), ...problems] };
 }
@@ -46,25 +45,6 @@ function outputNotes(output) {
   });
 }
 
-/** @param {StepNotes["changes"][number]} change */
-export function changeText({ name, before, after }) {
-  const [from, to] = withoutCommonStart(before, after).map((value) => shorten(value, MAX_VALUE));
-  return `${name}: ${from} → ${to}`;
-}
-
-/**
- * Drops the beginning that two long values share, so that shortening them doesn't hide the difference.
- * @param {string} before
- * @param {string} after
- */
-function withoutCommonStart(before, after) {
-  if (Math.max(before.length, after.length) <= MAX_VALUE) return [before, after];
-  let same = 0;
-  while (same < before.length && before[same] === after[same]) same += 1;
-  const cut = before.lastIndexOf(",", Math.max(0, same - 1));
-  return cut < 0 ? [before, after] : [before, after].map((value) => `${value[0]}…${value.slice(cut)}`);
-}
-
 /**
  * @param {string} text
  * @param {number} length
@@ -77,19 +57,19 @@ export function shorten(text, length) {
  * Returns the range of lines to scroll to. An event may run lines all over the file, so this picks the stretch
  * that shows the most: an exception above all, then the changed variables, and the handler's first line.
  * @param {Marks} marks
- * @param {number} room how many lines fit in the editor
+ * @param {(first: number, last: number) => boolean} fits true if those lines fit in the editor together
  * @returns {[first: number, last: number] | null}
  */
-export function focusOf({ lines, annotations }, room) {
+export function focusOf({ lines, annotations }, fits) {
   const weighted = [
     ...lines.map((line, n) => ({ line, weight: n === 0 ? 4 : 1 })),
-    ...annotations.map(({ line, kind }) => ({ line, weight: kind === "error" ? 1000 : 3 })),
+    ...annotations.map(({ line, kind }) => ({ line, weight: kind === "error" ? 1000 : 6 })),
   ].filter(({ line }) => line > 0);
   /** @type {[number, number] | null} */
   let best = null;
   let most = 0;
   for (const { line: first } of weighted) {
-    const inView = weighted.filter(({ line }) => line >= first && line < first + room);
+    const inView = weighted.filter(({ line }) => line >= first && fits(first, line));
     const total = inView.reduce((sum, { weight }) => sum + weight, 0);
     if (total > most) [best, most] = [[first, Math.max(...inView.map(({ line }) => line))], total];
   }

@@ -1,13 +1,5 @@
 import { expect, test } from "vitest";
-import { changeText, focusOf, marksOf } from "./annotations.js";
-
-test("a change at the end of a long value stays visible", () => {
-  const log = Array.from({ length: 20 }, (_, term) => ({ term }));
-  const [before, after] = [log, log.slice(0, -1)].map((value) => JSON.stringify(value));
-  expect(changeText({ name: "log", before, after })).toBe(
-    'log: […,{"term":18},{"term":19}] → […,{"term":18}]',
-  );
-});
+import { focusOf, marksOf } from "./annotations.js";
 
 test("output from a loop is cut short", () => {
   const output = Array.from({ length: 50 }, (_, n) => ({ line: 3, text: String(n) }));
@@ -16,7 +8,8 @@ test("output from a loop is cut short", () => {
 });
 
 test("the editor scrolls to the handler, unless a helper threw", () => {
+  const fits = (first, last) => last - first < 15;
   const lines = [90, 20, 91, 92];
-  expect(focusOf({ lines, annotations: [] }, 15)).toEqual([90, 92]);
-  expect(focusOf({ lines, annotations: [{ line: 20, kind: "error" }] }, 15)).toEqual([20, 20]);
+  expect(focusOf({ lines, annotations: [] }, fits)).toEqual([90, 92]);
+  expect(focusOf({ lines, annotations: [{ line: 20, kind: "error" }] }, fits)).toEqual([20, 20]);
 });

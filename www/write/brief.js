@@ -1,15 +1,17 @@
 // The text above the editor. It says what to do next: delete a line, reach a workshop goal, follow a lesson, or
 // agree to run a link's program. The result of an attack takes its place (see verdict.js).
 
-import { EXAMPLES, SUGGESTED_DELETIONS } from "../program/examples.js";
+import { EXAMPLES } from "../program/examples.js";
+import { icon } from "../sandbox/icons.js";
 import { html, nothing } from "../ui/element.js";
-import { deletionIn } from "./deletions.js";
+import { deletionsIn } from "./deletions.js";
 import { savedDrafts } from "./drafts.js";
 import { renderLesson } from "./lesson.js";
 import { prose } from "./prose.js";
 import { renderClaim, renderVerdict } from "./verdict.js";
 import { renderInstructions, renderStageBar, workshopStep } from "./workshop.js";
 
+/** @import { Deletion } from "./deletions.js" */
 /** @import { Draft } from "./drafts.js" */
 /** @import { WritePage } from "./page.js" */
 
@@ -21,7 +23,7 @@ export function renderBrief(page, draft) {
   const step = workshopStep(draft);
   const deletions = deletionsIn(draft);
   const restore = deletions
-    .filter(({ isDeleted }) => isDeleted)
+    .filter(({ gap }) => gap > 0)
     .map(
       ({ label, toggled }) =>
         html`<button class="plain" title=${label} @click=${() => page.editor.change(toggled)}>Put the line back</button>`,
@@ -30,27 +32,14 @@ export function renderBrief(page, draft) {
   const heading = step ? html`<h1>${step.title}</h1>` : renderIntroduction(page, draft, deletions);
   return html`
     ${step ? renderStageBar(page, draft) : nothing}
-    <div class="headline" ?data-plain=${Boolean(step && !verdict)}>${draft.isTrusted ? (verdict ?? heading) : renderGate(page)}</div>
+    <div class="headline">${draft.isTrusted ? (verdict ?? heading) : renderGate(page)}</div>
     ${step ? renderInstructions(page, draft, step) : nothing}`;
-}
-
-/**
- * Returns the suggested lines that can still be deleted or put back, if the draft started as the first example.
- * @param {Draft} draft
- */
-function deletionsIn({ example, source }) {
-  const [{ key, source: original }] = EXAMPLES;
-  if (example !== key) return [];
-  return SUGGESTED_DELETIONS.flatMap(({ text, label }) => {
-    const deletion = deletionIn(source, original, text);
-    return deletion ? [{ label, ...deletion }] : [];
-  });
 }
 
 /**
  * @param {WritePage} page
  * @param {Draft} draft
- * @param {ReturnType<typeof deletionsIn>} deletions
+ * @param {Deletion[]} deletions
  */
 function renderIntroduction(page, draft, deletions) {
   if (page.cluster.hasStoryBar) return renderLesson(page);
@@ -64,10 +53,10 @@ function renderIntroduction(page, draft, deletions) {
 
 /**
  * @param {WritePage} page
- * @param {ReturnType<typeof deletionsIn>} deletions
+ * @param {Deletion[]} deletions
  */
 function renderInvitation(page, deletions) {
-  const isReady = deletions.some(({ isDeleted }) => isDeleted);
+  const isReady = deletions.some(({ gap }) => gap > 0);
   const workshop = savedDrafts().some(({ isWorkshop }) => isWorkshop)
     ? "Continue the workshop"
     : "Start from nothing";
@@ -76,7 +65,7 @@ function renderInvitation(page, deletions) {
     <p>${isReady ? "The cluster may look fine. Attack searches for the run that needs that line." : "We'll find the run that needs it. Pick one below, or edit the code."}
       <a href="#workshop">${workshop}</a></p>
     <div class="choices" role="group" aria-label="Lines to delete">
-      ${deletions.map(({ label, isDeleted, toggled }) => html`<button class="deletion" aria-pressed=${isDeleted} title=${isDeleted ? "Put this line back" : "Delete this line"} @click=${() => page.editor.change(toggled)}>${label}</button>`)}
+      ${deletions.map(({ label, text, gap, toggled }) => html`<button class="deletion" aria-pressed=${gap > 0} title="${gap > 0 ? "Put back" : "Delete"}: ${text.trim()}" @click=${() => page.editor.change(toggled)}>${icon("cut")}${label}</button>`)}
     </div>`;
 }
 

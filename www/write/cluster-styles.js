@@ -5,25 +5,38 @@ import { css } from "../ui/element.js";
 
 export const clusterStyles = css`
   :host { height: 100%; min-width: 0; min-height: 0; }
-  :host .sandbox { --margin: 0px; }
+  :host .sandbox { --margin: 0px; --body: var(--s2); }
   :host .sandbox .label { width: auto; }
+  :host .sandbox playground-headline { --s2: var(--s1); --s3: var(--body); --headline-lines: 2; }
+  :host .sandbox .time { position: relative; }
+  :host([logless]) playground-log-grid { display: none; }
+  button.others { position: absolute; bottom: 100%; min-height: 24px; color: var(--dim); font-size: var(--s1); }
+  @container (width < 760px) or ((width < 900px) and (orientation: portrait)) {
+    :host .sandbox { grid-template: "stage" minmax(240px, 1fr) "time" max-content "side" max-content "setup" max-content "tools" max-content "play" max-content / minmax(0, 1fr); }
+    :host .sandbox .cluster { grid-template-rows: minmax(0, 1fr) 20px; margin: 0; }
+    :host .sandbox playground-toolbar { position: static; }
+    :host .sandbox playground-playback { --s3: var(--s2); }
+  }
   @container (width >= 900px) or ((width >= 760px) and (orientation: landscape)) {
-    :host .sandbox { gap: 0 22px; grid-template: "tools tools tools" auto "head head setup" auto "stage stage stage" minmax(220px, 1fr) "time time time" auto "logs tabs tabs" minmax(128px, auto) "play tabs tabs" auto / minmax(0, 1fr) minmax(0, calc(50% - 200px)) 168px; }
+    :host .sandbox { gap: 0 20px; grid-template: "tools tools tools" auto "head head setup" auto "stage stage stage" minmax(200px, 1fr) "time time time" auto "logs tabs tabs" minmax(128px, auto) "play tabs tabs" auto / minmax(0, 1fr) minmax(0, calc(48% - 184px)) 164px; }
     :host .sandbox .side { display: contents; --s2: var(--s1); --max-row: 26px; }
-    :host .sandbox playground-headline { grid-area: head; --s3: calc(var(--s1) + 3px); --headline-lines: 2; margin-top: 10px; }
+    :host .sandbox playground-headline { grid-area: head; margin-top: 10px; }
     :host .sandbox .setup { margin-top: 10px; font-size: var(--s1); }
     :host .sandbox .segments { height: 34px; padding: 2px; }
     :host .sandbox .segments > * { width: 30px; height: 30px; line-height: 28px; }
     :host .sandbox .cluster { margin-top: 0; }
+    :host .sandbox .marks { inset-inline: 8%; font-size: var(--s1); }
     :host .sandbox playground-log-grid { grid-area: logs; }
-    :host .sandbox .side > .tabs { grid-area: tabs; contain: size; margin-bottom: 10px; }
-    :host .sandbox playground-playback { --button: 44px; padding: 6px 0 4px; }
-    :host .sandbox[data-expanded] { grid-template-areas: "tools tools tools" "head head setup" "stage stage stage" "time time time" "tabs tabs tabs" "play play play"; grid-template-rows: auto auto minmax(200px, 1fr) auto minmax(0, 1fr) auto; }
-    :host .sandbox[data-expanded] .time { display: none; }
+    :host .sandbox .side > .tabs { grid-area: tabs; contain: size; margin: -8px 0 10px; }
+    :host .sandbox playground-playback { --button: 44px; --s3: var(--body); padding: 6px 0 4px; font-size: var(--s1); }
+    :host([logless]) .sandbox, :host .sandbox[data-expanded] { grid-template-areas: "tools tools tools" "head head setup" "stage stage stage" "time time time" "tabs tabs tabs" "play play play"; }
+    :host([logless]) .sandbox .side > .tabs { margin-bottom: 0; }
+    :host .sandbox[data-expanded] { grid-template-rows: auto auto minmax(200px, 1fr) auto minmax(0, 1fr) auto; }
   }
-  @container (width < 1240px) and ((width >= 900px) or ((width >= 760px) and (orientation: landscape))) {
-    :host .sandbox { column-gap: 16px; grid-template-areas: "tools tools tools" "head head setup" "stage stage stage" "time time time" "logs tabs tabs" "play play play"; grid-template-columns: minmax(0, 1fr) minmax(0, calc(56% - 112px)) 96px; }
+  @container (width < 1400px) and ((width >= 900px) or ((width >= 760px) and (orientation: landscape))) {
+    :host .sandbox { column-gap: 14px; grid-template-areas: "tools tools tools" "head head setup" "stage stage stage" "time time time" "logs tabs tabs" "play play play"; grid-template-columns: minmax(0, 1fr) minmax(0, calc(53% - 110px)) 96px; }
     :host .sandbox .label { display: none; }
     :host .sandbox .side > .tabs { margin-bottom: 0; }
+    :host .sandbox playground-playback { --button: 38px; --under: 28px; }
   }
 `;

@@ -1,7 +1,6 @@
 // <program-cluster> shows a user's program running in the sandbox. It opens runs, replays them when the program
 // changes, and reports what the program did in the event on screen.
 
-import "../player/story/story-bar.js";
 import { WhyBox } from "../panel/why-box.js";
 import { goOn, toFirstStep, toStep } from "../player/controls.js";
 import { VIOLATION } from "../player/story/content.js";
@@ -13,50 +12,65 @@ import { Sandbox } from "../sandbox/sandbox.js";
 import { noticeStyles, RunElement } from "../stage/run-element.js";
 import { define, html, nothing } from "../ui/element.js";
 import { errorMessage } from "../ui/failure.js";
+import { counted } from "../ui/format.js";
 import { prefersReducedMotion } from "../ui/media-queries.js";
 import { base, controls } from "../ui/styles.js";
 import { clusterStyles } from "./cluster-styles.js";
-import { reviewRun, withoutExpectations } from "./review.js";
+import { flagsOf, reviewRun, withoutExpectations } from "./review.js";
+import { countOthers, describeEvent, spotlight } from "./shown-event.js";
 
 /** @import { Frame, Info } from "../engine/types" */
 /** @import { Call } from "../engine/worker-host.js" */
-/** @import { Program, StepNotes } from "../program/types" */
+/** @import { Program } from "../program/types" */
+/** @import { Question } from "../stage/action-menus.js" */
+/** @import { Flag } from "../timeline/overview.js" */
 /** @import { Place, Review } from "./review.js" */
+/** @import { ShownEvent } from "./shown-event.js" */
 /** @import { Start } from "./workbench.js" */
 
-/**
- * The event on screen: the engine's description, and what the program did on each server that it ran on.
- * @typedef {{ position: number, at: number, text: string, notes: StepNotes[], isReplayed: boolean }} ShownEvent
- */
+/** A failing run with at most this many events is laid out by event, because most of its steps take no time. */
+const MAX_BY_EVENT = 150;
+/** The height of a lane in the timeline, in pixels. */
+const LANE = 16;
+/** @type {Flag[]} */
+const NO_FLAGS = [];
 
 export class ProgramCluster extends RunElement {
-  static properties = { flags: { attribute: false } };
   static styles = [base, controls, noticeStyles, clusterStyles];
 
   /** @type {Program | null} */
   program = null;
+  /**
+   * The moments marked on the timeline, or null unless this run is, or was, a failing one.
+   * @type {Flag[] | null}
+   */
+  flags = null;
   /**
    * Null during playback, which is too fast to follow in the code.
    * @type {ShownEvent | null}
    */
   event = null;
   /**
-   * The frame for which `event` was requested.
+   * The frame for which `event` was last requested, and whether that request is still in flight.
    * @type {Frame | null}
    */
   described = null;
-  /** The position at which the last edit was replayed, until the user moves on. */
+  isDescribing = false;
+  /** True if a failing run shows every message in flight, and not just those of the event on screen. */
+  showsAllMessages = false;
+  /** The positions at which an edit was replayed and at which a violation stopped playback, or −1. */
   replayedAt = -1;
+  interruptedAt = -1;
   /** The run's scenario when it was opened, and whether the user has changed it since. */
   script = "";
   isChanged = false;
   /**
-   * The engine's source when the scenario was last compared. It's replaced by any call that may change the run.
+   * The engine's source when the scenario was last compared. Any call that may change the run replaces it.
    * @type {unknown}
    */
   compared = null;
-  /** The player's edition and time at the last draw. */
-  drawn = "";
+  /** The player's edition at the last draw. */
+  edition = -1;
 
   why = new WhyBox(this);
   sandbox = new Sandbox(this, {
@@ -65,17 +79,11 @@ export class ProgramCluster extends RunElement {
     isWanted: () => this.program !== null,
     renderStory: () => null, // the page shows the story bar above the code
     renderWhy: () => (this.why.why ? this.why : nothing),
-    renderDiagram: () =>
-      html`<playground-overview .player=${this.player} .stamp=${this.stamp} .flags=${this.flags}></playground-overview>`,
+    renderDiagram: () => this.renderTimeline(),
   });
 
   constructor() {
     super();
-    /**
-     * The moments to mark on the timeline.
-     * @type {import("../timeline/overview.js").Flag[]}
-     */
-    this.flags = [];
     this.renderRoot.addEventListener("why", (event) =>
       this.reportErrors(this.why.ask(/** @type {CustomEvent<string>} */ (event).detail)),
     );
@@ -90,26 +98,22 @@ export class ProgramCluster extends RunElement {
   }
 
   /**
-   * Opens a run. A failing one opens where its link says, with the whole failure on the timeline.
+   * Opens a run. A fresh cluster starts playing, and a link opens at the moment that it names.
    * @param {Program} program
    * @param {Start} start
    */
   async open(program, start) {
     const { engine, player, sandbox } = this;
-    /** @type {Review | null} */
-    let review = null;
-    await this.whileHeld(async () => {
+    const review = await this.whileHeld(async () => {
       await engine.open({ program, ...(start ?? { text: freshProgramCluster(program.stage) }) });
-      const [info, frame] = /** @type {[Info, Frame]} */ (await engine.all([["info"], ["frame"]]));
-      const place = { at: frame.at, position: frame.position };
-      if (start && "link" in start && stepsOf(info).length === 0) review = await reviewRun(engine);
-      await this.show(program, async () => {
-        if (review?.violation) await player.goTo(review.end);
-        if (review) await player.goTo(place);
-        await toFirstStep(player);
+      const [info, { at, position }] = /** @type {[Info, Frame]} */ (await engine.all([["info"], ["frame"]]));
+      const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(engine) : null;
+      await this.show(program, review?.violation ? review : null, async () => {
+        if (info.openAt) await player.goTo({ at, position });
+        else await (review?.violation ? player.goTo(review.sign ?? review.end) : toFirstStep(player));
         await sandbox.arrive();
-        if (review?.violation) sandbox.select({ tab: "events" });
       });
+      return review;
     });
     if (!start && !prefersReducedMotion()) await goOn(player, "play");
     return review;
@@ -123,42 +127,41 @@ export class ProgramCluster extends RunElement {
   async replay(program, isWhole) {
     const { engine, player, story } = this;
     const { at = 0, position = 0, pause = null } = player.frame ?? {};
+    // The new code may send more or fewer messages, so positions only matter where time doesn't pass.
+    const place = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
     const stepNumber = pause ? story.now : -1;
-    const wasPlaying = player.clock.state === "passes";
-    const text = withoutExpectations(await engine.do("text"));
-    /** @type {Review | null} */
-    let review = null;
+    const wasPlaying = player.clock.state === "passes" || position === this.interruptedAt;
     try {
-      await this.whileHeld(async () => {
-        await engine.open({ program, text });
-        review = await reviewRun(engine, isWhole ? undefined : { at, position });
-        await this.show(program, async () => {
-          if (isWhole && review) await player.goTo(review.end);
+      const review = await this.whileHeld(async () => {
+        await engine.open({ program, text: withoutExpectations(await engine.do("text")) });
+        const review = await reviewRun(engine, isWhole ? undefined : place);
+        await this.show(program, isWhole ? review : null, async () => {
           const step = story.steps[stepNumber];
-          await (step
-            ? toStep(player, step.line)
-            : player.goTo({ at, position: wasPlaying ? Infinity : position }));
+          await (step ? toStep(player, step.line) : player.goTo(place));
           this.sandbox.violations = player.frame?.checks.broken.length ?? 0;
           this.replayedAt = player.frame?.position ?? -1;
         });
+        return review;
       });
+      if (wasPlaying) await goOn(player, "play");
+      return review;
     } catch (error) {
       if (error instanceof ProgramError) throw error;
-      // The scenario names a message kind or a timer that the program no longer has.
-      return this.open(program, null);
+      await this.open(program, null);
+      this.notify("That run doesn't fit the new code, so a fresh cluster has started.", true);
+      return null;
     }
-    if (wasPlaying) await goOn(player, "play");
-    return review;
   }
 
   /**
    * Keeps the last picture on screen, and time still, while another run is being prepared.
-   * @param {() => Promise<void>} prepare
+   * @template T
+   * @param {() => Promise<T>} prepare
    */
   async whileHeld(prepare) {
     this.isHeld = true;
     try {
-      await prepare();
+      return await prepare();
     } finally {
       this.isHeld = false;
       this.redraw();
@@ -168,15 +171,25 @@ export class ProgramCluster extends RunElement {
   /**
    * Starts showing the run that the engine has opened.
    * @param {Program} program
+   * @param {Review | null} failure its review if it's a failing run, whose whole length the timeline then shows
    * @param {() => Promise<void>} seek moves to the first moment to show
    */
-  async show(program, seek) {
-    Object.assign(this, { program, event: null, replayedAt: -1, isChanged: false });
+  async show(program, failure, seek) {
+    const { engine, player } = this;
+    const flags = failure && flagsOf(failure);
+    Object.assign(this, { program, flags, event: null, isChanged: false, replayedAt: -1, interruptedAt: -1 });
     this.notify("");
     this.why.close();
-    this.script = await this.engine.do("text");
-    await this.engine.do("seek", 0);
-    await this.beginRun(seek);
+    this.script = await engine.do("text");
+    await engine.do("seek", 0);
+    await this.beginRun(async () => {
+      if (failure && player.info && failure.end.position <= MAX_BY_EVENT) {
+        player.info.byHand = true;
+        await player.setScale("steps");
+      }
+      if (failure) await player.goTo(failure.end);
+      await seek();
+    });
   }
 
   /**
@@ -216,11 +229,15 @@ export class ProgramCluster extends RunElement {
     const { frame } = player;
     if (!frame || !this.program) return;
     const [violation] = frame.checks.broken;
-    const hasOvershot = player.moving && violation && sandbox.violations === 0 && !this.hasStoryBar;
+    const isNew = player.moving && violation && sandbox.violations === 0 && !this.flags;
+    if (this.hasStoryBar) sandbox.violations = frame.checks.broken.length; // a lesson doesn't stop for one
     this.followRun(frame, now);
     sandbox.follow(frame, now);
     // Playback stops a little after a violation, but the code should show the event that caused it.
-    if (hasOvershot && !player.moving) this.visit(violation);
+    if (isNew && !player.moving && !this.hasStoryBar) {
+      this.interruptedAt = violation.position;
+      this.visit(violation);
+    }
     this.followEvent(frame);
     if (this.compared !== this.engine.source) this.compareScript();
   }
@@ -230,51 +247,56 @@ export class ProgramCluster extends RunElement {
    * @param {Frame} frame
    */
   async followEvent(frame) {
-    const { player } = this;
-    const isFast = player.clock.state === "passes" && player.scale === "time";
-    const wanted = isFast ? null : frame;
+    const { player, engine } = this;
+    const wanted = player.clock.state === "passes" && player.scale === "time" ? null : frame;
     if (wanted === this.described) return;
-    this.described = wanted;
+    Object.assign(this, { described: wanted, isDescribing: wanted !== null });
     if (frame.position !== this.replayedAt) this.replayedAt = -1;
-    const event = wanted && (await this.describe(wanted));
+    // The player reports the engine's failures.
+    const event = wanted && (await describeEvent(engine, wanted, this.isFailure).catch(() => null));
     if (wanted !== this.described) return;
-    this.event = event;
+    this.event = event && { ...event, isReplayed: event.position === this.replayedAt };
+    this.isDescribing = false;
     this.emit("change");
+    this.redraw();
   }
 
-  /**
-   * @param {Frame} frame
-   * @returns {Promise<ShownEvent | null>}
-   */
-  async describe({ position, at }) {
-    try {
-      const [notes, { event }] = await Promise.all([
-        this.engine.do("notes"),
-        this.engine.do("explain", position),
-      ]);
-      return { position, at, text: event, notes, isReplayed: position === this.replayedAt };
-    } catch {
-      return null; // no event has happened yet, or the engine has failed, which the player reports
-    }
+  /** True while the run on screen is the one that failed. */
+  get isFailure() {
+    return this.flags !== null && !this.isChanged;
   }
 
   async compareScript() {
     const { engine, script } = this;
     this.compared = engine.source;
     const text = await engine.do("text").catch(() => script);
-    if (script !== this.script || this.isHeld) return;
+    if (script !== this.script || this.isHeld || this.isChanged === (text !== script)) return;
     this.isChanged = text !== script;
-    this.emit("change");
+    this.described = null;
+    this.redraw();
   }
 
   /** @param {Frame} frame */
   drawAround(frame) {
+    const { event, player } = this;
     if (!this.program) return null;
     this.stamp += 1;
-    const drawn = `${this.player.edition} ${frame.position}`;
-    if (drawn !== this.drawn) this.emit("change");
-    this.drawn = drawn;
-    return { frame: this.why.highlighted(frame) };
+    if (player.edition !== this.edition) this.emit("change");
+    this.edition = player.edition;
+    if (this.isDescribing && this.isFailure) return null; // every message would flash up for a moment
+    const picture = this.why.highlighted(frame);
+    const isStepping = event?.position === frame.position && !this.hasStoryBar;
+    return { frame: isStepping ? spotlight(picture, event, this.showsAllMessages) : picture };
+  }
+
+  /**
+   * The stage may still show a message that has arrived, which has no actions.
+   * @param {Question} question
+   */
+  async ask(question) {
+    const isShown = (/** @type {{ id: number }} */ { id }) => `m${id}` === question.target;
+    if (!this.event?.before?.some(isShown) || this.player.frame?.messages.some(isShown))
+      await super.ask(question);
   }
 
   /** @param {Call[]} calls */
@@ -302,7 +324,21 @@ export class ProgramCluster extends RunElement {
     return this.sandbox.isOpen ? this.sandbox.render() : nothing;
   }
 
+  renderTimeline() {
+    const { player, event, showsAllMessages } = this;
+    const others = event && player.frame ? countOthers(player.frame, event) : 0;
+    const toggle = () => {
+      this.showsAllMessages = !showsAllMessages;
+      this.redraw();
+    };
+    return html`
+      <button class="plain others" ?hidden=${others === 0} @click=${toggle}>${showsAllMessages ? "Hide" : "Show"} ${counted(others, "other message")}</button>
+      <playground-overview .player=${player} .stamp=${this.stamp} .maxRow=${LANE} .flags=${(this.isFailure && this.flags) || NO_FLAGS}></playground-overview>`;
+  }
+
   updated() {
+    const { clients, log } = this.player.frame ?? {};
+    this.toggleAttribute("logless", clients?.length === 0 && log?.last === 0);
     if (this.stage && !this.stage.view) this.requestFrame(); // a new stage is empty
   }
 }

@@ -11,7 +11,7 @@ import {
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput, syntaxHighlighting, syntaxTree } from "@codemirror/language";
-import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
+import { EditorSelection, EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, WidgetType } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { API } from "../program/api.js";
@@ -51,7 +51,7 @@ class Note extends WidgetType {
   }
 
   toDOM() {
-    return Object.assign(document.createElement("span"), {
+    return Object.assign(document.createElement(this.kind === "deleted" ? "del" : "span"), {
       className: `note ${this.kind}`,
       textContent: this.text,
     });
@@ -86,7 +86,7 @@ function decorationsOf({ lines, annotations }, doc) {
     .filter(({ line }) => exists(line))
     .flatMap((note) => [
       style(note.line, `has-${note.kind}`),
-      Decoration.widget({ widget: new Note(note), side: 1 }).range(doc.line(note.line).to),
+      Decoration.widget({ widget: new Note(note), side: 1, block: note.kind === "deleted" }).range(doc.line(note.line).to),
     ]);
   return Decoration.set([...lines.filter(exists).map((line) => style(line, "ran")), ...notes], true);
 }
@@ -162,10 +162,16 @@ export function showMarks(view, shown) {
  * @param {Marks} shown
  */
 export function scrollToMarks(view, shown) {
-  // Long lines and their notes wrap, so fewer lines fit than the height suggests.
-  const room = Math.floor((0.72 * view.scrollDOM.clientHeight) / view.defaultLineHeight);
-  const focus = focusOf(shown, Math.max(3, room));
-  if (focus) scrollToLine(view, Math.round((focus[0] + focus[1]) / 2));
+  const { doc } = view.state;
+  const lineAt = (/** @type {number} */ line) => doc.line(Math.min(line, doc.lines));
+  // The heights of lines that haven't been drawn are estimates, and don't include their notes.
+  const room = 0.8 * view.scrollDOM.clientHeight;
+  const fits = (/** @type {number} */ first, /** @type {number} */ last) =>
+    view.lineBlockAt(lineAt(last).from).bottom - view.lineBlockAt(lineAt(first).from).top <= room;
+  const focus = focusOf(shown, fits);
+  if (!focus) return;
+  const range = EditorSelection.range(lineAt(Math.max(1, focus[0] - 1)).from, lineAt(focus[1]).to);
+  view.dispatch({ effects: EditorView.scrollIntoView(range, { y: "center" }) });
 }
 
 /**

@@ -1,20 +1,41 @@
 // Deletes the lines that the first visit suggests, and puts them back, even after other edits.
 
+import { EXAMPLES, SUGGESTED_DELETIONS } from "../program/examples.js";
+
+/** @import { Annotation } from "./annotations.js" */
+/** @import { Draft } from "./drafts.js" */
+
 /**
- * Returns the program with a suggested line deleted, or restored if it's missing.
- * @param {string} source the program in the editor
- * @param {string} original the example that it started from
- * @param {string} text the line, with or without its indentation
- * @returns {{ isDeleted: boolean, toggled: string } | null} null if the code around the line has been rewritten
+ * @typedef {object} Deletion
+ * @property {string} label
+ * @property {string} text the suggested line
+ * @property {number} gap the number of the line that the deleted one followed, or 0 if it hasn't been deleted
+ * @property {string} toggled the program with the line deleted, or restored if it's missing
  */
-export function deletionIn(source, original, text) {
-  const [lines, originals] = [source.split("\n"), original.split("\n")];
-  const isSuggested = (/** @type {string} */ line) => line.trim() === text.trim();
-  const present = lines.findIndex(isSuggested);
-  if (present >= 0) return { isDeleted: false, toggled: lines.toSpliced(present, 1).join("\n") };
-  const at = originals.findIndex(isSuggested);
-  const gap = lines.findIndex((line, n) => lines[n - 1] === originals[at - 1] && line === originals[at + 1]);
-  return at < 0 || gap < 0
-    ? null
-    : { isDeleted: true, toggled: lines.toSpliced(gap, 0, originals[at]).join("\n") };
+
+/**
+ * Returns the suggestions for a draft of the first example, except where the code has been rewritten.
+ * @param {Pick<Draft, "example" | "source">} draft
+ * @returns {Deletion[]}
+ */
+export function deletionsIn({ example, source }) {
+  if (example !== EXAMPLES[0].key) return [];
+  const [lines, originals] = [source, EXAMPLES[0].source].map((text) => text.split("\n"));
+  return SUGGESTED_DELETIONS.flatMap(({ text, label }) => {
+    const at = originals.findIndex((line) => line.trim() === text);
+    const present = lines.findIndex((line) => line.trim() === text);
+    if (present >= 0) return { label, text, gap: 0, toggled: lines.toSpliced(present, 1).join("\n") };
+    const gap = lines.findIndex((line, n) => lines[n - 1] === originals[at - 1] && line === originals[at + 1]);
+    const toggled = lines.toSpliced(gap, 0, originals[at]).join("\n");
+    return gap < 0 ? [] : { label, text: originals[at], gap, toggled };
+  });
+}
+
+/**
+ * Returns the notes that show where the suggested lines used to be.
+ * @param {Draft} draft
+ * @returns {Annotation[]}
+ */
+export function deletedLines(draft) {
+  return deletionsIn(draft).flatMap(({ gap, text }) => (gap > 0 ? { line: gap, kind: "deleted", text } : []));
 }

@@ -1,15 +1,12 @@
 import { expect, test } from "vitest";
 import { EXAMPLES, SUGGESTED_DELETIONS } from "../program/examples.js";
-import { deletionIn } from "./deletions.js";
+import { deletionsIn } from "./deletions.js";
 
-const [{ source: original }] = EXAMPLES;
+const [{ key: example, source: original }] = EXAMPLES;
 
-test.each(SUGGESTED_DELETIONS)("“$label” can be deleted, and put back after another edit", ({ text }) => {
-  const deleted = deletionIn(original, original, text).toggled;
-  expect(deleted).not.toContain(text);
-  expect(deletionIn(`// Mine\n${deleted}`, original, text)).toEqual({
-    isDeleted: true,
-    toggled: `// Mine\n${original}`,
-  });
-  expect(deletionIn("// Rewritten", original, text)).toBeNull();
+test.each(SUGGESTED_DELETIONS)("$label can be deleted, and put back after another edit", ({ text, label }) => {
+  const toggle = (source) => deletionsIn({ example, source }).find((one) => one.label === label)?.toggled;
+  expect(toggle(original)).not.toContain(text);
+  expect(toggle(`// Mine\n${toggle(original)}`)).toBe(`// Mine\n${original}`);
+  expect(toggle("// Rewritten")).toBeUndefined();
 });

@@ -4,6 +4,7 @@
 import { isolateHistory } from "@codemirror/commands";
 import { setDiagnostics } from "@codemirror/lint";
 import { EditorView } from "@codemirror/view";
+import { isEqual } from "../draw/equal.js";
 import { codeStyles } from "../panel/editor/code-styles.js";
 import { difference, rangeOf } from "../panel/editor/positions.js";
 import { icon, iconStyles } from "../sandbox/icons.js";
@@ -15,14 +16,15 @@ import { editorStyles } from "./editor-styles.js";
 
 /** @import { Mistake, StepNotes } from "../program/types" */
 /** @import { Annotation } from "./annotations.js" */
-/** @import { ShownEvent } from "./cluster.js" */
+/** @import { ShownEvent } from "./shown-event.js" */
 
-/** The longest message or command that the strip shows in full, in characters. */
+/** The longest message that the strip shows in full, in characters. */
 const MAX_INPUT = 240;
 
 export class ProgramEditor extends BaseElement {
   static properties = {
     mistakes: { attribute: false },
+    deleted: { attribute: false, hasChanged: (/** @type {unknown} */ now, /** @type {unknown} */ before) => !isEqual(now, before) },
     remark: { attribute: false },
     event: { attribute: false },
     label: { attribute: false },
@@ -41,6 +43,11 @@ export class ProgramEditor extends BaseElement {
     super();
     /** @type {Mistake[]} */
     this.mistakes = [];
+    /**
+     * The suggested lines that the user has deleted, which stay visible, struck out.
+     * @type {Annotation[]}
+     */
+    this.deleted = [];
     /** What the mistakes mean for the cluster. */
     this.remark = "";
     /** @type {ShownEvent | null} */
@@ -110,12 +117,12 @@ export class ProgramEditor extends BaseElement {
   /** @param {import("lit").PropertyValues} changed */
   updated(changed) {
     const { view, mistakes, event } = this;
-    if (!changed.has("mistakes") && !changed.has("event")) return;
+    if (!["mistakes", "event", "deleted"].some((name) => changed.has(name))) return;
     const { lines, annotations } = marksOf(this.notes);
     const located = mistakes.filter(({ line }) => line > 0);
     const errors = located.map((mistake) => noteFor(mistake));
     const others = annotations.filter(({ kind }) => kind !== "error" || errors.length === 0);
-    showMarks(view, { lines, annotations: [...others, ...errors] });
+    showMarks(view, { lines, annotations: [...others, ...errors, ...this.deleted] });
     const severity = /** @type {const} */ ("error");
     const diagnostics = located.map((one) => ({ ...this.rangeOf(one), severity, message: one.message }));
     view.dispatch(setDiagnostics(view.state, diagnostics));
@@ -159,7 +166,7 @@ export class ProgramEditor extends BaseElement {
     return html`
       <p><b class=${this.isTrouble ? "red" : ""}>${this.label}:</b> ${event.text}</p>
       <p class="values" translate="no">
-        ${notes ? html`<span>${inputText(notes)}</span>` : nothing}
+        ${notes?.event.type === "message" && notes.event.fields ? html`<span>{ ${shorten(notes.event.fields, MAX_INPUT)} }</span>` : nothing}
         ${annotations.map((annotation) => this.renderAnnotation(annotation))}
       </p>`;
   }
@@ -172,17 +179,6 @@ export class ProgramEditor extends BaseElement {
     if (line < 1) return html`<span class=${kind}>${text}</span>`;
     return html`<button class=${kind} title="Show line ${line}" @click=${() => scrollToLine(this.view, line)}>${text}</button>`;
   }
-}
-
-/**
- * Describes the call that the event made into the program.
- * @param {StepNotes} notes
- */
-function inputText({ server, event }) {
-  if (event.type === "start") return `${server} runs the file from the top`;
-  if (event.type === "timer") return `${server}: timer "${event.name}"`;
-  const input = event.type === "request" ? `request ${event.command}` : `${event.kind} ${event.fields}`;
-  return `${server}: ${shorten(input, MAX_INPUT)}`;
 }
 
 define("program-editor", ProgramEditor);

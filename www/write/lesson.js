@@ -1,10 +1,32 @@
 // Tells a lesson's story above the program that it's about.
 
 import { toStep } from "../player/controls.js";
+import { StoryBar } from "../player/story/story-bar.js";
 import { LESSONS } from "../program/lessons.js";
-import { html, nothing } from "../ui/element.js";
+import { css, define, html, nothing } from "../ui/element.js";
 
 /** @import { WritePage } from "./page.js" */
+
+/** The story bar, made low enough to leave room for the code. */
+class LessonBar extends StoryBar {
+  static styles = [
+    ...StoryBar.styles,
+    css`
+      :host, :host([asks]) { --s4: var(--s3); padding: 0; grid-template-rows: auto auto; font-size: var(--s1); }
+      .said { gap: 6px; min-height: 116px; max-height: none; padding-bottom: 10px; align-content: start; }
+      .text b { margin: 4px 0; }
+      .text b.long { font-size: var(--s2); }
+      hr { display: none; }
+      .links { display: contents; }
+      .go:not(.plain) { flex: none; min-height: 42px; padding-inline: 18px; font-size: var(--s2); }
+      .answers { gap: 4px; margin: 0; }
+      .answer { min-height: 34px; padding-block: 4px; }
+      @container (width < 760px) { :host, :host([asks]) { --s4: var(--s2); } .text b.wide { font-size: var(--s2); } }
+    `,
+  ];
+}
+
+define("lesson-bar", LessonBar);
 
 /** @param {WritePage} page */
 export function renderLesson(page) {
@@ -22,7 +44,7 @@ export function renderLesson(page) {
   return html`
     <h1 class="lesson">${title}</h1>
     ${isEdited ? html`<p class="red">You've changed the program, so the captions may no longer match the run.</p>` : nothing}
-    <playground-story .content=${content} @go=${on(go)} @back=${on(() => presenter.goBack())}
-      @answer=${on((answer) => presenter.answer(answer))} @step=${on((line) => toStep(player, line))}></playground-story>
+    <lesson-bar .content=${content} @go=${on(go)} @back=${on(() => presenter.goBack())}
+      @answer=${on((answer) => presenter.answer(answer))} @step=${on((line) => toStep(player, line))}></lesson-bar>
     <p class="sr" aria-live="polite">${content?.text} ${content?.strong}</p>`;
 }

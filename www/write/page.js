@@ -18,11 +18,11 @@ import { renderActions, renderFileBar, renderReference } from "./actions.js";
 import { AddressBar, addressOf } from "./address-bar.js";
 import { renderBrief } from "./brief.js";
 import { ProgramCluster } from "./cluster.js";
+import { deletedLines } from "./deletions.js";
 import { isUnsaved, newDraft } from "./drafts.js";
 import { readProgram, watchDrops } from "./files.js";
 import { defaultOpening, openingAt } from "./routes.js";
 import { pageStyles } from "./styles.js";
-import { stepName } from "./verdict.js";
 import { Workbench } from "./workbench.js";
 
 /** @import { MenuView } from "../ui/menu.js" */
@@ -251,7 +251,7 @@ export class WritePage extends BaseElement {
     );
     if (isElsewhere || event.defaultPrevented || isTaken(event.key, path[0])) return;
     const bar = /** @type {import("../player/story/story-bar.js").StoryBar | null} */ (
-      this.renderRoot.querySelector("playground-story")
+      this.renderRoot.querySelector("lesson-bar")
     );
     const answer = answerKey(event, bar?.content?.answers.length ?? 0);
     const name = moveOf(event);
@@ -286,23 +286,6 @@ export class WritePage extends BaseElement {
     item?.open?.();
   }
 
-  /** The review of the failing run, if that run is on screen. */
-  get shownFailure() {
-    return this.cluster.isChanged ? null : this.workbench.failure;
-  }
-
-  willUpdate() {
-    const { violation, sign, end } = this.shownFailure ?? {};
-    const marks = [
-      sign && { ...sign, label: "first sign of trouble" },
-      violation && end && { ...end, label: "failure" },
-    ];
-    const flags = marks
-      .flatMap((mark) => mark ?? [])
-      .map(({ at, position, label }) => ({ at, position, label }));
-    if (JSON.stringify(flags) !== JSON.stringify(this.cluster.flags)) this.cluster.flags = flags;
-  }
-
   render() {
     const { pane, menu, notice } = this;
     const { draft } = this.workbench;
@@ -335,21 +318,21 @@ export class WritePage extends BaseElement {
 
   /** @param {Draft | null} draft */
   renderEditor(draft) {
-    const { workbench, cluster, shownFailure: failure } = this;
+    const { workbench, cluster } = this;
     const event = workbench.isCurrent ? cluster.event : null;
     const { position = -1, at = 0 } = event ?? {};
-    const isTrouble =
-      Boolean(failure?.violation) && [failure?.sign?.position, failure?.end.position].includes(position);
-    const isInFailure = failure && position <= failure.end.position;
-    const label = isInFailure
-      ? stepName(failure.steps, position)
-      : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
+    const failure = cluster.isFailure ? workbench.failure : null;
+    const isTrouble = Boolean(failure && cluster.flags?.some((flag) => flag.position === position));
+    const label =
+      failure && position <= failure.end.position
+        ? `Event ${position} of ${grouped(failure.end.position)}`
+        : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
     const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
       this.isTouched = true;
       workbench.edit(detail);
     };
     return html`
-      <program-editor .mistakes=${this.mistakes} .remark=${this.remark} .event=${event} .label=${label} .isTrouble=${isTrouble} .canStep=${cluster.program !== null}
+      <program-editor .mistakes=${this.mistakes} .remark=${this.remark} .event=${event} .label=${label} .isTrouble=${isTrouble} .deleted=${draft ? deletedLines(draft) : []} .canStep=${cluster.program !== null}
         @edit=${onEdit} @attack=${() => this.attack()} @step=${(/** @type {CustomEvent<number>} */ { detail }) => this.step(detail)}>
         ${draft ? renderFileBar(this, draft) : nothing}
         ${this.hasReference ? renderReference() : nothing}

@@ -15,7 +15,7 @@
  * @property {Violation | null} sign the first sign of trouble, if there is one before the violation
  * @property {Mistake | null} exception what the program threw, if anything
  * @property {Place} end where the violation happens, or else where the review stopped
- * @property {number[]} steps the position of each of the script's steps up to there
+ * @property {number} steps how many of the script's steps lead there
  * @property {number} skipped how many steps were impossible, such as delivering a message that was never sent
  */
 
@@ -47,7 +47,7 @@ export async function reviewRun(engine, until) {
     sign: (violation && hints.find((hint) => hint.position < position)) ?? null,
     exception: notes.find(({ error }) => error)?.error ?? null,
     end: { at, position },
-    steps: actions.map((action) => action.position),
+    steps: actions.length,
     skipped: actions.filter(({ refused }) => refused).length,
   };
 }
@@ -79,4 +79,14 @@ async function frameAfter(engine, call) {
  */
 export function withoutExpectations(text) {
   return text.replace(/^expect .*\n?/gm, "");
+}
+
+/**
+ * Returns the moments to mark on a run's timeline.
+ * @param {Review} review
+ * @returns {import("../timeline/overview.js").Flag[]}
+ */
+export function flagsOf({ violation, sign, end }) {
+  const first = sign ? [{ at: sign.at, position: sign.position, label: "first sign of trouble" }] : [];
+  return violation ? [...first, { ...end, label: "failure" }] : [];
 }

@@ -31,7 +31,7 @@ export function openingAt(fragment, draftId = "") {
   if (example) return { draft: exampleDraft(example) };
   const lesson = kind === "lesson" && LESSONS.find((one) => one.key === key);
   if (lesson)
-    return { draft: newDraft({ name: lesson.title, ...lesson.program }), start: { text: lesson.text } };
+    return { draft: lessonDraft(lesson), start: { text: lesson.text } };
   const step = kind === "workshop" && WORKSHOP.find(({ stage }) => !key || stage === key);
   if (!step) throw new Error("there is no such example, lesson or workshop stage");
   const draft = savedDrafts().find(({ isWorkshop }) => isWorkshop) ?? workshopDraft(step.stage);
@@ -66,7 +66,7 @@ function openLink({ source, stage, run, passed }, own) {
 function shippedDrafts() {
   return [
     ...EXAMPLES.map(exampleDraft),
-    ...LESSONS.map(({ title, program }) => newDraft({ name: title, ...program })),
+    ...LESSONS.map(lessonDraft),
     ...WORKSHOP.map(({ stage }) => solutionDraft(stage)),
     workshopDraft(WORKSHOP[0].stage),
   ];
@@ -75,6 +75,11 @@ function shippedDrafts() {
 /** @param {(typeof EXAMPLES)[number]} example */
 function exampleDraft({ key, name, source, stage }) {
   return newDraft({ name, source, stage, example: key });
+}
+
+/** @param {(typeof LESSONS)[number]} lesson */
+function lessonDraft({ title, program }) {
+  return newDraft({ name: EXAMPLES.find(({ source }) => source === program.source)?.name ?? title, ...program });
 }
 
 /**

@@ -4,7 +4,7 @@ import { css } from "../ui/element.js";
 
 export const pageStyles = css`
   :host { height: 100%; container-type: size; }
-  .page { height: 100%; padding: 0 34px; display: grid; gap: 0 clamp(20px, 2.4cqw, 40px); grid-template: "brief run" auto "code run" minmax(0, 1fr) "actions run" auto / minmax(0, 49fr) minmax(0, 51fr); }
+  .page { height: 100%; padding: 0 34px; display: grid; gap: 0 clamp(20px, 2.4cqw, 40px); grid-template: "brief run" auto "code run" minmax(0, 1fr) "actions run" auto / minmax(0, 1fr) minmax(0, 1fr); }
   .page > * { min-width: 0; }
   a { color: var(--ink); white-space: nowrap; text-decoration-thickness: 1px; text-decoration-color: var(--edge); text-underline-offset: 0.28em; }
   a:hover { text-decoration-color: currentColor; }
@@ -15,7 +15,8 @@ export const pageStyles = css`
   .brief { grid-area: brief; display: flex; flex-direction: column; gap: 6px; max-height: 56cqh; padding-bottom: 12px; }
   .brief > * { flex: none; }
   .headline { display: flex; flex-direction: column; gap: 6px; min-height: calc(var(--s4) * 1.15 + 2.8em + 48px); overflow-wrap: anywhere; }
-  .headline[data-plain] { min-height: 0; }
+  .stages + .headline { min-height: 0; }
+  .stages + .headline h1 { font-size: var(--s3); line-height: 1.3; letter-spacing: -0.015em; }
   h1 { margin: 0; font-size: var(--s4); line-height: 1.15; letter-spacing: -0.025em; }
   h1.long { font-size: var(--s3); line-height: 1.3; letter-spacing: -0.015em; }
   h1.lesson { font-size: var(--s2); letter-spacing: 0; }
@@ -26,10 +27,10 @@ export const pageStyles = css`
   .choices button { border-color: var(--edge); border-radius: 10px; text-align: left; }
   .choices button.plain { min-height: 30px; margin: 0 6px; }
   .choices.tools > .plain:first-child { margin-left: 0; }
+  .deletion { display: flex; align-items: center; gap: 7px; padding-inline: 10px; }
   .deletion[aria-pressed="true"], .deletion[aria-pressed="true"]:hover:enabled { border-color: var(--red); background: var(--red-pale); color: var(--red); text-decoration: line-through; }
   .moment[aria-pressed="true"], .moment[aria-pressed="true"]:hover:enabled { border-color: var(--red); background: var(--red-pale); color: var(--red); }
-  playground-story { --edge-room: 0; --s4: var(--s3); height: 232px; padding: 0; grid-template-rows: minmax(0, 1fr) auto; }
-  .notice { display: flex; align-items: start; gap: 12px; padding: 6px 6px 6px 14px; border: 1px solid var(--red); border-radius: 12px; background: var(--raised); font-size: var(--s1); }
+    .notice { display: flex; align-items: start; gap: 12px; padding: 6px 6px 6px 14px; border: 1px solid var(--red); border-radius: 12px; background: var(--raised); font-size: var(--s1); }
   .notice p { flex: 1; padding: 5px 0; overflow-wrap: anywhere; }
   .notice > button { width: 30px; min-height: 30px; padding: 0; border: 0; background: none; }
 
@@ -37,7 +38,7 @@ export const pageStyles = css`
   .stages button, .stages button:hover:enabled { display: flex; align-items: center; gap: 5px; padding: 0; border: 0; border-radius: 0; background: none; color: var(--dim); }
   .stages button:hover:enabled, .stages button[aria-current] { color: var(--ink); }
   .stages button[aria-current] { font-weight: 700; }
-  .brief > .instructions { flex: 0 1 auto; display: grid; gap: 6px; min-height: 3em; max-height: 24cqh; padding-right: 8px; overflow: hidden auto; color: var(--dim); font-size: var(--s1); line-height: 1.5; scrollbar-width: thin; scrollbar-color: var(--edge) transparent; }
+  .brief > .instructions { flex: 0 1 auto; display: grid; gap: 6px; min-height: 3em; max-height: 28cqh; padding-right: 8px; overflow: hidden auto; color: var(--dim); font-size: var(--s1); line-height: 1.5; scrollbar-width: thin; scrollbar-color: var(--edge) transparent; }
   .goal { color: var(--ink); }
 
   program-editor { grid-area: code; }
@@ -70,7 +71,7 @@ export const pageStyles = css`
   .placeholder i:first-child { grid-column: span 2; }
 
   @container (width < 1240px) {
-    .page { padding: 0 20px; }
+    .page { padding: 0 20px 0 34px; }
     .headline { font-size: var(--s1); }
     .reference dl { grid-template-columns: minmax(0, 1fr); gap: 0; }
     .reference dd { margin-bottom: 8px; }
@@ -82,8 +83,10 @@ export const pageStyles = css`
     .brief { max-height: 46cqh; padding: 0 4px 8px; overflow: hidden auto; }
     .headline { min-height: 0; }
     h1 { font-size: var(--s3); }
-    h1.long { font-size: var(--s2); }
-    playground-story { --s3: var(--s2); height: auto; }
+    h1.long, .stages + .headline h1 { font-size: var(--s2); }
+    .choices button { padding-inline: 9px; }
+    .choices { flex-wrap: nowrap; margin-inline: -4px; padding: 2px 4px; overflow-x: auto; white-space: nowrap; scrollbar-width: none; }
+    .choices:has(.deletion) { flex-wrap: wrap; }
     .stages button:not([aria-current]) .name { position: absolute; clip-path: inset(50%); }
     .stages button { min-width: 28px; }
     .panes { grid-area: panes; display: flex; margin-bottom: 8px; }

@@ -2,7 +2,7 @@
 // that a program is correct.
 
 import { html, nothing } from "../ui/element.js";
-import { capital, counted, grouped } from "../ui/format.js";
+import { capital, counted, formatTime, grouped } from "../ui/format.js";
 import { enterStage, workshopStep } from "./workshop.js";
 
 /** @import { Violation } from "../engine/types" */
@@ -75,15 +75,18 @@ function renderFailure(page, { harm, sign, end, steps }, violation, restore) {
     await cluster.explain();
   };
   const isAtSign = sign && position !== end.position;
+  const effects = harm ? [harm.how, harm.clients] : [];
   const details = isAtSign
-    ? html`The trouble starts at ${stepName(steps, sign.position).toLowerCase()}: ${withData(sign.text)}.`
-    : withData(`${harm ? `${harm.how} ${harm.clients} ` : ""}That violates ${violation.name}.`);
-  const opening = `${workbench.isReplayed ? "Still broken" : "Broken"} in ${counted(steps.length, "step")}.`;
+    ? `The trouble starts at event ${sign.position}: ${sign.text}.`
+    : [...effects, `That violates “${violation.name}”.`].filter(Boolean).join(" ");
+  const wait = end.at >= 1_000_000 ? `${Math.floor(end.at / 100_000) / 10} s` : formatTime(end.at);
+  const length = [steps > 0 && counted(steps, "step"), end.at > 0 && wait].filter(Boolean).join(" and ");
+  const opening = `${workbench.isReplayed ? "Still broken" : "Broken"} ${length ? `in ${length}` : "at the start"}.`;
   return html`
     <h1 class="long"><span class="red">${opening}</span> ${withData(what)}</h1>
-    <p tabindex="0">${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons below go back to it." : details}</p>
+    <p tabindex="0">${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons below go back to it." : withData(details)}</p>
     <div class="choices" role="group" aria-label="Moments of the failing run">
-      ${jump("Start", { at: 0, position: steps[0] ?? 0 })}
+      ${jump("Start", { at: 0, position: 1 })}
       ${sign ? jump("First sign of trouble", sign) : nothing}
       ${jump("Failure", end)}
       <button class="plain" @click=${explain}>Why?</button>
@@ -93,21 +96,10 @@ function renderFailure(page, { harm, sign, end, steps }, violation, restore) {
 
 /** @param {Review} review */
 function renderFixed({ skipped, steps }) {
-  const differs = `Your servers now behave differently, so ${skipped} of its ${counted(steps.length, "step")} no longer ${skipped === 1 ? "happens" : "happen"}. `;
+  const differs = `Your servers now behave differently, so ${skipped} of its ${counted(steps, "step")} no longer ${skipped === 1 ? "happens" : "happen"}. `;
   return html`
     <h1>This run no longer fails.</h1>
     <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>`;
-}
-
-/**
- * Names the step of a failing run that an event belongs to.
- * @param {number[]} steps
- * @param {number} position
- */
-export function stepName(steps, position) {
-  const number = steps.findLastIndex((step) => step <= position) + 1;
-  if (number === 0) return "The start";
-  return `${steps[number - 1] === position ? "Step" : "An event after step"} ${number}`;
 }
 
 /** @param {string} text */
