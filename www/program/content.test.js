@@ -50,8 +50,11 @@ async function expectToWork(program, script) {
 }
 
 test("every line of every program fits the editor", () => {
-  const sources = [...EXAMPLES.map(({ source }) => source), ...WORKSHOP.flatMap((one) => [one.starter, one.solution])];
-  expect(sources.flatMap((source) => source.split("\n")).filter((line) => line.length > 90)).toEqual([]);
+  const sources = [
+    ...EXAMPLES.map(({ source }) => source),
+    ...WORKSHOP.flatMap((one) => [one.starter, one.solution]),
+  ];
+  expect(sources.flatMap((source) => source.split("\n")).filter((line) => line.length > 80)).toEqual([]);
 });
 
 describe("the examples", () => {
@@ -59,9 +62,12 @@ describe("the examples", () => {
     expectToWork(program, "submit c1 set x=1\nsubmit c1 get x\nrun 1s\nexpect c1.op[2].reply == 1"),
   );
 
-  test.each(EXAMPLES.filter(({ key }) => key !== "primary-backup"))("$key survives an attack", async (program) => {
-    expect(await isBroken(program, SCHEDULES)).toBe(false);
-  });
+  test.each(EXAMPLES.filter(({ key }) => key !== "primary-backup"))(
+    "$key survives an attack",
+    async (program) => {
+      expect(await isBroken(program, SCHEDULES)).toBe(false);
+    },
+  );
 
   test("the attack breaks primary-backup", async () => {
     expect(await isBroken(example("primary-backup"), MAX_SCHEDULES)).toBe(true);
@@ -88,9 +94,12 @@ describe("the workshop", () => {
     expect(await isBroken({ source, stage: "elect" }, MAX_SCHEDULES)).toBe(true);
   });
 
-  test.each(WORKSHOP.slice(0, -1))("the solution to $stage survives an attack", async ({ stage, solution }) => {
-    expect(await isBroken({ source: solution, stage }, SCHEDULES)).toBe(false);
-  });
+  test.each(WORKSHOP.slice(0, -1))(
+    "the solution to $stage survives an attack",
+    async ({ stage, solution }) => {
+      expect(await isBroken({ source: solution, stage }, SCHEDULES)).toBe(false);
+    },
+  );
 
   test("the last solution is the Raft example", () => {
     const { stage, solution } = WORKSHOP.at(-1);

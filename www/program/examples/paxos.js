@@ -1,16 +1,18 @@
-// Single-decree Paxos, following "Paxos Made Simple" (Lamport, 2001). Every server is a
-// proposer, an acceptor and a learner, and together they choose exactly one command.
+// Single-decree Paxos, following "Paxos Made Simple" (Lamport, 2001). Every
+// server is a proposer, an acceptor and a learner, and together they choose
+// exactly one command.
 //
-// Once a command is chosen, the store can never change again. Reads are still answered,
-// but other writes never are, so this program is checked for safety and not for progress.
+// Once a command is chosen, the store can never change again. Reads are still
+// answered, but other writes never are, so this program is checked for safety
+// and not for progress.
 
-// An acceptor must remember the highest ballot it has promised, and the last proposal it
-// has accepted. A proposal is { ballot, command }.
+// An acceptor must remember the highest ballot it has promised, and the last
+// proposal it has accepted. A proposal is { ballot, command }.
 const disk = persistent({ ballot: 0, accepted: null });
 
 let role = "acceptor";
 let proposal = null; // this proposer's current proposal
-let promises = {}; // for each acceptor that promised, the proposal that it reported
+let promises = {}; // the proposal that each acceptor reported in its promise
 let accepts = []; // the acceptors that accepted this proposal
 let waiting = {}; // for each client, its unanswered command
 
@@ -20,14 +22,14 @@ let result = null; // the result of applying the chosen command
 
 // ---- Phase 1: find out whether a command may already have been chosen ----
 
-// There are no timers: if a ballot fails, the client's retry starts a higher one.
+// If a ballot fails, the client's retry starts a higher one.
 onRequest((command) => {
   if (commitIndex > 0) return answer(command);
   waiting[command.client] = command;
-  // No two proposals may share a ballot. With three servers, n1 uses 1, 4, 7 and so on.
+  // Ballots must be unique. With three servers, n1 uses 1, 4, 7 and so on.
   do disk.ballot += 1;
   while (servers[(disk.ballot - 1) % servers.length] !== me);
-  // Saving the ballot is this server's own promise, and prevents reuse after a crash.
+  // The saved ballot is also this server's promise to its own proposal.
   role = "proposer";
   proposal = { ballot: disk.ballot, command };
   promises = { [me]: disk.accepted };
@@ -35,7 +37,7 @@ onRequest((command) => {
   broadcast("Prepare", { ballot: disk.ballot });
 });
 
-// Promises never to accept a lower ballot, and abandons any proposal of its own.
+// Promises never to accept a lower ballot, and abandons this server's own.
 function promise(ballot) {
   disk.ballot = ballot;
   role = "acceptor";
@@ -53,8 +55,8 @@ on("Promise", ({ ballot, accepted }, from) => {
   if (ballot !== proposal?.ballot || accepts.length > 0) return;
   promises[from] = accepted;
   if (Object.keys(promises).length < majority) return;
-  // Any two majorities overlap. So if a command has been chosen, it was reported here,
-  // and it's the one with the highest ballot. The proposer must adopt it.
+  // Any two majorities overlap, so if a lower ballot has chosen a command, the
+  // highest-numbered report contains it. The proposer must adopt that command.
   const reported = Object.values(promises).filter((report) => report !== null);
   reported.sort((a, b) => b.ballot - a.ballot);
   if (reported.length > 0) proposal.command = reported[0].command;
@@ -84,7 +86,7 @@ on("Accepted", ({ ballot }, from) => {
 
 on("Chosen", learn);
 
-// A server that misses this message, or restarts, finds out by running another ballot.
+// A server that misses this, or restarts, finds out by running another ballot.
 function learn(chosen) {
   role = "acceptor";
   proposal = null;

@@ -1,27 +1,28 @@
-// The normal case of PBFT, following §4.2 of "Practical Byzantine Fault Tolerance"
-// (Castro and Liskov, 1999), with a primary that lies.
+// The normal case of PBFT, following §4.2 of "Practical Byzantine Fault
+// Tolerance" (Castro and Liskov, 1999), with a primary that lies.
 //
-// There are no view changes, checkpoints or retransmissions, so the liar or a lost
-// message can stall the cluster. But honest servers must never disagree. As in the
-// paper, nobody can forge a client's command or another server's message.
+// There are no view changes, checkpoints or retransmissions, so the liar or a
+// lost message can stall the cluster. But honest servers must never disagree.
+// As in the paper, nobody can forge a client's command or another server's
+// message.
 
 const FAULTY = 1; // f, the number of liars to tolerate
 
-// The liars may stay silent, so a server can't wait for more than n - f votes. Two such
-// quorums share at least n - 2f servers, and one of those must be honest. That requires
-// n >= 3f + 1: four servers are safe, but with three, the attack finds a disagreement.
+// The liars may stay silent, so with N servers a quorum can be at most N - f.
+// Two such quorums may share only N - 2f servers, and one of those must be
+// honest. That requires N >= 3f + 1: four servers are safe, but three aren't.
 const quorum = servers.length - FAULTY;
 
-// log[n] is the command with sequence number n, counting from 1. prepares[n] and
-// commits[n] hold each server's vote for that number.
+// log[n] is the command with sequence number n, counting from 1. prepares[n]
+// and commits[n] hold each server's vote for that number.
 const disk = persistent({ log: [null], prepares: {}, commits: {} });
 
 const primary = servers[0];
 const role = me === primary ? "primary" : "backup";
-let commitNumber = 0; // the last sequence number that this server has executed
-let lastReplies = {}; // for each client, the number and result of its latest command
+let commitNumber = 0; // the last sequence number executed by this server
+let lastReplies = {}; // each client's latest command number and its result
 
-// Stands in for a cryptographic hash. A client never uses one `seq` for two commands.
+// Stands in for a cryptographic hash: it's different for every command.
 const digestOf = (command) => `${command.client}.${command.seq}`;
 
 // ---- Pre-prepare: the primary gives the command a sequence number ----
@@ -35,9 +36,10 @@ onRequest((command) => {
   setTimer("lie", 200, 2000);
 });
 
-// The primary lies by forgetting its latest sequence number and its vote for it. It then
-// gives that number to another command and votes again. The network decides who hears
-// which version. (The idea is from "Twins: BFT Systems Made Robust", Bano et al.)
+// The primary lies by forgetting its latest sequence number and its vote for
+// it. It then gives that number to another command and votes again. The network
+// decides who hears which version. (The idea is from "Twins: BFT Systems Made
+// Robust", Bano et al.)
 onTimer("lie", () => {
   disk.log.pop();
   delete disk.commits[disk.log.length];
@@ -61,8 +63,9 @@ on("Prepare", ({ n, digest }, from) => {
 
 // ---- Commit: the servers find out that a quorum is prepared ----
 
-// Within one view, the prepare phase already rules out disagreement. The commit phase
-// ensures that enough honest servers are prepared to carry a command into the next view.
+// Within one view, the prepare phase already rules out disagreement. The commit
+// phase ensures that enough honest servers are prepared to carry a command into
+// the next view.
 on("Commit", ({ n, digest }, from) => {
   record(disk.commits, n, from, digest);
   advance(n);
@@ -73,8 +76,8 @@ const isCommitted = (n) => isPrepared(n) && count(disk.commits, n) >= quorum;
 
 function advance(n) {
   if (isPrepared(n) && !disk.commits[n]?.[me]) vote("Commit", disk.commits, n);
-  // A real client waits for f + 1 matching replies. These clients believe the first one,
-  // so the liar neither executes commands nor replies.
+  // A real client waits for f + 1 matching replies. These clients believe the
+  // first one, so the liar neither executes commands nor replies.
   while (role === "backup" && isCommitted(commitNumber + 1)) {
     commitNumber += 1;
     const command = disk.log[commitNumber];
@@ -83,7 +86,8 @@ function advance(n) {
     if (seq > (lastReplies[client]?.seq ?? 0)) {
       lastReplies[client] = { seq, result: apply(commitNumber, command) };
     }
-    if (seq === lastReplies[client].seq) reply(command, lastReplies[client].result);
+    const last = lastReplies[client];
+    if (seq === last.seq) reply(command, last.result);
   }
 }
 
@@ -101,5 +105,6 @@ function record(votes, n, server, digest) {
 
 // Counts the votes for the command that this server has at sequence number n.
 function count(votes, n) {
-  return servers.filter((server) => votes[n]?.[server] === digestOf(disk.log[n])).length;
+  const digest = digestOf(disk.log[n]);
+  return servers.filter((server) => votes[n]?.[server] === digest).length;
 }

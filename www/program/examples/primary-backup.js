@@ -1,12 +1,14 @@
 // Primary-backup replication with automatic failover. THIS DESIGN IS BROKEN.
 //
-// The primary only answers a client once every live backup has stored the command. If
-// the primary goes silent, a backup takes over. That sounds safe, but "live" is decided
-// by a timeout, and a timeout can't tell a crashed server from a slow or cut-off one.
-// Both sides of a partition can declare the other dead and carry on alone: split brain.
+// The primary only answers a client once every live backup has stored the
+// command. If the primary goes silent, a backup takes over. That sounds safe,
+// but "live" is decided by a timeout, and a timeout can't tell a crashed server
+// from a slow or cut-off one. Both sides of a partition can declare the other
+// dead and carry on alone: split brain.
 //
-// Raft and Viewstamped Replication avoid this by requiring a majority both to take over
-// and to commit. Any two majorities share a server, so only one side can proceed.
+// Raft and Viewstamped Replication avoid this by requiring a majority both to
+// take over and to commit. Any two majorities share a server, so only one side
+// can proceed.
 
 // Each takeover starts a new view, and the primary with the highest view wins.
 const disk = persistent({ view: 0, log: [] });
@@ -17,19 +19,20 @@ let stored = {}; // for each backup, the number of entries it has acknowledged
 let missed = {}; // for each backup, the heartbeats sent since it last answered
 let commitIndex = 0;
 let lastApplied = 0;
-let sessions = {}; // for each client, the number and result of its latest command
+let sessions = {}; // each client's latest command number and its result
 
 // The timeouts are staggered, so that n1 is first in line, then n2, and so on.
-const waitForPrimary = () => setTimer("failover", 300 + 150 * servers.indexOf(me));
+const waitForPrimary = () =>
+  setTimer("failover", 300 + 150 * servers.indexOf(me));
 
 waitForPrimary();
 
 // ---- Failover ----
 
-// The first flaw: a backup takes over without asking anyone. The old primary may still
-// be running, and may have committed entries that this backup never received.
+// The first flaw: a backup takes over without asking anyone. The old primary
+// may still be running, and may have committed entries that this backup lacks.
 onTimer("failover", () => {
-  // No two primaries share a view. With three servers, n1 uses 1, 4, 7 and so on.
+  // Views are unique. With three servers, n1 uses 1, 4, 7 and so on.
   do disk.view += 1;
   while (servers[(disk.view - 1) % servers.length] !== me);
   role = "primary";
@@ -58,7 +61,7 @@ onRequest((command) => {
   replicate();
 });
 
-// Sending the whole log is wasteful, but it brings any backup up to date in one message.
+// Sending the whole log is wasteful, but it brings any backup up to date.
 function replicate() {
   broadcast("Update", { view: disk.view, log: disk.log, commitIndex });
 }
@@ -83,11 +86,13 @@ on("Ack", (m, from) => {
   commitStored();
 });
 
-// The second flaw: the primary stops waiting for silent backups, so that a crash can't
-// block it. If it's the primary that is cut off, it commits entries that nobody else has.
+// The second flaw: the primary stops waiting for silent backups, so that a
+// crash can't block it. If it's the primary that is cut off, it commits entries
+// that nobody else has.
 function commitStored() {
   const live = others.filter((server) => missed[server] <= 3);
-  commitUpTo(Math.min(disk.log.length, ...live.map((server) => stored[server])));
+  const lengths = live.map((server) => stored[server]);
+  commitUpTo(Math.min(disk.log.length, ...lengths));
 }
 
 // ---- The state machine ----
@@ -98,7 +103,7 @@ function commitUpTo(index) {
     lastApplied += 1;
     const { command } = disk.log[lastApplied - 1];
     const { client, seq } = command;
-    // A retry isn't applied again. It gets the same result as the first attempt.
+    // A retry isn't applied again, but gets the result of the first attempt.
     if (seq > (sessions[client]?.seq ?? 0)) {
       sessions[client] = { seq, result: apply(lastApplied, command) };
     }

@@ -1,11 +1,13 @@
-// Viewstamped Replication, following "Viewstamped Replication Revisited" (Liskov and
-// Cowling, 2012). There are no elections: the servers take turns as primary, one per
-// view, and a new primary collects the logs of a majority before it starts.
+// Viewstamped Replication, following "Viewstamped Replication Revisited"
+// (Liskov and Cowling, 2012). There are no elections: the servers take turns as
+// primary, one per view, and a new primary collects the logs of a majority
+// before it starts.
 //
 // This program departs from the paper in two ways:
-// - The paper needs no disk, because a restarted server recovers its state from the
-//   others (§4.3). That only works while a majority is still running. Here every server
-//   may crash at once, so the state is on disk and there is no recovery protocol.
+// - The paper needs no disk, because a restarted server recovers its state from
+//   the others (§4.3). That only works while a majority is still running. Here
+//   every server may crash at once, so the state is on disk and there is no
+//   recovery protocol.
 // - State transfer doesn't truncate the log in advance (see `followPrimary`).
 
 // `lastNormalView` is the latest view whose log this server has adopted.
@@ -13,8 +15,8 @@ const disk = persistent({ view: 0, lastNormalView: 0, log: [] });
 
 let role = "backup";
 let primary = null;
-let commitNumber = 0; // the number of operations that are committed and executed
-let clientTable = {}; // for each client, the number and result of its latest command
+let commitNumber = 0; // the number of committed and executed operations
+let clientTable = {}; // each client's latest command number and its result
 let acknowledged = {}; // for each backup, its highest PrepareOK in this view
 let changing = []; // the other servers that have started this view change
 let reports = {}; // the DoViewChange messages for this view, by sender
@@ -52,22 +54,23 @@ onRequest((command) => {
   if (role !== "primary") return redirect(command, primary);
   const { client, seq } = command;
   const latest = clientTable[client];
+  if (seq < latest?.seq) return;
   if (seq === latest?.seq) return reply(command, latest.result);
-  // A view change can discard uncommitted operations, so the client table only records
-  // executed ones. The others are looked up in the log.
+  // A view change can discard uncommitted operations, so the client table only
+  // records executed ones. The others are looked up in the log.
   const pending = disk.log.slice(commitNumber);
-  const isPending = pending.some((other) => other.client === client && other.seq >= seq);
-  if (isPending || seq < (latest?.seq ?? 0)) return;
+  if (pending.some((op) => op.client === client && op.seq >= seq)) return;
   disk.log.push(command);
   prepareLatest();
 });
 
 function prepareLatest() {
+  const { view } = disk;
   const command = disk.log.at(-1);
-  broadcast("Prepare", { view: disk.view, opNumber: opNumber(), command, commitNumber });
+  broadcast("Prepare", { view, opNumber: opNumber(), command, commitNumber });
 }
 
-// Resending the latest Prepare is enough, because a backup that finds a gap fills it.
+// Resending the latest Prepare is enough: a backup fetches any earlier ones.
 onTimer("heartbeat", () => {
   if (commitNumber < opNumber()) prepareLatest();
   else broadcast("Commit", { view: disk.view, commitNumber });
@@ -93,8 +96,8 @@ function acknowledge(committed) {
 on("PrepareOK", (m, from) => {
   if (role !== "primary" || m.view !== disk.view) return;
   acknowledged[from] = Math.max(acknowledged[from] ?? 0, m.opNumber);
-  const copies = 1 + others.filter((server) => acknowledged[server] >= m.opNumber).length;
-  if (copies >= majority) executeUpTo(m.opNumber);
+  const backups = others.filter((server) => acknowledged[server] >= m.opNumber);
+  if (1 + backups.length >= majority) executeUpTo(m.opNumber);
 });
 
 function executeUpTo(number) {
@@ -109,7 +112,7 @@ function executeUpTo(number) {
 
 // ---- View changes (§4.2) ----
 
-// If the next primary is down too, the timer fires again and its view is skipped.
+// If the next primary is down too, the timer fires again and skips its view.
 onTimer("viewChange", () => noteViewChange(disk.view + 1));
 
 // Joins a newer view change. From then on, this server ignores the old primary.
@@ -139,16 +142,19 @@ function collectReport(m, from) {
   reports[from] = m;
   const all = Object.values(reports);
   if (all.length < majority) return;
-  // A committed operation is on a majority, so at least one of these servers has it.
-  // The log from the latest view has them all. Within a view, the longest log wins.
-  all.sort((a, b) => b.lastNormalView - a.lastNormalView || b.log.length - a.log.length);
-  enterView(m.view, all[0].log);
+  // Each committed operation is on a majority, which overlaps with this one.
+  // The longest log from the latest view is sure to contain them all.
+  const latest = Math.max(...all.map((report) => report.lastNormalView));
+  const [best] = all
+    .filter((report) => report.lastNormalView === latest)
+    .sort((a, b) => b.log.length - a.log.length);
+  enterView(m.view, best.log);
   executeUpTo(Math.max(...all.map((report) => report.commitNumber)));
   broadcast("StartView", { view: disk.view, log: disk.log, commitNumber });
 }
 
 on("StartView", (m) => {
-  // A duplicate must not replace the log again, because the log may have grown since.
+  // A duplicate must not replace the log again, as it may have grown since.
   if (!awaitsLogOf(m.view)) return;
   enterView(m.view, m.log);
   acknowledge(m.commitNumber);
@@ -163,22 +169,26 @@ function enterView(view, log) {
 
 // ---- State transfer (§5.2) ----
 
-// Handles contact from the primary of `view`. Returns true if this server is in that view
-// and has its first `needed` operations. If it's behind, it asks for what it's missing.
+// Handles contact from the primary of `view`. Returns true if this server is in
+// that view and has its first `needed` operations. If it's behind, it asks for
+// what it's missing.
 function followPrimary(view, from, needed) {
   if (view < disk.view) return false;
   waitForPrimary();
   if (isNormalIn(view) && opNumber() >= needed) return true;
-  // After a missed view change, only the committed operations are known to be valid. The
-  // paper truncates the log to those right away, but the rest may have been committed
-  // too, and another view change could then lose them. So keep them until NewState.
-  send(from, "GetState", { view, after: isNormalIn(view) ? opNumber() : commitNumber });
+  // After a missed view change, only the committed operations are known to be
+  // valid. The paper truncates the log to those right away, but the rest may
+  // have been committed too, and another view change could then lose them. This
+  // version keeps the whole log until NewState replaces it.
+  const after = isNormalIn(view) ? opNumber() : commitNumber;
+  send(from, "GetState", { view, after });
   return false;
 }
 
 on("GetState", ({ view, after }, from) => {
   if (!isNormalIn(view)) return;
-  send(from, "NewState", { view, after, entries: disk.log.slice(after), commitNumber });
+  const entries = disk.log.slice(after);
+  send(from, "NewState", { view, after, entries, commitNumber });
 });
 
 on("NewState", (m) => {

@@ -1,11 +1,11 @@
-// Stage 1: Raft's leader election. Every server runs its own copy of this program.
+// Stage 1: Raft's leader election. Every server runs a copy of this program.
 
 let role = "follower";
 let term = 0;
 let votedFor = null;
 let votes = []; // the servers that voted for this candidate
 
-// The timeout is random, so that one server usually starts its election first (§5.2).
+// A random timeout makes it unlikely that candidates split the vote (§5.2).
 const waitForLeader = () => setTimer("election", 300, 600);
 
 waitForLeader();
@@ -33,7 +33,7 @@ onTimer("election", () => {
 
 on("RequestVote", (m, from) => {
   noteTerm(m.term);
-  // Each server has one vote per term, so two candidates can't both get a majority.
+  // With one vote per term, two candidates can't both get a majority.
   const isFree = votedFor === null || votedFor === from;
   const granted = m.term === term && isFree;
   if (granted) {
@@ -47,14 +47,14 @@ on("RequestVoteReply", (m, from) => {
   noteTerm(m.term);
   // A late reply may belong to an earlier election.
   if (role !== "candidate" || m.term !== term || !m.granted) return;
-  if (!votes.includes(from)) votes.push(from); // the network may duplicate a reply
+  if (!votes.includes(from)) votes.push(from); // a reply may arrive twice
   if (votes.length < majority) return;
   role = "leader";
   cancelTimer("election");
   sendHeartbeats();
 });
 
-// ---- Heartbeats, which stop the followers from starting another election ----
+// ---- Heartbeats, which stop the followers from starting elections ----
 
 onTimer("heartbeat", sendHeartbeats);
 

@@ -1,6 +1,6 @@
-// Stage 2: leader election and log replication, for three servers that never crash.
+// Stage 2: log replication, for three servers that never crash.
 
-// Shortcut: all of this state is in memory, so a crash erases it. Stage 3 fixes this.
+// Shortcut: a crash erases all of this state. Stage 3 fixes this.
 let term = 0;
 let votedFor = null;
 let log = [{ term: 0 }]; // log[0] is a placeholder, so entries count from 1
@@ -10,11 +10,11 @@ let votes = []; // the servers that voted for this candidate
 let commitIndex = 0; // the last entry known to be committed
 let lastApplied = 0; // the last entry applied to the key-value store
 let nextIndex = {}; // for each follower, the next entry to send
-let matchIndex = {}; // for each follower, the last entry known to match the leader's
+let matchIndex = {}; // for each follower, the last entry known to match
 
 const lastIndex = () => log.length - 1;
 
-// The timeout is random, so that one server usually starts its election first (§5.2).
+// A random timeout makes it unlikely that candidates split the vote (§5.2).
 const waitForLeader = () => setTimer("election", 300, 600);
 
 waitForLeader();
@@ -39,16 +39,20 @@ onTimer("election", () => {
   leader = null;
   votes = [me];
   waitForLeader();
-  const lastTerm = log.at(-1).term;
-  broadcast("RequestVote", { term, lastIndex: lastIndex(), lastTerm });
+  broadcast("RequestVote", {
+    term,
+    lastIndex: lastIndex(),
+    lastTerm: log.at(-1).term,
+  });
 });
 
 on("RequestVote", (m, from) => {
   noteTerm(m.term);
-  // Refusing a candidate whose log is behind keeps committed entries safe (§5.4.1).
+  // Refusing a candidate whose log is behind protects committed entries (§5.4).
   const myTerm = log.at(-1).term;
   const upToDate =
-    m.lastTerm > myTerm || (m.lastTerm === myTerm && m.lastIndex >= lastIndex());
+    m.lastTerm > myTerm ||
+    (m.lastTerm === myTerm && m.lastIndex >= lastIndex());
   const isFree = votedFor === null || votedFor === from;
   const granted = m.term === term && isFree && upToDate;
   if (granted) {
@@ -61,7 +65,7 @@ on("RequestVote", (m, from) => {
 on("RequestVoteReply", (m, from) => {
   noteTerm(m.term);
   if (role !== "candidate" || m.term !== term || !m.granted) return;
-  if (!votes.includes(from)) votes.push(from); // the network may duplicate a reply
+  if (!votes.includes(from)) votes.push(from); // a reply may arrive twice
   if (votes.length < majority) return;
   role = "leader";
   leader = me;
@@ -83,7 +87,7 @@ onRequest((command) => {
 
 onTimer("heartbeat", replicate);
 
-// A heartbeat carries every unacknowledged entry, so it also makes up for lost messages.
+// A heartbeat resends all unacknowledged entries, in case a message was lost.
 function replicate() {
   for (const server of others) sendEntries(server);
   setTimer("heartbeat", 100);
@@ -93,28 +97,38 @@ function sendEntries(to) {
   const prevIndex = nextIndex[to] - 1;
   const prevTerm = log[prevIndex].term;
   const entries = log.slice(prevIndex + 1);
-  send(to, "AppendEntries", { term, prevIndex, prevTerm, entries, commitIndex });
+  send(to, "AppendEntries", {
+    term,
+    prevIndex,
+    prevTerm,
+    entries,
+    commitIndex,
+  });
 }
 
 on("AppendEntries", (m, from) => {
   noteTerm(m.term);
   const refuse = () =>
-    send(from, "AppendEntriesReply", { term, success: false, index: m.prevIndex });
+    send(from, "AppendEntriesReply", {
+      term,
+      success: false,
+      index: m.prevIndex,
+    });
   if (m.term < term) return refuse();
   role = "follower";
   leader = from;
   waitForLeader();
-  // If both logs have the same term at prevIndex, they're identical up to that entry.
+  // Logs with the same term at prevIndex are identical up to that entry.
   if (log[m.prevIndex]?.term !== m.prevTerm) return refuse();
   let index = m.prevIndex;
   for (const entry of m.entries) {
     index += 1;
-    // Only truncate on a conflict. A late message must not remove newer entries.
+    // Only truncate on a conflict, or a late message could remove new entries.
     if (log[index]?.term === entry.term) continue;
     log.length = index;
     log.push(entry);
   }
-  // Entries after `index` haven't been compared with the leader's, so they may differ.
+  // Any entries after `index` may still differ from the leader's.
   commitUpTo(Math.min(m.commitIndex, index));
   send(from, "AppendEntriesReply", { term, success: true, index });
 });
@@ -126,13 +140,15 @@ on("AppendEntriesReply", (m, from) => {
     matchIndex[from] = Math.max(matchIndex[from], m.index);
     nextIndex[from] = matchIndex[from] + 1;
     const index = matchIndex[from];
-    // An entry from an earlier term can be overwritten even if a majority has it, so it
-    // only commits along with an entry from the current term (§5.4.2, Figure 8).
-    // Shortcut: the leader and one follower are only a majority in a cluster of three.
-    // Stage 4 fixes this.
-    if (log[index].term === term) commitUpTo(index);
+    // An older term's entry can be overwritten even if a majority has it, so it
+    // only commits along with one from the current term (§5.4.2, Figure 8).
+    // Shortcut: the leader and one follower are only a majority in a cluster of
+    // three. Stage 4 fixes this.
+    if (log[index].term === term) {
+      commitUpTo(index);
+    }
   } else if (m.index > 0 && m.index === nextIndex[from] - 1) {
-    // The follower refused the latest attempt, so try again from one entry earlier.
+    // The follower refused the latest attempt, so go back by one entry.
     nextIndex[from] -= 1;
     sendEntries(from);
   }
@@ -145,7 +161,7 @@ function commitUpTo(index) {
   while (lastApplied < commitIndex) {
     lastApplied += 1;
     const { command } = log[lastApplied];
-    // Shortcut: a command that a client sent twice is applied twice. Stage 5 fixes this.
+    // Shortcut: a retried command is applied twice. Stage 5 fixes this.
     const result = apply(lastApplied, command);
     if (role === "leader") reply(command, result);
   }
