@@ -81,10 +81,13 @@ export const EXAMPLES = [
  * @type {{ text: string, label: string }[]}
  */
 export const SUGGESTED_DELETIONS = [
-  { text: "if (m.term < disk.term) return refuse();", label: "Refuse an old leader" },
+  // A late message erases a committed entry, and the servers then apply different commands.
+  { text: "if (disk.log[index]?.term === entry.term) continue;", label: "Keep entries that match" },
+  // Servers can never vote for anyone new, so the cluster stalls.
   { text: "disk.votedFor = null;", label: "Clear the vote in a new term" },
+  // A follower acts as a leader without a leader's state, and throws an exception.
   {
-    text: "if (disk.log[m.prevIndex]?.term !== m.prevTerm) return refuse();",
-    label: "Check that the logs match",
+    text: 'if (role !== "leader") return redirect(command, leader);',
+    label: "Redirect clients to the leader",
   },
 ];

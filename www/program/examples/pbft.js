@@ -3,8 +3,7 @@
 //
 // There are no view changes, checkpoints or retransmissions, so the liar or a
 // lost message can stall the cluster. But honest servers must never disagree.
-// As in the paper, nobody can forge a client's command or another server's
-// message.
+// As in the paper, nobody can forge another server's or a client's messages.
 
 const FAULTY = 1; // f, the number of liars to tolerate
 

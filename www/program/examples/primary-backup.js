@@ -7,8 +7,7 @@
 // dead and carry on alone: split brain.
 //
 // Raft and Viewstamped Replication avoid this by requiring a majority both to
-// take over and to commit. Any two majorities share a server, so only one side
-// can proceed.
+// take over and to commit. At most one side of a partition has a majority.
 
 // Each takeover starts a new view, and the primary with the highest view wins.
 const disk = persistent({ view: 0, log: [] });
