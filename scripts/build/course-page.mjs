@@ -1,6 +1,8 @@
 // Generates the course page's content at build time, so that the page is readable without JavaScript.
 
+import { PROGRAM_ENTRIES, PROGRAMS_CHAPTER } from "../../www/course/programs.js";
 import { escaped } from "../../www/ui/escape.js";
+import { writeAt } from "../../www/ui/urls.js";
 import { claims, course, hour, isQuestion } from "./course.mjs";
 import { canDraw, pictureOf, pictures } from "./pictures.mjs";
 
@@ -44,7 +46,8 @@ function rowText(name, note) {
  * @param {Chapter} chapter
  * @param {Lesson[]} allLessons
  */
-function chapterOf({ key, title, about, reading, lessons, elsewhere }, allLessons) {
+function chapterOf(chapter, allLessons) {
+  const { lessons, elsewhere } = chapter;
   const items = lessons.map((lesson) => {
     const text = rowText(lesson.name, lesson.report || `${lesson.minutes} min`);
     const link = `<a class="line" href="./#${lesson.key}" data-lesson="${lesson.key}" data-state="">${text}</a>`;
@@ -56,6 +59,23 @@ function chapterOf({ key, title, about, reading, lessons, elsewhere }, allLesson
       `<li class="elsewhere"><a class="line" href="./#${step}" data-state="">${rowText(name, report)}</a></li>`,
     );
   }
+  return sectionOf(chapter, items);
+}
+
+/** Renders the list of lessons that open in Write your own. */
+function programsChapter() {
+  const items = PROGRAM_ENTRIES.map(
+    ({ part, name, note }) =>
+      `<li class="elsewhere"><a class="line" href="${writeAt(part)}" data-state="">${rowText(name, note)}</a></li>`,
+  );
+  return sectionOf(PROGRAMS_CHAPTER, items);
+}
+
+/**
+ * @param {Pick<Chapter, "key" | "title" | "about" | "reading">} chapter
+ * @param {string[]} items the rendered rows
+ */
+function sectionOf({ key, title, about, reading }, items) {
   const source = reading && `<p class="reading"><b>Reading:</b> ${escaped(reading)}</p>`;
   const heading = `<div><h2>${escaped(title)}</h2><p>${escaped(about)}</p>${source}</div>`;
   return `<section id="${key}">${heading}<ol>${items.join("")}</ol></section>`;
@@ -98,9 +118,14 @@ export const coursePagePlugin = {
     const all = chapters.flatMap(({ lessons }) => lessons);
     const cards = hour().flatMap(({ key }) => all.filter((one) => one.key === key));
     const counts = countsOf(chapters, cards);
+    // The programs follow the built-in protocols.
+    const sections = chapters.flatMap((one) => [
+      ...(one.key === BUGS ? [programsChapter()] : []),
+      chapterOf(one, all),
+    ]);
     return html
       .replace(HOUR_PLACEHOLDER, () => cards.map(cardOf).join("\n"))
-      .replace(COURSE_PLACEHOLDER, () => chapters.map((chapter) => chapterOf(chapter, all)).join("\n"))
+      .replace(COURSE_PLACEHOLDER, () => sections.join("\n"))
       .replace(CLAIMS_PLACEHOLDER, () => claims().map(claimOf).join("\n"))
       .replace(/\{(\w+)\}/g, (_, name) => String(counts[name]));
   },

@@ -7,6 +7,8 @@ import { headerOf } from "./header.mjs";
 
 /** The landing pages' file names, without the extension. */
 export const LANDING_PAGES = ["course", "play", "cluster"];
+/** Every page that the header leads to, apart from the home page. */
+export const SECTION_PAGES = [...LANDING_PAGES, "write"];
 
 function puzzles() {
   const { lessons = [] } = course().find(({ key }) => key === "puzzles") ?? {};

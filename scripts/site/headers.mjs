@@ -3,12 +3,12 @@
 
 import { writeFileSync } from "node:fs";
 import path from "node:path";
-import { LANDING_PAGES } from "../build/landing-pages.mjs";
+import { SECTION_PAGES } from "../build/landing-pages.mjs";
 
 /**
  * The pages that must not be framed, with and without `.html`. The rest of their policy is in a <meta> tag.
  */
-const UNFRAMED = ["/", "/index.html", ...LANDING_PAGES.flatMap((name) => [`/${name}.html`, `/${name}`])];
+const UNFRAMED = ["/", "/index.html", ...SECTION_PAGES.flatMap((name) => [`/${name}.html`, `/${name}`])];
 
 /**
  * Assets have a content hash in their names, so a cached copy is always valid. They can't be marked

@@ -8,7 +8,7 @@ import { escaped } from "../../www/ui/escape.js";
 import { firstStoryFile } from "../build/course.mjs";
 import { metaPolicy } from "../build/csp.mjs";
 import { headerOf } from "../build/header.mjs";
-import { LANDING_PAGES } from "../build/landing-pages.mjs";
+import { SECTION_PAGES } from "../build/landing-pages.mjs";
 import { momentOf, openRun, pngOf, svgOf } from "../picture/stills.mjs";
 import { at } from "../tools.mjs";
 
@@ -128,7 +128,7 @@ export function writeStyles({ out }) {
 }
 
 /**
- * Adds link previews to the playground and the landing pages, and a <noscript> fallback to the playground.
+ * Adds link previews to the playground and the sections' pages, and a <noscript> fallback to the playground.
  * @param {Site} site
  */
 export async function describeAppPages(site) {
@@ -139,7 +139,7 @@ export async function describeAppPages(site) {
     await previewOf(moment, "The servers have to agree. You decide what goes wrong."),
   );
   const noscript = `<noscript><p>Without JavaScript, you can still read <a href="./about.html">about the playground</a> and browse <a href="./course.html">the course</a>.</p></noscript>`;
-  for (const file of ["index", ...LANDING_PAGES].map((name) => `${name}.html`)) {
+  for (const file of ["index", ...SECTION_PAGES].map((name) => `${name}.html`)) {
     const name = path.join(site.out, file);
     const html = readFileSync(name, "utf8");
     const [, title] = /<title>(.*?)<\/title>/.exec(html) ?? [];

@@ -1,7 +1,9 @@
 // Opens files dropped on the page in the right view: a scenario, a cluster's logs or a client history.
 
 import { readScenario } from "../panel/editor/read-file.js";
+import { html } from "../ui/element.js";
 import { listed } from "../ui/format.js";
+import { writeAt } from "../ui/urls.js";
 import { kindOf } from "./modes/logs/files.js";
 
 /** @import { FileKind } from "../engine/types" */
@@ -9,6 +11,9 @@ import { kindOf } from "./modes/logs/files.js";
 
 /** Matches file names that are treated as logs when their content isn't recognised. */
 const LOGS = /\.(log|jsonl|ndjson|trace|out)(\.gz)?$/i;
+
+/** Matches the file name of a program, which belongs on the Write your own page. */
+const PROGRAM = /\.m?js$/i;
 
 /**
  * The kinds of file that can only be opened one at a time.
@@ -23,7 +28,12 @@ const VIEWS = ["logs", "history"];
  * @param {Page} page
  * @param {File[]} files
  */
-export async function openDropped({ modes, sandbox, written }, files) {
+export async function openDropped({ modes, sandbox, written, notify }, files) {
+  if (files.length === 1 && PROGRAM.test(files[0].name))
+    return notify(
+      html`“${files[0].name}” looks like a program. To run it, go to <a href=${writeAt()}>Write your own</a> and open it there.`,
+      true,
+    );
   const kinds = await Promise.all(files.map(kindOf));
   const named = (/** @type {string} */ kind) =>
     listed(files.filter((_, n) => kinds[n] === kind).map(({ name }) => `“${name}”`));

@@ -1,7 +1,9 @@
-// Opens whatever a link leads to: a mode, a lesson or a run. A link that was altered on its way here is first
-// repaired by the engine, whose parser the CLI uses too.
+// Opens whatever a link leads to: a mode, a lesson, a run or a program. A link that was altered on its way here
+// is first repaired by the engine, whose parser the CLI uses too.
 
+import { isProgramLink } from "../program/address.js";
 import { lessonNamed } from "../scenarios/scenarios.js";
+import { writeAt } from "../ui/urls.js";
 
 /** @import { Page } from "./modes/types" */
 
@@ -35,6 +37,8 @@ export async function repaired(engine, pasted) {
 export async function openLink(page, pasted) {
   const { address, modes, lesson } = page;
   address.protect(pasted);
+  // Replace the history entry, or Back would redirect again.
+  if (isProgramLink(pasted)) return location.replace(writeAt(pasted));
   const link = await repaired(page.engine, pasted).catch((error) => {
     page.fail("Couldn't open this link", error);
     return null;

@@ -1,6 +1,7 @@
-// Makes the header's buttons work on the static pages: the landing pages and the published site's lesson
-// pages. The dialogs are the live page's own, loaded on demand, and none of them needs the engine.
+// Makes the header's buttons work on the static pages: the landing pages, Write your own and the published
+// site's lesson pages. The dialogs are the live page's own, loaded on demand, and none of them needs the engine.
 
+import { isProgramLink } from "../program/address.js";
 import { allowsCrossOrigin, hasSite, isFile, siteAddress } from "../share/site-address.js";
 import "../ui/font.js";
 import { SITE_NAME } from "../ui/sections.js";
@@ -33,8 +34,10 @@ async function help() {
 async function share() {
   await import("../share/link-dialog.js");
   const href = (/** @type {string} */ relative) => new URL(relative, home).href;
+  const program = isProgramLink(location.hash) ? location.hash.slice(1) : "";
+  const open = () => (program ? embed(program, "A protocol written in JavaScript") : embedLesson());
   const uses = [
-    ...(hasSite() ? [{ name: lesson ? "Embed…" : "Embed a lesson…", open: embed }] : []),
+    ...(hasSite() ? [{ name: lesson || program ? "Embed…" : "Embed a lesson…", open }] : []),
     { name: "Present", href: href(playgroundAt(`?present${lesson && `#${lesson}`}`)) },
     { name: "Plan a lecture", href: href(courseAt("plan")) },
   ];
@@ -42,10 +45,19 @@ async function share() {
 }
 
 /** Offers this page's lesson for embedding, or the first lesson if the page has none. */
-async function embed() {
-  const [{ hour }] = await Promise.all([import("virtual:course"), import("../share/embed-dialog.js")]);
-  const link = lesson || hour[0].key;
-  const name = lesson ? (document.querySelector("h1")?.textContent ?? SITE_NAME) : hour[0].name;
+async function embedLesson() {
+  if (lesson) return embed(lesson, document.querySelector("h1")?.textContent ?? SITE_NAME);
+  const { hour } = await import("virtual:course");
+  return embed(hour[0].key, hour[0].name);
+}
+
+/**
+ * Opens the Embed dialog.
+ * @param {string} link
+ * @param {string} name the figure's title
+ */
+async function embed(link, name) {
+  await import("../share/embed-dialog.js");
   const root = isFile() ? siteAddress() : home;
   const loads = isFile() || (await allowsCrossOrigin(root));
   show("playground-embed", { here: link, whole: link, name, root, loads });

@@ -40,6 +40,7 @@ function renderSandbox({ page }) {
   return html`
     <main class="sandboxed" aria-label="Sandbox"
       @why=${(/** @type {CustomEvent} */ { detail }) => page.toggleWhy(detail)}
+      @rewrite=${() => page.address.onAct()}
       @write=${handle((text) => page.written.play(text))}
       @breaks=${handle((request) => page.modes.open("counterexample", request))}>${page.sandbox.render()}</main>`;
 }

@@ -2,12 +2,12 @@
 // The index is only loaded when the field is first used.
 
 import { counted } from "../ui/format.js";
-import { playgroundAt, thumbnailAt } from "../ui/urls.js";
+import { playgroundAt, thumbnailAt, writeAt } from "../ui/urls.js";
 
 /** @import { Result, SearchIndex } from "./search.js" */
 
 /** @type {Record<Result["kind"], string>} */
-const HEADINGS = { term: "Glossary", lesson: "Lessons", rule: "Rules" };
+const HEADINGS = { term: "Glossary", lesson: "Lessons", program: "Write your own", rule: "Rules" };
 const SUGGESTIONS = 8;
 
 export function enableSearch() {
@@ -95,7 +95,8 @@ function cardOf({ kind, key, name, note, excerpt }) {
   if (kind === "term") return element("li", { className: kind }, text);
   const src = kind === "lesson" ? thumbnailAt(key) : "";
   const picture = src ? [element("img", { src, alt: "", width: 140, height: 128 })] : [];
-  const href = playgroundAt(kind === "lesson" ? `#${key}` : `?play=${key}`);
+  const href =
+    kind === "program" ? writeAt(key) : playgroundAt(kind === "lesson" ? `#${key}` : `?play=${key}`);
   return element("li", { className: kind }, element("a", { href }, ...picture, text));
 }
 

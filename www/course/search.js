@@ -6,13 +6,14 @@ import { texts } from "virtual:course-texts";
 import MiniSearch from "minisearch";
 import { loadGlossary, SHARED } from "../scenarios/glossary.js";
 import { PROTOCOLS } from "../scenarios/protocols.js";
+import { PROGRAM_ENTRIES, PROGRAMS_CHAPTER } from "./programs.js";
 import RULES from "./rules.txt?raw";
 
 /**
  * Something that can be found.
  * @typedef {object} Item
- * @property {"term" | "lesson" | "rule"} kind
- * @property {string} key a lesson's key, or the route that opens a rule
+ * @property {"term" | "lesson" | "program" | "rule"} kind
+ * @property {string} key a lesson's key, an address within write.html, or the route that opens a rule
  * @property {string} name
  * @property {string} note the chapter, protocol or source
  * @property {string[]} keywords phrases that say what the item is about
@@ -26,7 +27,7 @@ import RULES from "./rules.txt?raw";
 const BOOSTS = { title: 5, keywords: 4, text: 1 };
 /** Results that score less than this fraction of the best result of their kind are dropped. */
 const CUTOFF = 0.08;
-const MAX_RESULTS = { term: 3, lesson: 12, rule: 6 };
+const MAX_RESULTS = { term: 3, lesson: 12, program: 3, rule: 6 };
 const STOP_WORDS = new Set(
   "a an and are can do does for how i in is it of on or the to what when why with work".split(" "),
 );
@@ -158,6 +159,18 @@ function lessonItems() {
   );
 }
 
+/** @returns {Item[]} */
+function programItems() {
+  return PROGRAM_ENTRIES.map(({ part, name, note, summary, keywords }) => ({
+    kind: "program",
+    key: part,
+    name,
+    note: `${PROGRAMS_CHAPTER.title} · ${note}`,
+    keywords,
+    sentences: [summary],
+  }));
+}
+
 /** @returns {Promise<Item[]>} */
 async function termItems() {
   /** @type {Map<string, Item>} */
@@ -195,5 +208,5 @@ function ruleItems() {
 
 /** Builds the index of the whole course. */
 export async function courseIndex() {
-  return new SearchIndex([...(await termItems()), ...lessonItems(), ...ruleItems()]);
+  return new SearchIndex([...(await termItems()), ...lessonItems(), ...programItems(), ...ruleItems()]);
 }

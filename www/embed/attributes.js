@@ -31,7 +31,7 @@ export async function sourceOf(element) {
 }
 
 /**
- * Resolves a link fragment to a run, or to a step of the lesson it names.
+ * Resolves a link fragment to a run or a program, or to a step of the lesson it names.
  * @param {string} fragment
  * @returns {Promise<Source>}
  */

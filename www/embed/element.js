@@ -144,7 +144,7 @@ export class ConsensusPlayground extends Base {
   }
 
   /**
-   * Opens a link, or the lesson it names.
+   * Opens a link, or the lesson it names. A program link only opens when the user presses Run.
    * @param {string} link
    */
   async fromLink(link) {

@@ -10,6 +10,7 @@ import { shareHost } from "../engine/shared-host.js";
 import { move, toFirstStep, toNamedStep, toStep } from "../player/controls.js";
 import { answerKey, isTaken, keepKeys, moveOf } from "../player/keys.js";
 import { spokenOf } from "../player/story/content.js";
+import { isProgramLink } from "../program/address.js";
 import { noticeStyles, RunElement } from "../stage/run-element.js";
 import { addStyles, define, html, nothing } from "../ui/element.js";
 import { errorMessage } from "../ui/failure.js";
@@ -29,6 +30,7 @@ import { onPageColours, stylesFor, themeFor } from "./theme.js";
 /** @import { Move } from "../player/keys.js" */
 /** @import { Offer } from "../player/story/offer.js" */
 /** @import { ConsensusPlayground } from "./element.js" */
+/** @import { FigureProgram } from "./figure-program.js" */
 
 /**
  * The order in which the parts first appear. Each gets its own animation frame, to avoid blocking the host
@@ -43,7 +45,7 @@ const SOURCES = ["link", "text", "src"];
 /** Internal events between a figure's parts. They don't reach the host page. */
 const INTERNAL_EVENTS = [
   ...["ask", "press", "lift", "slice", "scrub", "choose", "dismiss"],
-  ...["tab", "do", "manual", "firing", "rule", "command", "ends", "server", "jump", "why"], // from the sandbox's tabs
+  ...["tab", "do", "manual", "firing", "rule", "command", "ends", "server", "jump", "why", "rewrite"], // from the sandbox's tabs
 ];
 
 export class Figure extends RunElement {
@@ -87,6 +89,13 @@ export class Figure extends RunElement {
      */
     this.sandbox = null;
     /**
+     * The user's program that is running or waiting to run, or null for a built-in protocol.
+     * @type {FigureProgram | null}
+     */
+    this.program = null;
+    /** How many requests to open a scenario haven't finished. */
+    this.queued = 0;
+    /**
      * Unregisters the figure from being printed as a static image.
      * @type {(() => void) | null}
      */
@@ -105,7 +114,7 @@ export class Figure extends RunElement {
   /** @param {boolean} alone */
   startHost(alone) {
     if (this.isGone) throw new Error(GONE); // it was removed while opening
-    return shareHost(alone);
+    return this.program ? this.program.startHost() : shareHost(alone); // an engine holds only one program
   }
 
   connectedCallback() {
@@ -135,6 +144,7 @@ export class Figure extends RunElement {
     this.stopTime();
     this.player.reset();
     this.engine.close();
+    this.program?.withdraw();
     this.opening = null;
     this.isOpen = false;
   }
@@ -200,6 +210,7 @@ export class Figure extends RunElement {
     this.colours = themeFor(this.host);
     this.renderRoot.adoptedStyleSheets = [];
     addStyles(this.renderRoot, ...Figure.styles, stylesFor(this.colours));
+    if (this.program) addStyles(this.renderRoot, this.program.styles);
     const problem = unknownText(this.shown.unknown);
     if (problem) this.notify(problem);
     this.requestUpdate();
@@ -231,6 +242,8 @@ export class Figure extends RunElement {
     if (this.isGone) return Promise.reject(new Error(GONE));
     const before = this.opening ?? Promise.resolve();
     this.engine.endOpening();
+    this.program?.withdraw();
+    this.queued += 1;
     this.opening = before.catch(() => {}).then(() => this.open(find));
     return this.opening;
   }
@@ -243,7 +256,7 @@ export class Figure extends RunElement {
     this.isOpen = false; // a run's events are only dispatched after its `open` event
     try {
       const source = await find();
-      await this.engine.open(source);
+      const wasRun = await this.openInEngine(source);
       this.source = find;
       this.cameFrom = null;
       this.notify(unknownText(this.shown.unknown));
@@ -255,18 +268,93 @@ export class Figure extends RunElement {
       });
       const missingStep = await toNamedStep(player, this.story, source.step);
       if (missingStep) this.notify(missingStep, true);
+      this.program?.setState("running");
       this.dispatch("open", player.info);
       this.isOpen = true;
       this.onChange();
       const differs = await this.engine.do("differs");
       if (differs) this.notify(differs, true);
       if (this.host.hasAttribute("autoplay")) this.followAutoplay();
+      // The user has pressed Run, so don't make them press Play too if there's nothing to see yet.
+      else if (wasRun && this.story.steps.length === 0 && !player.info?.openAt) player.clock.send("play");
       preparePrint(this).catch(() => {}); // if this fails, the figure is printed as it appears on screen
     } catch (error) {
-      this.isOpen = before;
-      if (!(error instanceof Superseded)) this.fail("This run can't be opened", error);
+      this.isOpen = before && player.frame !== null;
+      if (error instanceof Superseded) throw error;
+      this.fail("This run can't be opened", error);
+      if (this.program?.state === "starting") this.program.setState("failed");
+      else if (this.program && this.program.state !== "running") this.switchEngine(null, null);
       throw error;
+    } finally {
+      this.queued -= 1;
     }
+  }
+
+  /**
+   * Opens a scenario in the right engine: the shared one, or the one that belongs to the figure's program.
+   * @param {Source} source
+   * @returns {Promise<boolean>} true if the user had to press Run
+   */
+  async openInEngine(source) {
+    if ("link" in source && isProgramLink(source.link)) return this.openProgram(source.link);
+    const { engine, program } = this;
+    const own = program?.adopt(source);
+    if (own || !program) await engine.open(own ?? source);
+    else {
+      await this.finishCalls();
+      const before = engine.source;
+      this.switchEngine(null, null);
+      await engine.open(source).catch((error) => {
+        // The next call restores the program's run, as it would after a crash.
+        if (program.state === "running") this.switchEngine(program, before);
+        throw error;
+      });
+    }
+    return false;
+  }
+
+  /**
+   * Opens a program link once the user has pressed Run. They aren't asked again for another run of the same code.
+   * @param {string} link
+   * @returns {Promise<boolean>} true if the user had to press Run
+   */
+  async openProgram(link) {
+    const { FigureProgram } = await import("./figure-program.js");
+    const next = new FigureProgram(this, link);
+    if (this.program?.state === "running" && this.program.contents.source === next.contents.source) {
+      await this.engine.open(next.source);
+      this.program = Object.assign(next, { state: "running" });
+      return false;
+    }
+    await this.finishCalls();
+    const permission = next.permission();
+    if (this.queued > 1 || this.isGone) next.withdraw();
+    else {
+      this.player.reset();
+      this.notify("");
+      this.switchEngine(next, null);
+      preparePrint(this).catch(() => {}); // the page's other figures mustn't wait for this one
+    }
+    await permission;
+    await this.engine.open(next.source);
+    return true;
+  }
+
+  /** Waits for the calls in flight, which would otherwise be retried in an engine that doesn't have their run. */
+  async finishCalls() {
+    if (this.player.frame) await this.player.refresh().catch(() => {});
+  }
+
+  /**
+   * Closes the engine, so that the next call starts one of the right kind.
+   * @param {FigureProgram | null} program
+   * @param {Source | null} source the run that the new engine should restore
+   */
+  switchEngine(program, source) {
+    this.engine.close();
+    this.engine.source = source;
+    this.program = program;
+    this.updateStyles();
   }
 
   /** Starts or stops autoplay to match the attribute. */
@@ -348,6 +436,7 @@ export class Figure extends RunElement {
     if (kind === "jump") return this.player.jump(call);
     if (kind === "act") return this.player.act(call);
     const [result] = await this.engine.all([call]);
+    if (this.program) return structuredClone(this.program.withProgram(method, result));
     const { sides = result } = Object(result); // a side-by-side comparison returns one result per side
     return structuredClone(sides); // the host page may modify the result
   }
@@ -496,6 +585,7 @@ export class Figure extends RunElement {
   }
 
   render() {
+    if (this.program && this.program.state !== "running") return this.program.renderGate();
     if (!this.sandbox?.isOpen) return this.renderFigure();
     return html`
       <div class="figure sandboxed" ?data-harmed=${this.presenter.harm !== null} role="group" aria-label="Consensus sandbox" tabindex="-1" @keydown=${this.onKey}>${this.sandbox.render()}</div>`;
@@ -530,7 +620,7 @@ export class Figure extends RunElement {
   renderTools(parts) {
     const isCut = parts.has("actions") && (this.player.frame?.cuts.length ?? 0) > 0;
     return html`
-      ${figureOrigin(this)}
+      ${figureOrigin(this)} ${this.program?.renderLink() ?? nothing}
       ${isCut ? html`<button class="plain" slot="tools" @click=${() => this.act(["heal"])}>Heal the partition</button>` : nothing}`;
   }
 
@@ -541,7 +631,8 @@ export class Figure extends RunElement {
   updated() {
     const figure = /** @type {HTMLElement} */ (this.renderRoot.querySelector(".figure"));
     if (this.hasLostFocus) figure.focus({ preventScroll: true });
-    if (this.sandbox && this.stage && !this.stage.view && this.player.frame) this.requestFrame(); // a new stage is empty
+    const isStageNew = (this.sandbox || this.program) && this.stage && !this.stage.view;
+    if (isStageNew && this.player.frame) this.requestFrame();
   }
 }
 

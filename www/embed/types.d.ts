@@ -11,7 +11,7 @@ export type Asked = {
   halt(): Promise<void>;
   /** Opens a scenario. */
   fromText(text: string): Promise<void>;
-  /** Opens a link, or the lesson with this name. */
+  /** Opens a link, or the lesson with this name. A program link only opens when the visitor presses Run. */
   fromLink(link: string): Promise<void>;
 };
 

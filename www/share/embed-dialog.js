@@ -1,8 +1,10 @@
 // The Embed dialog, which generates HTML snippets that show this run on another page.
 
+import { isProgramLink } from "../program/address.js";
 import { copyField, Dialog } from "../ui/dialog.js";
 import { css, define, html } from "../ui/element.js";
 import { escaped } from "../ui/escape.js";
+import { writeAt } from "../ui/urls.js";
 
 /** @type {[label: string, width: number, height: number][]} */
 const SIZES = [
@@ -20,6 +22,13 @@ const THEMES = [
   ["Light", "light"],
   ["Dark", "dark"],
 ];
+/** @type {[label: string, opening: string][]} */
+const OPENINGS = [
+  ["At the beginning", "whole"],
+  ["At this moment", "here"],
+];
+/** Lets a figure's link to the editor open in a new tab, where the page needs its own origin to save drafts. */
+const NEW_TAB = "allow-popups allow-popups-to-escape-sandbox";
 
 export class EmbedDialog extends Dialog {
   static properties = {
@@ -84,10 +93,7 @@ export class EmbedDialog extends Dialog {
         ["A figure", false],
         ["The whole sandbox", true],
       ])}
-      ${this.renderChoice("Opens", "opening", [
-        ["At the beginning", "whole"],
-        ["At this moment", "here"],
-      ])}
+      ${this.here === this.whole ? "" : this.renderChoice("Opens", "opening", OPENINGS)}
       ${this.renderChoice("Playback", "autoplay", [
         ["Starts paused", false],
         ["Plays automatically", true],
@@ -165,7 +171,8 @@ export function frameSnippet(embedding) {
   if (autoplay) page.searchParams.set("autoplay", "");
   if (embedding.sandbox) page.searchParams.set("sandbox", "");
   page.hash = link;
-  const sandbox = loads ? "allow-scripts" : "allow-scripts allow-same-origin";
+  const scripts = loads ? "allow-scripts" : "allow-scripts allow-same-origin";
+  const sandbox = isProgramLink(link) ? `${scripts} ${NEW_TAB}` : scripts;
   const inside = attributes({ src: page.href, title, width, height, style: "max-width: 100%", sandbox });
   return `<iframe ${inside} loading="lazy" frameborder="0"></iframe>`;
 }
@@ -182,7 +189,7 @@ export function elementSnippet({ root, link, title, width, height, theme, autopl
     ...(sandbox && { sandbox: "" }),
   };
   const style = `display: block; min-height: ${height}px`; // reserves space until the script loads
-  const page = new URL(`#${link}`, root);
+  const page = new URL(isProgramLink(link) ? writeAt(link) : `#${link}`, root);
   return `<script type="module" ${attributes({ src: new URL("embed.js", root).href })}></script>
 <consensus-playground ${attributes({ width, height, ...chosen, style })}><a ${attributes({ href: page.href })}>${escaped(title)}</a></consensus-playground>`;
 }

@@ -22,6 +22,7 @@ export const noticeStyles = css`
   .notice { display: flex; gap: 12px; align-items: start; margin: 0 34px 8px 8px; background: var(--raised); border: 1px solid var(--red); border-radius: 12px; padding: 8px 8px 8px 20px; }
   .notice.quiet { border-color: var(--line); }
   .notice p { flex: 1; margin: 3px 0; white-space: pre-wrap; overflow-wrap: anywhere; max-height: 180px; overflow: auto; }
+  .notice a { color: inherit; }
   .notice button { border: 0; background: none; min-height: 30px; width: 30px; padding: 0; }
 `;
 

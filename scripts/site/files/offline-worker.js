@@ -6,12 +6,7 @@ const CACHE_PREFIX = `consensus-playground ${registration.scope} `;
 const CACHE = CACHE_PREFIX + globalThis.precache.version;
 
 addEventListener("install", (event) => {
-  event.waitUntil(
-    caches
-      .open(CACHE)
-      .then((cache) => cache.addAll(globalThis.precache.files))
-      .then(() => skipWaiting()),
-  );
+  event.waitUntil(install());
 });
 
 addEventListener("activate", (event) => {
@@ -29,6 +24,16 @@ addEventListener("fetch", (event) => {
   if (request.method === "GET" && request.url.startsWith(registration.scope))
     event.respondWith(respond(event));
 });
+
+async function install() {
+  const { files, forPrograms } = globalThis.precache;
+  const cache = await caches.open(CACHE);
+  await cache.addAll(files);
+  // The files for programs are cached on first use, but an open editor has fetched them without this worker.
+  const pages = await clients.matchAll({ includeUncontrolled: true });
+  if (pages.some(({ url }) => url.startsWith(`${registration.scope}write`))) await cache.addAll(forPrograms);
+  await skipWaiting();
+}
 
 /** @param {FetchEvent} event */
 async function respond(event) {

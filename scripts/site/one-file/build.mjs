@@ -27,6 +27,9 @@ export const ONE_FILE = "consensus-playground.html";
 const www = at("www");
 const here = (name) => path.join(import.meta.dirname, name);
 
+/** The engines in the file. It doesn't include Write your own: see write-page.js. */
+const ENGINES = ENGINE_NAMES.filter((name) => name !== "program");
+
 /** Maps each replaced module to its replacement. */
 const SUBSTITUTES = new Map([
   [path.join(www, "ui", "urls.js"), here("urls.js")],
@@ -88,6 +91,19 @@ function bodyOf(file, drawn) {
 }
 
 /**
+ * Returns the body of the view that stands in for Write your own.
+ * @param {string} address the URL of the hosted site, or an empty string
+ */
+function writePage(address) {
+  const way = address
+    ? `<a class="go" href="${escaped(address)}write.html">Open it online</a>`
+    : "<p>Use a hosted copy of the playground, or run <code>npm start</code> in a clone of its repository.</p>";
+  return `${withLocalLinks(headerOf({ section: "write" }))}<main><div id="front"><div class="words">
+      <div class="said"><h1>Write your own needs the full site</h1><p>This file doesn't include the editor or the JavaScript interpreter that runs your protocol.</p></div>
+      <div>${way}</div></div></div></main>`;
+}
+
+/**
  * Returns the file's HTML.
  * @param {string} address the URL of the hosted site, or an empty string
  */
@@ -118,8 +134,9 @@ export async function oneFile(address) {
     <link rel="icon" href="data:image/svg+xml;base64,${icon}">
     <template id="page-playground">${bodyOf("index.html", drawn)}</template>
     ${LANDING_PAGES.map((name) => `<template id="page-${name}">${bodyOf(`${name}.html`, drawn)}</template>`).join("\n    ")}
+    <template id="page-write">${writePage(address)}</template>
     <template id="page-licences">${withLocalLinks(headerOf())}<main><pre>${escaped(notices())}</pre></main></template>
-    ${ENGINE_NAMES.map((name) => `<script type="text/plain" id="wasm-${name}">${packed(name)}</script>`).join("\n    ")}
+    ${ENGINES.map((name) => `<script type="text/plain" id="wasm-${name}">${packed(name)}</script>`).join("\n    ")}
     <script type="text/plain" id="worker">${worker}</script>
   </head>
   <body>

@@ -1,5 +1,4 @@
-// Replaces www/engine/load-wasm.js in the single-file build, where all three engines are embedded in the
-// HTML.
+// Replaces www/engine/load-wasm.js in the single-file build, where the engines are embedded in the HTML.
 
 import * as engine from "../../../www/wasm/engine.js";
 import * as files from "../../../www/wasm/files.js";

@@ -9,6 +9,7 @@ const VIEWS = {
   course: { styles: courseStyles, start: () => import("../../../www/course/page.js") },
   play: { styles: courseStyles, start: () => import("../../../www/course/play-page.js") },
   cluster: { styles: courseStyles },
+  write: { styles: courseStyles, start: () => import("./write-page.js") },
   licences: { styles: courseStyles },
 };
 

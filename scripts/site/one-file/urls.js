@@ -12,6 +12,10 @@ export function landingAt(name, part = "") {
   return `?page=${name}${part && `#${part}`}`;
 }
 
+export function writeAt(part = "") {
+  return landingAt("write", part);
+}
+
 export function thumbnailAt() {
   return "";
 }

@@ -1,0 +1,35 @@
+// The parts of the course that open in Write your own. The course page lists them and its search finds them.
+// They are described here so that neither has to load the programs.
+
+export const PROGRAMS_CHAPTER = {
+  key: "write-your-own",
+  title: "Write your own",
+  about: "Implement Raft in JavaScript, and step through two more protocols next to their code.",
+  reading:
+    "Raft paper, Figure 2; Viewstamped Replication Revisited, §4; Practical Byzantine Fault Tolerance, §4",
+};
+
+/** `part` is the entry's address within write.html, and `note` appears where a lesson shows its length. */
+export const PROGRAM_ENTRIES = [
+  {
+    part: "workshop/elect",
+    name: "Workshop: write Raft from an empty file",
+    note: "5 stages",
+    summary: "Implement leader election and log replication, then survive crashes, partitions and retries.",
+    keywords: ["workshop", "implement Raft", "write your own", "JavaScript", "code", "lab", "exercise"],
+  },
+  {
+    part: "lesson/viewstamped",
+    name: "Viewstamped Replication",
+    note: "with code",
+    summary: "The servers take turns as primary, and a view change carries the log over to the next one.",
+    keywords: ["Viewstamped Replication", "VR", "VSR", "view change", "primary"],
+  },
+  {
+    part: "lesson/pbft",
+    name: "PBFT and a lying primary",
+    note: "with code",
+    summary: "Why it takes 3f+1 servers to tolerate f servers that lie.",
+    keywords: ["PBFT", "BFT", "Byzantine fault tolerance", "3f+1", "equivocation", "malicious"],
+  },
+];
