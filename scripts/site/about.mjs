@@ -15,7 +15,7 @@ const SIMULATED = [
 const NOT_SIMULATED = [
   "Real-world performance. The timings are chosen to be easy to watch.",
   "Bandwidth. A large message travels as fast as a small one.",
-  `Servers that lie (Byzantine faults). These protocols aren't designed to tolerate them, but <a href="./write.html#lesson/pbft">PBFT</a> is.`,
+  `Servers that lie (Byzantine faults). These protocols aren't designed to tolerate them, but <a href="./write.html#lesson/pbft-lying-primary">PBFT</a> is.`,
 ];
 
 /** @param {string[]} lines */

@@ -27,7 +27,7 @@ import RULES from "./rules.txt?raw";
 const BOOSTS = { title: 5, keywords: 4, text: 1 };
 /** Results that score less than this fraction of the best result of their kind are dropped. */
 const CUTOFF = 0.08;
-const MAX_RESULTS = { term: 3, lesson: 12, program: 3, rule: 6 };
+const MAX_RESULTS = { term: 3, lesson: 12, program: 4, rule: 6 };
 const STOP_WORDS = new Set(
   "a an and are can do does for how i in is it of on or the to what when why with work".split(" "),
 );

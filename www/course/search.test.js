@@ -87,3 +87,12 @@ test.each([
   expect(isPartial).toBe(false);
   expect(results.map(({ kind }) => kind)).toContain("lesson");
 });
+
+test.each([
+  ["byzantine", "lesson/pbft-lying-primary"],
+  ["3f+1", "lesson/pbft-three-servers"],
+  ["viewstamped", "lesson/viewstamped-view-change"],
+  ["implement raft", "workshop/elect"],
+])("“%s” leads to Write your own", async (query, part) => {
+  expect(keys(query, await courseIndex())).toContain(part);
+});

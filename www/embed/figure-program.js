@@ -4,6 +4,7 @@
 import { Superseded } from "../engine/errors.js";
 import { startProgramHost } from "../program/host.js";
 import { decodeProgramLink, encodeProgramLink } from "../program/link.js";
+import { ProgramError } from "../program/mistake.js";
 import { freshProgramCluster } from "../program/stages.js";
 import { css, html, nothing } from "../ui/element.js";
 import { counted } from "../ui/format.js";
@@ -26,6 +27,7 @@ const styles = css`
   .gate .invitation p { font-size: var(--s1); }
   .gate pre { margin: 0; padding: 16px 20px; overflow: auto; border-left: 1px solid var(--line); background: var(--raised); font: var(--s1)/1.5 ui-monospace, "SF Mono", Menlo, Consolas, monospace; tab-size: 2; outline-offset: -3px; scrollbar-width: thin; }
   a.editor { padding: 8px 0; color: inherit; font-size: var(--s1); white-space: nowrap; text-decoration-thickness: 1px; text-decoration-color: var(--edge); text-underline-offset: 0.28em; }
+  .frame > a.editor { position: absolute; top: 14px; left: clamp(16px, 2.4cqw, 34px); } /* in place of the protocol switcher */
   a.editor:hover { text-decoration-color: currentColor; }
   @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
     .figure.gate { grid-template: auto minmax(0, 1fr) / minmax(0, 1fr); }
@@ -82,9 +84,15 @@ export class FigureProgram {
    */
   get source() {
     const { program, contents } = this;
-    return contents.run
-      ? { program, link: contents.run }
-      : { program, text: freshProgramCluster(program.stage) };
+    return contents.run ? { program, link: contents.run } : { program, text: this.freshCluster() };
+  }
+
+  /**
+   * Returns the scenario of a cluster in which nothing has happened yet.
+   * @param {number} [servers]
+   */
+  freshCluster(servers) {
+    return freshProgramCluster(this.contents.stage, servers);
   }
 
   /**
@@ -122,6 +130,16 @@ export class FigureProgram {
     if (this.state !== "waiting") return;
     this.setState("starting");
     this.asked?.resolve();
+  }
+
+  /**
+   * Reports that the program couldn't be started.
+   * @param {unknown} error
+   */
+  fail(error) {
+    const line = error instanceof ProgramError && error.line > 0 ? ` (line ${error.line})` : "";
+    this.figure.fail(`This program can't be run${line}`, error);
+    this.setState("failed");
   }
 
   /**

@@ -2,7 +2,9 @@
 // and search tools. This module is only loaded by figures that need it.
 
 import { WhyBox } from "../panel/why-box.js";
+import { freshCluster } from "../sandbox/fresh-cluster.js";
 import { Sandbox } from "../sandbox/sandbox.js";
+import { FIRST } from "../scenarios/protocols.js";
 import { html, nothing } from "../ui/element.js";
 import { figureBar, figureContent } from "./controls.js";
 
@@ -15,10 +17,14 @@ export class FigureSandbox extends Sandbox {
   constructor(figure) {
     super(figure, {
       start: (text) => figure.fromText(text),
+      fresh: (servers) =>
+        figure.program?.freshCluster(servers) ??
+        freshCluster(figure.player.info?.protocol.key ?? FIRST, servers),
       isWanted: () => figure.host.hasAttribute("sandbox") && !figure.player.isFixed,
       renderStory: () => (figure.hasStoryBar ? figureBar(figure, figureContent(figure), STORY_PARTS) : null),
       renderWhy: () => (this.why.why ? this.why : nothing),
     });
+    this.figure = figure;
     this.why = new WhyBox(figure);
   }
 
@@ -30,6 +36,6 @@ export class FigureSandbox extends Sandbox {
   render() {
     const onWhy = (/** @type {CustomEvent<string>} */ { detail }) =>
       this.owner.reportErrors(this.why.ask(detail));
-    return html`<div class="frame" @why=${onWhy}>${super.render()}</div>`;
+    return html`<div class="frame" @why=${onWhy}>${this.figure.program?.renderLink() ?? nothing}${super.render()}</div>`;
   }
 }

@@ -281,13 +281,20 @@ export class Figure extends RunElement {
     } catch (error) {
       this.isOpen = before && player.frame !== null;
       if (error instanceof Superseded) throw error;
-      this.fail("This run can't be opened", error);
-      if (this.program?.state === "starting") this.program.setState("failed");
-      else if (this.program && this.program.state !== "running") this.switchEngine(null, null);
+      this.failToOpen(error);
       throw error;
     } finally {
       this.queued -= 1;
     }
+  }
+
+  /** @param {unknown} error */
+  failToOpen(error) {
+    const { program } = this;
+    if (program?.state === "starting") return program.fail(error);
+    // A program that never ran has no run to fall back on.
+    if (program && program.state !== "running") this.switchEngine(null, null);
+    this.fail("This run can't be opened", error);
   }
 
   /**

@@ -1,4 +1,5 @@
 import { course } from "../../../scripts/build/course.mjs";
+import { encodeProgramLink } from "../../../www/program/link.js";
 import {
   bar,
   compareProtocols,
@@ -227,4 +228,10 @@ test("an assigned puzzle has no solution to show, and its attempt survives a rel
   await page.reload();
   await bar(page).getByRole("button", { name: "Back to the puzzle" }).click();
   await expect(bar(page)).toContainText("Your turn.");
+});
+
+test("a program link on the main page goes to Write your own", async ({ page }) => {
+  const link = encodeProgramLink({ source: "let term = 0;", stage: "elect", run: "", passed: null });
+  await page.goto(`./#${link}`, { waitUntil: "commit" });
+  await expect(page).toHaveURL(new RegExp(`/write\\.html#${link}$`));
 });
