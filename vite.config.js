@@ -10,6 +10,7 @@ import { headersPlugin } from "./scripts/build/headers.mjs";
 import { landingPagesPlugin } from "./scripts/build/landing-pages.mjs";
 import { posterPlugin } from "./scripts/build/poster.mjs";
 import { sizesPlugin } from "./scripts/build/sizes.mjs";
+import { workerLicencesPlugins } from "./scripts/build/worker-licences.mjs";
 
 const www = fileURLToPath(new URL("www", import.meta.url));
 
@@ -42,6 +43,9 @@ const contentSecurityPolicy = {
 /** Turns off warnings about slow plugins, which are just noise on a busy machine. */
 const checks = { pluginTimings: false };
 
+const LICENCES = "licences.md";
+const workerLicences = workerLicencesPlugins(LICENCES);
+
 export default defineConfig({
   root: www,
   appType: "mpa", // return 404 for unknown paths instead of falling back to index.html
@@ -54,13 +58,14 @@ export default defineConfig({
     headersPlugin,
     posterPlugin,
     sizesPlugin,
+    workerLicences.page,
   ],
   build: {
     outDir: "dist",
     emptyOutDir: true,
     assetsInlineLimit: 0, // the content security policy blocks data: URLs
     modulePreload: { polyfill: false }, // all supported browsers have modulepreload
-    license: { fileName: "licences.md" }, // Lit's licence requires its notice to be distributed
+    license: { fileName: LICENCES }, // the bundled packages' licences require their notices to be distributed
     rolldownOptions: {
       checks,
       input: inputs,
@@ -69,7 +74,7 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: "es", plugins: () => [sizesPlugin], rolldownOptions: { checks } },
+  worker: { format: "es", plugins: () => [sizesPlugin, workerLicences.worker], rolldownOptions: { checks } },
   server: { host: "127.0.0.1" },
   preview: { host: "127.0.0.1", port: 4173, cors: false },
 });

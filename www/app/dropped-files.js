@@ -31,7 +31,7 @@ const VIEWS = ["logs", "history"];
 export async function openDropped({ modes, sandbox, written, notify }, files) {
   if (files.length === 1 && PROGRAM.test(files[0].name))
     return notify(
-      html`“${files[0].name}” looks like a program. To run it, go to <a href=${writeAt()}>Write your own</a> and open it there.`,
+      html`“${files[0].name}” looks like a program. To run it, go to <a href=${writeAt()}>Write your own</a> and drop it there.`,
       true,
     );
   const kinds = await Promise.all(files.map(kindOf));

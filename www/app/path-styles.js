@@ -5,7 +5,7 @@ import shared from "../ui/header.css?inline";
 
 export const pathStyles = css`
   ${unsafeCSS(shared)}
-  header.site .path { display: flex; flex: 0 1 auto; align-items: center; min-width: 0; padding-right: 26px; background: linear-gradient(var(--line) 0 0) right / 1px 20px no-repeat; color: var(--dim); }
+  header.site .path { display: flex; flex: 0 1 auto; align-items: center; min-width: 0; padding-right: var(--header-gap); background: linear-gradient(var(--line) 0 0) right / 1px 20px no-repeat; color: var(--dim); }
   .path > * { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
   .path .chapter { flex-shrink: 9; }
   .path .chapter + span::before { content: "›" / ""; margin: 0 10px; }
@@ -15,11 +15,11 @@ export const pathStyles = css`
   :host([quiet]) header.site > .cluster { display: none; }
   header.site #menu { right: min(140px, 100vw - 296px); }
   #menu p { padding: 6px 10px; color: var(--red); font-size: var(--s1); }
-  @media (max-width: 1099px) {
+  @media (max-width: 1199px) {
     .path .chapter { display: none; }
     .path .chapter + span::before { content: none; }
   }
-  @media (max-width: 859.98px) { header.site #menu { inset: 48px 8px auto auto; } }
+  @media (max-width: 959.98px) { header.site #menu { inset: 48px 8px auto auto; } }
   @media (max-width: 599px) { header.site .path { display: none; } }
   @media (max-width: 429px) {
     header.site:has(.cluster.off) { gap: 12px; }

@@ -1,7 +1,6 @@
 // Makes the header's buttons work on the static pages: the landing pages, Write your own and the published
 // site's lesson pages. The dialogs are the live page's own, loaded on demand, and none of them needs the engine.
 
-import { isProgramLink } from "../program/address.js";
 import { allowsCrossOrigin, hasSite, isFile, siteAddress } from "../share/site-address.js";
 import "../ui/font.js";
 import { SITE_NAME } from "../ui/sections.js";
@@ -12,6 +11,8 @@ const header = /** @type {HTMLElement} */ (document.querySelector("header.site")
 /** The home page's URL. Lesson pages are in a subfolder, so the site's relative URLs resolve against this. */
 const home = /** @type {HTMLAnchorElement} */ (header.querySelector(".name a")).href;
 const figure = document.querySelector("consensus-playground");
+/** @type {import("../write/page.js").WritePage | null} */
+const editor = document.querySelector("write-page");
 /** The lesson that this page shows, or an empty string. */
 const lesson = figure?.getAttribute("link") ?? "";
 
@@ -34,14 +35,22 @@ async function help() {
 async function share() {
   await import("../share/link-dialog.js");
   const href = (/** @type {string} */ relative) => new URL(relative, home).href;
-  const program = isProgramLink(location.hash) ? location.hash.slice(1) : "";
-  const open = () => (program ? embed(program, "A protocol written in JavaScript") : embedLesson());
+  const open = editor ? embedProgram : embedLesson;
   const uses = [
-    ...(hasSite() ? [{ name: lesson || program ? "Embed…" : "Embed a lesson…", open }] : []),
+    ...(hasSite() ? [{ name: lesson || editor ? "Embed…" : "Embed a lesson…", open }] : []),
     { name: "Present", href: href(playgroundAt(`?present${lesson && `#${lesson}`}`)) },
     { name: "Plan a lecture", href: href(courseAt("plan")) },
   ];
   show("playground-share", { heading: "Share this page", address: location.href, uses });
+}
+
+/** Offers the program in the editor for embedding, with the run on screen. */
+async function embedProgram() {
+  try {
+    await embed((await editor?.link()) ?? "", editor?.workbench.draft?.name ?? SITE_NAME);
+  } catch (error) {
+    editor?.fail("This program can't be embedded", error);
+  }
 }
 
 /** Offers this page's lesson for embedding, or the first lesson if the page has none. */
