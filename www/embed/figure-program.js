@@ -28,6 +28,7 @@ const styles = css`
   .gate pre { margin: 0; padding: 16px 20px; overflow: auto; border-left: 1px solid var(--line); background: var(--raised); font: var(--s1)/1.5 ui-monospace, "SF Mono", Menlo, Consolas, monospace; tab-size: 2; outline-offset: -3px; scrollbar-width: thin; }
   a.editor { padding: 8px 0; color: inherit; font-size: var(--s1); white-space: nowrap; text-decoration-thickness: 1px; text-decoration-color: var(--edge); text-underline-offset: 0.28em; }
   .frame > a.editor { position: absolute; top: 14px; left: clamp(16px, 2.4cqw, 34px); } /* in place of the protocol switcher */
+  playground-story a.editor { font-size: inherit; }
   a.editor:hover { text-decoration-color: currentColor; }
   @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
     .figure.gate { grid-template: auto minmax(0, 1fr) / minmax(0, 1fr); }

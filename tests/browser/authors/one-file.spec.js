@@ -50,6 +50,8 @@ test("a lesson plays to the end and is marked as done in the course", async ({ b
   await expect(done).toHaveAttribute("data-state", "done");
   await page.getByRole("link", { name: "Three servers tolerate one crash" }).click();
   await expect(servers(page)).toHaveCount(3);
+  await page.getByRole("link", { name: "Write your own" }).click();
+  await expect(page.getByRole("heading", { name: "Write your own needs the full site" })).toBeVisible();
   await page.goto(`${address}?licences`);
   await expect(page.getByText("Permission is hereby granted").first()).toBeVisible();
   expect(problems).toEqual([]);

@@ -150,6 +150,16 @@ test("the site can be downloaded as one file whose links point back to the site"
   await page.getByRole("button", { name: "Share" }).click();
   const link = page.getByLabel("Opens at this moment", { exact: true });
   await expect(link).toHaveValue(`${ADDRESS}lessons/${LESSON}.html#3`);
+  await page.goto(`${pathToFileURL(file)}?course`);
+  await page.getByRole("link", { name: "a five-stage workshop" }).click();
+  const online = page.getByRole("link", { name: "Open it online" });
+  await expect(online).toHaveAttribute("href", `${ADDRESS}write.html#workshop/elect`);
+});
+
+test("the notices include the packages that only a worker uses", () => {
+  const notices = readFileSync(path.join(folder, "some", "path", "licences.md"), "utf8");
+  for (const name of ["Fabrice Bellard", "## acorn ", "## fflate ", "## @codemirror/view "])
+    expect(notices).toContain(name);
 });
 
 test("a cached site works with full storage, offline and with clean URLs", async ({ page, context }) => {
@@ -162,6 +172,8 @@ test("a cached site works with full storage, offline and with clean URLs", async
     if (active.state !== "activated")
       await new Promise((resolve) => active.addEventListener("statechange", resolve));
   });
+
+  expect(bare.served.filter(({ path }) => /(program_bg|emscripten-module).*\.wasm$/.test(path))).toEqual([]);
 
   const session = await context.newCDPSession(page);
   const { origin } = new URL(root);

@@ -34,7 +34,7 @@ for (const [section, name, text] of [
 test("the static pages and the live page have the same header at every width", async ({ page }) => {
   const layouts = async () => {
     const all = [];
-    for (const width of [1440, 900, 390]) {
+    for (const width of [1440, 960, 390]) {
       await page.setViewportSize({ width, height: 800 });
       const parts = await page.locator("header.site :is(a, button):visible").all();
       for (const part of parts) {
@@ -52,6 +52,24 @@ test("the static pages and the live page have the same header at every width", a
   await expect(bar(page)).toContainText("Drop a history", LONG);
   await drawn(page);
   expect(await layouts()).toEqual(expected);
+});
+
+test("a lesson's header fits on either side of its breakpoints", async ({ page }) => {
+  await open(page, "#a-majority-is-not-enough-for-an-entry-of-an-older-term");
+  for (const width of [1300, 1200, 1024, 960, 959, 600]) {
+    await page.setViewportSize({ width, height: 800 });
+    await expect(page.getByRole("button", { name: "Share" }), `${width}`).toBeInViewport({ ratio: 1 });
+    expect((await path(page).boundingBox()).width, `${width}`).toBeGreaterThan(120);
+  }
+});
+
+test("Write your own is in the header, and its Share dialog embeds the program", async ({ page }) => {
+  await page.goto("./play.html");
+  await chooseInHeader(page, "Write your own");
+  await expect(current(page)).toHaveText("Write your own");
+  await (await openShare(page)).getByRole("button", { name: "Embed…" }).click();
+  await expect(page.getByRole("textbox", { name: /iframe/ })).toHaveValue(/embed\.html#program1=/, LONG);
+  await expect(page.getByRole("textbox", { name: /element/ })).toHaveValue(/write\.html#program1=/);
 });
 
 test("Help, the theme and Share work on the landing pages, without the engine", async ({ page }) => {
