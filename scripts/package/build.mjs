@@ -155,8 +155,13 @@ async function writeCli() {
       ssr: true,
       write: false,
       minify: true,
-      // All chunks are in one folder, so that relative URLs mean the same in each.
-      rolldownOptions: { input, output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" } },
+      rolldownOptions: {
+        input,
+        // `RunTable` imports these on demand for the page. The CLI never opens logs or comparisons with it.
+        external: ["./log-files.js", "./beside/open.js"],
+        // All chunks are in one folder, so that relative URLs mean the same in each.
+        output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+      },
     },
   });
   mkdirSync(path.join(folder, "bin"));
