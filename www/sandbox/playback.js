@@ -32,6 +32,7 @@ const styles = css`
     .row > .first { flex-grow: 2; }
     .under { height: 28px; gap: 12px; }
   }
+  @container (width < 360px) { .row > .first { padding: 0 8px; gap: 6px; } }
 `;
 
 export class Playback extends BaseElement {

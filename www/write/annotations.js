@@ -3,7 +3,14 @@
 
 /** @import { Mistake, StepNotes } from "../program/types" */
 
-/** @typedef {{ line: number, kind: "change" | "output" | "warning" | "error" | "deleted", text: string }} Annotation */
+/**
+ * @typedef {object} Annotation
+ * @property {number} line
+ * @property {"change" | "output" | "warning" | "error" | "deleted"} kind
+ * @property {string} text
+ * @property {string} [name] the variable that changed
+ */
+
 /** @typedef {{ lines: number[], annotations: Annotation[] }} Marks */
 
 /** The longest message or line of output that is shown in full, in characters. */
@@ -19,7 +26,12 @@ export function marksOf(notes) {
   if (!notes) return { lines: [], annotations: [] };
   const { lines, changes, output, warnings, error } = notes;
   /** @type {Annotation[]} */
-  const changed = changes.map(({ line, name, before, after }) => ({ line, kind: "change", text: `${name}: ${before} → ${after}` }));
+  const changed = changes.map(({ line, name, before, after }) => ({
+    line,
+    name,
+    kind: "change",
+    text: `${name}: ${before} → ${after}`,
+  }));
   const problems = [...warnings.map((one) => noteFor(one, "warning")), ...(error ? [noteFor(error)] : [])];
   return { lines, annotations: [...changed, ...outputNotes(output), ...problems] };
 }

@@ -8,6 +8,7 @@ export const clusterStyles = css`
   :host .sandbox { --margin: 0px; --body: var(--s2); }
   :host .sandbox .label { width: auto; }
   :host .sandbox playground-headline { --s2: var(--s1); --s3: var(--body); --headline-lines: 2; }
+  :host .sandbox playground-stage { border-radius: 12px; }
   :host .sandbox .time { position: relative; }
   :host([logless]) playground-log-grid { display: none; }
   button.others { position: absolute; bottom: 100%; min-height: 24px; color: var(--dim); font-size: var(--s1); }
@@ -38,5 +39,11 @@ export const clusterStyles = css`
     :host .sandbox .label { display: none; }
     :host .sandbox .side > .tabs { margin-bottom: 0; }
     :host .sandbox playground-playback { --button: 38px; --under: 28px; }
+  }
+  /* The logs and the tabs don't fit side by side, so they take turns, as on a phone. */
+  @container (width < 1240px) and ((width >= 900px) or ((width >= 760px) and (orientation: landscape))) {
+    :host(:not([logless])) .sandbox:not([data-expanded]) { grid-template-areas: "tools tools tools" "head head setup" "stage stage stage" "time time time" "logs logs logs" "play play play"; }
+    :host(:not([logless])) .sandbox:not([data-expanded]) .side > .tabs { display: none; }
+    :host(:not([logless])) .sandbox .all-events { display: block; }
   }
 `;

@@ -86,7 +86,9 @@ function decorationsOf({ lines, annotations }, doc) {
     .filter(({ line }) => exists(line))
     .flatMap((note) => [
       style(note.line, `has-${note.kind}`),
-      Decoration.widget({ widget: new Note(note), side: 1, block: note.kind === "deleted" }).range(doc.line(note.line).to),
+      Decoration.widget({ widget: new Note(note), side: 1, block: note.kind === "deleted" }).range(
+        doc.line(note.line).to,
+      ),
     ]);
   return Decoration.set([...lines.filter(exists).map((line) => style(line, "ran")), ...notes], true);
 }
@@ -165,9 +167,11 @@ export function scrollToMarks(view, shown) {
   const { doc } = view.state;
   const lineAt = (/** @type {number} */ line) => doc.line(Math.min(line, doc.lines));
   // The heights of lines that haven't been drawn are estimates, and don't include their notes.
-  const room = 0.8 * view.scrollDOM.clientHeight;
-  const fits = (/** @type {number} */ first, /** @type {number} */ last) =>
-    view.lineBlockAt(lineAt(last).from).bottom - view.lineBlockAt(lineAt(first).from).top <= room;
+  const fits = (/** @type {number} */ first, /** @type {number} */ last) => {
+    const notes = shown.annotations.filter(({ line }) => line >= first && line <= last).length;
+    const height = view.lineBlockAt(lineAt(last).from).bottom - view.lineBlockAt(lineAt(first).from).top;
+    return first === last || height + (notes + 2) * view.defaultLineHeight <= view.scrollDOM.clientHeight;
+  };
   const focus = focusOf(shown, fits);
   if (!focus) return;
   const range = EditorSelection.range(lineAt(Math.max(1, focus[0] - 1)).from, lineAt(focus[1]).to);

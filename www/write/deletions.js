@@ -25,7 +25,9 @@ export function deletionsIn({ example, source }) {
     const at = originals.findIndex((line) => line.trim() === text);
     const present = lines.findIndex((line) => line.trim() === text);
     if (present >= 0) return { label, text, gap: 0, toggled: lines.toSpliced(present, 1).join("\n") };
-    const gap = lines.findIndex((line, n) => lines[n - 1] === originals[at - 1] && line === originals[at + 1]);
+    const gap = lines.findIndex(
+      (line, n) => lines[n - 1] === originals[at - 1] && line === originals[at + 1],
+    );
     const toggled = lines.toSpliced(gap, 0, originals[at]).join("\n");
     return gap < 0 ? [] : { label, text: originals[at], gap, toggled };
   });

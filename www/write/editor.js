@@ -14,17 +14,22 @@ import { marksOf, noteFor, shorten } from "./annotations.js";
 import { programState, scrollToLine, scrollToMarks, showMarks } from "./code-view.js";
 import { editorStyles } from "./editor-styles.js";
 
-/** @import { Mistake, StepNotes } from "../program/types" */
+/** @import { Mistake } from "../program/types" */
 /** @import { Annotation } from "./annotations.js" */
 /** @import { ShownEvent } from "./shown-event.js" */
 
 /** The longest message that the strip shows in full, in characters. */
 const MAX_INPUT = 240;
+/** The total length of the notes that the strip repeats in full. */
+const MAX_NOTES = 110;
 
 export class ProgramEditor extends BaseElement {
   static properties = {
     mistakes: { attribute: false },
-    deleted: { attribute: false, hasChanged: (/** @type {unknown} */ now, /** @type {unknown} */ before) => !isEqual(now, before) },
+    deleted: {
+      attribute: false,
+      hasChanged: (/** @type {unknown} */ now, /** @type {unknown} */ before) => !isEqual(now, before),
+    },
     remark: { attribute: false },
     event: { attribute: false },
     label: { attribute: false },
@@ -163,21 +168,23 @@ export class ProgramEditor extends BaseElement {
     const { event, notes } = this;
     if (!event) return html`<p class="dim">${this.remark}</p>`;
     const { annotations } = marksOf(notes);
+    const isCrowded = annotations.reduce((sum, { text }) => sum + text.length, 0) > MAX_NOTES;
     return html`
       <p><b class=${this.isTrouble ? "red" : ""}>${this.label}:</b> ${event.text}</p>
       <p class="values" translate="no">
         ${notes?.event.type === "message" && notes.event.fields ? html`<span>{ ${shorten(notes.event.fields, MAX_INPUT)} }</span>` : nothing}
-        ${annotations.map((annotation) => this.renderAnnotation(annotation))}
+        ${annotations.map((annotation) => this.renderAnnotation(annotation, isCrowded))}
       </p>`;
   }
 
   /**
    * Repeats a note from the code, whose line may be out of view.
    * @param {Annotation} annotation
+   * @param {boolean} isCrowded true to only name the variables that changed
    */
-  renderAnnotation({ line, kind, text }) {
+  renderAnnotation({ line, kind, text, name = text }, isCrowded) {
     if (line < 1) return html`<span class=${kind}>${text}</span>`;
-    return html`<button class=${kind} title="Show line ${line}" @click=${() => scrollToLine(this.view, line)}>${text}</button>`;
+    return html`<button class=${kind} title="Line ${line}: ${text}" @click=${() => scrollToLine(this.view, line)}>${isCrowded ? name : text}</button>`;
   }
 }
 

@@ -142,6 +142,7 @@ export class WritePage extends BaseElement {
     const { draft, start, claim } = opening;
     Object.assign(this, { opening, previous: workbench.draft, notice: "", isExplained: !opening.isSolution });
     this.isTouched = false;
+    this.pane = start && "text" in start ? "cluster" : "code"; // a lesson is about the picture
     this.editor.open(draft.source);
     workbench.open(draft, start, claim);
   }

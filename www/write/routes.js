@@ -30,8 +30,7 @@ export function openingAt(fragment, draftId = "") {
   const example = kind === "example" && EXAMPLES.find((one) => one.key === key);
   if (example) return { draft: exampleDraft(example) };
   const lesson = kind === "lesson" && LESSONS.find((one) => one.key === key);
-  if (lesson)
-    return { draft: lessonDraft(lesson), start: { text: lesson.text } };
+  if (lesson) return { draft: lessonDraft(lesson), start: { text: lesson.text } };
   const step = kind === "workshop" && WORKSHOP.find(({ stage }) => !key || stage === key);
   if (!step) throw new Error("there is no such example, lesson or workshop stage");
   const draft = savedDrafts().find(({ isWorkshop }) => isWorkshop) ?? workshopDraft(step.stage);
@@ -79,7 +78,10 @@ function exampleDraft({ key, name, source, stage }) {
 
 /** @param {(typeof LESSONS)[number]} lesson */
 function lessonDraft({ title, program }) {
-  return newDraft({ name: EXAMPLES.find(({ source }) => source === program.source)?.name ?? title, ...program });
+  return newDraft({
+    name: EXAMPLES.find(({ source }) => source === program.source)?.name ?? title,
+    ...program,
+  });
 }
 
 /**

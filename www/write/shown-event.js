@@ -45,7 +45,9 @@ export function spotlight(frame, { notes, before }, keepsOthers) {
   const ran = notes.length === 1 ? [{ kind: /** @type {const} */ ("place"), place: notes[0].server }] : [];
   if (!before) return { ...frame, looks: [...frame.looks, ...ran] };
   const ended = without(before, frame.messages);
-  const arrived = ended.filter(({ lost }) => !lost && notes.length > 0).map((one) => ({ ...one, waiting: true }));
+  const arrived = ended
+    .filter(({ lost }) => !lost && notes.length > 0)
+    .map((one) => ({ ...one, waiting: true }));
   const received = arrived.map(({ id }) => ({ kind: /** @type {const} */ ("message"), id }));
   const messages = [...arrived, ...(keepsOthers ? frame.messages : without(frame.messages, before))];
   return { ...frame, messages, looks: [...frame.looks, ...ran, ...received] };

@@ -71,7 +71,6 @@ export const pageStyles = css`
   .placeholder i:first-child { grid-column: span 2; }
 
   @container (width < 1240px) {
-    .page { padding: 0 20px 0 34px; }
     .headline { font-size: var(--s1); }
     .reference dl { grid-template-columns: minmax(0, 1fr); gap: 0; }
     .reference dd { margin-bottom: 8px; }
@@ -84,9 +83,8 @@ export const pageStyles = css`
     .headline { min-height: 0; }
     h1 { font-size: var(--s3); }
     h1.long, .stages + .headline h1 { font-size: var(--s2); }
-    .choices button { padding-inline: 9px; }
-    .choices { flex-wrap: nowrap; margin-inline: -4px; padding: 2px 4px; overflow-x: auto; white-space: nowrap; scrollbar-width: none; }
-    .choices:has(.deletion) { flex-wrap: wrap; }
+    .choices button:not(.plain) { padding-inline: 8px; }
+    .choices { gap: 4px 6px; }
     .stages button:not([aria-current]) .name { position: absolute; clip-path: inset(50%); }
     .stages button { min-width: 28px; }
     .panes { grid-area: panes; display: flex; margin-bottom: 8px; }
