@@ -27,8 +27,8 @@ const OPENINGS = [
   ["At the beginning", "whole"],
   ["At this moment", "here"],
 ];
-/** Lets a figure's link to the editor open in a new tab, where the page needs its own origin to save drafts. */
-const NEW_TAB = "allow-popups allow-popups-to-escape-sandbox";
+/** A program only runs in a worker, which needs an origin. Its link to the editor opens a new tab. */
+const FOR_PROGRAM = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox";
 
 export class EmbedDialog extends Dialog {
   static properties = {
@@ -172,7 +172,7 @@ export function frameSnippet(embedding) {
   if (embedding.sandbox) page.searchParams.set("sandbox", "");
   page.hash = link;
   const scripts = loads ? "allow-scripts" : "allow-scripts allow-same-origin";
-  const sandbox = isProgramLink(link) ? `${scripts} ${NEW_TAB}` : scripts;
+  const sandbox = isProgramLink(link) ? FOR_PROGRAM : scripts;
   const inside = attributes({ src: page.href, title, width, height, style: "max-width: 100%", sandbox });
   return `<iframe ${inside} loading="lazy" frameborder="0"></iframe>`;
 }

@@ -11,7 +11,7 @@ const run = (scope) => scope.getByRole("button", { name: "Run", exact: true });
 const open = (page, method, what) =>
   page
     .locator("consensus-playground")
-    .evaluate((figure, [method, what]) => void figure[method](what), [method, what]);
+    .evaluate((figure, [method, what]) => void figure[method](what).catch(() => {}), [method, what]);
 
 test("a program waits for Run, shares itself, and makes way for other runs", async ({ page, show }) => {
   const asked = [];
