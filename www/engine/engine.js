@@ -101,6 +101,11 @@ export class Engine {
      * @type {Promise<void>}
      */
     this.revival = Promise.resolve();
+    /**
+     * Why the run's program was stopped. Such a run isn't restored, because the page looks ahead of the cursor
+     * and would make the program hang again and again. Every call fails at once until another run is opened.
+     */
+    this.stopped = "";
     /** @type {Host | null} */
     this.host = null;
     /** How many hosts have been closed. A run opened before the latest close no longer exists. */
@@ -164,7 +169,7 @@ export class Engine {
     const { keeps, source: before, place, clockIsBehind } = this;
     if (keeps) this.kept = { opened: keeps, closings, run: this.run, source: before, place, clockIsBehind };
     this.keeps = null;
-    Object.assign(this, { run, source, place: { position: 0, at: 0 }, clockIsBehind: false });
+    Object.assign(this, { run, source, place: { position: 0, at: 0 }, clockIsBehind: false, stopped: "" });
     return false;
   }
 
@@ -239,6 +244,7 @@ export class Engine {
    * @returns {Promise<unknown[]>}
    */
   async all(calls) {
+    if (this.stopped) throw new Error(this.stopped);
     const changes = calls.some(([method]) => !READ_ONLY.has(method));
     const asked = changes ? [...calls, /** @type {Call} */ (["text"])] : calls;
     if (!this.host && this.source) await this.revive();
@@ -251,7 +257,9 @@ export class Engine {
       return this.hideAnswer ? await this.hideAnswer(calls, results, (more) => this.send(more)) : results;
     } catch (error) {
       if (!(error instanceof EngineDied)) throw error;
+      if (error.cause instanceof Error) this.stopped = error.cause.message;
       await this.recover(closings, error);
+      if (this.stopped) throw new Error(this.stopped);
       // Another run crashed the engine before it reached these calls.
       if (!error.byThis) return this.all(calls);
       const undone = changes ? " while doing that, so nothing was changed" : "";
@@ -374,7 +382,7 @@ export class Engine {
    */
   async revive() {
     this.clockIsBehind = false;
-    if (!this.source) return;
+    if (!this.source || this.stopped) return;
     const { position, at } = this.place;
     const opens = openingCall(this.source);
     try {

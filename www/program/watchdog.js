@@ -17,8 +17,9 @@ export const SILENCE_MS = 5000;
  */
 const TICK_MS = 500;
 
-const HUNG = `the program spent more than ${SILENCE_MS / 1000} seconds on one event`;
-const ADVICE = "Look for a slow built-in call, such as a regular expression or an operation on a huge array";
+const HUNG =
+  `The program spent more than ${SILENCE_MS / 1000} seconds on one event. Look for a slow built-in call, such ` +
+  "as a regular expression or an operation on a huge array.";
 
 /** Takes the place of the main-thread fallback, because a program there could freeze the page for good. */
 async function refuse() {
@@ -71,7 +72,7 @@ export class WatchedWorker extends Remote {
     this.silentMs += TICK_MS;
     if (this.silentMs < SILENCE_MS) return;
     const error = new EngineDied(HUNG, true);
-    error.cause = new ProgramError({ line: 0, column: 0, message: `Stopped because ${HUNG}. ${ADVICE}.` });
+    error.cause = new ProgramError({ message: HUNG });
     const [oldest] = this.pending.values();
     oldest?.reject(error);
     this.lose(HUNG);

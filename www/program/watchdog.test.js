@@ -74,15 +74,18 @@ test("a program doesn't run if no worker can start", async () => {
   await expect(new WatchedWorker(forbidden).call("prepare")).rejects.toThrow("Programs run in a worker");
 });
 
-test("after a hang, the saved run is restored with its program and the call isn't repeated", async () => {
+test("after a hang, calls fail at once until another run is opened", async () => {
   const program = { source: "slow", stage: "elect" };
-  const { engine, received } = engineThatHangs(([method]) => method === "run");
-  await engine.open({ program, link: "link" });
-  await engine.do("crash", "n1");
+  const { engine, received } = engineThatHangs(([method]) => method === "run" || method === "ahead");
+  await engine.open({ program, text: "" });
   received.length = 0;
-  expect((await errorOf(engine.do("run", 1))).message).toMatch(/more than 5 seconds.+back where it was/);
-  expect(received.map(([method]) => method)).toEqual(["run", "withProgram", "seekTime", "frame"]);
-  expect(received[1][1]).toEqual([program, ["fromText", ["saved"]]]);
+  const calls = [engine.do("run", 1), engine.do("ahead", 2)].map((call) => call.catch((error) => error));
+  await vi.runAllTimersAsync();
+  for (const error of [...(await Promise.all(calls)), await errorOf(engine.do("ahead", 3))])
+    expect(error.message).toContain("more than 5 seconds");
+  expect(received.map(([method]) => method)).toEqual(["run", "ahead"]);
+  await engine.open({ program, text: "" });
+  expect(await engine.do("text")).toBe("saved");
 });
 
 test("a program that hangs while it loads is at fault, and the previous one is restored", async () => {

@@ -46,7 +46,7 @@ const RUNS = {
     stage: "byzantine",
     script: "submit c1 -> n1 set x=1\nsubmit c2 -> n1 incr y\nrun 1s\n",
   },
-  "numbers-collections-and-an-exception": { source: QUIRKS, stage: "elect", script: "run 2s\n" },
+  "numbers-collections-and-an-exception": { source: QUIRKS, stage: "safety", script: "run 2s\n" },
 };
 
 const worker = new WatchedWorker(THREADS.connect);

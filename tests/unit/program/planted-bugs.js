@@ -12,13 +12,19 @@ export const BUGS = {
     [/disk\.votedFor/g, "votedFor"],
   ],
   "longer-log-wins": [
-    ["m.lastTerm > myTerm || (m.lastTerm === myTerm && m.lastIndex >= lastIndex())", "m.lastIndex >= lastIndex()"],
+    [
+      "m.lastTerm > myTerm || (m.lastTerm === myTerm && m.lastIndex >= lastIndex())",
+      "m.lastIndex >= lastIndex()",
+    ],
   ],
   "counts-old-votes": [['role !== "candidate" || m.term !== disk.term ||', 'role !== "candidate" ||']],
   "heartbeat-clears-vote": [["  leader = from;", "  leader = from; disk.votedFor = null;"]],
   "always-truncates": [["let index = m.prevIndex;", "let index = m.prevIndex; disk.log.length = index + 1;"]],
   "heartbeat-skips-check": [
-    [CHECK, "if (m.prevIndex > lastIndex() || (m.entries.length > 0 && disk.log[m.prevIndex].term !== m.prevTerm))"],
+    [
+      CHECK,
+      "if (m.prevIndex > lastIndex() || (m.entries.length > 0 && disk.log[m.prevIndex].term !== m.prevTerm))",
+    ],
   ],
   "commits-past-the-match": [
     ["slice(prevIndex + 1)", "slice(prevIndex + 1, prevIndex + 2)"],
@@ -27,11 +33,16 @@ export const BUGS = {
   "commits-old-terms": [[" && disk.log[index].term === disk.term", ""]],
   "match-from-own-log": [["Math.max(matchIndex[from], m.index)", "lastIndex()"]],
   "believes-old-replies": [['role !== "leader" || m.term !== disk.term', 'role !== "leader"']],
-  "any-request-resets-timer": [["  const myTerm =", '  if (role !== "leader") waitForLeader();\n  const myTerm =']],
+  "any-request-resets-timer": [
+    ["  const myTerm =", '  if (role !== "leader") waitForLeader();\n  const myTerm ='],
+  ],
   "runs-retries-again": [[`if (${IS_NEW})`, "if (true)"]],
   "counts-a-vote-twice": [["if (!votes.includes(from)) votes.push", "votes.push"]],
   "leader-reads-alone": [
-    ["  disk.log.push({ term", '  if (command.op === "get") return reply(command, read(command));\n  disk.log.push({ term'],
+    [
+      "  disk.log.push({ term",
+      '  if (command.op === "get") return reply(command, read(command));\n  disk.log.push({ term',
+    ],
   ],
   "keeps-match-index": [["matchIndex[server] = 0", "matchIndex[server] ??= 0"]],
   "reads-past-the-log": [["disk.log[m.prevIndex]?.term", "disk.log[m.prevIndex].term"]],
