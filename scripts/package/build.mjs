@@ -184,7 +184,7 @@ export async function writePackage() {
   for (const file of [...fontFiles, fontLicence]) put(file, `bin/fonts/${path.basename(file)}`);
   put(path.join(files, "README.md"), "README.md");
   put(path.join(files, "react.d.ts"), "types/react.d.ts");
-  put(at("www", "program", "api.d.ts"), "types/program.d.ts");
+  put(at("www", "program", "globals.d.ts"), "types/program.d.ts");
   const examples = readdirSync(at("www", "program", "examples")).filter((name) => /^[\w-]+\.js$/.test(name));
   for (const name of examples) put(at("www", "program", "examples", name), `examples/${name}`);
   for (const file of ["engine/types.d.ts", "engine/answers.d.ts", "embed/types.d.ts"])
