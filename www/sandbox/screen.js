@@ -114,12 +114,14 @@ function renderChecks(sandbox, { checks, off, extra }) {
       ? html`<button class="plain red" title=${rules.map(({ words }) => words).join(" ")} @click=${reveal("rules")}>${counted(rules.length, "rule")} ${how}</button>`
       : nothing;
   const [violation] = checks.broken;
+  // Some of a program's invariants have names that can't start a sentence, such as “No exceptions”.
+  const violated = sandbox.isBuiltIn ? `${violation?.name} is violated` : `Violated: ${violation?.name}`;
   const holding = checks.holds < checks.of ? `${checks.holds} of ${checks.of}` : checks.of;
   return html`
     <p class="checks">
       ${changed(off, "off")} ${changed(extra, "added")}
       <button class="plain ${violation ? "red" : ""}" ?hidden=${checks.of === 0} @click=${reveal("checks")}>
-        ${icon(violation ? "cross" : "tick")}${violation ? `${violation.name} is violated` : `${holding} invariants hold`}
+        ${icon(violation ? "cross" : "tick")}${violation ? violated : `${holding} invariants hold`}
       </button>
     </p>`;
 }

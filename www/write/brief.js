@@ -32,7 +32,7 @@ export function renderBrief(page, draft) {
   const heading = step ? html`<h1>${step.title}</h1>` : renderIntroduction(page, draft, deletions);
   return html`
     ${step ? renderStageBar(page, draft) : nothing}
-    <div class="headline">${draft.isTrusted ? (verdict ?? heading) : renderGate(page)}</div>
+    <div class="headline" ?data-low=${Boolean(step && !verdict)}>${draft.isTrusted ? (verdict ?? heading) : renderGate(page)}</div>
     ${step ? renderInstructions(page, draft, step) : nothing}`;
 }
 

@@ -7,7 +7,7 @@ import { VIOLATION } from "../player/story/content.js";
 import { stepsOf } from "../player/story/story.js";
 import { startProgramHost } from "../program/host.js";
 import { ProgramError } from "../program/mistake.js";
-import { freshProgramCluster } from "../program/stages.js";
+import { freshProgramCluster, STAGES } from "../program/stages.js";
 import { Sandbox } from "../sandbox/sandbox.js";
 import { noticeStyles, RunElement } from "../stage/run-element.js";
 import { define, html, nothing } from "../ui/element.js";
@@ -337,8 +337,8 @@ export class ProgramCluster extends RunElement {
   }
 
   updated() {
-    const { clients, log } = this.player.frame ?? {};
-    this.toggleAttribute("logless", clients?.length === 0 && log?.last === 0);
+    const { hasClients } = STAGES.find(({ key }) => key === this.program?.stage) ?? {};
+    this.toggleAttribute("logless", !hasClients && this.player.frame?.log.last === 0);
     if (this.stage && !this.stage.view) this.requestFrame(); // a new stage is empty
   }
 }

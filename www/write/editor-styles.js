@@ -4,10 +4,9 @@ import { css } from "../ui/element.js";
 
 export const editorStyles = css`
   :host { display: flex; flex-direction: column; min-width: 0; min-height: 0; overflow: clip; border: 1px solid var(--line); border-radius: 12px; background: var(--raised); font-size: var(--s1); }
-  :host(:has(.cm-focused)) { border-color: var(--edge); }
   .code { flex: 1 1 0; min-height: 72px; --mark: var(--now); --tint: color-mix(in srgb, var(--now) 9%, var(--raised)); }
   .code[data-trouble] { --mark: var(--red); --tint: color-mix(in srgb, var(--red) 9%, var(--raised)); }
-  .code .cm-editor.cm-focused { box-shadow: inset 0 0 0 1.5px var(--ink); }
+  .code .cm-editor.cm-focused { box-shadow: inset 0 0 0 1px var(--edge); }
   .code .cm-editor .cm-scroller { line-height: 1.5; scrollbar-width: thin; }
   /* Monospace fonts differ in width. This fits 80 columns on a laptop with any of them. */
   .cm-scroller, .values { font-size-adjust: ch-width 0.53; }

@@ -63,11 +63,8 @@ export class WritePage extends BaseElement {
   );
   /** @type {Opening | null} */
   opening = null;
-  /**
-   * The program that was open before this one, to which a workshop solution leads back.
-   * @type {Draft | null}
-   */
-  previous = null;
+  /** The ID of the draft that was open before this program, to which a workshop solution leads back. */
+  previousId = "";
   /** False until the user does something that the address they opened doesn't describe. */
   isTouched = false;
 
@@ -140,7 +137,7 @@ export class WritePage extends BaseElement {
   open(opening) {
     const { workbench } = this;
     const { draft, start, claim } = opening;
-    Object.assign(this, { opening, previous: workbench.draft, notice: "", isExplained: !opening.isSolution });
+    Object.assign(this, { opening, previousId: workbench.draft?.id ?? "", notice: "", isExplained: !opening.isSolution });
     this.isTouched = false;
     this.pane = start && "text" in start ? "cluster" : "code"; // a lesson is about the picture
     this.editor.open(draft.source);

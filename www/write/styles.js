@@ -15,7 +15,8 @@ export const pageStyles = css`
   .brief { grid-area: brief; display: flex; flex-direction: column; gap: 6px; max-height: 56cqh; padding-bottom: 12px; }
   .brief > * { flex: none; }
   .headline { display: flex; flex-direction: column; gap: 6px; min-height: calc(var(--s4) * 1.15 + 2.8em + 48px); overflow-wrap: anywhere; }
-  .stages + .headline { min-height: 0; }
+  .stages + .headline { min-height: calc(var(--s3) * 1.3 + 2.8em + 46px); }
+  .stages + .headline[data-low] { min-height: 0; }
   .stages + .headline h1 { font-size: var(--s3); line-height: 1.3; letter-spacing: -0.015em; }
   h1 { margin: 0; font-size: var(--s4); line-height: 1.15; letter-spacing: -0.025em; }
   h1.long { font-size: var(--s3); line-height: 1.3; letter-spacing: -0.015em; }
@@ -26,7 +27,6 @@ export const pageStyles = css`
   .choices { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; margin-top: auto; font-size: var(--s1); }
   .choices button { border-color: var(--edge); border-radius: 10px; text-align: left; }
   .choices button.plain { min-height: 30px; margin: 0 6px; }
-  .choices.tools > .plain:first-child { margin-left: 0; }
   .deletion { display: flex; align-items: center; gap: 7px; padding-inline: 10px; }
   .deletion[aria-pressed="true"], .deletion[aria-pressed="true"]:hover:enabled { border-color: var(--red); background: var(--red-pale); color: var(--red); text-decoration: line-through; }
   .moment[aria-pressed="true"], .moment[aria-pressed="true"]:hover:enabled { border-color: var(--red); background: var(--red-pale); color: var(--red); }
@@ -34,10 +34,12 @@ export const pageStyles = css`
   .notice p { flex: 1; padding: 5px 0; overflow-wrap: anywhere; }
   .notice > button { width: 30px; min-height: 30px; padding: 0; border: 0; background: none; }
 
-  .stages { display: flex; flex-wrap: wrap; gap: 0 clamp(10px, 1.4cqw, 22px); }
-  .stages button, .stages button:hover:enabled { display: flex; align-items: center; gap: 5px; padding: 0; border: 0; border-radius: 0; background: none; color: var(--dim); }
-  .stages button:hover:enabled, .stages button[aria-current] { color: var(--ink); }
-  .stages button[aria-current] { font-weight: 700; }
+  .stages { display: flex; flex-wrap: wrap; align-items: center; gap: 0 14px; font-size: var(--s1); }
+  .stages nav { display: flex; gap: 14px; margin-right: auto; }
+  .stages nav button, .stages nav button:hover:enabled { display: flex; align-items: center; gap: 5px; padding: 0; border: 0; border-radius: 0; background: none; color: var(--dim); }
+  .stages nav button:hover:enabled, .stages nav button[aria-current] { color: var(--ink); }
+  .stages nav button[aria-current] { font-weight: 700; }
+  .stages button.plain { min-height: 34px; }
   .brief > .instructions { flex: 0 1 auto; display: grid; gap: 6px; min-height: 3em; max-height: 28cqh; padding-right: 8px; overflow: hidden auto; color: var(--dim); font-size: var(--s1); line-height: 1.5; scrollbar-width: thin; scrollbar-color: var(--edge) transparent; }
   .goal { color: var(--ink); }
 
@@ -72,6 +74,11 @@ export const pageStyles = css`
 
   @container (width < 1240px) {
     .headline { font-size: var(--s1); }
+    .stages nav { gap: 2px; }
+    .stages nav button { justify-content: center; min-width: 24px; }
+    .stages nav [aria-current] { margin-inline: 4px; }
+    .stages nav button:not([aria-current]) .name { position: absolute; clip-path: inset(50%); }
+    .stages { column-gap: 10px; }
     .reference dl { grid-template-columns: minmax(0, 1fr); gap: 0; }
     .reference dd { margin-bottom: 8px; }
     .go { height: 44px; }
@@ -80,13 +87,11 @@ export const pageStyles = css`
   @container (width < 760px) or ((width < 900px) and (orientation: portrait)) {
     .page { padding: 0 12px; grid-template: "brief" auto "panes" auto "code" minmax(0, 1fr) "actions" auto / minmax(0, 1fr); }
     .brief { max-height: 46cqh; padding: 0 4px 8px; overflow: hidden auto; }
-    .headline { min-height: 0; }
+    .headline, .stages + .headline { min-height: 0; }
     h1 { font-size: var(--s3); }
     h1.long, .stages + .headline h1 { font-size: var(--s2); }
     .choices button:not(.plain) { padding-inline: 8px; }
     .choices { gap: 4px 6px; }
-    .stages button:not([aria-current]) .name { position: absolute; clip-path: inset(50%); }
-    .stages button { min-width: 28px; }
     .panes { grid-area: panes; display: flex; margin-bottom: 8px; }
     .panes button { flex: 1; }
     .run { grid-area: code; }

@@ -25,7 +25,7 @@ export function renderVerdict(page, draft, restore) {
   if (passed) return renderPass(page, draft, passed);
   if (claim) return renderClaim(page, claim);
   if (!failure) return null;
-  return failure.violation ? renderFailure(page, failure, failure.violation, restore) : renderFixed(failure);
+  return failure.violation ? renderFailure(page, failure, failure.violation, restore) : renderFixed(page, failure);
 }
 
 /**
@@ -94,12 +94,16 @@ function renderFailure(page, { harm, sign, end, steps }, violation, restore) {
     </div>`;
 }
 
-/** @param {Review} review */
-function renderFixed({ skipped, steps }) {
+/**
+ * @param {WritePage} page
+ * @param {Review} review
+ */
+function renderFixed({ workbench }, { skipped, steps }) {
   const differs = `Your servers now behave differently, so ${skipped} of its ${counted(steps, "step")} no longer ${skipped === 1 ? "happens" : "happen"}. `;
   return html`
     <h1>This run no longer fails.</h1>
-    <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>`;
+    <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>
+    <div class="choices"><button @click=${() => workbench.startFresh()}>Start a fresh cluster</button></div>`;
 }
 
 /** @param {string} text */

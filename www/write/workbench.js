@@ -295,7 +295,7 @@ export class Workbench {
       await this.showFailure({ link: result.run });
     } else {
       this.passed = { seed: result.seed, schedules: result.schedules };
-      this.failure = null;
+      if (this.failure) this.startFresh();
       // An untouched solution isn't the user's own work.
       if (this.draft?.isWorkshop && this.saving) markPassed(program.stage);
     }
@@ -310,6 +310,14 @@ export class Workbench {
       if (!this.running) return;
       const review = await this.services.runner.open(this.running, start);
       if (isWanted()) Object.assign(this, { start, failure: review, isReplayed: false });
+    });
+  }
+
+  /** Replaces the failing run with a fresh cluster. */
+  startFresh() {
+    this.forgetFailure();
+    return this.enqueue("The cluster couldn't start", async () => {
+      if (this.running) await this.services.runner.open(this.running, null);
     });
   }
 

@@ -44,7 +44,28 @@ export function renderStageBar(page, draft) {
     <button aria-current=${stage === draft.stage ? "step" : nothing} @click=${() => enterStage(page, stage)}>
       ${passed.includes(stage) ? html`${icon("tick")}<span class="sr">Passed:</span>` : index + 1} <span class="name">${capital(stage)}</span>
     </button>`;
-  return html`<nav class="stages" aria-label="Workshop stages">${WORKSHOP.map(button)}</nav>`;
+  return html`
+    <div class="stages">
+      <nav aria-label="Workshop stages">${WORKSHOP.map(button)}</nav>
+      <button class="plain" aria-expanded=${page.isExplained} aria-controls="instructions" @click=${() => (page.isExplained = !page.isExplained)}>${page.isExplained ? "Hide instructions" : "Instructions"}</button>
+      ${renderSolutionButton(page, draft)}
+    </div>`;
+}
+
+/**
+ * A solution opens as a program of its own, so the user's file stays as it is.
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+function renderSolutionButton(page, { stage }) {
+  const open = () => page.switchTo({ draft: solutionDraft(stage), isSolution: true });
+  const goBack = () => {
+    const own = savedDrafts().filter(({ isWorkshop }) => isWorkshop);
+    const draft = own.find(({ id }) => id === page.previousId) ?? own[0] ?? workshopDraft(stage);
+    page.switchTo({ draft: { ...draft, stage } });
+  };
+  const isOpen = page.opening?.isSolution && !page.workbench.saving;
+  return html`<button class="plain" title=${isOpen ? nothing : "Your own code stays saved"} @click=${isOpen ? goBack : open}>${isOpen ? "Back to my code" : "Solution"}</button>`;
 }
 
 /**
@@ -53,35 +74,16 @@ export function renderStageBar(page, draft) {
  * @param {WorkshopStep} step
  */
 export function renderInstructions(page, draft, { stage, explanation, goal, starter }) {
-  const { isExplained, workbench } = page;
   const addStarter = () => {
     page.editor.change(`${draft.source.trimEnd()}\n\n${starter.trim()}\n`);
-    workbench.amend({ starters: [...draft.starters, stage] });
+    page.workbench.amend({ starters: [...draft.starters, stage] });
+    page.editor.view.focus(); // the button is about to disappear
   };
-  const isSolution =
-    !workbench.saving &&
-    WORKSHOP.some(({ solution }) => solution === draft.source) &&
-    page.opening?.isSolution;
-  const showSolution = () => page.switchTo({ draft: solutionDraft(stage), isSolution: true });
-  const goBack = () => {
-    const own = page.previous?.isWorkshop
-      ? page.previous
-      : savedDrafts().find(({ isWorkshop }) => isWorkshop);
-    page.switchTo({ draft: { ...(own ?? workshopDraft(stage)), stage } });
-  };
-  const needsStarter = starter.trim() && !draft.starters.includes(stage);
+  const offer = html`<div class="choices"><button @click=${addStarter}>Add this stage's starter code</button></div>`;
   return html`
-    <div class="instructions" id="instructions" role="region" aria-label="Instructions" tabindex="0" ?hidden=${!isExplained}>
+    <div class="instructions" id="instructions" role="region" aria-label="Instructions" tabindex="0" ?hidden=${!page.isExplained}>
       <p class="goal"><b>Goal:</b> ${prose(goal)}</p>
       ${explanation.map((paragraph) => html`<p>${prose(paragraph)}</p>`)}
     </div>
-    <div class="choices tools">
-      ${needsStarter ? html`<button @click=${addStarter}>Add this stage's starter code</button>` : nothing}
-      <button class="plain" aria-expanded=${isExplained} aria-controls="instructions" @click=${() => (page.isExplained = !isExplained)}>${isExplained ? "Hide" : "Show"} the instructions</button>
-      ${
-        isSolution
-          ? html`<button class="plain" @click=${goBack}>Back to my code</button>`
-          : html`<button class="plain" title="Your own code stays saved" @click=${showSolution}>Open a solution</button>`
-      }
-    </div>`;
+    ${draft.starters.includes(stage) ? nothing : offer}`;
 }
