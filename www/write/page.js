@@ -137,7 +137,12 @@ export class WritePage extends BaseElement {
   open(opening) {
     const { workbench } = this;
     const { draft, start, claim } = opening;
-    Object.assign(this, { opening, previousId: workbench.draft?.id ?? "", notice: "", isExplained: !opening.isSolution });
+    Object.assign(this, {
+      opening,
+      previousId: workbench.draft?.id ?? "",
+      notice: "",
+      isExplained: !opening.isSolution,
+    });
     this.isTouched = false;
     this.pane = start && "text" in start ? "cluster" : "code"; // a lesson is about the picture
     this.editor.open(draft.source);

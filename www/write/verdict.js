@@ -25,7 +25,9 @@ export function renderVerdict(page, draft, restore) {
   if (passed) return renderPass(page, draft, passed);
   if (claim) return renderClaim(page, claim);
   if (!failure) return null;
-  return failure.violation ? renderFailure(page, failure, failure.violation, restore) : renderFixed(page, failure);
+  return failure.violation
+    ? renderFailure(page, failure, failure.violation, restore)
+    : renderFixed(page, failure);
 }
 
 /**
