@@ -13,13 +13,13 @@ import { prose } from "./prose.js";
 /** @import { StageKey } from "../program/types" */
 /** @import { Draft, SaveOutcome } from "./drafts.js" */
 /** @import { WritePage } from "./page.js" */
-/** @import { Progress } from "./workbench.js" */
+/** @import { Attacking } from "./workbench.js" */
 
 /**
  * What the attack tries at each stage.
  * @type {Record<StageKey, string>}
  */
-const STAGE_NAMES = {
+export const STAGE_NAMES = {
   elect: "elections only",
   replicate: "with clients",
   crashes: "with crashes",
@@ -72,12 +72,12 @@ export function renderActions(page, draft) {
       ? [failure || passed ? "Attack again" : "Attack", () => page.attack()]
       : ["Run", () => workbench.trust()];
   const rest = html`
-    ${draft.isWorkshop ? nothing : renderStageChoice(page, draft)}
+    ${draft.isWorkshop || !draft.isTrusted ? nothing : renderStageChoice(page, draft)}
     <button class="plain copy" @click=${() => page.copyLink()}>${page.isCopied ? "Copied" : "Copy link"}</button>`;
   return html`
     <div class="actions">
       <button class="go ${attacking ? "" : "first"}" title=${draft.isTrusted && !attacking ? "Search for a run that breaks the program (Ctrl+Enter)" : nothing} @click=${press}>${label}</button>
-      ${attacking ? renderProgress(attacking.progress) : rest}
+      ${attacking ? renderProgress(attacking) : rest}
     </div>`;
 }
 
@@ -94,8 +94,8 @@ function renderStageChoice({ workbench }, draft) {
     </select>`;
 }
 
-/** @param {Progress | null} progress */
-function renderProgress(progress) {
+/** @param {Attacking} attacking */
+function renderProgress({ progress, startedAt }) {
   const { phase = "searching", schedules = 0, of = 1 } = progress ?? {};
   const searching = progress
     ? `${grouped(schedules)} of ${grouped(of)} schedules tried`
@@ -106,4 +106,15 @@ function renderProgress(progress) {
       <span aria-hidden="true">${text}</span>
       <progress aria-label="Attack" aria-valuetext=${text} max=${of} value=${phase === "shrinking" ? of : schedules}></progress>
     </div>`;
+}
+
+/**
+ * Estimates how long an attack will take if it finds nothing. It's empty until the estimate has settled.
+ * @param {number} elapsed in milliseconds
+ * @param {number} done the fraction of the schedules that have been tried
+ */
+function timeLeft(elapsed, done) {
+  if (elapsed < 5_000 || done === 0) return "";
+  const minutes = Math.round((elapsed * (1 - done)) / done / 60_000);
+  return minutes > 0 ? ` · about ${minutes} min left` : " · under a minute left";
 }

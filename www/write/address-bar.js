@@ -1,12 +1,15 @@
 // Keeps a link to the program and the run on screen in the address bar. Opening another program adds an entry to
 // the browser's history. Each entry also remembers its draft, so a reload never shows older code than was saved.
 
-/** How long to collect changes before writing the link, in milliseconds. */
-const WAIT_MS = 500;
+/** How long to collect changes before writing the link, and how often to write it during playback, in ms. */
+const WAIT_MS = 400;
+const PLAYING_MS = 2_000;
 
 export class AddressBar {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   timer = undefined;
+  /** The delay with which `timer` was started. */
+  wait = 0;
   /** Counts navigations, so that a link that was still being made isn't written into the next entry. */
   generation = 0;
   /** True while the entry holds a link that couldn't be opened, which the user may still need. */
@@ -48,15 +51,22 @@ export class AddressBar {
     this.change("pushState", fragment, draftId);
   }
 
-  /** Updates the link shortly. During playback it's updated at that interval. */
-  writeSoon() {
+  /**
+   * Updates the link shortly.
+   * @param {boolean} isPlayback true if only time has passed, which is less urgent than an edit or a result
+   */
+  writeSoon(isPlayback) {
     const { generation } = this;
-    this.timer ??= setTimeout(async () => {
+    const wait = isPlayback ? PLAYING_MS : WAIT_MS;
+    if (this.timer && this.wait <= wait) return;
+    clearTimeout(this.timer);
+    this.wait = wait;
+    this.timer = setTimeout(async () => {
       this.timer = undefined;
       // If the program is too long for a link, no link is better than one to an older version.
       const fragment = await this.describe().catch(() => "");
       if (generation === this.generation && fragment !== this.fragment) this.write(fragment, this.draftId);
-    }, WAIT_MS);
+    }, wait);
   }
 
   /**

@@ -108,6 +108,7 @@ export class ProgramCluster extends RunElement {
       await engine.open({ program, ...(start ?? { text: freshProgramCluster(program.stage) }) });
       const [info, { at, position }] = /** @type {[Info, Frame]} */ (await engine.all([["info"], ["frame"]]));
       const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(engine) : null;
+      if (review) await engine.do("seek", 0);
       await this.show(program, review?.violation ? review : null, async () => {
         if (info.openAt) await player.goTo({ at, position });
         else await (review?.violation ? player.goTo(review.sign ?? review.end) : toFirstStep(player));
@@ -181,7 +182,6 @@ export class ProgramCluster extends RunElement {
     this.notify("");
     this.why.close();
     this.script = await engine.do("text");
-    await engine.do("seek", 0);
     await this.beginRun(async () => {
       if (failure && player.info && failure.end.position <= MAX_BY_EVENT) {
         player.info.byHand = true;

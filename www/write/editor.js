@@ -85,10 +85,11 @@ export class ProgramEditor extends BaseElement {
   change(source) {
     const { view } = this;
     const changes = difference(view.state.doc.toString(), source);
+    const isLong = changes.insert.split("\n").length > 2;
     view.dispatch({
       changes,
       selection: { anchor: changes.from },
-      effects: EditorView.scrollIntoView(changes.from, { y: "center" }),
+      effects: EditorView.scrollIntoView(changes.from, { y: isLong ? "start" : "center" }),
       annotations: isolateHistory.of("full"),
     });
   }
@@ -132,8 +133,9 @@ export class ProgramEditor extends BaseElement {
     const diagnostics = located.map((one) => ({ ...this.rangeOf(one), severity, message: one.message }));
     view.dispatch(setDiagnostics(view.state, diagnostics));
     if (!changed.has("event")) return;
+    const isStart = this.notes?.event.type === "start" && !this.notes.error; // it runs the whole file
     // After an edit, the user is looking at the line they changed.
-    this.isScrollPending = event !== null && !event.isReplayed;
+    this.isScrollPending = event !== null && !event.isReplayed && !isStart;
     this.measure();
   }
 

@@ -2,8 +2,6 @@
 // right. The state is in workbench.js. This element connects it to the editor, the cluster and the address bar.
 
 import "../ui/menu.js";
-import "./editor.js";
-import { move } from "../player/controls.js";
 import { answerKey, isTaken, moveOf } from "../player/keys.js";
 import { attack } from "../program/attack.js";
 import { checkSyntax } from "../program/compile.js";
@@ -12,21 +10,20 @@ import { iconStyles } from "../sandbox/icons.js";
 import { copyText } from "../ui/copy.js";
 import { BaseElement, define, html, nothing } from "../ui/element.js";
 import { errorMessage, watchParts } from "../ui/failure.js";
-import { capital, formatMoment, grouped } from "../ui/format.js";
+import { capital, grouped } from "../ui/format.js";
 import { base, controls } from "../ui/styles.js";
-import { renderActions, renderFileBar, renderReference } from "./actions.js";
+import { renderActions } from "./actions.js";
 import { AddressBar, addressOf } from "./address-bar.js";
 import { renderBrief } from "./brief.js";
 import { ProgramCluster } from "./cluster.js";
-import { deletedLines } from "./deletions.js";
 import { isUnsaved, newDraft } from "./drafts.js";
 import { readProgram, watchDrops } from "./files.js";
+import { renderClusterPane, renderCodePane } from "./panes.js";
 import { defaultOpening, openingAt } from "./routes.js";
 import { pageStyles } from "./styles.js";
 import { Workbench } from "./workbench.js";
 
 /** @import { MenuView } from "../ui/menu.js" */
-/** @import { Draft } from "./drafts.js" */
 /** @import { ProgramEditor } from "./editor.js" */
 /** @import { Item } from "./menus.js" */
 /** @import { Place } from "./review.js" */
@@ -34,8 +31,6 @@ import { Workbench } from "./workbench.js";
 
 /** How long the Copy link button says that it has copied, in milliseconds. */
 const COPIED_MS = 2_000;
-/** @type {import("../program/types").Mistake[]} */
-const NO_MISTAKES = [];
 
 export class WritePage extends BaseElement {
   static properties = {
@@ -82,7 +77,7 @@ export class WritePage extends BaseElement {
     this.notice = "";
     /** @type {MenuView | null} */
     this.menu = null;
-    this.cluster.addEventListener("change", () => this.onChange());
+    this.cluster.addEventListener("change", () => this.onChange(this.cluster.player.moving));
     this.cluster.addEventListener("restart", () => this.workbench.forgetFailure());
     this.cluster.addEventListener("pointerdown", () => this.touch());
     addEventListener("keydown", (event) => this.onKey(event));
@@ -166,7 +161,8 @@ export class WritePage extends BaseElement {
     this.onChange();
   }
 
-  onChange() {
+  /** @param {boolean} [isPlayback] true if only time has passed */
+  onChange(isPlayback = false) {
     const { workbench, address, cluster } = this;
     this.requestUpdate();
     if (!workbench.draft) return;
@@ -174,7 +170,7 @@ export class WritePage extends BaseElement {
     const isOwn = workbench.draft.id !== "" && !address.isProtected;
     if (isOnLesson || !(this.isTouched || isOwn)) return;
     address.draftId = workbench.draft.id;
-    address.writeSoon();
+    address.writeSoon(isPlayback);
   }
 
   /** Returns the fragment of a link to the program and the moment on screen. */
@@ -228,12 +224,6 @@ export class WritePage extends BaseElement {
   async visit(place) {
     if (this.cluster.isChanged) await this.workbench.showFailure();
     await this.cluster.visit(place);
-  }
-
-  /** @param {number} direction */
-  step(direction) {
-    this.touch();
-    this.cluster.reportErrors(move(this.cluster.player, direction > 0 ? "step" : "stepBack"));
   }
 
   /**
@@ -301,9 +291,9 @@ export class WritePage extends BaseElement {
           ${draft ? renderBrief(this, draft) : nothing}
         </section>
         <div class="panes switch" role="group" aria-label="Show">${tab("code")}${tab("cluster")}</div>
-        ${this.renderEditor(draft)}
+        ${renderCodePane(this)}
         ${draft ? renderActions(this, draft) : nothing}
-        <section class="run" aria-label="Cluster">${this.cluster}${this.cluster.program ? nothing : this.renderPlaceholder(draft)}</section>
+        ${renderClusterPane(this)}
       </div>
       <p class="sr" role="status">${this.announcement}</p>
       ${menu ? html`<playground-menu .view=${menu} @dismiss=${() => this.onChoice(null)} @choose=${(/** @type {CustomEvent<Item>} */ { detail }) => this.onChoice(detail)}></playground-menu>` : nothing}`;
@@ -317,58 +307,6 @@ export class WritePage extends BaseElement {
     if (passed) return `No failure in ${grouped(passed.schedules)} schedules.`;
     if (!failure) return "";
     return failure.violation ? `Broken: ${failure.violation.text}.` : "This run no longer fails.";
-  }
-
-  /** @param {Draft | null} draft */
-  renderEditor(draft) {
-    const { workbench, cluster } = this;
-    const event = workbench.isCurrent ? cluster.event : null;
-    const { position = -1, at = 0 } = event ?? {};
-    const failure = cluster.isFailure ? workbench.failure : null;
-    const isTrouble = Boolean(failure && cluster.flags?.some((flag) => flag.position === position));
-    const label =
-      failure && position <= failure.end.position
-        ? `Event ${position} of ${grouped(failure.end.position)}`
-        : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
-    const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
-      this.isTouched = true;
-      workbench.edit(detail);
-    };
-    return html`
-      <program-editor .mistakes=${this.mistakes} .remark=${this.remark} .event=${event} .label=${label} .isTrouble=${isTrouble} .deleted=${draft ? deletedLines(draft) : []} .canStep=${cluster.program !== null}
-        @edit=${onEdit} @attack=${() => this.attack()} @step=${(/** @type {CustomEvent<number>} */ { detail }) => this.step(detail)}>
-        ${draft ? renderFileBar(this, draft) : nothing}
-        ${this.hasReference ? renderReference() : nothing}
-      </program-editor>`;
-  }
-
-  /** The mistakes to show in the editor. An exception gives way to the event on screen, which has its own. */
-  get mistakes() {
-    const { mistakes, exceptions, isCurrent, failure } = this.workbench;
-    if (mistakes.length > 0) return mistakes;
-    return isCurrent && !failure && this.cluster.player.frame?.checks.broken.length
-      ? exceptions
-      : NO_MISTAKES;
-  }
-
-  /** What the strip below the code says if there is no event to describe. */
-  get remark() {
-    const { mistakes, running, draft } = this.workbench;
-    if (mistakes.length > 0) return running ? "The last version that loaded is still running." : "";
-    if (this.mistakes.length > 0) return "The program threw this earlier in the run.";
-    if (!draft?.isTrusted) return "This program hasn't run yet.";
-    return "Edit the code and the cluster follows. Step through the run to see which lines ran and what they changed.";
-  }
-
-  /** @param {Draft | null} draft */
-  renderPlaceholder(draft) {
-    const { workbench } = this;
-    const text = !draft?.isTrusted
-      ? "Press Run to start this program's cluster."
-      : workbench.mistakes.length > 0
-        ? "The cluster will start as soon as the program loads."
-        : "Starting the servers…";
-    return html`<div class="placeholder"><div aria-hidden="true"><i>n1</i><i>n3</i><i>n2</i></div><p>${text}</p></div>`;
   }
 }
 

@@ -2,7 +2,7 @@
 // failure from this review and not from the attack's report, so the description stays true after an edit.
 
 /** @import { Engine } from "../engine/engine.js" */
-/** @import { Frame, Harm, TimelineWindow, Violation } from "../engine/types" */
+/** @import { Frame, Harm, Violation } from "../engine/types" */
 /** @import { Call } from "../engine/worker-host.js" */
 /** @import { Mistake, StepNotes } from "../program/types" */
 
@@ -26,7 +26,7 @@ const MAX_WAIT = 120_000_000;
 const SETUP = /^(hold|release) /;
 
 /**
- * Reviews the open run, and leaves the engine's cursor anywhere in it.
+ * Reviews the open run, and leaves the engine's cursor at the review's end.
  * @param {Engine} engine
  * @param {Place} [until] where to stop; defaults to the end of the script
  * @returns {Promise<Review>}
@@ -37,14 +37,16 @@ export async function reviewRun(engine, until) {
   const violation = violations[0] ?? null;
   const { at, position } = violation ?? last;
   const frame = violation ? await frameAfter(engine, ["seek", [position]]) : last;
-  const [notes, hints, window] = /** @type {[StepNotes[], Violation[], TimelineWindow]} */ (
-    await engine.all([["notes"], ["hints"], ["window", [0, position, 1, "steps"]]])
+  const window = await engine.do("window", 0, position, 1, "steps");
+  // Notes are slow to make, and most reviews follow an edit and find nothing.
+  const [notes = [], hints = []] = /** @type {[StepNotes[]?, Violation[]?]} */ (
+    violation ? await engine.all([["notes"], ["hints"]]) : []
   );
   const actions = window.actions.filter((action) => action.position <= position && !SETUP.test(action.text));
   return {
     violation: frame.checks.broken[0] ?? violation,
     harm: frame.harm ?? last.harm ?? null,
-    sign: (violation && hints.find((hint) => hint.position < position)) ?? null,
+    sign: hints.find((hint) => hint.position < position) ?? null,
     exception: notes.find(({ error }) => error)?.error ?? null,
     end: { at, position },
     steps: actions.length,

@@ -3,6 +3,7 @@
 
 import { html, nothing } from "../ui/element.js";
 import { capital, counted, formatTime, grouped } from "../ui/format.js";
+import { STAGE_NAMES } from "./actions.js";
 import { enterStage, workshopStep } from "./workshop.js";
 
 /** @import { Violation } from "../engine/types" */
@@ -43,7 +44,7 @@ function renderPass(page, draft, { schedules }) {
     <p>${isLast ? "That was the last stage. " : ""}This is evidence, not proof. The link has your code and this result, so a teacher can repeat the attack.</p>
     <div class="choices">
       ${next ? html`<button class="first" @click=${() => enterStage(page, next.stage)}>Next stage: ${capital(next.stage)}</button>` : nothing}
-      <button @click=${() => page.copyLink()}>Copy a link to this result</button>
+      <button @click=${() => page.copyLink()}>${page.isCopied ? "Link copied" : "Copy a link to this result"}</button>
     </div>`;
 }
 
@@ -53,9 +54,10 @@ function renderPass(page, draft, { schedules }) {
  * @param {Pass} claim
  */
 export function renderClaim({ workbench }, claim) {
+  const stage = workbench.draft?.stage ?? "retries";
   return html`
     <h1 class="long">The sender says this program passed ${grouped(claim.schedules)} schedules.</h1>
-    <p>A link can claim anything. Repeat the attack with the same seed (${claim.seed}) to check it yourself.</p>
+    <p>That was at stage <b>${stage}</b> (${STAGE_NAMES[stage]}), with seed ${claim.seed}. A link can claim anything, so repeat the attack to check it.</p>
     <div class="choices"><button @click=${() => workbench.attack(claim)}>Repeat this attack</button></div>`;
 }
 

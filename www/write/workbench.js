@@ -37,6 +37,7 @@ import { isUnsaved, markPassed, saveDraft } from "./drafts.js";
 
 /** @typedef {NonNullable<ProgramLink["passed"]>} Pass */
 /** @typedef {Parameters<NonNullable<AttackOptions["onProgress"]>>[0]} Progress */
+/** @typedef {{ controller: AbortController, progress: Progress | null, startedAt: number }} Attacking */
 
 /** How long to wait after the last keystroke before reloading, in milliseconds. */
 export const RELOAD_MS = 250;
@@ -85,7 +86,7 @@ export class Workbench {
   passed = null;
   /** @type {Pass | null} */
   claim = null;
-  /** @type {{ controller: AbortController, progress: Progress | null } | null} */
+  /** @type {Attacking | null} */
   attacking = null;
   /**
    * The scenarios of this program's earlier failures, newest first.
@@ -259,8 +260,8 @@ export class Workbench {
    */
   async attack(budget = {}) {
     if (this.attacking) return;
-    /** @type {NonNullable<Workbench["attacking"]>} */
-    const attacking = { controller: new AbortController(), progress: null };
+    /** @type {Attacking} */
+    const attacking = { controller: new AbortController(), progress: null, startedAt: performance.now() };
     const { signal } = attacking.controller;
     const { services } = this;
     this.attacking = attacking;

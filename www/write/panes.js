@@ -1,0 +1,80 @@
+// The page's two panes: the editor, with what the workbench and the cluster have to show in it, and the cluster.
+
+import "./editor.js";
+import { move } from "../player/controls.js";
+import { html, nothing } from "../ui/element.js";
+import { capital, formatMoment, grouped } from "../ui/format.js";
+import { renderFileBar, renderReference } from "./actions.js";
+import { deletedLines } from "./deletions.js";
+
+/** @import { Mistake } from "../program/types" */
+/** @import { WritePage } from "./page.js" */
+
+/** @type {Mistake[]} */
+const NO_MISTAKES = [];
+
+/** @param {WritePage} page */
+export function renderCodePane(page) {
+  const { workbench, cluster } = page;
+  const { draft } = workbench;
+  const event = workbench.isCurrent ? cluster.event : null;
+  const { position = -1, at = 0 } = event ?? {};
+  const failure = cluster.isFailure ? workbench.failure : null;
+  const isTrouble = Boolean(failure && cluster.flags?.some((flag) => flag.position === position));
+  const label =
+    failure && position <= failure.end.position
+      ? `Event ${position} of ${grouped(failure.end.position)}`
+      : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
+  const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
+    workbench.edit(detail);
+    page.touch();
+  };
+  const onStep = (/** @type {CustomEvent<number>} */ { detail }) => {
+    page.touch();
+    cluster.reportErrors(move(cluster.player, detail > 0 ? "step" : "stepBack"));
+  };
+  return html`
+    <program-editor .mistakes=${mistakesOf(page)} .remark=${remarkOf(page)} .deleted=${draft ? deletedLines(draft) : []}
+      .event=${event} .label=${label} .isTrouble=${isTrouble} .canStep=${cluster.program !== null}
+      @edit=${onEdit} @attack=${() => page.attack()} @step=${onStep}>
+      ${draft ? renderFileBar(page, draft) : nothing}
+      ${page.hasReference ? renderReference() : nothing}
+    </program-editor>`;
+}
+
+/**
+ * Returns the mistakes to show in the editor. A replay may have passed an exception that the user never saw.
+ * @param {WritePage} page
+ */
+function mistakesOf({ workbench, cluster }) {
+  const { mistakes, exceptions, isCurrent, failure } = workbench;
+  if (mistakes.length > 0) return mistakes;
+  const { position = 0, checks } = cluster.player.frame ?? {};
+  const isPast = checks?.broken.some((violation) => violation.position < position);
+  return isCurrent && !failure && isPast && !cluster.event ? exceptions : NO_MISTAKES;
+}
+
+/**
+ * Returns what the strip below the code says if there is no event to describe.
+ * @param {WritePage} page
+ */
+function remarkOf(page) {
+  const { mistakes, running, draft } = page.workbench;
+  if (mistakes.length > 0) return running ? "The last version that loaded is still running." : "";
+  if (mistakesOf(page).length > 0) return "The program threw this earlier in the run.";
+  if (!draft?.isTrusted) return "This program hasn't run yet.";
+  return "Edit the code and the cluster follows. Step through the run to see which lines ran and what they changed.";
+}
+
+/** @param {WritePage} page */
+export function renderClusterPane({ workbench, cluster }) {
+  const { draft, mistakes } = workbench;
+  const loading =
+    mistakes.length > 0 ? "The cluster will start as soon as the program loads." : "Starting the servers…";
+  const placeholder = html`
+    <div class="placeholder">
+      <div aria-hidden="true"><i>n1</i><i>n3</i><i>n2</i></div>
+      <p>${draft?.isTrusted === false ? "Press Run to start this program's cluster." : loading}</p>
+    </div>`;
+  return html`<section class="run" aria-label="Cluster">${cluster}${cluster.program ? nothing : placeholder}</section>`;
+}
