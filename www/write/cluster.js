@@ -7,7 +7,7 @@ import { VIOLATION } from "../player/story/content.js";
 import { stepsOf } from "../player/story/story.js";
 import { startProgramHost } from "../program/host.js";
 import { ProgramError } from "../program/mistake.js";
-import { freshProgramCluster } from "../program/stages.js";
+import { freshProgramCluster, STAGES } from "../program/stages.js";
 import { Sandbox } from "../sandbox/sandbox.js";
 import { noticeStyles, RunElement } from "../stage/run-element.js";
 import { define, html, nothing } from "../ui/element.js";
@@ -108,6 +108,7 @@ export class ProgramCluster extends RunElement {
       await engine.open({ program, ...(start ?? { text: freshProgramCluster(program.stage) }) });
       const [info, { at, position }] = /** @type {[Info, Frame]} */ (await engine.all([["info"], ["frame"]]));
       const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(engine) : null;
+      if (review) await engine.do("seek", 0);
       await this.show(program, review?.violation ? review : null, async () => {
         if (info.openAt) await player.goTo({ at, position });
         else await (review?.violation ? player.goTo(review.sign ?? review.end) : toFirstStep(player));
@@ -181,7 +182,6 @@ export class ProgramCluster extends RunElement {
     this.notify("");
     this.why.close();
     this.script = await engine.do("text");
-    await engine.do("seek", 0);
     await this.beginRun(async () => {
       if (failure && player.info && failure.end.position <= MAX_BY_EVENT) {
         player.info.byHand = true;
@@ -337,8 +337,8 @@ export class ProgramCluster extends RunElement {
   }
 
   updated() {
-    const { clients, log } = this.player.frame ?? {};
-    this.toggleAttribute("logless", clients?.length === 0 && log?.last === 0);
+    const { hasClients } = STAGES.find(({ key }) => key === this.program?.stage) ?? {};
+    this.toggleAttribute("logless", !hasClients && this.player.frame?.log.last === 0);
     if (this.stage && !this.stage.view) this.requestFrame(); // a new stage is empty
   }
 }

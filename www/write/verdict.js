@@ -3,6 +3,7 @@
 
 import { html, nothing } from "../ui/element.js";
 import { capital, counted, formatTime, grouped } from "../ui/format.js";
+import { STAGE_NAMES } from "./actions.js";
 import { enterStage, workshopStep } from "./workshop.js";
 
 /** @import { Violation } from "../engine/types" */
@@ -25,7 +26,9 @@ export function renderVerdict(page, draft, restore) {
   if (passed) return renderPass(page, draft, passed);
   if (claim) return renderClaim(page, claim);
   if (!failure) return null;
-  return failure.violation ? renderFailure(page, failure, failure.violation, restore) : renderFixed(failure);
+  return failure.violation
+    ? renderFailure(page, failure, failure.violation, restore)
+    : renderFixed(page, failure);
 }
 
 /**
@@ -41,7 +44,7 @@ function renderPass(page, draft, { schedules }) {
     <p>${isLast ? "That was the last stage. " : ""}This is evidence, not proof. The link has your code and this result, so a teacher can repeat the attack.</p>
     <div class="choices">
       ${next ? html`<button class="first" @click=${() => enterStage(page, next.stage)}>Next stage: ${capital(next.stage)}</button>` : nothing}
-      <button @click=${() => page.copyLink()}>Copy a link to this result</button>
+      <button @click=${() => page.copyLink()}>${page.isCopied ? "Link copied" : "Copy a link to this result"}</button>
     </div>`;
 }
 
@@ -51,9 +54,10 @@ function renderPass(page, draft, { schedules }) {
  * @param {Pass} claim
  */
 export function renderClaim({ workbench }, claim) {
+  const stage = workbench.draft?.stage ?? "retries";
   return html`
     <h1 class="long">The sender says this program passed ${grouped(claim.schedules)} schedules.</h1>
-    <p>A link can claim anything. Repeat the attack with the same seed (${claim.seed}) to check it yourself.</p>
+    <p>That was at stage <b>${stage}</b> (${STAGE_NAMES[stage]}), with seed ${claim.seed}. A link can claim anything, so repeat the attack to check it.</p>
     <div class="choices"><button @click=${() => workbench.attack(claim)}>Repeat this attack</button></div>`;
 }
 
@@ -94,12 +98,16 @@ function renderFailure(page, { harm, sign, end, steps }, violation, restore) {
     </div>`;
 }
 
-/** @param {Review} review */
-function renderFixed({ skipped, steps }) {
+/**
+ * @param {WritePage} page
+ * @param {Review} review
+ */
+function renderFixed({ workbench }, { skipped, steps }) {
   const differs = `Your servers now behave differently, so ${skipped} of its ${counted(steps, "step")} no longer ${skipped === 1 ? "happens" : "happen"}. `;
   return html`
     <h1>This run no longer fails.</h1>
-    <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>`;
+    <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>
+    <div class="choices"><button @click=${() => workbench.startFresh()}>Start a fresh cluster</button></div>`;
 }
 
 /** @param {string} text */
