@@ -214,6 +214,23 @@ for (const link of ["build-paxos-99=2.3.2.", "text99=consensus%201"])
     expect(new URL(page.url()).hash).toBe(`#${link}`);
   });
 
+test("switching a rule in the feed starts a new history entry after a link that didn't open", async ({
+  page,
+}) => {
+  await open(page, "?play=free");
+  await lead(page);
+  await page.evaluate(() => Object.assign(location, { hash: "text99=consensus%201" }));
+  await page.getByRole("button", { name: "Close this message" }).click();
+  await page
+    .getByRole("button", { name: /^Why\? .*leader/ })
+    .first()
+    .click();
+  await page.getByRole("button", { name: "Turn this rule off" }).click();
+  await expect(page).not.toHaveURL(/text99/);
+  await page.goBack();
+  await expect(page.getByRole("alert")).toContainText("made by a newer version");
+});
+
 test("an assigned puzzle has no solution to show, and its attempt survives a reload", async ({ page }) => {
   const text = `consensus 1\ntitle "Ann: Write"\nprotocol raft\nuntil leader within 2s\ncaption "Your turn."
     goal "Get k=481 committed." until leader.kv[k] == 481 within 1 moves\n`;
