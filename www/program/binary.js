@@ -6,6 +6,8 @@
 //
 // A document is a version byte, a table of property names and one tagged value. Lengths and indexes are LEB128.
 
+import { LIMITS } from "./limits.js";
+
 const VERSION = 5;
 const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const REFERENCE = 19;
@@ -46,7 +48,7 @@ export class Reader {
       if (name.endsWith("$type")) this.isPlain = false;
       this.names.push(name);
     }
-    const value = this.#value();
+    const value = this.#value(0);
     return this.isSupported ? value : UNSUPPORTED;
   }
 
@@ -73,8 +75,12 @@ export class Reader {
     return text;
   }
 
-  /** @returns {unknown} */
-  #value() {
+  /**
+   * @param {number} depth
+   * @returns {unknown}
+   */
+  #value(depth) {
+    if (depth > LIMITS.depth) this.isPlain = false;
     switch (this.bytes[this.at++]) {
       case NULL:
         return null;
@@ -93,9 +99,9 @@ export class Reader {
       case STRING:
         return this.#string();
       case OBJECT:
-        return this.#object();
+        return this.#object(depth);
       case ARRAY:
-        return this.#array();
+        return this.#array(depth);
       case UNDEFINED:
         this.isPlain = false;
         return undefined;
@@ -108,28 +114,30 @@ export class Reader {
     }
   }
 
-  #object() {
+  /** @param {number} depth */
+  #object(depth) {
     /** @type {Record<string, unknown>} */
     const object = {};
     this.objects.push(object);
     for (let count = this.#number(); count > 0 && this.isSupported; count--) {
       const atom = this.#number();
       const key = atom & 1 ? atom >>> 1 : this.names[(atom >>> 1) - 1];
-      const value = this.#value();
+      const value = this.#value(depth + 1);
       if (key === "__proto__") Object.defineProperty(object, key, { value, enumerable: true, writable: true });
       else object[key] = value;
     }
     return object;
   }
 
-  #array() {
+  /** @param {number} depth */
+  #array(depth) {
     /** @type {unknown[]} */
     const array = [];
     this.objects.push(array);
     for (let count = this.#number(); count > 0 && this.isSupported; count--) {
       // The format doesn't distinguish `undefined` from a hole.
       if (this.bytes[this.at] === UNDEFINED) this.isSupported = false;
-      array.push(this.#value());
+      array.push(this.#value(depth + 1));
     }
     return array;
   }
@@ -145,18 +153,14 @@ export class Writer {
     this.at = 0;
     /** @type {Map<string, number>} */
     this.names = new Map();
-    /** @type {Map<object, number> | null} */
-    this.objects = null;
   }
 
   /**
-   * Writes a document.
+   * Writes a document. QuickJS writes references but doesn't read them, so the value must be a tree.
    * @param {unknown} value
-   * @param {boolean} isTree Whether no object occurs twice, which saves looking for references.
    */
-  write(value, isTree) {
+  write(value) {
     this.names = new Map();
-    this.objects = isTree ? null : new Map();
     this.bytes = this.body;
     this.at = 0;
     this.#value(value);
@@ -223,13 +227,6 @@ export class Writer {
 
   /** @param {any} object */
   #object(object) {
-    const earlier = this.objects?.get(object);
-    if (earlier !== undefined) {
-      this.bytes[this.at++] = REFERENCE;
-      this.#number(earlier);
-      return;
-    }
-    this.objects?.set(object, this.objects.size);
     if (Array.isArray(object)) {
       this.bytes[this.at++] = ARRAY;
       this.#number(object.length);
