@@ -36,6 +36,7 @@ test("a user crashes the leader, sees another server take over and restarts the 
 });
 
 test("frozen links to programs replay as they do in Node", async ({ page }) => {
+  test.slow(); // compiles two more WebAssembly modules
   const run = (work, ...args) => page.evaluate(`(${work})(...${JSON.stringify(args)})`);
   await page.goto("./write.html");
   await expect.poll(() => run(isProgramRunning)).toBe(true);

@@ -156,7 +156,7 @@ test("the Node examples in docs/library.md and the package's README work", () =>
   expect(run(process.execPath, ["--input-type=module", "--eval", count]).printed).toBe("4\n");
 });
 
-test("the types for the element, its events and the engine work in strict TypeScript", () => {
+test("the types for the element, its events, the engine and programs work in strict TypeScript", () => {
   write({
     "strict.ts": `import "consensus-playground";
 import { loadEngine, type Frame } from "consensus-playground/engine";
@@ -170,6 +170,9 @@ const frame: Frame = Run.fromText("consensus 1").frame();
 await figure.crash(frame.nodes[0]?.name ?? "n1");
 // @ts-expect-error a server has a name, not a number
 await figure.crash(1);
+`,
+    "program.ts": `/// <reference types="consensus-playground/program" />
+on("Ping", (_, from) => send(from, "Pong", { majority }));
 `,
   });
   const options = [
@@ -185,7 +188,13 @@ await figure.crash(1);
     "",
   ];
   expect(
-    run(process.execPath, [local("typescript", "bin", "tsc"), "--ignoreConfig", ...options, "strict.ts"]),
+    run(process.execPath, [
+      local("typescript", "bin", "tsc"),
+      "--ignoreConfig",
+      ...options,
+      "strict.ts",
+      "program.ts",
+    ]),
   ).toEqual({ code: 0, printed: "" });
 });
 
