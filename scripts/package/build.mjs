@@ -155,8 +155,13 @@ async function writeCli() {
       ssr: true,
       write: false,
       minify: true,
-      // All chunks are in one folder, so that relative URLs mean the same in each.
-      rolldownOptions: { input, output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" } },
+      rolldownOptions: {
+        input,
+        // `RunTable` imports these on demand for the page. The CLI never opens logs or comparisons with it.
+        external: ["./log-files.js", "./beside/open.js"],
+        // All chunks are in one folder, so that relative URLs mean the same in each.
+        output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
+      },
     },
   });
   mkdirSync(path.join(folder, "bin"));
@@ -179,7 +184,7 @@ export async function writePackage() {
   for (const file of [...fontFiles, fontLicence]) put(file, `bin/fonts/${path.basename(file)}`);
   put(path.join(files, "README.md"), "README.md");
   put(path.join(files, "react.d.ts"), "types/react.d.ts");
-  put(at("www", "program", "api.d.ts"), "types/program.d.ts");
+  put(at("www", "program", "globals.d.ts"), "types/program.d.ts");
   const examples = readdirSync(at("www", "program", "examples")).filter((name) => /^[\w-]+\.js$/.test(name));
   for (const name of examples) put(at("www", "program", "examples", name), `examples/${name}`);
   for (const file of ["engine/types.d.ts", "engine/answers.d.ts", "embed/types.d.ts"])

@@ -1,0 +1,116 @@
+// Reports what an attack found. A pass only says how many schedules were tried, because an attack can't prove
+// that a program is correct.
+
+import { html, nothing } from "../ui/element.js";
+import { capital, counted, formatTime, grouped } from "../ui/format.js";
+import { STAGE_NAMES } from "./actions.js";
+import { enterStage, workshopStep } from "./workshop.js";
+
+/** @import { Violation } from "../engine/types" */
+/** @import { Draft } from "./drafts.js" */
+/** @import { WritePage } from "./page.js" */
+/** @import { Place, Review } from "./review.js" */
+/** @import { Pass } from "./workbench.js" */
+
+/** Matches client data in a sentence, so that it can look as it does on the servers. */
+const DATA = /\b([a-z]\w*=\w+)/;
+
+/**
+ * Returns the headline and details of the current result, or null if there is none.
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {unknown} restore the button that undoes a suggested deletion
+ */
+export function renderVerdict(page, draft, restore) {
+  const { passed, claim, failure } = page.workbench;
+  if (passed) return renderPass(page, draft, passed);
+  if (claim) return renderClaim(page, claim);
+  if (!failure) return null;
+  return failure.violation
+    ? renderFailure(page, failure, failure.violation, restore)
+    : renderFixed(page, failure);
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {Pass} pass
+ */
+function renderPass(page, draft, { schedules }) {
+  const next = workshopStep(draft, 1);
+  const isLast = workshopStep(draft) && !next;
+  return html`
+    <h1>No failure in ${grouped(schedules)} schedules.</h1>
+    <p>${isLast ? "That was the last stage. " : ""}This is evidence, not proof. The link has your code and this result, so a teacher can repeat the attack.</p>
+    <div class="choices">
+      ${next ? html`<button class="first" @click=${() => enterStage(page, next.stage)}>Next stage: ${capital(next.stage)}</button>` : nothing}
+      <button @click=${() => page.copyLink()}>${page.isCopied ? "Link copied" : "Copy a link to this result"}</button>
+    </div>`;
+}
+
+/**
+ * Renders a pass that a link reports. Anyone can write such a link, so it's only the sender's word.
+ * @param {WritePage} page
+ * @param {Pass} claim
+ */
+export function renderClaim({ workbench }, claim) {
+  const stage = workbench.draft?.stage ?? "retries";
+  return html`
+    <h1 class="long">The sender says this program passed ${grouped(claim.schedules)} schedules.</h1>
+    <p>That was at stage <b>${stage}</b> (${STAGE_NAMES[stage]}), with seed ${claim.seed}. A link can claim anything, so repeat the attack to check it.</p>
+    <div class="choices"><button @click=${() => workbench.attack(claim)}>Repeat this attack</button></div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Review} review
+ * @param {Violation} violation
+ * @param {unknown} restore
+ */
+function renderFailure(page, { harm, sign, end, steps }, violation, restore) {
+  const { cluster, workbench } = page;
+  const what = harm?.harm ?? `${violation.text}.`;
+  const position = cluster.isChanged ? -1 : cluster.player.frame?.position;
+  const jump = (/** @type {string} */ label, /** @type {Place} */ place) =>
+    html`<button class="moment" aria-pressed=${position === place.position} @click=${() => page.visit(place)}>${label}</button>`;
+  const explain = async () => {
+    await page.visit(end);
+    page.pane = "cluster";
+    await cluster.explain();
+  };
+  const isAtSign = sign && position !== end.position;
+  const effects = harm ? [harm.how, harm.clients] : [];
+  const details = isAtSign
+    ? `The trouble starts at event ${sign.position}: ${sign.text}.`
+    : [...effects, `That violates “${violation.name}”.`].filter(Boolean).join(" ");
+  const wait = end.at >= 1_000_000 ? `${Math.floor(end.at / 100_000) / 10} s` : formatTime(end.at);
+  const length = [steps > 0 && counted(steps, "step"), end.at > 0 && wait].filter(Boolean).join(" and ");
+  const opening = `${workbench.isReplayed ? "Still broken" : "Broken"} ${length ? `in ${length}` : "at the start"}.`;
+  return html`
+    <h1 class="long"><span class="red">${opening}</span> ${withData(what)}</h1>
+    <p tabindex="0">${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons below go back to it." : withData(details)}</p>
+    <div class="choices" role="group" aria-label="Moments of the failing run">
+      ${jump("Start", { at: 0, position: 1 })}
+      ${sign ? jump("First sign of trouble", sign) : nothing}
+      ${jump("Failure", end)}
+      <button class="plain" @click=${explain}>Why?</button>
+      ${restore}
+    </div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Review} review
+ */
+function renderFixed({ workbench }, { skipped, steps }) {
+  const differs = `Your servers now behave differently, so ${skipped} of its ${counted(steps, "step")} no longer ${skipped === 1 ? "happens" : "happen"}. `;
+  return html`
+    <h1>This run no longer fails.</h1>
+    <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>
+    <div class="choices"><button @click=${() => workbench.startFresh()}>Start a fresh cluster</button></div>`;
+}
+
+/** @param {string} text */
+function withData(text) {
+  return text.split(DATA).map((part, n) => (n % 2 ? html`<span class="data">${part}</span>` : part));
+}

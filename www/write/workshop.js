@@ -1,0 +1,89 @@
+// The workshop's parts of the page: the stage bar, and each stage's goal, explanation, starter code and solution.
+
+import { WORKSHOP } from "../program/workshop.js";
+import { icon } from "../sandbox/icons.js";
+import { html, nothing } from "../ui/element.js";
+import { capital } from "../ui/format.js";
+import { passedStages, savedDrafts } from "./drafts.js";
+import { prose } from "./prose.js";
+import { solutionDraft, workshopDraft } from "./routes.js";
+
+/** @import { StageKey } from "../program/types" */
+/** @import { Draft } from "./drafts.js" */
+/** @import { WritePage } from "./page.js" */
+
+/** @typedef {(typeof WORKSHOP)[number]} WorkshopStep */
+
+/**
+ * Returns the workshop stage that a draft is at, or one that many stages later.
+ * @param {Draft} draft
+ * @returns {WorkshopStep | undefined}
+ */
+export function workshopStep({ isWorkshop, stage }, offset = 0) {
+  const index = isWorkshop ? WORKSHOP.findIndex((step) => step.stage === stage) : -1;
+  return index < 0 ? undefined : WORKSHOP[index + offset];
+}
+
+/**
+ * Moves to another stage with the same file.
+ * @param {WritePage} page
+ * @param {StageKey} stage
+ */
+export function enterStage(page, stage) {
+  page.isExplained = true;
+  page.workbench.setStage(stage);
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+export function renderStageBar(page, draft) {
+  const passed = passedStages();
+  const button = (/** @type {WorkshopStep} */ { stage }, /** @type {number} */ index) => html`
+    <button aria-current=${stage === draft.stage ? "step" : nothing} @click=${() => enterStage(page, stage)}>
+      ${passed.includes(stage) ? html`${icon("tick")}<span class="sr">Passed:</span>` : index + 1} <span class="name">${capital(stage)}</span>
+    </button>`;
+  return html`
+    <div class="stages">
+      <nav aria-label="Workshop stages">${WORKSHOP.map(button)}</nav>
+      <button class="plain" aria-expanded=${page.isExplained} aria-controls="instructions" @click=${() => (page.isExplained = !page.isExplained)}>${page.isExplained ? "Hide instructions" : "Instructions"}</button>
+      ${renderSolutionButton(page, draft)}
+    </div>`;
+}
+
+/**
+ * A solution opens as a program of its own, so the user's file stays as it is.
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+function renderSolutionButton(page, { stage }) {
+  const open = () => page.switchTo({ draft: solutionDraft(stage), isSolution: true });
+  const goBack = () => {
+    const own = savedDrafts().filter(({ isWorkshop }) => isWorkshop);
+    const draft = own.find(({ id }) => id === page.previousId) ?? own[0] ?? workshopDraft(stage);
+    page.switchTo({ draft: { ...draft, stage } });
+  };
+  const isOpen = page.opening?.isSolution && !page.workbench.saving;
+  return html`<button class="plain" title=${isOpen ? nothing : "Your own code stays saved"} @click=${isOpen ? goBack : open}>${isOpen ? "Back to my code" : "Solution"}</button>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {WorkshopStep} step
+ */
+export function renderInstructions(page, draft, { stage, explanation, goal, starter }) {
+  const addStarter = () => {
+    page.editor.change(`${draft.source.trimEnd()}\n\n${starter.trim()}\n`);
+    page.workbench.amend({ starters: [...draft.starters, stage] });
+    page.editor.view.focus(); // the button is about to disappear
+  };
+  const offer = html`<div class="choices"><button @click=${addStarter}>Add this stage's starter code</button></div>`;
+  return html`
+    <div class="instructions" id="instructions" role="region" aria-label="Instructions" tabindex="0" ?hidden=${!page.isExplained}>
+      <p class="goal"><b>Goal:</b> ${prose(goal)}</p>
+      ${explanation.map((paragraph) => html`<p>${prose(paragraph)}</p>`)}
+    </div>
+    ${draft.starters.includes(stage) ? nothing : offer}`;
+}
