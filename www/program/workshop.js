@@ -95,7 +95,7 @@ export const WORKSHOP = [
     stage: "retries",
     title: "Apply retries once",
     explanation: [
-      "A client that gets no answer within 500 ms sends its command again. It can't know whether the " +
+      "A client that isn't answered within 500 ms sends its command again. It can't know whether the " +
         "request or only the reply was lost, so the command may end up in the log twice. Applying an " +
         "increment twice gives the wrong result.",
       "`command.client` names the client, and `command.seq` numbers its commands from 1. A retry has the " +

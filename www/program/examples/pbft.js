@@ -14,9 +14,9 @@ const quorum = servers.length - FAULTY;
 
 // log[n] is the command with sequence number n, counting from 1. prepares[n]
 // and commits[n] hold each server's vote for that number.
-const disk = persistent({ log: [null], prepares: {}, commits: {} });
+const disk = persistent({ view: 0, log: [null], prepares: {}, commits: {} });
 
-const primary = servers[0];
+const primary = servers[disk.view]; // always n1, as the view never changes
 const role = me === primary ? "primary" : "backup";
 let commitNumber = 0; // the last sequence number executed by this server
 let lastReplies = {}; // each client's latest command number and its result
