@@ -179,6 +179,11 @@ fn conflicts<P: Protocol>(walk: &Walk<P>, one: &P) -> bool {
     })
 }
 
+/// Whether two running servers have different entries at the same index.
+pub(super) fn has_diverged<P: Protocol>(walk: &Walk<P>) -> bool {
+    cores(walk).any(|core| conflicts(walk, core))
+}
+
 /// Summarises the running servers, in any order.
 fn servers<P: Protocol>(walk: &Walk<P>) -> u64 {
     let highest = cores(walk).map(|core| core.status().term).max();
@@ -194,7 +199,7 @@ fn signs<P: Protocol>(path: &Path<P>) -> [u32; WEIGHTS.len()] {
     let leads_again = walk.servers(|node| walk.leads(node) && path.truncated >> node.slot() & 1 == 1);
     let has_uncommitted = |node: NodeId| walk.status(node).is_some_and(|status| status.commit < status.last);
     [
-        cores(walk).any(|core| conflicts(walk, core)).into(),
+        has_diverged(walk).into(),
         cores(walk).any(|core| core.status().applied > 0).into(),
         u32::from(path.truncated & observer.led != 0) + u32::from(path.shortened & observer.led != 0),
         u32::from(!leads_again.is_empty()),

@@ -24,7 +24,7 @@ use crate::shrink::Shrink;
 use crate::trial::{Hit, Tried};
 use crate::walk::Walk;
 use check::{Evidence, Violation};
-use frontier::{Frontier, Path};
+use frontier::{Frontier, Path, has_diverged};
 use protocol::Protocol;
 use requests::with_direct_requests;
 use round::Rounds;
@@ -38,8 +38,10 @@ const CLIENTS: u8 = 6;
 const FRESH_SCHEDULES: u64 = 20;
 const FORK_PERCENT: u32 = 80;
 
-/// The percentage of schedules that end in a calm.
-const CALM_PERCENT: u32 = 12;
+/// The percentage of schedules that end in a calm. It's higher if the logs have diverged, since that is the
+/// hardest state to recover from.
+const CALM_PERCENT: u32 = 8;
+const DIVERGED_CALM_PERCENT: u32 = 20;
 
 /// A failure of at most this many steps is good enough. After a longer one, the batch looks for others, up to
 /// `MAX_FAILURES` in `MAX_LATER_SCHEDULES` more schedules.
@@ -152,8 +154,8 @@ impl<P: Protocol> Attack<P> {
         let mut walk = path.walk;
         // The first schedule always ends in a calm, so that a program that does nothing fails at once.
         let is_checked = P::spec().promises.iter().any(|invariant| invariant.key == "progress");
-        if walk.moves.is_empty() || is_checked && (self.tried.schedules == 0 || random.percent(CALM_PERCENT))
-        {
+        let chance = if has_diverged(&walk) { DIVERGED_CALM_PERCENT } else { CALM_PERCENT };
+        if walk.moves.is_empty() || is_checked && (self.tried.schedules == 0 || random.percent(chance)) {
             walk.calm_down(self.threats, random);
         }
         self.tried.schedules += 1;

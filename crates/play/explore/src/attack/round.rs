@@ -150,6 +150,11 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     /// Plays one round. If `may_stay` is true, the round is more likely to keep an existing leader.
     fn round(&mut self, may_stay: bool) {
         self.crash_or_restart();
+        if self.threats.has_clients && self.walk().servers(|node| self.has_timer(node)).is_empty() {
+            // These rounds are short, and a failure usually takes three of them.
+            (0..=self.random.below(3)).for_each(|_| self.round_without_timers());
+            return;
+        }
         let (leaders, former) =
             (self.walk().servers(|node| self.walk().leads(node)), self.walk().stage.observer.led);
         let stays = self.random.percent(self.style.stay) || may_stay && self.random.percent(35);
@@ -184,6 +189,32 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             let span = self.random.pick(&[50, 200, 600]).copied().map(Span::ms).unwrap_or_default();
             self.make(Move::Wait(span));
         }
+    }
+
+    /// Plays a round of a program that only acts on requests, such as Paxos, in which a request starts a ballot.
+    /// A phase ends when the chosen server sends again, and each phase reaches a different majority.
+    fn round_without_timers(&mut self) {
+        let up = self.walk().servers(|node| self.walk().is_up(node));
+        let Some(node) = self.random.pick(&up).copied() else { return };
+        let majority = self.walk().stage.sim.machines().len() / 2 + 1;
+        let mut since = self.round_began;
+        self.submit(node);
+        for _ in 0..=self.random.weighted_index(&[3, 5, 2]).unwrap_or_default() {
+            let (group, began) = (self.group(node, majority), self.walk().stage.sim.sent());
+            let limit = if self.random.percent(20) { 1 } else { MAX_DELIVERIES };
+            let is_next_phase = |one: &Flight<P::Message>| one.id >= began && one.from == Addr::Server(node);
+            self.exchange(Exchange { group, since, deaf: None, limit }, |rounds| {
+                rounds.walk().first(is_next_phase).is_some()
+            });
+            since = began;
+            let listener = self.random.pick(&up).copied().unwrap_or(node);
+            self.deliver_late(listener);
+        }
+        self.read_anywhere();
+    }
+
+    fn has_timer(&self, node: NodeId) -> bool {
+        self.walk().stage.sim.machines()[node.slot()].timers.iter().any(|timer| timer.due_at.is_some())
     }
 
     fn crash_or_restart(&mut self) {
