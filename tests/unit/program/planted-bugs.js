@@ -13,7 +13,7 @@ export const BUGS = {
   ],
   "longer-log-wins": [
     [
-      "m.lastTerm > myTerm || (m.lastTerm === myTerm && m.lastIndex >= lastIndex())",
+      "m.lastTerm > myTerm ||\n    (m.lastTerm === myTerm && m.lastIndex >= lastIndex())",
       "m.lastIndex >= lastIndex()",
     ],
   ],

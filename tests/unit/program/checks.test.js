@@ -1,0 +1,121 @@
+// What a program can and can't fail on. A false accusation is worse than a missed bug, so most of these check
+// that a correct program is left alone.
+
+import { readFileSync } from "node:fs";
+import { afterEach, expect, test } from "vitest";
+import { loadEngine } from "../../../scripts/build/engine.mjs";
+import { openInterpreter } from "../../../www/program/interpreter.js";
+import { BUGS, plant } from "./planted-bugs.js";
+
+const { Attack, Program, Run } = await loadEngine("program");
+const raft = readFileSync(new URL("../../../www/program/examples/raft.js", import.meta.url), "utf8");
+const SILENT = "onRequest(() => {});";
+
+let interpreter;
+afterEach(() => interpreter?.close());
+
+async function load(source, stage = "retries") {
+  interpreter?.close();
+  interpreter = await openInterpreter(source);
+  Program.load(interpreter.kinds, interpreter.timers, stage, interpreter.step);
+}
+
+/** Plays a script to its end. */
+function play(script) {
+  const run = Run.fromText(`consensus 1\nprotocol program\nclient-retries 255\n\n${script}\n`);
+  while (!run.frame().scriptDone) if (!run.step()) break;
+  return run;
+}
+
+function violated(script) {
+  const { broken } = play(script).frame().checks;
+  return [...new Set(broken.map(({ key }) => key))];
+}
+
+function attack(number = 0) {
+  const batch = Attack.batch(1, number, Program.batchSize(), 0);
+  while (batch.advance());
+  return batch.view();
+}
+
+test("a client that gets no reply for ten seconds of calm is a failure", async () => {
+  await load(SILENT);
+  expect(violated("submit c1 set x=1\nrun 9s")).toEqual([]);
+  expect(violated("submit c1 set x=1\nrun 11s")).toEqual(["progress"]);
+  expect(violated("crash n3\nsubmit c1 set x=1\nrun 11s")).toEqual(["progress"]);
+  expect(violated("partition n1 | n2 n3 c1\nsubmit c1 set x=1\nrun 11s")).toEqual(["progress"]);
+});
+
+test.each([
+  ["the majority is down", "crash n1\ncrash n2"],
+  ["the client can reach a stale minority", "partition n1 | n2 n3"],
+  ["the client is with the minority", "partition n1 c1 | n2 n3"],
+  ["a server is only partly cut off", "cut n1<->n2"],
+  ["messages are held", "hold messages * -> n2"],
+  ["a server is paused", "pause n1"],
+  ["the network loses messages", "network all loss 10%"],
+])("no progress is demanded while %s", async (_, fault) => {
+  await load(SILENT);
+  expect(violated(`run 1ms\n${fault}\nsubmit c1 set x=1\nrun 11s`)).toEqual([]);
+});
+
+test("a program with long timeouts gets more time", async () => {
+  await load(`${SILENT} setTimer("t", 1000); onTimer("t", () => {});`);
+  expect(violated("submit c1 set x=1\nrun 14s")).toEqual([]);
+  expect(violated("submit c1 set x=1\nrun 16s")).toEqual(["progress"]);
+});
+
+test("messages that multiply are a failure", async () => {
+  await load('on("M", () => broadcast("M")); broadcast("M");');
+  expect(violated("run 280ms")).toEqual(["progress"]);
+});
+
+test("servers may skip reads, but not writes", async () => {
+  const skipping = (op) => `
+    let index = 0;
+    on("Do", (command) => { index += 1; if (command.op !== "${op}") apply(index, command); });
+    onRequest((command) => { broadcast("Do", command); reply(command, apply(++index, command)); });`;
+  const script = "submit c1 get x\nsubmit c1 set x=1\nsubmit c1 incr y\nrun 1s";
+  await load(skipping("get"));
+  expect(violated(script)).toEqual([]);
+  await load(skipping("set"));
+  expect(violated(script)).toEqual(["state-machine-safety"]);
+});
+
+test("two leaders in a term only fail the election stage, and are otherwise a hint", async () => {
+  const source = 'let role = "leader", term = 1, votedFor = null;';
+  await load(source, "elect");
+  expect(violated("run 1ms")).toContain("election-safety");
+  await load(source, "replicate");
+  const run = play("run 1ms");
+  expect(run.frame().checks.broken).toEqual([]);
+  expect(run.hints()[0]).toMatchObject({ key: "election-safety", text: "n1 and n2 both lead term 1" });
+});
+
+test("a program's disk can't be slowed down", async () => {
+  await load(raft);
+  expect(() => play("run 1ms").act("disk n1 50ms")).toThrow("reach the disk at once");
+});
+
+test("an endless loop ends the attack without shrinking", async () => {
+  await load("onRequest(() => {\n  while (true) {}\n});");
+  expect(attack()).toMatchObject({ schedules: 1, failure: { invariant: "no-errors", line: 2 } });
+});
+
+test("every planted bug still applies to the Raft example", () => {
+  for (const edits of Object.values(BUGS)) expect(plant(raft, edits)).not.toBe(raft);
+});
+
+test.each([
+  ["always-truncates", "state-machine-safety"],
+  ["runs-retries-again", "exactly-once"],
+  ["leader-reads-alone", "linearizability"],
+  ["reads-past-the-log", "no-errors"],
+  ["never-backs-up", "progress"],
+])("the attack finds a short run for %s, which violates %s when replayed", async (bug, invariant) => {
+  await load(plant(raft, BUGS[bug]));
+  const { failure } = attack();
+  expect(failure.invariant).toBe(invariant);
+  expect(failure.steps).toBeLessThanOrEqual(20);
+  expect(Program.verify(failure.text).remarks.filter(({ kind }) => kind !== "hint")).toEqual([]);
+});
