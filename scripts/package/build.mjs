@@ -107,6 +107,8 @@ async function writeElement() {
       ...site.build,
       outDir: path.join(folder, "element"),
       copyPublicDir: false,
+      // Preloading needs a document, which the workers lack, and names files that other bundlers rename.
+      modulePreload: false,
       rolldownOptions: { ...site.build.rolldownOptions, input: entries, output },
     },
   });

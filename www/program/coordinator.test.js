@@ -22,6 +22,7 @@ function fakePool(size, outcomes = {}, duration = () => 10) {
       linkTo: ({ text }) => `link to ${text}`,
       async batch(_seed, number, schedules) {
         pool.batches.push([number, schedules]);
+        post({ progress: null });
         await sleep(duration(number));
         if (outcomes[number] === "hangs") await new Promise(() => {});
         if (!outcomes[number]) return { phase: "done", schedules, failure: null };

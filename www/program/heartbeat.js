@@ -6,8 +6,13 @@
 /** The time between heartbeats, in milliseconds. They also update an attack's progress bar. */
 const INTERVAL_MS = 150;
 
+/** Pauses the watchdog until the next heartbeat. */
+export const PAUSE = "pause";
+
+/** @typedef {(progress: BatchView | typeof PAUSE | null) => void} Report posts a message to the page */
+
 export class Heartbeat {
-  /** @param {(view: BatchView | null) => void} report posts a message to the page */
+  /** @param {Report} report */
   constructor(report) {
     this.report = report;
     this.sentAt = Number.NEGATIVE_INFINITY;
@@ -29,17 +34,16 @@ export class Heartbeat {
   }
 
   /**
-   * Keeps sending heartbeats during asynchronous work, such as a download. They stop if it blocks the thread.
+   * Pauses the watchdog during work that runs none of the program, such as downloading and compiling.
    * @template T
    * @param {() => Promise<T>} work
    */
-  async during(work) {
-    this.send();
-    const timer = setInterval(() => this.send(), INTERVAL_MS);
+  async unwatched(work) {
+    this.report(PAUSE);
     try {
       return await work();
     } finally {
-      clearInterval(timer);
+      this.send();
     }
   }
 }

@@ -9,6 +9,7 @@ import { replayFailure, troubleLink } from "./failure.js";
 import { Heartbeat } from "./heartbeat.js";
 import { openInterpreter } from "./interpreter.js";
 import { ProgramError } from "./mistake.js";
+import { openSandbox } from "./quickjs.js";
 
 /** @import { RunConstructor } from "../engine/types" */
 /** @import { Call } from "../engine/worker-host.js" */
@@ -19,7 +20,7 @@ import { ProgramError } from "./mistake.js";
 export class ProgramSession extends RunTable {
   /**
    * @param {() => Promise<ProgramEngine>} loadEngine
-   * @param {(view: BatchView | null) => void} report
+   * @param {import("./heartbeat.js").Report} report
    */
   constructor(loadEngine, report) {
     super(undefined);
@@ -149,12 +150,26 @@ export class ProgramSession extends RunTable {
   async use({ source, stage }) {
     let program = [...this.opened].find((one) => one.source === source && one.stage === stage);
     if (!program) {
-      program = { source, stage, interpreter: await this.heartbeat.during(() => openInterpreter(source)) };
+      program = { source, stage, interpreter: await this.interpret(source) };
       this.opened.add(program);
     }
-    this.engine ??= await this.heartbeat.during(this.loadEngine);
+    this.engine ??= await this.heartbeat.unwatched(this.loadEngine);
     this.maker = /** @type {RunConstructor} */ (/** @type {unknown} */ (this.engine.Run));
     this.activate(program);
+  }
+
+  /**
+   * Opens an interpreter. Its sandbox is created first, so that the watchdog only times the program.
+   * @param {string} source
+   */
+  async interpret(source) {
+    const sandbox = await this.heartbeat.unwatched(openSandbox);
+    try {
+      return await openInterpreter(source, sandbox);
+    } catch (error) {
+      sandbox.close();
+      throw error;
+    }
   }
 
   /**

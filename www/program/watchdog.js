@@ -4,6 +4,7 @@
 
 import { EngineDied } from "../engine/errors.js";
 import { Remote } from "../engine/worker/remote.js";
+import { PAUSE } from "./heartbeat.js";
 import { ProgramError } from "./mistake.js";
 
 /** @import { Line, Message } from "../engine/worker/remote.js" */
@@ -36,8 +37,10 @@ export class WatchedWorker extends Remote {
    * @param {(view: BatchView) => void} [onBatch] receives the progress of a batch
    */
   constructor(connect, onBatch) {
-    super(connect, refuse, { onprogress: (view) => view && onBatch?.(view) });
+    super(connect, refuse, { onprogress: (view) => view?.phase && onBatch?.(view) });
     this.silentMs = 0;
+    /** True while the worker is starting or loading, which can take any amount of time. */
+    this.isPaused = true;
     /** @type {ReturnType<typeof setInterval> | undefined} */
     this.timer = undefined;
   }
@@ -63,12 +66,12 @@ export class WatchedWorker extends Remote {
   /** @param {Message} message */
   receive(message) {
     this.silentMs = 0;
+    if ("progress" in message) this.isPaused = message.progress === PAUSE;
     return super.receive(message);
   }
 
   tick() {
-    // Until its first heartbeat, the worker is still downloading and hasn't run any of the program.
-    if (!this.hasResponded) return;
+    if (this.isPaused) return;
     this.silentMs += TICK_MS;
     if (this.silentMs < SILENCE_MS) return;
     const error = new EngineDied(HUNG, true);

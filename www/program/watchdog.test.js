@@ -58,13 +58,16 @@ test("an idle worker isn't watched", async () => {
   expect(vi.getTimerCount()).toBe(0);
 });
 
-test("heartbeats continue during a download and stop afterwards", async () => {
-  const report = vi.fn();
-  const download = new Heartbeat(report).during(
-    () => new Promise((resolve) => setTimeout(resolve, SILENCE_MS)),
-  );
-  await Promise.all([download, vi.runAllTimersAsync()]);
-  expect(report.mock.calls.length).toBeGreaterThan(10);
+test("the watchdog is paused during a download, and resumes afterwards", async () => {
+  const line = fakeLine();
+  const call = new WatchedWorker(() => line).call("prepare").catch((error) => error);
+  const heartbeat = new Heartbeat((progress) => line.post({ progress }));
+  heartbeat.beat();
+  heartbeat.unwatched(() => new Promise((resolve) => setTimeout(resolve, 10 * SILENCE_MS)));
+  await vi.advanceTimersByTimeAsync(10 * SILENCE_MS);
+  expect(line.terminate).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(SILENCE_MS);
+  expect((await call).cause).toBeInstanceOf(ProgramError);
 });
 
 test("a program doesn't run if no worker can start", async () => {
