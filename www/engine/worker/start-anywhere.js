@@ -10,8 +10,9 @@ const REVOKE_AFTER_MS = 30_000;
  * @param {string} address the script's URL
  */
 export function startAnywhere(start, address) {
-  const { href, origin } = new URL(address, import.meta.url);
-  if (origin === globalThis.origin) return start();
+  const { href, origin, protocol } = new URL(address, import.meta.url);
+  // A bundler that inlines the script as a `data:` URL has also bundled the worker for `start`.
+  if (origin === globalThis.origin || protocol === "data:") return start();
   const source = `import ${JSON.stringify(href)};`;
   const own = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
   setTimeout(() => URL.revokeObjectURL(own), REVOKE_AFTER_MS);
