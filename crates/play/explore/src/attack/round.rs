@@ -22,6 +22,8 @@ use sim::{Addr, Body, Flight};
 const MAX_IN_FLIGHT: usize = 200;
 /// The maximum number of deliveries in one exchange.
 const MAX_DELIVERIES: usize = 40;
+/// The maximum number of old messages that a re-elected leader is confronted with.
+const MAX_HAUNTS: usize = 6;
 /// How often a server campaigns before a round gives up. It may need one attempt to learn the current term.
 const MAX_ATTEMPTS: usize = 3;
 
@@ -46,23 +48,33 @@ struct Style {
     double: u32,
     /// A command is a read.
     read: u32,
+    /// Replies don't reach their clients.
+    mute: u32,
     /// The clock runs for a while.
     wait: u32,
+    /// The weights for how many servers hear from a leader: none, one, a bare majority or all.
+    reach: [u32; 4],
 }
 
 impl Style {
     fn draw(threats: Threats, random: &mut Random) -> Style {
+        let reach = random
+            .pick(&[[3, 3, 4, 2], [2, 7, 1, 0], [5, 3, 3, 1], [1, 1, 5, 3]])
+            .copied()
+            .unwrap_or_default();
         let mut some = |of: &[u32]| random.pick(of).copied().unwrap_or_default();
         Style {
-            wander: some(&[0, 0, 15, 70]),
+            reach,
+            wander: some(&[0, 0, 0, 15, 60]),
             crash: if threats.has_crashes { some(&[0, 0, 15, 40]) } else { 0 },
-            stay: some(&[10, 25, 50]),
+            stay: some(&[0, 15, 50]),
             again: some(&[20, 50, 70]),
             duel: some(&[0, 0, 30]),
             abandon: some(&[0, 0, 30]),
-            late: some(&[0, 30, 60]),
+            late: some(&[0, 30, 70]),
             double: some(&[0, 0, 5, 20]),
             read: some(&[0, 0, 30]),
+            mute: some(&[0, 0, 30, 100]),
             wait: some(&[0, 0, 0, 15]),
         }
     }
@@ -103,12 +115,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     }
 
     pub(super) fn play(&mut self, rounds: usize) {
-        for _ in 0..rounds {
+        for round in 0..rounds {
             self.round_began = self.walk().stage.sim.sent();
             if self.random.percent(self.style.wander) {
                 self.wander();
             } else {
-                self.round();
+                self.round(round == 0);
             }
             self.frontier.offer(self.path);
         }
@@ -135,27 +147,37 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         }
     }
 
-    fn round(&mut self) {
+    /// Plays one round. If `may_stay` is true, the round is more likely to keep an existing leader.
+    fn round(&mut self, may_stay: bool) {
         self.crash_or_restart();
-        let leaders = self.walk().servers(|node| self.walk().leads(node));
-        let staying = self.random.pick(&leaders).copied().filter(|_| self.random.percent(self.style.stay));
+        let (leaders, former) =
+            (self.walk().servers(|node| self.walk().leads(node)), self.walk().stage.observer.led);
+        let stays = self.random.percent(self.style.stay) || may_stay && self.random.percent(35);
+        let staying = self.random.pick(&leaders).copied().filter(|_| stays);
         let Some(leader) = staying.or_else(|| self.elect()) else { return };
+        if staying.is_none() && former >> leader.slot() & 1 == 1 && self.random.percent(50) {
+            self.haunt(leader);
+        } else {
+            self.deliver_late(leader);
+        }
         self.frontier.offer(self.path);
-        self.deliver_late(leader);
-        let commands =
-            if self.threats.has_clients { self.random.weighted_index(&[3, 5, 3]).unwrap_or(0) } else { 0 };
+
+        let weights = if self.threats.has_clients { [3, 5, 3] } else { [1, 0, 0] };
         let since = self.walk().stage.sim.sent();
-        (0..commands).for_each(|_| self.submit(leader));
+        (0..self.random.weighted_index(&weights).unwrap_or_default()).for_each(|_| self.submit(leader));
         self.deliver_late(leader);
         if self.walk().stage.sim.sent() == since || self.random.percent(25) {
             self.fire(leader);
         }
-        self.spread(leader, since);
-        if self.random.percent(30) {
-            // A second exchange carries the news of a commit, possibly to other servers.
+        let mut informed = self.spread(leader, since, 0);
+        // Later exchanges carry the news of a commit, often to the servers that were left out.
+        for _ in 0..self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
             let since = self.walk().stage.sim.sent();
             self.fire(leader);
-            self.spread(leader, since);
+            informed |= self.spread(leader, since, informed);
+        }
+        if self.random.percent(40) {
+            self.fire(leader); // leaves up-to-date messages in flight, to arrive in a later round
         }
         self.read_anywhere();
         if self.random.percent(self.style.wait) {
@@ -189,6 +211,11 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let mut group = self.group(candidate, servers / 2 + 1);
         if lacking >> candidate.slot() & 1 == 1 && self.random.percent(60) {
             group = lacking;
+        } else if self.random.percent(50) {
+            // The servers with the shortest logs are the most likely to vote for it.
+            group = self.group_by(candidate, servers / 2 + 1, |walk, node| {
+                walk.status(node).map(|status| status.last)
+            });
         }
         for _ in 0..MAX_ATTEMPTS {
             let (since, led) = (self.walk().stage.sim.sent(), self.leaders());
@@ -231,7 +258,10 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         };
         let lacking = if self.random.percent(50) { walk.stage.lacking() } else { 0 };
         let former = if self.random.percent(self.style.again) { walk.stage.observer.led } else { 0 };
-        let choices = [lacking, former, u32::MAX].into_iter().map(among).find(|nodes| !nodes.is_empty())?;
+        let overruled =
+            if self.random.percent(40) { self.path.truncated & walk.stage.observer.led } else { 0 };
+        let choices =
+            [lacking, overruled, former, u32::MAX].into_iter().map(among).find(|nodes| !nodes.is_empty())?;
         self.random.pick(&choices).copied()
     }
 
@@ -242,11 +272,15 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
     /// Draws a group of up to `size` running servers that includes `node`.
     fn group(&mut self, node: NodeId, size: usize) -> u32 {
-        let mut rest = self.walk().servers(|other| other != node && self.walk().is_up(other));
-        let others = (size - 1).min(rest.len());
-        (0..others).fold(1 << node.slot(), |group, _| {
-            group | 1 << rest.swap_remove(self.random.below(rest.len())).slot()
-        })
+        self.group_by(node, size, |_, _| ())
+    }
+
+    /// Draws a group that prefers the servers with the lowest rank.
+    fn group_by<R: Ord>(&mut self, node: NodeId, size: usize, rank: impl Fn(&Walk<P>, NodeId) -> R) -> u32 {
+        let walk = &self.path.walk;
+        let mut others = walk.servers(|other| other != node && walk.is_up(other));
+        others.sort_by_cached_key(|other| (rank(walk, *other), self.random.below(1_000)));
+        others.iter().take(size - 1).fold(1 << node.slot(), |group, other| group | 1 << other.slot())
     }
 
     fn fire(&mut self, node: NodeId) {
@@ -289,17 +323,26 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.exchange(Exchange { group, since, deaf: None, limit: 6 }, |_| false);
     }
 
-    /// Lets a leader talk to some of the servers. Messages from before `since` are usually left for later.
-    fn spread(&mut self, leader: NodeId, since: u32) {
+    /// Lets a leader talk to some of the servers, and returns that group. Messages from before `since` are
+    /// usually left for later. `informed` are the servers that it has already talked to in this round.
+    fn spread(&mut self, leader: NodeId, since: u32, informed: u32) -> u32 {
         let servers = self.walk().stage.sim.machines().len();
-        let size = [1, 2, servers / 2 + 1, servers][self.random.weighted_index(&[3, 3, 4, 2]).unwrap_or(0)];
+        let size =
+            [1, 2, servers / 2 + 1, servers][self.random.weighted_index(&self.style.reach).unwrap_or(0)];
+        // Former leaders are the most likely to have entries that must be replaced.
+        let preferred = match self.random.below(10) {
+            0..=3 => self.walk().stage.observer.led,
+            4..=6 => !informed,
+            _ => 0,
+        };
         let exchange = Exchange {
-            group: self.group(leader, size),
+            group: self.group_by(leader, size, |_, node| preferred >> node.slot() & 1 == 0),
             since: if self.random.percent(25) { self.round_began } else { since },
             deaf: Some(leader).filter(|_| self.random.percent(30)),
             limit: if self.random.percent(20) { 1 + self.random.below(6) } else { MAX_DELIVERIES },
         };
         self.exchange(exchange, |_| false);
+        exchange.group
     }
 
     /// Delivers messages within a group until there are none left or `is_done` returns true.
@@ -309,11 +352,13 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         is_done: impl Fn(&Self) -> bool,
     ) {
         let shuffles = self.random.percent(40);
+        let loses_replies = self.random.percent(self.style.mute);
         for _ in 0..limit {
             let walk = &self.path.walk;
-            let is_unheard = |flight: &Flight<P::Message>| {
-                deaf.map(Addr::Server) == Some(flight.to)
-                    && matches!(&flight.body, Body::Protocol(message) if !message.refuses())
+            let is_unheard = |flight: &Flight<P::Message>| match &flight.body {
+                Body::Protocol(message) => deaf.map(Addr::Server) == Some(flight.to) && !message.refuses(),
+                Body::Reply { .. } => loses_replies,
+                Body::Request(_) | Body::Register(_) => false,
             };
             let wanted = |flight: &Flight<P::Message>| {
                 flight.id >= since && walk.passes(group, flight) && !is_unheard(flight)
@@ -325,14 +370,13 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         }
     }
 
-    /// Sometimes delivers a few messages from earlier rounds, most of them to `node`, and then the replies.
+    /// Sometimes delivers a few messages from earlier rounds, most of them to or from `node`, and their replies.
     fn deliver_late(&mut self, node: NodeId) {
         if !self.random.percent(self.style.late) {
             return;
         }
-        let since = self.walk().stage.sim.sent();
-        let is_to_node = self.random.percent(60);
-        for _ in 0..=self.random.below(3) {
+        let is_to_node = self.random.percent(50);
+        for _ in 0..=self.random.below(4) {
             let (walk, began) = (&self.path.walk, self.round_began);
             let is_late = |flight: &Flight<P::Message>| flight.id < began && walk.passes(u32::MAX, flight);
             let involves = |flight: &Flight<P::Message>| {
@@ -354,11 +398,65 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 }
                 None => walk.any(self.random, is_late),
             };
-            next.map(|id| self.deliver(id));
+            let Some(id) = next else { return };
+            let with_reply = self.random.percent(60);
+            self.deliver_old(id, with_reply);
         }
-        if !is_to_node && self.random.percent(60) {
-            self.exchange(Exchange { group: u32::MAX, since, deaf: None, limit: 2 }, |_| false);
+    }
+
+    /// Confronts a re-elected leader with the messages that it sent and was sent during its earlier terms.
+    fn haunt(&mut self, leader: NodeId) {
+        let (began, endpoint) = (self.round_began, Addr::Server(leader));
+        if self.random.percent(70) {
+            // The servers that didn't take part in the election first learn of the new term.
+            let term = self.walk().status(leader).map(|status| status.term);
+            for node in
+                self.walk().servers(|node| self.walk().status(node).is_some_and(|one| Some(one.term) < term))
+            {
+                let is_news = |one: &Flight<P::Message>| {
+                    one.id >= began && (one.from, one.to) == (endpoint, Addr::Server(node))
+                };
+                self.walk().first(is_news).map(|id| self.deliver(id));
+            }
         }
+        for _ in 0..MAX_HAUNTS {
+            let walk = &self.path.walk;
+            let is_old = |one: &Flight<P::Message>| {
+                one.id < began && [one.from, one.to].contains(&endpoint) && walk.passes(u32::MAX, one)
+            };
+            let Some(id) = walk.any(self.random, is_old) else { return };
+            self.deliver_old(id, true);
+        }
+    }
+
+    /// Delivers a message from an earlier round and perhaps the reply to it, noting if that has an effect.
+    fn deliver_old(&mut self, id: u32, with_reply: bool) {
+        let (reply, is_stale) = (self.walk().stage.sim.sent(), self.is_stale(id));
+        self.deliver(id);
+        if with_reply && self.walk().stage.sim.sent() == reply + 1 {
+            let before = self.states();
+            self.deliver(reply);
+            self.path.stale_effects += u32::from(is_stale && self.states() != before);
+        }
+    }
+
+    /// Whether a message is from an earlier term than its sender is in now.
+    fn is_stale(&self, id: u32) -> bool {
+        self.walk().stage.sim.each_flight().any(|flight| match (flight.from, &flight.body) {
+            (Addr::Server(from), Body::Protocol(message)) if flight.id == id => {
+                self.walk().status(from).is_some_and(|status| message.term() < status.term)
+            }
+            _ => false,
+        })
+    }
+
+    /// Returns the hashes of the running servers' states.
+    fn states(&self) -> Vec<u64> {
+        self.walk()
+            .servers(|_| true)
+            .into_iter()
+            .filter_map(|node| Some(self.walk().status(node)?.state_hash))
+            .collect()
     }
 
     /// Delivers a message, and tells the frontier how the recipient reacted.
