@@ -98,7 +98,7 @@ function renderStageChoice({ workbench }, draft) {
 function renderProgress({ progress, startedAt }) {
   const { phase = "searching", schedules = 0, of = 1 } = progress ?? {};
   const searching = progress
-    ? `${grouped(schedules)} of ${grouped(of)} schedules tried`
+    ? `${grouped(schedules)} of ${grouped(of)} schedules tried${timeLeft(performance.now() - startedAt, schedules / of)}`
     : "Starting the attack…";
   const text = phase === "shrinking" ? "Found a failure. Making it shorter…" : searching;
   return html`

@@ -62,7 +62,7 @@ function renderInvitation(page, deletions) {
     : "Start from nothing";
   return html`
     <h1>${isReady ? "Now press Attack." : "Delete a line of Raft."}</h1>
-    <p>${isReady ? "The cluster may look fine. Attack searches for the run that needs that line." : "We'll find the run that needs it. Pick one below, or edit the code."}
+    <p>${isReady ? "The cluster may look fine, but some run needs that line." : "We'll find the run that needs it. Pick one below, or edit the code."}
       <a href="#workshop">${workshop}</a></p>
     <div class="choices" role="group" aria-label="Lines to delete">
       ${deletions.map(({ label, text, gap, toggled }) => html`<button class="deletion" aria-pressed=${gap > 0} title="${gap > 0 ? "Put back" : "Delete"}: ${text.trim()}" @click=${() => page.editor.change(toggled)}>${icon("cut")}${label}</button>`)}

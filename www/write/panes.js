@@ -1,5 +1,6 @@
 // The page's two panes: the editor, with what the workbench and the cluster have to show in it, and the cluster.
 
+import "../player/loading-line.js";
 import "./editor.js";
 import { move } from "../player/controls.js";
 import { html, nothing } from "../ui/element.js";
@@ -74,7 +75,7 @@ export function renderClusterPane({ workbench, cluster }) {
   const placeholder = html`
     <div class="placeholder">
       <div aria-hidden="true"><i>n1</i><i>n3</i><i>n2</i></div>
-      <p>${draft?.isTrusted === false ? "Press Run to start this program's cluster." : loading}</p>
+      <playground-loading role="status">${draft?.isTrusted === false ? "Press Run to start this program's cluster." : loading}</playground-loading>
     </div>`;
   return html`<section class="run" aria-label="Cluster">${cluster}${cluster.program ? nothing : placeholder}</section>`;
 }

@@ -16,6 +16,7 @@
  * @property {Mistake | null} exception what the program threw, if anything
  * @property {Place} end where the violation happens, or else where the review stopped
  * @property {number} steps how many of the script's steps lead there
+ * @property {Place | null} lastStep the last of those steps, if the cluster ran by itself afterwards
  * @property {number} skipped how many steps were impossible, such as delivering a message that was never sent
  */
 
@@ -43,6 +44,7 @@ export async function reviewRun(engine, until) {
     violation ? await engine.all([["notes"], ["hints"]]) : []
   );
   const actions = window.actions.filter((action) => action.position <= position && !SETUP.test(action.text));
+  const lastStep = actions.at(-1);
   return {
     violation: frame.checks.broken[0] ?? violation,
     harm: frame.harm ?? last.harm ?? null,
@@ -50,6 +52,8 @@ export async function reviewRun(engine, until) {
     exception: notes.find(({ error }) => error)?.error ?? null,
     end: { at, position },
     steps: actions.length,
+    lastStep:
+      lastStep && lastStep.position < position ? { at: lastStep.at, position: lastStep.position } : null,
     skipped: actions.filter(({ refused }) => refused).length,
   };
 }

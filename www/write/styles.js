@@ -22,6 +22,7 @@ export const pageStyles = css`
   h1.long { font-size: var(--s3); line-height: 1.3; letter-spacing: -0.015em; }
   h1.lesson { font-size: var(--s2); letter-spacing: 0; }
   .headline > p { max-height: 7em; overflow: hidden auto; color: var(--dim); scrollbar-width: thin; }
+  .headline > p.note { padding-left: 10px; border-left: 3px solid var(--line); font-size: var(--s1); }
   .headline > p.red { color: var(--red); font-size: var(--s1); }
   .data { padding: 0 0.26em 0.04em; border-radius: 0.28em; background: var(--data); color: var(--on-data); font-weight: 700; white-space: nowrap; }
   .choices { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; margin-top: auto; font-size: var(--s1); }

@@ -1,8 +1,9 @@
 // Reports what an attack found. A pass only says how many schedules were tried, because an attack can't prove
 // that a program is correct.
 
+import { EXAMPLES } from "../program/examples.js";
 import { html, nothing } from "../ui/element.js";
-import { capital, counted, formatTime, grouped } from "../ui/format.js";
+import { capital, counted, grouped } from "../ui/format.js";
 import { STAGE_NAMES } from "./actions.js";
 import { enterStage, workshopStep } from "./workshop.js";
 
@@ -67,7 +68,7 @@ export function renderClaim({ workbench }, claim) {
  * @param {Violation} violation
  * @param {unknown} restore
  */
-function renderFailure(page, { harm, sign, end, steps }, violation, restore) {
+function renderFailure(page, { harm, sign, end, steps, lastStep }, violation, restore) {
   const { cluster, workbench } = page;
   const what = harm?.harm ?? `${violation.text}.`;
   const position = cluster.isChanged ? -1 : cluster.player.frame?.position;
@@ -78,20 +79,23 @@ function renderFailure(page, { harm, sign, end, steps }, violation, restore) {
     page.pane = "cluster";
     await cluster.explain();
   };
+  const effects = [harm?.how, harm?.clients, `That violates “${violation.name}”.`];
   const isAtSign = sign && position !== end.position;
-  const effects = harm ? [harm.how, harm.clients] : [];
-  const details = isAtSign
-    ? `The trouble starts at event ${sign.position}: ${sign.text}.`
-    : [...effects, `That violates “${violation.name}”.`].filter(Boolean).join(" ");
-  const wait = end.at >= 1_000_000 ? `${Math.floor(end.at / 100_000) / 10} s` : formatTime(end.at);
-  const length = [steps > 0 && counted(steps, "step"), end.at > 0 && wait].filter(Boolean).join(" and ");
-  const opening = `${workbench.isReplayed ? "Still broken" : "Broken"} ${length ? `in ${length}` : "at the start"}.`;
+  const details = [
+    ...(isAtSign ? [`The trouble starts at event ${sign.position}: ${sign.text}.`] : effects),
+    lastStep && `After event ${lastStep.position}, the cluster runs by itself.`,
+  ];
+  const when =
+    steps > 0 ? `in ${counted(steps, "step")}` : end.at > 0 ? "without any faults" : "at the start";
+  const opening = `${workbench.isReplayed ? "Still broken" : "Broken"} ${when}.`;
+  const { note } = EXAMPLES.find(({ source }) => source === workbench.draft?.source) ?? {};
   return html`
     <h1 class="long"><span class="red">${opening}</span> ${withData(what)}</h1>
-    <p tabindex="0">${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons below go back to it." : withData(details)}</p>
+    <p tabindex="0">${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons below go back to it." : withData(details.filter(Boolean).join(" "))}</p>
+    ${note ? html`<p class="note" tabindex="0">${note}</p>` : nothing}
     <div class="choices" role="group" aria-label="Moments of the failing run">
       ${jump("Start", { at: 0, position: 1 })}
-      ${sign ? jump("First sign of trouble", sign) : nothing}
+      ${sign ? jump("First sign of trouble", sign) : lastStep ? jump("Last step", lastStep) : nothing}
       ${jump("Failure", end)}
       <button class="plain" @click=${explain}>Why?</button>
       ${restore}

@@ -296,7 +296,7 @@ export class Workbench {
       await this.showFailure({ link: result.run });
     } else {
       this.passed = { seed: result.seed, schedules: result.schedules };
-      if (this.failure) this.startFresh();
+      if (this.start) this.startFresh(); // the failing run or the lesson is over
       // An untouched solution isn't the user's own work.
       if (this.draft?.isWorkshop && this.saving) markPassed(program.stage);
     }
