@@ -29,7 +29,9 @@ async function start(source) {
 
 /** Returns the error of a timer whose handler is `body`, on line 2. */
 async function failureOf(body, top = "") {
-  const server = await start(`${top};on("M", () => {}); onTimer("ok", () => {}); onTimer("t", () => {\n${body}\n});`);
+  const server = await start(
+    `${top};on("M", () => {}); onTimer("ok", () => {}); onTimer("t", () => {\n${body}\n});`,
+  );
   const { memory } = server;
   const effects = server.step('["timer",1]');
   expect(effects).toEqual([expect.stringMatching(/^error /)]);
@@ -77,13 +79,23 @@ describe("state survives between events", () => {
     ["let m = new Map()", "m.set(m.size, new Set([{ n: 1 }]))", "[...m.get(1)][0].n === 1"],
     ["let n = 0n, re = /a/g", "n++, re.test('aaa')", "n === 2n && re.lastIndex === 2"],
     ["const disk = persistent({ log: [] }), log = disk.log", "log.push(1)", "disk.log.length === 2"],
+    ["let a = new Set(), b = a", "a.add(a.size)", "b.size === 2"],
+    ["let next = [], n = 0", "if (n++ === 0) next.n2 = 1", "next.n2 === 1"],
     ["let a = {}", "a.self = a", "a.self.self === a"],
     ["let o = {}", "o['__proto__'] = { $type: 'Set' }", "o['__proto__'].$type === 'Set' && !o.$type"],
     ["class A { n = 0; up() { this.n++ } } class B extends A {} let b = new B()", "b.up()", "b.n === 2"],
-    ["function A() { this.n = 0 } A.prototype.up = function () { this.n++ }; let a = new A()", "a.up()", "a.n === 2"],
+    [
+      "function A() { this.n = 0 } A.prototype.up = function () { this.n++ }; let a = new A()",
+      "a.up()",
+      "a.n === 2",
+    ],
     ["const node = { n: 0, up() { this.n++ } }", "node.up()", "node.n === 2"],
     ["const a = () => b, b = () => 2; let f = a", "f = f()", "f === 2"],
-    ["let up; class S { n = 0; constructor() { up = () => this.n++ } } const s = new S()", "up()", "s.n === 2"],
+    [
+      "let up; class S { n = 0; constructor() { up = () => this.n++ } } const s = new S()",
+      "up()",
+      "s.n === 2",
+    ],
     ["const s = { log: [] }, up = s.log.push.bind(s.log)", "up(1)", "s.log.length === 2"],
     ["const Role = { A: Symbol(), B: Symbol() }; let role = Role.A", "role = Role.B", "role === Role.B"],
     ["\uFEFFlet n = 0\r\nlet majority = 7\r", "if (n < 5) n++\r\nelse n--", "n === 2 && majority === 7"],
@@ -133,7 +145,11 @@ describe("an event fails with a line, and leaves no trace", () => {
     ["(() => {}).constructor('return 1')()", /not a function/],
     ["const f = () => f(); f()", /endless recursion/],
   ])("%s", async (body, message) => {
-    expect(await failureOf(body)).toEqual({ line: 2, message: expect.stringMatching(message), isFatal: false });
+    expect(await failureOf(body)).toEqual({
+      line: 2,
+      message: expect.stringMatching(message),
+      isFatal: false,
+    });
   });
 
   test.each([
@@ -142,14 +158,18 @@ describe("an event fails with a line, and leaves no trace", () => {
     ["const a = []; try { for (;;) a.push('€'.repeat(1e6)) } catch {}", /64 MB/],
     ["/(a+)+b/.test('a'.repeat(50))", /takes too long/],
   ])("%s", async (body, message) => {
-    expect(await failureOf(body)).toEqual({ line: 2, message: expect.stringMatching(message), isFatal: true });
+    expect(await failureOf(body)).toEqual({
+      line: 2,
+      message: expect.stringMatching(message),
+      isFatal: true,
+    });
   });
 
   test.each([
     ["let log = []", "log.push('x'.repeat(200000))", 1, /Does `log` grow/],
     ["let log = []", "log[4e9] = 1", 1, /too many items/],
     ["let a = []", "for (let i = 0; i < 5000; i++) a = [a]", 1, /`a` is nested/],
-    ["let a = []", "for (let i = 0; i < 60; i++) a = [a, a]", 1, /state is larger/],
+    ["let a = []", "for (let i = 0; i < 40; i++) a = [a, a]", 1, /state is larger/],
     ["let waiting = []", "waiting.push(() => {})", 1, /`waiting\[0\]` is a function/],
     ["const next = (() => { let n = 0; return () => n++ })()", "next()", 1, /`n` is inside a function/],
     ["const add = ((a) => () => a.push(1))([])", "add()", 1, /top-level variable/],
@@ -174,6 +194,14 @@ test.each([
   await expect(openInterpreter(`\n${source}`)).rejects.toMatchObject(mistake);
 });
 
+test("a response doesn't depend on whether the interpreter has seen the state before", async () => {
+  const source = 'let n = 1, o = {}; onTimer("t", () => { o[9 - n] = String(1 / o.z); o.z = 0 * -n++ })';
+  const server = await start(source);
+  server.step();
+  const request = `["n1",3]\n${server.memory}\n\n${TIMER}`;
+  expect((await start(source)).interpreter.step(request)).toBe(server.interpreter.step(request));
+});
+
 test("a handler may exist on only some servers", async () => {
   const server = await start('if (me === "n5") on("M", () => send(me, "M"))');
   expect(server.interpreter.kinds).toEqual(["M"]);
@@ -185,7 +213,10 @@ test("the API is in scope, and nothing outside is", async () => {
   const server = await start(`
     let types = [${API.map(({ name }) => `typeof ${name}`)}];
     let outside = ["process", "fetch", "Date", "eval", "Function"].filter((name) => name in globalThis);`);
-  expect(JSON.parse(server.memory)).toMatchObject({ types: expect.not.arrayContaining(["undefined"]), outside: [] });
+  expect(JSON.parse(server.memory)).toMatchObject({
+    types: expect.not.arrayContaining(["undefined"]),
+    outside: [],
+  });
 });
 
 test("the store gives the same results as the engine's", async () => {
@@ -237,7 +268,9 @@ test("explain ties changes and output to their lines", async () => {
 });
 
 test("explain limits the output, and shows it up to an error", async () => {
-  const server = await start('onTimer("t", () => { for (let i = 0; i < 300; i++) console.log("x".repeat(2000));\nx() })');
+  const server = await start(
+    'onTimer("t", () => { for (let i = 0; i < 300; i++) console.log("x".repeat(2000));\nx() })',
+  );
   const { output, error } = server.explain();
   expect([output.length, output[0].text.length, error.line]).toEqual([201, 1000, 2]);
 });
