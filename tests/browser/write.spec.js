@@ -10,14 +10,15 @@ const cluster = (page) => page.getByRole("region", { name: "Cluster" });
 
 test("deleting a line leads to a failing run, which can be stepped through and fixed", async ({ page }) => {
   await page.goto("./write.html");
-  await page.getByRole("group", { name: "Lines to delete" }).getByRole("button").nth(1).click();
+  await page.getByRole("group", { name: "Lines to delete" }).getByRole("button").last().click();
   await button(page, "Attack").click();
   await expect(headline(page)).toHaveText(/^Broken in \d+ /, { timeout: 45_000 });
 
   await button(page, "Start").click();
   await button(page, "Next step").click();
   await expect(strip(page)).toContainText("Event 2 of");
-  await expect(code(page).locator(".note.change").first()).toContainText("→");
+  await button(page, "Failure").click();
+  await expect(code(page).locator(".ran").first()).toBeVisible();
   expect(await violationsInAnyLight(page)).toEqual([]);
 
   await button(page, "Put the line back").click();
@@ -26,8 +27,9 @@ test("deleting a line leads to a failing run, which can be stepped through and f
 
 test("a link waits for Run and leaves the user's draft alone", async ({ page }) => {
   await page.goto("./write.html#workshop/elect");
-  await code(page).fill("let mine = 1;\nlet broken = ;");
-  await expect(strip(page)).toContainText("Line 2");
+  await code(page).focus();
+  await page.keyboard.type("let mine = ;");
+  await expect(strip(page)).toContainText("Line 1");
 
   const source = 'setTimer("tick", 10);\nonTimer("tick", () => {});\n';
   const link = encodeProgramLink({ source, stage: "elect", run: "", passed: { seed: 1, schedules: 500 } });
@@ -44,5 +46,5 @@ test("a link waits for Run and leaves the user's draft alone", async ({ page }) 
   await expect(page.getByRole("alert")).toContainText("truncated");
   await button(page, "Drafts").click();
   await page.getByRole("menuitem", { name: /^Workshop/ }).click();
-  await expect(code(page)).toContainText("let mine = 1;");
+  await expect(code(page)).toContainText("let mine = ;");
 });

@@ -17,7 +17,7 @@ import { prefersReducedMotion } from "../ui/media-queries.js";
 import { base, controls } from "../ui/styles.js";
 import { clusterStyles } from "./cluster-styles.js";
 import { flagsOf, reviewRun, withoutExpectations } from "./review.js";
-import { countOthers, describeEvent, spotlight } from "./shown-event.js";
+import { describeEvent, withOwnMessages, withServerMarked } from "./shown-event.js";
 
 /** @import { Frame, Info } from "../engine/types" */
 /** @import { Call } from "../engine/worker-host.js" */
@@ -214,8 +214,8 @@ export class ProgramCluster extends RunElement {
   }
 
   /** @param {Place} place */
-  visit(place) {
-    return this.reportErrors(this.player.goTo(place));
+  visit({ position }) {
+    return this.reportErrors(this.player.go(["seek", [position]]));
   }
 
   /** Shows the chain of causes of the violation on screen. */
@@ -253,7 +253,8 @@ export class ProgramCluster extends RunElement {
     Object.assign(this, { described: wanted, isDescribing: wanted !== null });
     if (frame.position !== this.replayedAt) this.replayedAt = -1;
     // The player reports the engine's failures.
-    const event = wanted && (await describeEvent(engine, wanted, this.isFailure).catch(() => null));
+    const event =
+      wanted && player.info && (await describeEvent(engine, wanted, player.info).catch(() => null));
     if (wanted !== this.described) return;
     this.event = event && { ...event, isReplayed: event.position === this.replayedAt };
     this.isDescribing = false;
@@ -272,7 +273,7 @@ export class ProgramCluster extends RunElement {
     const text = await engine.do("text").catch(() => script);
     if (script !== this.script || this.isHeld || this.isChanged === (text !== script)) return;
     this.isChanged = text !== script;
-    this.described = null;
+    this.emit("change");
     this.redraw();
   }
 
@@ -285,8 +286,9 @@ export class ProgramCluster extends RunElement {
     this.edition = player.edition;
     if (this.isDescribing && this.isFailure) return null; // every message would flash up for a moment
     const picture = this.why.highlighted(frame);
-    const isStepping = event?.position === frame.position && !this.hasStoryBar;
-    return { frame: isStepping ? spotlight(picture, event, this.showsAllMessages) : picture };
+    if (event?.position !== frame.position || this.hasStoryBar) return { frame: picture };
+    const marked = withServerMarked(picture, event);
+    return { frame: this.isFailure ? withOwnMessages(marked, event, this.showsAllMessages) : marked };
   }
 
   /**
@@ -294,9 +296,7 @@ export class ProgramCluster extends RunElement {
    * @param {Question} question
    */
   async ask(question) {
-    const isShown = (/** @type {{ id: number }} */ { id }) => `m${id}` === question.target;
-    if (!this.event?.before?.some(isShown) || this.player.frame?.messages.some(isShown))
-      await super.ask(question);
+    if (!this.event?.received.some(({ id }) => `m${id}` === question.target)) await super.ask(question);
   }
 
   /** @param {Call[]} calls */
@@ -326,7 +326,8 @@ export class ProgramCluster extends RunElement {
 
   renderTimeline() {
     const { player, event, showsAllMessages } = this;
-    const others = event && player.frame ? countOthers(player.frame, event) : 0;
+    const { messages = [] } = player.frame ?? {};
+    const others = event && this.isFailure ? messages.filter(({ id }) => !event.sent.includes(id)).length : 0;
     const toggle = () => {
       this.showsAllMessages = !showsAllMessages;
       this.redraw();
