@@ -20,7 +20,7 @@ const UNAVAILABLE = new Map(
     ["setTimeout setInterval setImmediate queueMicrotask", USE_TIMER],
     ["clearTimeout clearInterval", "Use cancelTimer(name) instead."],
     ["Date performance", `Servers don't have a clock. ${USE_TIMER}`],
-    ["Promise", USE_HANDLER],
+    ["Promise Worker", USE_HANDLER],
     ["require module exports", ONE_FILE],
     ["fetch XMLHttpRequest WebSocket", "Use send(to, kind, message) to reach another server."],
     ["localStorage sessionStorage", "Use persistent({ … }) for data that must survive a crash."],
@@ -110,7 +110,7 @@ function checkName(id, syntax) {
   }
   if (!variable.writes.includes(id)) return undefined;
   if (syntax.isDisk(variable.value)) {
-    return `Assigning to \`${name}\` wouldn't change the disk. Assign to its fields, as in \`${name}.term = 1\`.`;
+    return `This wouldn't change the disk. Assign to one of its fields, as in \`${name}.term = 1\`.`;
   }
   return variable.kind === "const"
     ? `\`${name}\` is a constant. Declare it with \`let\` to change it.`
@@ -131,7 +131,7 @@ function checkFeature(node, syntax) {
   }
   if (isFunction(node) && node.generator) return "Generators aren't available. Return an array instead.";
   if ("key" in node && node.key.type === "PrivateIdentifier") {
-    return `Private members can't be saved between events. Rename \`#${node.key.name}\` to \`${node.key.name}\`.`;
+    return `Private members can't be saved between events. Remove the \`#\` from \`#${node.key.name}\`.`;
   }
   switch (node.type) {
     case "MetaProperty":
