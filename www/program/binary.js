@@ -1,12 +1,15 @@
 // Reads and writes QuickJS's binary serialization format, in which all values enter and leave the sandbox.
 //
 // Saving and restoring a server's state is most of an event's cost. QuickJS handles this format about three
-// times as fast as JSON, which leaves the conversion to text to the host's much faster engine. The format also
-// keeps `undefined`, `Infinity` and shared references. It is private to QuickJS, whose version is pinned.
+// times as fast as JSON, which leaves the conversion to text to the host's much faster engine. The format
+// also keeps `undefined`, `Infinity` and shared references. It is private to QuickJS, whose version is
+// pinned.
 //
-// A document is a version byte, a table of property names and one tagged value. Lengths and indexes are LEB128.
+// A document is a version byte, a table of property names and one tagged value. Lengths and indexes are
+// LEB128.
 
 import { LIMITS } from "./limits.js";
+import { TAG } from "./values.js";
 
 const VERSION = 5;
 const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
@@ -27,7 +30,7 @@ export class Reader {
     this.names = [];
     /** @type {object[]} */
     this.objects = [];
-    /** Whether the last value is a tree that JSON can represent, without any name that ends in `$type`. */
+    /** Whether the last value is a tree that JSON represents exactly, and has no key that needs escaping. */
     this.isPlain = true;
     this.isSupported = true;
   }
@@ -45,7 +48,7 @@ export class Reader {
     this.isSupported = true;
     for (let count = this.#number(); count > 0; count--) {
       const name = this.#string();
-      if (name.endsWith("$type")) this.isPlain = false;
+      if (name.endsWith("$type") && name !== TAG) this.isPlain = false;
       this.names.push(name);
     }
     const value = this.#value(0);
@@ -94,7 +97,7 @@ export class Reader {
       }
       case FLOAT:
         for (let i = 0; i < 8; i++) floatBytes[i] = this.bytes[this.at++];
-        if (!Number.isFinite(float[0])) this.isPlain = false;
+        if (!Number.isFinite(float[0]) || Object.is(float[0], -0)) this.isPlain = false;
         return float[0];
       case STRING:
         return this.#string();
@@ -123,7 +126,8 @@ export class Reader {
       const atom = this.#number();
       const key = atom & 1 ? atom >>> 1 : this.names[(atom >>> 1) - 1];
       const value = this.#value(depth + 1);
-      if (key === "__proto__") Object.defineProperty(object, key, { value, enumerable: true, writable: true });
+      if (key === "__proto__")
+        Object.defineProperty(object, key, { value, enumerable: true, writable: true });
       else object[key] = value;
     }
     return object;
@@ -147,7 +151,8 @@ export class Writer {
   /** @param {Uint8Array} target Receives each document. */
   constructor(target) {
     this.target = target;
-    // The table of names comes first but is only known at the end, so the value is written here and then copied.
+    // The table of names comes first but is only known at the end, so the value is written here and then
+    // copied.
     this.body = new Uint8Array(target.length);
     this.bytes = target;
     this.at = 0;

@@ -9,13 +9,15 @@ test.each([
   ["const fs = require('fs')", 12, /single file/],
   ["import fs from 'fs'", 1, /single file/],
   ["async function f() {}", 1, /can't wait/],
-  ["class A { #n = 0 }", 11, /Rename `#n`/],
+  ["class A { #n = 0 }", 11, /from `#n`/],
   ["const n = 0; n++", 14, /Declare it with `let`/],
   ["let { term } = persistent({})", 5, /wouldn't survive a crash/],
   ["let disk = persistent({}); disk = {}", 28, /wouldn't change the disk/],
   ["let $$fuel", 5, /reserved/],
 ])("%s is reported with its position", (source, column, message) => {
-  expect(checkSyntax(`\r\n${source}`)).toEqual([{ line: 2, column, message: expect.stringMatching(message) }]);
+  expect(checkSyntax(`\r\n${source}`)).toEqual([
+    { line: 2, column, message: expect.stringMatching(message) },
+  ]);
 });
 
 test("a program may declare the names of missing globals, and shadow its constants", () => {

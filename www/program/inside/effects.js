@@ -1,6 +1,6 @@
 // The API functions that have effects. Each one checks its arguments and adds a line to the response, in the
-// format of crates/protocols/program/src/wire.rs. A program's strings only reach a line as JSON, or after they
-// have been found in a list of known names, so they can't forge an effect.
+// format of crates/protocols/program/src/wire.rs. A program's strings only reach a line as JSON, or after
+// they have been found in a list of known names, so they can't forge an effect.
 
 /** @import { Limits } from "../limits.js" */
 /** @import { Runtime } from "./runtime.js" */
@@ -60,7 +60,8 @@ export class Effects {
     // While the names are being collected, the handler may still be further down.
     if (index >= 0 || this.runtime.isCollecting) return index;
     const what = registrar === "on" ? "message kind" : "timer";
-    if (typeof name !== "string") throw new Error(`Expected the name of a ${what}, but got ${this.show(name)}.`);
+    if (typeof name !== "string")
+      throw new Error(`Expected the name of a ${what}, but got ${this.show(name)}.`);
     const known = names.length > 0 ? ` There are handlers for ${names.join(", ")}.` : "";
     const quoted = this.show(name);
     throw new Error(`The ${what} ${quoted} has no handler. Add ${registrar}(${quoted}, …).${known}`);
@@ -84,13 +85,22 @@ export class Effects {
   }
 
   /**
-   * @param {readonly string[]} receivers
+   * @param {unknown} to
    * @param {unknown} kind
    * @param {unknown} message
    */
-  send(receivers, kind, message = {}) {
-    const rest = ` ${this.indexOf("on", kind)} ${this.runtime.encodeMessage(message)}`;
-    for (let i = 0; i < receivers.length; i++) this.add(`\nsend ${receivers[i]}${rest}`);
+  send(to, kind, message = {}) {
+    this.checkServer(to);
+    this.add(`\nsend ${to} ${this.indexOf("on", kind)} ${this.runtime.encodeMessage(message)}`);
+  }
+
+  /**
+   * @param {unknown} kind
+   * @param {unknown} message
+   */
+  broadcast(kind, message = {}) {
+    const rest = `${this.indexOf("on", kind)} ${this.runtime.encodeMessage(message)}`;
+    for (const to of this.runtime.boot.others) this.add(`\nsend ${to} ${rest}`);
   }
 
   /**
@@ -120,15 +130,20 @@ export class Effects {
   apply(index, value) {
     const { store } = this.runtime;
     if (!Number.isInteger(index) || index < 1) {
-      throw new Error(`apply(index, command) needs an index that counts from 1, but got ${this.show(index)}.`);
+      throw new Error(
+        `apply(index, command) needs an index that counts from 1, but got ${this.show(index)}.`,
+      );
     }
     if (index <= store.applied) {
-      throw new Error(`Can't apply index ${index}, because this server has already applied index ${store.applied}.`);
+      throw new Error(
+        `Can't apply index ${index}, because this server has already applied index ${store.applied}.`,
+      );
     }
     if (index - store.applied - 1 > this.limits.skipped) {
       throw new Error(`Applying index ${index} would skip more than ${this.limits.skipped} indexes.`);
     }
-    const command = value === null || value === undefined ? null : this.command(value, "apply(index, command)");
+    const command =
+      value === null || value === undefined ? null : this.command(value, "apply(index, command)");
     this.add(`\napply ${index} ${JSON.stringify(command)}`);
     store.applied = index;
     return command && store.run(command);
