@@ -9,7 +9,7 @@ await main(async () => {
   keepOutputClean();
   await installPackages();
   await buildEngines(["program"]);
-  // npm runs scripts in the repository's root, but the files are relative to where the user typed the command.
+  // npm runs scripts in the repository's root, but the paths are relative to the user's folder.
   process.chdir(process.env.INIT_CWD ?? ".");
   process.argv.splice(2, 0, "attack");
   await import("../www/package/cli.js");

@@ -102,8 +102,8 @@ export class Engine {
      */
     this.revival = Promise.resolve();
     /**
-     * Why the run's program was stopped. Such a run isn't restored, because the page looks ahead of the cursor
-     * and would make the program hang again and again. Every call fails at once until another run is opened.
+     * Why the run's program was stopped. Such a run isn't restored, because the page looks ahead of the
+     * cursor and would hit the same hang repeatedly. Every call fails at once until another run is opened.
      */
     this.stopped = "";
     /** @type {Host | null} */

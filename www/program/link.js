@@ -15,7 +15,7 @@ import { STAGES } from "./stages.js";
 
 /** The version of the encoding. */
 const FORMAT = 1;
-/** The version of the API that programs are written against. Raise it if an old program would run differently. */
+/** The version of the programs' API. Raise it if an old program would run differently. */
 const API = 1;
 
 const LENGTH_DIGITS = 4;

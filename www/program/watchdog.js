@@ -18,11 +18,14 @@ export const SILENCE_MS = 5000;
  */
 const TICK_MS = 500;
 
+/** The extra time allowed after a pause, when the program is compiled by an interpreter that is still cold. */
+export const WARM_UP_MS = 10_000;
+
 const HUNG =
   `The program spent more than ${SILENCE_MS / 1000} seconds on one event. Look for a slow built-in call, such ` +
   "as a regular expression or an operation on a huge array.";
 
-/** Takes the place of the main-thread fallback, because a program there could freeze the page for good. */
+/** Replaces the main-thread fallback, because a program there could freeze the page for good. */
 async function refuse() {
   throw new Error(
     "Programs run in a worker, which couldn't be started. Check your connection, or open this in a tab of " +
@@ -65,7 +68,7 @@ export class WatchedWorker extends Remote {
 
   /** @param {Message} message */
   receive(message) {
-    this.silentMs = 0;
+    this.silentMs = this.isPaused ? -WARM_UP_MS : 0;
     if ("progress" in message) this.isPaused = message.progress === PAUSE;
     return super.receive(message);
   }

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Engine } from "../engine/engine.js";
 import { Heartbeat } from "./heartbeat.js";
 import { ProgramError } from "./mistake.js";
-import { SILENCE_MS, WatchedWorker } from "./watchdog.js";
+import { SILENCE_MS, WARM_UP_MS, WatchedWorker } from "./watchdog.js";
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
@@ -66,7 +66,7 @@ test("the watchdog is paused during a download, and resumes afterwards", async (
   heartbeat.unwatched(() => new Promise((resolve) => setTimeout(resolve, 10 * SILENCE_MS)));
   await vi.advanceTimersByTimeAsync(10 * SILENCE_MS);
   expect(line.terminate).not.toHaveBeenCalled();
-  await vi.advanceTimersByTimeAsync(SILENCE_MS);
+  await vi.advanceTimersByTimeAsync(WARM_UP_MS + SILENCE_MS);
   expect((await call).cause).toBeInstanceOf(ProgramError);
 });
 

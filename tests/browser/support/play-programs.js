@@ -12,4 +12,7 @@ const callHere = (calls) => document.querySelector("write-page").cluster.engine.
  * Returns the names of the links that play differently in the browser.
  * @param {(work: Function, ...args: unknown[]) => Promise<any>} run evaluates a function in the page
  */
-export const programsPlayedOtherwise = (run) => changedLinks((calls) => run(callHere, calls));
+export async function programsPlayedOtherwise(run) {
+  await run(() => document.querySelector("write-page").cluster.pause()); // drawing competes for the CPU
+  return changedLinks((calls) => run(callHere, calls));
+}
