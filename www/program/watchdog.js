@@ -4,6 +4,7 @@
 
 import { EngineDied } from "../engine/errors.js";
 import { Remote } from "../engine/worker/remote.js";
+import { PAUSE } from "./heartbeat.js";
 import { ProgramError } from "./mistake.js";
 
 /** @import { Line, Message } from "../engine/worker/remote.js" */
@@ -17,11 +18,14 @@ export const SILENCE_MS = 5000;
  */
 const TICK_MS = 500;
 
+/** The extra time allowed after a pause, when the program is compiled by an interpreter that is still cold. */
+export const WARM_UP_MS = 10_000;
+
 const HUNG =
   `The program spent more than ${SILENCE_MS / 1000} seconds on one event. Look for a slow built-in call, such ` +
   "as a regular expression or an operation on a huge array.";
 
-/** Takes the place of the main-thread fallback, because a program there could freeze the page for good. */
+/** Replaces the main-thread fallback, because a program there could freeze the page for good. */
 async function refuse() {
   throw new Error(
     "Programs run in a worker, which couldn't be started. Check your connection, or open this in a tab of " +
@@ -36,8 +40,10 @@ export class WatchedWorker extends Remote {
    * @param {(view: BatchView) => void} [onBatch] receives the progress of a batch
    */
   constructor(connect, onBatch) {
-    super(connect, refuse, { onprogress: (view) => view && onBatch?.(view) });
+    super(connect, refuse, { onprogress: (view) => view?.phase && onBatch?.(view) });
     this.silentMs = 0;
+    /** True while the worker is starting or loading, which can take any amount of time. */
+    this.isPaused = true;
     /** @type {ReturnType<typeof setInterval> | undefined} */
     this.timer = undefined;
   }
@@ -62,13 +68,13 @@ export class WatchedWorker extends Remote {
 
   /** @param {Message} message */
   receive(message) {
-    this.silentMs = 0;
+    this.silentMs = this.isPaused ? -WARM_UP_MS : 0;
+    if ("progress" in message) this.isPaused = message.progress === PAUSE;
     return super.receive(message);
   }
 
   tick() {
-    // Until its first heartbeat, the worker is still downloading and hasn't run any of the program.
-    if (!this.hasResponded) return;
+    if (this.isPaused) return;
     this.silentMs += TICK_MS;
     if (this.silentMs < SILENCE_MS) return;
     const error = new EngineDied(HUNG, true);
