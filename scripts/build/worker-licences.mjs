@@ -1,5 +1,5 @@
-// Vite collects the licence notices of the packages in the pages' bundles, but it bundles workers separately and
-// skips them. These plugins add the packages that only a worker uses, such as QuickJS.
+// Vite collects the licence notices of the packages in the pages' bundles, but it bundles workers separately
+// and skips them. These plugins add the packages that only a worker uses, such as QuickJS.
 
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";

@@ -1,5 +1,5 @@
-// Opens whatever a link leads to: a mode, a lesson, a run or a program. A link that was altered on its way here
-// is first repaired by the engine, whose parser the CLI uses too.
+// Opens whatever a link leads to: a mode, a lesson, a run or a program. A link that was altered on its way
+// here is first repaired by the engine, whose parser the CLI uses too.
 
 import { isProgramLink } from "../program/address.js";
 import { lessonNamed } from "../scenarios/scenarios.js";

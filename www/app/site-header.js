@@ -1,5 +1,6 @@
 // Makes the header's buttons work on the static pages: the landing pages, Write your own and the published
-// site's lesson pages. The dialogs are the live page's own, loaded on demand, and none of them needs the engine.
+// site's lesson pages. The dialogs are the live page's own, loaded on demand, and none of them needs the
+// engine.
 
 import { allowsCrossOrigin, hasSite, isFile, siteAddress } from "../share/site-address.js";
 import "../ui/font.js";

@@ -1,5 +1,6 @@
-// A user's program in a figure. A program from a link is untrusted, so the figure shows its source as text and
-// executes none of it until the user presses Run. This module is only loaded by figures with a program link.
+// A user's program in a figure. A program from a link is untrusted, so the figure shows its source as text
+// and executes none of it until the user presses Run. This module is only loaded by figures with a program
+// link.
 
 import { Superseded } from "../engine/errors.js";
 import { startProgramHost } from "../program/host.js";

@@ -321,7 +321,7 @@ export class Figure extends RunElement {
   }
 
   /**
-   * Opens a program link once the user has pressed Run. They aren't asked again for another run of the same code.
+   * Opens a program link once the user has pressed Run. Another run of the same code opens at once.
    * @param {string} link
    * @returns {Promise<boolean>} true if the user had to press Run
    */
@@ -347,7 +347,7 @@ export class Figure extends RunElement {
     return true;
   }
 
-  /** Waits for the calls in flight, which would otherwise be retried in an engine that doesn't have their run. */
+  /** Waits for the calls in flight, which would otherwise be retried in an engine without their run. */
   async finishCalls() {
     if (this.player.frame) await this.player.refresh().catch(() => {});
   }
