@@ -96,6 +96,7 @@ export class PlaygroundFeed extends FeedElement {
    * @param {KeyEvent} action
    */
   async undo({ position }) {
+    this.bubble("rewrite");
     await this.player?.jump(["seek", [position - 1]], ["leave"]);
     this.focusList();
   }
@@ -105,6 +106,7 @@ export class PlaygroundFeed extends FeedElement {
    * @param {boolean} on
    */
   async switchRule(rule, on) {
+    this.bubble("rewrite");
     await this.player?.jump(["switchRule", [rule, on]]);
     this.focusList();
   }
