@@ -101,7 +101,7 @@ async function writeElement() {
     ...site,
     configFile: false,
     logLevel: "warn",
-    define: { "import.meta.here": "import.meta.url" },
+    define: { "import.meta.here": "import.meta.url", "import.meta.env.IS_PACKAGE": "true" },
     plugins: [...site.plugins.filter((plugin) => plugin !== coursePagePlugin), substitutePlugin(substitutes)],
     build: {
       ...site.build,
