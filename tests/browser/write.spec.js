@@ -19,7 +19,7 @@ test("deleting a line leads to a failing run, which can be stepped through and f
   await expect(strip(page)).toContainText("Event 2 of");
   await button(page, "Failure").click();
   await expect(code(page).locator(".ran").first()).toBeVisible();
-  expect(await violationsInAnyLight(page)).toEqual([]);
+  expect(await violationsInAnyLight(page, page.locator("program-editor"))).toEqual([]);
 
   await button(page, "Put the line back").click();
   await expect(headline(page)).toHaveText("This run no longer fails.");
@@ -38,9 +38,10 @@ test("a link waits for Run and leaves the user's draft alone", async ({ page }) 
   await expect(headline(page)).toHaveText("The sender says this program passed 500 schedules.");
   expect(await page.locator("write-page").evaluate(({ engine }) => engine.host)).toBeNull();
   await button(page, "Run").click();
-  await cluster(page).getByRole("button", { name: "Pause" }).click();
+  await expect(cluster(page).getByRole("button", { name: "Partition", exact: true })).toBeVisible();
   await button(page, "Repeat this attack").click();
   await expect(headline(page)).toContainText("Broken");
+  expect(await violationsInAnyLight(page)).toEqual([]);
 
   await page.goto(`./write.html#${link.slice(0, -9)}`);
   await expect(page.getByRole("alert")).toContainText("truncated");
