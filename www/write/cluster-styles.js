@@ -15,6 +15,7 @@ export const clusterStyles = css`
   @container (width < 760px) or ((width < 900px) and (orientation: portrait)) {
     :host .sandbox { grid-template: "stage" minmax(240px, 1fr) "time" max-content "side" max-content "setup" max-content "tools" max-content "play" max-content / minmax(0, 1fr); }
     :host .sandbox .cluster { grid-template-rows: minmax(0, 1fr) 20px; margin: 0; }
+    :host .sandbox playground-headline { order: 1; }
     :host .sandbox playground-toolbar { position: static; }
     :host .sandbox playground-playback { --s3: var(--s2); }
   }

@@ -11,7 +11,7 @@ import {
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput, syntaxHighlighting, syntaxTree } from "@codemirror/language";
-import { EditorSelection, EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
+import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, WidgetType } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { API } from "../program/api.js";
@@ -51,10 +51,12 @@ class Note extends WidgetType {
   }
 
   toDOM() {
-    return Object.assign(document.createElement(this.kind === "deleted" ? "del" : "span"), {
-      className: `note ${this.kind}`,
-      textContent: this.text,
-    });
+    const { kind, text } = this;
+    const note = Object.assign(document.createElement("span"), { className: `note ${kind}` });
+    if (kind !== "deleted") return Object.assign(note, { textContent: text });
+    const struck = Object.assign(document.createElement("del"), { textContent: text.trimStart() });
+    note.append(text.slice(0, text.search(/\S/)), struck);
+    return note;
   }
 
   ignoreEvent() {
@@ -166,16 +168,17 @@ export function showMarks(view, shown) {
 export function scrollToMarks(view, shown) {
   const { doc } = view.state;
   const lineAt = (/** @type {number} */ line) => doc.line(Math.min(line, doc.lines));
+  const room = view.scrollDOM.clientHeight;
   // The heights of lines that haven't been drawn are estimates, and don't include their notes.
-  const fits = (/** @type {number} */ first, /** @type {number} */ last) => {
+  const heightOf = (/** @type {number} */ first, /** @type {number} */ last) => {
     const notes = shown.annotations.filter(({ line }) => line >= first && line <= last).length;
-    const height = view.lineBlockAt(lineAt(last).from).bottom - view.lineBlockAt(lineAt(first).from).top;
-    return first === last || height + (notes + 2) * view.defaultLineHeight <= view.scrollDOM.clientHeight;
+    const lines = view.lineBlockAt(lineAt(last).from).bottom - view.lineBlockAt(lineAt(first).from).top;
+    return lines + (notes / 2) * view.defaultLineHeight;
   };
-  const focus = focusOf(shown, fits);
+  const focus = focusOf(shown, (first, last) => first === last || heightOf(first, last) <= 0.92 * room);
   if (!focus) return;
-  const range = EditorSelection.range(lineAt(Math.max(1, focus[0] - 1)).from, lineAt(focus[1]).to);
-  view.dispatch({ effects: EditorView.scrollIntoView(range, { y: "center" }) });
+  const yMargin = Math.max(0, (room - heightOf(...focus)) / 2);
+  view.dispatch({ effects: EditorView.scrollIntoView(lineAt(focus[0]).from, { y: "start", yMargin }) });
 }
 
 /**

@@ -1,6 +1,7 @@
 // Tells a lesson's story above the program that it's about.
 
 import { toStep } from "../player/controls.js";
+import { spokenOf } from "../player/story/content.js";
 import { StoryBar } from "../player/story/story-bar.js";
 import { LESSONS } from "../program/lessons.js";
 import { css, define, html, nothing } from "../ui/element.js";
@@ -46,5 +47,5 @@ export function renderLesson(page) {
     ${isEdited ? html`<p class="red">You've changed the program, so the captions may no longer match the run.</p>` : nothing}
     <lesson-bar .content=${content} @go=${on(go)} @back=${on(() => presenter.goBack())}
       @answer=${on((answer) => presenter.answer(answer))} @step=${on((line) => toStep(player, line))}></lesson-bar>
-    <p class="sr" aria-live="polite">${content?.text} ${content?.strong}</p>`;
+    <div class="sr" aria-live="polite">${spokenOf(content)}</div>`;
 }

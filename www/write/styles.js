@@ -41,7 +41,8 @@ export const pageStyles = css`
   .stages nav button:hover:enabled, .stages nav button[aria-current] { color: var(--ink); }
   .stages nav button[aria-current] { font-weight: 700; }
   .stages button.plain { min-height: 34px; }
-  .brief > .instructions { flex: 0 1 auto; display: grid; gap: 6px; min-height: 3em; max-height: 28cqh; padding-right: 8px; overflow: hidden auto; color: var(--dim); font-size: var(--s1); line-height: 1.5; scrollbar-width: thin; scrollbar-color: var(--edge) transparent; }
+  .brief > .instructions { flex: 0 1 auto; display: grid; gap: 6px; min-height: 3em; max-height: calc(28cqh + 12px); margin-bottom: -12px; padding: 0 8px 12px 0; mask: linear-gradient(0deg, #0000, #000 14px); overflow: hidden auto; color: var(--dim); font-size: var(--s1); line-height: 1.5; scrollbar-width: thin; scrollbar-color: var(--edge) transparent; }
+  .brief > .instructions:focus-visible { mask: none; }
   .goal { color: var(--ink); }
 
   program-editor { grid-area: code; }

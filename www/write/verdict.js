@@ -14,7 +14,7 @@ import { enterStage, workshopStep } from "./workshop.js";
 /** @import { Pass } from "./workbench.js" */
 
 /** Matches client data in a sentence, so that it can look as it does on the servers. */
-const DATA = /\b([a-z]\w*=\w+)/;
+const DATA = /\b((?:set )?[a-z]\w*=\w+)/;
 
 /**
  * Returns the headline and details of the current result, or null if there is none.

@@ -40,7 +40,7 @@ import { isUnsaved, markPassed, saveDraft } from "./drafts.js";
 /** @typedef {{ controller: AbortController, progress: Progress | null, startedAt: number }} Attacking */
 
 /** How long to wait after the last keystroke before reloading, in milliseconds. */
-export const RELOAD_MS = 250;
+export const RELOAD_MS = 200;
 /** How many earlier failures an attack replays before it searches. */
 const MAX_EARLIER = 8;
 
