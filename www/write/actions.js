@@ -1,5 +1,5 @@
-// The controls around the editor: the bar with the program's name and menus, the API reference, and the row with
-// the Attack button.
+// The controls around the editor: the bar with the program's name and menus, the API reference, and the row
+// with the Attack button.
 
 import { API } from "../program/api.js";
 import { STAGES } from "../program/stages.js";
@@ -59,7 +59,7 @@ export function renderReference() {
 }
 
 /**
- * The main button keeps its place and the keyboard focus as it changes between Run, Attack and Cancel.
+ * The main button keeps the keyboard focus as it changes between Run, Attack and Cancel.
  * @param {WritePage} page
  * @param {Draft} draft
  */

@@ -1,5 +1,6 @@
-// Keeps a link to the program and the run on screen in the address bar. Opening another program adds an entry to
-// the browser's history. Each entry also remembers its draft, so a reload never shows older code than was saved.
+// Keeps a link to the program and the run on screen in the address bar. Opening another program adds an entry
+// to the browser's history. Each entry also remembers its draft, so a reload never shows older code than was
+// saved.
 
 /** How long to collect changes before writing the link, and how often to write it during playback, in ms. */
 const WAIT_MS = 400;

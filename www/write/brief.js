@@ -1,5 +1,5 @@
-// The text above the editor. It says what to do next: delete a line, reach a workshop goal, follow a lesson, or
-// agree to run a link's program. The result of an attack takes its place (see verdict.js).
+// The text above the editor. It says what to do next: delete a line, reach a workshop goal, follow a lesson,
+// or agree to run a link's program. The result of an attack takes its place (see verdict.js).
 
 import { EXAMPLES } from "../program/examples.js";
 import { icon } from "../sandbox/icons.js";

@@ -1,5 +1,5 @@
-// <program-cluster> shows a user's program running in the sandbox. It opens runs, replays them when the program
-// changes, and reports what the program did in the event on screen.
+// <program-cluster> shows a user's program running in the sandbox. It opens runs, replays them when the
+// program changes, and reports what the program did in the event on screen.
 
 import { WhyBox } from "../panel/why-box.js";
 import { goOn, toFirstStep, toStep } from "../player/controls.js";
@@ -28,7 +28,7 @@ import { describeEvent, withOwnMessages, withServerMarked } from "./shown-event.
 /** @import { ShownEvent } from "./shown-event.js" */
 /** @import { Start } from "./workbench.js" */
 
-/** A failing run with at most this many events is laid out by event, because most of its steps take no time. */
+/** A failing run with at most this many events is laid out by event, because its steps take no time. */
 const MAX_BY_EVENT = 150;
 /** The height of a lane in the timeline, in pixels. */
 const LANE = 16;

@@ -1,5 +1,5 @@
-// The program editor's text area: CodeMirror with JavaScript highlighting, completion for the API, and the marks
-// that show what the program did.
+// The program editor's text area: CodeMirror with JavaScript highlighting, completion for the API, and the
+// marks that show what the program did.
 
 import {
   acceptCompletion,
@@ -30,6 +30,8 @@ const NOT_CODE = [
   "PropertyName",
   "VariableDefinition",
 ];
+/** In an editor narrower than this many pixels, most notes wrap. */
+const NARROW = 560;
 const COMPLETIONS = API.map(({ name, signature, summary }) => ({
   label: name,
   detail: signature.startsWith(name) ? signature.slice(name.length) : signature,
@@ -161,7 +163,7 @@ export function showMarks(view, shown) {
 }
 
 /**
- * Scrolls to the most telling of the marked lines.
+ * Scrolls to the most important marked lines.
  * @param {EditorView} view
  * @param {Marks} shown
  */
@@ -169,11 +171,12 @@ export function scrollToMarks(view, shown) {
   const { doc } = view.state;
   const lineAt = (/** @type {number} */ line) => doc.line(Math.min(line, doc.lines));
   const room = view.scrollDOM.clientHeight;
+  const linesPerNote = view.scrollDOM.clientWidth < NARROW ? 1.5 : 0.5;
   // The heights of lines that haven't been drawn are estimates, and don't include their notes.
   const heightOf = (/** @type {number} */ first, /** @type {number} */ last) => {
     const notes = shown.annotations.filter(({ line }) => line >= first && line <= last).length;
     const lines = view.lineBlockAt(lineAt(last).from).bottom - view.lineBlockAt(lineAt(first).from).top;
-    return lines + (notes / 2) * view.defaultLineHeight;
+    return lines + notes * linesPerNote * view.defaultLineHeight;
   };
   const focus = focusOf(shown, (first, last) => first === last || heightOf(first, last) <= 0.92 * room);
   if (!focus) return;

@@ -1,4 +1,5 @@
-// Styles for the program editor. Blue marks the lines that ran, and red marks a mistake or the step that fails.
+// Styles for the program editor. Blue marks the lines that ran, and red marks a mistake or the step that
+// fails.
 
 import { css } from "../ui/element.js";
 

@@ -1,5 +1,5 @@
-// <program-editor> is the code pane. It shows the program with its mistakes, marks what it did in the event on
-// screen, and has a strip below the code that describes that event.
+// <program-editor> is the code pane. It shows the program with its mistakes, marks what it did in the event
+// on screen, and has a strip below the code that describes that event.
 
 import { isolateHistory } from "@codemirror/commands";
 import { setDiagnostics } from "@codemirror/lint";

@@ -1,5 +1,6 @@
-// <write-page> is the Write your own page: the editor on the left, and the cluster that runs its program on the
-// right. The state is in workbench.js. This element connects it to the editor, the cluster and the address bar.
+// <write-page> is the Write your own page: the editor on the left, and the cluster that runs its program on
+// the right. The state is in workbench.js. This element connects it to the editor, the cluster and the
+// address bar.
 
 import "../ui/menu.js";
 import { answerKey, isTaken, moveOf } from "../player/keys.js";

@@ -1,4 +1,5 @@
-// The page's two panes: the editor, with what the workbench and the cluster have to show in it, and the cluster.
+// The page's two panes: the editor, with what the workbench and the cluster have to show in it, and the
+// cluster.
 
 import "../player/loading-line.js";
 import "./editor.js";

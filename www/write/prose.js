@@ -1,9 +1,9 @@
-// Renders the short texts that come with the examples, the workshop and the API.
+// Renders the descriptions that come with the examples, the workshop and the API.
 
 import { html } from "../ui/element.js";
 
 /**
- * Sets the parts of a text that are in backticks as code.
+ * Sets the parts of a sentence that are in backticks as code.
  * @param {string} text
  */
 export function prose(text) {

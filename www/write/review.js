@@ -1,5 +1,5 @@
-// Plays a run ahead of the user to find out whether it fails and where the trouble starts. The page describes a
-// failure from this review and not from the attack's report, so the description stays true after an edit.
+// Plays a run ahead of the user to find out whether it fails and where the trouble starts. The page describes
+// a failure from this review and not from the attack's report, so the description stays true after an edit.
 
 /** @import { Engine } from "../engine/engine.js" */
 /** @import { Frame, Harm, Violation } from "../engine/types" */

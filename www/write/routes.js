@@ -1,4 +1,5 @@
-// Decides which program an address opens. Nothing here saves anything, so following a link can't change a draft.
+// Decides which program an address opens. Nothing here saves anything, so following a link can't change a
+// draft.
 
 import { isProgramLink } from "../program/address.js";
 import { EXAMPLES } from "../program/examples.js";

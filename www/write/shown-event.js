@@ -1,5 +1,6 @@
-// Describes the event on screen, for the editor and the stage. A failing run leaves many messages in flight that
-// have nothing to do with the failure, so the stage can narrow its picture to the ones that this event handled.
+// Describes the event on screen, for the editor and the stage. A failing run leaves many messages in flight
+// that have nothing to do with the failure, so the stage can narrow its picture to the ones that this event
+// handled.
 
 import { MESSAGE, WIDTHS } from "../engine/window-format.js";
 import { rows } from "../timeline/window.js";

@@ -1,6 +1,6 @@
-// The state of the Write your own page: the program in the editor, the version of it that is running, and what
-// the last attack found. It saves every edit, reloads the cluster shortly afterwards, and withdraws any result
-// that no longer applies to the code. It has no DOM, so the cluster and the attack are passed in.
+// The state of the Write your own page: the program in the editor, the version of it that is running, and
+// what the last attack found. It saves every edit, reloads the cluster shortly afterwards, and withdraws any
+// result that no longer applies to the code. It has no DOM, so the cluster and the attack are passed in.
 
 import { ProgramError } from "../program/mistake.js";
 import { isUnsaved, markPassed, saveDraft } from "./drafts.js";

@@ -1,4 +1,5 @@
-// The workshop's parts of the page: the stage bar, and each stage's goal, explanation, starter code and solution.
+// The workshop's parts of the page: the stage bar, and each stage's goal, explanation, starter code and
+// solution.
 
 import { WORKSHOP } from "../program/workshop.js";
 import { icon } from "../sandbox/icons.js";
