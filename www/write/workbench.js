@@ -1,6 +1,6 @@
-// The state of the Write your own page: the program in the editor, the version of it that is running, and what
-// the last attack found. It saves every edit, reloads the cluster shortly afterwards, and withdraws any result
-// that no longer applies to the code. It has no DOM, so the cluster and the attack are passed in.
+// The state of the Write your own page: the program in the editor, the version of it that is running, and
+// what the last attack found. It saves every edit, reloads the cluster shortly afterwards, and withdraws any
+// result that no longer applies to the code. It has no DOM, so the cluster and the attack are passed in.
 
 import { ProgramError } from "../program/mistake.js";
 import { isUnsaved, markPassed, saveDraft } from "./drafts.js";
@@ -40,7 +40,7 @@ import { isUnsaved, markPassed, saveDraft } from "./drafts.js";
 /** @typedef {{ controller: AbortController, progress: Progress | null, startedAt: number }} Attacking */
 
 /** How long to wait after the last keystroke before reloading, in milliseconds. */
-export const RELOAD_MS = 250;
+export const RELOAD_MS = 200;
 /** How many earlier failures an attack replays before it searches. */
 const MAX_EARLIER = 8;
 
