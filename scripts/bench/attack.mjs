@@ -53,7 +53,8 @@ async function findBugs(names) {
 async function attackCorrect() {
   for (const [name, stage] of CORRECT) {
     const result = await attackWith(THREADS, { source: example(name), stage }, { schedules: SCHEDULES });
-    const verdict = result.verdict === "passed" ? `no failure in ${SCHEDULES} schedules` : JSON.stringify(result);
+    const verdict =
+      result.verdict === "passed" ? `no failure in ${SCHEDULES} schedules` : JSON.stringify(result);
     console.log(`${name.padEnd(12)}${verdict}`);
   }
 }
@@ -81,7 +82,9 @@ async function measureSpeed() {
   const [events, interpreted] = [after.events - before.events, after.interpreted - before.interpreted];
   const schedules = BATCHES * Program.batchSize();
   console.log(`${Math.round((1000 * schedules) / elapsed)} schedules a second`);
-  console.log(`${Math.round(events / schedules)} events per schedule, ${Math.round(interpreted / schedules)} of them interpreted`);
+  console.log(
+    `${Math.round(events / schedules)} events per schedule, ${Math.round(interpreted / schedules)} of them interpreted`,
+  );
   console.log(`${Math.round((1000 * inInterpreter) / interpreted)} µs per interpreted event`);
   console.log(`${Math.round((100 * inInterpreter) / elapsed)} % of the time is spent in the interpreter`);
 }

@@ -18,7 +18,12 @@ import { at, hashOf, local, locked, readOr, run, say, target } from "../tools.mj
  */
 
 /** The crate of each engine. `engine` plays every run; the others are loaded on demand. */
-export const CRATES = { engine: "engine", files: "files-engine", plan: "plan-engine", program: "program-engine" };
+export const CRATES = {
+  engine: "engine",
+  files: "files-engine",
+  plan: "plan-engine",
+  program: "program-engine",
+};
 export const ENGINE_NAMES = /** @type {EngineName[]} */ (Object.keys(CRATES));
 
 const OUT = at("www", "wasm");
