@@ -46,6 +46,7 @@ const panelStyles = css`
  * @property {string} server the selected server or client
  * @property {() => Promise<Tab>} [loadEditor] only the page has an editor, so figures don't bundle it
  * @property {boolean} hasTools false in an embedded figure, which can't search for counterexamples
+ * @property {boolean} hasRules false for a user's program
  * @property {{ client: string } | null} asked the client whose command field has the focus
  * @property {string} text the whole run as scenario text
  * @property {string} own the text that was opened, as its author wrote it; empty if the run came from a link
@@ -113,7 +114,8 @@ export class Panel extends BaseElement {
    */
   get tabs() {
     const last = this.tab === "checks" ? "checks" : this.view?.loadEditor ? "text" : "";
-    return Object.keys(NAMES).filter((tab) => tab === last || !["text", "checks"].includes(tab));
+    const hidden = ["text", "checks", this.view?.hasRules ? "" : "rules"];
+    return Object.keys(NAMES).filter((tab) => tab === last || !hidden.includes(tab));
   }
 
   /** The tab that is open. */

@@ -33,6 +33,11 @@ import { lanesOf, rankOf, rows, termText } from "./window.js";
  * @property {(ReturnType<typeof pinOf> & { x: number })[]} pins
  */
 
+/**
+ * A moment to point out, such as a failure.
+ * @typedef {{ at: number, position: number, label: string }} Flag
+ */
+
 /** The room for the servers' names, the pins' labels and the axis, in pixels. */
 const [LEFT, TOP, AXIS] = [26, 24, 22];
 const FONT = 14;
@@ -41,6 +46,8 @@ const SEEKING = 1;
 const COMMITTED = 0;
 /** Commits that are closer than this many pixels share a mark. */
 const COMMIT_GAP = 6;
+/** The gap between the labels of two flags, in pixels. */
+const FLAG_GAP = 12;
 
 const styles = css`
   :host { font-size: var(--s1); }
@@ -65,6 +72,7 @@ const styles = css`
   .pin circle { fill: var(--ink); stroke: var(--ground); }
   .pin.fault { stroke: var(--red); }
   .fault circle, text.fault { fill: var(--red); }
+  .flag { stroke: var(--red); stroke-width: 2; }
   .playhead line { stroke: var(--ink); stroke-width: 2; }
   .playhead circle { fill: var(--ink); }
 `;
@@ -74,6 +82,7 @@ export class Overview extends BaseElement {
     player: { attribute: false },
     stamp: { attribute: false },
     width: { attribute: false },
+    flags: { attribute: false },
   };
 
   static styles = [base, styles];
@@ -86,6 +95,13 @@ export class Overview extends BaseElement {
     this.player = null;
     this.stamp = 0;
     this.width = 0;
+    /** The maximum height of a lane, in pixels. */
+    this.maxRow = 26;
+    /**
+     * If there are any flags, they are labelled instead of the actions.
+     * @type {Flag[]}
+     */
+    this.flags = [];
   }
 
   measure() {
@@ -99,13 +115,13 @@ export class Overview extends BaseElement {
   geometryOf({ scale, visited, frame }) {
     const count = frame?.nodes.length ?? 1;
     const extent = extentOf(scale, visited[scale]);
-    const row = this.width < 420 ? Math.min(12, 72 / count) : Math.max(12, Math.min(26, 80 / count));
+    const row = this.width < 420 ? Math.min(12, 72 / count) : Math.max(12, Math.min(this.maxRow, 80 / count));
     const x = (/** @type {number} */ at) => LEFT + Math.round((at / extent) * (this.width - LEFT) * 2) / 2;
     return { scale, extent, count, row, bottom: TOP + count * row, x, y: (lane) => TOP + (lane + 0.5) * row };
   }
 
   render() {
-    const { player, width } = this;
+    const { player, width, flags } = this;
     if (!player?.frame || !player.window || !player.info) return nothing;
     const { window, info, cursor, scale } = player;
     const geometry = this.geometryOf(player);
@@ -114,8 +130,8 @@ export class Overview extends BaseElement {
     const version = player.moving
       ? `${Math.round(geometry.x(end))} ${window.actions.length}`
       : `${player.edition}`;
-    const history = guard([version, geometry.extent, width], () =>
-      renderHistory(geometry, window, info, end),
+    const history = guard([version, geometry.extent, width, flags], () =>
+      renderHistory(geometry, window, info, end, flags),
     );
     return html`
       <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move between events" aria-valuemin="0" aria-valuemax=${Math.max(1, end)}
@@ -143,16 +159,38 @@ export class Overview extends BaseElement {
  * @param {TimelineWindow} window
  * @param {Info} info
  * @param {number} end how far the run has been played
+ * @param {Flag[]} flags
  */
-function renderHistory(geometry, window, info, end) {
+function renderHistory(geometry, window, info, end, flags) {
   const marks = { commits: commitsOf(geometry, window), pins: pinsOf(geometry, window) };
   return [
     renderPartitions(geometry, window, end),
     renderLanes(geometry, end),
     renderRoles(geometry, window, info, end, marks),
     renderCommits(geometry, marks),
-    renderPins(geometry, marks),
+    renderPins(geometry, marks, flags.length === 0),
+    renderFlags(geometry, flags),
   ];
+}
+
+/**
+ * Renders the flags. Each label is centred on its line, unless it has to make room for another.
+ * @param {Geometry} geometry
+ * @param {Flag[]} flags
+ */
+function renderFlags({ scale, extent, bottom, x }, flags) {
+  const lines = flags.map(({ at, position }) => x(scale === "time" ? at : position));
+  const widths = flags.map(({ label }) => textWidth(label, FONT) + FLAG_GAP);
+  let free = 0;
+  return flags.map(({ label }, n) => {
+    const after = widths.slice(n + 1).reduce((sum, width) => sum + width, 0);
+    const limit = Math.min(x(extent) - after, (lines[n + 1] ?? Infinity) - (widths[n + 1] ?? 0) / 2);
+    const left = Math.max(free, Math.min(lines[n] - widths[n] / 2, limit - widths[n]));
+    free = left + widths[n];
+    return svg`
+      <line class="flag" x1=${lines[n]} x2=${lines[n]} y1=${TOP - 7} y2=${bottom}></line>
+      <text class="fault" x=${left + widths[n] / 2} y=${TOP - 11}>${label}</text>`;
+  });
 }
 
 /**
@@ -260,10 +298,11 @@ function renderCommits({ row, y }, { commits }) {
 /**
  * @param {Geometry} geometry
  * @param {Marks} marks
+ * @param {boolean} hasLabels
  */
-function renderPins({ count, bottom, y }, { pins }) {
+function renderPins({ count, bottom, y }, { pins }, hasLabels) {
   const distinct = new Map(pins.map((pin) => [`${Math.round(pin.x / 2)} ${pin.lane}`, pin]));
-  const labels = mergeLabels(pins, (text) => textWidth(text, FONT));
+  const labels = hasLabels ? mergeLabels(pins, (text) => textWidth(text, FONT)) : [];
   return [
     Array.from(distinct.values(), ({ x, lane, isFault, spansLanes }) => {
       const hasLane = lane >= 0 && lane < count;

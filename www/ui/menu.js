@@ -3,8 +3,11 @@
 import { BaseElement, css, define, html, nothing } from "./element.js";
 import { base, controls } from "./styles.js";
 
-/** `why` explains why a disabled item can't be chosen. `more` holds the items of its submenu. */
-/** @typedef {{ label: string, enabled: boolean, why: string, more?: MenuItem[] }} MenuItem */
+/**
+ * `why` explains why a disabled item can't be chosen, and `note` describes an enabled one. `more` holds the items
+ * of its submenu.
+ * @typedef {{ label: string, enabled: boolean, why: string, note?: string, more?: MenuItem[] }} MenuItem
+ */
 
 /** `above` is where the menu's bottom edge goes if there is no room below `y`. */
 /**
@@ -51,8 +54,9 @@ export class Menu extends BaseElement {
 
   /** @param {MenuItem} item */
   renderItem(item) {
+    const note = item.enabled ? item.note : item.why;
     return html`<button role="menuitem" tabindex="-1" aria-haspopup=${item.more ? "menu" : nothing} aria-disabled=${!item.enabled} @click=${() => this.choose(item)}>
-      ${item.label}${item.more ? "…" : ""}${!item.enabled && item.why ? html`<small>${item.why}</small>` : nothing}
+      ${item.label}${item.more ? "…" : ""}${note ? html`<small>${note}</small>` : nothing}
     </button>`;
   }
 
