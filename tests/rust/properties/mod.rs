@@ -25,7 +25,7 @@ const MILLISECOND: u64 = 1_000;
 fn cases(few: u32) -> ProptestConfig {
     let many = std::env::var("PROPTEST_CASES").ok().and_then(|cases| cases.parse().ok());
     ProptestConfig {
-        cases: many.unwrap_or(few),
+        cases: many.map_or(few, |many: u32| many.max(few)),
         rng_seed: if many.is_some() { RngSeed::Random } else { RngSeed::Fixed(20) },
         failure_persistence: None,
         max_shrink_iters: 400,
@@ -161,7 +161,9 @@ fn random_runs_exercise_the_rules_and_violate_no_invariant() {
     let rules = PROTOCOLS.specs().into_iter().flat_map(|spec| spec.rules);
     let all = rules.filter(|rule| !rule.is_extra()).map(|rule| rule.key);
     let silent: RefCell<Vec<_>> = RefCell::new(all.filter(|key| !RARE.contains(key)).collect());
-    let played = TestRunner::new(cases(1_500)).run(&stories(60), |story| {
+    let config = cases(1_500);
+    let has_fixed_seed = config.rng_seed != RngSeed::Random;
+    let played = TestRunner::new(config).run(&stories(60), |story| {
         let mut run = open(&story.text);
         let spoke = rules_that_spoke(run.as_mut());
         silent.borrow_mut().retain(|key| !spoke.contains(key));
@@ -170,7 +172,10 @@ fn random_runs_exercise_the_rules_and_violate_no_invariant() {
         Ok(())
     });
     played.unwrap_or_else(|error| panic!("{error}"));
-    assert_eq!(silent.into_inner(), [""; 0], "no random run exercised these rules");
+    // A campaign's seed may miss a rule by chance.
+    if has_fixed_seed {
+        assert_eq!(silent.into_inner(), [""; 0], "no random run exercised these rules");
+    }
 }
 
 proptest! {

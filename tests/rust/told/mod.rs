@@ -48,8 +48,13 @@ fn claim_in<'a>(sentence: &'a str, index: &str) -> Option<(&'a str, Claim)> {
     Some((name, claim))
 }
 
-fn is_true(claim: Claim, node: &NodeFrame) -> bool {
-    let is_durable = |index: u64| node.cells.iter().find(|cell| cell.index == index).map(|cell| cell.durable);
+/// `is_ambiguous` is true if a ballot may have several proposals. A slot then shows the chosen one, which says
+/// nothing about the one that the server stored.
+fn is_true(claim: Claim, node: &NodeFrame, is_ambiguous: bool) -> bool {
+    let is_durable = |index: u64| {
+        let cell = node.cells.iter().find(|cell| cell.index == index)?;
+        (!(is_ambiguous && cell.committed)).then_some(cell.durable)
+    };
     match claim {
         // An entry that is missing from the log is covered by a snapshot.
         Claim::Stores(index) => is_durable(index) != Some(false),
@@ -62,6 +67,7 @@ fn is_true(claim: Claim, node: &NodeFrame) -> bool {
 /// Checks captions against the run. Returns the number of claims checked, and the false ones.
 fn check(run: &mut dyn Run, moments: Vec<MomentView>) -> (usize, Vec<String>) {
     let (index, mut checked, mut wrong) = (run.spec().index, 0, Vec::new());
+    let is_ambiguous = run.rules().iter().any(|rule| rule.key == "one-proposal-a-ballot" && !rule.on);
     for moment in moments {
         let claims: Vec<(&str, Claim)> =
             sentences(&moment.text).filter_map(|sentence| claim_in(sentence, index)).collect();
@@ -73,7 +79,7 @@ fn check(run: &mut dyn Run, moments: Vec<MomentView>) -> (usize, Vec<String>) {
         for (name, claim) in claims {
             checked += 1;
             let node = frame.nodes.iter().find(|node| node.name == name);
-            if node.is_none_or(|node| !is_true(claim, node)) {
+            if node.is_none_or(|node| !is_true(claim, node, is_ambiguous)) {
                 wrong.push(format!("{}: {}", moment.position, moment.text));
             }
         }
@@ -106,7 +112,7 @@ fn claims_about_disks_and_leaders_are_true() {
 #[test]
 fn a_false_claim_is_detected() {
     assert_eq!(claim_in("n2 stores n1's entries up to index 3", "index"), Some(("n2", Claim::Stores(3))));
-    let receives = "n2 receives n1's proposal in slot 7 and applies it, but the disk write is still pending";
+    let receives = "n2 receives n1's proposal in slot 7 and applies what was chosen";
     assert_eq!(claim_in(receives, "slot"), Some(("n2", Claim::Receives(7))));
     let text = "consensus 1\nprotocol raft\n\nfire n1 election\nuntil leader within 2s\nrun 300ms\n";
     let mut run = PROTOCOLS.open_text(text).expect("the scenario parses").run;

@@ -114,13 +114,16 @@ impl<'a> EventSummary<'a> {
             // Slots can be filled out of order or refilled, so "up to" would be misleading. A server can also
             // apply a command that others accepted before it has a copy on its own disk.
             (true, _) => {
-                let more = if applies { " and applies it" } else { "" };
+                let decided = self.spec().committed;
                 match self.family(row)? {
                     Family::Propose => {
+                        // If a ballot has several proposals, the one that is applied may not be this one.
+                        let more =
+                            if applies { format!(" and applies what was {decided}") } else { String::new() };
                         format!("{name} {stores} {from}'s proposal in {unit} {index}{more}{pending}.")
                     }
                     Family::Commit => {
-                        let decided = self.spec().committed;
+                        let more = if applies { " and applies it" } else { "" };
                         let learns =
                             format!("{name} learns from {from} what was {decided} in {unit} {index}{more}.");
                         return Some((learns, applies));
