@@ -22,7 +22,7 @@ import { DEFAULT_RATE, rateOf, setRate } from "./speed.js";
  * @property {() => unknown} renderStory renders the story bar if a story or mode has something to say, or
  *   returns null
  * @property {() => unknown} renderWhy renders the “Why?” box if it is open
- * @property {(servers: number) => string} [fresh] returns the scenario for a fresh cluster of a user's program
+ * @property {(servers: number) => string} [fresh] returns the scenario for a program's fresh cluster
  * @property {() => void} [open] makes the sandbox show
  * @property {() => (() => void) | null} [exit] returns the way back to the story, if there is one
  * @property {() => Promise<Item[]>} [tools] returns the items of the Tools menu

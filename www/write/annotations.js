@@ -66,8 +66,8 @@ export function shorten(text, length) {
 }
 
 /**
- * Returns the range of lines to scroll to. An event may run lines all over the file, so this picks the stretch
- * that shows the most: an exception above all, then the changed variables, and the handler's first line.
+ * Returns the range of lines to scroll to. An event may run lines all over the file, so this picks the
+ * stretch that shows the most: an exception above all, then the changed variables, and the handler's first line.
  * @param {Marks} marks
  * @param {(first: number, last: number) => boolean} fits true if those lines fit in the editor together
  * @returns {[first: number, last: number] | null}

@@ -172,7 +172,7 @@ export class ProgramCluster extends RunElement {
   /**
    * Starts showing the run that the engine has opened.
    * @param {Program} program
-   * @param {Review | null} failure its review if it's a failing run, whose whole length the timeline then shows
+   * @param {Review | null} failure the review of a failing run, which the timeline then shows in full
    * @param {() => Promise<void>} seek moves to the first moment to show
    */
   async show(program, failure, seek) {

@@ -16,7 +16,7 @@
  * @property {Mistake | null} exception what the program threw, if anything
  * @property {Place} end where the violation happens, or else where the review stopped
  * @property {number} steps how many of the script's steps lead there
- * @property {Place | null} lastStep the last of those steps, if the cluster ran by itself afterwards
+ * @property {Place | null} lastStep the last of those steps, if several more events follow it
  * @property {number} skipped how many steps were impossible, such as delivering a message that was never sent
  */
 
@@ -53,7 +53,7 @@ export async function reviewRun(engine, until) {
     end: { at, position },
     steps: actions.length,
     lastStep:
-      lastStep && lastStep.position < position ? { at: lastStep.at, position: lastStep.position } : null,
+      lastStep && lastStep.position + 1 < position ? { at: lastStep.at, position: lastStep.position } : null,
     skipped: actions.filter(({ refused }) => refused).length,
   };
 }

@@ -15,12 +15,12 @@ import { isUnsaved, markPassed, saveDraft } from "./drafts.js";
  */
 
 /**
- * What the workbench needs from the cluster. `open` and `replay` reject if the program doesn't load, and leave
- * the previous one running. They resolve to null if there was nothing to review.
+ * What the workbench needs from the cluster. `open` and `replay` reject if the program doesn't load, and
+ * leave the previous one running. They resolve to null if there was nothing to review.
  * @typedef {object} Runner
  * @property {(program: Program, start: Start) => Promise<Review | null>} open
- * @property {(program: Program, isWhole: boolean) => Promise<Review | null>} replay shows the same moment of the
- *   same scenario, and reviews either the whole script or the part up to that moment
+ * @property {(program: Program, isWhole: boolean) => Promise<Review | null>} replay shows the same moment of
+ *   the same scenario, and reviews either the whole script or the part up to that moment
  * @property {() => void} pause
  * @property {() => void} close
  * @property {boolean} isChanged true if the user has acted on the run since it was opened
