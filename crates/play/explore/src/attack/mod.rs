@@ -37,6 +37,8 @@ const CLIENTS: u8 = 6;
 /// frontier.
 const FRESH_SCHEDULES: u64 = 20;
 const FORK_PERCENT: u32 = 80;
+/// The percentage for a program without timers, whose state is mostly outside the log that the frontier sees.
+const BLIND_FORK_PERCENT: u32 = 25;
 
 /// The percentage of schedules that end in a calm. It's higher if the logs have diverged, since that is the
 /// hardest state to recover from.
@@ -143,7 +145,8 @@ impl<P: Protocol> Attack<P> {
 
     fn play_schedule(&mut self) {
         let random = &mut self.random;
-        let forks = self.tried.schedules >= FRESH_SCHEDULES && random.percent(FORK_PERCENT);
+        let percent = if P::spec().timers.is_empty() { BLIND_FORK_PERCENT } else { FORK_PERCENT };
+        let forks = self.tried.schedules >= FRESH_SCHEDULES && random.percent(percent);
         let (mut path, rounds) = match forks.then(|| self.frontier.pick(random)).flatten() {
             Some(path) => (path, 1 + random.weighted_index(&[5, 4, 1]).unwrap_or_default()),
             None => (Path::new(Walk::new(&self.setting, random, false)), 2 + random.below(3)),

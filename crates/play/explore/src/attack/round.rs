@@ -150,7 +150,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     /// Plays one round. If `may_stay` is true, the round is more likely to keep an existing leader.
     fn round(&mut self, may_stay: bool) {
         self.crash_or_restart();
-        if self.threats.has_clients && self.walk().servers(|node| self.has_timer(node)).is_empty() {
+        if self.threats.has_clients && P::spec().timers.is_empty() {
             // These rounds are short, and a failure usually takes three of them.
             (0..=self.random.below(3)).for_each(|_| self.round_without_timers());
             return;
@@ -192,29 +192,32 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     }
 
     /// Plays a round of a program that only acts on requests, such as Paxos, in which a request starts a ballot.
-    /// A phase ends when the chosen server sends again, and each phase reaches a different majority.
+    /// A phase ends when the chosen server sends again, and each phase reaches a different group.
     fn round_without_timers(&mut self) {
         let up = self.walk().servers(|node| self.walk().is_up(node));
-        let Some(node) = self.random.pick(&up).copied() else { return };
+        // A server that knows the outcome wouldn't start a ballot.
+        let unaware =
+            self.walk().servers(|node| self.walk().status(node).is_some_and(|one| one.applied == 0));
+        let Some(node) = self.random.pick(&unaware).or(self.random.pick(&up)).copied() else { return };
         let majority = self.walk().stage.sim.machines().len() / 2 + 1;
+        self.round_began = self.walk().stage.sim.sent();
         let mut since = self.round_began;
         self.submit(node);
-        for _ in 0..=self.random.weighted_index(&[3, 5, 2]).unwrap_or_default() {
-            let (group, began) = (self.group(node, majority), self.walk().stage.sim.sent());
-            let limit = if self.random.percent(20) { 1 } else { MAX_DELIVERIES };
+        self.deliver_late(node);
+        for _ in 0..=self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
+            let size = if self.random.percent(20) { 2 } else { majority };
+            let (group, began) = (self.group(node, size), self.walk().stage.sim.sent());
+            let limit = if self.random.percent(15) { 1 } else { MAX_DELIVERIES };
             let is_next_phase = |one: &Flight<P::Message>| one.id >= began && one.from == Addr::Server(node);
             self.exchange(Exchange { group, since, deaf: None, limit }, |rounds| {
                 rounds.walk().first(is_next_phase).is_some()
             });
-            since = began;
-            let listener = self.random.pick(&up).copied().unwrap_or(node);
-            self.deliver_late(listener);
+            // What is left of an earlier phase is already late.
+            (since, self.round_began) = (began, began);
+            let listener = self.random.pick(&up).copied().filter(|_| self.random.percent(50));
+            self.deliver_late(listener.unwrap_or(node));
         }
         self.read_anywhere();
-    }
-
-    fn has_timer(&self, node: NodeId) -> bool {
-        self.walk().stage.sim.machines()[node.slot()].timers.iter().any(|timer| timer.due_at.is_some())
     }
 
     fn crash_or_restart(&mut self) {
