@@ -13,6 +13,7 @@ import { sameButClock } from "../scene.js";
 import { strokeShapes } from "../scissors.js";
 import { ringShapes } from "../servers.js";
 import { clientShape } from "./clients.js";
+import { namedGroups } from "./groups.js";
 import { islandLabels, islandShapes } from "./islands.js";
 import { messageLabelShapes } from "./message-labels.js";
 import { noteShapes, timerLabel } from "./notes.js";
@@ -65,14 +66,20 @@ function fixedParts(scene) {
   const routes = routesOf(scene, terms);
   const sides = islandLabels(scene);
   const taken = [...plan.taken, ...sides.map(({ box }) => box)];
+  const groups = namedGroups(scene, taken);
   const notes = noteShapes(scene, taken);
   const names = messageLabelShapes(routes, scene, taken);
   return {
     scene,
     routes,
-    below: [...islandShapes(scene), ...links(scene), ...frame.clients.map((one) => clientShape(one, scene))],
+    below: [
+      ...islandShapes(scene),
+      ...groups.outlines,
+      ...links(scene),
+      ...frame.clients.map((one) => clientShape(one, scene)),
+    ],
     servers: frame.nodes.map((node) => serverShape(node, scene, terms)),
-    labels: [...sides.map(({ shape }) => shape), ...notes, ...names],
+    labels: [...sides.map(({ shape }) => shape), ...groups.labels, ...notes, ...names],
     timeout: timerLabel(scene, taken),
   };
 }
