@@ -31,12 +31,22 @@ const OUT = at("www", "wasm");
 /** Merges identical code at the end of branches. A second round finds what the first made identical. */
 const FOLD = ["--code-folding", "--merge-blocks", "--remove-unused-brs", "--vacuum"];
 
+/** Removes locals and renumbers the rest, which makes similar functions look alike. */
+const TIDY_LOCALS = [
+  "--simplify-locals-nostructure",
+  "--vacuum",
+  "--coalesce-locals",
+  "--reorder-locals",
+  "--vacuum",
+];
+
 /**
  * These passes give a smaller gzipped file than `-Oz`, in a third of the time. Gzip does best on small, similar functions
  * that are close together, so functions aren't inlined into their only caller, and they are sorted by name. Low memory
  * is unused because it is the far end of Rust's stack.
  */
 export const WASM_OPT_PASSES = [
+  "--shrink-level=2",
   "--one-caller-inline-max-function-size=0",
   "--low-memory-unused",
   "--optimize-added-constants-propagate",
@@ -46,16 +56,14 @@ export const WASM_OPT_PASSES = [
   "--rse",
   "--dce",
   "--remove-unused-names",
-  "--simplify-locals-nostructure",
-  "--vacuum",
-  "--coalesce-locals",
-  "--reorder-locals",
-  "--vacuum",
+  "--code-pushing",
+  ...TIDY_LOCALS,
   "--merge-blocks",
   "--remove-unused-brs",
   "--duplicate-function-elimination",
   "--optimize-instructions",
   ...FOLD,
+  ...TIDY_LOCALS,
   ...FOLD,
   "--duplicate-function-elimination",
   "--reorder-functions-by-name",
