@@ -73,6 +73,6 @@ if (process.env.CAMPAIGN === "full") {
     const env = { PATH: directories.join(path.delimiter), HOME: path.join(folder, "without-rust") };
     const { code, output } = run(command("npm install"), env);
     expect(code).not.toBe(0);
-    expect(output).toContain("install Rust by rustup, from https://rustup.rs");
+    expect(output).toContain("install Rust with rustup, from https://rustup.rs");
   });
 }
