@@ -102,6 +102,9 @@ test("the browser's Back button returns to the previous run, and each run has it
   const first = await shown(page);
   const link = await page.evaluate(() => document.querySelector("consensus-app").engine.do("link", true));
   await expect.poll(() => new URL(page.url()).hash).toBe(`#${link}`); // the URL includes the crash
+  // `frameText` throws while a comparison is still on screen, which `expect.poll` wouldn't retry.
+  const isMineAgain = (what) =>
+    expect(async () => expect(await frameText(page), what).toBe(mine)).toPass({ timeout: 15_000 });
   for (const [what, choose] of Object.entries(CHOICES)) {
     await choose(page);
     await expect.poll(() => shown(page), what).not.toBe(first);
@@ -110,14 +113,14 @@ test("the browser's Back button returns to the previous run, and each run has it
     // Even while the run is playing.
     await expect.poll(async () => [now, named].includes(await held(page)), what).toBe(true);
     await page.goBack();
-    await expect.poll(() => frameText(page), what).toBe(mine);
+    await isMineAgain(what);
     await expect(server(page, leader), "a single cluster").toHaveCount(1);
     await expect(server(page, leader)).toHaveAccessibleName(/down|crashed/);
     expect(await shown(page)).toBe(first);
     await page.goForward();
     await expect.poll(() => shown(page), what).not.toBe(first);
     await page.goBack();
-    await expect.poll(() => frameText(page), what).toBe(mine);
+    await isMineAgain(what);
   }
 });
 
