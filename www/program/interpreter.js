@@ -49,7 +49,7 @@ const MAX_CACHED = 4_000_000;
 /**
  * Loads a program. Rejects with a `ProgramError` if it has a mistake or can't start.
  * @param {string} source
- * @param {Realm} [realm] Runs the program instead of the sandbox, for tools that trust it.
+ * @param {Realm} [realm] The sandbox to run it in. By default, this opens one.
  * @returns {Promise<Interpreter>}
  */
 export async function openInterpreter(source, realm) {

@@ -251,7 +251,7 @@ fn is_within<P: Protocol>(sim: &Sim<P>, endpoint: Addr, group: NodeSet) -> bool 
     })
 }
 
-/// A client that can reach a stale leader may be redirected to it for ever, which isn't the program's fault.
+/// A client that can reach a stale leader may be redirected to it forever, which isn't the program's fault.
 fn reaches_only<P: Protocol>(sim: &Sim<P>, client: &Client, majority: NodeSet) -> bool {
     is_within(sim, Addr::Client(client.id), majority)
 }

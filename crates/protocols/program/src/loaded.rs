@@ -51,7 +51,7 @@ struct Cache {
     bytes: usize,
 }
 
-/// Returns the cached reading of a text, or reads it.
+/// Returns the cached result for a string, or parses it.
 fn read<T>(cache: &mut BTreeMap<u64, Rc<T>>, bytes: &mut usize, text: &str, read: fn(Text) -> T) -> Rc<T> {
     let hash = Text::hash_of(text);
     let new = || {

@@ -41,7 +41,7 @@ impl Text {
 }
 
 /// Hashes words with a full avalanche after each one. A plain [`Digest`] is too weak for a cache key, because
-/// texts that only differ in a few digits can collide.
+/// strings that only differ in a few digits can collide.
 pub(crate) fn mix(words: impl IntoIterator<Item = u64>) -> u64 {
     words.into_iter().fold(0, |hash, word| Digest::from(hash ^ word).finish())
 }
@@ -62,7 +62,7 @@ pub(crate) struct Variables {
     pub(crate) role: Option<u8>,
     /// The term, and the program's word for it.
     pub(crate) term: Option<(Term, &'static str)>,
-    /// `Some(None)` if there is a variable for the vote, but it names no server.
+    /// `Some(None)` if there is a variable for the vote, but it doesn't name a server.
     pub(crate) vote: Option<Option<NodeId>>,
     pub(crate) leader: Option<NodeId>,
     pub(crate) commit: Option<i64>,
