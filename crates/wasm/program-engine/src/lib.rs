@@ -7,8 +7,13 @@ use bridge::views::number;
 use bridge::{Fallible, fault, to_js};
 use js_sys::{Function, Object, Reflect};
 use std::cell::Cell;
+use std::hint::black_box;
+use std::sync::Once;
 use wasm_bindgen::prelude::*;
 use workshop::{STAGES, Stage, Workshop};
+
+/// More than an attack's cache and frontier need. Pages that are never touched cost no physical memory.
+const ATTACK_BYTES: usize = 256 << 20;
 
 thread_local! {
     static WORKSHOP: Cell<Option<Workshop>> = const { Cell::new(None) };
@@ -73,6 +78,18 @@ impl Run {
     }
 }
 
+/// Grows the WebAssembly memory in a single step. V8 runs a full garbage collection whenever a large memory grows,
+/// and the allocator would grow it thousands of times, which makes an attack four times as slow.
+fn reserve_memory() {
+    static RESERVED: Once = Once::new();
+    RESERVED.call_once(|| {
+        // A device that refuses can still attack, only more slowly.
+        let mut block = Vec::<u8>::new();
+        block.try_reserve_exact(ATTACK_BYTES).ok();
+        black_box(block);
+    });
+}
+
 /// A batch of an attack. Freeing it cancels it.
 #[wasm_bindgen]
 pub struct Attack {
@@ -82,6 +99,7 @@ pub struct Attack {
 #[wasm_bindgen]
 impl Attack {
     pub fn batch(seed: u32, number: u32, schedules: u32, servers: u32) -> Fallible<Attack> {
+        reserve_memory();
         let servers = Some(servers).filter(|servers| *servers > 0);
         loaded()?.batch(seed, number, schedules, servers).map(|batch| Attack { batch }).map_err(fault)
     }
