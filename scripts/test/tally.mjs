@@ -3,7 +3,12 @@
 import { stripVTControlCharacters } from "node:util";
 import { exitCode } from "../tools.mjs";
 
-/** @typedef {{ passed: number, failed: number }} Tally */
+/**
+ * @typedef {object} Tally
+ * @property {number} passed
+ * @property {number} failed
+ * @property {string[]} [output] the lines that the runner printed
+ */
 
 /** @type {Tally} */
 export const NONE = { passed: 0, failed: 0 };
@@ -47,5 +52,5 @@ export async function runTests(command, env = {}) {
     console.log(line);
     lines.push(line);
   };
-  return tallyOf(lines, await exitCode(command, { env, onStdout }));
+  return { ...tallyOf(lines, await exitCode(command, { env, onStdout })), output: lines };
 }
