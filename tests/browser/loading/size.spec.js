@@ -25,8 +25,10 @@ test("the first story and a counterexample search download less than 1 MB", asyn
   await page.close();
   await site.close();
 
-  const total = site.served.reduce((sum, { zipped }) => sum + zipped, 0);
-  console.log(`${Math.round(total / 1000)} kB gzipped in ${site.served.length} requests`);
+  // Workers that start together may each request their script before it is cached, so count every file once.
+  const files = new Map(site.served.map(({ path, zipped }) => [path, zipped]));
+  const total = [...files.values()].reduce((sum, zipped) => sum + zipped, 0);
+  console.log(`${Math.round(total / 1000)} kB gzipped in ${files.size} files`);
   expect(site.served.filter(({ path }) => path.endsWith(".wasm"))).toHaveLength(1);
   expect(total).toBeLessThan(MAX_GZIPPED_BYTES);
 });
