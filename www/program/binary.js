@@ -8,11 +8,10 @@
 // A document is a version byte, a table of property names and one tagged value. Lengths and indexes are
 // LEB128.
 
-import { LIMITS } from "./limits.js";
-import { TAG } from "./values.js";
-
 const VERSION = 5;
-const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+export const [NULL, UNDEFINED, FALSE, TRUE, INTEGER, FLOAT, STRING, OBJECT, ARRAY] = [
+  1, 2, 3, 4, 5, 6, 7, 8, 9,
+];
 const REFERENCE = 19;
 
 /** The result of reading a value that the format can't represent faithfully. */
@@ -21,19 +20,41 @@ export const UNSUPPORTED = Symbol("unsupported");
 const float = new Float64Array(1);
 const floatBytes = new Uint8Array(float.buffer);
 
-export class Reader {
+/** A position in a document. */
+export class Cursor {
   /** @param {Uint8Array} bytes */
   constructor(bytes) {
     this.bytes = bytes;
     this.at = 0;
-    /** @type {string[]} */
-    this.names = [];
-    /** @type {object[]} */
-    this.objects = [];
-    /** Whether the last value is a tree that JSON represents exactly, and has no key that needs escaping. */
-    this.isPlain = true;
-    this.isSupported = true;
   }
+
+  /** Reads a length or an index. */
+  number() {
+    let number = 0;
+    for (let shift = 0; ; shift += 7) {
+      const byte = this.bytes[this.at++];
+      number |= (byte & 0x7f) << shift;
+      if (byte < 0x80) return number >>> 0;
+    }
+  }
+
+  integer() {
+    const zigzag = this.number();
+    return (zigzag >>> 1) ^ -(zigzag & 1);
+  }
+
+  float() {
+    for (let i = 0; i < 8; i++) floatBytes[i] = this.bytes[this.at++];
+    return float[0];
+  }
+}
+
+export class Reader extends Cursor {
+  /** @type {string[]} */
+  names = [];
+  /** @type {object[]} */
+  objects = [];
+  isSupported = true;
 
   /**
    * Reads the document at an offset.
@@ -44,29 +65,15 @@ export class Reader {
     this.at = at + 1;
     this.names = [];
     this.objects = [];
-    this.isPlain = true;
     this.isSupported = true;
-    for (let count = this.#number(); count > 0; count--) {
-      const name = this.#string();
-      if (name.endsWith("$type") && name !== TAG) this.isPlain = false;
-      this.names.push(name);
-    }
-    const value = this.#value(0);
+    for (let count = this.number(); count > 0; count--) this.names.push(this.#string());
+    const value = this.#value();
     return this.isSupported ? value : UNSUPPORTED;
-  }
-
-  #number() {
-    let number = 0;
-    for (let shift = 0; ; shift += 7) {
-      const byte = this.bytes[this.at++];
-      number |= (byte & 0x7f) << shift;
-      if (byte < 0x80) return number >>> 0;
-    }
   }
 
   #string() {
     const { bytes } = this;
-    const header = this.#number();
+    const header = this.number();
     const end = this.at + ((header >>> 1) << (header & 1));
     let text = "";
     if (header & 1) {
@@ -78,12 +85,8 @@ export class Reader {
     return text;
   }
 
-  /**
-   * @param {number} depth
-   * @returns {unknown}
-   */
-  #value(depth) {
-    if (depth > LIMITS.depth) this.isPlain = false;
+  /** @returns {unknown} */
+  #value() {
     switch (this.bytes[this.at++]) {
       case NULL:
         return null;
@@ -91,41 +94,34 @@ export class Reader {
         return false;
       case TRUE:
         return true;
-      case INTEGER: {
-        const zigzag = this.#number();
-        return (zigzag >>> 1) ^ -(zigzag & 1);
-      }
+      case INTEGER:
+        return this.integer();
       case FLOAT:
-        for (let i = 0; i < 8; i++) floatBytes[i] = this.bytes[this.at++];
-        if (!Number.isFinite(float[0]) || Object.is(float[0], -0)) this.isPlain = false;
-        return float[0];
+        return this.float();
       case STRING:
         return this.#string();
       case OBJECT:
-        return this.#object(depth);
+        return this.#object();
       case ARRAY:
-        return this.#array(depth);
+        return this.#array();
       case UNDEFINED:
-        this.isPlain = false;
         return undefined;
       case REFERENCE:
-        this.isPlain = false;
-        return this.objects[this.#number()];
+        return this.objects[this.number()];
       default:
         this.isSupported = false;
         return undefined;
     }
   }
 
-  /** @param {number} depth */
-  #object(depth) {
+  #object() {
     /** @type {Record<string, unknown>} */
     const object = {};
     this.objects.push(object);
-    for (let count = this.#number(); count > 0 && this.isSupported; count--) {
-      const atom = this.#number();
+    for (let count = this.number(); count > 0 && this.isSupported; count--) {
+      const atom = this.number();
       const key = atom & 1 ? atom >>> 1 : this.names[(atom >>> 1) - 1];
-      const value = this.#value(depth + 1);
+      const value = this.#value();
       if (key === "__proto__")
         Object.defineProperty(object, key, { value, enumerable: true, writable: true });
       else object[key] = value;
@@ -133,15 +129,14 @@ export class Reader {
     return object;
   }
 
-  /** @param {number} depth */
-  #array(depth) {
+  #array() {
     /** @type {unknown[]} */
     const array = [];
     this.objects.push(array);
-    for (let count = this.#number(); count > 0 && this.isSupported; count--) {
+    for (let count = this.number(); count > 0 && this.isSupported; count--) {
       // The format doesn't distinguish `undefined` from a hole.
       if (this.bytes[this.at] === UNDEFINED) this.isSupported = false;
-      array.push(this.#value(depth + 1));
+      array.push(this.#value());
     }
     return array;
   }

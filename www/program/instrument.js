@@ -15,6 +15,7 @@ import { assignedBy, isFunction, lineOf } from "./syntax.js";
  * @property {Record<string, number>} lines The line that declares each top-level variable.
  * @property {string} diskName The variable that holds the disk.
  * @property {boolean} hasPrototypes Whether the program may create objects other than plain ones and arrays.
+ * @property {boolean} isResumable Whether the program's state behaves exactly like a saved copy of it.
  */
 
 const HOOKS = ["stop", "watch", "keep", "touch", "thrown", "caught", "at", "enter"];
@@ -32,6 +33,9 @@ const LOOP_OVERDRAFT = {
   ForOfStatement: 2_000,
 };
 const CALL_OVERDRAFT = 3_000;
+
+/** These lock an object, or create properties that aren't saved. */
+const LOSSY_BUILT_INS = ["freeze", "seal", "preventExtensions", "Symbol", "match", "matchAll", "exec"];
 
 /** Text to insert into a source. Inner ranges must be wrapped before outer ones. */
 class Insertions {
@@ -122,7 +126,25 @@ export function outline(syntax) {
     const property = node.type === "MemberExpression" && "name" in node.property ? node.property.name : "";
     return property === "create" || property === "groupBy";
   });
-  return { lines, diskName, hasPrototypes };
+  const isResumable = !syntax.nodes.some((node) => isLostInSaving(node, syntax));
+  return { lines, diskName, hasPrototypes, isResumable };
+}
+
+/**
+ * Whether a node can put something into the state that saving would lose, such as a symbol key or the fact
+ * that an object is frozen.
+ * @param {AnyNode} node
+ * @param {Syntax} syntax
+ */
+function isLostInSaving(node, syntax) {
+  if (node.type === "TaggedTemplateExpression") return true;
+  const named = node.type === "MemberExpression" ? node.property : node;
+  if (named.type === "Identifier" && LOSSY_BUILT_INS.includes(named.name)) return true;
+  if (!syntax.isBuiltIn(node, "servers") && !syntax.isBuiltIn(node, "others")) return false;
+  // These two arrays are frozen. Reading or copying them is harmless.
+  const parent = syntax.parents.get(node);
+  if (parent?.type === "NewExpression") return !syntax.isBuiltIn(parent.callee, "Set");
+  return !/^(MemberExpression|ForOfStatement|SpreadElement)$/.test(parent?.type ?? "");
 }
 
 /**

@@ -32,7 +32,7 @@ export { setQuickJSWasm } from "./quickjs.js";
 
 /** @import { Failure, Setup } from "./inside/runtime.js" */
 /** @import { Snapshot } from "./notes.js" */
-/** @import { Entry, Realm } from "./quickjs.js" */
+/** @import { Entry, HostFunction, Realm } from "./quickjs.js" */
 /** @import { Syntax } from "./syntax.js" */
 /** @import { Interpreter } from "./types" */
 
@@ -42,9 +42,6 @@ const ABORTS = {
   stack: "The program or its data is nested too deeply.",
   syntax: "The interpreter doesn't support this syntax.",
 };
-
-/** The total length of the states whose binary form is cached. */
-const MAX_CACHED = 4_000_000;
 
 /**
  * Loads a program. Rejects with a `ProgramError` if it has a mistake or can't start.
@@ -81,7 +78,7 @@ function runtimeCode(setup) {
     const host = { encodeMessage, saveState };
     const setup = JSON.parse(${JSON.stringify(JSON.stringify(setup))});
     const runtime = new (${Runtime})(parts, setup, loader, builtIns, host);
-    return (input, state) => runtime.handle(input, state);
+    return (input) => runtime.handle(input);
   }`;
 }
 
@@ -99,12 +96,13 @@ class LoadedProgram {
    */
   #snapshots = [];
   /**
-   * The binary form of recent plain states, by their text. Nearly every request has the state of an earlier
-   * response, which then doesn't have to be converted back.
-   * @type {Map<string, Uint8Array>}
+   * The text of the state that each server's variables still hold, by the first line of its requests. Most
+   * requests continue from there, and their state then doesn't have to be restored.
+   * @type {Map<string, string>}
    */
-  #states = new Map();
-  #cached = 0;
+  #resident = new Map();
+  /** Whether the last snapshot is ordinary data, which its text represents exactly. */
+  #isOrdinary = false;
   #isClosed = false;
 
   /**
@@ -167,31 +165,44 @@ class LoadedProgram {
    */
   #handle(request) {
     if (isDead(request)) return `\n${request.split("\n")[2]}`;
-    const [first, last] = [request.indexOf("\n"), request.lastIndexOf("\n")];
-    const event = request.slice(last + 1);
-    const state = isPlainText(event) ? this.#states.get(request.slice(first + 1, last)) : undefined;
-    const input = state ? JSON.parse(`[${request.slice(1, first - 1)},${event}]`) : decodeRequest(request);
-    let result = this.#run(false, input, state);
+    const server = request.slice(0, request.indexOf("\n"));
+    let result = this.#continue(server, request) ?? this.#run(false, decodeRequest(request));
     // Earlier events may have left garbage behind, so only a failure in a fresh sandbox counts.
     if (result.isOutOfMemory) result = this.#run(false, decodeRequest(request));
-    if (typeof result === "string") return this.#snapshots[this.#snapshots.length - 1].state + result;
+    this.#resident.delete(server);
+    if (typeof result === "string") {
+      const { state } = this.#snapshots[this.#snapshots.length - 1];
+      if (this.#isOrdinary && !isStart(request)) this.#resident.set(server, state);
+      return state + result;
+    }
     const message = result.isOutOfMemory ? ABORTS.memory : result.message;
     // The engine's JSON parser rejects half of a surrogate pair.
     return { ...result, message: message.replace(/\p{Surrogate}/gu, "\uFFFD") };
   }
 
   /**
+   * Runs a request on the state that is already in the sandbox. Returns null if that isn't possible.
+   * @param {string} server
+   * @param {string} request
+   */
+  #continue(server, request) {
+    const end = request.lastIndexOf("\n");
+    const event = request.slice(end + 1);
+    const isResident = this.#resident.get(server) === request.slice(server.length + 1, end);
+    return isResident && isPlainText(event) ? this.#run(false, [server, JSON.parse(event)]) : null;
+  }
+
+  /**
    * Calls the runtime. If that exhausts the sandbox, this resets it and returns a `Failure`.
    * @param {boolean} isTraced
    * @param {unknown} input
-   * @param {Uint8Array} [state]
    */
-  #run(isTraced, input, state) {
+  #run(isTraced, input) {
     if (this.#isClosed) throw new Error("the interpreter is closed");
     this.#snapshots = [];
     try {
-      const result = (this.#entries.get(isTraced) ?? this.#link(isTraced))(input, state);
-      if (result.isOutOfMemory) this.#reset();
+      const result = (this.#entries.get(isTraced) ?? this.#link(isTraced))(input);
+      if (result?.isOutOfMemory) this.#reset();
       return result;
     } catch (error) {
       if (!(error instanceof Abort)) throw error;
@@ -205,8 +216,8 @@ class LoadedProgram {
   #link(isTraced) {
     const setup = { limits: LIMITS, outline: this.outline, tag: TAG, file: PROGRAM_FILE, isTraced };
     const entry = this.realm.link(runtimeCode(setup), instrument(this.syntax, isTraced), [
-      (message, isPlain) => this.#encodeMessage(message, isPlain),
-      (state, isPlain, bytes) => this.#saveState(state, isPlain, bytes),
+      (items) => this.#encodeMessage(items),
+      (items) => this.#saveState(items),
     ]);
     entry({ names: this.#names });
     this.#entries.set(isTraced, entry);
@@ -216,33 +227,28 @@ class LoadedProgram {
   #reset() {
     this.realm.reset();
     this.#entries.clear();
+    this.#resident.clear();
   }
 
-  /**
-   * @param {unknown} message
-   * @param {boolean} isPlain
-   */
-  #encodeMessage(message, isPlain) {
+  /** @type {HostFunction} */
+  #encodeMessage(items) {
+    if (typeof items === "string") return items;
     try {
-      return message !== UNSUPPORTED && encodeMessage(message, isPlain);
+      return items !== UNSUPPORTED && encodeMessage(items[0]);
     } catch (error) {
       if (!(error instanceof ValueError)) throw error;
       return { line: 0, message: `The message ${error.message}.` };
     }
   }
 
-  /**
-   * @param {[Record<string, unknown>, object | null, number] | typeof UNSUPPORTED} value
-   * @param {boolean} isPlain
-   * @param {Uint8Array} [bytes]
-   */
-  #saveState(value, isPlain, bytes) {
-    if (value === UNSUPPORTED) return false;
+  /** @type {HostFunction} */
+  #saveState(items) {
+    if (items === UNSUPPORTED) return false;
     try {
-      const state = encodeState(value[0], value[1], isPlain);
-      if (state !== this.#snapshots.at(-1)?.state) this.#snapshots.push({ line: value[2], state });
-      if (isPlain && bytes) this.#cache(state, bytes);
-      return state.length;
+      const snapshot = snapshotOf(items);
+      if (snapshot.state !== this.#snapshots.at(-1)?.state) this.#snapshots.push(snapshot);
+      this.#isOrdinary = typeof items === "string";
+      return snapshot.state.length;
     } catch (error) {
       if (!(error instanceof ValueError)) throw error;
       const name = error.path[0] === "disk" ? this.outline.diskName : String(error.path[1] ?? "");
@@ -255,26 +261,25 @@ class LoadedProgram {
       return { line, message };
     }
   }
-
-  /**
-   * @param {string} state
-   * @param {Uint8Array} bytes
-   */
-  #cache(state, bytes) {
-    if (this.#states.has(state) || !isPlainText(state)) return;
-    this.#cached += state.length;
-    if (this.#cached > MAX_CACHED) {
-      this.#states.clear();
-      this.#cached = state.length;
-    }
-    this.#states.set(state, bytes.slice());
-  }
 }
+
+/**
+ * @param {string | any[]} items The line that just ran, the memory and the disk, as a host function gets them.
+ * @returns {Snapshot}
+ */
+function snapshotOf(items) {
+  if (typeof items !== "string") return { line: items[0], state: encodeState(items[1], items[2]) };
+  const state = items.slice(items.indexOf("\n") + 1, items.endsWith("\nnull") ? -"null".length : undefined);
+  return { line: Number.parseInt(items, 10), state };
+}
+
+/** @param {string} request */
+const isStart = (request) => request.endsWith('\n["start"]');
 
 /**
  * Whether a request is for a server that failed to start. Such a server ignores events until it restarts.
  * @param {string} request
  */
 function isDead(request) {
-  return request[request.indexOf("\n") + 1] === "\n" && !request.endsWith('\n["start"]');
+  return request[request.indexOf("\n") + 1] === "\n" && !isStart(request);
 }

@@ -12,6 +12,7 @@ async function start(source) {
   const server = { interpreter, memory: "", disk: "" };
   const request = (event) => `["n1",3]\n${server.memory}\n${server.disk}\n${event}`;
   server.step = (event = TIMER) => {
+    // The first call continues from the state in the sandbox if it can, and the second has to restore it.
     const response = interpreter.step(request(event));
     expect(interpreter.step(request(event)), "the same request again").toBe(response);
     const [memory, disk, ...effects] = response.split("\n");
@@ -194,12 +195,32 @@ test.each([
   await expect(openInterpreter(`\n${source}`)).rejects.toMatchObject(mistake);
 });
 
-test("a response doesn't depend on whether the interpreter has seen the state before", async () => {
-  const source = 'let n = 1, o = {}; onTimer("t", () => { o[9 - n] = String(1 / o.z); o.z = 0 * -n++ })';
+// Each case has a state that differs from a saved copy of it, in a way that the second event would reveal.
+test.each([
+  ["", "o[9 - n] = String(1 / o.z), o.z = 0 * -n"],
+  ["", "o[n] = others"],
+  ["", "o.seen = Object.isFrozen(o.a ??= {}), Object.freeze(o.a)"],
+  ["", "o.seen = o.found?.index, o.found = 'ab'.match(/b/)"],
+  ["const KEY = Symbol()", "o.seen = o[KEY], o[KEY] = 1"],
+  ["class A { static EMPTY = [] }", "o[n] = A.EMPTY"],
+  ["const empty = ((list) => () => list)([])", "o[n] = empty()"],
+])("a response doesn't depend on earlier requests: %s %s", async (top, body) => {
+  const source = `${top}; let n = 0, o = {}; onTimer("t", () => { n++, ${body} })`;
   const server = await start(source);
+  const first = server.interpreter.step(`["n1",3]\n${server.memory}\n\n${TIMER}`);
+  const request = `["n1",3]\n${first.split("\n")[0]}\n\n${TIMER}`;
+  expect(first).not.toContain("\nerror");
+  expect(server.interpreter.step(request)).toBe((await start(source)).interpreter.step(request));
+});
+
+test("integer keys come first and in order, however they were added", async () => {
+  const server = await start(`let a = {}, b = {}, c = {};
+    onTimer("t", () => { a[2] = a[1] = 0; b[1] = b.x = 0; c[1] = c[2] = 0 });
+    onTimer("u", () => { a = b = c = null; a = { x: 0, 3000000000: 0 } })`);
   server.step();
-  const request = `["n1",3]\n${server.memory}\n\n${TIMER}`;
-  expect((await start(source)).interpreter.step(request)).toBe(server.interpreter.step(request));
+  expect(server.memory).toContain('{"a":{"1":0,"2":0},"b":{"1":0,"x":0},"c":{"1":0,"2":0},');
+  server.step('["timer",1]');
+  expect(server.memory).toContain('{"a":{"3000000000":0,"x":0},');
 });
 
 test("a handler may exist on only some servers", async () => {

@@ -7,13 +7,14 @@
 
 import variant from "@jitl/quickjs-wasmfile-release-sync";
 import { Reader, UNSUPPORTED, Writer } from "./binary.js";
+import { JsonReader } from "./binary-json.js";
 import { harden } from "./inside/harden.js";
 import { LIMITS } from "./limits.js";
 
 /**
- * A function that sandboxed code can call. It receives `UNSUPPORTED` if the argument can't be copied.
- * `bytes` is the argument in binary form, and is only valid during the call.
- * @typedef {(value: any, isPlain: boolean, bytes?: Uint8Array) => unknown} HostFunction
+ * A function that sandboxed code can call with an array. If the items are ordinary data, it receives a line of
+ * JSON for each. Otherwise it receives a copy of the array, or `UNSUPPORTED` if that can't be made.
+ * @typedef {(items: string | any[] | typeof UNSUPPORTED) => unknown} HostFunction
  */
 
 /**
@@ -26,9 +27,8 @@ import { LIMITS } from "./limits.js";
  */
 
 /**
- * Calls the function that `link` produced. Throws an `Abort` if it doesn't return. The optional second
- * argument is a copy of the `bytes` that a host function received.
- * @typedef {(input: unknown, bytes?: Uint8Array) => any} Entry
+ * Calls the function that `link` produced. Throws an `Abort` if it doesn't return.
+ * @typedef {(input: unknown) => any} Entry
  */
 
 /** The file name of the user's program in stack traces. */
@@ -132,6 +132,7 @@ class Sandbox {
     const buffer = module._malloc(BUFFER_BYTES);
     this.buffer = ffi.QTS_NewArrayBuffer(this.context, buffer, BUFFER_BYTES);
     this.reader = new Reader(this.heap);
+    this.jsonReader = new JsonReader(this.heap);
     this.writer = new Writer(this.heap.subarray(buffer, buffer + BUFFER_BYTES));
     // A large allocation comes from the end of the heap, so everything in use lies before it.
     const end = module._malloc(BUFFER_BYTES);
@@ -148,12 +149,12 @@ class Sandbox {
       const loader = this.#evaluate(program, PROGRAM_FILE);
       return this.#call(this.#evaluate(runtime, "runtime.js"), [loader, this.builtIns, ...functions]);
     });
-    return (input, bytes) =>
+    return (input) =>
       this.#guard(() => {
-        const values = bytes ? [this.#copyIn(input), this.#decode(bytes)] : [this.#copyIn(input)];
-        const result = this.#call(entry, values);
-        const output = this.#withCopy(result, (copy) => copy);
-        for (const value of values) ffi.QTS_FreeValuePointer(context, value);
+        const argument = this.#copyIn(input);
+        const result = this.#call(entry, [argument]);
+        const output = this.#copyOut(result, false);
+        ffi.QTS_FreeValuePointer(context, argument);
         ffi.QTS_FreeValuePointer(context, result);
         if (output === UNSUPPORTED) throw new Abort("memory");
         return output;
@@ -185,7 +186,7 @@ class Sandbox {
    */
   #answer(argv, id) {
     const argument = this.ffi.QTS_ArgvGetJSValueConstPointer(argv, 0);
-    return this.#copyIn(this.#withCopy(argument, this.#functions[id - 1]));
+    return this.#copyIn(this.#functions[id - 1](this.#copyOut(argument, true)));
   }
 
   /**
@@ -230,24 +231,15 @@ class Sandbox {
   /** @param {unknown} value */
   #copyIn(value) {
     this.writer.write(value);
-    return this.#decode();
-  }
-
-  /**
-   * Creates the value in `bytes`, or else the one that was last written.
-   * @param {Uint8Array} [bytes]
-   */
-  #decode(bytes) {
-    if (bytes) this.writer.target.set(bytes);
     return this.#unwrap(this.ffi.QTS_bjson_decode(this.context, this.buffer), "memory");
   }
 
   /**
-   * Calls a host function with a copy of a value.
+   * Returns a copy of a value, or `UNSUPPORTED`.
    * @param {number} value
-   * @param {HostFunction} use
+   * @param {boolean} prefersJson Whether to return an array of ordinary data as lines of JSON.
    */
-  #withCopy(value, use) {
+  #copyOut(value, prefersJson) {
     const { ffi, context } = this;
     const encoded = ffi.QTS_bjson_encode(context, value);
     const exception = ffi.QTS_ResolveException(context, encoded);
@@ -255,14 +247,10 @@ class Sandbox {
     const start = length <= BUFFER_BYTES ? ffi.QTS_GetArrayBuffer(context, encoded) : null;
     if (exception) ffi.QTS_FreeValuePointer(context, exception);
     ffi.QTS_FreeValuePointer(context, encoded);
-    if (start === null) return use(UNSUPPORTED, false);
+    if (start === null) return UNSUPPORTED;
     if (start === 0) throw new Abort("memory");
-    const result = use(
-      this.reader.read(start),
-      this.reader.isPlain,
-      this.heap.subarray(start, start + length),
-    );
+    const copy = (prefersJson && this.jsonReader.readLines(start)) || this.reader.read(start);
     this.module._free(start);
-    return result;
+    return copy;
   }
 }

@@ -103,18 +103,12 @@ class Encoder {
   }
 }
 
-const TAG_KEY = `${JSON.stringify(TAG)}:`;
-
-/** @param {string} json */
-const untag = (json) => (json.includes("\\") ? json.replaceAll(TAG_KEY, '"$$type":') : json);
-
 /**
  * Returns the text of a message. Throws a `ValueError` if it has none.
  * @param {unknown} message
- * @param {boolean} isPlain Whether `JSON.stringify` is known to be enough.
  */
-export function encodeMessage(message, isPlain) {
-  const text = isPlain ? untag(JSON.stringify(message)) : new Encoder().child("message", message);
+export function encodeMessage(message) {
+  const text = new Encoder().child("message", message);
   if (text.length > LIMITS.text) throw new ValueError(TOO_LARGE, []);
   return text;
 }
@@ -123,14 +117,8 @@ export function encodeMessage(message, isPlain) {
  * Returns the two lines of a server's state. Throws a `ValueError` whose path starts with `memory` or `disk`.
  * @param {Record<string, unknown>} memory
  * @param {object | null} disk
- * @param {boolean} isPlain Whether `JSON.stringify` is known to be enough.
  */
-export function encodeState(memory, disk, isPlain) {
-  if (isPlain) {
-    const text = untag(`${JSON.stringify(memory)}\n${disk ? JSON.stringify(disk) : ""}`);
-    // A larger state continues below, to find the variable to blame.
-    if (text.length <= LIMITS.text) return text;
-  }
+export function encodeState(memory, disk) {
   const encoder = new Encoder();
   const diskText = disk ? encoder.child("disk", disk) : "";
   // The disk must make sense without the memory's `$shared`, which a crash erases.

@@ -8,6 +8,9 @@
 // - The local variables that closures captured are checked for changes after each event.
 // - An object that is both captured and part of the state, such as `this` in a handler that a constructor
 //   registers, becomes an *anchor*. It keeps its identity, and is emptied and refilled before each event.
+//
+// Replacing the variables is skipped if they already hold the right state, as long as nothing could tell them
+// from a restored copy. `isResumable`, here and in the program's outline, says whether that is certain.
 
 /** @import { Runtime } from "./runtime.js" */
 
@@ -31,6 +34,7 @@ export class Boot {
    */
   constructor(runtime, me, size) {
     this.runtime = runtime;
+    this.me = me;
     this.servers = Object.freeze(Array.from({ length: size }, (_, index) => `n${index + 1}`));
     this.others = Object.freeze(this.servers.filter((server) => server !== me));
     /** @type {{ on: Function[], onTimer: Function[], onRequest: Function[] }} */
@@ -59,6 +63,13 @@ export class Boot {
     this.constantIds = new Map();
     /** @type {Map<unknown, string>} */
     this.classNames = new Map();
+    /** False if handlers can reach an object whose identity a saved state would lose. */
+    this.isResumable = true;
+    /**
+     * What the last event left in the runtime, if the next one may continue from there.
+     * @type {{ values: Record<string, string>, applied: number, needsPacking: boolean, hasCollections: boolean } | null}
+     */
+    this.left = null;
   }
 
   /**
@@ -83,7 +94,8 @@ export class Boot {
       if (value?.prototype) this.classNames.set(value.prototype, name);
     }
     const state = this.findState(roots);
-    roots.push([Object.values(this.handlers).flat(), "handlers", 0]);
+    const handlers = Object.values(this.handlers).flat();
+    roots.push([handlers, "handlers", 0]);
     this.captured = this.captured.filter((variable) => {
       try {
         variable.value = variable.get();
@@ -93,6 +105,9 @@ export class Boot {
       return roots.push([variable.value, variable.id, variable.line]);
     });
     this.freeze(roots, state);
+    this.isResumable = roots.every(
+      ([value, path]) => value === handlers || path.endsWith(".prototype") || !this.isData(value),
+    );
   }
 
   /**
@@ -158,6 +173,15 @@ export class Boot {
           queue.push([child, `${path}.${String(key)}`, line]);
       }
     }
+  }
+
+  /**
+   * Whether a value is an object that the program created, other than a function.
+   * @param {unknown} value
+   */
+  isData(value) {
+    const isObject = typeof value === "object" && value !== null;
+    return isObject && !this.runtime.builtIns.frozen.has(value);
   }
 
   /** Throws if an event has changed a captured variable. */

@@ -19,9 +19,9 @@
 /**
  * A host function returns false if its argument has to be packed first.
  * @typedef {object} Host
- * @property {(message: unknown) => string | false | Problem} encodeMessage Returns the message's text.
- * @property {(state: unknown[]) => number | false | Problem} saveState Takes the memory, the disk and
- *   the line that just ran, and returns the length of the state's text.
+ * @property {(message: [unknown]) => string | false | Problem} encodeMessage Returns the message's text.
+ * @property {(state: unknown[]) => number | false | Problem} saveState Takes the line that just ran, the
+ *   memory and the disk, and returns the length of the state's text.
  */
 
 /** @typedef {{ line: number, message: string }} Problem */
@@ -86,7 +86,7 @@ export class Runtime {
     this.isBooting = false;
     /** Whether the state may contain values that have to be packed. */
     this.needsPacking = false;
-    /** Whether the state had a Set or a Map when the event began. */
+    /** Whether the state is likely to contain a Set or a Map. */
     this.hasCollections = false;
     /**
      * The arrays whose properties this event has assigned.
@@ -280,36 +280,64 @@ export class Runtime {
   /**
    * The sandbox's entry point. Returns the effects of an event, or its failure. A traced runtime returns the
    * trace instead.
-   * @param {any} request An `Input`, a setup call, or just `[me, size, event]` if the state comes separately.
-   * @param {any[]} [state] What the host received from an earlier call of `saveState`.
+   * @param {any} request An `Input` or a setup call. It can also be `[key, event]`, to continue from the state
+   *   that the server's last event left behind. The result is null if that isn't possible.
    */
-  handle(request, state) {
+  handle(request) {
     if (request === "collect") return this.collect();
     if (request.names) {
       this.names = request.names;
       return true;
     }
-    /** @type {Input} */
-    const input = state
-      ? { me: request[0], size: request[1], memory: state[0], disk: state[1], event: request[2] }
-      : request;
-    const key = `${input.me}/${input.size}`;
+    const isResumed = Array.isArray(request);
+    const key = isResumed ? request[0] : JSON.stringify([request.me, request.size]);
+    const event = isResumed ? request[1] : request.event;
+    if (isResumed && !this.resume(key)) return null;
     const tracer = this.isTraced ? new this.parts.Tracer(this) : null;
     let result;
     try {
       this.tracer = null;
-      if (input.event[0] === "start") this.start(input, key, tracer);
-      else this.dispatch(input, key, tracer);
-      this.failures.check();
-      this.boot.checkCaptured();
-      this.saveState(tracer?.line ?? 0);
-      result = this.effects.text;
+      if (event[0] === "start") {
+        this.start(request, key, tracer);
+      } else {
+        if (!isResumed) this.restore(request, key);
+        this.dispatch(event, tracer);
+      }
+      result = this.finish();
     } catch (error) {
       // The event may have changed a captured variable.
       this.boots.delete(key);
       result = this.failures.describe(error);
     }
     return tracer ? tracer.finish() : result;
+  }
+
+  /**
+   * Prepares to continue from a server's last event. Returns false if its state has to be restored instead.
+   * @param {string} key
+   */
+  resume(key) {
+    const boot = this.boots.get(key);
+    if (!boot?.left) return false;
+    const { values, applied, needsPacking, hasCollections } = boot.left;
+    this.boot = boot;
+    this.begin(false, values, applied);
+    this.needsPacking = needsPacking;
+    this.hasCollections = hasCollections;
+    return true;
+  }
+
+  /** Saves the state after an event, and returns the event's effects. */
+  finish() {
+    const { boot, store } = this;
+    this.failures.check();
+    boot.checkCaptured();
+    this.saveState(this.tracer?.line ?? 0);
+    if (this.outline.isResumable && boot.isResumable) {
+      const { needsPacking, hasCollections } = this;
+      boot.left = { values: store.values, applied: store.applied, needsPacking, hasCollections };
+    }
+    return this.effects.text;
   }
 
   /**
@@ -354,21 +382,27 @@ export class Runtime {
   /**
    * @param {Input} input
    * @param {string} key
-   * @param {Tracer | null} tracer
    */
-  dispatch(input, key, tracer) {
+  restore(input, key) {
     this.reuseBoot(input, key);
     const { boot } = this;
-    const { memory, event, links } = input;
+    const { memory, links } = input;
     this.begin(false, memory.$store, memory.$applied);
     if (links) this.packer.unpack(input, links, boot.anchors);
     boot.disk = input.disk;
     boot.variables.load(memory, input.disk);
+  }
+
+  /**
+   * @param {any[]} event
+   * @param {Tracer | null} tracer
+   */
+  dispatch(event, tracer) {
     this.tracer = tracer;
     const type = event[0];
-    const { on, onTimer, onRequest } = boot.handlers;
+    const { on, onTimer, onRequest } = this.boot.handlers;
     const handler = type === "message" ? on[event[1]] : type === "timer" ? onTimer[event[1]] : onRequest[0];
-    if (!handler) tracer?.warn(0, `${input.me} ignores this ${type}, because it has no handler for it.`);
+    if (!handler) tracer?.warn(0, `${this.boot.me} ignores this ${type}, because it has no handler for it.`);
     else if (type === "message") handler(event[3], event[2]);
     else if (type === "timer") handler();
     else handler(event[1]);
@@ -399,8 +433,8 @@ export class Runtime {
   /** @param {unknown} message */
   encodeMessage(message) {
     const text =
-      (!this.mustPack() && this.host.encodeMessage(message)) ||
-      this.host.encodeMessage(this.packer.packValue("message", message));
+      (!this.mustPack() && this.host.encodeMessage([message])) ||
+      this.host.encodeMessage([this.packer.packValue("message", message)]);
     if (typeof text === "string") return text;
     throw new Error(text ? text.message : "The message is too large.");
   }
@@ -417,9 +451,10 @@ export class Runtime {
     /** @type {ReturnType<Host["saveState"]>} */
     let result = false;
     if (!this.mustPack()) {
-      result = host.saveState([this.hasCollections ? packer.packCollections(memory) : memory, disk, line]);
+      result = host.saveState([line, this.hasCollections ? packer.packCollections(memory) : memory, disk]);
+      this.hasCollections ||= !result;
     }
-    result ||= host.saveState([...packer.packState(memory, disk), line]);
+    result ||= host.saveState([line, ...packer.packState(memory, disk)]);
     if (typeof result === "number") return result;
     throw result ? this.errorAt(result.line, result.message) : new Error("The server's state is too large.");
   }
