@@ -9,11 +9,10 @@ const strip = (page) => page.getByRole("status", { name: "What the program did" 
 const cluster = (page) => page.getByRole("region", { name: "Cluster" });
 
 test("deleting a line leads to a failing run, which can be stepped through and fixed", async ({ page }) => {
-  test.slow(); // the attack competes with the other tests for the processor
   await page.goto("./write.html");
   await page.getByRole("group", { name: "Lines to delete" }).getByRole("button").last().click();
   await button(page, "Attack").click();
-  await expect(headline(page)).toHaveText(/^Broken in \d+ /, { timeout: 120_000 });
+  await expect(headline(page)).toHaveText(/^Broken in \d+ /, { timeout: 45_000 });
 
   await button(page, "Start").click();
   await button(page, "Next step").click();
