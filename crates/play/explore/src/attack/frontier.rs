@@ -41,11 +41,13 @@ pub(super) struct Path<P: Protocol> {
     /// The number of times that a message from an earlier term has changed a server's state, either itself
     /// or through the reply to it.
     pub(super) stale_effects: u32,
+    /// The servers that took part in the last phase of a program without timers.
+    pub(super) last_group: u32,
 }
 
 impl<P: Protocol> Path<P> {
     pub(super) fn new(walk: Walk<P>) -> Path<P> {
-        Path { walk, reactions: 0, truncated: 0, shortened: 0, heard: false, stale_effects: 0 }
+        Path { walk, reactions: 0, truncated: 0, shortened: 0, heard: false, stale_effects: 0, last_group: 0 }
     }
 }
 

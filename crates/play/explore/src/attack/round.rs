@@ -198,7 +198,13 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         // A server that knows the outcome wouldn't start a ballot.
         let unaware =
             self.walk().servers(|node| self.walk().status(node).is_some_and(|one| one.applied == 0));
-        let Some(node) = self.random.pick(&unaware).or(self.random.pick(&up)).copied() else { return };
+        // Agreement rests on quorums overlapping, so a ballot often avoids the group that saw the last one.
+        let avoided = if self.random.percent(65) { self.path.last_group } else { 0 };
+        let is_avoided = |node: NodeId| avoided >> node.slot() & 1 == 1;
+        let outsiders: Vec<NodeId> = unaware.iter().copied().filter(|node| !is_avoided(*node)).collect();
+        let Some(&node) = [&outsiders, &unaware, &up].iter().find_map(|nodes| self.random.pick(nodes)) else {
+            return;
+        };
         let majority = self.walk().stage.sim.machines().len() / 2 + 1;
         self.round_began = self.walk().stage.sim.sent();
         let mut since = self.round_began;
@@ -206,7 +212,9 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.deliver_late(node);
         for _ in 0..=self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
             let size = if self.random.percent(20) { 2 } else { majority };
-            let (group, began) = (self.group(node, size), self.walk().stage.sim.sent());
+            let group = self.group_by(node, size, |_, other| is_avoided(other));
+            let began = self.walk().stage.sim.sent();
+            self.path.last_group = group;
             let limit = if self.random.percent(15) { 1 } else { MAX_DELIVERIES };
             let is_next_phase = |one: &Flight<P::Message>| one.id >= began && one.from == Addr::Server(node);
             self.exchange(Exchange { group, since, deaf: None, limit }, |rounds| {
