@@ -77,3 +77,18 @@ test("replaying a failure that the search found reproduces the same result", asy
   const replayed = await attackWith(THREADS, RIVALS, { earlier: [found.failure.text] });
   expect(replayed).toEqual({ ...found, schedules: 0 });
 });
+
+test("the log grid shows what a follower commits by itself, and leaves a skipped index empty", async () => {
+  const source = `let log = [null], commitIndex = 0;
+    onRequest((command) => {
+      log[1] = log[3] = { term: 1, command: { ...command } };
+      apply(++commitIndex, command);
+    });`;
+  await engine.open({ program: { source, stage: "safety" }, text: `${FRESH}submit c1 -> n1 set x=1` });
+  await engine.do("seekTime", 100_000);
+  const [{ cells }] = (await engine.do("frame")).nodes;
+  expect(cells.map(({ index, chosen }) => [index, Boolean(chosen)])).toEqual([
+    [1, true],
+    [3, false],
+  ]);
+});

@@ -261,7 +261,7 @@ impl Protocol for Program {
     fn cells(&self, _: &Disk, from: Index, to: Index) -> Vec<Cell> {
         let state = self.state();
         let cell = |index: Index| {
-            state.entry(index).map(|entry| Cell {
+            state.entry(index).filter(|entry| !entry.is_missing).map(|entry| Cell {
                 index,
                 snapshot_from: None,
                 term: entry.term,
@@ -273,6 +273,6 @@ impl Protocol for Program {
                 acks: Vec::new(),
             })
         };
-        (from.max(1)..=to).map_while(cell).collect()
+        (from.max(1)..=to.min(state.log().len() as Index)).filter_map(cell).collect()
     }
 }

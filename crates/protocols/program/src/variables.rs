@@ -50,6 +50,8 @@ pub(crate) fn mix(words: impl IntoIterator<Item = u64>) -> u64 {
 pub(crate) struct Entry {
     pub(crate) term: Term,
     pub(crate) content: Content,
+    /// True if the program has skipped this index, and only filled later ones.
+    pub(crate) is_missing: bool,
     /// The hash of the log up to and including this entry.
     pub(crate) hash: u64,
 }
@@ -121,7 +123,8 @@ fn log(entries: &[Value]) -> Vec<Entry> {
         }
         let content = command.map_or(Content::Noop, Content::Command);
         let hash = mix([log.last().map_or(0, |last| last.hash), term.number.into(), content.hash()]);
-        log.push(Entry { term, content, hash });
+        let is_missing = matches!(entry["$type"].as_str(), Some("hole" | "undefined"));
+        log.push(Entry { term, content, is_missing, hash });
     }
     log
 }

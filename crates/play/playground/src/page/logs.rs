@@ -84,6 +84,8 @@ pub(crate) fn cells(session: &Session, facts: &ServerFacts<'_>, tail: &LogTail) 
     let view = |cell: Cell| {
         let content = server.content_at(cell.index).filter(|_| cell.snapshot_from.is_none());
         let standing = match tail.committed.get(&cell.index) {
+            // A program's servers may commit without a leader, as they do in PBFT.
+            None if cell.committed && session.spec().is_program() => Standing::Chosen,
             Some(committed) => standing(&cell, content, committed, session.spec().slots),
             None => Standing::Open,
         };
