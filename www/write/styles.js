@@ -97,7 +97,7 @@ export const pageStyles = css`
     .panes { grid-area: panes; display: flex; margin-bottom: 8px; }
     .panes button { flex: 1; }
     .run { grid-area: code; }
-    [data-pane="cluster"] program-editor { display: none; }
+    [data-pane="cluster"] :is(program-editor, .deletion) { display: none; }
     [data-pane="code"] .run { visibility: hidden; }
     .actions { gap: 8px; padding: 8px 0; font-size: var(--s1); }
     .go { min-width: 0; padding: 0 18px; font-size: var(--s2); }
