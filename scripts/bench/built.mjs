@@ -6,6 +6,7 @@ import { chromium } from "../test/browsers.mjs";
 import { main, run, say } from "../tools.mjs";
 import { BESIDE_OTHERS } from "./beside.mjs";
 import { measureBreaks } from "./breaks.mjs";
+import { measureEditing } from "./editing.mjs";
 import { measureEngine } from "./engine.mjs";
 import { buildLoad, measureInBrowser, measureInNode } from "./load.mjs";
 import { measureLoading } from "./loading.mjs";
@@ -74,6 +75,11 @@ const measures = {
       await inBrowser((page) => measurePage(table, page, address));
     });
     table.print("The page");
+  },
+  editing: async () => {
+    const table = new Table();
+    await served((address) => inBrowser((page) => measureEditing(table, page, address)));
+    table.print("Write your own");
   },
   search: async () => {
     const table = new Table();
