@@ -168,7 +168,8 @@ export const posterPlugin = {
     handler(html, { bundle = {} }) {
       if (!html.includes("<!-- poster -->")) return html;
       const engine = Object.keys(bundle).find((file) => /engine_bg.*\.wasm$/.test(file));
-      // The low priority lets the poster's style sheet and the page's scripts go first.
+      // The engine takes the longest to arrive, so it mustn't queue behind the page's many small scripts. Its low
+      // priority still lets the poster's style sheet go first.
       const attrs = {
         rel: "preload",
         as: "fetch",
@@ -178,7 +179,7 @@ export const posterPlugin = {
       };
       return {
         html: html.replace("<!-- poster -->", () => readFileSync(POSTER_FILE, "utf8")),
-        tags: engine ? [{ tag: "link", attrs, injectTo: "head" }] : [],
+        tags: engine ? [{ tag: "link", attrs, injectTo: "head-prepend" }] : [],
       };
     },
   },

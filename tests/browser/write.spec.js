@@ -15,6 +15,7 @@ test("deleting a line leads to a failing run, which can be stepped through and f
   await expect(headline(page)).toHaveText(/^Broken in \d+ /, { timeout: 45_000 });
 
   await button(page, "Start").click();
+  await expect(strip(page)).toContainText("Event 1 of");
   await button(page, "Next step").click();
   await expect(strip(page)).toContainText("Event 2 of");
   await button(page, "Failure").click();
