@@ -31,9 +31,10 @@ export async function runSteps(steps, names) {
     const seconds = `${Math.round((performance.now() - startedAt) / 1000)} s`;
     const result =
       tally.failed > 0 ? `✗ ${tally.failed} failed` : `✓ ${tally.passed > 0 ? `${tally.passed} tests` : ""}`;
-    rows.push(`${name.padEnd(13)}${seconds.padStart(7)}  ${result}`.trimEnd());
+    const flaky = tally.flaky ? `, ${tally.flaky} flaky` : "";
+    rows.push(`${name.padEnd(13)}${seconds.padStart(7)}  ${result}${flaky}`.trimEnd());
     total = add(total, tally);
-    if (tally.failed > 0 && tally.output && name !== names.at(-1)) {
+    if ((tally.failed > 0 || tally.flaky) && tally.output && name !== names.at(-1)) {
       repeated.push(`\nThe end of the output of \`${name}\`:`, ...tally.output.slice(-REPEATED_LINES));
     }
   }

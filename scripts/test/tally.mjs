@@ -7,6 +7,7 @@ import { exitCode } from "../tools.mjs";
  * @typedef {object} Tally
  * @property {number} passed
  * @property {number} failed
+ * @property {number} [flaky] how many of the passed tests needed a second attempt
  * @property {string[]} [output] the lines that the runner printed
  */
 
@@ -14,7 +15,7 @@ import { exitCode } from "../tools.mjs";
 export const NONE = { passed: 0, failed: 0 };
 
 /** Summary lines of Cargo, Vitest, Playwright and Node's test runner. */
-const SUMMARY = /^test result: |^ +Tests {2}|^ {2}\d+ (passed|failed)\b|^ℹ (pass|fail) \d+$/;
+const SUMMARY = /^test result: |^ +Tests {2}|^ {2}\d+ (passed|failed|flaky)\b|^ℹ (pass|fail) \d+$/;
 
 /**
  * @param {Tally} a
@@ -37,7 +38,9 @@ export function tallyOf(lines, code) {
   const count = (/** @type {RegExp} */ pattern) =>
     summaries.reduce((sum, line) => sum + Number(pattern.exec(line)?.[0] ?? 0), 0);
   const failed = count(/\d+(?= failed)|(?<=fail )\d+/);
-  return { passed: count(/\d+(?= passed)|(?<=pass )\d+/), failed: code === 0 ? 0 : Math.max(failed, 1) };
+  const passed = count(/\d+(?= passed| flaky)|(?<=pass )\d+/);
+  const flaky = count(/\d+(?= flaky)/);
+  return { passed, failed: code === 0 ? 0 : Math.max(failed, 1), ...(flaky > 0 && { flaky }) };
 }
 
 /**
