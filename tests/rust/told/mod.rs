@@ -48,8 +48,8 @@ fn claim_in<'a>(sentence: &'a str, index: &str) -> Option<(&'a str, Claim)> {
     Some((name, claim))
 }
 
-/// `is_ambiguous` is true if a ballot may have several proposals. A slot then shows the chosen one, which says
-/// nothing about the one that the server stored.
+/// `is_ambiguous` is true if a server may store a proposal that differs from the chosen one, as it may in Paxos
+/// with a rule switched off. The slot then shows the chosen value, which says nothing about the stored one.
 fn is_true(claim: Claim, node: &NodeFrame, is_ambiguous: bool) -> bool {
     let is_durable = |index: u64| {
         let cell = node.cells.iter().find(|cell| cell.index == index)?;
@@ -67,7 +67,7 @@ fn is_true(claim: Claim, node: &NodeFrame, is_ambiguous: bool) -> bool {
 /// Checks captions against the run. Returns the number of claims checked, and the false ones.
 fn check(run: &mut dyn Run, moments: Vec<MomentView>) -> (usize, Vec<String>) {
     let (index, mut checked, mut wrong) = (run.spec().index, 0, Vec::new());
-    let is_ambiguous = run.rules().iter().any(|rule| rule.key == "one-proposal-a-ballot" && !rule.on);
+    let is_ambiguous = run.spec().key.ends_with("paxos") && run.rules().iter().any(|rule| !rule.on);
     for moment in moments {
         let claims: Vec<(&str, Claim)> =
             sentences(&moment.text).filter_map(|sentence| claim_in(sentence, index)).collect();
@@ -96,16 +96,20 @@ fn claims_about_disks_and_leaders_are_true() {
     });
     let stories = wild_stories(10..60);
     let mut checked: BTreeMap<&str, usize> = BTreeMap::new();
+    let mut failures = Vec::new();
     while checked.values().sum::<usize>() < wanted {
         let story = stories.new_tree(&mut runner).expect("a story").current();
         let mut run = PROTOCOLS.open_text(&story.text).unwrap_or_else(|error| panic!("{error}")).run;
         let end = run.ahead_to_script_end();
         let moments = run.moments(0, end);
         let (count, wrong) = check(run.as_mut(), moments);
-        assert!(wrong.is_empty(), "{wrong:#?}\n{}", story.text);
+        if !wrong.is_empty() {
+            failures.push(format!("{wrong:#?}\n{}", story.text));
+        }
         *checked.entry(story.protocol).or_default() += count;
     }
     println!("{checked:?}");
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
     assert!(checked.len() == 4 && checked.values().all(|count| *count > wanted / 100), "{checked:?}");
 }
 
@@ -123,6 +127,19 @@ fn a_false_claim_is_detected() {
     let early = "n1 commits entry 1 because 2 of 3 servers have stored it.";
     let (_, wrong) = check(run.as_mut(), vec![MomentView { text: early.into(), ..moment }]);
     assert_eq!(wrong.len(), 1, "nothing is committed at the start");
+}
+
+#[test]
+fn a_leader_that_is_stuck_at_an_old_entry_is_not_said_to_commit_it() {
+    let text = "consensus 1\nprotocol raft\noption no-op off\nservers 3\nclients 1\n\
+                without commit-own-term-only\nwithout look-past-old-terms\n\n\
+                fire n1 election\nuntil leader within 2s\nsubmit c1 -> n1 set x=1\n\
+                until n2.last >= 1 within 1s\ncrash n1\nfire n2 election\nrun 1s\n";
+    let mut run = PROTOCOLS.open_text(text).expect("the scenario parses").run;
+    let end = run.ahead_to_script_end();
+    let moments = run.moments(0, end);
+    assert!(moments.iter().any(|moment| moment.text.contains("n2 gets stuck at entry 1")));
+    assert_eq!(check(run.as_mut(), moments).1, [""; 0]);
 }
 
 #[test]

@@ -348,7 +348,8 @@ impl Raft {
         let first = self.commit_index + 1;
         let first_term = self.log.term_at(first).unwrap_or_default();
         // Don't announce a commit that the next check is going to prevent.
-        let stops_early = term == current && first_term < current && !fx.is_on(rules::LOOK_PAST_OLD_TERMS);
+        let may_commit = term == current || !fx.is_on(rules::COMMIT_OWN_TERM_ONLY);
+        let stops_early = may_commit && first_term < current && !fx.is_on(rules::LOOK_PAST_OLD_TERMS);
         if !stops_early && !fx.allows(rules::COMMIT_OWN_TERM_ONLY, term == current, evidence) {
             return;
         }

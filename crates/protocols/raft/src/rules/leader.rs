@@ -164,8 +164,7 @@ pub(super) const LOOK_PAST_OLD_TERMS: RuleInfo = RuleInfo {
     source: "Raft Fig. 2 (leaders); §5.4.2",
     when_off: "It stops at the first entry from an older term and never commits anything again.",
     held: "{me} now knows that all earlier entries are committed too.",
-    overridden: "{me} gets stuck at entry {1}, which is from term {2}, so it never commits its own entry \
-                 {0}.",
+    overridden: "{me} gets stuck at entry {1}, which is from term {2}, so it doesn't commit entry {0}.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
