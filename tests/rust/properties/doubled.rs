@@ -74,7 +74,10 @@ impl<P: Protocol> Twice<P> {
         let may_be_news = is_late && !is_taken;
         // A server that couldn't start an election on the first TimeoutNow may be able to now.
         let may_stand = message.label() == "TimeoutNow";
-        if !(is_same || may_be_news && (may_stand || office(before.status()) == office(after.status()))) {
+        // A RequestVote that was ignored while the leader seemed alive counts once the leader has gone quiet.
+        let was_ignored = message.label() == "RequestVote" && after.status().term > before.status().term;
+        let keeps_office = office(before.status()) == office(after.status());
+        if !(is_same || may_be_news && (may_stand || was_ignored || keeps_office)) {
             let (label, when) = (message.label(), if is_late { "late" } else { "at once" });
             let (before, after) = (before.status(), after.status());
             self.changes.push(format!("{label} from {from} to {to}, again {when}:\n{before:?}\n{after:?}"));
