@@ -92,3 +92,16 @@ test("the log grid shows what a follower commits by itself, and leaves a skipped
     [3, false],
   ]);
 });
+
+test("the feed doesn't attribute an attack's actions to the user", async () => {
+  await engine.open({ program: RAFT, text: `${FRESH}crash n1\nrestart n1\nsubmit c1 -> n2 set x=1` });
+  await engine.do("seekTime", 1);
+  const { position } = await engine.do("frame");
+  const { events } = await engine.do("feed", position, 10);
+  const actions = events.filter(({ kind }) => kind === "action").toReversed();
+  expect(actions.map(({ sentence }) => sentence.map(({ text }) => text).join(""))).toEqual([
+    "n1 crashed.",
+    "n1 restarted.",
+    "c1 submitted x=1 to n2.",
+  ]);
+});

@@ -1,7 +1,7 @@
 //! Describes each key event in one sentence.
 
 use super::Narrator;
-use super::sentence::{Chip, Sentence, op_label, say, shortened};
+use super::sentence::{Chip, Sentence, Value, op_label, say, shortened};
 use super::views::{EntryState, KeyEventKind, KeyEventView};
 use crate::explain::event::lane_name;
 use crate::explain::words::answer_text;
@@ -130,43 +130,69 @@ impl Narrator<'_> {
     }
 
     fn action(&self, event: &KeyEvent, action: &UserAction) -> Sentence {
+        // Most actions in a program's run are the attack's, so its feed doesn't attribute them to the user.
+        let voiced = |personal, impersonal, values: &[&dyn Value]| {
+            say(if matches!(self.style, Style::Program) { impersonal } else { personal }, values)
+        };
         match action {
-            UserAction::Submit { client, op, is_queued: true, .. } => {
-                say("You submitted {0}. It's queued, because {1} is still busy.", &[&op_label(op), client])
+            UserAction::Submit { client, op, is_queued: true, .. } => voiced(
+                "You submitted {0}. It's queued, because {1} is still busy.",
+                "{0} is queued, because {1} is still busy.",
+                &[&op_label(op), client],
+            ),
+            UserAction::Submit { client, to: Some(to), op, .. } => {
+                voiced("You submitted {0} to {1}.", "{2} submitted {0} to {1}.", &[&op_label(op), to, client])
             }
-            UserAction::Submit { to: Some(to), op, .. } => {
-                say("You submitted {0} to {1}.", &[&op_label(op), to])
+            UserAction::Crash(node) => voiced("You crashed {0}.", "{0} crashed.", &[node]),
+            UserAction::Wipe(node) => voiced("You wiped {0}'s disk.", "{0}'s disk was wiped.", &[node]),
+            UserAction::Restart(node) => voiced("You restarted {0}.", "{0} restarted.", &[node]),
+            UserAction::Pause(node) => voiced("You paused {0}.", "{0} paused.", &[node]),
+            UserAction::PauseFor(node, length) => {
+                voiced("You paused {0} for {1}.", "{0} paused for {1}.", &[node, length])
             }
-            UserAction::Crash(node) => say("You crashed {0}.", &[node]),
-            UserAction::Wipe(node) => say("You wiped {0}'s disk.", &[node]),
-            UserAction::Restart(node) => say("You restarted {0}.", &[node]),
-            UserAction::Pause(node) => say("You paused {0}.", &[node]),
-            UserAction::PauseFor(node, length) => say("You paused {0} for {1}.", &[node, length]),
-            UserAction::Resume(node) => say("You resumed {0}.", &[node]),
-            UserAction::Partition(Some(side)) if side.len() == 1 => say("You isolated {0}.", &[side]),
-            UserAction::Partition(Some(side)) => say("You partitioned {0} from the rest.", &[&side.listed()]),
-            UserAction::Heal => say("You healed the partition.", &[]),
-            UserAction::Cut { from, to, both: true } => {
-                say("You cut the link between {0} and {1}.", &[from, to])
+            UserAction::Resume(node) => voiced("You resumed {0}.", "{0} resumed.", &[node]),
+            UserAction::Partition(Some(side)) if side.len() == 1 => {
+                voiced("You isolated {0}.", "{0} was isolated.", &[side])
             }
-            UserAction::Cut { from, to, .. } => say("You cut the link from {0} to {1}.", &[from, to]),
-            UserAction::Restore(a, b) => say("You restored the link between {0} and {1}.", &[a, b]),
+            UserAction::Partition(Some(side)) => voiced(
+                "You partitioned {0} from the rest.",
+                "{0} were partitioned from the rest.",
+                &[&side.listed()],
+            ),
+            UserAction::Heal => voiced("You healed the partition.", "The partition healed.", &[]),
+            UserAction::Cut { from, to, both: true } => voiced(
+                "You cut the link between {0} and {1}.",
+                "The link between {0} and {1} was cut.",
+                &[from, to],
+            ),
+            UserAction::Cut { from, to, .. } => {
+                voiced("You cut the link from {0} to {1}.", "The link from {0} to {1} was cut.", &[from, to])
+            }
+            UserAction::Restore(a, b) => voiced(
+                "You restored the link between {0} and {1}.",
+                "The link between {0} and {1} was restored.",
+                &[a, b],
+            ),
             UserAction::Fire(node, timer) => {
-                say("You fired {0}'s {1}.", &[node, &timer_name(self.spec, *timer)])
+                voiced("You fired {0}'s {1}.", "{0}'s {1} fired.", &[node, &timer_name(self.spec, *timer)])
             }
             UserAction::Drop => match self.message(event) {
                 Some(row) => {
                     let [from, to] = [row.from, row.to].map(|lane| lane_name(self.session, lane));
-                    say("You dropped the {0} from {1} to {2}.", &[&row.kind().name(self.spec), &from, &to])
+                    voiced(
+                        "You dropped the {0} from {1} to {2}.",
+                        "The {0} from {1} to {2} was dropped.",
+                        &[&row.kind().name(self.spec), &from, &to],
+                    )
                 }
-                None => say("You dropped a message.", &[]),
+                None => voiced("You dropped a message.", "A message was dropped.", &[]),
             },
             UserAction::Submit { .. } | UserAction::Partition(None) | UserAction::Other => {
                 let actions = &self.session.past_actions;
                 let found = actions.binary_search_by_key(&event.moment.position, |past| past.position + 1);
                 match found.map(|index| &actions[index].in_words) {
                     Ok(ActionText::Sentence(text)) => say("{0}", &[text]),
-                    _ => say("You changed the cluster.", &[]),
+                    _ => voiced("You changed the cluster.", "The cluster changed.", &[]),
                 }
             }
         }
