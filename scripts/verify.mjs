@@ -6,6 +6,7 @@
 import { randomInt } from "node:crypto";
 import { BESIDE_OTHERS } from "./bench/beside.mjs";
 import { prepare } from "./prepare.mjs";
+import { CARGO_CAMPAIGN } from "./test/campaign.mjs";
 import { fuzz } from "./test/fuzz.mjs";
 import { games } from "./test/games.mjs";
 import { runSteps } from "./test/steps.mjs";
@@ -22,16 +23,7 @@ const FULL = { CAMPAIGN: "full", CAMPAIGN_SEED };
 
 /** @param {string[]} filters */
 function rustTests(filters) {
-  const command = [
-    "cargo",
-    "test",
-    "--profile",
-    "campaign",
-    "--features",
-    "tests/stateright",
-    "--no-fail-fast",
-  ];
-  return runTests([...command, "--", "--include-ignored", ...filters], {
+  return runTests([...CARGO_CAMPAIGN, "--no-fail-fast", "--", "--include-ignored", ...filters], {
     ...FULL,
     PROPTEST_CASES,
     PROPTEST_RNG_SEED,

@@ -6,7 +6,8 @@ import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { isDeepStrictEqual } from "node:util";
-import { at, locked, main, output, run, say, target } from "../tools.mjs";
+import { at, main, output, run, say, target } from "../tools.mjs";
+import { CARGO_CAMPAIGN } from "./campaign.mjs";
 import { formatTally, NONE } from "./tally.mjs";
 
 const GAMES = ["paxos", "raft"];
@@ -21,8 +22,9 @@ function withoutMemory({ bytes, ...answer }) {
 
 export async function games() {
   say("rerunning the games' exhaustive searches");
-  await run(["cargo", "build", "--release", "--quiet", ...locked, "-p", "cli"]);
-  const program = path.join(target, "release", "consensus");
+  // The Rust campaigns build the CLI too. Sharing their build saves a release build, which takes minutes.
+  await run([...CARGO_CAMPAIGN, "--no-run", "--quiet"]);
+  const program = path.join(target, "campaign", "consensus");
   const tally = { ...NONE };
   for (const game of GAMES) {
     const cwd = at("www", "app", "modes", "build", game);
