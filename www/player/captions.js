@@ -70,7 +70,7 @@ export class Captions {
     this.hasForked = player.isWithoutRule;
     if (!isPlaying || target)
       player.toRead = 0; // playback is stopped or heading for a target, so there is no need to wait
-    else if (forks) player.toRead = readingTime(WITHOUT);
+    else if (forks) player.toRead = Math.max(readingTime(WITHOUT), readingTime(AHEAD));
     else if (isNew && !player.isWithoutRule) player.toRead = said ? readingTime(said.text) : 0;
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Captions, readingTime } from "./captions.js";
+import { AHEAD, Captions, readingTime, WITHOUT } from "./captions.js";
 
 const caption = (
   /** @type {string} */ text,
@@ -35,7 +35,8 @@ test("with a rule off, playback only waits for the opening caption", () => {
     captions.follow(player);
     return player.toRead;
   };
-  expect(wait()).toBeGreaterThan(0);
+  const ms = wait();
+  for (const opening of [WITHOUT, AHEAD]) expect(ms).toBeGreaterThanOrEqual(readingTime(opening));
   expect(wait()).toBe(0);
 });
 
