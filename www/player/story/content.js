@@ -179,8 +179,10 @@ function storyText(context) {
   const { onStory, pause, isOver, step, steps } = story;
   const { storyWaits, off, attempt, caption, told } = frame;
   if (!onStory && storyWaits && off.length > 0 && !attempt) {
-    // One failure violates several invariants in quick succession, so wait for the ending.
-    if (harm) return moving && !frame.scriptDone ? { text: UNFOLDING, strong: "" } : violationText(harm);
+    // One failure violates several invariants in quick succession, so wait for the ending. Step-by-step
+    // playback goes on past the script, until the clients have their replies.
+    const isUnfolding = moving && (!frame.scriptDone || context.isStepped);
+    if (harm) return isUnfolding ? { text: UNFOLDING, strong: "" } : violationText(harm);
     const isPlaying = moving || !frame.scriptDone;
     return { text: (!isPlaying && difference) || (isAhead ? AHEAD : WITHOUT), strong: "" };
   }

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { UNFOLDING } from "../captions.js";
 import { contentOf } from "./content.js";
 import { Story } from "./story.js";
 
@@ -28,6 +29,14 @@ const ended = (/** @type {object} */ more = {}) => {
   });
   return { story, frame, moving: false, offer: OFFER };
 };
+
+test("with a rule off, the damage isn't described until the last step has played", () => {
+  const harm = { harm: "x=1 is lost.", clients: "No client has noticed yet.", faults: [] };
+  const playing = { ...ended(), harm, moving: true };
+  expect(contentOf({ ...playing, isStepped: true })).toMatchObject({ text: UNFOLDING, strong: "" });
+  // Playback in real time never ends by itself.
+  expect(contentOf(playing).strong).toBe(harm.harm);
+});
 
 test("with a rule off, the damage comes first and the invariant's name last", () => {
   const harm = /** @type {any} */ ({
