@@ -13,7 +13,7 @@ export const barStyles = css`
   .text { color: var(--dim); text-wrap: pretty; }
   .takeaway { padding-left: 12px; border-left: 3px solid var(--ink); color: var(--ink); }
   small { font-size: inherit; }
-  :is(span, small) + slot::slotted(span) { margin-left: 0.4em; }
+  :is(span, small):has(+ slot) { margin-right: 0.4em; } /* a margin on the slotted links would overflow the line when they wrap */
   b { display: block; margin: 12px 0; font-size: var(--s4); line-height: 1.2; letter-spacing: -0.022em; text-wrap: balance; color: var(--ink); }
   .text b:first-child { margin-top: 0; }
   .text b:last-of-type:nth-last-child(2) { margin-bottom: 0; }
