@@ -67,7 +67,8 @@ test("the documented iframe example plays and posts messages to its host page", 
   expect(received.every(({ source, origin }) => source === "consensus-playground" && origin === "null")).toBe(
     true,
   );
-  const heard = () => page.evaluate(() => globalThis.received.at(-1).detail.text);
+  // The run keeps playing, so the election may no longer be the latest message.
+  const heard = () => page.evaluate(() => globalThis.received.map(({ detail }) => detail.text).join("\n"));
   await expect.poll(heard).toMatch(/election|leads/);
 });
 
