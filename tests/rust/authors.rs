@@ -45,7 +45,8 @@ fn is_own(before: &str, word: &str) -> bool {
 
 #[test]
 fn every_word_in_every_lesson_is_offered_as_a_completion() {
-    let (mut seen, mut missing) = (BTreeSet::new(), Vec::new());
+    let mut seen = BTreeSet::new();
+    let mut missing = Vec::new();
     for case in cases("www/lessons") {
         let protocol = case.text.lines().find(|line| line.starts_with("protocol ")).map(str::to_owned);
         let mut above = String::new();

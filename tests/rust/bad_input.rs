@@ -174,7 +174,8 @@ fn a_run_stops_at_a_million_events_and_can_still_be_inspected() {
     run.seek(u32::MAX);
     assert_eq!(run.position(), MAX_EVENTS);
     assert!(!run.step(), "there are no more events");
-    let (at, text) = (run.at(), run.text());
+    let at = run.at();
+    let text = run.text();
     assert!(run.act("crash n1").is_err(), "actions are refused at the limit");
     run.run(Time(at.0 + 1_000_000));
     assert_eq!((run.position(), run.text()), (MAX_EVENTS, text));

@@ -54,7 +54,8 @@ fn of(lines: &str) -> ComparisonSession {
 
 /// Returns the whole timeline of each run.
 fn windows(session: &mut ComparisonSession) -> Vec<Timeline> {
-    let (until, count) = (session.comparison().until, session.comparison().sides.len());
+    let until = session.comparison().until;
+    let count = session.comparison().sides.len();
     let window = |side| session.run(side).expect("the item exists").window(0, until, 1_000_000, Scale::Time);
     (0..count).map(window).collect()
 }
@@ -215,7 +216,8 @@ fn the_correct_answer_depends_on_all_the_runs() {
 fn story_steps_are_timed_to_match_the_actions() {
     for case in crashes() {
         let comparison = compared(&case.text).comparison().clone();
-        let (steps, faults) = (&comparison.story.steps, &comparison.faults);
+        let steps = &comparison.story.steps;
+        let faults = &comparison.faults;
         assert!(steps.len() > 10 && steps.is_sorted_by_key(|step| step.at), "{}", case.name);
         assert!(comparison.story.ends_at <= comparison.until);
         let crash = faults.iter().find(|fault| fault.text.starts_with("crash")).expect("a server crashes");
@@ -317,7 +319,8 @@ fn timer_settings_carry_over_to_the_other_protocols() {
                 option election-timeout-min 200ms\noption election-timeout-max 300ms\n\nrun 1s\n";
     let mut session = compared(text);
     let mut text = |side| session.run(side).expect("the item exists").text();
-    let (zab, multi) = (text(1), text(2));
+    let zab = text(1);
+    let multi = text(2);
     assert!(zab.contains("ping-interval 50ms") && zab.contains("sync-limit 250ms"), "{zab}");
     assert!(
         multi.contains("heartbeat-interval 50ms") && multi.contains("election-timeout-max 300ms"),

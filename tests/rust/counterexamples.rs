@@ -56,7 +56,8 @@ fn firings(run: &mut dyn Run, key: &str) -> (u32, u32) {
 #[test]
 fn switching_off_a_rule_violates_its_invariant() {
     for example in counterexamples() {
-        let (name, info) = (&example.case.name, example.info());
+        let name = &example.case.name;
+        let info = example.info();
         let mut run = example.case.open().run;
         assert_eq!(surprises(run.as_mut()), [""; 0], "{name}");
         let (_, overridden) = firings(run.as_mut(), info.key);
@@ -68,7 +69,8 @@ fn switching_off_a_rule_violates_its_invariant() {
 #[test]
 fn the_same_schedule_is_safe_with_the_rule_on() {
     for example in counterexamples() {
-        let (name, info) = (&example.case.name, example.info());
+        let name = &example.case.name;
+        let info = example.info();
         let mut run = PROTOCOLS.open(with_all_rules(&example.scenario)).expect("a known protocol").run;
         let (firings, overridden) = firings(run.as_mut(), info.key);
         assert_eq!(broken_by_servers(run.as_ref()), [], "{name}");

@@ -168,7 +168,8 @@ fn the_frozen_links_cover_the_whole_scenario_language() {
                               outcome reply inflight sent delivered lost leaders elections wins violations holds \
                               violated stalled always never";
     let mut said = BTreeSet::new();
-    let (mut forms, mut slugs) = (BTreeSet::new(), 0);
+    let mut forms = BTreeSet::new();
+    let mut slugs = 0;
     for entry in frozen() {
         let opened = PROTOCOLS.open_link(&entry.link).expect("it was opened before");
         let scenario = opened.run.scenario();

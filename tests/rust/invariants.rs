@@ -98,7 +98,8 @@ fn doubled(protocol: &str, engine: u16, number: u64) -> String {
         (random >> 33) % bound
     };
     let operations = ["incr x", "get x", "append y 1", "get y"];
-    let (servers, retries) = (3 + 2 * below(2), 1 + below(3));
+    let servers = 3 + 2 * below(2);
+    let retries = 1 + below(3);
     let mut text = format!(
         "consensus 1\nprotocol {protocol}\nengine {engine}\nservers {servers}\nclients 3\nseed {number}\n\
          network latency 5ms..50ms duplicate 30%\nclient-retries {retries}\nrun 500ms\n"

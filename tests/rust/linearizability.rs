@@ -52,7 +52,8 @@ fn some_history(number: u64) -> Vec<Call> {
     let mut start = 0;
     for place in 0..count {
         start += random.below(20);
-        let (takes, answers) = (1 + random.below(40), 1 + random.below(40));
+        let takes = 1 + random.below(40);
+        let answers = 1 + random.below(40);
         // Make all timestamps distinct.
         let at = |time: u64, kind: u64| time * 64 + place * 4 + kind;
         let open = random.below(6) == 0;

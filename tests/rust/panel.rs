@@ -157,7 +157,8 @@ fn a_preempted_proposer_keeps_its_ballot_colour_until_it_gives_up() {
     let mut run = PROTOCOLS.open_text(duel).expect("a valid scenario").run;
     let end = run.ahead_to_script_end();
     run.seek(end);
-    let (n1, n3) = (run.frame().nodes[0].clone(), run.frame().nodes[2].clone());
+    let n1 = run.frame().nodes[0].clone();
+    let n3 = run.frame().nodes[2].clone();
     assert!(n1.note.contains("outbid") && n1.term.0 < n3.term.0, "{} {}", n1.note, n3.note);
     let window = run.window(0, end.into(), 1_000, playground::Scale::Steps).window;
     let last = |lane: u64| window.lanes.chunks(8).rfind(|row| row[0] == lane).expect("a lane")[7];

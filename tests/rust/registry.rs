@@ -18,7 +18,8 @@ fn every_fact_is_declared_with_the_right_kind_and_shown_at_least_once() {
     for case in cases("tests/golden").into_iter().chain(cases("www/lessons")) {
         let mut run = case.open().run;
         let end = run.ahead_to_script_end();
-        let (spec, servers) = (run.spec(), run.scenario().config.servers);
+        let spec = run.spec();
+        let servers = run.scenario().config.servers;
         for position in [end / 2, end] {
             run.seek(position);
             for node in 1..=servers {

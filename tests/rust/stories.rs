@@ -66,7 +66,8 @@ fn without_its_rule_a_first_story_violates_an_invariant_and_can_then_be_resumed(
         while play(run.as_mut()) != Some(("invite", "without")) {
             run.proceed();
         }
-        let (text, left) = (run.text(), run.at());
+        let text = run.text();
+        let left = run.at();
         run.proceed();
         assert!(!run.frame().on_story && run.frame().off.len() == 1, "{}", case.name);
         assert!(
@@ -118,7 +119,8 @@ fn every_real_world_bug_is_shown_first_and_then_prevented_by_its_rule() {
         let shows = play(run.as_mut());
         let stops = [Some(("invite", "act")), Some(("stop", ""))].contains(&shows) || run.frame().script_done;
         assert!(stops || run.frame().checks.broken.is_empty(), "{}: {shows:?}", case.name);
-        let (is_broken, was_waiting) = (!run.frame().checks.broken.is_empty(), is_waiting(run.as_ref()));
+        let is_broken = !run.frame().checks.broken.is_empty();
+        let was_waiting = is_waiting(run.as_ref());
         run.back_to_story();
         let mut asked = 0;
         while let Some((kind, _)) = play(run.as_mut()) {
@@ -317,7 +319,8 @@ fn a_link_made_within_a_story_opens_at_the_same_step() {
     for expected in ["n1 leads.", "It has 1 behind it.", "Done."] {
         assert_eq!(caption_text(run.as_ref()), expected);
         let there = follow(run.as_mut());
-        let (here, now) = (run.frame(), there.frame());
+        let here = run.frame();
+        let now = there.frame();
         assert_eq!((now.line, now.pause, now.on_story, now.at), (here.line, here.pause, true, here.at));
         assert_eq!(caption_text(there.as_ref()), expected);
         run.proceed();

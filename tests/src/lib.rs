@@ -101,8 +101,12 @@ fn outcome(run: &mut dyn Run, end: u32) -> String {
     // Writing into a String cannot fail.
     for node in &frame.nodes {
         let log: Vec<String> = node.cells.iter().map(|cell| format!("{} {}", cell.mark, cell.text)).collect();
-        let (name, role, term) = (&node.name, if node.up { node.role.as_ref() } else { "down" }, node.term);
-        let (commit, log, state) = (node.commit, log.join(", "), &node.state);
+        let name = &node.name;
+        let role = if node.up { node.role.as_ref() } else { "down" };
+        let term = node.term;
+        let commit = node.commit;
+        let log = log.join(", ");
+        let state = &node.state;
         let _ = writeln!(text, "{name} {role} {term}, commit {commit}, log [{log}], state {{{state}}}");
     }
     for client in &frame.clients {

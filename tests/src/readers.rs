@@ -91,7 +91,8 @@ fn play(mut scenario: Scenario) {
 
 /// Checks that an error points into the text, or at the missing line just after it.
 fn try_error(text: &str, error: &TextError) {
-    let (line, column) = (error.line as usize, error.column as usize);
+    let line = error.line as usize;
+    let column = error.column as usize;
     let lines: Vec<&str> = text.split('\n').chain([""]).collect();
     assert!((1..=lines.len()).contains(&line), "line {line} of {}: {error}", lines.len());
     let chars = lines[line - 1].chars().count();

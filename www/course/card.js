@@ -25,7 +25,8 @@ const NO_LEADER = { fill: "var(--red-ground)", stroke: "var(--red)", "stroke-das
 
 /** @typedef {{ frame: Frame, at: Record<string, Point>, r: number }} Sketch */
 
-const [WIDTH, HEIGHT] = [140, 128];
+const WIDTH = 140;
+const HEIGHT = 128;
 /** A server's radius, indexed by the number of servers. */
 const RADII = [0, 26, 24, 23, 20, 17];
 /** The area in which the servers' centres lie. */

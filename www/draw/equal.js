@@ -10,7 +10,8 @@ export function isEqual(a, b) {
   if (a === b) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   if (Array.isArray(a) || Array.isArray(b)) return areEqualLists(a, b);
-  const [one, two] = [/** @type {Record<string, unknown>} */ (a), /** @type {Record<string, unknown>} */ (b)];
+  const one = /** @type {Record<string, unknown>} */ (a);
+  const two = /** @type {Record<string, unknown>} */ (b);
   for (const name in one) if (!isEqual(one[name], two[name])) return false;
   for (const name in two) if (one[name] === undefined && two[name] !== undefined) return false;
   return true;

@@ -104,7 +104,8 @@ test("an engine that fails to load is requested again by the next call", async (
 test("on the main thread, the engine rejects a non-numeric target and later calls still work", async () => {
   const host = new MainThreadHost(SampleRun);
   const [one, other] = [1, 2].map((run) => ({ call: (_, calls) => host.call(run, calls), close: () => {} }));
-  const [asking, playing] = [new Engine(() => one), new Engine(() => other)];
+  const asking = new Engine(() => one);
+  const playing = new Engine(() => other);
   for (const engine of [asking, playing]) await engine.open({ text: SAMPLE });
   for (const goal of [undefined, "leader", {}]) await asking.do("run", goal).catch(() => {});
   expect(await playing.do("run", 500_000)).toBe(500_000);

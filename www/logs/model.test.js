@@ -170,7 +170,8 @@ test("a lesson that is opened after a truncation gets the grid too", () => {
 test("a lesson gets the grid when its logs diverge, and keeps it", () => {
   const figure8 = scenarios("www/lessons").find(({ path }) => path.includes("a-majority-is-not-enough"));
   const run = Run.fromText(figure8.text);
-  const [info, end] = [run.info(), toScriptEnd(run)];
+  const info = run.info();
+  const end = toScriptEnd(run);
   const needs = (position) => {
     run.seek(position);
     return needsLogGrid({ frame: run.frame(), info }, true);

@@ -33,7 +33,8 @@ test("time only advances while playing and not held", async () => {
 });
 
 test("the speed setting scales playback", async () => {
-  const [slow, fast] = [await player(), await player()];
+  const slow = await player();
+  const fast = await player();
   fast.setSpeed(4);
   for (const one of [slow, fast]) {
     await one.go(["seekTime", [140_000]]);

@@ -4,7 +4,8 @@ import { JsonReader } from "./binary-json.js";
 import { TAG } from "./values.js";
 
 const bytes = new Uint8Array(100_000);
-const [writer, reader] = [new Writer(bytes), new JsonReader(bytes)];
+const writer = new Writer(bytes);
+const reader = new JsonReader(bytes);
 
 function linesOf(items) {
   writer.write(items);

@@ -124,7 +124,8 @@ test("a program that doesn't load is invalid", async () => {
 });
 
 test("cancelling rejects with the signal's reason and ends every worker", async () => {
-  const [pool, controller] = [fakePool(4), new AbortController()];
+  const pool = fakePool(4);
+  const controller = new AbortController();
   setTimeout(() => controller.abort(new Error("enough")), 25);
   await expect(attacked(pool, { signal: controller.signal })).rejects.toThrow("enough");
   expect(pool.alive.size).toBe(0);

@@ -114,7 +114,8 @@ test("a cancelled search reports nothing more", () => {
  * @param {number} events
  */
 function slowSearch(events) {
-  let [now, left] = [0, events];
+  let now = 0;
+  let left = events;
   const slices = [];
   const search = {
     freed: false,

@@ -42,7 +42,8 @@ const write = (chip) => ({ text: `set ${chip}`, kind: "set", chip, reply: "store
 const EMPTY_READ = { text: "get x", kind: "get", key: "x", reply: "nothing there", replyKind: "missing" };
 
 test("keys are unique and stable over time", () => {
-  const [a, b] = [picture(scene(1262)), picture(scene(1263))];
+  const a = picture(scene(1262));
+  const b = picture(scene(1263));
   expect(new Set(keys(a)).size).toBe(a.length);
   expect(keys(a)).toEqual(keys(b));
 });

@@ -69,7 +69,8 @@ test("a server's point of view doesn't show messages still in flight to it", () 
     const covered = strokes.findLastIndex(({ kind }) => kind === "box");
     return strokes.slice(covered).filter(({ kind }) => kind === "line").length;
   };
-  const [arrived, inFlight] = [0, 8];
+  const arrived = 0;
+  const inFlight = 8;
   expect([drawnFor("n2", arrived), drawnFor("n2", inFlight), drawnFor("n1", inFlight)]).toEqual([1, 0, 1]);
 });
 
@@ -114,7 +115,8 @@ test("a client's operations appear in its lane on both scales", () => {
 });
 
 test("a refusal isn't drawn in its term's colour", () => {
-  const [reply, refusal] = [1, 1 + 16];
+  const reply = 1;
+  const refusal = 1 + 16;
   const messages = Float64Array.from(
     [reply, refusal].flatMap((flags, id) => [id, 0, 1, 100_000, 200_000, flags, 2, 0]),
   );

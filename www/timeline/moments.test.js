@@ -56,7 +56,8 @@ test("moments are evenly spaced, and a position maps back to its time", () => {
 
 test("a leader's bar stops short of the playhead long after it stepped down", () => {
   const moments = [{ at: 1_000_000, text: "n3 leads", isFailure: false }];
-  const [steppedDown, now] = [4_000_000, 13_000_000];
+  const steppedDown = 4_000_000;
+  const now = 13_000_000;
   const [start, barEnd, playhead] = [moments[0].at, steppedDown, now].map((at) =>
     positionOf(moments, at, 300_000, now),
   );

@@ -91,7 +91,8 @@ pub fn with_and_without<P: Protocol, C: Deref<Target = Cluster<P>>>(
     rule: RuleId,
     play: impl Fn(&[RuleId]) -> C,
 ) -> [C; 2] {
-    let (with, without) = (play(&[]), play(&[rule]));
+    let with = play(&[]);
+    let without = play(&[rule]);
     assert_eq!(with.broken(), [""; 0], "with the rule");
     let mut firings = without.watch.0.firings.iter().map(|(_, firing)| firing);
     let is_off = firings.any(|firing| firing.rule == rule && firing.verdict == Verdict::Overridden);
@@ -333,7 +334,8 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns true if the last input started or restarted the timer.
     pub fn has_set(&self, node: u8, timer: TimerId) -> bool {
-        let (slot, index) = (NodeId(node).slot(), usize::from(timer.0));
+        let slot = NodeId(node).slot();
+        let index = usize::from(timer.0);
         let after = self.sim.machines()[slot].timers[index];
         after.due_at.is_some() && self.timers_before[slot][index] != after
     }

@@ -53,7 +53,8 @@ pub(crate) fn neutral() -> Vec<String> {
 
 #[test]
 fn the_engine_and_its_protocols_are_found() {
-    let (engine, protocols) = (engine(), protocols());
+    let engine = engine();
+    let protocols = protocols();
     assert!(
         ["sim", "check", "raft"].iter().all(|name| engine.iter().any(|found| found == name)),
         "{engine:?}"

@@ -47,7 +47,8 @@ const ADVICE: &str = "use the shared vocabulary (node, term, index, entry, log, 
 fn the_simulator_and_its_dependents_use_no_protocol_terms() {
     let neutral = neutral();
     let is_neutral = |path: &str| neutral.iter().any(|name| is_source_of(path, name));
-    let (word, message) = (pattern(WORDS), message_in_rust());
+    let word = pattern(WORDS);
+    let message = message_in_rust();
     let findings: Vec<String> =
         sources(is_neutral).iter().flat_map(|source| protocol_terms(source, &word, &message)).collect();
     none(&findings, ADVICE);
@@ -55,7 +56,8 @@ fn the_simulator_and_its_dependents_use_no_protocol_terms() {
 
 #[test]
 fn the_page_uses_no_protocol_terms() {
-    let (word, message) = (pattern(WORDS), message_in_quotes());
+    let word = pattern(WORDS);
+    let message = message_in_quotes();
     // That file recognises the names in users' programs, which follow any paper they like.
     let is_neutral = |path: &str| is_page(path) && path != "www/program/variables.js";
     let findings: Vec<String> =

@@ -114,7 +114,8 @@ impl Findings {
 
     /// Checks every caption of a run.
     fn check_run(&mut self, run: &mut dyn Run) {
-        let (protocol, end) = (run.spec().key, run.ahead_to_script_end());
+        let protocol = run.spec().key;
+        let end = run.ahead_to_script_end();
         let timeout = run.scenario().config.client_timeout.0;
         let lines = run.lines(0, end);
         let mut asked_at: BTreeMap<&str, u64> = BTreeMap::new();
@@ -122,7 +123,8 @@ impl Findings {
         let mut before = run.frame();
         for MomentView { position, at, text, .. } in run.moments(1, end) {
             run.seek(position);
-            let (after, line) = (run.frame(), lines[position as usize - 1].as_str());
+            let after = run.frame();
+            let line = lines[position as usize - 1].as_str();
             let evidence = Evidence { protocol, caption: &text, line, before: &before, after: &after };
             self.check_roles(&evidence);
             self.check_request(&evidence);

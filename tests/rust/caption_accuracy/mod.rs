@@ -66,7 +66,9 @@ fn is_true(claim: Claim, node: &NodeFrame, is_ambiguous: bool) -> bool {
 
 /// Checks captions against the run. Returns the number of claims checked, and the false ones.
 fn check(run: &mut dyn Run, moments: Vec<MomentView>) -> (usize, Vec<String>) {
-    let (index, mut checked, mut wrong) = (run.spec().index, 0, Vec::new());
+    let index = run.spec().index;
+    let mut checked = 0;
+    let mut wrong = Vec::new();
     let is_ambiguous = run.spec().key.ends_with("paxos") && run.rules().iter().any(|rule| !rule.on);
     for moment in moments {
         let claims: Vec<(&str, Claim)> =

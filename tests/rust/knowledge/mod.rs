@@ -55,7 +55,8 @@ fn overreach(me: NodeId, text: &str) -> Option<String> {
     let text = text.replace("n't", " not");
     let words: Vec<&str> = text.split(' ').collect();
     let claims = |index: usize| {
-        let (word, rest) = (words[index], &words[index + 1..]);
+        let word = words[index];
+        let rest = &words[index + 1..];
         let counts = |word: &str| word.bytes().all(|c| c.is_ascii_digit());
         if word.eq_ignore_ascii_case("nobody") {
             return is_state(rest) || rest.first() == Some(&"else") && is_state(&rest[1..]);
@@ -252,7 +253,8 @@ fn settings<P: Protocol>(random: &mut Random) -> Config {
 
 /// Generates a random action: a client request, a server, disk or link fault, a recovery, or a membership change.
 fn random_action(random: &mut Random, servers: u8) -> Action {
-    let (node, other) = (random.server(servers), random.server(servers));
+    let node = random.server(servers);
+    let other = random.server(servers);
     let [a, b] = [node, other].map(|node| Place::Server(Target::Node(node)));
     let change = |change: MemberChange| Action::Change { change: change.into(), at: Target::Leader };
     match random.below(23) {
@@ -284,11 +286,14 @@ fn random_action(random: &mut Random, servers: u8) -> Action {
 /// Plays 100,000 events (more in a full campaign), in runs of a few thousand each.
 fn play<P: Protocol>() {
     let events = if tests::is_campaign() { 1_000_000 } else { 100_000 };
-    let (mut random, mut played, mut checked) = (Random(Digest::default()), 0, 0);
+    let mut random = Random(Digest::default());
+    let mut played = 0;
+    let mut checked = 0;
     let mut false_claims = BTreeMap::new();
     while played < events {
         let config = settings::<P>(&mut random);
-        let (servers, mut truth) = (config.servers, Truth::of(config.servers));
+        let servers = config.servers;
+        let mut truth = Truth::of(config.servers);
         let mut sim = Sim::<P>::new(config);
         while sim.position() < 4_000 && sim.step(&mut truth) {
             if random.below(40) == 0 {

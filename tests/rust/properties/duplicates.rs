@@ -64,7 +64,9 @@ impl<P: Protocol> Twice<P> {
         let machine = &sim.machines()[to.slot()];
         let Some(before) = &machine.core else { return false };
         let now = if P::has_own_clocks(&self.setup) { machine.clock_at(sim.now()) } else { sim.now() };
-        let (mut outputs, mut writes, mut nobody) = (Vec::new(), machine.issued(), ());
+        let mut outputs = Vec::new();
+        let mut writes = machine.issued();
+        let mut nobody = ();
         let mut fx = Effects::<P, _>::new(to, self.setup.off, &mut outputs, &mut writes, &mut nobody);
         let mut after = before.clone();
         after.step(now, Input::Message { from: *from, message: message.clone() }, &mut fx);
@@ -78,8 +80,10 @@ impl<P: Protocol> Twice<P> {
         let was_ignored = message.label() == "RequestVote" && after.status().term > before.status().term;
         let keeps_office = office(before.status()) == office(after.status());
         if !(is_same || may_be_news && (may_stand || was_ignored || keeps_office)) {
-            let (label, when) = (message.label(), if is_late { "late" } else { "at once" });
-            let (before, after) = (before.status(), after.status());
+            let label = message.label();
+            let when = if is_late { "late" } else { "at once" };
+            let before = before.status();
+            let after = after.status();
             self.changes.push(format!("{label} from {from} to {to}, again {when}:\n{before:?}\n{after:?}"));
         }
         outputs.iter().any(

@@ -184,14 +184,16 @@ proptest! {
 
     #[test]
     fn replaying_a_run_produces_the_same_events(story in stories(30)) {
-        let (mut one, mut other) = (open(&story.text), open(&story.text));
+        let mut one = open(&story.text);
+        let mut other = open(&story.text);
         prop_assert_eq!(fingerprints(one.as_mut()), fingerprints(other.as_mut()), "{}", story.text);
         prop_assert_eq!(one.lines(0, u32::MAX), other.lines(0, u32::MAX), "{}", story.text);
     }
 
     #[test]
     fn a_position_looks_the_same_however_it_is_reached(story in stories(20), places in proptest::collection::vec(any::<Index>(), 8)) {
-        let (mut forward, mut jumping) = (open(&story.text), open(&story.text));
+        let mut forward = open(&story.text);
+        let mut jumping = open(&story.text);
         let end = jumping.ahead_to_script_end();
         let mut positions: Vec<u32> = places.iter().map(|place| one_of(place, end)).collect();
         jumping.seek(end);
@@ -224,7 +226,8 @@ proptest! {
     #[test]
     fn seeking_to_a_time_matches_running_to_it(story in stories(20), at in 0u64..3_000) {
         let at = Time(at * MILLISECOND);
-        let (mut sought, mut played) = (open(&story.text), open(&story.text));
+        let mut sought = open(&story.text);
+        let mut played = open(&story.text);
         sought.seek_time(at);
         played.run(at);
         prop_assert_eq!(sought.position(), played.position(), "{}", story.text);

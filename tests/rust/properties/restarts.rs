@@ -63,7 +63,8 @@ impl<P: Protocol> Watch<P> for Applied {}
 fn applied<P: Protocol>(commands: u32) -> usize {
     let text = story(P::SPEC.key, commands, false, "");
     let scenario = parse(&text, &PROTOCOLS).unwrap_or_else(|error| panic!("{error}"));
-    let (mut sim, mut applied) = (Sim::<P>::new(scenario.config), Applied(0));
+    let mut sim = Sim::<P>::new(scenario.config);
+    let mut applied = Applied(0);
     sim.step(&mut applied);
     for line in scenario.lines {
         match line {

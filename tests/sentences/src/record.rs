@@ -35,7 +35,8 @@ const SECOND_IS_MORE: [&str; 3] = ["up-to-date-log", "compare-term-first", "prev
 /// Builds sample values for a Raft rule that counts: a term or index, the servers counted, the members, and
 /// what was counted.
 fn counts(what: &[i32]) -> Vec<[i32; 4]> {
-    let (three, joint) = (0b111, 0b111 | 0b11_1001 << 15);
+    let three = 0b111;
+    let joint = 0b111 | 0b11_1001 << 15;
     let by_n1 = |what: &i32| what | 1 << 4;
     let mut counts: Vec<[i32; 4]> = what.iter().map(|what| [4, 0b011, three, by_n1(what)]).collect();
     counts.push([4, 0b1011, joint, by_n1(&what[0])]);
@@ -82,7 +83,8 @@ fn samples(protocol: &str, key: &str, verdict: Verdict) -> Vec<[i32; 4]> {
 fn wordings<P: Protocol>(rule: RuleId, key: &str) -> Vec<(&'static str, String)> {
     let verdicts =
         [(Verdict::Held, "held"), (Verdict::Refused, "refused"), (Verdict::Overridden, "overridden")];
-    let (mut known, mut wordings) = (BTreeSet::new(), Vec::new());
+    let mut known = BTreeSet::new();
+    let mut wordings = Vec::new();
     for (verdict, name) in verdicts {
         for values in samples(P::SPEC.key, key, verdict) {
             let text = P::sentence(ME, &Firing { rule, verdict, values });
@@ -123,13 +125,15 @@ fn all() -> String {
 
 #[test]
 fn the_fixture_is_up_to_date() {
-    let (file, found) = (root().join(RECORD), all());
+    let file = root().join(RECORD);
+    let found = all();
     if std::env::var_os("UPDATE_GOLDEN").is_some() {
         std::fs::write(&file, &found).expect("the fixture is writable");
     }
     let wanted = std::fs::read_to_string(&file).unwrap_or_default();
     let lines = |text: &str| text.lines().map(str::to_owned).collect::<BTreeSet<String>>();
-    let (old, new) = (lines(&wanted), lines(&found));
+    let old = lines(&wanted);
+    let new = lines(&found);
     let differences = old.difference(&new).map(|line| format!("- {line}"));
     let differences: Vec<String> =
         differences.chain(new.difference(&old).map(|line| format!("+ {line}"))).collect();

@@ -60,7 +60,8 @@ test("at a constant rate, quiet periods aren't shortened", () => {
     [410, 500],
   ]);
   pacing.even = true;
-  const [busy, quiet] = [pacing.advance(0, 100), pacing.advance(200 * MS, 100) - 200 * MS];
+  const busy = pacing.advance(0, 100);
+  const quiet = pacing.advance(200 * MS, 100) - 200 * MS;
   expect(quiet).toBeCloseTo(busy);
   expect(busy).toBeGreaterThan(0);
 });

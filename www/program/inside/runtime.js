@@ -292,7 +292,8 @@ export class Runtime {
    * by throwing, so this also returns the first size that works, or else the first failure.
    */
   collect() {
-    let [size, failure] = [0, /** @type {Failure | null} */ (null)];
+    let size = 0;
+    let failure = /** @type {Failure | null} */ (null);
     this.isCollecting = true;
     for (let turn = 0; turn < this.limits.servers; turn++) {
       const count = ((turn + 2) % this.limits.servers) + 1;

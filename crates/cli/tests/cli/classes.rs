@@ -210,7 +210,8 @@ fn the_first_line_of_a_list_without_a_header_is_a_student() {
 
 #[test]
 fn a_variant_is_credited_to_whatever_in_its_row_it_was_assigned_to() {
-    let (whole, number) = (solution("Ann;Lee;20417"), solution("20418"));
+    let whole = solution("Ann;Lee;20417");
+    let number = solution("20418");
     let list =
         format!("Vorname;Nachname;Matrikelnummer;Abgabe\nAnn;Lee;20417;{whole}\nBob;Ray;20418;{number}");
     let expected = ["Ann Lee 20417", "20418"].map(|name| format!("✓ {name} own variant, 2 moves (par 2)"));
@@ -223,7 +224,8 @@ fn a_variant_is_credited_to_whatever_in_its_row_it_was_assigned_to() {
 
 #[test]
 fn a_differently_spelled_name_is_told_from_a_copied_link() {
-    let (link, numbered) = (solution("Zoë Miller"), solution("20417"));
+    let link = solution("Zoë Miller");
+    let numbered = solution("20417");
     let spellings = ["Miller, Zoë", "Zoe Miller", "Zoë M. Miller", "Z. Miller", "Zoë Millre"];
     let list = spellings.map(|name| format!("{name} {link}\n")).concat();
     let (code, graded, _) = grade(&format!("{list}Bob Miller {link}\n20418 {numbered}"));

@@ -550,7 +550,8 @@ fn a_protocol_name_takes_precedence_over_a_directory() {
                 .expect("the process starts"),
         )
     };
-    let (named, path) = (explore("paxos"), explore("./paxos"));
+    let named = explore("paxos");
+    let path = explore("./paxos");
     std::fs::remove_dir_all(&folder).expect("the path exists");
     assert_eq!(named.0, 0, "{}", named.2);
     assert_eq!(

@@ -52,7 +52,8 @@ fn options_lists_values_and_defaults() {
     let (_, out, _) = run(&["options", "--json", "zab"], "");
     for option in json(&out).as_array().expect("a list") {
         // Every listed default must be accepted in a scenario.
-        let (name, default) = (&option["name"], &option["default"]);
+        let name = &option["name"];
+        let default = &option["default"];
         let text = format!("consensus 1\nprotocol zab\noption {name} {default}\n").replace('"', "");
         let (code, _, err) = run(&["run", "-"], &text);
         assert_eq!((code, err.as_str()), (0, ""), "{text}");

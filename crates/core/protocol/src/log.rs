@@ -286,7 +286,8 @@ mod tests {
 
     #[test]
     fn a_cached_state_is_only_used_while_the_log_still_matches_it() {
-        let (mut disk, mut log) = (log_of(&[1; 90]), log_of(&[1; 100]));
+        let mut disk = log_of(&[1; 90]);
+        let mut log = log_of(&[1; 100]);
         let state = |engine: u16| StateMachine::of(engine);
         disk.remember(&log, 10, &state(2));
         assert!(!disk.has_led(), "short logs aren't cached");

@@ -111,7 +111,8 @@ pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refuse
 /// Fails on an I/O error.
 pub fn size_inside(file: &mut (impl Read + Seek)) -> io::Result<u64> {
     let length = file.seek(SeekFrom::End(0))?;
-    let (mut beginning, mut end) = ([0; 2], [0; 4]);
+    let mut beginning = [0; 2];
+    let mut end = [0; 4];
     if length < 18 {
         return Ok(length); // too short to be a gzip file
     }

@@ -234,7 +234,8 @@ impl Builder {
         }
         let mut all: Vec<usize> = (0..stamps.len()).collect();
         all.sort_by_key(|position| stamps[*position]);
-        let (mut places, mut rank) = (vec![0; all.len()], 0);
+        let mut places = vec![0; all.len()];
+        let mut rank = 0;
         for (before, position) in std::iter::once(&all[0]).chain(&all).zip(&all) {
             rank += u32::from(stamps[*before] != stamps[*position]);
             places[*position] = rank;

@@ -170,7 +170,8 @@ fn a_renamed_server_behaves_the_same() {
             for (position, names) in model.steps.names.clone().iter().enumerate() {
                 let Server { id, core, disk, timers } = before.clone();
                 assert_eq!(id, node);
-                let (core, disk) = ((renaming.node)(&core, names), (renaming.disk)(&disk, names));
+                let core = (renaming.node)(&core, names);
+                let disk = (renaming.disk)(&disk, names);
                 let renamed = Server { id: names.node(id), core, disk, timers };
                 let outcome = model.steps.outcome(&renamed, step_input, position);
                 let expected = model.steps.server_sums(step.server)[position];

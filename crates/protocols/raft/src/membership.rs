@@ -221,7 +221,8 @@ impl Raft {
     /// Returns true if another configuration can be appended now. The reason for a delay is reported only
     /// once, when the change is requested.
     fn may_change<O: Observer>(&self, is_asked: bool, fx: &mut Fx<'_, O>) -> bool {
-        let ((last, _), commit) = (self.configurations.latest(), self.commit_index);
+        let (last, _) = self.configurations.latest();
+        let commit = self.commit_index;
         let mut allows = |rule, holds, values| {
             let is_reported = holds || is_asked || !fx.is_on(rule);
             is_reported && fx.allows(rule, holds, values)

@@ -78,7 +78,9 @@ impl Cluster {
         if let Input::Timer(timer) = input {
             server.timers &= !(1 << timer.0);
         }
-        let (mut sent, mut last, mut next) = (Vec::new(), WriteId(0), Some(input));
+        let mut sent = Vec::new();
+        let mut last = WriteId(0);
+        let mut next = Some(input);
         while let Some(input) = next.take() {
             let mut outputs = Vec::new();
             let mut quiet = ();
@@ -90,7 +92,9 @@ impl Cluster {
     }
 
     fn boot(&self, id: NodeId, disk: Durable) -> (Server, Vec<Envelope>) {
-        let (mut outputs, mut last, mut quiet) = (Vec::new(), WriteId(0), ());
+        let mut outputs = Vec::new();
+        let mut last = WriteId(0);
+        let mut quiet = ();
         let mut fx: Effects<'_, Raft, ()> =
             Effects::new(id, self.setup.off, &mut outputs, &mut last, &mut quiet);
         let core = Raft::start(id, &self.setup, &disk, Time(0), &mut fx);
@@ -133,7 +137,8 @@ fn carry_out(
                 wrote = true;
             }
             Output::Send { to, message, .. } => {
-                let (from, message) = (server.id, Arc::new(message));
+                let from = server.id;
+                let message = Arc::new(message);
                 sent.push(Envelope { key: Digest::of((from, to, &message)), from, to, message });
             }
             Output::SetTimer { timer, .. } => server.timers |= 1 << timer.0,

@@ -15,7 +15,8 @@ import { pictureFile } from "../../../still/markup.js";
  */
 export async function sharedComparison({ player, run }, address, whole) {
   const { at, window } = player;
-  const [frame, info] = [/** @type {Frame} */ (player.frame), /** @type {Info} */ (player.info)];
+  const frame = /** @type {Frame} */ (player.frame);
+  const info = /** @type {Info} */ (player.info);
   const { comparison, sides = [], windows = [] } = info;
   const { title = "", story, sides: named = [] } = comparison ?? {};
   const said = spokenOf(run.content);

@@ -70,7 +70,8 @@ test.each(numbered)(
     const pictureAfter = async (card) => (await stepsIn(subject, n, card)).at(-1).picture;
     const opsIn = ({ frame }) => frame.clients.map(({ ops }) => ops.at(-1));
     const failure = withFailure(await pictureAfter(), true);
-    const [misled, served] = [opsIn(failure), opsIn(await pictureAfter(round.right))];
+    const misled = opsIn(failure);
+    const served = opsIn(await pictureAfter(round.right));
     const answerIn = ({ outcome, reply }) => [outcome, reply];
     const isLost = LOST.includes(`${name} ${n}`);
     expect(misled.map(({ outcome }) => outcome === "ok")).toEqual([!isLost, true]);

@@ -71,12 +71,14 @@ impl Clients {
 
     fn applies(&mut self, command: &Command) {
         self.applied += 1;
-        let (index, content) = (self.applied, command.hash());
+        let index = self.applied;
+        let content = command.hash();
         self.run.fact(1, Fact::Applied { index, content });
     }
 
     fn runs(&mut self, command: &Command, index: Index) {
-        let (client, seq) = (command.client(), command.seq());
+        let client = command.client();
+        let seq = command.seq();
         self.run.fact(1, Fact::Ran { index, client, seq });
     }
 
@@ -414,7 +416,8 @@ fn a_read_sent_before_a_newer_reply_arrived_may_be_older() {
     let mut clients = Clients::of(&LOCAL_READS);
     clients.does(1, "set x=1", STORED);
     clients.does(1, "set x=2", STORED);
-    let (first, second) = (clients.asks(2, "get x"), clients.asks(2, "get x"));
+    let first = clients.asks(2, "get x");
+    let second = clients.asks(2, "get x");
     clients.hears(&second, value("2"));
     clients.hears(&first, value("1"));
     clients.run.keeps_all();

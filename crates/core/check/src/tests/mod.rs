@@ -157,7 +157,8 @@ impl Run {
         digest.word(number.into());
         digest.word(set(value).hash());
         log.push((number, digest.finish()));
-        let (index, hash) = (log.len() as Index, digest.finish());
+        let index = log.len() as Index;
+        let hash = digest.finish();
         self.fact(node, Fact::Appended { index, term: term(number), hash, content: set(value).hash() });
     }
 
@@ -201,7 +202,8 @@ impl Run {
     fn crashes(&mut self, node: u8, keeps: usize) {
         let log = &mut self.logs[usize::from(node) - 1];
         log.truncate(keeps);
-        let (last, hash) = (log.len() as Index, log.last().map_or(0, |(_, hash)| *hash));
+        let last = log.len() as Index;
+        let hash = log.last().map_or(0, |(_, hash)| *hash);
         self.event().on_crashed(NodeId(node));
         self.checker.on_booted(NodeId(node), last, hash);
     }

@@ -76,7 +76,8 @@ fn an_extra_action_does_not_reshuffle_other_streams() {
     let latency = |lines: Vec<String>| -> Vec<String> {
         lines.iter().filter_map(|line| line.split_once("n1->n3")).map(|(_, rest)| rest.to_owned()).collect()
     };
-    let (one, two) = (latency(to_n2(&mut plain)), latency(to_n2(&mut other)));
+    let one = latency(to_n2(&mut plain));
+    let two = latency(to_n2(&mut other));
     let pings = two.len().min(5);
     assert_eq!(one[..pings], two[..pings], "the link from n1 to n3");
 }
@@ -90,7 +91,8 @@ fn a_manual_duplicate_does_not_reshuffle_its_own_link() {
     for run in [&mut plain, &mut other] {
         run.act(fire(1, TICK));
     }
-    let (one, two) = (plain.latencies(N1, N2), other.latencies(N1, N2));
+    let one = plain.latencies(N1, N2);
+    let two = other.latencies(N1, N2);
     assert_eq!((one.len(), two.len()), (2, 3));
     assert_eq!((one[0], one[1]), (two[0], two[2]));
 }

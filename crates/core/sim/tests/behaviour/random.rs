@@ -167,7 +167,8 @@ fn check_ends<const F: bool>(run: &Bench<F>) {
 
 /// Asserts that each FIFO channel alternates between open and closed, and delivers pings in send order.
 fn check_channels(diary: &[&str]) {
-    let (mut open, mut last) = ([false; 4], [0; 4]);
+    let mut open = [false; 4];
+    let mut last = [0; 4];
     for line in diary {
         let words: Vec<&str> = line.split(' ').skip(1).collect();
         match words[..] {
@@ -179,7 +180,8 @@ fn check_channels(diary: &[&str]) {
                 last[peer] = 0;
             }
             ["ping", nth, "from", peer] => {
-                let (nth, peer) = (number(nth), number(&peer[1..]));
+                let nth = number(nth);
+                let peer = number(&peer[1..]);
                 assert!(open[peer] && nth > last[peer], "{diary:?}");
                 last[peer] = nth;
             }

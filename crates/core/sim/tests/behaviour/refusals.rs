@@ -155,7 +155,8 @@ fn a_hold_that_does_not_exist_cannot_be_released() {
 #[test]
 fn a_refusal_still_counts_as_an_event() {
     let mut run = busy();
-    let (position, now) = (run.sim.position(), run.sim.events_now());
+    let position = run.sim.position();
+    let now = run.sim.events_now();
     assert!(run.sim.act(&Action::Heal, &mut run.lines).is_err());
     assert_eq!((run.sim.position(), run.sim.events_now()), (position + 1, now + 1));
 }

@@ -38,10 +38,13 @@ fn some_op(random: &mut Random, number: u64) -> Op {
 fn some_history(first: Option<&Arc<str>>, random: &mut Random) -> Vec<Call> {
     let count = 1 + random.below(9);
     let width = 5 + random.below(60);
-    let (mut calls, mut instants, mut start) = (Vec::new(), Vec::new(), 0);
+    let mut calls = Vec::new();
+    let mut instants = Vec::new();
+    let mut start = 0;
     for number in 0..count {
         start += random.below(20);
-        let (effect, answer) = (start + 1 + random.below(width), 1 + random.below(width));
+        let effect = start + 1 + random.below(width);
+        let answer = 1 + random.below(width);
         let at = |time: u64, kind: u64| time * 64 + number * 4 + kind + 1; // keeps all times distinct
         let is_open = random.below(5) == 0;
         let op = some_op(random, number);
@@ -71,7 +74,8 @@ fn some_history(first: Option<&Arc<str>>, random: &mut Random) -> Vec<Call> {
 
 /// Returns true if an order respects real time and produces every recorded response.
 fn is_explanation(first: Option<&Arc<str>>, calls: &[Call], order: &[usize]) -> bool {
-    let (mut value, mut latest) = (first.cloned(), 0);
+    let mut value = first.cloned();
+    let mut latest = 0;
     order.iter().all(|position| {
         let call = &calls[*position];
         let (reply, stored) = call.op.run(value.as_ref());
@@ -89,7 +93,9 @@ fn has_all_answers(calls: &[Call], order: &[usize], until: u64) -> bool {
 #[test]
 fn the_fast_check_agrees_with_the_search() {
     let mut random = Random(7);
-    let (mut fits, mut misfits, mut others) = (0, 0, 0);
+    let mut fits = 0;
+    let mut misfits = 0;
+    let mut others = 0;
     for number in 0..HISTORIES {
         let first = (random.below(3) == 0).then(|| random.below(4).to_string().into());
         let calls = some_history(first.as_ref(), &mut random);

@@ -21,7 +21,8 @@ fn busy(clients: u64, operations: u64) -> String {
         random ^= random << 17;
         (random >> 1) % bound
     };
-    let (mut text, mut value) = (String::new(), "null".to_owned());
+    let mut text = String::new();
+    let mut value = "null".to_owned();
     let mut in_flight: Vec<Option<(u64, String)>> =
         vec![None; usize::try_from(clients).expect("the number fits in usize")];
     for number in 0..operations * 3 {

@@ -97,7 +97,8 @@ no violation was found on any key";
 fn a_long_history_needs_only_a_small_budget() {
     let mut text = String::new();
     for number in 0..20_000 {
-        let (process, key) = (number % 5, number % 8);
+        let process = number % 5;
+        let key = number % 8;
         text += &format!("{{\"type\":\"invoke\",\"process\":{process},\"f\":\"incr\",\"key\":\"k{key}\"}}\n");
         text += &format!("{{\"type\":\"ok\",\"process\":{process},\"value\":{}}}\n", number / 8 + 1);
     }
@@ -239,7 +240,8 @@ fn random() -> impl FnMut(usize) -> usize {
 
 /// Swaps, duplicates or truncates a line, or corrupts some of its characters.
 fn mangle(lines: &mut [Vec<u8>], below: &mut impl FnMut(usize) -> usize) {
-    let (one, other) = (below(lines.len()), below(lines.len()));
+    let one = below(lines.len());
+    let other = below(lines.len());
     let at = below(lines[one].len().max(1));
     match below(5) {
         0 => lines.swap(one, other),
@@ -282,7 +284,8 @@ fn long_values_are_supported_and_elided_in_reports() {
     let mut text = String::new();
     let mut whole = String::new();
     for number in 0..2_000 {
-        let (process, value) = (number % 4, format!("{number:0100}"));
+        let process = number % 4;
+        let value = format!("{number:0100}");
         text += &format!(
             "{{\"type\":\"invoke\",\"process\":{process},\"f\":\"append\",\"value\":\"{value}\"}}\n"
         );
@@ -303,7 +306,8 @@ fn long_values_are_supported_and_elided_in_reports() {
 #[test]
 fn concurrent_appends_are_ordered_by_what_was_read() {
     let mut below = random();
-    let (mut text, mut whole) = (String::new(), String::new());
+    let mut text = String::new();
+    let mut whole = String::new();
     for round in 0..60 {
         let mut order: Vec<usize> = (0..50).collect();
         for place in 0..50 {
@@ -344,7 +348,8 @@ fn a_mismatched_cas_can_report_the_value_it_found() {
     };
     let verdicts =
         ["", ",\"found\":1", ",\"found\":2", ",\"found\":null"].map(|found| checked(&history(found)).0);
-    let (yes, no) = (Judgement::Linearizable, Judgement::NotLinearizable);
+    let yes = Judgement::Linearizable;
+    let no = Judgement::NotLinearizable;
     assert_eq!(verdicts, [yes, yes, no, no]);
 }
 

@@ -31,7 +31,8 @@ fn sends(message: &Message) -> Cause {
 
 /// Returns the events in a line that other lines may depend on.
 fn effects(line: &Line) -> [Option<Cause>; 4] {
-    let (server, term_as) = (line.server, |role| line.term.filter(|_| line.role == Some(role)));
+    let server = line.server;
+    let term_as = |role| line.term.filter(|_| line.role == Some(role));
     // A text log also mentions an old vote whenever it rejects another candidate.
     let vote = line.voted_for.flatten().filter(|_| !line.is_sparse || line.message.is_some());
     let vote = vote.zip(line.term).map(|(whom, term)| Cause::Votes(server, whom, term));

@@ -98,7 +98,8 @@ impl Axis<'_> {
             let refusal = if message.granted == Some(false) { Window::REFUSAL } else { 0 };
             let from = message.from.slot() as u64;
             let to = message.to.slot() as u64;
-            let (flags, colour) = (reply | routine | refusal, u64::from(hue(message.term)));
+            let flags = reply | routine | refusal;
+            let colour = u64::from(hue(message.term));
             window.messages.extend([id as u64, from, to, sent, ended, flags, colour, message.kind as u64]);
             if !arrow.is_routine && self.scale == Scale::Time {
                 add_beat(&mut window.beats, sent.max(self.from), ended.min(self.to));

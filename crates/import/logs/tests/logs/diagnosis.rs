@@ -67,7 +67,8 @@ fn initialising_vault_is_not_a_restart() {
     let state = |role: &str| {
         format!("[INFO] storage.raft: entering {role} state: node=\"Node at 10.9.0.1:8201 [{role}]\"")
     };
-    let (follower, leader) = (state("follower"), state("leader"));
+    let follower = state("follower");
+    let leader = state("leader");
     let log = format!(
         "08:00:00 {start}\n08:00:05 {leader}\n08:00:06 {start}\n08:00:06 {follower}\n08:00:06 {leader}\n\
          08:00:07 [INFO] core: vault is unsealed"

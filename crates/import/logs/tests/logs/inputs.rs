@@ -168,7 +168,8 @@ fn daily_files_share_a_group_but_different_programs_do_not() {
 #[test]
 fn an_anonymous_writers_cluster_can_be_selected() {
     let lacks = |peer: &str| format!("[WARN] raft: failed to contact: server-id={peer} time=1s\n");
-    let (main, other) = (lacks("a2") + &lacks("a3"), lacks("b2") + &lacks("b3"));
+    let main = lacks("a2") + &lacks("a3");
+    let other = lacks("b2") + &lacks("b3");
     let observed = read(&[("main", &main), ("other", &other)], Some("other")).expect("it exists");
     assert_eq!(observed.servers, ["other", "b2", "b3"]);
 }
@@ -178,7 +179,8 @@ fn unconnected_clusters_are_separate_groups() {
     let leads = |leader: &str, follower: &str| {
         format!("{leader} became leader at term 2\nraft.node: {follower} elected leader {leader} at term 2")
     };
-    let (main, events) = (leads("a1", "a2"), leads("b1", "b2"));
+    let main = leads("a1", "a2");
+    let events = leads("b1", "b2");
     let observed = read(&[("main", &main), ("events", &events)], None).expect("the logs are recognised");
     assert_eq!((violations(&observed), observed.lines.len()), (vec![], 2));
     let other =

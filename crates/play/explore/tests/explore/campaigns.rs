@@ -41,7 +41,8 @@ fn say(line: &str) {
 
 /// Runs a campaign and reports its coverage.
 fn correct<P: Protocol>() -> Tally {
-    let (name, runs) = (P::SPEC.name, if is_full() { MANY } else { FEW });
+    let name = P::SPEC.name;
+    let runs = if is_full() { MANY } else { FEW };
     let mut tally = Tally::default();
     while tally.runs < runs && tally.broken.is_none() {
         tally.add(campaign::<P>(SEED, tally.runs, runs.min(tally.runs + PART), EVENTS));

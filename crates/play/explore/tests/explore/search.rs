@@ -34,7 +34,8 @@ fn length_of<P: Protocol>(key: &str, seed: u64, runs: u32) -> usize {
     let rule = P::SPEC.rule_named(key).expect("a rule of the protocol");
     let (progress, found) = find::<P>(key, seed, runs, 1);
     let found = found.unwrap_or_else(|| panic!("{key}, seed {seed}: nothing in {} runs", progress.runs));
-    let (invariant, own) = (found.schedule.violation.promise, P::SPEC.rule(rule).promise);
+    let invariant = found.schedule.violation.promise;
+    let own = P::SPEC.rule(rule).promise;
     // If clients couldn't notice a violation of the rule's own invariant, the search shows a visible
     // consequence instead.
     let is_inner = |key: &str| Severity::of(P::SPEC, key).is_some_and(Severity::is_inner);
@@ -199,7 +200,8 @@ fn only_local_reads_can_be_stale() {
         let position = modes.iter().position(|name| *name == mode).expect("a way to read");
         let mut config = Config::of(Raft::SPEC);
         config.options[reads] = i64::try_from(position).expect("a small number");
-        let (off, invariant) = (RuleSet::default(), Some("no-stale-reads"));
+        let off = RuleSet::default();
+        let invariant = Some("no-stale-reads");
         let spec = SearchSpec { off, config: Some(config), seed: 1, runs: 0..3_000, promise: invariant };
         let (progress, found) = search::<Raft>(&spec, 1, &mut |_| {});
         assert_eq!(found.is_some(), is_old, "{mode}: {progress:?}, {found:?}");

@@ -111,7 +111,8 @@ impl<'a> EventSummary<'a> {
         let Some((row, Fate::Delivered)) = self.ended else { return None };
         let from = self.lane(row.from);
         let unit = self.spec().index;
-        let (applies, (stores, pending)) = (self.applies(), self.store_verb());
+        let applies = self.applies();
+        let (stores, pending) = self.store_verb();
         let sentence = match (self.spec().slots, self.role() == LEADING) {
             // Slots can be filled out of order or refilled, so "up to" would be misleading. A server can also
             // apply a command that others accepted before it has a copy on its own disk.

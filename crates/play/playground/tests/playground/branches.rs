@@ -24,7 +24,8 @@ fn a_branch_continues_where_it_was_left() {
     run.step_back();
     run.act("crash n3").expect("a valid action");
     run.switch_branch(1).expect("the branch exists");
-    let (position, at) = (run.position(), run.at());
+    let position = run.position();
+    let at = run.at();
     assert!(at > Time(0));
     assert_eq!((run.run(Time(0)), run.position()), (at, position), "running until a past time does nothing");
     run.act("partition n3 | c1").expect("a valid action");

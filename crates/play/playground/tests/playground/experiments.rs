@@ -297,7 +297,8 @@ fn transcript(text: &str) -> String {
     let Experiment { mut run, end, .. } = Experiment::new(text);
     assert_eq!(run.failures(), [], "{text}");
     let mut out = format!("# {}: {}\n", run.spec().name, run.scenario().title);
-    let (mut position, mut shown) = (1, String::new());
+    let mut position = 1;
+    let mut shown = String::new();
     while position <= end {
         run.seek(position);
         let feed = run.feed(0, 10);

@@ -93,7 +93,8 @@ impl Audit {
     }
 
     fn check(&mut self, has_acted: bool) {
-        let (frame, feed) = (self.run.frame(), self.run.feed(0, ROWS));
+        let frame = self.run.frame();
+        let feed = self.run.feed(0, ROWS);
         let place = format!("{:?}, event {}: {:?}", self.name, frame.position, feed.headline);
         let previous = self.feeds.last().expect("the first feed");
         if !has_acted && frame.position < previous.valid_until {
@@ -210,7 +211,8 @@ impl Audit {
             let index = usize::try_from(random.below(self.feeds.len() as u64)).expect("a small number");
             for run in [&mut self.run, &mut copy] {
                 run.seek(u32::try_from(index + 1).expect("a small number"));
-                let (feed, first) = (run.feed(0, ROWS), &self.feeds[index]);
+                let feed = run.feed(0, ROWS);
+                let first = &self.feeds[index];
                 assert_eq!((&feed.headline, &feed.events), (&first.headline, &first.events), "{}", self.name);
             }
         }
@@ -222,7 +224,8 @@ impl Audit {
 
     fn act_randomly(&mut self, random: &mut Random, value: usize) {
         let servers = self.frame().nodes.len() as u64;
-        let (any, client) = (1 + random.below(servers), 1 + random.below(2));
+        let any = 1 + random.below(servers);
+        let client = 1 + random.below(2);
         let leader = self.frame().nodes.iter().filter(|node| leads(node)).max_by_key(|node| node.term.0);
         let leader = leader.map_or(any, |node| node.id.into());
         match random.below(13) {

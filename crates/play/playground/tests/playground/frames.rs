@@ -41,7 +41,8 @@ fn a_message_in_flight_ends_at_its_due_time_on_the_timeline() {
     while run.frame().messages.is_empty() {
         run.step();
     }
-    let (now, frame) = (run.at().0, run.frame());
+    let now = run.at().0;
+    let frame = run.frame();
     let window = run.window(0, now, 800, Scale::Time).window;
     let ends = window.messages.chunks_exact(8).map(|row| row[4]);
     assert_eq!(ends.collect::<Vec<_>>(), frame.messages.iter().map(|one| one.due_at).collect::<Vec<_>>());
@@ -56,7 +57,8 @@ fn refusals_are_flagged_in_the_frame_and_on_the_timeline() {
         let mut refusals = 0;
         for _ in 0..60 {
             run.step();
-            let (now, frame) = (run.at().0, run.frame());
+            let now = run.at().0;
+            let frame = run.frame();
             let window = run.window(0, now, 800, Scale::Time).window;
             for message in frame.messages {
                 let row = window.messages.chunks_exact(8).find(|row| row[0] == u64::from(message.id));

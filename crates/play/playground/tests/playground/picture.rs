@@ -331,7 +331,8 @@ fn play<P: Protocol>(options: &str, seed: u64, findings: &mut Findings) {
     both.check_event();
     for value in 0..ACTIONS_PER_RUN {
         (0..random.below(120)).for_each(|_| both.step());
-        let (any, client) = (1 + random.below(servers), 1 + random.below(2));
+        let any = 1 + random.below(servers);
+        let client = 1 + random.below(2);
         let leader = both.sim.leader().map_or(any, |node| node.0.into());
         match random.below(11) {
             0..3 => {

@@ -20,7 +20,8 @@ fn two_rounds(protocol: &str, phase_1: u8, phase_2: u8) -> String {
         0 | 5 => "try heal".to_owned(),
         _ => format!("partition {}| {}", side(1..=last), side(last + 1..=5)),
     };
-    let (first, second) = (split(phase_2), split(5 - phase_1));
+    let first = split(phase_2);
+    let second = split(5 - phase_1);
     if protocol == "paxos" {
         format!(
             "hold timers\nhold messages Accept *->*\nhold messages Decide *->*\nsubmit c1 -> n1 set x=1\ndeliver all\n\

@@ -16,7 +16,8 @@ fn play(protocol: &str, seed: u64, off: &str) -> Box<dyn Run> {
          network loss 10% duplicate 10% reorder 10%\ndisk 0ms..20ms\n\n"
     );
     for _ in 0..40 {
-        let (one, other) = (1 + random.below(servers), 1 + random.below(servers));
+        let one = 1 + random.below(servers);
+        let other = 1 + random.below(servers);
         let action = match random.below(9) {
             0..3 => format!("submit c{one} -> n{one} incr n"),
             3 | 4 => format!("crash n{one}"),

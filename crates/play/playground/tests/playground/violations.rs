@@ -66,7 +66,8 @@ fn ending(frame: &Frame) -> String {
 fn every_chain_includes_the_step_that_the_missing_rule_would_have_prevented() {
     let mut record = String::new();
     for (name, mut run) in failed_runs() {
-        let (frame, steps) = (run.frame_in(FrameLimits::PAGE), chain(run.as_ref()));
+        let frame = run.frame_in(FrameLimits::PAGE);
+        let steps = chain(run.as_ref());
         writeln!(record, "{} {name}\n  {}", run.spec().key, ending(&frame)).unwrap();
         for WhyStep { position, text, .. } in &steps {
             writeln!(record, "  {position:4} {text}").unwrap();

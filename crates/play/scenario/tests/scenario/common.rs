@@ -180,7 +180,9 @@ fn filter() -> impl Strategy<Value = Filter> {
 
 fn op() -> impl Strategy<Value = Op> {
     (0..6_u8, words(1), words(0), words(0)).prop_map(|(which, key, one, two)| {
-        let (key, one, two) = (key.into(), one.into(), two.into());
+        let key = key.into();
+        let one = one.into();
+        let two = two.into();
         match which {
             0 => Op::Set { key, value: one },
             1 => Op::Get { key },

@@ -100,7 +100,8 @@ fn a_disk_covers_earlier_ballots() {
     cluster.deliver_all();
     let disk = cluster.disk(2);
     let accepted = disk.accepted.as_ref().expect("n2 accepted A");
-    let (now, hash) = (accepted.ballot, accepted.value.hash());
+    let now = accepted.ballot;
+    let hash = accepted.value.hash();
     let need = |term, index, hash| Requirement { term, supported: term.owner(), index, hash };
     assert!(disk.covers(&need(now, 1, hash)));
     assert!(!disk.covers(&need(now, 1, hash + 1)), "a different value in the same ballot isn't covered");

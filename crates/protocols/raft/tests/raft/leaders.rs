@@ -154,7 +154,8 @@ fn a_leader_shows_who_holds_its_newest_entry() {
     assert_eq!((cluster.view(1).tally, cluster.view(1).note.as_str()), (None, "leads term 1"));
     cluster.write(1, "a");
     cluster.replicate(1, 4);
-    let (view, cells) = (cluster.view(1), cluster.cells(1));
+    let view = cluster.view(1);
+    let cells = cluster.cells(1);
     let tally = view.tally.expect("the leader has a tally");
     assert_eq!(
         (tally.have.iter().map(|n| n.0).collect::<Vec<_>>(), tally.need, tally.of),

@@ -197,7 +197,8 @@ impl<'a> History<'a> {
 
     /// Returns the entry that a witness refers to.
     pub(super) fn entry_of(&self, witness: &Witness) -> Option<Entry> {
-        let ((event, _), wanted) = (witness.event?, witness.command.as_ref()?);
+        let (event, _) = witness.event?;
+        let wanted = witness.command.as_ref()?;
         let is_wanted = |entry: Entry| match wanted {
             Subject::Unknown => {
                 self.operation(entry.content).is_none() && entry.content != Content::Noop.hash()

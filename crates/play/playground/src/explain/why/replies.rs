@@ -77,7 +77,8 @@ impl<'a> Chain<'a> {
     /// Tells how a write was committed after its client had been told that it failed.
     fn denied(&mut self, violation: &'a Violation, write: &Operation) -> Option<Root<'a>> {
         let chosen = self.history.commits().find(|chosen| chosen.content == write.command.hash())?;
-        let (entry, (_, answered)) = (Entry::from(chosen), self.answer(write)?);
+        let entry = Entry::from(chosen);
+        let (_, answered) = self.answer(write)?;
         if let Some(stored) = self.history.last(answered, &|report| report.stores(entry)) {
             let holders = self.history.servers(answered, &|report| report.stores(entry)).listed();
             self.say(

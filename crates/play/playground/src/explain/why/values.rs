@@ -26,7 +26,8 @@ enum Basis {
 
 impl<'a> Chain<'a> {
     fn decision(&self, witness: &Witness) -> Option<Decision> {
-        let (entry, (event, _)) = (self.history.entry_of(witness)?, witness.event?);
+        let entry = self.history.entry_of(witness)?;
+        let (event, _) = witness.event?;
         let chosen = self.history.commit_of(entry).filter(|chosen| chosen.position <= event);
         let (event, basis) = match (witness.place, chosen) {
             (Some(_), Some(chosen)) => (chosen.position, Basis::Majority(chosen.term)),
