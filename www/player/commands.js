@@ -4,7 +4,7 @@ import { stateOfEntry } from "../draw/entry.js";
 import { openAnswers } from "./story/picture-answers.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
-/** @import { Frame } from "../engine/types" */
+/** @import { Frame, SentencePart } from "../engine/types" */
 
 /**
  * Returns the state of a command such as `x=1`, or null if it has none to show.
@@ -37,6 +37,17 @@ export function commandStates(frame) {
     const [first, ...others] = sides.map((side) => stateIn(side, command));
     return others.every((state) => state === first) ? first : null;
   };
+}
+
+/**
+ * Returns the states that the engine gave to the commands in its sentences. Unlike a frame, these still know about
+ * an entry that every server has discarded.
+ * @param {SentencePart[]} parts
+ * @returns {CommandStates}
+ */
+export function statesInParts(parts) {
+  const entries = parts.filter((part) => part.kind === "entry");
+  return (command) => entries.find(({ text }) => text === command)?.state ?? null;
 }
 
 /**

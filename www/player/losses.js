@@ -9,7 +9,7 @@
 const VISIBLE_MICROS = 100_000;
 const VISIBLE_MOMENTS = 2;
 /** How many of the latest key events are searched for losses when a link is opened. */
-const RECENT_EVENTS = 100;
+export const RECENT_EVENTS = 100;
 
 /** @typedef {{ at: number, position: number, moment: number, lost: NonNullable<NodeFrame["lost"]> }} Loss */
 
@@ -60,13 +60,8 @@ export class Losses {
    */
   async restore(engine, { at, position }, slots) {
     const [feed] = /** @type {Feed[]} */ (await engine.all([["feed", [position, RECENT_EVENTS]]]));
-    const discards = feed.events.filter(({ kind }) => kind === "truncated");
-    // Only each server's latest loss is shown, and the feed starts with the newest event.
-    const latest = discards.filter(
-      (event) => event === discards.find(({ servers }) => servers[0] === event.servers[0]),
-    );
-    if (latest.length === 0) return;
-    const stops = [...latest.toReversed().flatMap((event) => [event.position - 1, event.position]), position];
+    const stops = positionsToReplay(feed, position);
+    if (stops.length === 0) return;
     const results = await engine.all(
       stops.flatMap((stop) => /** @type {Call[]} */ ([["seek", [stop]], ["frame"]])),
     );
@@ -111,6 +106,22 @@ export class Losses {
       return isSeen ? { ...node, lost: loss.lost } : node; // copy the node, because other frames may share it
     });
   }
+}
+
+/**
+ * Returns the positions whose frames `follow` must see in order to find the losses before `end`. They finish with
+ * `end` itself, unless nothing was lost.
+ * @param {Feed} feed
+ * @param {number} end
+ */
+export function positionsToReplay({ events }, end) {
+  const discards = events.filter(({ kind }) => kind === "truncated");
+  // Only each server's latest loss is shown, and the feed starts with the newest event.
+  const latest = discards.filter(
+    (event) => event === discards.find(({ servers }) => servers[0] === event.servers[0]),
+  );
+  if (latest.length === 0) return [];
+  return [...latest.toReversed().flatMap(({ position }) => [position - 1, position]), end];
 }
 
 /**

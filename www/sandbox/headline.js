@@ -2,6 +2,8 @@
 // readers. Its height is fixed, so that nothing below it moves when the text changes. While an
 // experiment is paused, it shows the experiment's caption instead.
 
+import { withChips } from "../player/chips.js";
+import { commandStates, statesInParts } from "../player/commands.js";
 import { css, define, html } from "../ui/element.js";
 import { base } from "../ui/styles.js";
 import { FeedElement } from "./feed-element.js";
@@ -62,7 +64,13 @@ export class PlaygroundHeadline extends FeedElement {
 
   renderCaption() {
     const [, title = this.caption, body = ""] = FIRST_SENTENCE.exec(this.caption) ?? [];
-    return html`<div class="text caption"><h2 part="title">${title}</h2><p part="body">${body}</p></div>`;
+    const inLogs = commandStates(this.player?.frame);
+    const inFeed = statesInParts(this.feed?.events.flatMap((event) => event.sentence) ?? []);
+    const stateOf = (/** @type {string} */ command) => inLogs(command) ?? inFeed(command);
+    return html`<div class="text caption">
+        <h2 part="title">${withChips(title, stateOf)}</h2>
+        <p part="body">${withChips(body, stateOf)}</p>
+      </div>`;
   }
 }
 

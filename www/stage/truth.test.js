@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { Run } from "../../tests/unit/engines.js";
 import { momentOf } from "../package/cli/picture.js";
 import { still } from "../still/still.js";
+import { PALETTE } from "../ui/colour.js";
 import { layout, layoutKey } from "./layout.js";
 import { picture } from "./picture.js";
 import { SANDBOX, STORY } from "./presets.js";
@@ -93,7 +94,13 @@ test.each(["raft", "multi-paxos", "zab"])(
       const moment = momentOf(run, time);
       const { frame, info } = moment;
       const exported = still(moment, { width: 900 });
-      expect(textsIn(exported).join(" ")).toContain(run.feed(frame.position, 30).headline.title);
+      const { title, titleParts, body } = run.feed(frame.position, 30).headline;
+      expect(textsIn(exported).join("").replaceAll(" ", "")).toContain(title.replaceAll(" ", ""));
+      const chips = shapesIn(exported).filter(({ key }) => key.startsWith("chip "));
+      for (const { text, state } of [...titleParts, ...body].filter(({ kind }) => kind === "entry")) {
+        const [{ attrs }] = chips.find((chip) => textsIn(chip).includes(text)).children;
+        expect(attrs.fill === PALETTE.light.data, `${text} is ${state}`).toBe(state === "committed");
+      }
       const onScreen = picture({
         frame,
         info,

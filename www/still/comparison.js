@@ -1,6 +1,7 @@
 // Renders a static image of a side-by-side comparison: the caption, and a column for each protocol at the
 // same time.
 
+import { commandStates } from "../player/commands.js";
 import { formatTime } from "../ui/format.js";
 import { logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
@@ -34,7 +35,7 @@ export function comparisonStill({ frame, info, window }, text, colours = "auto")
     return { name, info: sideInfo, frame: frames[n], window: timeline && upTo(timeline, at) };
   });
   const width = sides.length * COLUMN;
-  const head = heading(title, formatTime(at), width, [[text, "ink"]]);
+  const head = heading(title, formatTime(at), width, commandStates(frame), [[text, "ink"]]);
   const top = head.height;
   const columns = sides.map((side) => columnOf(side));
   /** The logs start at the same height in every column, and so do the lanes. */

@@ -1,14 +1,13 @@
 // Draws the log grid as shapes, from the same model as the page's element.
 
-import { ENTRY_SVG_CSS } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { lossNote } from "../logs/cells.js";
 import { commitName, gridOf } from "../logs/model.js";
 import { CELL_GAP, markWidth, NAMES_WIDTH, sum } from "../logs/widths.js";
 import { group, movedTo, words } from "../stage/scene.js";
-import { rulesOf, styled } from "./cascade.js";
-import { note, SMALL, wrapped } from "./words.js";
+import { styled } from "./cascade.js";
+import { ENTRY_RULES, note, SMALL, wrapped } from "./words.js";
 
 /** @import { GridCell } from "../logs/cells.js" */
 /** @import { Grid, GridRow } from "../logs/model.js" */
@@ -34,8 +33,6 @@ const CENTRED = { "text-anchor": "middle" };
 const BOLD = { "font-weight": 700 };
 const ITALIC = { "font-style": "italic" };
 const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke-dasharray": "4 3" };
-
-const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
 
 /**
  * @param {Pick<Moment, "frame" | "info" | "losses">} moment
@@ -101,9 +98,8 @@ function rowShapes({ name, badge, cells, values }, grid, edges, width) {
     if (cell.bar) bars.push(commitBar(right - (cell.bar === "end" ? BAR / 2 : 2 * BAR), -1, CELL + 2));
     if (loss?.cell !== n) continue;
     const anchor = { "text-anchor": loss.isBefore ? "end" : "start" };
-    shapes.push(
-      note("loss", loss.isBefore ? right : left, CELL + 2 + LOST / 2 + BASELINE, loss.text, "red", anchor),
-    );
+    const x = loss.isBefore ? right - CELL_GAP : left + CELL_GAP;
+    shapes.push(note("loss", x, CELL + 2 + LOST / 2 + BASELINE, loss.text, "red", anchor));
   }
   return [...shapes, ...bars];
 }

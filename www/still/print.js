@@ -37,7 +37,8 @@ function pictureOf({ player, cover }) {
   const { frame, info, window } = player;
   if (cover || !frame || !info) return null;
   const headline = hasHeadline({ frame, info }) ? FeedSource.of(player).headline : null;
-  const moment = { frame, info, headline, ...(window && { window }) };
+  const losses = player.losses.recent(frame, window?.actions);
+  const moment = { frame, info, headline, losses, ...(window && { window }) };
   try {
     if (!frame.sides) return still(moment, { colours: "light" });
     return comparisonStill(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");

@@ -3,7 +3,7 @@
 // viewer can display them.
 
 import { changedRules } from "../player/captions.js";
-import { detailsOf } from "../player/headline.js";
+import { detailsOf, statesAt } from "../player/headline.js";
 import { explainViolation } from "../player/violation.js";
 import { FREE } from "../scenarios/titles.js";
 import { group, movedTo } from "../stage/scene.js";
@@ -152,7 +152,8 @@ export const placed = (key, x, y, children) => group(key, movedTo(x, y), childre
  */
 function headShapes({ frame, info, headline }, width, isTimed) {
   const impact = explainViolation({ frame });
-  return heading(titleOf(info), isTimed ? formatMoment(frame, info.byHand) : "", width, [
+  const when = isTimed ? formatMoment(frame, info.byHand) : "";
+  return heading(titleOf(info), when, width, statesAt({ frame: impact?.picture ?? frame, headline }), [
     [headline?.title ?? frame.caption?.text ?? "", "ink"],
     [headline ? detailsOf(headline) : "", "dim"],
     [frame.pause?.kind === "ask" ? frame.pause.text : "", "ink"],
@@ -168,9 +169,10 @@ function headShapes({ frame, info, headline }, width, isTimed) {
  * @param {string} title
  * @param {string} when
  * @param {number} width
+ * @param {import("../player/commands.js").CommandStates} stateOf
  * @param {[text: string, colour: string][]} texts
  */
-export function heading(title, when, width, texts) {
+export function heading(title, when, width, stateOf, texts) {
   const room = width - 2 * EDGE;
   const face = { width: room - TIME.width, size: SMALL, colour: "dim", bold: true, most: 2 };
   const { shapes, bottom } = paragraph(title, EDGE, 12, face);
@@ -179,7 +181,13 @@ export function heading(title, when, width, texts) {
     const bold = colour !== "dim";
     // Without a title, the first paragraph shares its line with the time.
     const free = top < TIME.baseline && when ? room - TIME.width : room;
-    const next = paragraph(text, EDGE, top, { width: free, size: bold ? STRONG : SMALL, colour, bold });
+    const next = paragraph(text, EDGE, top, {
+      width: free,
+      size: bold ? STRONG : SMALL,
+      colour,
+      bold,
+      stateOf,
+    });
     shapes.push(...next.shapes);
     top = next.bottom + 4;
   }

@@ -3,6 +3,7 @@ import { momentOf, openRun, pngOf } from "../../scripts/picture/stills.mjs";
 import { entryShape } from "../stage/entry-shape.js";
 import { stageStyles } from "../stage/stage-styles.js";
 import { sampleRun } from "../testing/sample-run.js";
+import { STALE_LEADER, TRUNCATED } from "../testing/stale-leader.js";
 import { contrast, PALETTE } from "../ui/colour.js";
 import { rulesOf, styled } from "./cascade.js";
 import { comparisonStill } from "./comparison.js";
@@ -15,7 +16,8 @@ import { wrapped } from "./words.js";
 function moment(ms) {
   const run = sampleRun();
   run.seekTime(ms * 1000);
-  const [frame, info] = [run.frame(), run.info()];
+  const frame = run.frame();
+  const info = run.info();
   return { frame, info, window: run.window(...stretchBefore(frame, info)) };
 }
 
@@ -186,4 +188,15 @@ test("a scenario's moment is drawn deterministically without a browser", async (
   }
   expect(pictures[0].subarray(1, 4).toString()).toBe("PNG");
   expect(pictures[0].equals(pictures[1])).toBe(true);
+});
+
+test("the command line strikes out a discarded write in the headline and in the logs, as the page does", async () => {
+  const run = await openRun({ text: STALE_LEADER });
+  const healed = momentOf(run, `${TRUNCATED}us`);
+  expect(run.frame().at).toBe(TRUNCATED);
+  for (const part of ["caption", "logs"]) {
+    const shapes = shapesIn(still(healed, { parts: [part] }));
+    const struck = shapes.filter(({ attrs }) => attrs["text-decoration"] === "line-through");
+    expect(struck.map(({ text }) => text).join(), part).toContain("x=2");
+  }
 });

@@ -4,6 +4,7 @@
 import { parseArgs } from "node:util";
 import { isManualText } from "../../engine/manual-mode.js";
 import { hasHeadline } from "../../player/headline.js";
+import { Losses, positionsToReplay, RECENT_EVENTS } from "../../player/losses.js";
 import { lineOfStep, stepsOf } from "../../player/story/story.js";
 import { pictureFile } from "../../still/markup.js";
 import { still, stretchBefore } from "../../still/still.js";
@@ -65,8 +66,16 @@ export function momentOf(run, where) {
   const frame = run.frame();
   const info = run.info();
   info.byHand ||= isManualText(run.text());
-  const headline = hasHeadline({ frame, info }) ? run.feed(frame.position, 0).headline : null;
-  return { frame, info, headline, window: run.window(...stretchBefore(frame, info)) };
+  const window = run.window(...stretchBefore(frame, info));
+  if (!hasHeadline({ frame, info })) return { frame, info, window };
+  const feed = run.feed(frame.position, RECENT_EVENTS);
+  const losses = new Losses();
+  for (const position of positionsToReplay(feed, frame.position)) {
+    run.seek(position);
+    losses.follow(run.frame(), info.protocol.slots);
+  }
+  if (run.frame().at < frame.at) run.seekTime(frame.at);
+  return { frame, info, window, headline: feed.headline, losses: losses.recent(frame, window.actions) };
 }
 
 /**

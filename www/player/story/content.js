@@ -4,7 +4,7 @@
 import { counted } from "../../ui/format.js";
 import { AHEAD, BETWEEN, UNFOLDING, WITHOUT } from "../captions.js";
 import { commandStates } from "../commands.js";
-import { detailsOf } from "../headline.js";
+import { detailsOf, statesAt } from "../headline.js";
 import { barStateOf, isUsersRun } from "./bar-state.js";
 
 /** @import { Frame, Headline } from "../../engine/types" */
@@ -106,7 +106,7 @@ export function contentOf(context) {
     violated: frame.checks.broken.map(({ name, words }) => ({ word: name, says: words })),
     answers: onStory ? (pause?.answers ?? []) : [],
     verdict: onStory ? story.verdict : null,
-    stateOfCommand: commandStates(frame),
+    stateOfCommand: statesAt(context),
     ...WORDINGS[barStateOf(context)](context),
   };
 }
