@@ -119,8 +119,24 @@ export function hasTerms({ nodes }) {
  */
 export function withArrows(picture, arrows) {
   const { term } = picture.frame.nodes[0];
-  const messages = hasTerms(picture.frame) ? arrows : arrows.map((arrow) => ({ ...arrow, term }));
+  const current = arrows.map((arrow) => withCurrentStates(arrow, picture.frame));
+  const messages = hasTerms(picture.frame) ? current : current.map((arrow) => ({ ...arrow, term }));
   return { ...picture, frame: { ...picture.frame, messages } };
+}
+
+/**
+ * A game draws a message together with the result of its arrival, so its commands get the states that they have then.
+ * @param {MessageFrame} message
+ * @param {Frame} frame
+ * @returns {MessageFrame}
+ */
+function withCurrentStates(message, { nodes }) {
+  const cells = nodes.find(({ name }) => name === message.to)?.cells ?? [];
+  const entries = message.entries.map((entry) => {
+    const copy = cells.findLast(({ chip, index }) => chip === entry.chip && index === (entry.index ?? index));
+    return copy ? { ...entry, chosen: Boolean(copy.chosen), conflicts: Boolean(copy.conflicts) } : entry;
+  });
+  return { ...message, entries };
 }
 
 /**
