@@ -188,15 +188,31 @@ function chipParts(name, op, states, reserved, { client: { w, h, lines }, sizes:
   const left = -w / 2 + padding;
   const baseline = lines > 1 ? -h / 2 + small * 1.35 : small * 0.36;
   const start = left + textWidth(`${name} `, small);
+  const box = part("box", "rect", {
+    x: round(-w / 2),
+    y: round(-h / 2),
+    width: round(w),
+    height: round(h),
+    rx: 10,
+  });
+  const below = baseline + small * 1.25;
+  // The Retry button leaves no room for the name on the first line.
+  if (op && reserved && lines > 1)
+    return [
+      box,
+      words("name", `${name} `, left, below, small),
+      words("command", `${fitted([op.chip], w - padding - reserved, small)} `, left, baseline, small),
+      words("state", fitted(states, w / 2 - start, small), start, below, small),
+    ];
   const sign = states[states.length - 1];
-  const state = lines > 1 ? fitted(states, w - 2 * padding + 6 - reserved, small) : sign;
+  const state = lines > 1 ? fitted(states, w - 2 * padding + 6, small) : sign;
   const end = w / 2 - padding - (lines > 1 ? 0 : Math.max(reserved, textWidth(state, small)));
   const command = op && end - start > small ? fitted([op.chip], end - start, small) : "";
   return [
-    part("box", "rect", { x: round(-w / 2), y: round(-h / 2), width: round(w), height: round(h), rx: 10 }),
+    box,
     words("name", `${name} `, left, baseline, small),
     words("command", `${command} `, start, baseline, small),
-    ...(lines > 1 ? [words("state", state, left, baseline + small * 1.25, small)] : []),
+    ...(lines > 1 ? [words("state", state, left, below, small)] : []),
     ...(lines > 1 || reserved ? [] : [words("state", state, end, baseline, small)]),
   ];
 }
@@ -214,7 +230,7 @@ function retryShape(name, line, plan) {
   const w = sizes.small * RETRY_WIDTH;
   const h = sizes.small * (client.lines === 3 ? 1.6 : 1.4);
   const inCard = cardOf(2, plan).middleOf(0) + 1;
-  const middle = [0, client.h / 2 - h / 2 - 2, inCard][client.lines - 1];
+  const middle = [0, -client.h / 2 + h / 2 + 2, inCard][client.lines - 1];
   const attrs = { class: "retry", tabindex: 0, role: "button", "aria-label": `Retry ${name}'s request` };
   const spot = movedTo(x + client.w / 2 - w / 2 - (client.lines === 3 ? 6 : 2), y + middle);
   return group(`${name} retry`, { ...spot, ...attrs, "data-action": line }, [

@@ -31,6 +31,8 @@ import { group, isFull, part, silent } from "./scene.js";
 
 /** How far a band extends from its servers' centres, in server radii. */
 const BAND = 1.24;
+/** How far a band around a single server extends beyond its timer, in pixels. */
+const RIM = 6;
 /** With more messages than this, labels don't try to avoid their paths. */
 const MAX_AVOIDED = 24;
 
@@ -43,6 +45,17 @@ function bandOf(scene) {
   const { majority } = scene.frame;
   if (!majority || majority.nodes.length < 2 || isFull(scene)) return null;
   return scene.plan.sides.length === 0 || (majority.data && isEnough(majority)) ? majority : null;
+}
+
+/**
+ * Whether the majority's label already counts exactly these servers.
+ * @param {string[]} names
+ * @param {Scene} scene
+ */
+export function isCounted(names, scene) {
+  const majority = namedGroups(scene.frame).length === 0 && bandOf(scene);
+  const counted = majority ? namesOf(majority) : [];
+  return counted.length === names.length && names.every((name) => counted.includes(name));
 }
 
 /** @param {Majority} majority */
@@ -126,7 +139,7 @@ function namedGroups({ looks }) {
 function outlineOf(members, scene, pad) {
   const { corners, room } = hullOf(members, scene);
   if (room) return outline(corners, Math.min(pad, room));
-  return members.map((name) => outline([positionOf(scene.plan, name)], scene.plan.halo)).join("");
+  return members.map((name) => outline([positionOf(scene.plan, name)], scene.plan.halo + RIM)).join("");
 }
 
 /**

@@ -6,6 +6,7 @@ import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { unseenClass } from "../engine/point-of-view.js";
 import { isQuorum } from "../engine/quorums.js";
 import { crosses, distanceToBorder, separates } from "./border.js";
+import { isCounted } from "./groups.js";
 import { labelShape } from "./labels.js";
 import { positionOf } from "./layout.js";
 import { group, part, silent } from "./scene.js";
@@ -69,12 +70,13 @@ export function islandShapes({ frame, plan, pointOfView }) {
  * @param {Box[]} taken the labels' boxes are added to it
  * @returns {Shape[]}
  */
-export function islandLabels({ frame, plan, pointOfView }, taken) {
+export function islandLabels(scene, taken) {
+  const { frame, plan, pointOfView } = scene;
   const boxes = labelBoxes.get(plan) ?? placeLabels(plan);
   labelBoxes.set(plan, boxes);
   return plan.sides.flatMap((side, n) => {
     const box = boxes[n];
-    if (!box || pointOfView || !isFree(box, taken, plan)) return [];
+    if (!box || pointOfView || isCounted(side, scene) || !isFree(box, taken, plan)) return [];
     taken.push(box);
     const { count: text, status: more } = quorumOf(side, frame);
     const { small } = plan.sizes;

@@ -16,7 +16,7 @@ import { isFull } from "./scene.js";
 /** @import { Route } from "./routes.js" */
 
 /** With more servers or more links in use than this, labels are shared. */
-const CROWD = { servers: 5, links: 8 };
+const CROWD = { servers: { plain: 3, full: 5 }, links: 8 };
 /** The maximum number of labels. More would hide the arrows. */
 const MAX_LABELS = 8;
 /** With more arrows than this, labels don't try to avoid them. */
@@ -90,7 +90,9 @@ function bundlesOf(routes, scene) {
   const { frame, plan, info } = scene;
   const links = new Set(routes.map(({ path }) => path)).size;
   const isCrowded =
-    frame.nodes.length > CROWD.servers || links > CROWD.links || (plan.isCompact && isFull(scene));
+    frame.nodes.length > CROWD.servers[plan.preset.detail] ||
+    links > CROWD.links ||
+    (plan.isCompact && isFull(scene));
   /** @type {Map<string, Route[]>} */
   const bundles = new Map();
   for (const route of routes) {

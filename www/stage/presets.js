@@ -17,7 +17,7 @@ export const SANDBOX = { detail: "full", terms: true, logs: false };
 export const STORY = { detail: "plain", terms: true, logs: true };
 
 /**
- * For the first story and the first rounds of the games, which haven't introduced terms yet.
+ * For the first rounds of the games, which haven't introduced terms yet.
  * @type {Preset}
  */
 export const WITHOUT_TERMS = { ...STORY, terms: false };

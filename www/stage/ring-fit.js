@@ -108,7 +108,7 @@ function hasRoomForClients(ring, clients) {
  * @param {Room} room
  * @returns {Seating[]}
  */
-function seatingsFor(clients, { width, isCompact, sizes: { small, text }, preset }) {
+function seatingsFor(clients, { width, height, isCompact, sizes: { small, text }, preset }) {
   const cardWidth = Math.round(Math.max(small * 9.6, Math.min(text * 9.6, isCompact ? 0 : width * 0.235)));
   const card = { w: cardWidth, h: Math.round(small * 5.3), lines: 3 };
   const chip = { w: small * (isCompact ? 7.3 : 9), h: small * 3.2, lines: 2 };
@@ -121,7 +121,9 @@ function seatingsFor(clients, { width, isCompact, sizes: { small, text }, preset
   };
   if (!isCompact) return [...[card, chip, line].flatMap((one) => inCorners(one)), inRows(chip), inRows(line)];
   const cards = preset.detail === "plain" ? inCorners(card, [0]) : [];
-  return [...cards, ...inCorners(chip), ...inCorners(line), inRows(line)];
+  // On a tall, narrow stage, the logs need the whole width, and there is height to spare.
+  const unnarrowed = preset.logs && height > width ? [...inCorners(chip, [0]), inRows(chip)] : [];
+  return [...cards, ...unnarrowed, ...inCorners(chip), ...inCorners(line), inRows(line)];
 }
 
 /**

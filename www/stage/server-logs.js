@@ -19,6 +19,8 @@ import { isFull } from "./scene.js";
 const LONGEST = [24, 11, 6];
 /** A log's usual maximum width is the larger of these two, in server radii and in pixels. */
 const WIDE = { radii: 2.7, pixels: 112 };
+/** The width of two entries with their terms, in ems. A log may always be this wide if nothing is in its way. */
+const TWO_ENTRIES = 11.5;
 /** The space between two logs, and twice the space between a log and the edge of the stage, in pixels. */
 const SPACE = 12;
 
@@ -82,8 +84,8 @@ function logsOf(scene, space) {
   const cells = all.filter((cell) => !isRead(cell));
   const hasOneTerm = cells.every(({ term }) => term === cells[0].term);
   const marks = marksOf(frame, info, hasOneTerm);
-  const widest = plan.apart - SPACE;
-  const usual = Math.min(widest, Math.max(WIDE.radii * plan.radius, WIDE.pixels));
+  const widest = Math.max(plan.apart - SPACE, TWO_ENTRIES * plan.sizes.small);
+  const usual = Math.min(plan.apart - SPACE, Math.max(WIDE.radii * plan.radius, WIDE.pixels));
   /** @type {Map<string, LogEnd | null>} */
   let logs = new Map();
   for (const extent of extentsOf(seen, cells, space.size, plan, askedFor(cells, frame))) {
@@ -93,13 +95,14 @@ function logsOf(scene, space) {
       );
     logs = new Map(seen.map((node) => [node.name, logOf(node)]));
     const room = extent.isWide ? widest : usual;
-    if ([...logs.values()].every((log) => !log || log.w <= room) && standClear(logs, plan)) break;
+    if ([...logs.values()].every((log) => !log || log.w <= room) && areClear(logs, plan)) break;
   }
   return logs;
 }
 
 /**
- * Returns the box for a server's log: on the server's lower edge, but kept within the stage.
+ * Returns the box for a server's log: on the server's lower edge, but kept within the stage. It moves aside
+ * for a neighbour, by up to the server's radius.
  * @param {string} name
  * @param {Pick<LogEnd, "w" | "size">} log
  * @param {Layout} plan
@@ -108,8 +111,15 @@ function logsOf(scene, space) {
 function boxOfLog(name, { w, size }, plan) {
   const { x, y } = positionOf(plan, name);
   const h = entryHeight(size);
-  const left = Math.max(SPACE / 2, Math.min(plan.width - w - SPACE / 2, x - w / 2));
-  return { x: left, y: y + (plan.log?.y ?? 0) - h / 2, w, h };
+  const centred = { x: x - w / 2, y: y + (plan.log?.y ?? 0) - h / 2, w, h };
+  const others = [...plan.positions.keys()].filter((other) => other !== name);
+  const obstacle = others.map((other) => boxOf(plan, other)).find((box) => overlap(box, centred));
+  let left = centred.x;
+  if (obstacle) {
+    const clear = obstacle.x < x ? obstacle.x + obstacle.w + 1 : obstacle.x - w - 1;
+    if (Math.abs(clear - left) <= plan.radius) left = clear;
+  }
+  return { ...centred, x: Math.max(SPACE / 2, Math.min(plan.width - w - SPACE / 2, left)) };
 }
 
 /**
@@ -117,7 +127,7 @@ function boxOfLog(name, { w, size }, plan) {
  * @param {Map<string, LogEnd | null>} logs
  * @param {Layout} plan
  */
-function standClear(logs, plan) {
+function areClear(logs, plan) {
   const boxes = [...logs].flatMap(([name, log]) => (log ? [{ name, box: boxOfLog(name, log, plan) }] : []));
   const places = [...plan.positions.keys()].map((name) => ({ name, box: boxOf(plan, name) }));
   return boxes.every(({ name, box }) =>
