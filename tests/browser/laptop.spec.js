@@ -27,11 +27,28 @@ for (const servers of [5, 9]) {
     expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
     const asks = page.locator("playground-feed").getByRole("button", { name: /^Why/ });
     await expect(asks.nth(1), "the feed shows several events").toBeInViewport({ ratio: 1 });
+    await asks.nth(1).click();
+    await expect(page.locator("playground-feed .why")).toBeInViewport({ ratio: 0.99 });
+    expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
     await page.locator("consensus-app").evaluate((app) => app.askWhy("n1.term"));
     await expect(why(page).getByRole("listitem").last()).toBeInViewport({ ratio: 1 });
     expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
   });
 }
+
+test("the longest step cards, which truncate a log, are shown in full", async ({ page }) => {
+  await open(page, withText(STALE_LEADER));
+  await pauseAt(page, TRUNCATED);
+  await page.locator("playground-feed .truncated .moment").first().click();
+  for (const name of ["Back", "Step"]) {
+    await settled(page);
+    await page.getByRole("button", { name, exact: true }).click();
+  }
+  await settled(page);
+  await expect(page.locator("playground-step-card")).toContainText("AppendEntries 3");
+  await expect(page.locator("playground-log-grid")).toBeVisible();
+  expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+});
 
 test("a violation's explanation and the conclusion of Why? are in view together", async ({ page }) => {
   await open(page);
@@ -54,6 +71,20 @@ for (const address of ["write.html", "write.html#workshop/replicate"]) {
     expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
   });
 }
+
+test("the editor shows all of a five-server failure, a step's card and the conclusion of Why?", async ({
+  page,
+}) => {
+  await page.goto("./write.html");
+  await page.locator("select:has(option[value=byzantine])").selectOption("byzantine");
+  for (const name of ["Attack", "Back", "Step", "Why?"]) {
+    await settled(page);
+    await page.getByRole("button", { name, exact: true }).click();
+    await settled(page);
+    expect(await clippedTexts(page, SCROLLERS), name).toEqual([]);
+  }
+  await expect(why(page).getByRole("listitem").last()).toBeInViewport({ ratio: 0.99 });
+});
 
 test("an embedded sandbox keeps its cluster and its controls in view together", async ({ page }) => {
   await page.goto("./embed.html");

@@ -7,7 +7,7 @@ export const pathStyles = css`
   ${unsafeCSS(shared)}
   header.site .path { display: flex; flex: 0 1 auto; align-items: center; min-width: 0; padding-right: var(--header-gap); background: linear-gradient(var(--line) 0 0) right / 1px 20px no-repeat; color: var(--dim); }
   .path > * { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
-  .path .chapter { flex-shrink: 9; }
+  .path .chapter { flex-shrink: 9; min-width: 2.2em; }
   .path .chapter + span::before { content: "›" / ""; margin: 0 10px; }
   header.site > .cluster { display: flex; align-items: center; gap: 6px; }
   header.site > button.cluster.off:enabled { color: var(--red); font-weight: 650; }

@@ -32,6 +32,9 @@ export const figureStyles = css`
   playground-lanes { grid-area: stage-start / stage-start / time-end / time-end; padding: 34px 16px 12px 0; }
   playground-story { grid-area: words; --edge-room: 24px; --text-height: 62%; }
   playground-overview[compact] { grid-area: time; padding: 10px 16px 12px; }
+  @container (height >= 520px) and ((width >= 900px) or (orientation: landscape)) { /* the timeline has labels */
+    playground-overview[compact] { padding-bottom: 28px; }
+  }
   .marks { grid-area: marks; padding: 6px 24px 0; font-size: var(--s1); color: var(--dim); }
   .origin { color: var(--dim); font-size: var(--s1); }
   .marks p { margin: 0; overflow-wrap: anywhere; }

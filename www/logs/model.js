@@ -148,7 +148,7 @@ function logGrid(rows, input) {
       .map(({ key, index }) => `${variableName(key)} ${index}`),
   ];
   return {
-    corner: info.protocol.index,
+    corner: info.protocol.slots ? info.protocol.index : "index", // the feed's word for it
     columns,
     values,
     rows: rows.map((row, n) => ({

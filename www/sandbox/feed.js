@@ -117,6 +117,17 @@ export class PlaygroundFeed extends FeedElement {
     /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("ol"))?.focus({ preventScroll: true });
   }
 
+  /** Asks a low screen to make room for an open explanation, until playback resumes. */
+  askForRoom() {
+    const isReading = !this.player?.isPlaying && this.renderRoot.querySelector(".why") !== null;
+    this.toggleAttribute("data-explaining", isReading);
+  }
+
+  load() {
+    this.askForRoom();
+    return super.load();
+  }
+
   showEarlier() {
     if (this.player) FeedSource.of(this.player).showEarlier();
     return this.load();
@@ -186,6 +197,7 @@ export class PlaygroundFeed extends FeedElement {
 
   /** @param {import("lit").PropertyValues} changed */
   updated(changed) {
+    this.askForRoom();
     // After a seek, the newest event that has happened marks the playhead, so keep it in view.
     const before = /** @type {PlaygroundFeed["feed"]} */ (changed.get("feed"));
     const [was, is] = [before, this.feed].map((feed) => feed?.events[0]?.id);

@@ -46,8 +46,13 @@ export function renderSandbox(sandbox) {
   if (!frame || !info) return nothing;
   if (!owner.renderRoot.adoptedStyleSheets.includes(/** @type {CSSStyleSheet} */ (sandboxStyles.styleSheet)))
     addStyles(owner.renderRoot, iconStyles, sandboxStyles, experimentStyles);
+  const story = host.renderStory();
+  const diagram = host.renderDiagram?.();
+  // The editor arranges its own cards, and a message diagram that the user has asked for must stay.
+  const isStepping =
+    sandbox.card !== null && sandbox.tab === "events" && sandbox.isBuiltIn && !story && !diagram;
   return html`
-    <div class="sandbox" ?data-expanded=${sandbox.isExpanded} ?data-crowded=${frame.nodes.length > ROOMY_SERVERS} ?data-explaining=${Boolean(owner.why?.why)} data-tab=${sandbox.tab} data-card-in=${sandbox.card ? sandbox.tab : nothing} @pointerdown=${() => (sandbox.usesPointer = true)}>
+    <div class="sandbox" ?data-stepping=${isStepping} ?data-expanded=${sandbox.isExpanded} ?data-crowded=${frame.nodes.length > ROOMY_SERVERS} ?data-explaining=${Boolean(owner.why?.why)} data-tab=${sandbox.tab} data-card-in=${sandbox.card ? sandbox.tab : nothing} @pointerdown=${() => (sandbox.usesPointer = true)}>
       <playground-playback .owner=${owner} .stepper=${sandbox.stepper} .stamp=${stamp}>${renderLinks(sandbox, info)}</playground-playback>
       ${renderCluster(sandbox, info)}
       <playground-toolbar .owner=${owner} .frame=${frame}></playground-toolbar>
@@ -57,12 +62,12 @@ export function renderSandbox(sandbox) {
         <div class="marks">${info.synthetic ? html`<p class="mark">${info.synthetic}</p>` : nothing}${owner.renderNotice()}</div>
       </div>
       <div class="side">
-        ${host.renderStory() ?? html`<playground-headline .player=${player} .stamp=${stamp} .caption=${sandbox.caption} ?data-captioned=${sandbox.caption !== ""}></playground-headline>`}
+        ${story ?? html`<playground-headline .player=${player} .stamp=${stamp} .caption=${sandbox.caption} ?data-captioned=${sandbox.caption !== ""}></playground-headline>`}
         ${renderExperimentProgress(sandbox, info)}
         <playground-log-grid .player=${player} .stamp=${stamp}></playground-log-grid>
         ${renderTabs(sandbox, info)}
       </div>
-      <div class="time">${host.renderDiagram?.() ?? html`<playground-overview .player=${player} .stamp=${stamp}></playground-overview>`}</div>
+      <div class="time">${diagram ?? html`<playground-overview .player=${player} .stamp=${stamp}></playground-overview>`}</div>
       ${owner.menus?.render() ?? nothing}
     </div>`;
 }

@@ -36,7 +36,7 @@ export const sandboxStyles = css`
   .sandbox .side > playground-story { --edge-room: 0; --s4: var(--s3); width: auto; min-height: 0; padding: 0; grid-template-rows: auto auto; }
   .sandbox .side > .tabs { flex: 1 0 150px; display: grid; grid-template: minmax(0, 1fr) / minmax(0, 1fr); min-height: 0; outline: none; }
   .sandbox .tabs > * { grid-area: 1 / 1; min-height: 0; }
-  .sandbox .tabs > playground-why { position: relative; padding: 8px 0 0; }
+  .sandbox .tabs > playground-why { position: relative; padding: 0; border-top: 8px solid var(--ground); }
   .sandbox [slot="actions"] { display: flex; align-items: center; gap: 4px; min-height: 36px; padding: 0 0 0 8px; border: 0; background: none; }
   .sandbox [slot="actions"]:hover:enabled { background: none; }
   .sandbox .expand { color: var(--dim); }
@@ -61,9 +61,24 @@ export const sandboxStyles = css`
     .sandbox[data-crowded] .side { --max-row: 19px; }
     .sandbox[data-explaining] :is(.setup, playground-headline) { display: none; }
     .sandbox[data-explaining] .side { grid-row-start: setup; margin-top: 0; }
+    .sandbox .side > .tabs { flex-basis: 100px; }
+    .sandbox[data-tab="events"]:not([data-card-in]) .side:has(playground-feed[data-explaining]) :is(playground-log-grid, .experiments) { display: none; }
     .sandbox[data-card-in] { --bar-above-card: none; }
     .sandbox[data-card-in] .setup, .sandbox:is([data-card-in="hand"], [data-tab="rules"]) playground-log-grid { display: none; }
     .sandbox[data-card-in] .side { --max-row: 20px; grid-row-start: setup; margin-top: 0; }
+  }
+  /* The longest cards fill the column of a low screen, so the logs move below the cluster, in the timeline's place. */
+  @container (height < 700px) and (width >= 900px) {
+    .sandbox[data-stepping] {
+      grid-template-areas: "head tools" "head stage" "experiment stage" "side stage" "side time" "play time";
+      grid-template-rows: auto auto auto minmax(0, 1fr) auto auto;
+      & .side { display: contents; }
+      & .side > playground-headline { display: block; grid-area: head; }
+      & .experiment { grid-area: experiment; margin-bottom: 4px; }
+      & .tabs { grid-area: side; }
+      & playground-log-grid { grid-area: time; min-width: 0; margin-bottom: 6px; }
+      & .time { display: none; }
+    }
   }
   @container (width < 1080px) { .sandbox .label { width: 0; overflow: hidden; } }
   @container (width < 760px) or ((width < 900px) and (orientation: portrait)) {

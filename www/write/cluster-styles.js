@@ -54,6 +54,16 @@ export const clusterStyles = css`
     :host .sandbox .side { --max-row: 20px; }
     :host .sandbox .time { display: var(--timeline, block); padding-bottom: 0; }
     :host .sandbox playground-playback { --button: 36px; --under: 22px; padding: 4px 0 2px; }
+    :host([crowded]) playground-overview { display: none; }
+  }
+  /* There, a step's card or an explanation needs a whole column, so the timeline makes way. */
+  @container (height < 760px) and (width >= 1240px) {
+    :host .sandbox:not([data-expanded]):is([data-card-in], [data-explaining]) {
+      grid-template: "tools tools" auto "stage tabs" minmax(var(--stage), 1fr) "time tabs" auto "logs tabs" max-content "play play" auto / minmax(0, 1fr) minmax(0, 1fr);
+      & .side > .tabs { margin: 0; }
+      & :is(playground-overview, .setup) { display: none; }
+      & button.others { position: static; }
+    }
   }
   /* The logs and the tabs don't fit side by side, so they take turns, as on a phone. */
   @container (width < 1240px) and ((width >= 900px) or ((width >= 760px) and (orientation: landscape))) {

@@ -21,8 +21,8 @@ import { prose } from "./prose.js";
 
 /** The longest message that the strip shows in full, in characters. */
 const MAX_INPUT = 240;
-/** The total length of the notes that the strip repeats in full. */
-const MAX_NOTES = 110;
+/** The total length of the notes that the strip repeats in full, which is about one line. */
+const MAX_NOTES = 70;
 
 export class ProgramEditor extends BaseElement {
   static properties = {

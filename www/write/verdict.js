@@ -137,7 +137,10 @@ function renderFailure(page, { impact, sign, lastWorking, end, lastStep }, viola
     : sign
       ? ["First sign of trouble", sign]
       : ["Last action", lastStep];
-  const { note } = EXAMPLES.find(({ source }) => source === workbench.draft?.source) ?? {};
+  // An example's note only explains the attack at its own stage.
+  const { draft } = workbench;
+  const { note } =
+    EXAMPLES.find(({ source, stage }) => source === draft?.source && stage === draft.stage) ?? {};
   return html`
     <h1 class="long"><span class="red">${opening}</span> ${withChips(what, states)}</h1>
     <p tabindex="0">${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons below go back to it." : withChips(details.filter(Boolean).join(" "), states)}</p>
