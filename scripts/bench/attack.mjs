@@ -2,7 +2,7 @@
 // correct example.
 //
 //   node scripts/bench/attack.mjs [BUG…]   attacks each bug with SEEDS seeds (default 10), on all cores
-//   node scripts/bench/attack.mjs correct  attacks each correct example with SCHEDULES schedules (default 200,000)
+//   node scripts/bench/attack.mjs correct  attacks each correct example and solution with SCHEDULES schedules (default 200,000)
 //   node scripts/bench/attack.mjs speed    plays schedules of the Raft example on one core
 //   node scripts/bench/attack.mjs first    times the first result for the Raft example against a full pass
 
@@ -19,9 +19,14 @@ const SEEDS = Number(process.env.SEEDS ?? 10);
 const SCHEDULES = Number(process.env.SCHEDULES ?? 200_000);
 /** The number of batches that the speed is measured over, after one to warm up. */
 const BATCHES = 6;
+/** The workshop's stages that have a solution of their own. The last stage's is the Raft example. */
+const SOLVED_STAGES = ["elect", "replicate", "crashes", "partitions"];
 
 /** @param {string} name */
 const example = (name) => readFileSync(at("www", "program", "examples", `${name}.js`), "utf8");
+
+/** @param {string} stage */
+const solution = (stage) => readFileSync(at("www", "program", "workshop", `${stage}.js`), "utf8");
 
 /** @param {number[]} numbers */
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];
@@ -47,8 +52,12 @@ async function findBugs(names) {
 }
 
 async function attackCorrect() {
-  for (const [name, stage] of Object.entries(CORRECT_EXAMPLES)) {
-    const result = await attackWith(THREADS, { source: example(name), stage }, { schedules: SCHEDULES });
+  const programs = [
+    ...Object.entries(CORRECT_EXAMPLES).map(([name, stage]) => ({ name, stage, source: example(name) })),
+    ...SOLVED_STAGES.map((stage) => ({ name: stage, stage, source: solution(stage) })),
+  ];
+  for (const { name, ...program } of programs) {
+    const result = await attackWith(THREADS, program, { schedules: SCHEDULES });
     const verdict =
       result.verdict === "passed" ? `no failure in ${SCHEDULES} schedules` : JSON.stringify(result);
     console.log(`${name.padEnd(12)}${verdict}`);

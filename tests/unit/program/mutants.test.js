@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { THREADS } from "../../../www/package/cli/threads.js";
 import { attackWith } from "../../../www/program/coordinator.js";
-import { shipped } from "./harness.js";
+import { load, shipped, violated } from "./harness.js";
 import { CORRECT_EXAMPLES, mutantsOf } from "./mutants.js";
 import { HARMLESS, MISSED } from "./surviving-mutants.js";
 
@@ -32,4 +32,37 @@ test.each([
   const { source } = mutantsOf(shipped(`examples/${example}`)).find(({ name }) => name === change);
   const result = await attackWith(THREADS, { source, stage: CORRECT_EXAMPLES[example] });
   expect(result.verdict).toBe("broken");
+});
+
+/** n5 asks n1 for the rest of view 0's log. The request arrives once n1 has committed another command in view 1. */
+const LATE_GET_STATE = `servers 5
+clients 4
+hold messages n1->n2
+hold messages n1->n3
+hold messages n1->n4
+hold messages n5->n1
+cut n5 <-> n2
+cut n5 <-> n3
+cut n5 <-> n4
+submit c1 -> n1 set x=a
+deliver ClientRequest c1->n1
+deliver Prepare n1->n5
+submit c2 -> n1 set x=b
+deliver ClientRequest c2->n1
+drop Prepare n1->n5
+submit c3 -> n1 set x=c
+deliver ClientRequest c3->n1
+deliver Prepare n1->n5
+hold messages n1->n5
+fire n2 viewChange
+run 130ms
+submit c4 -> n2 set x=d
+until n1.applied == 1 within 250ms
+deliver GetState n5->n1
+deliver NewState n1->n5`;
+
+test("the mutant of Viewstamped Replication that the attack misses is a real bug", async () => {
+  const [change] = Object.keys(MISSED.viewstamped);
+  await load(mutantsOf(shipped("examples/viewstamped")).find(({ name }) => name === change).source);
+  expect(violated(LATE_GET_STATE)).toContain("state-machine-safety");
 });

@@ -72,17 +72,14 @@ export const HARMLESS = {
 const NEEDS_FORGERY = "This needs a message that the program never sends, which a twin can't produce.";
 
 /**
- * Changes that may well be bugs, but that the attack doesn't find within its default budget.
+ * Bugs that the attack doesn't find within its default budget.
  * @type {Record<string, Record<string, string>>}
  */
 export const MISSED = {
-  raft: {
-    "AppendEntriesReply: delete m.term !== disk.term":
-      "This is a bug. It needs five servers and a leader that is elected twice, so some seeds miss it.",
-  },
+  raft: {},
   viewstamped: {
     "GetState: delete !isNormalIn(view)":
-      "A backup may adopt entries from a later view. No failing run is known.",
+      "This needs five servers, a gap in a backup's log and a request that outlasts a view. mutants.test.js has the run.",
   },
   paxos: {},
   pbft: {

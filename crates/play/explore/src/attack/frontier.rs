@@ -6,6 +6,7 @@
 //! A path is promising if the logs have diverged or a hint is violated. It is also promising if a server has
 //! reacted to a message in a way that few schedules have seen, since bugs live in code that rarely runs.
 
+use super::acks::Acks;
 use crate::random::Random;
 use crate::walk::Walk;
 use protocol::{Digest, Message, NodeId, Protocol, Status};
@@ -19,6 +20,9 @@ const WEIGHTS: [i64; 8] = [2, 1, 2, 2, 3, 2, 1, 2];
 
 /// The weight of a violated hint, which is the surest sign of all.
 const HINT_WEIGHT: i64 = 8;
+
+/// The weight of an acknowledgement in flight whose recipient has since lost those entries.
+const MISLEADING_ACK_WEIGHT: i64 = 6;
 
 /// The percentage of tournaments that only include paths with a violated hint, once there are any.
 const SUSPECT_PERCENT: u32 = 50;
@@ -50,6 +54,7 @@ pub(super) struct Path<P: Protocol> {
     pub(super) held: Option<u32>,
     /// The ID of a request's copy that is being held back until its client has moved on.
     pub(super) held_request: Option<u32>,
+    pub(super) acks: Acks,
 }
 
 impl<P: Protocol> Path<P> {
@@ -64,6 +69,7 @@ impl<P: Protocol> Path<P> {
             last_group: 0,
             held: None,
             held_request: None,
+            acks: Acks::default(),
         }
     }
 }
@@ -150,6 +156,7 @@ impl<P: Protocol> Frontier<P> {
         }
         let signs = signs(path);
         let nearness = path.walk.stage.nearness().min(3);
+        let may_mislead = path.acks.misleading(&path.walk).next().is_some();
         let situation = Digest::of((
             servers(&path.walk),
             signs,
@@ -157,10 +164,12 @@ impl<P: Protocol> Frontier<P> {
             path.reactions & self.rare(),
             path.heard,
             path.held.is_some(),
+            may_mislead,
         ));
         let worth =
             signs.iter().zip(self.weights).map(|(sign, weight)| weight * i64::from(*sign)).sum::<i64>()
                 + HINT_WEIGHT * i64::try_from(nearness).unwrap_or_default()
+                + MISLEADING_ACK_WEIGHT * i64::from(may_mislead)
                 - i64::try_from(moves / 12).unwrap_or_default();
         match self.situations.get(&situation).map(|index| &mut self.saved[*index]) {
             Some(saved) if moves < saved.path.walk.moves.len() => {

@@ -12,6 +12,7 @@
 //!
 //! An attack is split into batches that share nothing, so they can run on any number of threads.
 
+mod acks;
 mod calm;
 mod frontier;
 mod requests;

@@ -517,6 +517,11 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 self.walk().first(is_news).map(|id| self.deliver(id));
             }
         }
+        let misleading: Vec<_> =
+            self.path.acks.misleading(self.walk()).filter(|(_, to)| *to == leader).collect();
+        for (id, _) in misleading {
+            self.deliver(id);
+        }
         for _ in 0..MAX_HAUNTS {
             let walk = &self.path.walk;
             let is_old = |one: &Flight<P::Message>| {
@@ -573,10 +578,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             let (Addr::Server(node), Body::Protocol(message)) = (flight.to, &flight.body) else {
                 return None;
             };
-            Some((node, message.clone(), walk.status(node)?))
+            Some((flight.from, node, message.clone(), walk.status(node)?))
         });
+        let reply = walk.stage.sim.sent();
         let is_delivered = walk.with_message(Some(id), Move::Deliver);
-        if let Some((node, message, before)) = arrival.filter(|_| is_delivered) {
+        if let Some((sender, node, message, before)) = arrival.filter(|_| is_delivered) {
+            self.path.acks.note(&self.path.walk, node, sender, before, reply);
             self.frontier.note_reaction(self.path, node, &message, before);
         }
         is_delivered
