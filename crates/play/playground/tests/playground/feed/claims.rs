@@ -43,7 +43,7 @@ const ELECTIONS: &[(&str, Check)] = &[
         c.names(0).iter().all(|name| c.ever(name, |node| node.note == format!("follows {}", c.values[1])))
     }),
     ("{} started an election, but no other server voted for it.", |c| c.voters_of(0).len() == 1),
-    ("{} started an election and got {} votes: its own and from {}.", |c| {
+    ("{} started an election and got {} votes, from itself and from {}.", |c| {
         let voters = c.voters_of(0);
         c.is_count(1, voters.len()) && c.names(2).iter().all(|name| voters.contains(name))
     }),
@@ -54,6 +54,9 @@ const ELECTIONS: &[(&str, Check)] = &[
     ("{}'s {} timer expired.", |c| c.earlier(0).timers.iter().any(|timer| timer.due_at <= c.now().at)),
     ("{} last heard from a leader, {}.", |c| {
         c.arrived(1, 0).is_some() && c.ever(c.values[1], leads_or_syncs)
+    }),
+    ("{} rejected {} as its leader, because it was already past term {}.", |c| {
+        c.arrived(1, 0).is_some_and(|one| one.term.to_string() == c.values[2] && c.earlier(0).term > one.term)
     }),
     ("{} hasn't heard from a leader since {}.", |c| c.has_heard_nothing(0)),
     ("{} denied {} {} vote{}: {}'s log is behind.", |c| c.were_asked(0, 1) && c.values[1] == c.values[4]),

@@ -131,7 +131,7 @@ fn a_split_vote_includes_the_votes_cast_after_it_was_certain() {
         [
             "Split vote in term 2: nobody got 3 of 5.",
             "n4 and n5 were partitioned from the rest.",
-            "n2 started an election and got 2 of 5 votes: its own and from n3.",
+            "n2 started an election and got 2 of 5 votes, from itself and from n3.",
             "n1 started an election, but no other server voted for it.",
             "one-vote-per-term"
         ]

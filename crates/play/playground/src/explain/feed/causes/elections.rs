@@ -9,7 +9,7 @@ use crate::play::journal::{Count, Happening, KeyEvent, Moment, Start, StepDown, 
 use protocol::{Family, NodeId, NodeSet, Term, Topic, Verdict};
 use sim::{Fate, MessageRow, What};
 
-impl Why<'_> {
+impl<'a> Why<'a> {
     pub(super) fn campaign(&mut self, node: NodeId, start: Start) {
         match start {
             Start::Timeout | Start::Poll => self.timed_out(node),
@@ -40,7 +40,15 @@ impl Why<'_> {
                 self.add(event.moment, say("{0} hasn't heard from a leader since then.", &[&node]));
                 self.add_event(event);
             }
-            (None, Some((moment, leader))) => {
+            (None, Some((moment, row))) if self.was_outdated(row, moment) => {
+                let template = "{0} rejected {1} as its leader, because it was already past {2}.";
+                self.add(
+                    moment,
+                    say(template, &[&node, &NodeId(row.from + 1), &self.narrator.term(row.term)]),
+                );
+            }
+            (None, Some((moment, row))) => {
+                let leader = NodeId(row.from + 1);
                 self.add(moment, say("{0} last heard from a leader, {1}.", &[&node, &leader]));
                 self.faults(NodeSet::of([leader]));
             }
@@ -51,14 +59,20 @@ impl Why<'_> {
         }
     }
 
-    /// Returns when a server last got a message from a leader, and from which.
-    fn last_heard(&self, node: NodeId) -> Option<(Moment, NodeId)> {
+    /// Whether a message was answered with a newer term when it arrived. Such a message doesn't reset any timer.
+    fn was_outdated(&self, row: &MessageRow, arrival: Moment) -> bool {
+        let mut since = self.messages().take_while(|reply| reply.sent_in + 1 >= arrival.position);
+        since.any(|reply| reply.sent_in + 1 == arrival.position && reply.refusal && reply.term > row.term)
+    }
+
+    /// Returns the last message that a server got from a leader, and when it arrived.
+    fn last_heard(&self, node: NodeId) -> Option<(Moment, &'a MessageRow)> {
         let is_from_leader = |row: &&MessageRow| {
             let family = self.narrator.spec.kinds.get(usize::from(row.kind)).map(|kind| kind.family);
             row.to + 1 == node.0 && matches!(family, Some(Family::Propose | Family::Commit))
         };
         self.messages().filter(is_from_leader).find_map(|row| match self.end_of(row)? {
-            (moment, Fate::Delivered) => Some((moment, NodeId(row.from + 1))),
+            (moment, Fate::Delivered) => Some((moment, row)),
             _ => None,
         })
     }
@@ -96,7 +110,7 @@ impl Why<'_> {
             let template = if others.is_empty() {
                 "{0} started an election, but no other server voted for it."
             } else {
-                "{0} started an election and got {1}: its own and from {2}."
+                "{0} started an election and got {1}, from itself and from {2}."
             };
             let support = count.support(self.narrator.spec.support);
             self.add(
