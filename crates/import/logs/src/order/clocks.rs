@@ -175,6 +175,8 @@ struct Pair {
     is_named: bool,
     /// True if it does so before the election, going by the timestamps.
     is_premature: bool,
+    /// True if it is premature, and another server names the same leader at the same time.
+    is_corroborated: bool,
 }
 
 /// Joins groups of clocks that are known to agree once shifted, until nothing links any two groups.
@@ -211,7 +213,10 @@ impl Matcher<'_> {
                 || pairs.iter().filter(|pair| pair.shift.abs_diff(shift) <= TOLERANCE.unsigned_abs());
             // Several servers may well find a leader late and together, so that only counts once.
             let elections: BTreeSet<usize> = matching().map(|pair| pair.election).collect();
-            elections.len().max(matching().filter(|pair| pair.is_premature).count())
+            // But they can't find it early, so a second witness counts even if its clock is in another group.
+            let premature = || matching().filter(|pair| pair.is_premature);
+            let witnesses = if premature().any(|pair| pair.is_corroborated) { 2 } else { 0 };
+            elections.len().max(premature().count()).max(witnesses)
         };
         if allowed.contains(&0) && support(0) > 0 {
             return Some((support(0), 0));
@@ -251,10 +256,24 @@ impl Matcher<'_> {
                     _ => continue,
                 };
                 let is_named = discovery.leader.is_some();
-                pairs.push(Pair { election: index, shift, is_named, is_premature: is_named && lag < 0 });
+                let is_premature = is_named && lag < 0;
+                let is_corroborated = is_premature && self.is_corroborated(discovery);
+                pairs.push(Pair { election: index, shift, is_named, is_premature, is_corroborated });
             }
         }
         pairs
+    }
+
+    /// Returns true if another clock has the same discovery at the same time, and no election explains them.
+    fn is_corroborated(&self, discovery: &Moment) -> bool {
+        let simultaneous = || {
+            self.moments.iter().filter(|other| {
+                other.leader == discovery.leader
+                    && other.at.abs_diff(discovery.at) <= TOLERANCE.unsigned_abs()
+            })
+        };
+        simultaneous().any(|other| other.clock != discovery.clock)
+            && simultaneous().all(|other| !other.is_election)
     }
 
     /// Returns the shifts of the group `moved` that causality allows.

@@ -64,7 +64,10 @@ fn every_case_has_the_expected_answer() {
             let text =
                 |(case, answer): (&Case, &String)| format!("=== {}\n{}\n--> {answer}\n", case.name, case.log);
             let texts: Vec<String> = cases.iter().zip(&answers).map(text).collect();
-            std::fs::write(path, texts.join("\n")).expect("the file is writable");
+            // Other tests are reading the file, so it is replaced in one step.
+            let draft = path.with_file_name("../cases.new");
+            std::fs::write(&draft, texts.join("\n")).expect("the folder is writable");
+            std::fs::rename(draft, path).expect("the file is writable");
             continue;
         }
         for (case, answer) in cases.iter().zip(answers).filter(|(case, answer)| case.answer != *answer) {

@@ -162,7 +162,16 @@ fn rotated(files: &[File], rng: &mut TestRng) -> Option<Vec<File>> {
 }
 
 fn is_same(original: &Summary, found: &Summary) -> bool {
-    brief(original) == brief(found) && original.state.text == found.state.text
+    // A finding may list its servers in the order of their files.
+    let sorted = |summary: &Summary| {
+        let mut summary = summary.clone();
+        for finding in &mut summary.findings {
+            finding.servers.sort();
+            finding.peers.sort();
+        }
+        brief(&summary)
+    };
+    sorted(original) == sorted(found) && original.state.text == found.state.text
 }
 
 #[test]
