@@ -93,6 +93,7 @@ fn play(mut scenario: Scenario) {
 fn try_error(text: &str, error: &TextError) {
     let line = error.line as usize;
     let column = error.column as usize;
+    let text = scenario::with_line_feeds(text);
     let lines: Vec<&str> = text.split('\n').chain([""]).collect();
     assert!((1..=lines.len()).contains(&line), "line {line} of {}: {error}", lines.len());
     let chars = lines[line - 1].chars().count();

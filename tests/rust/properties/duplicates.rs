@@ -5,7 +5,7 @@
 //! ones. The duplicates go to a clone of the server, so the run itself is unaffected. The server's role,
 //! term, commit index, disk and known leader must not change.
 //!
-//! `PROPTEST_CASES=1000 cargo test --test rust doubled` tries more cases with a new random seed.
+//! `PROPTEST_CASES=1000 cargo test --test rust duplicates` tries more cases with a new random seed.
 
 use super::cases;
 use paxos::Paxos;
@@ -73,7 +73,10 @@ impl<P: Protocol> Twice<P> {
 
         let writes = outputs.iter().any(|output| matches!(output, Output::Persist { .. }));
         let is_same = !writes && before.status() == after.status() && before.durable() == after.durable();
-        let may_be_news = is_late && !is_taken;
+        // A snapshot's part that comes too early is answered but not stored, so its duplicate may complete the snapshot.
+        let completes_snapshot = message.label().starts_with("InstallSnapshot")
+            && after.status().snapshot > before.status().commit;
+        let may_be_news = is_late && (!is_taken || completes_snapshot);
         // A server that couldn't start an election on the first TimeoutNow may be able to now.
         let may_stand = message.label() == "TimeoutNow";
         // A RequestVote that was ignored while the leader seemed alive counts once the leader has gone quiet.
