@@ -71,4 +71,7 @@ export const barStyles = css`
     .said { gap: 2px; padding-bottom: 10px; font-size: var(--s1); }
     b { margin: 6px 0; }
   }
+  .said[data-tight] { gap: 2px; padding-bottom: 10px; font-size: var(--s1); line-height: 1.3; }
+  .said[data-tight] .text b { font-size: var(--s3); }
+  @container (height < 520px) { .said[data-tight] .text b { font-size: var(--s2); } }
 `;

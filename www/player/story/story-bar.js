@@ -88,6 +88,8 @@ export class StoryBar extends BaseElement {
   freshUntil = 0;
   /** True if the focus was inside the bar, on an element that rendering may remove. */
   hadFocus = false;
+  /** The text that was last fitted into the bar. */
+  fitted = "";
 
   constructor() {
     super();
@@ -150,6 +152,16 @@ export class StoryBar extends BaseElement {
     if (this.offered && what !== this.offered)
       this.freshen(offer.isDestructive ? DESTRUCTIVE_GUARD_MS : GUARD_MS);
     this.offered = what;
+    this.fitText();
+  }
+
+  /** Sets a new caption in smaller type if it would otherwise have to scroll. That depends on the user's fonts. */
+  fitText() {
+    const said = this.renderRoot.querySelector(".said");
+    if (!said || said.textContent === this.fitted) return;
+    this.fitted = said.textContent;
+    said.removeAttribute("data-tight");
+    said.toggleAttribute("data-tight", said.scrollHeight > said.clientHeight + 1);
   }
 
   /** Moves the focus to the main button. */
