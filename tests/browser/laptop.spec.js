@@ -36,18 +36,22 @@ for (const servers of [5, 9]) {
   });
 }
 
-test("the longest step cards, which truncate a log, are shown in full", async ({ page }) => {
-  await open(page, withText(STALE_LEADER));
-  await pauseAt(page, TRUNCATED);
-  await page.locator("playground-feed .truncated .moment").first().click();
-  for (const name of ["Back", "Step"]) {
+test.describe("with the default timeline", () => {
+  test.use({ isFirstVisit: true });
+
+  test("the longest step cards, which truncate a log, are shown in full", async ({ page }) => {
+    await open(page, withText(STALE_LEADER));
+    await pauseAt(page, TRUNCATED);
+    await page.locator("playground-feed .truncated .moment").first().click();
+    for (const name of ["Back", "Step"]) {
+      await settled(page);
+      await page.getByRole("button", { name, exact: true }).click();
+    }
     await settled(page);
-    await page.getByRole("button", { name, exact: true }).click();
-  }
-  await settled(page);
-  await expect(page.locator("playground-step-card")).toContainText("AppendEntries 3");
-  await expect(page.locator("playground-log-grid")).toBeVisible();
-  expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+    await expect(page.locator("playground-step-card")).toContainText("AppendEntries 3");
+    await expect(page.locator("playground-log-grid")).toBeVisible();
+    expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+  });
 });
 
 test("a violation's explanation and the conclusion of Why? are in view together", async ({ page }) => {

@@ -31,7 +31,8 @@ function emptyFolder(name) {
     const done = spawnSync("/bin/sh", ["-c", line], {
       cwd,
       encoding: "utf8",
-      env: { ...process.env, GITHUB_ACTIONS: "", ...env },
+      // Playwright sets FORCE_COLOR, which makes Node print a warning if the user has set NO_COLOR.
+      env: { ...process.env, GITHUB_ACTIONS: "", FORCE_COLOR: undefined, ...env },
     });
     return { code: done.status, output: `${done.stdout}${done.stderr}` };
   };

@@ -86,6 +86,8 @@ async function measure() {
     if (n === 12) await app.player.act(["submit", ["c1", null, "set x=9"]]);
     await app.page.run.move("next");
     await app.settled();
+    // The servers glide to their positions after the cluster has changed.
+    for (const glide of root.getAnimations().filter((one) => one instanceof CSSTransition)) glide.finish();
     const stage = app.stage.getBoundingClientRect();
     const texts = boxes("#shapes > text, .label text");
     const things = boxes(".server .body, .client .box:not(.empty), .log .entry");
