@@ -21,8 +21,7 @@ pub fn run(events: u32) -> u64 {
     let mut heap: BinaryHeap<Reverse<Event>> = (0..IN_FLIGHT)
         .map(|order| Reverse(Event { at: 10_000 + order * 77, order, to: order % 5, what: order }))
         .collect();
-    let mut order = IN_FLIGHT;
-    let mut seen = 0u64;
+    let (mut order, mut seen) = (IN_FLIGHT, 0u64);
     for _ in 0..events {
         let Some(Reverse(event)) = heap.pop() else { break };
         seen = seen.rotate_left(5) ^ event.what ^ event.to;

@@ -56,7 +56,8 @@ const ELECTIONS: &[(&str, Check)] = &[
         c.arrived(1, 0).is_some() && c.ever(c.values[1], leads_or_syncs)
     }),
     ("{} rejected {} as its leader, because it was already past term {}.", |c| {
-        c.arrived(1, 0).is_some_and(|one| one.term.to_string() == c.values[2] && c.earlier(0).term > one.term)
+        c.arrived(1, 0)
+            .is_some_and(|one| one.term.to_string() == c.values[2] && c.earlier(0).term.0 > one.term.0)
     }),
     ("{} hasn't heard from a leader since {}.", |c| c.has_heard_nothing(0)),
     ("{} denied {} {} vote{}: {}'s log is behind.", |c| c.were_asked(0, 1) && c.values[1] == c.values[4]),
