@@ -131,7 +131,7 @@ function lineWithChips(line, x, baseline, face) {
     if (state) {
       shapes.push(chipShape(`chip ${n}`, text, state, { left, baseline, width }, face.size));
     } else if (text.trim()) {
-      // SVG ignores the spaces at either end of a text.
+      // SVG ignores the spaces at either end of a `text` element.
       const start = left + width - lengthOf(text.trimStart());
       const fixed = { textLength: round(lengthOf(text.trim())), lengthAdjust: "spacingAndGlyphs" };
       shapes.push(words(`text ${n}`, text.trim(), start, baseline, face.size, fixed));
