@@ -52,7 +52,6 @@ export const barStyles = css`
     .links { flex: 1 0 100%; display: flex; gap: 20px; align-items: center; min-height: 40px; overflow-x: auto; white-space: nowrap; scrollbar-width: none; mask: linear-gradient(270deg, #0000, #000 20px); }
     :host([asks]) .links { flex: 1 1 0; }
   }
-  @container (height < 800px) and (orientation: landscape) { .said[data-long] { font-size: var(--s1); } }
   @container (520px <= height < 760px) and (orientation: landscape) {
     :host { --text-height: 60%; }
     b.wide { font-size: var(--s3); line-height: 1.3; letter-spacing: -0.01em; }

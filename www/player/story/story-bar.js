@@ -58,8 +58,6 @@ const TITLE = 90;
 /** Splits a text into its first sentence and the rest. */
 const SENTENCE = /^(.+?[.?!…][”"]?)\s+(.+)$/s;
 
-/** On a low screen, a caption with more characters than this is set in smaller type. */
-const LONG_CAPTION = 180;
 /** The maximum length of a step's text in the step list. */
 const MAX_STEP_LABEL = 64;
 
@@ -189,7 +187,7 @@ export class StoryBar extends BaseElement {
     const { content, parts } = this;
     if (!content) return nothing;
     return html`
-      <div class="said" ?data-long=${content.text.length + content.headline.length > LONG_CAPTION}>
+      <div class="said">
         <div class="lead">${parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing}${content.lastAction ? html`<span>${content.lastAction}</span>` : nothing}${this.renderVerdict(content)}</div>
         ${parts.has("caption") ? this.renderText(content) : nothing}
       </div>
