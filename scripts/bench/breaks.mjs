@@ -1,9 +1,9 @@
-// Measures the time from clicking *What breaks?* until the violation is on screen. This includes both the
-// search and the playback of the run that it finds.
+// Measures the time from clicking *What breaks?* until the counterexample's pictures are on screen. This
+// includes starting the workers, searching, and shrinking the run.
 
 import { atMost } from "./measure.mjs";
 
-/** Slow cases for each protocol: rules whose counterexample takes a long time to find or to play. */
+/** Slow cases for each protocol: rules whose counterexample takes a long time to find. */
 const RULES = [
   ["raft", "compare-term-first"],
   ["raft", "use-latest-configuration"],
@@ -23,12 +23,12 @@ export async function measureBreaks(table, page, address) {
   const rules = process.env.RULES === "all" ? await safetyRules(page) : RULES;
   const times = [];
   for (const [protocol, rule] of rules) {
-    times.push(await page.evaluate(secondsToViolation, { protocol, rule }));
+    times.push(await secondsToPictures(page, protocol, rule));
     if (rules !== RULES) console.log(protocol, rule, times.at(-1).toFixed(1));
   }
   times.sort((a, b) => a - b);
   table.row(
-    `from What breaks? to the violation, slowest of ${rules.length} rules`,
+    `from What breaks? to the pictures, slowest of ${rules.length} rules`,
     times.at(-1),
     "s",
     atMost(5),
@@ -54,16 +54,20 @@ function safetyRules(page) {
 }
 
 /**
- * Runs in the page. Starts the search, and returns the seconds until playback stops at the violation.
- * @param {{ protocol: string, rule: string }} search
+ * Starts the search, and returns the seconds until its pictures appear. Throws if they never do.
+ * @param {import("@playwright/test").Page} page
+ * @param {string} protocol
+ * @param {string} rule
  */
-async function secondsToViolation({ protocol, rule }) {
-  const app = document.querySelector("consensus-app");
-  await app.openText(`consensus 1\nprotocol ${protocol}\n`, false);
+async function secondsToPictures(page, protocol, rule) {
+  const app = page.locator("consensus-app");
+  await app.evaluate((app, text) => app.openText(text, false), `consensus 1\nprotocol ${protocol}\n`);
+  await page.locator("playground-pictures").waitFor({ state: "detached" });
   const start = performance.now();
-  const passed = () => (performance.now() - start) / 1e3;
-  await app.page.modes.open("counterexample", { keys: [rule] });
-  const hasStopped = () => app.player.frame?.checks.broken.length > 0 && !app.player.isPlaying;
-  while (!hasStopped() && passed() < 60) await new Promise(requestAnimationFrame);
-  return passed();
+  await app.evaluate((app, keys) => app.page.modes.open("counterexample", { keys }), [rule]);
+  // This polls at every frame, whereas a locator would back off to half a second.
+  await page.waitForFunction(() =>
+    document.querySelector("consensus-app").renderRoot.querySelector("playground-pictures"),
+  );
+  return (performance.now() - start) / 1e3;
 }

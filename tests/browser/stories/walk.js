@@ -1,5 +1,5 @@
 // Walks through a story like a user who only presses the highlighted button, with the mouse or a single key.
-// `npm run verify:full` does this for every lesson, bug and puzzle at four screen sizes.
+// `npm run verify:full` does this for every lesson, bug and puzzle at one of five screen sizes.
 
 import { BETWEEN, UNFOLDING } from "../../../www/player/captions.js";
 import { settled } from "../support/playback.js";
