@@ -32,7 +32,7 @@ export async function mutants(names = Object.keys(CORRECT_EXAMPLES)) {
       const schedules = isHarmless ? HARMLESS_SCHEDULES : DEFAULT_SCHEDULES;
       const { verdict } = await attackWith(THREADS, { source, stage }, { schedules });
       const isRight = isHarmless === (verdict === "passed");
-      console.log(`${(isRight ? verdict : `WRONGLY ${verdict}`).padEnd(12)}${example}, ${name}`);
+      console.log(`${(isRight ? verdict : `WRONGLY ${verdict}`).padEnd(11)} ${example}, ${name}`);
       tally[isRight ? "passed" : "failed"] += 1;
     }
   }

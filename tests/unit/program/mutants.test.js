@@ -66,3 +66,34 @@ test("the mutant of Viewstamped Replication that the attack misses is a real bug
   await load(mutantsOf(shipped("examples/viewstamped")).find(({ name }) => name === change).source);
   expect(violated(LATE_GET_STATE)).toContain("state-machine-safety");
 });
+
+/** A copy of c1's write reaches n1 after c1's read, so the result that n1 has cached belongs to the read. */
+const LATE_COPY = `hold messages c1->n1
+submit c1 -> n1 set x=a
+duplicate ClientRequest c1->n1
+duplicate ClientRequest c1->n1
+deliver ClientRequest c1->n1
+run 300ms
+deliver ClientRequest c1->n1
+run 300ms
+submit c1 -> n1 get x
+deliver ClientRequest c1->n1 #2
+run 300ms
+deliver ClientRequest c1->n1
+run 300ms`;
+
+test.each([
+  [
+    "raft",
+    'commitUpTo: invert role === "leader" && seq === sessions[client].seq',
+    "fire n1 election\nrun 50ms",
+  ],
+  ["pbft", "advance: invert seq === last.seq", "servers 4"],
+])("the missed mutant of %s answers a late copy with the wrong result", async (example, change, opening) => {
+  const original = shipped(`examples/${example}`);
+  const script = `client-timeout 5s\n${opening}\n${LATE_COPY}`;
+  await load(original);
+  expect(violated(script)).toEqual([]);
+  await load(mutantsOf(original).find(({ name }) => name === change).source);
+  expect(violated(script)).toContain("no-errors");
+});

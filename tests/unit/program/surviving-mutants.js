@@ -28,9 +28,7 @@ export const HARMLESS = {
     "AppendEntries: delete leader = from": HINT,
     "AppendEntriesReply: delete nextIndex[from] = matchIndex[from] + 1":
       "The leader resends entries that the follower has, and the follower keeps those.",
-    'commitUpTo: invert role === "leader" && seq === sessions[client].seq': REPLY,
     'commitUpTo: delete role === "leader"': REPLY,
-    "commitUpTo: delete seq === sessions[client].seq": REPLY,
   },
   viewstamped: {
     "takeRole: invert primary": DISPLAY,
@@ -64,19 +62,21 @@ export const HARMLESS = {
     "PrePrepare: delete disk.log[n]":
       "A server still sends only one Commit for each number, and those quorums overlap.",
     "advance: delete !disk.commits[n]?.[me]": "The server repeats the same vote.",
-    "advance: invert seq === last.seq": "The client's retry is answered instead.",
-    "advance: delete seq === last.seq": REPLY,
   },
 };
 
 const NEEDS_FORGERY = "This needs a message that the program never sends, which a twin can't produce.";
+const NEEDS_LATE_COPY =
+  "This needs a copy of a request that is logged after the client's next command. mutants.test.js has the run.";
 
 /**
- * Bugs that the attack doesn't find within its default budget.
+ * Bugs that the attack doesn't find with its default seed and budget.
  * @type {Record<string, Record<string, string>>}
  */
 export const MISSED = {
-  raft: {},
+  raft: {
+    'commitUpTo: invert role === "leader" && seq === sessions[client].seq': NEEDS_LATE_COPY,
+  },
   viewstamped: {
     "GetState: delete !isNormalIn(view)":
       "This needs five servers, a gap in a backup's log and a request that outlasts a view. mutants.test.js has the run.",
@@ -85,5 +85,6 @@ export const MISSED = {
   pbft: {
     "PrePrepare: delete from !== primary": NEEDS_FORGERY,
     "Prepare: delete from === primary": NEEDS_FORGERY,
+    "advance: invert seq === last.seq": NEEDS_LATE_COPY,
   },
 };
