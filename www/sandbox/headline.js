@@ -1,6 +1,6 @@
 // <playground-headline> shows the most important fact about the current moment, and announces it to screen
-// readers. Its height is fixed, so that nothing below it moves when the text changes. While an
-// experiment is paused, it shows the experiment's caption instead.
+// readers. Except in a narrow column, its height is fixed, so that nothing below it moves when the text changes.
+// While an experiment is paused, it shows the experiment's caption instead.
 
 import { withChips } from "../player/chips.js";
 import { commandStates, statesInParts } from "../player/commands.js";
@@ -28,6 +28,11 @@ export class PlaygroundHeadline extends FeedElement {
       p { line-height: 1.4; color: var(--dim); }
       @container (width < 500px) {
         .text { --lines: var(--headline-lines, 3); }
+      }
+      /* A phone has no room to reserve for the longest text, and shows no scroll bar to say that there is more. */
+      @container (width < 410px) {
+        .text { height: auto; min-height: var(--height); }
+        h2 { font-size: calc(var(--s3) * 0.9); }
       }
     `,
   ];

@@ -1,3 +1,4 @@
+import { STALE_LEADER, TRUNCATED } from "../../../www/testing/stale-leader.js";
 import { violations } from "../support/axe.js";
 import { halt, instant, item, open, server } from "../support/cluster.js";
 import { playFor, playToStop, settled } from "../support/playback.js";
@@ -58,6 +59,14 @@ test("a write to the minority stays there, and healing shows which write survive
   await expect(page.getByRole("list", { name: "Causes" })).toContainText("n5 stored x=1");
   await expect(timeline(page).locator("g.pin")).toHaveCount(4);
   await expect(timeline(page).locator(".partition.minority")).toHaveCount(2);
+});
+
+test("a phone shows the whole explanation of a discarded write", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 800 });
+  await open(page, `#text=${encodeURIComponent(STALE_LEADER)}`);
+  await page.locator("consensus-app").evaluate(({ player }, at) => player.scrub(at), TRUNCATED);
+  await expect(headline(page)).toContainText("discarded");
+  await expect(page.locator("playground-headline p")).toBeInViewport({ ratio: 0.99 });
 });
 
 test("the minority's write only takes effect once the user retries it", async ({ page }) => {
