@@ -52,6 +52,21 @@ test("the first screen plays automatically, and opening a menu pauses it", async
   expect(await instant(page)).toBe(pausedAt);
 });
 
+test("a long caption is refitted when the window is resized", async ({ page }) => {
+  const text = `Elections. ${"A candidate needs the votes of a majority. ".repeat(8)}`;
+  const fontSizeAt = async (width, height) => {
+    await page.setViewportSize({ width, height });
+    await settled(page);
+    return caption(page).evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
+  };
+  await page.setViewportSize({ width: 1000, height: 1000 });
+  await open(page, `#text=${encodeURIComponent(`consensus 1\nprotocol raft\ncaption "${text}"\nstop\n`)}`);
+  await expect(caption(page)).toContainText("Elections.");
+  const usual = await fontSizeAt(1000, 1000);
+  expect(await fontSizeAt(1000, 530)).toBeLessThan(usual);
+  expect(await fontSizeAt(1000, 1000)).toBe(usual);
+});
+
 /** The inputs that advance the story. The keys work without a prior click. */
 const INPUTS = ["Space", "Enter", "PageDown", "the mouse"];
 

@@ -5,7 +5,7 @@
 import { BaseElement, define, html, nothing, svg } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
 import { chosen } from "../../ui/lists.js";
-import { delay } from "../../ui/pending.js";
+import { delay, noteActivity } from "../../ui/pending.js";
 import { base, controls } from "../../ui/styles.js";
 import { withChips } from "../chips.js";
 import { barStyles } from "./story-bar-styles.js";
@@ -74,6 +74,7 @@ export class StoryBar extends BaseElement {
 
   static styles = [base, controls, barStyles];
 
+  measured = this;
   tip = new WordTip(this);
   /** The button's previous offer. */
   offered = "";
@@ -151,6 +152,13 @@ export class StoryBar extends BaseElement {
       this.freshen(offer.isDestructive ? DESTRUCTIVE_GUARD_MS : GUARD_MS);
     this.offered = what;
     this.fitText();
+  }
+
+  /** Refits the caption in the next frame, because fitting can resize the bar, which its observer must not do. */
+  measure() {
+    this.fitted = "";
+    noteActivity();
+    requestAnimationFrame(() => this.fitText());
   }
 
   /** Sets a new caption in smaller type if it would otherwise have to scroll. That depends on the user's fonts. */
