@@ -1,6 +1,6 @@
 // <playground-headline> shows the most important fact about the current moment, and announces it to screen
 // readers. Except in a narrow column, its height is fixed, so that nothing below it moves when the text changes.
-// While an experiment is paused, it shows the experiment's caption instead.
+// If it is given a caption, such as that of a paused experiment, it shows that instead.
 
 import { withChips } from "../player/chips.js";
 import { commandStates, statesInParts } from "../player/commands.js";

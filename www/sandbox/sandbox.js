@@ -101,10 +101,15 @@ export class Sandbox {
     return isExperiment(this.owner.player.info);
   }
 
-  /** The experiment's caption while it's paused at a key moment, and otherwise an empty string. */
+  /**
+   * The text that replaces the headline, or an empty string. An experiment shows its caption while it's paused at a key
+   * moment. A lone caption, such as one added in Share, is only shown at its own moment, so the headline stays live.
+   */
   get caption() {
-    const { story } = this.owner;
-    return this.hasExperiment && story.onStory && story.pause ? story.words : "";
+    const { story, player } = this.owner;
+    if (this.hasExperiment) return story.onStory && story.pause ? story.words : "";
+    const { caption, position } = player.frame ?? {};
+    return story.steps.length === 0 && caption?.authored && caption.position === position ? caption.text : "";
   }
 
   /** The card of the event on screen, if the user is stepping and the open tab has room for it. */

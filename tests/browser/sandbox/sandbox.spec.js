@@ -69,6 +69,21 @@ test("a phone shows the whole explanation of a discarded write", async ({ page }
   await expect(page.locator("playground-headline p")).toBeInViewport({ ratio: 0.99 });
 });
 
+test("a caption added in Share is shown at the link's moment, and then the headline returns", async ({
+  page,
+}) => {
+  await writeOnBothSides(page);
+  await button(page, "Share").click();
+  await page.getByRole("textbox", { name: /^Caption/ }).fill("Which leader can commit?");
+  await settled(page);
+  const link = await page.getByRole("textbox", { name: "Opens at this moment" }).inputValue();
+  await page.goto("about:blank");
+  await open(page, new URL(link).hash);
+  await expect(headline(page)).toHaveText("Which leader can commit?");
+  await runTo(page, 2500);
+  await expect(headline(page)).toContainText("Two leaders");
+});
+
 test("the minority's write only takes effect once the user retries it", async ({ page }) => {
   await writeOnBothSides(page);
   await button(page, "Heal").click();
