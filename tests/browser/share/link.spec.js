@@ -138,18 +138,14 @@ test("a truncated link shows an error and falls back to a running playground", {
 test("a new link opens its run, and an invalid one keeps the current run", async ({ page }) => {
   await openPaused(page);
   const mine = await frameText(page);
-  const follow = (hash) =>
-    page.evaluate((hash) => {
-      location.hash = hash;
-    }, hash);
   for (const bad of ["#%3Cimg%20src=x%20onerror=alert(1)%3E", "#text=consensus%201%0Aprotocol%20nonsense"]) {
-    await follow(bad);
+    await follow(page, bad);
     await expect(page.getByRole("alert"), bad).toContainText("Couldn't open this link");
     await expect(page.locator("img")).toHaveCount(0);
     expect(await frameText(page)).toBe(mine);
     await page.getByRole("button", { name: "Close this message" }).click();
   }
-  await follow("#text=consensus%201%0Aprotocol%20raft%0Aservers%207%0A");
+  await follow(page, "#text=consensus%201%0Aprotocol%20raft%0Aservers%207%0A");
   await expect(servers(page)).toHaveCount(7);
 });
 

@@ -14,11 +14,15 @@ export async function open(page, hash = "") {
 }
 
 /**
- * Opens a lesson without reloading the page, as following a link would.
+ * Follows a link without reloading the page, and waits until it has opened. The URL changes at once, while the
+ * previous run is still on screen.
  * @param {import("@playwright/test").Page} page
- * @param {string} key
+ * @param {string} hash
  */
-export const follow = (page, key) => page.evaluate((hash) => (location.hash = hash), key);
+export async function follow(page, hash) {
+  await page.evaluate((hash) => (location.hash = hash), hash);
+  await settled(page);
+}
 
 /** Opens the sandbox with three servers and one client. */
 export const openFree = (page) => open(page, SMALL_CLUSTER);
@@ -228,6 +232,7 @@ export async function showLogs(page) {
 
 /** Chooses an item from a server's or client's menu, looking under "More…" if necessary. */
 export async function choose(page, target, name) {
+  await settled(page); // a pending redraw could move the target in the middle of the click
   await target.click();
   await expect(item(page, /./).first()).toBeVisible();
   if (!(await item(page, name).isVisible())) await item(page, "More…").click();
