@@ -276,6 +276,7 @@ export class Figure extends RunElement {
     try {
       const source = await find();
       const wasRun = await this.openInEngine(source);
+      this.menus?.close(); // its actions belong to the previous run
       this.source = find;
       this.cameFrom = null;
       this.notify(unknownText(this.shown.unknown));

@@ -67,7 +67,16 @@ export class Menu extends BaseElement {
     this.showPopover?.();
     this.addEventListener("pointerdown", this.onOutside);
     this.addEventListener("contextmenu", this.onOutside);
+    // The browser's Back and Forward buttons replace the view that the items act on.
+    window.addEventListener("popstate", this.dismiss);
   }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    window.removeEventListener("popstate", this.dismiss);
+  }
+
+  dismiss = () => this.bubble("dismiss", null);
 
   updated() {
     this.place();
@@ -100,7 +109,7 @@ export class Menu extends BaseElement {
   onOutside(event) {
     if (event.composedPath()[0] !== this) return;
     event.preventDefault();
-    this.bubble("dismiss", null);
+    this.dismiss();
   }
 
   /** @param {KeyboardEvent} event */
@@ -109,7 +118,7 @@ export class Menu extends BaseElement {
     const at = items.indexOf(/** @type {HTMLElement} */ (this.renderRoot.activeElement));
     const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
     event.stopPropagation();
-    if (event.key === "Escape" || event.key === "Tab") this.bubble("dismiss", null);
+    if (event.key === "Escape" || event.key === "Tab") this.dismiss();
     else if (to !== undefined) items[(to + items.length) % items.length].focus();
     else if (/^[a-z0-9]$/i.test(event.key)) this.jump(event.key, at);
     else return;

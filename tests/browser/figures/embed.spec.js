@@ -477,3 +477,13 @@ test("a small figure can compare protocols and play their story", async ({ page 
   await ask(page, "fromText", three);
   await expect(page.locator("playground-stage")).toHaveCount(1);
 });
+
+test("an open menu closes when the host page loads another run", async ({ page, show }) => {
+  await show(figureWith(three));
+  await settled(page);
+  await page.getByRole("button", { name: /^n3 / }).click();
+  await expect(page.getByRole("menu")).toBeVisible();
+  await ask(page, "setAttribute", "text", three.replace("servers 3", "servers 2"));
+  await expect(page.getByRole("button", { name: /^n\d / })).toHaveCount(2);
+  await expect(page.getByRole("menu")).toHaveCount(0);
+});

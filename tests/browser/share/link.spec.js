@@ -127,6 +127,16 @@ test("the browser's Back button returns to the previous run, and each run has it
   }
 });
 
+test("the browser's Back button closes an open menu", async ({ page }) => {
+  await open(page, "#three-servers-agree-on-one-command");
+  await follow(page, "two-majorities-always-meet");
+  await server(page, "n5").click();
+  await expect(page.getByRole("menu")).toBeVisible();
+  await page.goBack();
+  await expect(servers(page)).toHaveCount(3);
+  await expect(page.getByRole("menu")).toHaveCount(0);
+});
+
 test("a truncated link shows an error and falls back to a running playground", { tag: "@everyday" }, async ({
   page,
 }) => {
