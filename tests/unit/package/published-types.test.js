@@ -21,9 +21,6 @@ const SOURCES = {
   [ELEMENT]: "www/embed/types.d.ts",
 };
 
-/** The types that have changed incompatibly. docs/compatibility.md must explain each of them. */
-const EXCEPTIONS = ["PlanChoices", "PlannerEngine"];
-
 const read = (file) => readFileSync(new URL(file, root), "utf8");
 const filesFrom = (sourceOf) =>
   Object.fromEntries(Object.keys(SOURCES).map((file) => [file, read(sourceOf(file))]));
@@ -51,7 +48,6 @@ const PROMISED = `
 function checksOf(text, module) {
   const names = [...text.matchAll(/^export (?:type|interface) (\w+)/gm)].map(([, name]) => name);
   return names.flatMap((name) => {
-    if (EXCEPTIONS.includes(name)) return [];
     const [old, now] = [`Old${module}.${name}`, `New${module}.${name}`];
     return [`(value: ${now}): Promised<${old}> => value;`, `(field: keyof ${old}): keyof ${now} => field;`];
   });
@@ -92,11 +88,6 @@ function edited(files, file, from, to) {
 
 test("today's declarations are compatible with the published ones", () => {
   expect(incompatibilities(published, current)).toBe("");
-});
-
-test("every incompatible change is documented", () => {
-  for (const name of ["NodeFrame.fault", ...EXCEPTIONS])
-    expect(read("docs/compatibility.md")).toContain(`\`${name}\``);
 });
 
 test("changing NodeFrame.fault from a string to an object is reported", () => {

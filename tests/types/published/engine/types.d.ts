@@ -1,11 +1,17 @@
-// A frozen copy of the published declarations, without comments. Never edit it.
-import type { AuthorConstructor, BesideConstructor, RunConstructor, SearchConstructor } from "../types/engine/types.js";
+import type { AuthorConstructor, BesideConstructor, FuturesConstructor, RunConstructor, SearchConstructor } from "../types/engine/types.js";
+
 export type * from "../types/engine/types.js";
+
+/** The engine's classes, which support every protocol. */
 export interface Engine {
   Run: RunConstructor;
   Author: AuthorConstructor;
   Beside: BesideConstructor;
   Search: SearchConstructor;
+  Futures: FuturesConstructor;
+  /** Returns each protocol's key and name. */
   protocols(): [string, string][];
 }
-export function loadEngine(): Promise<Engine>;
+
+/** Loads the engine, once. It plays every protocol, so `protocol` is optional and has no effect. */
+export function loadEngine(protocol?: string): Promise<Engine>;

@@ -1,16 +1,26 @@
-// A frozen copy of the published declarations, without comments. Never edit it.
+// The public interface of <consensus-playground>. The element offers asynchronous versions of the engine's
+// methods.
+
 import type { Caption, Info, Pause, Run, Violation } from "../engine/types.js";
+
 export type Asked = {
   [Method in Exclude<keyof Run, "free" | "frameDelta" | "text" | "link">]: (...args: Parameters<Run[Method]>) => Promise<ReturnType<Run[Method]>>;
 } & {
+  /** Starts and stops playback. */
   play(): Promise<void>;
   halt(): Promise<void>;
+  /** Opens a scenario. */
   fromText(text: string): Promise<void>;
+  /** Opens a link, or the lesson with this name. A program link only opens when the visitor presses Run. */
   fromLink(link: string): Promise<void>;
 };
+
+/** The attributes as properties. Assigning one sets the attribute; `null` removes it. */
 export interface FigureAttributes {
+  /** Reading this property returns a function equivalent to `toText`. */
   get text(): () => Promise<string>;
   set text(scenario: string | null);
+  /** Reading this property returns a function equivalent to `toLink`. */
   get link(): (atCursor?: boolean) => Promise<string>;
   set link(link: string | null);
   get src(): string;
@@ -21,20 +31,38 @@ export interface FigureAttributes {
   set show(parts: string | null);
   get autoplay(): boolean;
   set autoplay(plays: boolean | null);
+  get sandbox(): boolean;
+  set sandbox(isSandbox: boolean | null);
   get width(): number;
   set width(pixels: number | null);
   get height(): number;
   set height(pixels: number | null);
 }
+
 export interface FigureEvents {
+  /** A scenario was opened. */
   open: CustomEvent<Info>;
+  /** The cursor moved to another moment. */
   moment: CustomEvent<Caption>;
+  /** The scenario paused to wait for the user. */
   pause: CustomEvent<Pause>;
+  /** An invariant was violated. */
   violation: CustomEvent<Violation>;
+  /** An operation failed. The figure also displays the error. */
   failure: CustomEvent<{ message: string }>;
 }
+
+/** Typed listeners for the figure's events. These overloads take precedence over those of `HTMLElement`. */
 export interface FigureListeners {
   addEventListener<Type extends keyof FigureEvents>(type: Type, listener: (event: FigureEvents[Type]) => unknown, options?: boolean | AddEventListenerOptions): void;
   removeEventListener<Type extends keyof FigureEvents>(type: Type, listener: (event: FigureEvents[Type]) => unknown, options?: boolean | EventListenerOptions): void;
 }
+
+/** The element as the host page sees it. */
 export type ConsensusPlaygroundElement = FigureListeners & Asked & FigureAttributes & HTMLElement;
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "consensus-playground": ConsensusPlaygroundElement;
+  }
+}

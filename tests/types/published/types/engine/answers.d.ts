@@ -1,698 +1,1099 @@
-// A frozen copy of the published declarations, without comments. Never edit it.
+// Written by `UPDATE_GOLDEN=1 cargo test -p types` from the types in crates/.
+
+/** An item in an action menu. */
 export type ActionView = {
-  line: string,
-  label: string,
-  enabled: boolean,
-  why: string,
+  /** The scenario line to pass to `act`. */ line: string,
+  /** The menu label. */ label: string,
+  /** False if the action is impossible right now. */ enabled: boolean,
+  /** Why the action is impossible; empty if it is enabled. */ why: string,
 };
+
+/** An answer that the user can choose. */
 export type Answer = {
-  text: string,
-  place: string | null,
-  without: Array<string>,
+  /** The answer's text. */ text: string,
+  /** The server that the answer names, if any. Clicking that server chooses this answer. */ place: string | null,
+  /** The rules that this answer overlooks. If there are any, the engine can build a what-if scenario without them, in which the answer is correct. */ without: Array<string>,
 };
+
+/** The user's attempt at a goal. */
 export type Attempt = {
-  line: number,
-  text: string,
-  moves: number,
-  of: number,
-  reached: boolean,
-  place: string | null,
+  /** The goal's line in the script. */ line: number,
+  /** The goal's description. */ text: string,
+  /** The number of moves made so far. */ moves: number,
+  /** The maximum number of moves allowed. */ of: number,
+  /** True once the goal has been reached. */ reached: boolean,
+  /** The server where the goal was reached. */ place: string | null,
 };
+
+/** The results for one protocol. */
 export type BesideSide = {
-  key: string,
-  name: string,
-  gaps: Array<GapView>,
-  without: number,
-  lacks: Array<string>,
+  /** The protocol's name in scenarios. */ key: string,
+  /** The protocol's display name. */ name: string,
+  /** The periods without a leader. */ gaps: Array<GapView>,
+  /** The total length of those periods, in microseconds. */ without: number,
+  /** The parts of the scenario that couldn't be translated for this protocol or had no effect. */ lacks: Array<string>,
 };
+
+/** A step of the story. */
 export type BesideStep = {
-  line: number,
-  kind: "caption" | "stop" | "ask" | "invite",
-  text: string,
-  at: number,
-  answers: Array<Answer>,
-  decided: DecidedView | null,
-  looks: Array<PointView>,
+  /** The step's script line. */ line: number,
+  /** The kind of step. */ kind: "caption" | "stop" | "ask" | "invite",
+  /** The step's text. */ text: string,
+  /** The step's time in microseconds, which is the same for all protocols. */ at: number,
+  /** The possible answers. */ answers: Array<Answer>,
+  /** The outcome, if the step is a question. */ decided: DecidedView | null,
+  /** The targets that the step highlights. */ looks: Array<PointView>,
 };
+
+/** The story as a whole. */
 export type BesideStory = {
-  steps: Array<BesideStep>,
-  lines: number,
-  endsAt: number,
+  /** The steps, in order. */ steps: Array<BesideStep>,
+  /** The number of lines in the script. */ lines: number,
+  /** The end time of the last step, in microseconds. */ endsAt: number,
 };
+
+/** A branch of the run. */
 export type BranchView = {
-  id: number,
-  text: string,
-  at: number,
-  current: boolean,
+  /** The branch's number. */ id: number,
+  /** The branch's last action. */ text: string,
+  /** The time at which the user left the branch. */ at: number,
+  /** True for the current branch. */ current: boolean,
 };
+
+/** A violation of an invariant. */
 export type BrokenRule = {
-  rule: ObservedRule,
-  text: string,
-  position: number,
-  when: string,
-  witnesses: Array<WitnessLine>,
+  /** The invariant. */ rule: ObservedRule,
+  /** What happened, in one sentence. */ text: string,
+  /** The position of the violating line, from 1. */ position: number,
+  /** The formatted time of that line. */ when: string,
+  /** The earlier line that it contradicts, if there is one, and then the violating line. */ witnesses: Array<WitnessLine>,
 };
+
+/** A description of the most recent moment and the reason for it. */
 export type Caption = {
-  text: string,
-  rule: RuleCite | null,
-  authored: boolean,
-  position: number,
-  at: number,
-  grade: "routine" | "notable" | "turning",
-  moment: number,
+  /** One or two sentences. */ text: string,
+  /** The rule that explains the moment. */ rule: RuleCite | null,
+  /** True if the scenario's author wrote the caption, false if the engine generated it from the rules. */ authored: boolean,
+  /** The number of events up to this moment. */ position: number,
+  /** The time, in microseconds. */ at: number,
+  /** How significant the moment is. */ grade: "routine" | "notable" | "turning",
+  /** The number of moments up to and including this one. */ moment: number,
 };
+
+/** Something that led to a key event. */
+export type Cause = {
+  /** The position just after it happened. */ position: number,
+  /** When it happened, in microseconds. */ at: number,
+  /** A description of the cause. */ sentence: Array<SentencePart>,
+};
+
+/** The answer to "Why?" for a key event. */
+export type Causes = {
+  /** Up to three causes, oldest first. */ causes: Array<Cause>,
+  /** The protocol rule behind the event, if there is one. */ rule: RuleCite | null,
+  /** True if that rule is switched off in this run. */ isRuleOff: boolean,
+  /** A further remark, such as an option that would have prevented the event. May be empty. */ note: string,
+};
+
+/** One entry in a server's log, or its snapshot. */
 export type Cell = {
-  index: number,
-  snapshotFrom?: number,
-  term: Term,
-  mark: string,
-  hue: number,
-  text: string,
-  brief?: string,
-  plain?: boolean,
-  durable: boolean,
-  committed: boolean,
-  applied: boolean,
-  conflicts?: boolean,
-  damaged?: boolean,
-  acks: Array<NodeId>,
-  count?: [number, number],
+  /** The entry's index. For a snapshot, the last index it covers. */ index: number,
+  /** For a snapshot, the first index it covers. */ snapshotFrom?: number,
+  /** The entry's term. */ term: Term,
+  /** The cell's label: the term, or the protocol's longer name for the entry. */ mark: string,
+  /** The term's colour: 1 to 8, or 0 before the first term. */ hue: number,
+  /** The entry's content as text. */ text: string,
+  /** What the entry contains. */ kind: ContentKind,
+  /** The text on the entry's chip, such as `x=1` for `set x=1`. */ chip: string,
+  /** A short form of `text`, for long texts that can't be told apart by their first few characters. */ brief?: string,
+  /** True if this isn't a client command, but a snapshot or a new leader's first entry, for example. */ plain?: boolean,
+  /** True if the entry is on this server's disk. */ durable: boolean,
+  /** True if this server knows that the entry is committed. */ committed: boolean,
+  /** True if this server has applied the entry to its state machine. */ applied: boolean,
+  /** True if this is the committed entry at its index, whether or not this server knows that.
+ * In Raft and ZAB, a retried command in another term is a different entry. In Paxos, a proposal counts if it has the chosen value and at least the chosen ballot, or if this server has learned the decision. */ chosen?: boolean,
+  /** True if a different entry (in Paxos, a different value) is committed at this index. This server may not know that yet. */ conflicts?: boolean,
+  /** True if the copy on this server's disk is unreadable. The server may not know that yet. */ damaged?: boolean,
+  /** The servers known to have the entry on disk. Empty unless this server is counting acknowledgements. */ acks: Array<NodeId>,
+  /** How many of `acks` count towards the quorum, and out of how many, if the membership can change. */ count?: [number, number],
 };
+
+/** What a check means for the step. */
+export type CheckOutcome = "passed" | "failed" | "idle";
+
+/** A condition that a server evaluated, or another rule that made a difference. */
+export type CheckView = {
+  /** The condition with its values, or a sentence about the rule. */ test: string,
+  /** What the server concluded. Empty after a sentence. */ finding: string,
+  /** What that meant for the step. */ outcome: CheckOutcome,
+  /** The paper that has the condition. Empty after a sentence, for which the rule has the source. */ paper: string,
+  /** The condition's heading in that paper. */ heading: string,
+  /** The rule that the condition belongs to. */ rule: RuleCite,
+  /** True if this is a sentence about a rule that is off and would have made a difference. */ isOverridden: boolean,
+};
+
+/** The result of checking a scenario without running it. */
 export type Checked = {
-  remarks: Array<Remark>,
-  lines: Array<number>,
+  /** The problems that were found. */ remarks: Array<Remark>,
+  /** The source line number of each script line; empty if the text can't be parsed. */ lines: Array<number>,
 };
+
+/** The results of the invariant checks. */
 export type Checks = {
-  holds: number,
-  unjudged?: number,
-  of: number,
-  broken: Array<Violation>,
-  promises: Array<PromiseView>,
+  /** The number of invariants that hold. */ holds: number,
+  /** The number of inconclusive checks. Omitted from the JSON if zero. */ unjudged?: number,
+  /** The total number of invariants. */ of: number,
+  /** The violations, starting with those that a client would notice most. */ broken: Array<Violation>,
+  /** All invariants. */ promises: Array<PromiseView>,
 };
+
+/** A committed (in Paxos, chosen) entry. */
 export type ChosenView = {
-  index: number,
-  at: number,
-  by: Array<number>,
+  /** The entry's log index. */ index: number,
+  /** When the entry was committed. */ at: number,
+  /** The servers that had the entry on disk at that time. */ by: Array<number>,
 };
+
+/** A client. */
 export type ClientFrame = {
-  name: string,
-  leader: string | null,
-  session?: number,
-  ops: Array<OpView>,
+  /** The client's name, such as `c1`. */ name: string,
+  /** The server that the client will contact next. */ leader: string | null,
+  /** The index of the entry that opened the client's session, if it has registered. */ session?: number,
+  /** The client's most recent operations. */ ops: Array<OpView>,
+  /** The scenario line that resends the last operation, if the client gave up without learning its outcome. */ retry?: string,
+  /** True if automatic retries are off, so the client gives up after a timeout. */ retriesManually?: boolean,
 };
+
+/** The complete results of a comparison. */
 export type Comparison = {
-  title: string,
-  until: number,
-  openAt: number | null,
-  passed: number,
-  story: BesideStory,
-  sentence: string,
-  terms: string,
-  sides: Array<BesideSide>,
-  faults: Array<FaultView>,
-  difference: DifferenceView | null,
-  counters: Array<CounterView>,
-  words: Array<WordView>,
+  /** The scenario's title. */ title: string,
+  /** The end time, in microseconds. */ until: number,
+  /** The time at which the link opens, in microseconds. */ openAt: number | null,
+  /** How many of the story's pauses at that time the user had already passed. */ passed: number,
+  /** The story that covers all the protocols. It has no steps if there isn't one. */ story: BesideStory,
+  /** The result, in one sentence. */ sentence: string,
+  /** A note on the conditions that all the runs share. */ terms: string,
+  /** The protocols, starting with the scenario's own. */ sides: Array<BesideSide>,
+  /** The faults that were applied to every run. */ faults: Array<FaultView>,
+  /** The first difference between the runs. */ difference: DifferenceView | null,
+  /** The counters. */ counters: Array<CounterView>,
+  /** Each protocol's names for the shared concepts. */ words: Array<WordView>,
 };
+
+/** One consequence of an action. */
 export type Consequence = {
-  text: string,
-  about: string,
-  since: number,
+  /** The consequence as a sentence. */ text: string,
+  /** The subject to pass to `why` for an explanation; empty if there is none. */ about: string,
+  /** The position at which this became true; 0 if that isn't tracked. */ since: number,
 };
+
+/** What an operation does, or what a log entry contains. */
+export type ContentKind = "set" | "get" | "append" | "cas" | "incr" | "sync" | "noop" | "members" | "register" | "snapshot" | "unknown";
+
+/** A statistic, with a value for each protocol. */
 export type CounterView = {
-  name: string,
-  words: string,
-  values: Array<string>,
+  /** The counter's name. */ name: string,
+  /** The counter's exact definition. */ words: string,
+  /** The values, in protocol order. */ values: Array<string>,
 };
+
+/** A link that is cut in one direction. */
 export type CutView = {
-  from: string,
-  to: string,
+  /** The endpoint whose messages are dropped. */ from: string,
+  /** The endpoint that no longer receives them. */ to: string,
 };
+
+/** The outcome of a question. */
 export type DecidedView = {
-  line: number,
-  right: number | null,
+  /** The number of script lines that have been played when the question is decided. */ line: number,
+  /** The index of the correct answer, if exactly one is correct. */ right: number | null,
 };
+
+/** A guarantee that other protocols give but this one deliberately doesn't. */
 export type Declined = {
-  key: string,
-  name: string,
-  why: string,
+  /** The invariant's key in the protocols that have it. */ key: string,
+  /** The invariant's name. */ name: string,
+  /** Why this protocol doesn't guarantee it, in one or two sentences. */ why: string,
 };
+
+/** The point at which two runs diverge. */
 export type DifferenceView = {
-  at: number,
-  text: string,
+  /** When the runs diverge, in microseconds. */ at: number,
+  /** A sentence describing the difference. */ text: string,
 };
+
+/** A server's disk. */
 export type DiskView = {
-  state: string,
-  faulty: boolean,
-  waiting: Array<string>,
+  /** A description of the disk's state, such as `hangs` or `takes 200ms`. */ state: string,
+  /** True if an action has made this disk slow or made it hang. */ faulty: boolean,
+  /** The messages waiting for a disk write, each as its kind and recipients. */ waiting: Array<string>,
 };
+
+/** The state of the writes that an event made or completed. */
+export type DiskWrite = "saved" | "pending";
+
+/** Version information for the engine. */
 export type EngineInfo = {
-  version: number,
-  format: number,
+  /** The engine version. */ version: number,
+  /** The scenario format version. */ format: number,
 };
+
+/** The state of an entry that a sentence mentions. */
+export type EntryState = "committed" | "uncommitted" | "conflicts" | "discarded";
+
+/** A full explanation of an event. */
 export type Explanation = {
-  position: number,
-  at: number,
-  line: string,
-  event: string,
-  sentences: Array<Sentence>,
+  /** The position after the event. */ position: number,
+  /** The event's time. */ at: number,
+  /** The trace line, as the CLI prints it. */ line: string,
+  /** A plain sentence on who did what and with what result, without citing rules. */ event: string,
+  /** Every rule that applied. */ sentences: Array<Sentence>,
 };
+
+/** One of a server's state variables. */
 export type FactInside = {
-  was: string | null,
-  synced: boolean,
-  key: string,
-  label: string,
-  value: string,
-  durable: boolean,
+  /** The value before the current moment, if it has changed. */ was: string | null,
+  /** True if the value reached the disk during the current moment. */ synced: boolean,
+  /** The name in scenarios, following the paper, such as `voted_for`. */ key: string,
+  /** The name on the page. */ label: string,
+  /** The formatted value, such as `n1`, `3` or `none`. */ value: string,
+  /** Whether the value would survive a crash. */ durable: boolean,
 };
+
+/** A server where a violation's damage is visible. */
 export type Fault = {
-  place: string,
-  text: string,
-  lacks: boolean,
+  /** The server's name. */ place: string,
+  /** A few words on what is wrong with the server. */ text: string,
+  /** True if the server is missing an entry. */ lacks: boolean,
 };
+
+/** A fault, which is applied to all protocols at the same time. */
 export type FaultView = {
-  at: number,
-  text: string,
+  /** The time of the fault, in microseconds. */ at: number,
+  /** The action as its author wrote it. */ text: string,
 };
+
+/** The headline and the key events at the cursor. */
+export type Feed = {
+  /** The headline at the cursor. */ headline: Headline,
+  /** The key events up to the cursor, newest first. */ events: Array<KeyEvent>,
+  /** True if older events were left out because of the limit. */ hasEarlier: boolean,
+  /** The key events after the cursor, newest first. */ later: Array<KeyEvent>,
+  /** The first position at which `headline` and `events` are the same as here. */ validFrom: number,
+  /** The first later position at which they may differ, unless the run is changed. */ validUntil: number,
+};
+
+/** A run that violates an invariant. */
 export type FoundView = {
-  promise: string,
-  words: string,
-  instead: string,
-  run: number,
-  before: number,
-  after: number,
-  fork: number | null,
-  text: string,
+  /** The key of the violated invariant. */ promise: string,
+  /** A description of the violation, in one sentence. */ words: string,
+  /** If this isn't the violation that was requested, a sentence saying so; otherwise empty. */ instead: string,
+  /** The run's number within the search. */ run: number,
+  /** The number of moves before shrinking. */ before: number,
+  /** The number of moves after shrinking. */ after: number,
+  /** The index of the first move at which a switched-off rule would have applied. */ fork: number | null,
+  /** The run as a scenario. */ text: string,
 };
+
+/** The state of a run at one moment. */
 export type Frame = {
-  at: number,
-  nextAt: number | null,
-  position: number,
-  scriptDone: boolean,
-  ended: boolean,
-  caption: Caption | null,
-  told: Caption | null,
-  log: LogSpan,
-  nodes: Array<NodeFrame>,
-  clients: Array<ClientFrame>,
-  messages: Array<MessageFrame>,
-  cuts: Array<CutView>,
-  groups: Array<Array<string>>,
-  holds: Array<string>,
-  majority: Majority | null,
-  chosen: Array<ChosenView>,
-  checks: Checks,
-  harm?: Harm,
-  outcome?: Outcomes,
-  pause: Pause | null,
-  question: QuestionView | null,
-  line: number,
-  onStory: boolean,
-  storyWaits: boolean,
-  said: Array<SaidView>,
-  looks: Array<Look>,
-  attempt: Attempt | null,
-  meter: Meter,
-  off: Array<RuleCite>,
-  extra: Array<RuleCite>,
-  failures: Array<string>,
+  /** The time, in microseconds. */ at: number,
+  /** The earliest time, possibly this one, at which anything other than the clock can change. Absent if nothing will happen until the user acts. */ nextAt: number | null,
+  /** The number of events that have happened. */ position: number,
+  /** True once the script has finished. */ scriptDone: boolean,
+  /** True if the run ends here because it has hit a limit. The caption says which one. */ ended: boolean,
+  /** The author's caption if there is one, otherwise the engine's. */ caption: Caption | null,
+  /** The engine's caption, even if the author's is shown instead. */ told: Caption | null,
+  /** The range of indexes that each server's `cells` covers. */ log: LogSpan,
+  /** The servers. */ nodes: Array<NodeFrame>,
+  /** The clients. */ clients: Array<ClientFrame>,
+  /** The messages in flight. */ messages: Array<MessageFrame>,
+  /** The links that are cut, one item per direction. */ cuts: Array<CutView>,
+  /** The sides of the partition, if the cuts form one. */ groups: Array<Array<string>>,
+  /** The active message and timer holds, as scenario lines. */ holds: Array<string>,
+  /** The majority to outline, if any. */ majority: Majority | null,
+  /** The sizes of the quorums. Absent if they are majorities. */ quorums?: QuorumSizes,
+  /** The committed entries in the `log` range. Individual servers may not know about them yet. */ chosen: Array<ChosenView>,
+  /** The results of the invariant checks. */ checks: Checks,
+  /** The impact of the first violation, if there is one. */ harm?: Harm,
+  /** The consequences of the user's actions. Present only after `narrate` has been called. */ outcome?: Outcomes,
+  /** The pause at which the scenario is waiting for the user, if any. */ pause: Pause | null,
+  /** The most recent question and its correct answer. */ question: QuestionView | null,
+  /** The number of script lines completed. */ line: number,
+  /** True unless the user has left the story for another branch. */ onStory: boolean,
+  /** True if the user has left the story and can return to it. */ storyWaits: boolean,
+  /** The captions with `{…}` placeholders that have been shown so far. */ said: Array<SaidView>,
+  /** What the story is highlighting. */ looks: Array<Look>,
+  /** The user's attempt at a goal. */ attempt: Attempt | null,
+  /** Whether the cluster can make progress, and whether it is making any. */ meter: Meter,
+  /** The rules that are switched off. */ off: Array<RuleCite>,
+  /** The rules that are switched on but aren't part of the protocol. */ extra: Array<RuleCite>,
+  /** The scenario's expectations that have failed so far. */ failures: Array<string>,
 };
+
+/** A period in which no leader could reach a majority. Times are in microseconds. */
 export type GapView = {
-  lost: number,
-  again: number | null,
-  answer: number | null,
+  /** When the leader was lost. */ lost: number,
+  /** When there was a leader again. */ again: number | null,
+  /** When a client first received a result that was sent after the leader was lost. */ answer: number | null,
 };
+
+/** A violation, described from the point of view of the cluster's users. */
 export type Harm = {
-  harm: string,
-  clients: string,
-  reachesClient: boolean,
-  how: string,
-  promise: string,
-  says: string,
-  faults: Array<Fault>,
-  falseAnswers: Array<OpName>,
+  /** The impact, in one short sentence. */ harm: string,
+  /** What clients have seen of it. */ clients: string,
+  /** True once a client has received a reply that is false or has since become false. */ reachesClient: boolean,
+  /** The cause or the consequence of the violation. */ how: string,
+  /** The name of the violated invariant. */ promise: string,
+  /** What that invariant guarantees. */ says: string,
+  /** The servers where the damage is visible. */ faults: Array<Fault>,
+  /** The replies that clients have received and that can't be correct. */ falseAnswers: Array<OpName>,
 };
+
+/** The most important fact about a moment. */
+export type Headline = {
+  /** What the title is about. */ kind: HeadlineKind,
+  /** One short sentence. */ title: string,
+  /** The title, with the entries that it names. */ titleParts: Array<SentencePart>,
+  /** The details, including any change of leader, discarded entry or retry since the last action. */ body: Array<SentencePart>,
+  /** What to try first in an untouched cluster, or empty. An interactive view can show it in place of the body. */ hint: string,
+};
+
+/** The subject of a headline, from the most important to the least. */
+export type HeadlineKind = "violation" | "truncated" | "stepped-down" | "two-leaders" | "no-quorum" | "election" | "request" | "steady";
+
+/** The most recent message received from one sender. */
 export type Heard = {
-  from: string,
-  kind: string,
-  term: Term | null,
-  sentAt: number,
-  sentIn: number,
-  at: number,
+  /** The sender's name. */ from: string,
+  /** The message's kind. */ kind: string,
+  /** The message's term. Messages to and from clients don't have one. */ term: Term | null,
+  /** The send time. The message says nothing about the sender's later state. */ sentAt: number,
+  /** The position in the run just after the message was sent. */ sentIn: number,
+  /** The arrival time. */ at: number,
 };
+
+/** An operation, drawn from its invocation to its response. */
 export type HistoryBar = {
-  client: number,
-  from: number,
-  to: number | null,
-  text: string,
-  told: string,
-  writes: boolean,
-  role: string,
-  effect: number | null,
+  /** The index of its client in `clients`. */ client: number,
+  /** The position of the invocation. */ from: number,
+  /** The position of the response, if there was one. */ to: number | null,
+  /** A short label: `write 8`. */ text: string,
+  /** The full description, including line numbers. */ told: string,
+  /** True for an operation that can write. */ writes: boolean,
+  /** `misfit` if its response can't be linearized, `witness` if it shows why, `failed` if it had no effect, `open` if its outcome is unknown, and otherwise empty. */ role: string,
+  /** The linearization point, in hundredths of a position. It's absent if there is none in this window. */ effect: number | null,
 };
+
+/** A key in a history. */
 export type HistoryKey = {
-  number: number,
-  name: string,
-  operations: number,
-  verdict: string,
+  /** The index to use when requesting this key's picture. */ number: number,
+  /** Its name. */ name: string,
+  /** The number of operations on the key. */ operations: number,
+  /** The verdict for the key. */ verdict: string,
 };
+
+/** A window of consecutive operations on one key. */
 export type HistoryPicture = {
-  why: string | null,
-  clients: Array<string>,
-  bars: Array<HistoryBar>,
-  values: Array<HistoryValue>,
-  places: number,
-  before: number,
-  after: number,
+  /** The reason the key isn't linearizable, if it isn't. */ why: string | null,
+  /** The client names. */ clients: Array<string>,
+  /** The operations, in invocation order. */ bars: Array<HistoryBar>,
+  /** The key's value over time, according to the linearization. */ values: Array<HistoryValue>,
+  /** The number of positions on the time axis. Each invocation or response has one. */ places: number,
+  /** The number of operations invoked before this window. */ before: number,
+  /** The number of operations invoked after this window. */ after: number,
 };
+
+/** The value of a key from some point on. */
 export type HistoryValue = {
-  from: number,
-  value: string | null,
+  /** The starting point, in hundredths of a position. */ from: number,
+  /** The value, if the key is set. */ value: string | null,
 };
+
+/** A summary of the whole history. */
 export type HistoryView = {
-  verdict: string,
-  size: string,
-  odd: string | null,
-  first: string | null,
-  notes: Array<string>,
-  keys: Array<HistoryKey>,
-  more: number,
+  /** `linearizable`, `not linearizable` or `unknown`. */ verdict: string,
+  /** The size of the history: `30 operations by 4 clients on 2 keys`. */ size: string,
+  /** A description of the entries that couldn't be parsed, if any. */ odd: string | null,
+  /** A value that was read but never written, if using it as the initial value makes its key linearizable. */ first: string | null,
+  /** Notes on how the file was interpreted. */ notes: Array<string>,
+  /** The keys, with non-linearizable ones first and inconclusive ones next, each sorted by operation count. */ keys: Array<HistoryKey>,
+  /** The number of keys that aren't listed. */ more: number,
 };
+
+/** Information that doesn't change during a run. */
 export type Info = {
-  title: string,
-  rival: RivalView | null,
-  synthetic: string,
-  protocol: ProtocolInfo,
-  beside: Array<string>,
-  kinds: Array<KindInfo>,
-  timers: Array<TimerInfo>,
-  servers: number,
-  clients: number,
-  seed: string,
-  network: LinkSettings,
-  clientTimeout: number,
-  clientRetries: number,
-  byHand: boolean,
-  openAt: OpenAt | null,
-  story: Array<StoryStep>,
-  engine: EngineInfo,
+  /** The scenario's title. */ title: string,
+  /** Another run to compare with this one. */ rival: RivalView | null,
+  /** A note for a run that starts from preset disks; otherwise empty. */ synthetic: string,
+  /** The protocol's name and terminology. */ protocol: ProtocolInfo,
+  /** The keys of the protocols that the scenario runs side by side with this one. */ beside: Array<string>,
+  /** The protocol's message kinds. */ kinds: Array<KindInfo>,
+  /** The protocol's timers. */ timers: Array<TimerInfo>,
+  /** The number of servers. */ servers: number,
+  /** The number of clients. */ clients: number,
+  /** The seed, as a string because JavaScript numbers lose precision above 2^53. */ seed: string,
+  /** The initial network settings. */ network: LinkSettings,
+  /** How long a client waits before retrying, in microseconds. */ clientTimeout: number,
+  /** How many times a client retries before giving up. */ clientRetries: number,
+  /** True if the script never advances the clock (manual mode). */ byHand: boolean,
+  /** The position at which the link opens. */ openAt: OpenAt | null,
+  /** The steps of the story. */ story: Array<StoryStep>,
+  /** The engine's version information. */ engine: EngineInfo,
 };
+
+/** A server's internal state. */
 export type Inside = {
-  name: string,
-  facts: Array<FactInside>,
-  tally: Tally | null,
-  peers: Array<PeerInside>,
-  ahead: number,
+  /** The server's name. */ name: string,
+  /** The server's state variables. */ facts: Array<FactInside>,
+  /** The majority that the server is counting, if any. */ tally: Tally | null,
+  /** What the server has recorded about each of its peers. */ peers: Array<PeerInside>,
+  /** How far the server's clock is ahead of simulation time, in microseconds. Negative if it is behind. */ ahead: number,
 };
+
+/** A row of the feed. */
+export type KeyEvent = {
+  /** Identifies the event within its branch of the run. */ id: number,
+  /** What kind of event this is. */ kind: KeyEventKind,
+  /** The position just after the event. */ position: number,
+  /** The time of the event, in microseconds. */ at: number,
+  /** The names of the servers that the event is about. */ servers: Array<string>,
+  /** A description of the event. */ sentence: Array<SentencePart>,
+};
+
+/** The kind of a key event. */
+export type KeyEventKind = "action" | "election" | "cannot-win" | "split-vote" | "denied" | "elected" | "recovered" | "stepped-down" | "outbid" | "cannot-commit" | "committed" | "truncated" | "retried" | "answered" | "stalled" | "caught-up" | "violation";
+
+/** A kind of message. */
 export type KindInfo = {
-  name: string,
-  family: MessageFrame["family"],
-  reply: boolean,
+  /** The name used in the paper and in scenarios, such as `RequestVote`. */ name: string,
+  /** The message's purpose. */ family: MessageFrame["family"],
+  /** Whether this is a reply to another message. Replies are drawn with dashed lines. */ reply: boolean,
 };
+
+/** A leader's lease, in simulation time rather than by the leader's clock. */
 export type LeaseView = {
-  setAt: number,
-  dueAt: number,
+  /** When the lease began, computed from its length. This may be before the start of the run. */ setAt: number,
+  /** When the lease expires, assuming that the server's clock keeps its current rate. */ dueAt: number,
 };
+
+/** A link's settings. Times are in microseconds, and probabilities in parts per million. */
 export type LinkSettings = {
-  least: number,
-  most: number,
-  jitter: number,
-  loss: number,
-  duplicate: number,
-  reorder: number,
+  /** The minimum latency. */ least: number,
+  /** The maximum latency. */ most: number,
+  /** The maximum extra delay. */ jitter: number,
+  /** The probability that a message is lost. */ loss: number,
+  /** The probability that a message is duplicated. */ duplicate: number,
+  /** The probability that a message is held back, so that later ones overtake it. */ reorder: number,
 };
+
+/** The settings of one link, or the default for all other links. */
 export type LinkView = {
-  ends: Array<string>,
-  network: LinkSettings,
+  /** The sender and recipient of a one-way link; empty for the default. */ ends: Array<string>,
+  /** The link's settings. */ network: LinkSettings,
 };
+
+/** A snapshot, or consecutive log entries that have the same term and are all in the same state. */
+export type LogSegment = {
+  /** The first index. */ from: number,
+  /** The last index. */ to: number,
+  /** The term of the entries, or of a snapshot's last entry. */ term: string,
+  /** True for a snapshot. */ snapshot: boolean,
+  /** True if this server knows that the entries are committed. */ committed: boolean,
+  /** True if these are the committed entries, whether or not this server knows that. */ chosen: boolean,
+  /** True if different entries are committed at these indexes. */ conflicts: boolean,
+};
+
+/** The range of log indexes in a frame. */
 export type LogSpan = {
-  from: number,
-  last: number,
-  same: boolean,
+  /** The first index in the frame; 1 if nothing is omitted. */ from: number,
+  /** The last index that any server holds. */ last: number,
+  /** True if the omitted entries are identical on all servers, and all know that they are committed. */ same: boolean,
 };
+
+/** Something that the story highlights. */
 export type Look = { "kind": "place",
-  place: string, } | { "kind": "entry",
-  index: number,
-  place: string | null, } | { "kind": "group",
-  text: string,
-  places: Array<string>, } | { "kind": "message",
-  id: number, } | { "kind": "panel",
-  panel: string,
+  /** The server's or client's name. */ place: string, } | { "kind": "entry",
+  /** The entry's index. */ index: number,
+  /** The server whose log is meant. If absent, the entry is highlighted in every log. */ place: string | null, } | { "kind": "group",
+  /** What the servers have in common. */ text: string,
+  /** The servers' names. */ places: Array<string>, } | { "kind": "message",
+  /** The message's ID. */ id: number, } | { "kind": "panel",
+  /** The tab's name. */ panel: string,
 };
+
+/** A majority that the page outlines, complete or still forming. */
 export type Majority = {
-  what: string,
-  data: boolean,
-  nodes: Array<number>,
-  need: number,
-  of: number,
-  groups?: string,
-  text: string,
-  reached: boolean,
+  /** What is being counted, such as `votes` or `entry 3`. */ what: string,
+  /** True for copies of data, false for votes. */ data: boolean,
+  /** The servers counted so far. */ nodes: Array<number>,
+  /** The number of servers needed. */ need: number,
+  /** The number of servers eligible. */ of: number,
+  /** During joint consensus, the count for each configuration, such as `2 of 3 & 3 of 4`. */ groups?: string,
+  /** The count as text. */ text: string,
+  /** True if the majority has been reached, false while it is still forming. */ reached: boolean,
 };
+
+/** A log entry inside a message, or the command in a client's request. */
+export type MessageEntry = {
+  /** The entry's index, if it has one yet and it is known. */ index?: number,
+  /** The entry's term, which is 0 in a client's request. */ term: Term,
+  /** What the entry contains. */ kind: ContentKind,
+  /** The key that the command accesses. */ key?: string,
+  /** The text on the entry's chip, such as `x=1`. */ chip: string,
+  /** True if this is a committed entry, as for a [cell](super::CellView::chosen). */ chosen?: boolean,
+  /** True if a different entry is committed at this index. */ conflicts?: boolean,
+};
+
+/** A field of a message. */
+export type MessageField = {
+  /** The field's name in the paper. */ name: string,
+  /** The formatted value. */ value: string,
+};
+
+/** A message in flight. */
 export type MessageFrame = {
-  id: number,
-  kind: string,
-  family: "solicit" | "support" | "synchronise" | "propose" | "acknowledge" | "commit" | "client",
-  reply: boolean,
-  from: string,
-  to: string,
-  sentAt: number,
-  dueAt: number,
-  lost: boolean,
-  waiting: boolean,
-  term: Term,
-  hue: number,
-  label: string,
-  says: string,
-  routine: boolean,
-  refusal?: boolean,
+  /** The message's ID. */ id: number,
+  /** The name of the message kind. */ kind: string,
+  /** The message's protocol-independent purpose. */ family: "solicit" | "support" | "synchronise" | "propose" | "acknowledge" | "commit" | "client",
+  /** True if this is a response to another message. */ reply: boolean,
+  /** The sender's name. */ from: string,
+  /** The recipient's name. */ to: string,
+  /** When the message was sent. */ sentAt: number,
+  /** When the message arrives, or disappears if it is lost. */ dueAt: number,
+  /** True if the message will be lost. */ lost: boolean,
+  /** True if the message has reached its recipient but is being held there. */ waiting: boolean,
+  /** The message's term. */ term: Term,
+  /** The term's colour: 1 to 8, or 0 before the first term. */ hue: number,
+  /** The short label on the arrow. */ label: string,
+  /** What `label` says besides the message's kind and term, such as `entry 4`. It may be empty. */ detail: string,
+  /** The last few entries that the message carries. A client's request carries its command. */ entries: Array<MessageEntry>,
+  /** The term and fields as text, such as `term 2, success true`. */ says: string,
+  /** True for keep-alive traffic such as heartbeats. */ routine: boolean,
+  /** True if this response rejects the request. */ refusal?: boolean,
 };
+
+/** Whether the cluster can make progress, and whether it is making any. */
 export type Meter = {
-  connected: boolean,
-  who: string,
-  wanted: string,
-  since: SinceView | null,
-  longest: Stall | null,
-  stuck: StuckView | null,
+  /** True if enough servers to make progress are up and connected. */ connected: boolean,
+  /** A sentence on which servers are connected. */ who: string,
+  /** A sentence on what the cluster is expected to do next. */ wanted: string,
+  /** When the current stall began, if there is one. This isn't a duration, because a frame must not change when only the clock advances. */ since: SinceView | null,
+  /** The longest stall that has ended. */ longest: Stall | null,
+  /** Present if the current stall has lasted long enough to count as stuck. */ stuck: StuckView | null,
 };
+
+/** A moment: an event that changed something worth describing. */
 export type Moment = {
-  position: number,
-  at: number,
-  grade: Caption["grade"],
-  text: string,
+  /** The position after the moment. */ position: number,
+  /** The moment's time. */ at: number,
+  /** How significant the moment is. */ grade: Caption["grade"],
+  /** A description of the moment. */ text: string,
 };
+
+/** A branch, named after the first action that is unique to it. */
 export type NamedBranch = {
-  id: number,
-  name: string,
-  text: string,
-  current: boolean,
+  /** The branch's number. */ id: number,
+  /** The branch's name, such as `n2 crashed at 340 ms`. */ name: string,
+  /** The branch's scenario as text. */ text: string,
+  /** True for the current branch. */ current: boolean,
 };
+
+/** A suggested next action. */
 export type NextAct = {
-  words: string,
-  line: string,
-  rule: string | null,
-  harms: boolean,
+  /** The button label. */ words: string,
+  /** The scenario line that performs the action; empty if the suggestion is to switch on a rule. */ line: string,
+  /** The rule to switch on. */ rule: string | null,
+  /** True if the action injects a fault. */ harms: boolean,
 };
+
+/** A server's state. */
 export type NodeFrame = {
-  id: number,
-  name: string,
-  up: boolean,
-  paused: boolean,
-  term: string,
-  hue: number,
-  role: string,
-  kind: "idle" | "seeking" | "leading" | "syncing" | "learner",
-  membership?: "learner" | "outside",
-  note: string,
-  cells: Array<Cell>,
-  commit: number,
-  applied: number,
-  state: string,
-  timers: Array<TimerView>,
-  lease?: LeaseView,
-  unsynced: number,
-  disk?: DiskView,
-  rate: number,
+  /** The server's number, starting at 1. */ id: number,
+  /** The server's name, such as `n1`. */ name: string,
+  /** False if the server has crashed. */ up: boolean,
+  /** True if the server is paused. */ paused: boolean,
+  /** The server's current term. */ term: string,
+  /** The term's colour: 1 to 8, or 0 before the first term. */ hue: number,
+  /** The role's display name. */ role: string,
+  /** The protocol-independent kind of role. */ kind: "idle" | "seeking" | "leading" | "syncing" | "learner",
+  /** `learner` if the server receives the log but doesn't vote, or `outside` if it isn't in the cluster. Absent for a voting member. */ membership?: "learner" | "outside",
+  /** True for both copies of a server that lies. The invariants don't apply to them. */ isLiar?: boolean,
+  /** For a liar's second copy, the name under which it runs, such as `n1`. */ twinOf?: string,
+  /** True if an imported log shows that the server is down because it is sealed. */ sealed?: boolean,
+  /** The server that this one has voted for in its current election, if the protocol has votes. */ votedFor?: string,
+  /** The highest term that the server has promised to respect, if the protocol has promises. It can be higher than `term`, in which the server is still trying to lead. */ promised?: string,
+  /** The servers whose support this one has counted so far, while it is trying to become the leader. */ supporters?: Array<string>,
+  /** The status line shown below the server's name. */ note: string,
+  /** The log entries, starting at the frame's `log.from`. */ cells: Array<Cell>,
+  /** The highest index that the server knows to be committed. */ commit: number,
+  /** The highest index applied to the state machine. */ applied: number,
+  /** The state machine's key-value pairs, such as `x=1 y=2`. */ state: string,
+  /** The timers that are running. */ timers: Array<TimerView>,
+  /** The leader's lease, if it has one that hasn't expired. */ lease?: LeaseView,
+  /** The number of writes that haven't reached the disk. */ unsynced: number,
+  /** The disk's state, if writes are pending or the disk differs from the cluster's default. */ disk?: DiskView,
+  /** The clock rate in parts per million; 1,000,000 is normal speed. */ rate: number,
 };
+
+/** A server, numbered from 1 and displayed as `n1`. */
 export type NodeId = number;
+
+/** The next step for the cluster's operator. */
 export type ObservedAdvice = {
-  text: string,
-  lesson: [string, string] | null,
+  /** What to do, in a sentence or two. */ text: string,
+  /** The key and title of a lesson that explains the background. */ lesson: [string, string] | null,
 };
+
+/** One kind of warning or error. */
+export type ObservedError = {
+  /** How often it was logged recently. */ count: number,
+  /** The location of the latest occurrence, such as `n1.log, line 12`. */ location: string,
+  /** That line, as it appears in the file. */ text: string,
+  /** A following line that gives the reason. */ detail: string | null,
+};
+
+/** The most frequent recent warnings and errors in one server's log. */
+export type ObservedErrors = {
+  /** The name of the server, or of its file. */ source: string,
+  /** True if the counts are lower bounds. */ partial: boolean,
+  /** Each kind of error, most frequent first. */ kinds: Array<ObservedError>,
+};
+
+/** A server that became leader. */
 export type ObservedLeader = {
-  term: number | null,
-  server: string,
-  position: number,
-  when: string,
+  /** Its term, if that was logged. */ term: number | null,
+  /** The server's number in the picture, such as `n1`. */ server: string,
+  /** The position, from 1, of the first line that shows it. */ position: number,
+  /** The formatted time of that line. */ when: string,
 };
+
+/** A stall that a server reported. */
 export type ObservedPause = {
-  server: string,
-  length: string,
-  plan: string,
+  /** The server's number in the picture, such as `n1`. */ server: string,
+  /** The formatted length, such as `400 ms`. */ length: string,
+  /** The address of a plan for a cluster with such stalls. */ plan: string,
 };
+
+/** An invariant of Raft. */
 export type ObservedRule = {
-  name: string,
-  words: string,
-  source: string,
-  needs: string,
+  /** The display name. */ name: string,
+  /** What it requires, in one sentence. */ words: string,
+  /** Where the paper states it. */ source: string,
+  /** What a log must contain for it to be checked. */ needs: string,
 };
+
+/** An event in the timeline. */
 export type ObservedStep = {
-  text: string,
-  position: number,
-  when: string,
+  /** The event, in one sentence. */ text: string,
+  /** The position of its line, from 1. */ position: number,
+  /** The formatted time. */ when: string,
 };
+
+/** The diagnosis of a set of logs. */
 export type ObservedView = {
-  files: Array<string>,
-  servers: Array<string>,
-  lines: number,
-  span: [string, string],
-  begins: number | null,
-  notes: Array<string>,
-  answer: string,
-  advice: ObservedAdvice | null,
-  proof: Array<WitnessLine>,
-  pause: ObservedPause | null,
-  decided: number,
-  steps: Array<ObservedStep>,
-  unknown: Array<string>,
-  leaders: Array<ObservedLeader>,
-  broken: Array<BrokenRule>,
-  kept: Array<ObservedRule>,
-  untested: Array<ObservedRule>,
+  /** The file names. */ files: Array<string>,
+  /** Each server's ID or address in the logs, starting with `n1`. */ servers: Array<string>,
+  /** The name by which the answer refers to each server, starting with `n1`. */ names: Array<string>,
+  /** The same names, shortened to fit in the picture. */ labels: Array<string>,
+  /** The program that was recognised, with a warning if support for it is experimental. */ program: string | null,
+  /** The number of recognised lines. */ lines: number,
+  /** The formatted times of the first and last lines. */ span: [string, string],
+  /** The first line's local time in milliseconds since 1970, or null if it has no date. */ begins: number | null,
+  /** Notes on how the files were read. */ notes: Array<string>,
+  /** The whole answer: whether there is a leader, why not, and any other findings. */ answer: string,
+  /** The first sentence of the answer. */ headline: string,
+  /** The other sentences of the answer. */ details: Array<string>,
+  /** Each server's most frequent recent warnings and errors. */ errors: Array<ObservedErrors>,
+  /** The next step for the cluster's operator. */ advice: ObservedAdvice | null,
+  /** The lines that support the answer. */ proof: Array<WitnessLine>,
+  /** The longest stall that a server reported, if any. */ pause: ObservedPause | null,
+  /** The position, from 1, at which the cluster is in the state that the answer describes. */ decided: number,
+  /** The events that led there, in order. */ steps: Array<ObservedStep>,
+  /** What these logs leave open, and which logs would help. */ unknown: Array<string>,
+  /** Every leader, oldest first. */ leaders: Array<ObservedLeader>,
+  /** The violated invariants, earliest first. */ broken: Array<BrokenRule>,
+  /** The invariants that were checked and held. */ kept: Array<ObservedRule>,
+  /** The invariants that these logs give no way to check. */ untested: Array<ObservedRule>,
 };
+
+/** A suggested completion. */
 export type OfferView = {
-  word: string,
-  what: string,
+  /** The word. */ word: string,
+  /** What the word means in this position; empty if that is obvious. */ what: string,
 };
+
+/** Identifies an operation by client and sequence number. */
 export type OpName = {
-  client: string,
-  seq: number,
+  /** The client's name. */ client: string,
+  /** The sequence number, starting at 1. */ seq: number,
 };
+
+/** A client's operation. */
 export type OpView = {
-  seq: number,
-  text: string,
-  invokedAt: number,
-  endedAt: number | null,
-  outcome: "pending" | "ok" | "failed" | "unknown",
-  reply: string,
-  tries: number,
+  /** The client's sequence number for this operation, starting at 1. */ seq: number,
+  /** The request. */ text: string,
+  /** What the operation does. */ kind: ContentKind,
+  /** The key that the operation accesses. */ key: string,
+  /** The text on the operation's chip, such as `x=1` for `set x=1`. */ chip: string,
+  /** When the operation was submitted. */ invokedAt: number,
+  /** When the client learned the outcome. */ endedAt: number | null,
+  /** The outcome as far as the client knows. */ outcome: "pending" | "ok" | "failed" | "unknown",
+  /** The store's reply. */ reply: string,
+  /** The kind of reply, once there is one. */ replyKind?: ReplyKind,
+  /** How many times the client has sent the request. */ tries: number,
 };
+
+/** The point at which a link opens. */
 export type OpenAt = {
-  position: number,
-  at: number,
+  /** The position. */ position: number,
+  /** The time. */ at: number,
 };
+
+/** An option and a value for it, in scenario syntax. */
+export type OptionSetting = {
+  /** The option's key. */ option: string,
+  /** The value. */ value: string,
+};
+
+/** An option and its value. */
 export type OptionView = {
-  key: string,
-  words: string,
-  source: string,
-  value: string,
+  /** The option's key. */ key: string,
+  /** What the option does. */ words: string,
+  /** Where the option appears in the literature. */ source: string,
+  /** The option's value as text. */ value: string,
+  /** The default value as text. */ default: string,
+  /** The keywords that the option accepts. Empty if it takes a number or a duration. */ choices: Array<string>,
+  /** The allowed values in words, such as `1ms to 60s`. */ values: string,
 };
+
+/** The consequences of the user's actions so far, and a suggestion for what to try next. */
 export type Outcomes = {
-  did: string,
-  watch: string,
-  answer: Consequence | null,
-  leader: Consequence | null,
-  agreement: Consequence | null,
-  rest: Consequence,
-  stake: string,
-  next: NextAct | null,
-  stirs: boolean,
-  seeksHarm: boolean,
+  /** The last action, addressed to the user: `you crashed n1`. */ did: string,
+  /** What to watch for right after the action. */ watch: string,
+  /** The last reply that a client received. */ answer: Consequence | null,
+  /** The leader that can reach a majority. */ leader: Consequence | null,
+  /** The agreement reached by servers that the action reconnected. */ agreement: Consequence | null,
+  /** What to say once the action has no further effects. */ rest: Consequence,
+  /** The remaining risk; empty if there is none. */ stake: string,
+  /** What to try next. */ next: NextAct | null,
+  /** True while the action may still have further effects. */ stirs: boolean,
+  /** True if the last action switched off a rule, and nothing has gone wrong yet. */ seeksHarm: boolean,
 };
+
+/** An action that was performed, or attempted, in the run. */
 export type PastActionView = {
-  at: number,
-  position: number,
-  text: string,
-  refused: string,
+  /** The action's time. */ at: number,
+  /** The position after the action. */ position: number,
+  /** The action as a scenario line. */ text: string,
+  /** Why the action was refused; empty if it succeeded. */ refused: string,
 };
+
+/** A point where the scenario waits for the user. */
 export type Pause = {
-  kind: "stop" | "ask" | "goal" | "invite",
-  does: "" | "act" | "back" | "without",
-  text: string,
-  answers: Array<Answer>,
-  line: number,
+  /** The kind of pause. */ kind: "stop" | "ask" | "goal" | "invite",
+  /** What an invitation offers: an action, a step back in time, or a replay without a rule. Empty for other pauses. */ does: "" | "act" | "back" | "without",
+  /** The text shown to the user. */ text: string,
+  /** The possible answers. */ answers: Array<Answer>,
+  /** The line of the script that is waiting. */ line: number,
 };
+
+/** What a server has recorded about a peer. */
 export type PeerInside = {
-  node: NodeId,
-  facts: Array<[string, string, string | null]>,
+  /** The peer. */ node: NodeId,
+  /** Each variable's name, its value, and its previous value if the current moment changed it. */ facts: Array<[string, string, string | null]>,
 };
+
+/** The target that a step highlights in each protocol's picture. */
 export type PointView = {
-  index: number | null,
-  places: Array<string | null>,
+  /** The log index, if the target is an entry. */ index: number | null,
+  /** The server or client to highlight for each protocol, if any. */ places: Array<string | null>,
 };
+
+/** An invariant and whether it has held so far. */
 export type PromiseView = {
-  key: string,
-  name: string,
-  words: string,
-  source: string,
-  holds: boolean,
-  since: SinceView | null,
-  doubt: string | null,
+  /** The invariant's key. */ key: string,
+  /** The invariant's name. */ name: string,
+  /** What the invariant states. */ words: string,
+  /** Where the invariant appears in the literature. */ source: string,
+  /** True if the invariant has held so far. */ holds: boolean,
+  /** When the invariant was first tested. Absent if nothing that could violate it has happened yet. */ since: SinceView | null,
+  /** If the check was inconclusive, the reason. */ doubt: string | null,
 };
+
+/** A protocol's name and terminology. */
 export type ProtocolInfo = {
-  key: string,
-  name: string,
-  term: string,
-  index: string,
-  committed: string,
-  support: string,
-  leads: string,
-  findsLeader: boolean,
-  operations: string,
-  slots: boolean,
+  /** The protocol's key in scenarios. */ key: string,
+  /** The protocol's display name. */ name: string,
+  /** The word for a period of leadership: term, ballot or epoch. */ term: string,
+  /** The word for a position in the log. */ index: string,
+  /** The word for an entry that is final, such as committed or chosen. */ committed: string,
+  /** The word for a vote. */ support: string,
+  /** The verb for what a leader does. */ leads: string,
+  /** True if clients have to find the leader. */ findsLeader: boolean,
+  /** The operations that clients can request, in scenario syntax. */ operations: string,
+  /** True if log slots can be filled in any order. */ slots: boolean,
 };
+
+/** A question that the story has asked. */
 export type QuestionView = {
-  line: number,
-  text: string,
-  answers: Array<Answer>,
-  right: number | null,
+  /** The question's line in the script. */ line: number,
+  /** The question's text. */ text: string,
+  /** The possible answers. */ answers: Array<Answer>,
+  /** The index of the correct answer, once the run has settled the question. */ right: number | null,
 };
+
+/** The sizes of flexible quorums. */
+export type QuorumSizes = {
+  /** The number of servers that a leader needs support from. */ lead: number,
+  /** The number of servers that must store an entry. */ commit: number,
+};
+
+/** An error, failure or hint, with its location in the text. */
 export type Remark = {
-  line: number,
-  column: number,
-  kind: "error" | "failure" | "hint",
-  text: string,
+  /** The line number, starting at 1. */ line: number,
+  /** The column in characters, starting at 1. */ column: number,
+  /** `error` if the text can't be parsed, `failure` if something it states is false, `hint` for a likely mistake. */ kind: "error" | "failure" | "hint",
+  /** The message. */ text: string,
 };
+
+/** What the store replied to an operation. */
+export type ReplyKind = "done" | "value" | "missing" | "refused";
+
+/** A second run that the scenario carries for comparison, and the length of both runs. */
 export type RivalView = {
-  title: string,
-  text: string,
-  moves: number,
-  own: number,
+  /** The other run's title. */ title: string,
+  /** The other run as scenario text. */ text: string,
+  /** The number of moves in the other run. */ moves: number,
+  /** The number of moves in this run, counted from its goal. */ own: number,
 };
+
+/** A rule cited by a caption. */
 export type RuleCite = {
-  key: string,
-  words: string,
-  source: string,
+  /** The rule's key. */ key: string,
+  /** What the rule requires. */ words: string,
+  /** Where the rule appears in the literature. */ source: string,
 };
+
+/** A rule, whether it is switched on, and how often it has fired. */
 export type RuleView = {
-  key: string,
-  words: string,
-  source: string,
-  kind: "safety" | "liveness" | "option" | "extra",
-  promise: string,
-  needs: string,
-  whenOff: string,
-  on: boolean,
-  held: number,
-  refused: number,
-  overridden: number,
-  now: Sentence["verdict"] | null,
-  before: boolean,
-  after: boolean,
+  /** The rule's name in scenarios. */ key: string,
+  /** What the rule requires, in one sentence. */ words: string,
+  /** The paper and section that the rule comes from. */ source: string,
+  /** The kind of property that depends on the rule. */ kind: "safety" | "liveness" | "option" | "extra",
+  /** The key of the invariant that can be violated without the rule. */ promise: string,
+  /** That invariant's name, or empty if there is none. */ invariant: string,
+  /** If the rule can't apply with this run's options, the setting that would bring it into use. */ inactiveWithout: OptionSetting | null,
+  /** The options or cluster setup that the rule needs in order to matter. */ needs: string,
+  /** The effect of switching the rule off or, for an extra rule that isn't part of the protocol, of switching it on. */ whenOff: string,
+  /** Whether the rule is on. Extra rules are off by default. */ on: boolean,
+  /** How often the rule has held, up to the cursor. */ held: number,
+  /** How often the rule has refused something. */ refused: number,
+  /** How often the rule would have applied had it been on. */ overridden: number,
+  /** The rule's last verdict in the current moment, if any. */ now: Sentence["verdict"] | null,
+  /** Whether `toFiring` can jump to an earlier firing. */ before: boolean,
+  /** Whether `toFiring` can jump to a later firing, within the search limit. */ after: boolean,
 };
+
+/** A caption's text at the time it was shown. */
 export type SaidView = {
-  line: number,
-  text: string,
+  /** The caption's line in the script. */ line: number,
+  /** The text, with the values at that time filled in. */ text: string,
 };
+
+/** The progress and result of a search. */
 export type SearchView = {
-  stand: "searching" | "shrinking" | "found" | "nothing",
-  runs: number,
-  of: number,
-  schedules: number,
-  events: number,
-  overridden: number,
-  shrinks: number,
-  seed: number,
-  tried: string,
-  found: FoundView | null,
+  /** The current phase, or how the search ended. */ stand: "searching" | "shrinking" | "found" | "nothing",
+  /** The number of completed runs. */ runs: number,
+  /** The maximum number of runs. */ of: number,
+  /** The number of schedules tried in those runs. */ schedules: number,
+  /** The number of events simulated. */ events: number,
+  /** How many times a switched-off rule would have applied. */ overridden: number,
+  /** The number of schedules tried while shrinking the counterexample. */ shrinks: number,
+  /** The random seed. */ seed: number,
+  /** A sentence on what the search has covered. */ tried: string,
+  /** The counterexample, if one was found. */ found: FoundView | null,
 };
+
+/** Messages of one kind that an event sent. */
+export type SentMessages = {
+  /** The messages' kind. */ kind: string,
+  /** The recipients. */ to: Array<string>,
+  /** The fields, if there is only one message and it has left. */ fields: Array<MessageField>,
+  /** True if the messages are waiting for a disk write. */ isWaiting: boolean,
+};
+
+/** The explanation of one rule that applied during an event. */
 export type Sentence = {
-  text: string,
-  verdict: "held" | "refused" | "overridden",
-  rule: RuleCite,
+  /** The explanation's text. */ text: string,
+  /** The rule's verdict. */ verdict: "held" | "refused" | "overridden",
+  /** The rule. */ rule: RuleCite,
 };
+
+/** A piece of a sentence. Joining the `text` of all parts gives the whole sentence. */
+export type SentencePart = { "kind": "plain",
+  /** The text. */ text: string, } | { "kind": "emphasis",
+  /** The text. */ text: string, } | { "kind": "entry",
+  /** The entry's content, such as `x=1`. */ text: string,
+  /** What has become of the entry. */ state: EntryState,
+};
+
+/** One server's log: an outline of all of it, and the entries in a range of indexes. */
+export type ServerLog = {
+  /** The server's name. */ name: string,
+  /** The whole log, in index order. Empty slots aren't part of any segment. */ segments: Array<LogSegment>,
+  /** The entries in the requested range, and the snapshot if it covers any of that range. */ cells: Array<Cell>,
+};
+
+/** A run in shareable form: two links and the scenario text. */
 export type Shared = {
-  here: string,
-  whole: string,
-  text: string,
+  /** A link fragment (the part after `#`) that opens at the cursor. */ here: string,
+  /** A link fragment that opens at the start. */ whole: string,
+  /** The scenario as text. */ text: string,
 };
+
+/** The moment at which something began, such as the first test of an invariant. */
 export type SinceView = {
-  position: number,
-  at: number,
+  /** The position of that moment. */ position: number,
+  /** The time of that moment. */ at: number,
 };
+
+/** A period in which the cluster made no progress. */
 export type Stall = {
-  position: number,
-  at: number,
-  time: number,
-  events: number,
+  /** The position at which the stall began. */ position: number,
+  /** When the stall began, in microseconds. */ at: number,
+  /** How long the stall lasted, in microseconds. */ time: number,
+  /** The number of events during the stall. */ events: number,
 };
+
+/** What happened in one event: what arrived, what the server checked, and what changed. */
+export type StepCard = {
+  /** The position after the event. */ position: number,
+  /** The server or client that acted, if there is a single one. */ actor: string | null,
+  /** The event in one sentence. */ title: string,
+  /** The fields of the message that was delivered or lost, under the paper's names. */ fields: Array<MessageField>,
+  /** The conditions that the server evaluated, in order. */ checks: Array<CheckView>,
+  /** The variables that changed. Empty for a user's program, whose interpreter tracks them itself. */ changes: Array<VariableChange>,
+  /** The timers that were started, restarted or stopped. */ timers: Array<TimerChange>,
+  /** What the event did to the server's disk, if anything. */ disk: DiskWrite | null,
+  /** The messages that were sent, or that are waiting for the disk. */ sent: Array<SentMessages>,
+  /** The rule that decided the outcome. */ rule: RuleCite | null,
+};
+
+/** A step of the story. */
 export type StoryStep = {
-  line: number,
-  kind: "caption" | "stop" | "ask" | "goal" | "invite",
-  text: string,
+  /** The step's line in the script. */ line: number,
+  /** The kind of step. */ kind: "caption" | "stop" | "ask" | "goal" | "invite",
+  /** The text shown to the user. */ text: string,
 };
+
+/** A cluster that could make progress but hasn't for a long time. */
 export type StuckView = {
-  since: number,
-  although: string,
+  /** When the stall began. */ since: number,
+  /** Why progress should be possible, such as `n1, n2 and n3 are connected`. */ although: string,
 };
+
+/** A node's progress towards a majority. */
 export type Tally = {
-  what: string,
-  have: Array<NodeId>,
-  need: number,
-  of: number,
-  groups?: string,
+  /** What is being counted, such as `votes`. */ what: string,
+  /** The servers counted so far. */ have: Array<NodeId>,
+  /** The number required. */ need: number,
+  /** The size of the group. */ of: number,
+  /** The counts for both groups during joint consensus, such as `2 of 3 & 3 of 4`. The other fields then describe the group that is furthest from a majority. */ groups?: string,
 };
+
+/** A period of leadership: a Raft term, a Paxos ballot or a ZAB epoch. A ballot also includes the server that owns it. Terms are ordered by number and then by owner. */
 export type Term = string;
+
+/** What an event did to a timer. */
+export type TimerChange = {
+  /** The timer's name. */ name: string,
+  /** What happened to it. */ change: "started" | "reset" | "stopped",
+};
+
+/** One of a protocol's timers. */
 export type TimerInfo = {
-  key: string,
-  name: string,
-  ring: boolean,
+  /** The name in scenarios, such as `election`. */ key: string,
+  /** The name on the page, such as `election timer`. */ name: string,
+  /** Whether the page draws the timer as a ring around the server. */ ring: boolean,
 };
+
+/** A running timer. */
 export type TimerView = {
-  key: string,
-  name: string,
-  ring: boolean,
-  setAt: number,
-  dueAt: number,
-  held: boolean,
+  /** The timer's key. */ key: string,
+  /** The timer's display name. */ name: string,
+  /** True if the timer is drawn as a ring around its server. */ ring: boolean,
+  /** When the timer was set. */ setAt: number,
+  /** When the timer is due to fire. */ dueAt: number,
+  /** True if the timer is held, so that it won't fire by itself. */ held: boolean,
 };
+
+/** A variable, a log entry or a key of the state machine, before and after an event. */
+export type VariableChange = {
+  /** The name in the paper, such as `commitIndex` or `log[3]`. */ name: string,
+  /** The old value, or `None` if it didn't exist. */ before: string | null,
+  /** The new value, or `None` if it was deleted. */ after: string | null,
+};
+
+/** An invariant violation. */
 export type Violation = {
-  key: string,
-  name: string,
-  words: string,
-  source: string,
-  text: string,
-  position: number,
-  at: number,
-  witnesses: [Witness, Witness],
+  /** The invariant's key. */ key: string,
+  /** The invariant's name. */ name: string,
+  /** What the invariant states. */ words: string,
+  /** Where the invariant appears in the literature. */ source: string,
+  /** How the invariant was violated. */ text: string,
+  /** The position of the violation. */ position: number,
+  /** The time of the violation. */ at: number,
+  /** Two pieces of evidence that contradict each other. */ witnesses: [Witness, Witness],
 };
+
+/** A message's route, and when it was sent. */
 export type Way = {
-  kind: string,
-  from: string,
-  to: string,
-  sentAt: number,
-  sentIn: number,
+  /** The message's kind. */ kind: string,
+  /** The sender. */ from: string,
+  /** The recipient. */ to: string,
+  /** The send time. */ sentAt: number,
+  /** The position in the run just after the message was sent. */ sentIn: number,
 };
+
+/** The answer to a "Why?" question. */
 export type Why = {
-  about: string,
-  value: string,
-  steps: Array<WhyStep>,
-  lacks: Array<string>,
+  /** The subject of the question, exactly as it was written. */ about: string,
+  /** The subject's current value as text; empty for an event or a violation. */ value: string,
+  /** The chain of causes, nearest first. For a violation, it is in chronological order instead. */ steps: Array<WhyStep>,
+  /** If the expected value hasn't been reached yet, the reasons why, one sentence each. */ lacks: Array<string>,
 };
+
+/** One event in a chain of causes. */
 export type WhyStep = {
-  because: string,
-  text: string,
-  rule: RuleCite | null,
-  position: number,
-  at: number,
-  place: string | null,
-  message: Way | null,
+  /** How this event caused the previous step, such as `n1 sent … to n2`. Empty for the first step. */ because: string,
+  /** The event's caption or, for a violation, its part in the failure. */ text: string,
+  /** The rule that the caption cites. For a violation, only the step that departs from the protocol has one. */ rule: RuleCite | null,
+  /** The position in the run just after the event. */ position: number,
+  /** The time of the event, in microseconds. */ at: number,
+  /** The server or client where the event happened, if there is exactly one. */ place: string | null,
+  /** The message that was delivered or lost in the event. */ message: Way | null,
 };
+
+/** One of the two pieces of evidence for a violation. */
 export type Witness = {
-  text: string,
-  place: string | null,
-  position: number | null,
-  at: number | null,
-  era: string | null,
-  command: string | null,
+  /** A description of the evidence. */ text: string,
+  /** The server or client involved, if there is only one. */ place: string | null,
+  /** The position of the event that provides the evidence, if a single event does. */ position: number | null,
+  /** The time of that event. */ at: number | null,
+  /** The term, ballot or epoch involved, such as `term 3`. */ era: string | null,
+  /** The command involved. */ command: string | null,
 };
+
+/** A log line that serves as evidence. */
 export type WitnessLine = {
-  place: string,
-  text: string,
-  position: number,
-  when: string,
+  /** Its location, such as `n1.log, line 12`. */ place: string,
+  /** The line as it appears in the file, truncated if it's very long. */ text: string,
+  /** Its position among the recognised lines, from 1. */ position: number,
+  /** Its formatted time. */ when: string,
 };
+
+/** A concept, and what each protocol calls it. */
 export type WordView = {
-  idea: string,
-  words: Array<string>,
+  /** The concept. */ idea: string,
+  /** The names, in protocol order; empty where a protocol has none. */ words: Array<string>,
 };

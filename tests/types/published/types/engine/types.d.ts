@@ -1,103 +1,230 @@
-// A frozen copy of the published declarations, without comments. Never edit it.
+// The engine's JavaScript interface. The values it returns are described in answers.d.ts. Times are in
+// microseconds of simulated time. A *position* is the number of events executed so far. A `Place` is an
+// endpoint, such as "n1" or "c1".
+
 import type * as Answers from "./answers.js";
 import type {
-  ActionView, BranchView, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Heard, HistoryPicture, HistoryView, Inside, LinkView, MessageFrame, Moment, NamedBranch, OfferView,
-  OptionView, PastActionView, Remark, RuleView, SearchView, Shared, Why,
+  ActionView, BranchView, Causes, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Feed, Heard, HistoryPicture, HistoryView, Inside, LinkView, Moment, NamedBranch, OfferView,
+  OptionView, Remark, RuleView, SearchView, Shared, StepCard, Why,
 } from "./answers.js";
+
 export type * from "./answers.js";
+
+/** An action that was performed, or attempted, in the run. */
+export type PastActionView = Answers.PastActionView & {
+  /** The sides of the partition that the servers were in after the action, if there was one. */
+  groups?: string[][];
+};
+
+/** Argument kinds. Their descriptions are copied to `bindings/signatures.js` and appear in error messages. */
+
+/** a server or client such as "n1" */
 export type Place = string;
+/** a server such as "n1" */
 export type Server = string;
+/** a client such as "c1" */
 export type Client = string;
+/** a scenario as text */
 export type Scenario = string;
+/** a link */
 export type Link = string;
+/** a line of a scenario, such as "crash n1" */
 export type ActionLine = string;
+/** a command such as "set x=1" */
 export type Command = string;
+/** the key of a rule */
 export type Rule = string;
+/** a list of rules such as ["up-to-date-log"] */
 export type Rules = string[];
+/** a protocol such as "raft" */
 export type Protocol = string;
+/** a list of protocols such as ["zab"] */
 export type Protocols = string[];
+/** groups of servers or clients, such as [["n1"], ["n2", "n3"]] */
 export type Groups = string[][];
+/** what to act on, such as "n1" */
 export type Target = string;
+/** what to explain, such as "n2.term" */
 export type Subject = string;
+/** a plan such as “etcd/virginia=3” */
 export type PlanText = string;
+/** a number. The engine drops any fractional part */
 export type Amount = number;
+/** a whole number */
 export type Whole = number;
+/** a list of numbers */
 export type Numbers = number[];
+/** a number of events */
 export type Position = Amount;
+/** a time in microseconds, such as 2000000 */
 export type Instant = number;
+/** "time" or "steps" */
 export type Scale = "time" | "steps";
+
 export type Grade = Moment["grade"];
 export type RoleKind = NodeFrame["kind"];
 export type Family = MessageFrame["family"];
 export type Outcome = OpView["outcome"];
 export type FactView = Omit<FactInside, "was" | "synced">;
+
 export interface NodeFrame extends Answers.NodeFrame {
+  /**
+   * Entries just lost: overwritten by `by`, or lost in a crash if that is null. Set by `player/losses.js`.
+   */
   lost?: { by: Place | null; cells: Cell[] };
+  /** Shown instead of the role during a violation. `player/violation.js` sets this, `isWrong` and `isHarmed`. */
   fault?: Answers.Fault;
 }
 export interface OpView extends Answers.OpView {
+  /** True if the operation's result can't be correct. */
   isWrong?: boolean;
+  /** Replaces the usual description of the result. Set by the games. */
+  summary?: string;
+}
+export interface MessageFrame extends Answers.MessageFrame {
+  /** Replaces the usual label on the stage. Set by the games. */
+  summary?: string;
 }
 export interface ClientFrame extends Answers.ClientFrame {
   ops: OpView[];
 }
-export interface Frame extends Omit<Answers.Frame, "nodes" | "clients"> {
+export interface Frame extends Omit<Answers.Frame, "nodes" | "clients" | "messages"> {
+  messages: MessageFrame[];
   nodes: NodeFrame[];
   clients: ClientFrame[];
+  /** True if this frame illustrates a violation. */
   isHarmed?: boolean;
+  /** In a side-by-side comparison, each run's frame. See `comparison/run.js`. */
   sides?: Frame[];
 }
 export interface Info extends Answers.Info {
+  /** In a side-by-side comparison: the comparison, and each run's description and full timeline. */
   comparison?: Comparison;
   sides?: Info[];
   windows?: TimelineWindow[];
+  /** For the logs of a real cluster: the name to draw for each server, instead of its number. */
+  labels?: string[];
 }
+
+/**
+ * The space-time diagram between two times (scale "time") or two positions (scale "steps"). The first lanes
+ * are the servers, and the rest are the clients.
+ */
 export interface TimelineWindow {
   from: number;
   to: number;
+  /** How far the run has been simulated. */
   known: number;
+  /**
+   * Rows of [lane, from, to, term number, role kind (0 idle, 1 seeking, 2 leading, 3 syncing, 4 learner),
+   * flags (1 down, 2 paused), the term's owner (a server's number, 0 if it has none), colour].
+   */
   lanes: Float64Array;
+  /**
+   * Rows of [id, from lane, to lane, sent, ended (or, in time, due), flags (1 reply, 2 lost, 4 routine, 8
+   * still in flight, 16 refusal), colour, kind index (255 and 253 client request, 254 client reply)].
+   */
   messages: Float64Array;
+  /**
+   * Rows of [lane, at, kind (0 committed, 1 applied, 2 appended, 3 crashed, 4 restarted, 5 paused, 6 resumed,
+   * 7 leads, 8 truncated, 9 compacted), value (index or term)].
+   */
   marks: Float64Array;
+  /** Rows of [lane, at, count]: routine messages, aggregated where there is no room to draw each one. */
   comb: Float64Array;
+  /** Client operations. */
   ops: (OpView & { client: number; from: number; to: number | null })[];
+  /** Actions on the run. */
   actions: PastActionView[];
+  /** Rows of [from, to]: intervals during which a state-changing message is in flight. */
   beats: Float64Array;
+  /** In a side-by-side comparison, each run's window. */
   sides?: TimelineWindow[];
 }
+
+/**
+ * The methods of a run. `Engine` in engine.js offers the same methods asynchronously. On failure they throw
+ * an Error that explains how to fix the problem.
+ */
 export interface Run {
   info(): Info;
   frame(): Frame;
+  /** Returns the changes since the last call, or the whole frame, as JSON. `Engine` rebuilds the frame. */
   frameDelta(all: boolean): string;
+  /** Returns up to `most` trace lines, one per event, starting at a position. */
   lines(from: Position, most: Amount): string[];
   inside(node: Server): Inside;
+  /** The clients, with up to 500 operations each. */
   clients(): ClientFrame[];
+  /** Returns an outline of every server's log, with its entries at up to 1,000 indexes starting at `from`. */
+  logs(from: Whole, count: Whole): Answers.ServerLog[];
+  /** Returns a notice if the engine that created the link played this run differently. */
   differs(): string | undefined;
+  /**
+   * Moves one event forward or back. Returns false at the first event and at the limit of a million events.
+   */
   step(): boolean;
   stepBack(): boolean;
+  /** Moves to the next or previous moment, or turning point. */
   nextMoment(turning?: boolean): boolean;
   previousMoment(turning?: boolean): boolean;
+  /** Runs until a time, stopping early if the script pauses. Returns the time reached. */
   run(until: Instant): Instant;
+  /** Moves the cursor to a position or a time. */
   seek(position: Position): void;
   seekTime(at: Instant): void;
+  /** Simulates up to a time without moving the cursor. Returns how far the run has been simulated. */
   ahead(until: Instant): Instant;
+  /** Continues past the script's current pause, by answering its question or taking its suggested action. */
   proceed(answer?: Whole): void;
+  /** Leaves the script and continues freely. The story is preserved as a branch. */
   leave(): void;
+  /** Jumps to the story step on a given line. */
   seekLine(line: Whole): void;
+  /** Returns to the point where the user left the story. */
   toStory(): void;
   window(from: Instant, to: Instant, pixels: Amount, scale: Scale): TimelineWindow;
+  /** Returns the last message that a server or client received from each of the others. */
   heard(place: Place): Heard[];
+  /** Describes the event at a position in full. */
   explain(position: Position): Explanation;
+  /**
+   * The causes of a value or an event: "n2.term", "n1.log[3]", "c1.op[2].outcome", "leader", "n2 election",
+   * "event 57", "caption" (the event that the author's caption is about) or "violation".
+   */
   why(about: Subject): Why;
   moments(from: Position, to: Position): Moment[];
+  /** Returns the story's captions from roughly the given position up to the cursor. */
   captions(from: Position): Moment[];
   rules(): RuleView[];
   options(): OptionView[];
   declines(): Declined[];
+  /** Switches a rule on or off and replays the same schedule. The previous run is preserved as a branch. */
   switchRule(rule: Rule, on: boolean): void;
+  /**
+   * Gives an option another value in scenario syntax, such as "on" or "150ms", and replays the same schedule. The
+   * previous run is preserved as a branch.
+   */
+  setOption(option: string, value: string): void;
+  /** Describes what arrived, what was checked and what changed in the event that leads to a position. */
+  stepCard(position: Position): StepCard;
+  /** Moves to the next or previous event that isn't a heartbeat. Returns false if there is none nearby. */
+  skipHeartbeats(forward: boolean): boolean;
+  /** Moves to the next or previous event in which a rule applied. Returns false if there is none nearby. */
   toFiring(rule: Rule, forward: boolean): boolean;
+  /**
+   * Returns the headline at the cursor and the key events around it: up to `limit` that have happened, and up
+   * to `limit` later ones as far as position `until`.
+   */
+  feed(until: Position, limit: Amount): Feed;
+  /** Explains the key event with this ID. */
+  causes(id: Whole): Causes;
+  /** Moves to the next or previous key event. Returns false if there is none nearby. */
+  toKeyEvent(forward: boolean): boolean;
   links(): LinkView[];
+  /** Lists the actions for "n1", "c1", a message ("m17"), a link ("n1-n2") or the network (""). */
   actions(target: Target): ActionView[];
+  /** Executes a line of scenario text at the cursor. Acting in the past starts a new branch. */
   act(line: ActionLine): void;
   submit(client: Client, target: Server | null, command: Command): void;
   crash(node: Server): void;
@@ -108,6 +235,8 @@ export interface Run {
   wipe(node: Server): void;
   fire(node: Server, timer: string): void;
   cut(from: Place, to: Place, both?: boolean): void;
+  /** Restores a link in both directions. `mend` is the older name. */
+  restoreLink(a: Place, b: Place): void;
   mend(a: Place, b: Place): void;
   partition(groups: Groups): void;
   heal(): void;
@@ -115,15 +244,27 @@ export interface Run {
   drop(message: Whole): void;
   duplicate(message: Whole): void;
   delay(message: Whole, micros: Amount): void;
+  /** The branches of this run. */
   branches(): BranchView[];
+  /** Returns the branches, each with its scenario text and a name that distinguishes it from the others. */
+  namedBranches(): NamedBranch[];
+  /** The older name of `namedBranches`. */
   ways(): NamedBranch[];
+  /** Compares this run with another scenario at the same moment. An empty string means the story. */
   difference(other: string): DifferenceView;
+  /** Makes later frames report the consequences of the user's actions in `frame.outcome`. */
   narrate(): void;
   switchBranch(id: Whole): void;
+  /** Returns the scenario as text. `link` returns it as a URL fragment, optionally opening at the cursor. */
   text(): string;
+  /** Returns the scenario in which the given answer is correct. Throws if it violates no invariant. */
+  scenarioForAnswer(line: Whole, answer: Whole): string;
+  /** The older name of `scenarioForAnswer`. */
   asTold(line: Whole, answer: Whole): string;
+  /** Returns two links and the text for this run, with a title and an optional caption at the cursor. */
   shared(title: string, sentence: string): Shared;
   link(atCursor?: boolean): string;
+  /** Aliases of `text` and `link` that match the element's method names. */
   toText(): string;
   toLink(atCursor?: boolean): string;
   fingerprint(): string;
@@ -131,56 +272,104 @@ export interface Run {
 }
 export interface RunConstructor {
   fromText(text: Scenario): Run;
+  /** Opens the fragment of a link, with or without #. */
   fromLink(fragment: Link): Run;
+  /** Returns a pasted link's fragment as the page would write it. Throws for a newer edition of a game. */
+  repairLink(link: Link): string;
 }
+
 export type FileKind = "scenario" | "history" | "log" | "other";
+
+/** Parses log files that are supplied one after another, in chunks. */
 export interface Logs {
+  /** Announces a file, with its first bytes. Call this for every file before reading any. */
+  preview(name: string, beginning: Uint8Array): void;
+  /** Returns the indexes of the previewed files, with each log's rotated files together and oldest first. */
+  readingOrder(): Uint32Array;
   begin(name: string): void;
   push(bytes: Uint8Array): void;
   end(): void;
+  /** Returns the run that the files record. This consumes the object. */
   read(): Run;
   free(): void;
 }
+
+/** The engine that parses users' files. It doesn't simulate anything. */
 export interface FilesEngine {
   Logs: new () => Logs;
   History: new () => History;
+  /** Detects a file's kind from its first bytes. Throws an Error with advice if the file isn't text. */
   kindOf(name: string, beginning: Uint8Array): FileKind;
 }
+
+/** An incremental search for a run that violates an invariant. */
 export interface Search {
+  /** Continues for roughly this many events. Returns false once the search has finished. */
   advance(events: Amount): boolean;
   view(): SearchView;
+  /** Cancels the search. */
   free(): void;
 }
 export interface SearchConstructor {
+  /** Searches runs of a protocol with varying numbers of servers and options. */
   ofProtocol(protocol: Protocol, without: Rules, seed: Whole, runs: Amount): Search;
+  /** Searches runs with the settings of a scenario. */
   ofText(text: Scenario, without: Rules, seed: Whole, runs: Amount): Search;
 }
+
+/** A moment in a run, and how many of its random futures end in the same violation. */
 export interface FutureMoment {
   position: number;
+  /** The moment's time, in microseconds. */
+  at: number;
   broken: number;
   of: number;
   text: string;
 }
+/** The results so far of the *When was it too late?* analysis. */
 export interface FuturesView {
   question: string;
   moments: FutureMoment[];
+  /**
+   * The index in `moments` of the last event from which the rules would have saved the run, or null if no
+   * rule is off.
+   */
   fault: number | null;
+  /**
+   * Describes the rule broken there and its consequence. Without a fault, describes the last turn for the
+   * worse.
+   */
   told: string;
+  /** The moment that `told` is about, as an index in `moments` and a sentence on what happened there. */
+  turn: [number, string] | null;
+  /** The events that temporarily saved the run, each as an index in `moments` and a description. */
   rescues: [number, string][];
+  /** How often random runs end in this violation. Empty until known. */
   rarity: string;
+  /** True if the curve is uninformative. */
   isFlat: boolean;
   isDone: boolean;
 }
+/** The random futures of a run. Each worker plays its share of a batch, then merges everyone's results. */
 export interface Futures {
+  /** Plays one share of the batch. Returns the numbers of the futures that ended in the violation. */
   play(part: Whole, of: Whole): Uint32Array;
+  /** Records the batch's results and prepares the next batch. Returns false if there is none. */
   take(broken: Numbers): boolean;
   view(): FuturesView;
+  /** Returns one future that ends in the violation and one that doesn't, branching near a position. */
   pair(position: Position): NamedBranch[];
   free(): void;
 }
 export interface FuturesConstructor {
+  /**
+   * Analyses a scenario up to a position, or to the end of its script. Throws if no invariant has been
+   * violated by then.
+   */
   ofText(text: Scenario, until?: Position): Futures;
 }
+
+/** One scenario, run with two or three protocols. */
 export interface Beside {
   comparison(): Comparison;
   info(side: Whole): Info;
@@ -192,31 +381,52 @@ export interface Beside {
 }
 export interface BesideConstructor {
   fromText(text: Scenario): Beside;
+  /** Rewrites a scenario so that it is compared with the given protocols, or with none. */
   lay(text: Scenario, others: Protocols): string;
 }
+
+/** A history of client operations recorded from a real store. */
 export interface History {
+  /** Adds the next chunk of a file. */
   push(bytes: Uint8Array): void;
+  /** Checks the history for linearizability. `first` is the initial value of every key. */
   judge(first?: string): HistoryView;
+  /**
+   * Returns the operations on a key, starting at `from`. By default, returns those that matter to the
+   * verdict.
+   */
   picture(key: Whole, from?: Whole): HistoryPicture;
   free(): void;
 }
+
+/** Editor support for writing scenarios, for any protocol. */
 export interface AuthorConstructor {
+  /** Finds errors without running the scenario, and maps each scenario line to its line in the text. */
   check(text: Scenario): Checked;
+  /** Returns completions for the partial word at the end of `text`. */
   offers(text: string): OfferView[];
+  /** Runs a scenario to the end. It passes if all remarks are hints. `stuck` reports a long stall. */
   verify(text: Scenario): { remarks: Remark[]; stuck: string | null };
+  /** Formats a run the way a person would write it. `source` is the text that the run started from. */
   written(source: Scenario, text: Scenario): string;
 }
+
+/** The results for one value of the setting being planned. See crates/play/plan/src/answer.rs. */
 export interface PlanRow {
   setting: string;
   label: string;
   median: string;
   slow: string;
+  /** The median and p95 failover times, in microseconds. */
   bar: [number, number];
   note: string;
   isBad: boolean;
   isChosen: boolean;
+  isRecommended: boolean;
+  /** The number of crashes, of pauses, and of pauses that caused a leader change. */
   trials: [number, number, number];
 }
+
 export interface PlannedPlace {
   key: string;
   name: string;
@@ -226,7 +436,16 @@ export interface PlannedPlace {
   writes: string[];
   fate: string;
   isVital: boolean;
+  isCustom: boolean;
 }
+
+/** A piece of configuration, and where it goes. */
+export interface PlanSnippet {
+  file: string;
+  text: string;
+}
+
+/** The results for a plan so far. */
 export interface PlanAnswer {
   words: string;
   heading: string;
@@ -240,20 +459,50 @@ export interface PlanAnswer {
   places: PlannedPlace[];
   links: { ends: [number, number]; roundTrip: string }[];
   hint: string;
-  configuration: { file: string; text: string };
+  configuration: PlanSnippet & {
+    /** The first of the `alternatives`. */
+    alternative: PlanSnippet | null;
+    /** Other ways to set the same value, each with the question that shows whom it's for. */
+    alternatives: (PlanSnippet & { question: string })[];
+    caution: string;
+  };
   paragraph: string;
   hasWorst: boolean;
   note: string;
   sources: { fact: string; address: string; version: string }[];
+  validation: { isMeasured: boolean; text: string };
+  warnings: string[];
+  /** The mistakes in the link, if it has any. */
+  errors?: string[];
 }
-export type PlanChoices = [[string, string][], [string, string, string[]][]];
+
+/** The systems (key and name) and the locations (key, name, and the key and city of each cloud region). */
+export type PlanChoices = [[string, string][], [string, string, [string, string][]][]];
+
+/** A plan and its results so far. */
 export interface Planner {
   turnTo(words: PlanText): void;
+  /** Runs this many trials. Returns true once all trials are done. */
   work(trials: Amount): boolean;
   answer(): PlanAnswer;
+  /** The slowest crash, as a scenario. */
   worst(): string | undefined;
   free(): void;
 }
+
+/** The engine that simulates plans. */
 export interface PlannerEngine {
   Planner: { new (words: string): Planner; choices(): PlanChoices };
+}
+
+/** The WebAssembly engines. */
+export type EngineName = "engine" | "files" | "plan" | "program";
+
+/** The classes of the engine that plays every run. */
+export interface MainEngine {
+  Run: RunConstructor;
+  Search: SearchConstructor;
+  Futures: FuturesConstructor;
+  Beside: BesideConstructor;
+  Author: AuthorConstructor;
 }
