@@ -31,43 +31,184 @@ export class Lanes extends BaseElement {
     base,
     controls,
     css`
-      :host { display: grid; grid-template-columns: max(31%, min(340px, 44%)) minmax(0, 1fr); grid-auto-rows: minmax(0, 1fr); column-gap: 16px; min-width: 0; min-height: 0; padding-top: 30px; }
-      .side { grid-column: 1 / -1; display: grid; grid-template-columns: subgrid; min-height: 0; }
-      .side + .side { border-top: 1px solid var(--line); }
-      .side.answer { cursor: pointer; border-radius: 12px; outline: 2px dashed var(--ink); outline-offset: -4px; }
-      .side.answer:hover, .side.answer:hover h2 { background: var(--press); }
-      .ring { display: grid; min-height: 0; }
-      playground-stage { min-height: 0; }
-      .summary { align-self: center; min-width: 0; }
+      :host {
+        display: grid;
+        grid-template-columns: max(31%, min(340px, 44%)) minmax(0, 1fr);
+        grid-auto-rows: minmax(0, 1fr);
+        column-gap: 16px;
+        min-width: 0;
+        min-height: 0;
+        padding-top: 30px;
+      }
+      .side {
+        grid-column: 1 / -1;
+        display: grid;
+        grid-template-columns: subgrid;
+        min-height: 0;
+      }
+      .side + .side {
+        border-top: 1px solid var(--line);
+      }
+      .side.answer {
+        cursor: pointer;
+        border-radius: 12px;
+        outline: 2px dashed var(--ink);
+        outline-offset: -4px;
+      }
+      .side.answer:hover,
+      .side.answer:hover h2 {
+        background: var(--press);
+      }
+      .ring {
+        display: grid;
+        min-height: 0;
+      }
+      playground-stage {
+        min-height: 0;
+      }
+      .summary {
+        align-self: center;
+        min-width: 0;
+      }
       /* The heading is above the playhead and the fault lines, so that they don't strike through it. */
-      h2 { position: relative; z-index: 2; width: fit-content; max-width: 100%; background: var(--ground); font-size: var(--s3); font-weight: 650; letter-spacing: -0.01em; white-space: nowrap; overflow: hidden; text-overflow: ellipsis; }
-      h2 :is(button, select) { font-size: var(--s1); font-weight: 400; }
-      .bar { --high: 46px; position: relative; height: var(--high); margin-top: 8px; }
-      .bar::before { content: ""; position: absolute; inset: 50% 0 auto; border-top: 2px solid var(--line); }
-      .bar span { position: absolute; top: 0; height: 100%; padding: 0 0 0 12px; border-radius: 8px; background: var(--past); color: var(--on-now); font-weight: 650; line-height: var(--high); overflow: hidden; } /* a word that doesn't fit wraps out of sight */
-      .bar .now { background: var(--now); }
-      .bar .gap { padding: 0; border: 2px dotted var(--red); line-height: calc(var(--high) - 4px); text-align: center; background: var(--red-ground); color: var(--red); }
-      em { font-style: normal; }
-      .time { grid-column: 2; grid-row: 1 / span var(--sides); z-index: 1; position: relative; cursor: ew-resize; touch-action: pan-y; border-radius: 4px; }
-      .asked { pointer-events: none; }
-      i { position: absolute; inset: 0 auto; border-left: 2px dotted var(--edge); font-style: normal; font-size: var(--s1); white-space: nowrap; pointer-events: none; }
-      i b { position: absolute; bottom: 100%; left: 0; translate: -50%; font-weight: 400; }
-      i.start b { translate: 0; }
-      i.end b { translate: -100%; }
-      i.failure { border-color: var(--red); color: var(--red); }
-      .failure b { font-weight: 650; }
-      .here { border-left: 2px solid var(--ink); }
-      .here::before { content: ""; position: absolute; top: -5px; left: -6px; width: 10px; height: 10px; border-radius: 50%; background: var(--ink); }
-      .here b { bottom: calc(100% + 4px); padding: 0 4px; background: var(--ground); }
+      h2 {
+        position: relative;
+        z-index: 2;
+        width: fit-content;
+        max-width: 100%;
+        background: var(--ground);
+        font-size: var(--s3);
+        font-weight: 650;
+        letter-spacing: -0.01em;
+        white-space: nowrap;
+        overflow: hidden;
+        text-overflow: ellipsis;
+      }
+      h2 :is(button, select) {
+        font-size: var(--s1);
+        font-weight: 400;
+      }
+      .bar {
+        --high: 46px;
+        position: relative;
+        height: var(--high);
+        margin-top: 8px;
+      }
+      .bar::before {
+        content: "";
+        position: absolute;
+        inset: 50% 0 auto;
+        border-top: 2px solid var(--line);
+      }
+      .bar span {
+        position: absolute;
+        top: 0;
+        height: 100%;
+        padding: 0 0 0 12px;
+        border-radius: 8px;
+        background: var(--past);
+        color: var(--on-now);
+        font-weight: 650;
+        line-height: var(--high);
+        overflow: hidden;
+      } /* a word that doesn't fit wraps out of sight */
+      .bar .now {
+        background: var(--now);
+      }
+      .bar .gap {
+        padding: 0;
+        border: 2px dotted var(--red);
+        line-height: calc(var(--high) - 4px);
+        text-align: center;
+        background: var(--red-ground);
+        color: var(--red);
+      }
+      em {
+        font-style: normal;
+      }
+      .time {
+        grid-column: 2;
+        grid-row: 1 / span var(--sides);
+        z-index: 1;
+        position: relative;
+        cursor: ew-resize;
+        touch-action: pan-y;
+        border-radius: 4px;
+      }
+      .asked {
+        pointer-events: none;
+      }
+      i {
+        position: absolute;
+        inset: 0 auto;
+        border-left: 2px dotted var(--edge);
+        font-style: normal;
+        font-size: var(--s1);
+        white-space: nowrap;
+        pointer-events: none;
+      }
+      i b {
+        position: absolute;
+        bottom: 100%;
+        left: 0;
+        translate: -50%;
+        font-weight: 400;
+      }
+      i.start b {
+        translate: 0;
+      }
+      i.end b {
+        translate: -100%;
+      }
+      i.failure {
+        border-color: var(--red);
+        color: var(--red);
+      }
+      .failure b {
+        font-weight: 650;
+      }
+      .here {
+        border-left: 2px solid var(--ink);
+      }
+      .here::before {
+        content: "";
+        position: absolute;
+        top: -5px;
+        left: -6px;
+        width: 10px;
+        height: 10px;
+        border-radius: 50%;
+        background: var(--ink);
+      }
+      .here b {
+        bottom: calc(100% + 4px);
+        padding: 0 4px;
+        background: var(--ground);
+      }
       @container (width < 520px) or (height < 520px) or ((width < 900px) and (orientation: portrait)) {
-        :host { grid-template-columns: minmax(0, 1fr); padding: 30px 16px 0; }
-        .ring, em { display: none; }
-        .time { grid-column: 1; }
+        :host {
+          grid-template-columns: minmax(0, 1fr);
+          padding: 30px 16px 0;
+        }
+        .ring,
+        em {
+          display: none;
+        }
+        .time {
+          grid-column: 1;
+        }
       }
       @container (height < 520px) {
-        .bar { --high: 26px; margin-top: 2px; }
-        h2 { font-size: var(--s1); }
-        .bar span { font-size: var(--s1); }
+        .bar {
+          --high: 26px;
+          margin-top: 2px;
+        }
+        h2 {
+          font-size: var(--s1);
+        }
+        .bar span {
+          font-size: var(--s1);
+        }
       }
     `,
   ];

@@ -14,18 +14,62 @@ export class ComparisonTables extends BaseElement {
   static styles = [
     base,
     css`
-      :host { padding: 8px 34px 24px 16px; overflow-y: auto; font-size: var(--s1); line-height: 1.4; }
-      p { margin-bottom: 8px; }
-      h2 { font-size: var(--s1); margin: 0 0 6px; }
-      table { border-collapse: collapse; width: 100%; margin-bottom: 18px; table-layout: fixed; }
-      th, td { text-align: left; vertical-align: top; padding: 5px 6px 5px 0; border-top: 1px solid var(--line); overflow-wrap: anywhere; }
-      thead th { border-top: 0; font-weight: 600; color: var(--dim); }
-      th:first-child { width: 34%; font-weight: 500; }
-      td { font-variant-numeric: tabular-nums; }
-      .counts td { font-weight: 600; }
-      .counts .why td { border-top: 0; padding-top: 0; font-size: var(--s1); color: var(--dim); font-weight: 400; }
-      .lacks { margin-bottom: 16px; color: var(--dim); }
-      .lacks li { overflow-wrap: anywhere; }
+      :host {
+        padding: 8px 34px 24px 16px;
+        overflow-y: auto;
+        font-size: var(--s1);
+        line-height: 1.4;
+      }
+      p {
+        margin-bottom: 8px;
+      }
+      h2 {
+        font-size: var(--s1);
+        margin: 0 0 6px;
+      }
+      table {
+        border-collapse: collapse;
+        width: 100%;
+        margin-bottom: 18px;
+        table-layout: fixed;
+      }
+      th,
+      td {
+        text-align: left;
+        vertical-align: top;
+        padding: 5px 6px 5px 0;
+        border-top: 1px solid var(--line);
+        overflow-wrap: anywhere;
+      }
+      thead th {
+        border-top: 0;
+        font-weight: 600;
+        color: var(--dim);
+      }
+      th:first-child {
+        width: 34%;
+        font-weight: 500;
+      }
+      td {
+        font-variant-numeric: tabular-nums;
+      }
+      .counts td {
+        font-weight: 600;
+      }
+      .counts .why td {
+        border-top: 0;
+        padding-top: 0;
+        font-size: var(--s1);
+        color: var(--dim);
+        font-weight: 400;
+      }
+      .lacks {
+        margin-bottom: 16px;
+        color: var(--dim);
+      }
+      .lacks li {
+        overflow-wrap: anywhere;
+      }
     `,
   ];
 

@@ -19,21 +19,86 @@ import { writeAt } from "../ui/urls.js";
 const FOR_PROGRAM = /^\s*protocol\s+program\s*(#.*)?$/m;
 
 const styles = css`
-  .figure.gate { grid-template: minmax(0, 1fr) / min(41%, 420px) minmax(0, 1fr); }
-  .gate .invitation { display: grid; gap: 12px; align-content: safe center; justify-items: start; padding: 20px 24px; overflow: auto; overflow-wrap: anywhere; }
-  .gate h2 { font-size: var(--s3); line-height: 1.25; letter-spacing: -0.01em; }
-  .gate .choices { display: flex; flex-wrap: wrap; gap: 4px 18px; align-items: center; margin-top: 4px; }
-  .gate .first { min-height: 44px; padding: 4px 26px; border-radius: 12px; }
-  .gate .first[aria-disabled="true"] { opacity: 0.6; cursor: progress; }
-  .gate .invitation p { font-size: var(--s1); }
-  .gate pre { margin: 0; padding: 16px 20px; overflow: auto; border-left: 1px solid var(--line); background: var(--raised); font: var(--s1)/1.5 ui-monospace, "SF Mono", Menlo, Consolas, monospace; tab-size: 2; outline-offset: -3px; scrollbar-width: thin; }
-  a.editor { padding: 8px 0; color: inherit; font-size: var(--s1); white-space: nowrap; text-decoration-thickness: 1px; text-decoration-color: var(--edge); text-underline-offset: 0.28em; }
-  .frame > a.editor { position: absolute; top: 14px; left: clamp(16px, 2.4cqw, 34px); } /* in place of the protocol switcher */
-  playground-story a.editor { font-size: inherit; }
-  a.editor:hover { text-decoration-color: currentColor; }
+  .figure.gate {
+    grid-template: minmax(0, 1fr) / min(41%, 420px) minmax(0, 1fr);
+  }
+  .gate .invitation {
+    display: grid;
+    gap: 12px;
+    align-content: safe center;
+    justify-items: start;
+    padding: 20px 24px;
+    overflow: auto;
+    overflow-wrap: anywhere;
+  }
+  .gate h2 {
+    font-size: var(--s3);
+    line-height: 1.25;
+    letter-spacing: -0.01em;
+  }
+  .gate .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 18px;
+    align-items: center;
+    margin-top: 4px;
+  }
+  .gate .first {
+    min-height: 44px;
+    padding: 4px 26px;
+    border-radius: 12px;
+  }
+  .gate .first[aria-disabled="true"] {
+    opacity: 0.6;
+    cursor: progress;
+  }
+  .gate .invitation p {
+    font-size: var(--s1);
+  }
+  .gate pre {
+    margin: 0;
+    padding: 16px 20px;
+    overflow: auto;
+    border-left: 1px solid var(--line);
+    background: var(--raised);
+    font:
+      var(--s1) / 1.5 ui-monospace,
+      "SF Mono",
+      Menlo,
+      Consolas,
+      monospace;
+    tab-size: 2;
+    outline-offset: -3px;
+    scrollbar-width: thin;
+  }
+  a.editor {
+    padding: 8px 0;
+    color: inherit;
+    font-size: var(--s1);
+    white-space: nowrap;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--edge);
+    text-underline-offset: 0.28em;
+  }
+  .frame > a.editor {
+    position: absolute;
+    top: 14px;
+    left: clamp(16px, 2.4cqw, 34px);
+  } /* in place of the protocol switcher */
+  playground-story a.editor {
+    font-size: inherit;
+  }
+  a.editor:hover {
+    text-decoration-color: currentColor;
+  }
   @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
-    .figure.gate { grid-template: auto minmax(0, 1fr) / minmax(0, 1fr); }
-    .gate pre { border: 0; border-top: 1px solid var(--line); }
+    .figure.gate {
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    }
+    .gate pre {
+      border: 0;
+      border-top: 1px solid var(--line);
+    }
   }
 `;
 

@@ -111,8 +111,39 @@ export class CommitLine {
 }
 
 export const commitLineStyles = css`
-  .commit-line { position: absolute; top: 0; left: calc(var(--x) - 14px); width: 28px; height: calc(var(--head) + var(--row) * var(--rows)); cursor: ew-resize; touch-action: none; transition: left 0.12s; }
-  .commit-line::before { content: ""; position: absolute; inset: 6px 12.5px 0; border-radius: 2px; background: var(--ink); }
-  .commit-line i { position: absolute; left: 5px; top: 2px; width: 18px; height: 18px; box-sizing: border-box; border: 4px solid var(--ground); outline: 3px solid var(--ink); outline-offset: -3px; border-radius: 50%; background: var(--ink); }
-  @media (prefers-reduced-motion: reduce) { .commit-line { transition: none; } }
+  .commit-line {
+    position: absolute;
+    top: 0;
+    left: calc(var(--x) - 14px);
+    width: 28px;
+    height: calc(var(--head) + var(--row) * var(--rows));
+    cursor: ew-resize;
+    touch-action: none;
+    transition: left 0.12s;
+  }
+  .commit-line::before {
+    content: "";
+    position: absolute;
+    inset: 6px 12.5px 0;
+    border-radius: 2px;
+    background: var(--ink);
+  }
+  .commit-line i {
+    position: absolute;
+    left: 5px;
+    top: 2px;
+    width: 18px;
+    height: 18px;
+    box-sizing: border-box;
+    border: 4px solid var(--ground);
+    outline: 3px solid var(--ink);
+    outline-offset: -3px;
+    border-radius: 50%;
+    background: var(--ink);
+  }
+  @media (prefers-reduced-motion: reduce) {
+    .commit-line {
+      transition: none;
+    }
+  }
 `;

@@ -16,9 +16,21 @@ export class CommandBox extends BaseElement {
     base,
     controls,
     css`
-      form { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
-      input { flex: 1 1 100%; min-width: 0; font-family: ui-monospace, "SF Mono", Menlo, Consolas, monospace; }
-      select { flex: 1; padding: 4px 6px; }
+      form {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 6px;
+        align-items: center;
+      }
+      input {
+        flex: 1 1 100%;
+        min-width: 0;
+        font-family: ui-monospace, "SF Mono", Menlo, Consolas, monospace;
+      }
+      select {
+        flex: 1;
+        padding: 4px 6px;
+      }
     `,
   ];
 

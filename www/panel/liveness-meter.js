@@ -12,13 +12,47 @@ import { counted, formatTime } from "../ui/format.js";
 const MIN_SCALE = { time: 10_000_000, events: 100 };
 
 export const meterStyles = css`
-  .progress { display: grid; gap: 3px; margin: 4px 0 10px; }
-  section.progress > h2 { margin: 0; }
-  .progress .gauge { height: 8px; border-radius: 4px; background: var(--press); border: 1px solid var(--dim); overflow: hidden; }
-  .progress .gauge span { display: block; height: 100%; background: var(--ink); }
-  .progress .stands { font-weight: 600; font-variant-numeric: tabular-nums; }
-  .progress .longest { display: flex; flex-wrap: wrap; align-items: center; gap: 0 8px; color: var(--dim); font-variant-numeric: tabular-nums; }
-  .progress button { min-height: 28px; padding: 0 6px; border: 0; background: none; color: var(--ink); text-decoration: underline; text-underline-offset: 2px; }
+  .progress {
+    display: grid;
+    gap: 3px;
+    margin: 4px 0 10px;
+  }
+  section.progress > h2 {
+    margin: 0;
+  }
+  .progress .gauge {
+    height: 8px;
+    border-radius: 4px;
+    background: var(--press);
+    border: 1px solid var(--dim);
+    overflow: hidden;
+  }
+  .progress .gauge span {
+    display: block;
+    height: 100%;
+    background: var(--ink);
+  }
+  .progress .stands {
+    font-weight: 600;
+    font-variant-numeric: tabular-nums;
+  }
+  .progress .longest {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 8px;
+    color: var(--dim);
+    font-variant-numeric: tabular-nums;
+  }
+  .progress button {
+    min-height: 28px;
+    padding: 0 6px;
+    border: 0;
+    background: none;
+    color: var(--ink);
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
 `;
 
 /**

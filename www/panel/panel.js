@@ -11,32 +11,141 @@ import { renderSwitchMarks } from "./switch-marks.js";
 /** @import { ClientFrame, Declined, Frame, Info, LinkView, OptionView, RuleView } from "../engine/types" */
 
 const panelStyles = css`
-  :host { display: flex; flex-direction: column; min-height: 0; container-type: inline-size; font-size: var(--s1); line-height: 1.45; }
-  .bar { flex: none; display: flex; border-bottom: 1px solid var(--line); font-size: var(--s2); }
-  .tabs { flex: 1; min-width: 0; display: flex; gap: 0 16px; overflow-x: auto; scrollbar-width: none; }
-  .tabs button { min-height: 36px; padding: 4px 0; border: 0; border-radius: 0; background: none; color: var(--dim); white-space: nowrap; }
-  .tabs button:hover:enabled { background: none; color: var(--ink); }
-  @container (width < 600px) { .bar { font-size: var(--s1); } }
-  @container (width < 480px) { .tabs { gap: 0 9px; } }
-  @container (width < 400px) { .tabs { gap: 0 6px; justify-content: space-between; letter-spacing: -0.02em; } }
-  .tabs button[aria-selected="true"] { color: var(--ink); font-weight: 600; box-shadow: inset 0 -2px var(--ink); }
-  .tabs button:focus-visible { outline-offset: -3px; }
-  .body { flex: 1; min-height: 0; overflow: auto; margin: 0 -14px; padding: 10px 14px; overscroll-behavior: contain; }
-  .body:focus-visible { outline-offset: -3px; }
-  .body:has(playground-text) { overflow: hidden; }
-  .body:has(slot) { display: flex; flex-direction: column; padding-block: 4px 0; }
-  .bar:has(+ .body > [name="card"]) { display: var(--bar-above-card, flex); }
-  .body:has(+ slot) { flex: 1 1 0; min-height: 76px; padding-block: 4px; }
-  .switched { flex: none; max-height: 40%; overflow: hidden auto; scrollbar-width: thin; border-bottom: 1px solid var(--line); }
-  .switched li { display: flex; align-items: baseline; gap: 8px; }
-  .switched p { flex: 1; min-width: 0; }
-  .body .switched button { min-height: 26px; padding: 2px; }
-  .hint, .was { color: var(--dim); }
-  h2 { font-size: inherit; font-weight: 650; }
+  :host {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    container-type: inline-size;
+    font-size: var(--s1);
+    line-height: 1.45;
+  }
+  .bar {
+    flex: none;
+    display: flex;
+    border-bottom: 1px solid var(--line);
+    font-size: var(--s2);
+  }
+  .tabs {
+    flex: 1;
+    min-width: 0;
+    display: flex;
+    gap: 0 16px;
+    overflow-x: auto;
+    scrollbar-width: none;
+  }
+  .tabs button {
+    min-height: 36px;
+    padding: 4px 0;
+    border: 0;
+    border-radius: 0;
+    background: none;
+    color: var(--dim);
+    white-space: nowrap;
+  }
+  .tabs button:hover:enabled {
+    background: none;
+    color: var(--ink);
+  }
+  @container (width < 600px) {
+    .bar {
+      font-size: var(--s1);
+    }
+  }
+  @container (width < 480px) {
+    .tabs {
+      gap: 0 9px;
+    }
+  }
+  @container (width < 400px) {
+    .tabs {
+      gap: 0 6px;
+      justify-content: space-between;
+      letter-spacing: -0.02em;
+    }
+  }
+  .tabs button[aria-selected="true"] {
+    color: var(--ink);
+    font-weight: 600;
+    box-shadow: inset 0 -2px var(--ink);
+  }
+  .tabs button:focus-visible {
+    outline-offset: -3px;
+  }
+  .body {
+    flex: 1;
+    min-height: 0;
+    overflow: auto;
+    margin: 0 -14px;
+    padding: 10px 14px;
+    overscroll-behavior: contain;
+  }
+  .body:focus-visible {
+    outline-offset: -3px;
+  }
+  .body:has(playground-text) {
+    overflow: hidden;
+  }
+  .body:has(slot) {
+    display: flex;
+    flex-direction: column;
+    padding-block: 4px 0;
+  }
+  .bar:has(+ .body > [name="card"]) {
+    display: var(--bar-above-card, flex);
+  }
+  .body:has(+ slot) {
+    flex: 1 1 0;
+    min-height: 76px;
+    padding-block: 4px;
+  }
+  .switched {
+    flex: none;
+    max-height: 40%;
+    overflow: hidden auto;
+    scrollbar-width: thin;
+    border-bottom: 1px solid var(--line);
+  }
+  .switched li {
+    display: flex;
+    align-items: baseline;
+    gap: 8px;
+  }
+  .switched p {
+    flex: 1;
+    min-width: 0;
+  }
+  .body .switched button {
+    min-height: 26px;
+    padding: 2px;
+  }
+  .hint,
+  .was {
+    color: var(--dim);
+  }
+  h2 {
+    font-size: inherit;
+    font-weight: 650;
+  }
   /* Shared styles for buttons and cards. */
-  .body button { min-height: 30px; padding: 2px 10px; text-align: left; }
-  .body [aria-pressed="true"] { border-color: var(--ink); background: var(--press); font-weight: 650; }
-  .witness, .kept, .lost, .progress { padding: 8px 12px; border: 1px solid var(--line); border-radius: 12px; background: var(--raised); }
+  .body button {
+    min-height: 30px;
+    padding: 2px 10px;
+    text-align: left;
+  }
+  .body [aria-pressed="true"] {
+    border-color: var(--ink);
+    background: var(--press);
+    font-weight: 650;
+  }
+  .witness,
+  .kept,
+  .lost,
+  .progress {
+    padding: 8px 12px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--raised);
+  }
 `;
 
 /**

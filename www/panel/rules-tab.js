@@ -88,30 +88,136 @@ class RulesTab extends BaseElement {
     tabStyles,
     meterStyles,
     css`
-      .find { position: sticky; top: -10px; z-index: 1; margin: 0 -4px; padding: 6px 4px 8px; background: var(--ground); display: flex; flex-wrap: wrap; gap: 6px; }
-      .find input { flex: 1 1 110px; min-width: 0; min-height: 32px; padding: 2px 9px; }
-      .body:focus { outline: none; }
-      .find button { padding: 2px 8px; }
-      .rule, .option { padding: 10px 0; border-bottom: 1px solid var(--line); display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: baseline; gap: 2px 8px; overflow-wrap: anywhere; }
-      h2 { font-size: var(--s2); }
-      .words { font-weight: 650; }
-      .meta, .rule.inactive { color: var(--dim); }
-      .rule.inactive .words { font-weight: 400; }
-      .changed { font-weight: 700; color: var(--ink); }
-      .rule.now { box-shadow: -10px 0 var(--ground), -13px 0 var(--ink); }
-      .applied { font-weight: 600; color: var(--ink); }
-      .about, .progress { grid-column: 1 / -1; }
-      .about button { min-height: 24px; margin-right: 6px; color: var(--ink); font-weight: 600; }
-      .option :is(select, input) { min-height: 28px; padding: 0 6px; }
-      .option input { width: 96px; }
-      code { font: inherit; font-style: italic; }
-      .firings { display: flex; align-self: end; justify-content: end; }
-      button.firing { min-width: 28px; min-height: 24px; padding: 0; text-align: center; text-decoration: none; font-size: var(--s2); color: var(--ink); }
-      [role="switch"] { display: inline-flex; align-items: center; gap: 6px; align-self: start; min-height: 28px; padding: 0 2px 0 6px; border: 0; background: none; color: var(--dim); }
-      .knob { width: 26px; height: 15px; border-radius: 8px; border: 1.5px solid currentColor; position: relative; }
-      .knob::after { content: ""; position: absolute; top: 1.5px; left: 2px; width: 9px; height: 9px; border-radius: 50%; background: currentColor; }
-      [aria-checked="true"] .knob { background: var(--dim); border-color: var(--dim); }
-      [aria-checked="true"] .knob::after { left: 12px; background: var(--ground); }
+      .find {
+        position: sticky;
+        top: -10px;
+        z-index: 1;
+        margin: 0 -4px;
+        padding: 6px 4px 8px;
+        background: var(--ground);
+        display: flex;
+        flex-wrap: wrap;
+        gap: 6px;
+      }
+      .find input {
+        flex: 1 1 110px;
+        min-width: 0;
+        min-height: 32px;
+        padding: 2px 9px;
+      }
+      .body:focus {
+        outline: none;
+      }
+      .find button {
+        padding: 2px 8px;
+      }
+      .rule,
+      .option {
+        padding: 10px 0;
+        border-bottom: 1px solid var(--line);
+        display: grid;
+        grid-template-columns: minmax(0, 1fr) auto;
+        align-items: baseline;
+        gap: 2px 8px;
+        overflow-wrap: anywhere;
+      }
+      h2 {
+        font-size: var(--s2);
+      }
+      .words {
+        font-weight: 650;
+      }
+      .meta,
+      .rule.inactive {
+        color: var(--dim);
+      }
+      .rule.inactive .words {
+        font-weight: 400;
+      }
+      .changed {
+        font-weight: 700;
+        color: var(--ink);
+      }
+      .rule.now {
+        box-shadow:
+          -10px 0 var(--ground),
+          -13px 0 var(--ink);
+      }
+      .applied {
+        font-weight: 600;
+        color: var(--ink);
+      }
+      .about,
+      .progress {
+        grid-column: 1 / -1;
+      }
+      .about button {
+        min-height: 24px;
+        margin-right: 6px;
+        color: var(--ink);
+        font-weight: 600;
+      }
+      .option :is(select, input) {
+        min-height: 28px;
+        padding: 0 6px;
+      }
+      .option input {
+        width: 96px;
+      }
+      code {
+        font: inherit;
+        font-style: italic;
+      }
+      .firings {
+        display: flex;
+        align-self: end;
+        justify-content: end;
+      }
+      button.firing {
+        min-width: 28px;
+        min-height: 24px;
+        padding: 0;
+        text-align: center;
+        text-decoration: none;
+        font-size: var(--s2);
+        color: var(--ink);
+      }
+      [role="switch"] {
+        display: inline-flex;
+        align-items: center;
+        gap: 6px;
+        align-self: start;
+        min-height: 28px;
+        padding: 0 2px 0 6px;
+        border: 0;
+        background: none;
+        color: var(--dim);
+      }
+      .knob {
+        width: 26px;
+        height: 15px;
+        border-radius: 8px;
+        border: 1.5px solid currentColor;
+        position: relative;
+      }
+      .knob::after {
+        content: "";
+        position: absolute;
+        top: 1.5px;
+        left: 2px;
+        width: 9px;
+        height: 9px;
+        border-radius: 50%;
+        background: currentColor;
+      }
+      [aria-checked="true"] .knob {
+        background: var(--dim);
+        border-color: var(--dim);
+      }
+      [aria-checked="true"] .knob::after {
+        left: 12px;
+        background: var(--ground);
+      }
     `,
   ];
 

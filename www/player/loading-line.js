@@ -16,13 +16,41 @@ class LoadingLine extends BaseElement {
 
   static styles = [
     css`
-      :host { display: block; }
-      div { display: grid; gap: 8px; width: fit-content; color: var(--dim); font-variant-numeric: tabular-nums; }
-      :host(:empty) div { padding: 10px 16px; border: 1px solid var(--line); border-radius: 10px; background: var(--raised); } /* shown on top of a run */
-      progress { width: 100%; height: 4px; border: 0; border-radius: 2px; overflow: hidden; appearance: none; background: var(--line); color: var(--ink); }
-      ::-webkit-progress-bar { background: var(--line); }
-      ::-webkit-progress-value { background: var(--ink); }
-      ::-moz-progress-bar { background: var(--ink); }
+      :host {
+        display: block;
+      }
+      div {
+        display: grid;
+        gap: 8px;
+        width: fit-content;
+        color: var(--dim);
+        font-variant-numeric: tabular-nums;
+      }
+      :host(:empty) div {
+        padding: 10px 16px;
+        border: 1px solid var(--line);
+        border-radius: 10px;
+        background: var(--raised);
+      } /* shown on top of a run */
+      progress {
+        width: 100%;
+        height: 4px;
+        border: 0;
+        border-radius: 2px;
+        overflow: hidden;
+        appearance: none;
+        background: var(--line);
+        color: var(--ink);
+      }
+      ::-webkit-progress-bar {
+        background: var(--line);
+      }
+      ::-webkit-progress-value {
+        background: var(--ink);
+      }
+      ::-moz-progress-bar {
+        background: var(--ink);
+      }
     `,
   ];
 

@@ -23,9 +23,25 @@ export class Transport extends BaseElement {
     base,
     controls,
     css`
-      div { display: flex; }
-      button { width: 28px; padding: 0; border: 0; background: none; display: grid; place-items: center; }
-      svg { width: 16px; height: 16px; fill: currentColor; stroke: currentColor; stroke-width: 1.4; stroke-linejoin: round; }
+      div {
+        display: flex;
+      }
+      button {
+        width: 28px;
+        padding: 0;
+        border: 0;
+        background: none;
+        display: grid;
+        place-items: center;
+      }
+      svg {
+        width: 16px;
+        height: 16px;
+        fill: currentColor;
+        stroke: currentColor;
+        stroke-width: 1.4;
+        stroke-linejoin: round;
+      }
     `,
   ];
 

@@ -11,12 +11,47 @@ import { experimentAfter, experimentsOf } from "./experiments.js";
 /** @import { Sandbox } from "./sandbox.js" */
 
 export const experimentStyles = css`
-  .sandbox .experiments { flex: none; position: sticky; bottom: 0; display: flex; flex-wrap: wrap; gap: 4px; padding: 4px 0 2px; background: var(--ground); font-size: var(--s1); }
-  .sandbox .experiments p { align-self: center; padding-right: 4px; color: var(--dim); }
-  .sandbox .experiments button { min-height: 28px; padding: 0 8px; border-radius: 10px; }
-  .sandbox .experiment { display: flex; align-items: center; gap: 12px; color: var(--dim); font-size: var(--s1); white-space: nowrap; }
-  .sandbox .experiment p { flex: 1; min-width: 0; overflow: hidden; text-overflow: ellipsis; }
-  .sandbox .experiment button { min-height: 32px; padding: 0 16px; border-radius: 10px; font-weight: 650; }
+  .sandbox .experiments {
+    flex: none;
+    position: sticky;
+    bottom: 0;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px;
+    padding: 4px 0 2px;
+    background: var(--ground);
+    font-size: var(--s1);
+  }
+  .sandbox .experiments p {
+    align-self: center;
+    padding-right: 4px;
+    color: var(--dim);
+  }
+  .sandbox .experiments button {
+    min-height: 28px;
+    padding: 0 8px;
+    border-radius: 10px;
+  }
+  .sandbox .experiment {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    color: var(--dim);
+    font-size: var(--s1);
+    white-space: nowrap;
+  }
+  .sandbox .experiment p {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .sandbox .experiment button {
+    min-height: 32px;
+    padding: 0 16px;
+    border-radius: 10px;
+    font-weight: 650;
+  }
 `;
 
 /**

@@ -14,29 +14,121 @@ import { plainText, sentence, sentenceStyles } from "./sentence.js";
 /** @import { Causes, KeyEvent } from "../engine/types" */
 
 const styles = css`
-  :host { position: relative; min-height: 0; overflow: hidden auto; scrollbar-width: thin; font-size: var(--s2); line-height: 1.35; }
-  button { padding: 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: pointer; }
-  :focus-visible { outline-offset: -2px; border-radius: 6px; }
-  .row { display: flex; align-items: baseline; gap: 8px; }
-  .moment { display: flex; flex: 1; align-items: baseline; gap: 12px; min-width: 0; padding: 3.5px 0; border-radius: 6px; overflow-wrap: anywhere; }
-  .moment:hover { background: var(--press); }
-  .time { flex: none; min-width: 3.6em; color: var(--dim); font-size: var(--s1); font-variant-numeric: tabular-nums; }
-  .action > .row, .later > .row { color: var(--dim); }
-  .later > .row { font-style: italic; }
-  .later + li:not(.later) { border-top: 1px solid var(--ink); }
-  .violation > .row b { color: var(--red); }
-  .link { flex: none; min-height: 24px; padding: 2px; font-size: var(--s1); font-style: normal; }
-  .link, .why .time { text-decoration-line: underline; text-decoration-thickness: 1px; text-decoration-color: var(--edge); text-underline-offset: 0.28em; }
-  .link:hover { text-decoration-color: currentColor; }
-  .why { margin: 2px 0 4px; padding: 5px 12px; border: 1px solid var(--line); border-radius: 10px; background: var(--raised); }
-  .why .moment { width: 100%; padding: 2px 0; }
-  .reason { margin-top: 4px; padding: 5px 0 2px; border-top: 1px solid var(--line); color: var(--dim); font-size: var(--s1); }
-  .reason b, .reason .link { color: var(--ink); }
-  .reason .row { justify-content: space-between; }
-  .empty { padding: 4px 0; color: var(--dim); }
+  :host {
+    position: relative;
+    min-height: 0;
+    overflow: hidden auto;
+    scrollbar-width: thin;
+    font-size: var(--s2);
+    line-height: 1.35;
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: inherit;
+    font: inherit;
+    text-align: left;
+    cursor: pointer;
+  }
+  :focus-visible {
+    outline-offset: -2px;
+    border-radius: 6px;
+  }
+  .row {
+    display: flex;
+    align-items: baseline;
+    gap: 8px;
+  }
+  .moment {
+    display: flex;
+    flex: 1;
+    align-items: baseline;
+    gap: 12px;
+    min-width: 0;
+    padding: 3.5px 0;
+    border-radius: 6px;
+    overflow-wrap: anywhere;
+  }
+  .moment:hover {
+    background: var(--press);
+  }
+  .time {
+    flex: none;
+    min-width: 3.6em;
+    color: var(--dim);
+    font-size: var(--s1);
+    font-variant-numeric: tabular-nums;
+  }
+  .action > .row,
+  .later > .row {
+    color: var(--dim);
+  }
+  .later > .row {
+    font-style: italic;
+  }
+  .later + li:not(.later) {
+    border-top: 1px solid var(--ink);
+  }
+  .violation > .row b {
+    color: var(--red);
+  }
+  .link {
+    flex: none;
+    min-height: 24px;
+    padding: 2px;
+    font-size: var(--s1);
+    font-style: normal;
+  }
+  .link,
+  .why .time {
+    text-decoration-line: underline;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--edge);
+    text-underline-offset: 0.28em;
+  }
+  .link:hover {
+    text-decoration-color: currentColor;
+  }
+  .why {
+    margin: 2px 0 4px;
+    padding: 5px 12px;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    background: var(--raised);
+  }
+  .why .moment {
+    width: 100%;
+    padding: 2px 0;
+  }
+  .reason {
+    margin-top: 4px;
+    padding: 5px 0 2px;
+    border-top: 1px solid var(--line);
+    color: var(--dim);
+    font-size: var(--s1);
+  }
+  .reason b,
+  .reason .link {
+    color: var(--ink);
+  }
+  .reason .row {
+    justify-content: space-between;
+  }
+  .empty {
+    padding: 4px 0;
+    color: var(--dim);
+  }
   @media (pointer: coarse) {
-    .moment, .why .moment { padding: 9px 0; }
-    .link { min-width: 44px; min-height: 40px; text-align: right; }
+    .moment,
+    .why .moment {
+      padding: 9px 0;
+    }
+    .link {
+      min-width: 44px;
+      min-height: 40px;
+      text-align: right;
+    }
   }
 `;
 

@@ -19,20 +19,52 @@ export class PlaygroundHeadline extends FeedElement {
     base,
     sentenceStyles,
     css`
-      :host { position: relative; container-type: inline-size; font-size: var(--s2); }
-      .text { --lines: var(--headline-lines, 2); --height: calc(var(--s3) * 1.5 + var(--lines) * 1.4em + 2px); height: var(--height); overflow: hidden auto; scrollbar-width: thin; }
-      .text.caption { height: auto; min-height: var(--height); }
-      .caption p { color: var(--ink); }
-      h2 { font-size: var(--s3); line-height: 1.3; padding-bottom: 0.2em; letter-spacing: -0.02em; }
-      h2.violation { color: var(--red); }
-      p { line-height: 1.4; color: var(--dim); }
+      :host {
+        position: relative;
+        container-type: inline-size;
+        font-size: var(--s2);
+      }
+      .text {
+        --lines: var(--headline-lines, 2);
+        --height: calc(var(--s3) * 1.5 + var(--lines) * 1.4em + 2px);
+        height: var(--height);
+        overflow: hidden auto;
+        scrollbar-width: thin;
+      }
+      .text.caption {
+        height: auto;
+        min-height: var(--height);
+      }
+      .caption p {
+        color: var(--ink);
+      }
+      h2 {
+        font-size: var(--s3);
+        line-height: 1.3;
+        padding-bottom: 0.2em;
+        letter-spacing: -0.02em;
+      }
+      h2.violation {
+        color: var(--red);
+      }
+      p {
+        line-height: 1.4;
+        color: var(--dim);
+      }
       @container (width < 500px) {
-        .text { --lines: var(--headline-lines, 3); }
+        .text {
+          --lines: var(--headline-lines, 3);
+        }
       }
       /* A phone has no room to reserve for the longest text, and shows no scroll bar to say that there is more. */
       @container (width < 410px) {
-        .text { height: auto; min-height: var(--height); }
-        h2 { font-size: calc(var(--s3) * 0.9); }
+        .text {
+          height: auto;
+          min-height: var(--height);
+        }
+        h2 {
+          font-size: calc(var(--s3) * 0.9);
+        }
       }
     `,
   ];

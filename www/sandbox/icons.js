@@ -17,8 +17,19 @@ const SHAPES = {
 };
 
 export const iconStyles = css`
-  .symbol { flex: none; width: 16px; height: 16px; fill: none; stroke: currentColor; stroke-width: 1.7; stroke-linecap: round; stroke-linejoin: round; }
-  .symbol .solid { fill: currentColor; }
+  .symbol {
+    flex: none;
+    width: 16px;
+    height: 16px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 1.7;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .symbol .solid {
+    fill: currentColor;
+  }
 `;
 
 /** @param {keyof typeof SHAPES} name */

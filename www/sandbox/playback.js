@@ -11,28 +11,121 @@ import { RATES, rateOf, setRate } from "./speed.js";
 /** @import { RunElement } from "../view/run-element.js" */
 
 const styles = css`
-  :host { container-type: inline-size; }
-  .row { display: flex; align-items: center; gap: 8px; }
-  .row > button { display: flex; align-items: center; justify-content: center; gap: 8px; height: var(--button, 52px); padding: 0 14px; border-color: var(--edge); border-radius: 12px; font-weight: 650; }
-  .row > .first { padding: 0 22px; gap: 12px; border-color: var(--ink); font-size: var(--s3); }
-  .row > .toggle { width: 100px; padding: 0; }
-  .row label { flex: 0 1 170px; min-width: 0; padding-left: 8px; display: grid; grid-template-columns: 1fr auto; margin-left: auto; color: var(--dim); font-size: var(--s1); }
-  .row label b { color: var(--ink); }
-  .row input { grid-column: 1 / -1; width: 100%; height: 24px; margin: 0; accent-color: var(--ink); }
-  select { display: none; }
-  .under { display: flex; align-items: center; justify-content: end; gap: 16px; height: var(--under, 36px); color: var(--dim); font-size: var(--s1); white-space: nowrap; }
-  .skip { display: flex; align-items: center; gap: 6px; min-height: 24px; margin-right: auto; cursor: pointer; }
-  .skip input { width: 15px; height: 15px; margin: 0; accent-color: var(--ink); }
-  @container (width < 470px) {
-    .row label { display: none; }
-    select { display: block; height: 42px; padding: 0 4px; border-color: var(--edge); border-radius: 12px; }
-    .row { gap: 6px; }
-    .row > button, .row > .toggle { flex: 1 1 auto; width: auto; height: 42px; padding: 0 6px; gap: 6px; }
-    .row > .toggle { min-width: 84px; }
-    .row > .first { flex-grow: 2; }
-    .under { height: 28px; gap: 12px; }
+  :host {
+    container-type: inline-size;
   }
-  @container (width < 360px) { .row > .first { padding: 0 8px; gap: 6px; } }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+  }
+  .row > button {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 8px;
+    height: var(--button, 52px);
+    padding: 0 14px;
+    border-color: var(--edge);
+    border-radius: 12px;
+    font-weight: 650;
+  }
+  .row > .first {
+    padding: 0 22px;
+    gap: 12px;
+    border-color: var(--ink);
+    font-size: var(--s3);
+  }
+  .row > .toggle {
+    width: 100px;
+    padding: 0;
+  }
+  .row label {
+    flex: 0 1 170px;
+    min-width: 0;
+    padding-left: 8px;
+    display: grid;
+    grid-template-columns: 1fr auto;
+    margin-left: auto;
+    color: var(--dim);
+    font-size: var(--s1);
+  }
+  .row label b {
+    color: var(--ink);
+  }
+  .row input {
+    grid-column: 1 / -1;
+    width: 100%;
+    height: 24px;
+    margin: 0;
+    accent-color: var(--ink);
+  }
+  select {
+    display: none;
+  }
+  .under {
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    gap: 16px;
+    height: var(--under, 36px);
+    color: var(--dim);
+    font-size: var(--s1);
+    white-space: nowrap;
+  }
+  .skip {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 24px;
+    margin-right: auto;
+    cursor: pointer;
+  }
+  .skip input {
+    width: 15px;
+    height: 15px;
+    margin: 0;
+    accent-color: var(--ink);
+  }
+  @container (width < 470px) {
+    .row label {
+      display: none;
+    }
+    select {
+      display: block;
+      height: 42px;
+      padding: 0 4px;
+      border-color: var(--edge);
+      border-radius: 12px;
+    }
+    .row {
+      gap: 6px;
+    }
+    .row > button,
+    .row > .toggle {
+      flex: 1 1 auto;
+      width: auto;
+      height: 42px;
+      padding: 0 6px;
+      gap: 6px;
+    }
+    .row > .toggle {
+      min-width: 84px;
+    }
+    .row > .first {
+      flex-grow: 2;
+    }
+    .under {
+      height: 28px;
+      gap: 12px;
+    }
+  }
+  @container (width < 360px) {
+    .row > .first {
+      padding: 0 8px;
+      gap: 6px;
+    }
+  }
 `;
 
 export class Playback extends BaseElement {

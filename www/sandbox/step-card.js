@@ -21,31 +21,138 @@ const OUTCOMES = {
 const DISK = { saved: "saved to disk", pending: "disk write started" };
 
 const styles = css`
-  :host { min-height: 0; overflow: hidden auto; scrollbar-width: thin; container-type: inline-size; font-size: var(--s1); line-height: var(--card-leading, 1.3); }
-  article { display: grid; gap: var(--card-gap, 8px); grid-template-columns: minmax(0, 1fr); padding: var(--card-gap, 8px) 12px; border: 1px solid var(--line); border-radius: 12px; background: var(--raised); overflow-wrap: anywhere; }
-  header { display: flex; align-items: start; justify-content: space-between; gap: 8px; }
-  h2 { font-size: var(--s2); font-weight: 650; }
-  header button { flex: none; display: grid; place-items: center; width: 28px; min-height: 28px; margin: -4px -6px; padding: 0; border: 0; background: none; color: var(--dim); }
-  h3 { display: inline; margin-right: 2px; font-size: inherit; font-weight: 400; color: var(--dim); }
-  b { font-weight: 650; }
-  dl { display: flex; flex-wrap: wrap; gap: 1px; border: 1px solid var(--line); border-radius: 8px; background: var(--line); overflow: hidden; }
-  dl > div { flex: 1 1 auto; padding: 2px 6px; background: var(--raised); }
-  dt { color: var(--dim); }
-  dd { font-weight: 650; font-variant-numeric: tabular-nums; }
-  .columns, .checks li { display: flex; align-items: start; gap: 6px; }
-  .columns { justify-content: space-between; color: var(--dim); }
-  .checks li { padding-top: var(--row-gap, 3px); }
-  .checks .symbol { width: 13px; height: 1lh; stroke-width: 2.2; }
-  .checks p { flex: 1; }
-  .checks b { display: inline-block; }
-  .checks .idle { color: var(--dim); }
-  .checks .idle b { font-weight: 400; }
-  .heading { flex: none; max-width: 36%; color: var(--dim); text-align: right; }
-  .changes { line-height: calc(var(--card-leading, 1.3) + 0.1); }
-  .change { display: inline-block; padding: 0 5px; border-radius: 6px; background: var(--press); line-height: var(--card-leading, 1.3); }
-  .effect + .effect::before { content: "· "; color: var(--dim); }
-  .rule { padding-top: var(--card-gap, 8px); border-top: 1px solid var(--line); }
-  @media (pointer: coarse) { header button { width: 40px; min-height: 40px; margin: -10px -12px; } }
+  :host {
+    min-height: 0;
+    overflow: hidden auto;
+    scrollbar-width: thin;
+    container-type: inline-size;
+    font-size: var(--s1);
+    line-height: var(--card-leading, 1.3);
+  }
+  article {
+    display: grid;
+    gap: var(--card-gap, 8px);
+    grid-template-columns: minmax(0, 1fr);
+    padding: var(--card-gap, 8px) 12px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--raised);
+    overflow-wrap: anywhere;
+  }
+  header {
+    display: flex;
+    align-items: start;
+    justify-content: space-between;
+    gap: 8px;
+  }
+  h2 {
+    font-size: var(--s2);
+    font-weight: 650;
+  }
+  header button {
+    flex: none;
+    display: grid;
+    place-items: center;
+    width: 28px;
+    min-height: 28px;
+    margin: -4px -6px;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--dim);
+  }
+  h3 {
+    display: inline;
+    margin-right: 2px;
+    font-size: inherit;
+    font-weight: 400;
+    color: var(--dim);
+  }
+  b {
+    font-weight: 650;
+  }
+  dl {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 1px;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    background: var(--line);
+    overflow: hidden;
+  }
+  dl > div {
+    flex: 1 1 auto;
+    padding: 2px 6px;
+    background: var(--raised);
+  }
+  dt {
+    color: var(--dim);
+  }
+  dd {
+    font-weight: 650;
+    font-variant-numeric: tabular-nums;
+  }
+  .columns,
+  .checks li {
+    display: flex;
+    align-items: start;
+    gap: 6px;
+  }
+  .columns {
+    justify-content: space-between;
+    color: var(--dim);
+  }
+  .checks li {
+    padding-top: var(--row-gap, 3px);
+  }
+  .checks .symbol {
+    width: 13px;
+    height: 1lh;
+    stroke-width: 2.2;
+  }
+  .checks p {
+    flex: 1;
+  }
+  .checks b {
+    display: inline-block;
+  }
+  .checks .idle {
+    color: var(--dim);
+  }
+  .checks .idle b {
+    font-weight: 400;
+  }
+  .heading {
+    flex: none;
+    max-width: 36%;
+    color: var(--dim);
+    text-align: right;
+  }
+  .changes {
+    line-height: calc(var(--card-leading, 1.3) + 0.1);
+  }
+  .change {
+    display: inline-block;
+    padding: 0 5px;
+    border-radius: 6px;
+    background: var(--press);
+    line-height: var(--card-leading, 1.3);
+  }
+  .effect + .effect::before {
+    content: "· ";
+    color: var(--dim);
+  }
+  .rule {
+    padding-top: var(--card-gap, 8px);
+    border-top: 1px solid var(--line);
+  }
+  @media (pointer: coarse) {
+    header button {
+      width: 40px;
+      min-height: 40px;
+      margin: -10px -12px;
+    }
+  }
 `;
 
 export class PlaygroundStepCard extends BaseElement {

@@ -22,48 +22,181 @@ const MAX_WIDE_BUTTONS = 6;
 const NUMERIC_WRITE = /^((?:set .*|\S+)=)(\d{1,9})$/;
 
 const styles = css`
-  :host { container-type: inline-size; }
-  .bar { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; }
-  .group { display: flex; height: 40px; border: 1px solid var(--edge); border-radius: 10px; background: var(--raised); overflow: hidden; }
-  .group:has(> :disabled:first-child) { border-color: var(--line); background: none; }
-  .group > * { display: flex; align-items: center; justify-content: center; gap: 8px; min-height: 0; padding: 0 12px; border: 0; border-radius: 0; background: none; font-weight: 650; white-space: nowrap; }
-  .group > * + * { border-left: 1px solid var(--line); }
-  .group :focus-visible { outline-offset: -3px; border-radius: 9px; }
-  .group > input { width: 6.6em; padding: 0 0 0 12px; font: var(--s1) ui-monospace, "SF Mono", Menlo, Consolas, monospace; }
-  .group > .more { padding: 0 9px; }
-  .servers > * { width: 40px; padding: 0; font-size: var(--s1); }
-  .many .servers > * { width: 29px; }
-  .servers .down { color: var(--dim); font-weight: 400; }
-  .servers .stale, .servers .stale:hover:enabled { background: var(--past); color: var(--on-now); }
-  .servers .leader, .servers .leader:hover:enabled { background: var(--now); color: var(--on-now); }
-  .servers [aria-pressed="true"], .servers [aria-pressed="true"]:hover:enabled { background: var(--ink); color: var(--ground); }
-  .network { display: flex; gap: 8px; margin-left: auto; }
-  .group > .narrow { display: none; }
+  :host {
+    container-type: inline-size;
+  }
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px;
+  }
+  .group {
+    display: flex;
+    height: 40px;
+    border: 1px solid var(--edge);
+    border-radius: 10px;
+    background: var(--raised);
+    overflow: hidden;
+  }
+  .group:has(> :disabled:first-child) {
+    border-color: var(--line);
+    background: none;
+  }
+  .group > * {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 8px;
+    min-height: 0;
+    padding: 0 12px;
+    border: 0;
+    border-radius: 0;
+    background: none;
+    font-weight: 650;
+    white-space: nowrap;
+  }
+  .group > * + * {
+    border-left: 1px solid var(--line);
+  }
+  .group :focus-visible {
+    outline-offset: -3px;
+    border-radius: 9px;
+  }
+  .group > input {
+    width: 6.6em;
+    padding: 0 0 0 12px;
+    font:
+      var(--s1) ui-monospace,
+      "SF Mono",
+      Menlo,
+      Consolas,
+      monospace;
+  }
+  .group > .more {
+    padding: 0 9px;
+  }
+  .servers > * {
+    width: 40px;
+    padding: 0;
+    font-size: var(--s1);
+  }
+  .many .servers > * {
+    width: 29px;
+  }
+  .servers .down {
+    color: var(--dim);
+    font-weight: 400;
+  }
+  .servers .stale,
+  .servers .stale:hover:enabled {
+    background: var(--past);
+    color: var(--on-now);
+  }
+  .servers .leader,
+  .servers .leader:hover:enabled {
+    background: var(--now);
+    color: var(--on-now);
+  }
+  .servers [aria-pressed="true"],
+  .servers [aria-pressed="true"]:hover:enabled {
+    background: var(--ink);
+    color: var(--ground);
+  }
+  .network {
+    display: flex;
+    gap: 8px;
+    margin-left: auto;
+  }
+  .group > .narrow {
+    display: none;
+  }
   @container (width < 775px) {
-    .bar { gap: 6px; font-size: var(--s1); }
-    .or { display: none; }
-    .group > * { padding: 0 9px; gap: 6px; }
-    .group > input { width: 5.8em; padding: 0 0 0 9px; }
-    .group > .more { padding: 0 6px; }
-    .servers > * { width: 31px; padding: 0; }
-    .network { gap: 6px; }
+    .bar {
+      gap: 6px;
+      font-size: var(--s1);
+    }
+    .or {
+      display: none;
+    }
+    .group > * {
+      padding: 0 9px;
+      gap: 6px;
+    }
+    .group > input {
+      width: 5.8em;
+      padding: 0 0 0 9px;
+    }
+    .group > .more {
+      padding: 0 6px;
+    }
+    .servers > * {
+      width: 31px;
+      padding: 0;
+    }
+    .network {
+      gap: 6px;
+    }
   }
   @container (width < 960px) {
-    .many { gap: 6px; font-size: var(--s1); }
-    .many .or, .many .wide { display: none; }
-    .many .network { gap: 6px; }
-    .many :not(.servers).group > * { padding: 0 9px; gap: 6px; }
+    .many {
+      gap: 6px;
+      font-size: var(--s1);
+    }
+    .many .or,
+    .many .wide {
+      display: none;
+    }
+    .many .network {
+      gap: 6px;
+    }
+    .many :not(.servers).group > * {
+      padding: 0 9px;
+      gap: 6px;
+    }
   }
   /* If the servers' buttons don't fit, a menu takes their place. */
-  @container (width < 690px) { .many .targets { display: none; } .many .group > .narrow { display: flex; } }
-  @container (width < 775px) { .most .targets { display: none; } .most .group > .narrow { display: flex; } }
-  @container (width < 650px) { .wide, .network .symbol:not(.more .symbol) { display: none; } }
+  @container (width < 690px) {
+    .many .targets {
+      display: none;
+    }
+    .many .group > .narrow {
+      display: flex;
+    }
+  }
+  @container (width < 775px) {
+    .most .targets {
+      display: none;
+    }
+    .most .group > .narrow {
+      display: flex;
+    }
+  }
+  @container (width < 650px) {
+    .wide,
+    .network .symbol:not(.more .symbol) {
+      display: none;
+    }
+  }
   @container (width < 505px) {
-    form { flex: 1; min-width: 0; }
-    .group > input { flex: 1; min-width: 0; width: 0; }
-    .targets { display: none; }
-    .group > .narrow { display: flex; }
-    .prompt { flex-basis: 100%; }
+    form {
+      flex: 1;
+      min-width: 0;
+    }
+    .group > input {
+      flex: 1;
+      min-width: 0;
+      width: 0;
+    }
+    .targets {
+      display: none;
+    }
+    .group > .narrow {
+      display: flex;
+    }
+    .prompt {
+      flex-basis: 100%;
+    }
   }
 `;
 

@@ -45,10 +45,31 @@ export class EmbedDialog extends Dialog {
   static styles = [
     ...Dialog.styles,
     css`
-      fieldset { border: 0; margin: 10px 0 0; padding: 0; display: flex; gap: 6px 12px; align-items: center; flex-wrap: wrap; }
-      legend { float: left; min-width: 68px; padding: 0; font-weight: 600; }
-      .copy { display: flex; gap: 8px; align-items: end; justify-content: space-between; margin: 16px 0 4px; }
-      label { font-weight: 600; }
+      fieldset {
+        border: 0;
+        margin: 10px 0 0;
+        padding: 0;
+        display: flex;
+        gap: 6px 12px;
+        align-items: center;
+        flex-wrap: wrap;
+      }
+      legend {
+        float: left;
+        min-width: 68px;
+        padding: 0;
+        font-weight: 600;
+      }
+      .copy {
+        display: flex;
+        gap: 8px;
+        align-items: end;
+        justify-content: space-between;
+        margin: 16px 0 4px;
+      }
+      label {
+        font-weight: 600;
+      }
     `,
   ];
 

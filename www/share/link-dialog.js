@@ -49,18 +49,72 @@ export class ShareDialog extends Dialog {
   static styles = [
     ...Dialog.styles,
     css`
-      label { display: block; margin: 12px 0 4px; font-weight: 600; }
-      .field { display: flex; gap: 8px; }
-      input { flex: 1; width: 100%; min-width: 0; }
-      .media { display: flex; gap: 22px; align-items: start; flex-wrap: wrap; margin: 16px 0 0; }
-      .phone { width: 152px; }
-      .phone:not(:has(.qr)) { order: 1; width: 100%; color: var(--dim); font-size: var(--s1); }
-      .phone p { margin-top: 6px; }
-      .qr { display: block; width: 152px; border: 1px solid var(--line); border-radius: 8px; box-sizing: border-box; }
-      .uses { display: flex; flex-wrap: wrap; gap: 8px; margin-bottom: 16px; padding-bottom: 16px; border-bottom: 1px solid var(--line); }
-      .uses > * { display: grid; flex: 1 0 auto; place-items: center; min-height: 40px; padding: 4px 12px; border: 1px solid var(--line); border-radius: 8px; color: inherit; font-weight: 600; text-decoration-line: none; }
-      .uses a:hover { background: var(--press); }
-      playground-picture { flex: 1 1 200px; }
+      label {
+        display: block;
+        margin: 12px 0 4px;
+        font-weight: 600;
+      }
+      .field {
+        display: flex;
+        gap: 8px;
+      }
+      input {
+        flex: 1;
+        width: 100%;
+        min-width: 0;
+      }
+      .media {
+        display: flex;
+        gap: 22px;
+        align-items: start;
+        flex-wrap: wrap;
+        margin: 16px 0 0;
+      }
+      .phone {
+        width: 152px;
+      }
+      .phone:not(:has(.qr)) {
+        order: 1;
+        width: 100%;
+        color: var(--dim);
+        font-size: var(--s1);
+      }
+      .phone p {
+        margin-top: 6px;
+      }
+      .qr {
+        display: block;
+        width: 152px;
+        border: 1px solid var(--line);
+        border-radius: 8px;
+        box-sizing: border-box;
+      }
+      .uses {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 8px;
+        margin-bottom: 16px;
+        padding-bottom: 16px;
+        border-bottom: 1px solid var(--line);
+      }
+      .uses > * {
+        display: grid;
+        flex: 1 0 auto;
+        place-items: center;
+        min-height: 40px;
+        padding: 4px 12px;
+        border: 1px solid var(--line);
+        border-radius: 8px;
+        color: inherit;
+        font-weight: 600;
+        text-decoration-line: none;
+      }
+      .uses a:hover {
+        background: var(--press);
+      }
+      playground-picture {
+        flex: 1 1 200px;
+      }
     `,
   ];
 

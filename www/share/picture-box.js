@@ -21,8 +21,21 @@ export class PictureBox extends BaseElement {
     base,
     controls,
     css`
-      img { display: block; width: 100%; height: 152px; object-fit: cover; object-position: top; border: 1px solid var(--line); border-radius: 8px; }
-      .row { display: flex; flex-wrap: wrap; gap: 8px; margin-top: 8px; }
+      img {
+        display: block;
+        width: 100%;
+        height: 152px;
+        object-fit: cover;
+        object-position: top;
+        border: 1px solid var(--line);
+        border-radius: 8px;
+      }
+      .row {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 8px;
+        margin-top: 8px;
+      }
     `,
   ];
 

@@ -25,8 +25,15 @@ export class TranscriptBox extends BaseElement {
     controls,
     fieldStyles,
     css`
-      .row { display: flex; gap: 8px; margin-bottom: 8px; }
-      select { flex: 1; min-width: 0; }
+      .row {
+        display: flex;
+        gap: 8px;
+        margin-bottom: 8px;
+      }
+      select {
+        flex: 1;
+        min-width: 0;
+      }
     `,
   ];
 

@@ -33,7 +33,17 @@ export class Stage extends BaseElement {
     },
   };
 
-  static styles = [base, css`:host { position: relative; overflow: hidden; contain: paint; }`, stageStyles];
+  static styles = [
+    base,
+    css`
+      :host {
+        position: relative;
+        overflow: hidden;
+        contain: paint;
+      }
+    `,
+    stageStyles,
+  ];
 
   /** @type {StageView | null} */
   view = null;

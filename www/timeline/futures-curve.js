@@ -64,28 +64,102 @@ export class FuturesCurve extends BaseElement {
     base,
     controls,
     css`
-      :host { grid-column: 1 / -1; position: relative; padding: 30px 0 12px; font-size: var(--s1); line-height: 1.45; }
-      h2, .plot, .said { margin-left: var(--left, 0); width: var(--width, auto); }
-      h2 { padding-right: 28px; font-size: inherit; font-weight: 650; }
-      .close { position: absolute; top: 28px; right: 0; min-height: 24px; width: 24px; padding: 0; border: 0; background: none; }
-      .plot { margin-block: 12px 10px; cursor: pointer; touch-action: pan-y; }
-      svg { display: block; width: 100%; height: 56px; overflow: visible; }
-      .flat svg { height: 8px; }
-      path { fill: color-mix(in srgb, var(--red) 28%, transparent); stroke: var(--red); stroke-width: 1.5; vector-effect: non-scaling-stroke; }
-      line { stroke: var(--line); }
-      .base { stroke: var(--edge); stroke-width: 2; }
-      .here { stroke: var(--ink); stroke-width: 2; }
-      circle { fill: var(--red); stroke: var(--ground); stroke-width: 2; }
-      text { fill: var(--dim); }
-      .tick { text-anchor: end; dominant-baseline: central; }
-      .said { min-height: 1.45em; }
-      .said button { min-height: 0; margin-right: 0.8em; }
+      :host {
+        grid-column: 1 / -1;
+        position: relative;
+        padding: 30px 0 12px;
+        font-size: var(--s1);
+        line-height: 1.45;
+      }
+      h2,
+      .plot,
+      .said {
+        margin-left: var(--left, 0);
+        width: var(--width, auto);
+      }
+      h2 {
+        padding-right: 28px;
+        font-size: inherit;
+        font-weight: 650;
+      }
+      .close {
+        position: absolute;
+        top: 28px;
+        right: 0;
+        min-height: 24px;
+        width: 24px;
+        padding: 0;
+        border: 0;
+        background: none;
+      }
+      .plot {
+        margin-block: 12px 10px;
+        cursor: pointer;
+        touch-action: pan-y;
+      }
+      svg {
+        display: block;
+        width: 100%;
+        height: 56px;
+        overflow: visible;
+      }
+      .flat svg {
+        height: 8px;
+      }
+      path {
+        fill: color-mix(in srgb, var(--red) 28%, transparent);
+        stroke: var(--red);
+        stroke-width: 1.5;
+        vector-effect: non-scaling-stroke;
+      }
+      line {
+        stroke: var(--line);
+      }
+      .base {
+        stroke: var(--edge);
+        stroke-width: 2;
+      }
+      .here {
+        stroke: var(--ink);
+        stroke-width: 2;
+      }
+      circle {
+        fill: var(--red);
+        stroke: var(--ground);
+        stroke-width: 2;
+      }
+      text {
+        fill: var(--dim);
+      }
+      .tick {
+        text-anchor: end;
+        dominant-baseline: central;
+      }
+      .said {
+        min-height: 1.45em;
+      }
+      .said button {
+        min-height: 0;
+        margin-right: 0.8em;
+      }
       @media (max-width: 720px) {
-        :host { padding: 8px 0 0; }
-        h2, .said { margin-left: 0; width: auto; }
-        .close { top: 4px; }
-        svg { height: 40px; }
-        .rescue { display: none; }
+        :host {
+          padding: 8px 0 0;
+        }
+        h2,
+        .said {
+          margin-left: 0;
+          width: auto;
+        }
+        .close {
+          top: 4px;
+        }
+        svg {
+          height: 40px;
+        }
+        .rescue {
+          display: none;
+        }
       }
     `,
   ];

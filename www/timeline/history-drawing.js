@@ -11,31 +11,114 @@ import { BAR, layOut, ROW } from "./history-layout.js";
 const CHARACTER_WIDTH = 7;
 
 export const historyStyles = css`
-  .picture { display: flex; flex: none; border-block: 1px solid var(--line); background: var(--ground); }
-  .names { flex: none; width: clamp(84px, 12vw, 132px); border-right: 1px solid var(--line); font-size: var(--s1); }
-  .names li { height: 44px; padding: 0 10px 0 0; line-height: 44px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
-  .names .heading { color: var(--dim); }
-  .scrolled { flex: 1; min-width: 0; overflow-x: auto; }
-  svg { display: block; }
-  text { font-size: var(--s1); fill: var(--on-now); dominant-baseline: central; pointer-events: none; }
-  .row { stroke: var(--line); }
-  .rest { stroke: var(--dim); stroke-width: 2; stroke-dasharray: 2 6; }
-  rect { fill: var(--hue); }
-  .value rect { opacity: 0.28; }
-  .value text { fill: var(--ink); }
-  .reads rect { fill: var(--raised); stroke: var(--hue); stroke-width: 2; }
-  .reads text { fill: var(--ink); }
-  .h0 rect { fill: var(--raised); stroke: var(--edge); }
-  .h0 text { fill: var(--ink); }
-  .waits { opacity: 0.35; }
-  .witness rect { stroke: var(--ink); stroke-width: 2.5; }
-  .open rect { stroke-dasharray: 5 4; }
-  .failed rect { fill: none; stroke-dasharray: 2 4; }
-  .failed text { fill: var(--dim); text-decoration: line-through; }
-  .misfit rect { fill: var(--red); stroke: var(--red); }
-  .misfit text { fill: var(--ground); font-weight: 600; }
-  polyline { fill: none; stroke: var(--ink); stroke-width: 1.5; opacity: 0.55; pointer-events: none; }
-  circle { fill: var(--ink); stroke: var(--ground); stroke-width: 1.5; pointer-events: none; }
+  .picture {
+    display: flex;
+    flex: none;
+    border-block: 1px solid var(--line);
+    background: var(--ground);
+  }
+  .names {
+    flex: none;
+    width: clamp(84px, 12vw, 132px);
+    border-right: 1px solid var(--line);
+    font-size: var(--s1);
+  }
+  .names li {
+    height: 44px;
+    padding: 0 10px 0 0;
+    line-height: 44px;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  .names .heading {
+    color: var(--dim);
+  }
+  .scrolled {
+    flex: 1;
+    min-width: 0;
+    overflow-x: auto;
+  }
+  svg {
+    display: block;
+  }
+  text {
+    font-size: var(--s1);
+    fill: var(--on-now);
+    dominant-baseline: central;
+    pointer-events: none;
+  }
+  .row {
+    stroke: var(--line);
+  }
+  .rest {
+    stroke: var(--dim);
+    stroke-width: 2;
+    stroke-dasharray: 2 6;
+  }
+  rect {
+    fill: var(--hue);
+  }
+  .value rect {
+    opacity: 0.28;
+  }
+  .value text {
+    fill: var(--ink);
+  }
+  .reads rect {
+    fill: var(--raised);
+    stroke: var(--hue);
+    stroke-width: 2;
+  }
+  .reads text {
+    fill: var(--ink);
+  }
+  .h0 rect {
+    fill: var(--raised);
+    stroke: var(--edge);
+  }
+  .h0 text {
+    fill: var(--ink);
+  }
+  .waits {
+    opacity: 0.35;
+  }
+  .witness rect {
+    stroke: var(--ink);
+    stroke-width: 2.5;
+  }
+  .open rect {
+    stroke-dasharray: 5 4;
+  }
+  .failed rect {
+    fill: none;
+    stroke-dasharray: 2 4;
+  }
+  .failed text {
+    fill: var(--dim);
+    text-decoration: line-through;
+  }
+  .misfit rect {
+    fill: var(--red);
+    stroke: var(--red);
+  }
+  .misfit text {
+    fill: var(--ground);
+    font-weight: 600;
+  }
+  polyline {
+    fill: none;
+    stroke: var(--ink);
+    stroke-width: 1.5;
+    opacity: 0.55;
+    pointer-events: none;
+  }
+  circle {
+    fill: var(--ink);
+    stroke: var(--ground);
+    stroke-width: 1.5;
+    pointer-events: none;
+  }
 `;
 
 /**

@@ -34,14 +34,57 @@ export class HistoryOptions extends BaseElement {
     base,
     controls,
     css`
-      :host { padding: 8px 16px 0 8px; }
-      .open { width: 36px; padding: 0; }
-      #options { position: fixed; inset: auto 8px auto auto; margin: 0; width: 264px; padding: 8px 6px; border: 1px solid var(--line); border-radius: 12px; background: var(--raised); color: var(--ink); box-shadow: 0 8px 28px rgb(0 0 0 / 18%); font-size: var(--s1); }
-      p { padding: 2px 10px 4px; color: var(--dim); font-size: var(--s1); }
-      label, .row { display: flex; align-items: center; justify-content: space-between; gap: 8px; min-height: 40px; padding: 3px 10px; }
-      select { min-width: 0; max-width: 160px; padding: 2px 6px; font-size: var(--s1); text-overflow: ellipsis; }
-      .switch button { padding: 2px 12px; font-size: var(--s1); }
-      input { width: 18px; height: 18px; margin: 0; accent-color: var(--ink); }
+      :host {
+        padding: 8px 16px 0 8px;
+      }
+      .open {
+        width: 36px;
+        padding: 0;
+      }
+      #options {
+        position: fixed;
+        inset: auto 8px auto auto;
+        margin: 0;
+        width: 264px;
+        padding: 8px 6px;
+        border: 1px solid var(--line);
+        border-radius: 12px;
+        background: var(--raised);
+        color: var(--ink);
+        box-shadow: 0 8px 28px rgb(0 0 0 / 18%);
+        font-size: var(--s1);
+      }
+      p {
+        padding: 2px 10px 4px;
+        color: var(--dim);
+        font-size: var(--s1);
+      }
+      label,
+      .row {
+        display: flex;
+        align-items: center;
+        justify-content: space-between;
+        gap: 8px;
+        min-height: 40px;
+        padding: 3px 10px;
+      }
+      select {
+        min-width: 0;
+        max-width: 160px;
+        padding: 2px 6px;
+        font-size: var(--s1);
+        text-overflow: ellipsis;
+      }
+      .switch button {
+        padding: 2px 12px;
+        font-size: var(--s1);
+      }
+      input {
+        width: 18px;
+        height: 18px;
+        margin: 0;
+        accent-color: var(--ink);
+      }
     `,
   ];
 

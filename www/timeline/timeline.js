@@ -39,21 +39,95 @@ export class Timeline extends BaseElement {
     base,
     controls,
     css`
-      :host { container-type: inline-size; display: grid; grid-template-columns: auto minmax(0, 1fr) auto auto; background: var(--ground); overflow: hidden; }
-      .names { padding: var(--head) 0 0 12px; }
-      .names button { display: block; white-space: nowrap; height: var(--row); min-height: 0; width: 100%; text-align: left; padding: 0 8px 0 4px; border: 0; border-radius: 6px; background: none; font-weight: 700; font-size: var(--s1); }
-      .names span { display: block; white-space: nowrap; height: var(--row); line-height: var(--row); padding: 0 10px 0 4px; font-weight: 700; font-size: var(--s1); }
-      .names button.client { color: var(--dim); font-weight: 500; }
-      .names button:hover { background: var(--press); }
-      .lanes { position: relative; min-width: 0; min-height: var(--lanes); cursor: ew-resize; touch-action: pan-y; }
-      canvas { position: absolute; inset: 0; width: 100%; height: 100%; }
-      .clock { position: absolute; top: calc(var(--lanes) - var(--axis)); left: 0; width: max-content; line-height: var(--axis); color: var(--ink); font-size: var(--s1); font-weight: 600; font-variant-numeric: tabular-nums; white-space: nowrap; }
-      .scrubber { position: absolute; inset: 0; border-radius: 4px; }
-      .scrubber:focus-visible { outline-offset: -3px; }
-      playground-log-grid { width: min(46cqw, 520px); margin-left: 16px; --max-row: 24px; }
+      :host {
+        container-type: inline-size;
+        display: grid;
+        grid-template-columns: auto minmax(0, 1fr) auto auto;
+        background: var(--ground);
+        overflow: hidden;
+      }
+      .names {
+        padding: var(--head) 0 0 12px;
+      }
+      .names button {
+        display: block;
+        white-space: nowrap;
+        height: var(--row);
+        min-height: 0;
+        width: 100%;
+        text-align: left;
+        padding: 0 8px 0 4px;
+        border: 0;
+        border-radius: 6px;
+        background: none;
+        font-weight: 700;
+        font-size: var(--s1);
+      }
+      .names span {
+        display: block;
+        white-space: nowrap;
+        height: var(--row);
+        line-height: var(--row);
+        padding: 0 10px 0 4px;
+        font-weight: 700;
+        font-size: var(--s1);
+      }
+      .names button.client {
+        color: var(--dim);
+        font-weight: 500;
+      }
+      .names button:hover {
+        background: var(--press);
+      }
+      .lanes {
+        position: relative;
+        min-width: 0;
+        min-height: var(--lanes);
+        cursor: ew-resize;
+        touch-action: pan-y;
+      }
+      canvas {
+        position: absolute;
+        inset: 0;
+        width: 100%;
+        height: 100%;
+      }
+      .clock {
+        position: absolute;
+        top: calc(var(--lanes) - var(--axis));
+        left: 0;
+        width: max-content;
+        line-height: var(--axis);
+        color: var(--ink);
+        font-size: var(--s1);
+        font-weight: 600;
+        font-variant-numeric: tabular-nums;
+        white-space: nowrap;
+      }
+      .scrubber {
+        position: absolute;
+        inset: 0;
+        border-radius: 4px;
+      }
+      .scrubber:focus-visible {
+        outline-offset: -3px;
+      }
+      playground-log-grid {
+        width: min(46cqw, 520px);
+        margin-left: 16px;
+        --max-row: 24px;
+      }
       @container (width <= 720px) {
-        :host([tabled]) :is(.names, .lanes) { display: none; }
-        playground-log-grid { grid-column: 1 / 4; width: auto; max-height: 36dvh; overflow: hidden auto; margin: 4px 0 8px; }
+        :host([tabled]) :is(.names, .lanes) {
+          display: none;
+        }
+        playground-log-grid {
+          grid-column: 1 / 4;
+          width: auto;
+          max-height: 36dvh;
+          overflow: hidden auto;
+          margin: 4px 0 8px;
+        }
       }
     `,
   ];

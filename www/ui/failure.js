@@ -66,8 +66,14 @@ class LostPart extends BaseElement {
     base,
     controls,
     css`
-      :host { display: inline; }
-      button { min-height: 30px; margin-left: 6px; padding: 2px 11px; }
+      :host {
+        display: inline;
+      }
+      button {
+        min-height: 30px;
+        margin-left: 6px;
+        padding: 2px 11px;
+      }
     `,
   ];
 

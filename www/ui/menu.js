@@ -24,14 +24,71 @@ export class Menu extends BaseElement {
     base,
     controls,
     css`
-      :host { position: fixed; inset: 0; width: auto; height: auto; margin: 0; padding: 0; border: 0; overflow: visible; background: none; }
-      .box { position: absolute; min-width: 190px; max-width: min(320px, calc(100vw - 16px)); max-height: calc(100vh - 16px); overflow: auto; padding: 6px; background: var(--raised); border: 1px solid var(--edge); border-radius: 12px; }
-      .title { padding: 6px 10px 4px; font-size: var(--s1); color: var(--dim); overflow-wrap: anywhere; }
-      [role="menuitem"] { display: block; width: 100%; text-align: left; border: 0; background: none; border-radius: 8px; padding: 4px 10px; min-height: 34px; }
-      [role="menuitem"]:hover, [role="menuitem"]:focus { background: var(--press); outline-offset: -2px; }
-      [aria-disabled="true"] { color: var(--dim); cursor: default; }
-      small { display: block; font-size: var(--s1); color: var(--dim); }
-      @media (max-width: 560px) { .box { left: 8px !important; right: 8px; max-width: none; top: auto !important; bottom: 8px; max-height: 70vh; } [role="menuitem"] { min-height: 42px; } }
+      :host {
+        position: fixed;
+        inset: 0;
+        width: auto;
+        height: auto;
+        margin: 0;
+        padding: 0;
+        border: 0;
+        overflow: visible;
+        background: none;
+      }
+      .box {
+        position: absolute;
+        min-width: 190px;
+        max-width: min(320px, calc(100vw - 16px));
+        max-height: calc(100vh - 16px);
+        overflow: auto;
+        padding: 6px;
+        background: var(--raised);
+        border: 1px solid var(--edge);
+        border-radius: 12px;
+      }
+      .title {
+        padding: 6px 10px 4px;
+        font-size: var(--s1);
+        color: var(--dim);
+        overflow-wrap: anywhere;
+      }
+      [role="menuitem"] {
+        display: block;
+        width: 100%;
+        text-align: left;
+        border: 0;
+        background: none;
+        border-radius: 8px;
+        padding: 4px 10px;
+        min-height: 34px;
+      }
+      [role="menuitem"]:hover,
+      [role="menuitem"]:focus {
+        background: var(--press);
+        outline-offset: -2px;
+      }
+      [aria-disabled="true"] {
+        color: var(--dim);
+        cursor: default;
+      }
+      small {
+        display: block;
+        font-size: var(--s1);
+        color: var(--dim);
+      }
+      @media (max-width: 560px) {
+        .box {
+          left: 8px !important;
+          right: 8px;
+          max-width: none;
+          top: auto !important;
+          bottom: 8px;
+          max-height: 70vh;
+        }
+        [role="menuitem"] {
+          min-height: 42px;
+        }
+      }
     `,
   ];
 

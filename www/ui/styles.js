@@ -10,45 +10,161 @@ const numbers = Array.from({ length: HUES + 1 }, (_, n) => n);
 export const hues = unsafeCSS(numbers.map((n) => `.h${n}{--hue:var(--t${n})}`).join(""));
 
 export const base = css`
-  :host { display: block; box-sizing: border-box; color: var(--ink); }
-  *, *::before, *::after { box-sizing: border-box; }
-  [hidden] { display: none !important; }
-  :focus-visible { outline: 2.5px solid var(--ink); outline-offset: 2px; }
-  .sr { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); white-space: nowrap; }
-  h2, h3, p, ol, ul, dl, dd { margin: 0; padding: 0; }
-  ol, ul { list-style: none; }
-  .dim { color: var(--dim); }
-  .cited { color: inherit; }
-  .red { color: var(--red); }
+  :host {
+    display: block;
+    box-sizing: border-box;
+    color: var(--ink);
+  }
+  *,
+  *::before,
+  *::after {
+    box-sizing: border-box;
+  }
+  [hidden] {
+    display: none !important;
+  }
+  :focus-visible {
+    outline: 2.5px solid var(--ink);
+    outline-offset: 2px;
+  }
+  .sr {
+    position: absolute;
+    width: 1px;
+    height: 1px;
+    overflow: hidden;
+    clip-path: inset(50%);
+    white-space: nowrap;
+  }
+  h2,
+  h3,
+  p,
+  ol,
+  ul,
+  dl,
+  dd {
+    margin: 0;
+    padding: 0;
+  }
+  ol,
+  ul {
+    list-style: none;
+  }
+  .dim {
+    color: var(--dim);
+  }
+  .cited {
+    color: inherit;
+  }
+  .red {
+    color: var(--red);
+  }
 `;
 
 /** Styles for an element that is printed as a static image. See still/print.js. */
 export const printed = css`
-  .print { display: none; }
+  .print {
+    display: none;
+  }
   @media print {
-    :host { display: block !important; height: auto !important; break-inside: avoid; }
-    .print { display: block; }
-    .print ~ * { display: none !important; }
-    .print svg { display: block; width: 100%; height: auto; }
+    :host {
+      display: block !important;
+      height: auto !important;
+      break-inside: avoid;
+    }
+    .print {
+      display: block;
+    }
+    .print ~ * {
+      display: none !important;
+    }
+    .print svg {
+      display: block;
+      width: 100%;
+      height: auto;
+    }
   }
 `;
 
 export const controls = css`
-  button, select, input { font: inherit; color: inherit; }
-  button, select, input[type="text"] {
-    background: var(--raised); border: 1px solid var(--line); border-radius: 8px; min-height: 34px; padding: 4px 12px;
+  button,
+  select,
+  input {
+    font: inherit;
+    color: inherit;
   }
-  button { cursor: pointer; }
-  button:hover:not(:disabled), select:hover { background: var(--press); }
-  button:active { opacity: 0.7; }
-  button.first { background: var(--ink); border-color: var(--ink); color: var(--ground); font-weight: 600; }
-  button.first:hover:not(:disabled) { background: color-mix(in srgb, var(--ink) 86%, var(--ground)); }
-  button:disabled { background: none; border-color: var(--line); color: var(--dim); cursor: default; }
-  button.plain { min-height: 40px; padding: 0; border: 0; background: none; text-align: left; text-decoration-line: underline; text-decoration-thickness: 1px; text-decoration-color: var(--edge); text-underline-offset: 0.28em; }
-  button.plain:hover:enabled { background: none; text-decoration-color: currentColor; }
-  .switch { display: inline-flex; border: 1px solid var(--line); border-radius: 8px; overflow: hidden; background: var(--raised); }
-  .switch button { border: 0; border-radius: 0; background: none; color: var(--dim); min-height: 32px; white-space: nowrap; }
-  .switch button + button { border-left: 1px solid var(--line); }
-  .switch button[aria-pressed="true"] { background: var(--press); color: var(--ink); font-weight: 600; }
-  .switch button:focus-visible { outline-offset: -3px; }
+  button,
+  select,
+  input[type="text"] {
+    background: var(--raised);
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    min-height: 34px;
+    padding: 4px 12px;
+  }
+  button {
+    cursor: pointer;
+  }
+  button:hover:not(:disabled),
+  select:hover {
+    background: var(--press);
+  }
+  button:active {
+    opacity: 0.7;
+  }
+  button.first {
+    background: var(--ink);
+    border-color: var(--ink);
+    color: var(--ground);
+    font-weight: 600;
+  }
+  button.first:hover:not(:disabled) {
+    background: color-mix(in srgb, var(--ink) 86%, var(--ground));
+  }
+  button:disabled {
+    background: none;
+    border-color: var(--line);
+    color: var(--dim);
+    cursor: default;
+  }
+  button.plain {
+    min-height: 40px;
+    padding: 0;
+    border: 0;
+    background: none;
+    text-align: left;
+    text-decoration-line: underline;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--edge);
+    text-underline-offset: 0.28em;
+  }
+  button.plain:hover:enabled {
+    background: none;
+    text-decoration-color: currentColor;
+  }
+  .switch {
+    display: inline-flex;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    overflow: hidden;
+    background: var(--raised);
+  }
+  .switch button {
+    border: 0;
+    border-radius: 0;
+    background: none;
+    color: var(--dim);
+    min-height: 32px;
+    white-space: nowrap;
+  }
+  .switch button + button {
+    border-left: 1px solid var(--line);
+  }
+  .switch button[aria-pressed="true"] {
+    background: var(--press);
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .switch button:focus-visible {
+    outline-offset: -3px;
+  }
 `;

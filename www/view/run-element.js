@@ -30,14 +30,58 @@ import { testControls } from "../ui/test-controls.js";
 
 /** Styles for the loading message and for notices. */
 export const noticeStyles = css`
-  .wait { position: absolute; inset: 0; display: grid; place-items: center; color: var(--dim); pointer-events: none; animation: late 0.5s step-end; }
-  @keyframes late { from { opacity: 0; } }
-  .notice { display: flex; gap: 12px; align-items: start; margin: 0 34px 8px 8px; background: var(--raised); border: 1px solid var(--red); border-radius: 12px; padding: 8px 8px 8px 20px; }
-  .notice.quiet { border-color: var(--line); }
-  .notice p { flex: 1; margin: 3px 0; white-space: pre-wrap; overflow-wrap: anywhere; max-height: 180px; overflow: auto; }
-  .notice code { display: inline-block; padding: 0 0.25em; border-radius: 4px; background: var(--press); font-size: var(--s1); }
-  .notice a { color: inherit; }
-  .notice button { border: 0; background: none; min-height: 30px; width: 30px; padding: 0; }
+  .wait {
+    position: absolute;
+    inset: 0;
+    display: grid;
+    place-items: center;
+    color: var(--dim);
+    pointer-events: none;
+    animation: late 0.5s step-end;
+  }
+  @keyframes late {
+    from {
+      opacity: 0;
+    }
+  }
+  .notice {
+    display: flex;
+    gap: 12px;
+    align-items: start;
+    margin: 0 34px 8px 8px;
+    background: var(--raised);
+    border: 1px solid var(--red);
+    border-radius: 12px;
+    padding: 8px 8px 8px 20px;
+  }
+  .notice.quiet {
+    border-color: var(--line);
+  }
+  .notice p {
+    flex: 1;
+    margin: 3px 0;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+    max-height: 180px;
+    overflow: auto;
+  }
+  .notice code {
+    display: inline-block;
+    padding: 0 0.25em;
+    border-radius: 4px;
+    background: var(--press);
+    font-size: var(--s1);
+  }
+  .notice a {
+    color: inherit;
+  }
+  .notice button {
+    border: 0;
+    background: none;
+    min-height: 30px;
+    width: 30px;
+    padding: 0;
+  }
 `;
 
 /** Matches the code in an engine's message, which is written between backticks. */

@@ -31,30 +31,123 @@ export class WhyBox extends BaseElement {
     controls,
     chipStyles,
     css`
-      :host { padding: 0 12px 12px 34px; background: var(--ground); overflow: auto; font-size: var(--s1); line-height: 1.45; }
-      header { position: sticky; top: 0; display: flex; align-items: start; gap: 10px; background: var(--ground); }
-      h2 { flex: 1; font-size: var(--s1); font-weight: 600; padding-top: 4px; overflow-wrap: anywhere; }
-      header button { min-height: 30px; padding: 0 9px; }
-      ol, ul { display: grid; gap: 8px; margin-top: 8px; }
-      li { padding: 2px 0 2px 10px; border-left: 3px solid var(--line); overflow-wrap: anywhere; }
-      li.hand { border-left-color: var(--ink); }
-      .rule { color: var(--dim); font-size: var(--s1); }
-      .because { color: var(--dim); }
-      .moves { display: flex; flex-wrap: wrap; gap: 6px; margin-top: 5px; }
-      .moves button { min-height: 30px; font-size: var(--s1); padding: 2px 10px; text-align: left; }
-      summary { cursor: pointer; color: var(--dim); font-size: var(--s1); min-height: 28px; padding-top: 5px; }
-      .chain h2 { font-size: var(--s2); padding-top: 2px; }
-      .chain ol { gap: 2px; margin-top: 4px; }
-      .chain li { padding: 0; }
-      .chain li.fault { border-left-color: var(--red); }
-      .chain li button { display: block; width: 100%; min-height: 0; padding: 5px 8px 5px 10px; border: 0; border-radius: 0 8px 8px 0; background: none; font-size: var(--s2); line-height: 1.35; text-align: left; }
-      .chain li button:is(:hover, [aria-current]) { background: color-mix(in srgb, var(--ink) 7%, transparent); }
-      .chain .when { color: var(--dim); font-size: var(--s1); white-space: nowrap; text-decoration-line: underline; text-decoration-thickness: 1px; text-decoration-color: var(--edge); text-underline-offset: 0.28em; }
-      .chain .rule { padding: 0 0 5px 10px; }
-      @container (height < 820px) {
-        .chain li button { font-size: var(--s1); }
+      :host {
+        padding: 0 12px 12px 34px;
+        background: var(--ground);
+        overflow: auto;
+        font-size: var(--s1);
+        line-height: 1.45;
       }
-      h3 { font-size: var(--s1); font-weight: 600; margin: 10px 0 0; }
+      header {
+        position: sticky;
+        top: 0;
+        display: flex;
+        align-items: start;
+        gap: 10px;
+        background: var(--ground);
+      }
+      h2 {
+        flex: 1;
+        font-size: var(--s1);
+        font-weight: 600;
+        padding-top: 4px;
+        overflow-wrap: anywhere;
+      }
+      header button {
+        min-height: 30px;
+        padding: 0 9px;
+      }
+      ol,
+      ul {
+        display: grid;
+        gap: 8px;
+        margin-top: 8px;
+      }
+      li {
+        padding: 2px 0 2px 10px;
+        border-left: 3px solid var(--line);
+        overflow-wrap: anywhere;
+      }
+      li.hand {
+        border-left-color: var(--ink);
+      }
+      .rule {
+        color: var(--dim);
+        font-size: var(--s1);
+      }
+      .because {
+        color: var(--dim);
+      }
+      .moves {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 6px;
+        margin-top: 5px;
+      }
+      .moves button {
+        min-height: 30px;
+        font-size: var(--s1);
+        padding: 2px 10px;
+        text-align: left;
+      }
+      summary {
+        cursor: pointer;
+        color: var(--dim);
+        font-size: var(--s1);
+        min-height: 28px;
+        padding-top: 5px;
+      }
+      .chain h2 {
+        font-size: var(--s2);
+        padding-top: 2px;
+      }
+      .chain ol {
+        gap: 2px;
+        margin-top: 4px;
+      }
+      .chain li {
+        padding: 0;
+      }
+      .chain li.fault {
+        border-left-color: var(--red);
+      }
+      .chain li button {
+        display: block;
+        width: 100%;
+        min-height: 0;
+        padding: 5px 8px 5px 10px;
+        border: 0;
+        border-radius: 0 8px 8px 0;
+        background: none;
+        font-size: var(--s2);
+        line-height: 1.35;
+        text-align: left;
+      }
+      .chain li button:is(:hover, [aria-current]) {
+        background: color-mix(in srgb, var(--ink) 7%, transparent);
+      }
+      .chain .when {
+        color: var(--dim);
+        font-size: var(--s1);
+        white-space: nowrap;
+        text-decoration-line: underline;
+        text-decoration-thickness: 1px;
+        text-decoration-color: var(--edge);
+        text-underline-offset: 0.28em;
+      }
+      .chain .rule {
+        padding: 0 0 5px 10px;
+      }
+      @container (height < 820px) {
+        .chain li button {
+          font-size: var(--s1);
+        }
+      }
+      h3 {
+        font-size: var(--s1);
+        font-weight: 600;
+        margin: 10px 0 0;
+      }
     `,
   ];
 

@@ -13,16 +13,55 @@ class LessonBar extends StoryBar {
   static styles = [
     ...StoryBar.styles,
     css`
-      :host, :host([asks]) { --s4: var(--s3); padding: 0; grid-template-rows: auto auto; font-size: var(--s1); }
-      .said { gap: 6px; min-height: 116px; max-height: none; padding-bottom: 10px; align-content: start; }
-      .text b { margin: 4px 0; }
-      .text b.long { font-size: var(--s2); }
-      hr { display: none; }
-      .links { display: contents; }
-      .go:not(.plain) { flex: none; min-height: 42px; padding-inline: 18px; font-size: var(--s2); }
-      .answers { gap: 4px; margin: 0; }
-      .answer { min-height: 34px; padding-block: 4px; }
-      @container (width < 760px) { :host, :host([asks]) { --s4: var(--s2); } .text b.wide { font-size: var(--s2); } }
+      :host,
+      :host([asks]) {
+        --s4: var(--s3);
+        padding: 0;
+        grid-template-rows: auto auto;
+        font-size: var(--s1);
+      }
+      .said {
+        gap: 6px;
+        min-height: 116px;
+        max-height: none;
+        padding-bottom: 10px;
+        align-content: start;
+      }
+      .text b {
+        margin: 4px 0;
+      }
+      .text b.long {
+        font-size: var(--s2);
+      }
+      hr {
+        display: none;
+      }
+      .links {
+        display: contents;
+      }
+      .go:not(.plain) {
+        flex: none;
+        min-height: 42px;
+        padding-inline: 18px;
+        font-size: var(--s2);
+      }
+      .answers {
+        gap: 4px;
+        margin: 0;
+      }
+      .answer {
+        min-height: 34px;
+        padding-block: 4px;
+      }
+      @container (width < 760px) {
+        :host,
+        :host([asks]) {
+          --s4: var(--s2);
+        }
+        .text b.wide {
+          font-size: var(--s2);
+        }
+      }
     `,
   ];
 }

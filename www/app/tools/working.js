@@ -7,9 +7,24 @@ import { css } from "../../ui/element.js";
 const DELAY_MS = 150;
 
 export const workingStyles = css`
-  :host([works])::before { content: ""; position: fixed; inset: 0 0 auto; z-index: 9; height: 3px; background: linear-gradient(90deg, transparent, var(--ink), transparent) 0 / 40% 100% repeat-x; }
-  @media (prefers-reduced-motion: no-preference) { :host([works])::before { animation: work 1.2s linear infinite; } }
-  @keyframes work { from { background-position-x: -67vw; } }
+  :host([works])::before {
+    content: "";
+    position: fixed;
+    inset: 0 0 auto;
+    z-index: 9;
+    height: 3px;
+    background: linear-gradient(90deg, transparent, var(--ink), transparent) 0 / 40% 100% repeat-x;
+  }
+  @media (prefers-reduced-motion: no-preference) {
+    :host([works])::before {
+      animation: work 1.2s linear infinite;
+    }
+  }
+  @keyframes work {
+    from {
+      background-position-x: -67vw;
+    }
+  }
 `;
 
 export class Working {

@@ -19,22 +19,83 @@ import { readScenario } from "./read-file.js";
 const DEBOUNCE_MS = 150;
 
 const styles = css`
-  :host { display: flex; flex-direction: column; gap: 8px; height: 100%; min-height: 220px; }
-  .row { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; }
-  .row button { min-height: 32px; padding: 2px 10px; }
-  .row .open { margin-left: auto; }
-  .behind { padding: 7px 10px; border: 1px solid var(--line); border-radius: 8px; background: var(--press); }
-  .behind button { min-height: 26px; padding: 0 6px; border: 0; background: none; color: var(--ink); text-decoration: underline; text-underline-offset: 2px; }
-  .code { flex: 1; min-height: 0; border: 1px solid var(--line); border-radius: 8px; overflow: clip; }
-  .code:focus-within { border-color: var(--ink); box-shadow: 0 0 0 1px var(--ink); }
-  .said { min-height: 2.9em; overflow-wrap: anywhere; }
-  .said button { min-height: 0; padding: 0; border: 0; background: none; text-align: left; }
-  .said .line { font-weight: 600; text-decoration: underline; text-underline-offset: 2px; }
-  .said .error .line, .said .failure .line { color: var(--red); }
+  :host {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    height: 100%;
+    min-height: 220px;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    align-items: center;
+  }
+  .row button {
+    min-height: 32px;
+    padding: 2px 10px;
+  }
+  .row .open {
+    margin-left: auto;
+  }
+  .behind {
+    padding: 7px 10px;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    background: var(--press);
+  }
+  .behind button {
+    min-height: 26px;
+    padding: 0 6px;
+    border: 0;
+    background: none;
+    color: var(--ink);
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  .code {
+    flex: 1;
+    min-height: 0;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    overflow: clip;
+  }
+  .code:focus-within {
+    border-color: var(--ink);
+    box-shadow: 0 0 0 1px var(--ink);
+  }
+  .said {
+    min-height: 2.9em;
+    overflow-wrap: anywhere;
+  }
+  .said button {
+    min-height: 0;
+    padding: 0;
+    border: 0;
+    background: none;
+    text-align: left;
+  }
+  .said .line {
+    font-weight: 600;
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  .said .error .line,
+  .said .failure .line {
+    color: var(--red);
+  }
 
-  .here { box-shadow: inset 3px 0 var(--ink); background: var(--press); }
-  .word { font-weight: 600; }
-  .comment { color: var(--dim); }
+  .here {
+    box-shadow: inset 3px 0 var(--ink);
+    background: var(--press);
+  }
+  .word {
+    font-weight: 600;
+  }
+  .comment {
+    color: var(--dim);
+  }
 `;
 
 class TextEditor extends BaseElement {

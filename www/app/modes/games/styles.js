@@ -5,18 +5,59 @@ import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
 import { FOOT } from "./overlay.js";
 
 export const wordStyles = css`
-  .text b { white-space: pre-line; }
-  blockquote { margin: 0; padding-left: 14px; border-left: 2px solid var(--line); }
-  cite { display: block; font-size: var(--s1); font-style: normal; }
-  .goal { color: var(--ink); }
-  :host([present]) playground-story:has(~ main playground-table) { width: 47cqw; --text-height: 46%; } /* so that all the cards fit on a projector */
-  .answers:has(.hands) { grid-template-columns: minmax(0, 1fr) 76px; }
-  .hands { display: grid; align-content: center; color: var(--dim); font-size: var(--s1); text-align: center; }
-  .hands input { width: 100%; font-size: var(--s2); text-align: right; }
-  .hands svg { width: 100%; height: 10px; border-radius: 5px; background: var(--line); }
-  .hands rect { fill: var(--ink); }
-  .after { display: grid; gap: 8px; color: var(--dim); }
-  .named input { width: 100%; margin: 8px 0; }
+  .text b {
+    white-space: pre-line;
+  }
+  blockquote {
+    margin: 0;
+    padding-left: 14px;
+    border-left: 2px solid var(--line);
+  }
+  cite {
+    display: block;
+    font-size: var(--s1);
+    font-style: normal;
+  }
+  .goal {
+    color: var(--ink);
+  }
+  :host([present]) playground-story:has(~ main playground-table) {
+    width: 47cqw;
+    --text-height: 46%;
+  } /* so that all the cards fit on a projector */
+  .answers:has(.hands) {
+    grid-template-columns: minmax(0, 1fr) 76px;
+  }
+  .hands {
+    display: grid;
+    align-content: center;
+    color: var(--dim);
+    font-size: var(--s1);
+    text-align: center;
+  }
+  .hands input {
+    width: 100%;
+    font-size: var(--s2);
+    text-align: right;
+  }
+  .hands svg {
+    width: 100%;
+    height: 10px;
+    border-radius: 5px;
+    background: var(--line);
+  }
+  .hands rect {
+    fill: var(--ink);
+  }
+  .after {
+    display: grid;
+    gap: 8px;
+    color: var(--dim);
+  }
+  .named input {
+    width: 100%;
+    margin: 8px 0;
+  }
 `;
 
 export const boardStyles = css`

@@ -30,15 +30,58 @@ class HistoryElement extends BaseElement {
     hues,
     historyStyles,
     css`
-      :host { display: grid; grid-template-columns: minmax(0, 1fr); align-content: center; gap: 12px; min-width: 0; min-height: 0; padding: 8px 34px 24px 8px; overflow-y: auto; }
-      .keys { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 20px; padding: 0; font-size: var(--s1); }
-      .keys:has(*) { padding-bottom: 12px; }
-      select { max-width: 60vw; }
-      .moves { display: inline-flex; flex-wrap: wrap; align-items: center; gap: 8px; }
-      .below { display: grid; gap: 6px; padding: 14px 0; font-size: var(--s1); line-height: 1.45; }
-      .below > * { max-width: 60em; overflow-wrap: anywhere; }
-      details ol { display: grid; gap: 2px; padding-top: 8px; font: var(--s1)/1.45 ui-monospace, monospace; }
-      .names li { padding: 0 6px 0 12px; }
+      :host {
+        display: grid;
+        grid-template-columns: minmax(0, 1fr);
+        align-content: center;
+        gap: 12px;
+        min-width: 0;
+        min-height: 0;
+        padding: 8px 34px 24px 8px;
+        overflow-y: auto;
+      }
+      .keys {
+        display: flex;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 8px 20px;
+        padding: 0;
+        font-size: var(--s1);
+      }
+      .keys:has(*) {
+        padding-bottom: 12px;
+      }
+      select {
+        max-width: 60vw;
+      }
+      .moves {
+        display: inline-flex;
+        flex-wrap: wrap;
+        align-items: center;
+        gap: 8px;
+      }
+      .below {
+        display: grid;
+        gap: 6px;
+        padding: 14px 0;
+        font-size: var(--s1);
+        line-height: 1.45;
+      }
+      .below > * {
+        max-width: 60em;
+        overflow-wrap: anywhere;
+      }
+      details ol {
+        display: grid;
+        gap: 2px;
+        padding-top: 8px;
+        font:
+          var(--s1) / 1.45 ui-monospace,
+          monospace;
+      }
+      .names li {
+        padding: 0 6px 0 12px;
+      }
     `,
   ];
 
