@@ -9,6 +9,7 @@ import { metaPolicy } from "./scripts/build/csp.mjs";
 import { headersPlugin } from "./scripts/build/headers.mjs";
 import { landingPagesPlugin } from "./scripts/build/landing-pages.mjs";
 import { posterPlugin } from "./scripts/build/poster.mjs";
+import { rawTextPlugin } from "./scripts/build/raw-text.mjs";
 import { sizesPlugin } from "./scripts/build/sizes.mjs";
 import { workerLicencesPlugins } from "./scripts/build/worker-licences.mjs";
 
@@ -57,6 +58,7 @@ export default defineConfig({
     landingPagesPlugin,
     headersPlugin,
     posterPlugin,
+    rawTextPlugin,
     sizesPlugin,
     workerLicences.page,
   ],
@@ -74,7 +76,11 @@ export default defineConfig({
       },
     },
   },
-  worker: { format: "es", plugins: () => [sizesPlugin, workerLicences.worker], rolldownOptions: { checks } },
+  worker: {
+    format: "es",
+    plugins: () => [rawTextPlugin, sizesPlugin, workerLicences.worker],
+    rolldownOptions: { checks },
+  },
   server: { host: "127.0.0.1" },
   preview: { host: "127.0.0.1", port: 4173, cors: false },
 });

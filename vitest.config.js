@@ -1,5 +1,6 @@
 import { defineConfig } from "vitest/config";
 import { coursePlugin } from "./scripts/build/course.mjs";
+import { rawTextPlugin } from "./scripts/build/raw-text.mjs";
 import { sizesPlugin } from "./scripts/build/sizes.mjs";
 
 const ALL = ["www/**/*.test.js", "tests/unit/**/*.test.js"];
@@ -27,7 +28,7 @@ const SLOW = [
 ];
 
 export default defineConfig({
-  plugins: [coursePlugin, sizesPlugin],
+  plugins: [coursePlugin, rawTextPlugin, sizesPlugin],
   test: {
     projects: [
       { extends: true, test: { name: "everyday", include: ALL, exclude: [...BUILT, ...SLOW] } },

@@ -16,7 +16,7 @@ import path from "node:path";
 import { Worker } from "node:worker_threads";
 import { buildEngines } from "./build/engine.mjs";
 import { NONE } from "./test/tally.mjs";
-import { at, locked, main, output, run, say, target } from "./tools.mjs";
+import { at, locked, main, output, readText, run, say, target } from "./tools.mjs";
 
 /** @typedef {{ protocol: string, name: string }} Rule */
 /** @typedef {{ instead: string, run: number, before: number, after: number }} Found */
@@ -156,7 +156,7 @@ function childCpuSeconds() {
 function writtenLength({ protocol, name }) {
   const folder = at("tests", "counterexamples");
   const files = readdirSync(path.join(folder, protocol));
-  const texts = files.map((file) => readFileSync(path.join(folder, protocol, file), "utf8"));
+  const texts = files.map((file) => readText(path.join(folder, protocol, file)));
   const written = texts.filter((text) => text.split("\n").includes(`without ${name}`));
   const steps = (text) =>
     text

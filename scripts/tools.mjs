@@ -3,7 +3,7 @@
 
 import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 import { createInterface } from "node:readline";
@@ -28,6 +28,13 @@ export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "
  * @param {string[]} parts
  */
 export const at = (...parts) => path.join(root, ...parts);
+
+/**
+ * Returns a file's path from a folder, with forward slashes on every system, as in a URL.
+ * @param {string} folder
+ * @param {string} file
+ */
+export const urlPath = (folder, file) => path.relative(folder, file).replaceAll(path.sep, "/");
 
 /** Cargo's output folder. */
 export const target = path.resolve(root, process.env.CARGO_TARGET_DIR ?? "target");
@@ -63,10 +70,14 @@ const environment = () => ({
  */
 export const local = (...parts) => [process.execPath, at("node_modules", ...parts)];
 
+/** npm's script: the one that started this process, or else the one that Node's Windows installer provides. */
+const npmScript = [
+  process.env.npm_execpath,
+  path.join(path.dirname(process.execPath), "node_modules", "npm", "bin", "npm-cli.js"),
+].find((file) => file?.endsWith("npm-cli.js") && existsSync(file));
+
 /** The command for npm. On Windows it's a batch file, which can't be spawned, so its script is used where known. */
-export const npm = process.env.npm_execpath?.endsWith("npm-cli.js")
-  ? [process.execPath, process.env.npm_execpath]
-  : ["npm"];
+export const npm = npmScript ? [process.execPath, npmScript] : ["npm"];
 
 /**
  * The child processes that are running.
@@ -156,6 +167,14 @@ export function hashOf(...chunks) {
  */
 export function modifiedAt(file) {
   return statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+}
+
+/**
+ * Reads a text file with LF line endings and no byte order mark, however an editor saved it.
+ * @param {string | URL} file
+ */
+export function readText(file) {
+  return new TextDecoder().decode(readFileSync(file)).replaceAll("\r\n", "\n");
 }
 
 /**

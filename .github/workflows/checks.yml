@@ -39,3 +39,24 @@ jobs:
         if: matrix.webkit
         run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: npm test -- ${{ matrix.checks }}
+
+  # The tests run on Linux. This job shows that a default clone also builds on the other systems.
+  build:
+    name: build on ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-2025, macos-26]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchains
+        with:
+          cache: all-engines
+      - run: npm run build
+      - run: npm test -- types lint
+      # Like `npm start`, these two replace some of the page's modules, which depends on how paths are spelled.
+      - run: npm run site -- --one-file --out target
+      - run: npm run package
+      - run: node target/package/bin/cli.js verify www/starts/raft.scenario

@@ -52,7 +52,6 @@ jobs:
       TRIPLE: ${{ matrix.target }}
       BINARY: consensus${{ matrix.suffix }}
     steps:
-      - run: git config --global core.symlinks true && git config --global core.autocrlf false
       - uses: actions/checkout@v7
       - run: rustup toolchain install --no-self-update
       - run: rustup target add "$TRIPLE"

@@ -7,7 +7,7 @@ import path from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { headersOf } from "../build/headers.mjs";
-import { at } from "../tools.mjs";
+import { at, urlPath } from "../tools.mjs";
 import { atMost } from "./measure.mjs";
 
 /** @typedef {{ megabits: number, roundTripMs: number }} Connection */
@@ -43,7 +43,7 @@ function gzipAll(folder) {
   const files = entries
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name));
-  return new Map(files.map((file) => [`/${path.relative(folder, file)}`, gzipSync(readFileSync(file))]));
+  return new Map(files.map((file) => [`/${urlPath(folder, file)}`, gzipSync(readFileSync(file))]));
 }
 
 /**

@@ -2,9 +2,9 @@
 // www/scenarios/course.d.ts). Titles and reading times are extracted from the lessons at build time, so the
 // page only has to load a lesson when the user opens it.
 
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { escaped } from "../../www/ui/escape.js";
+import { readText } from "../tools.mjs";
 
 const lessons = new URL("../../www/lessons/", import.meta.url);
 /** The first story, which the page needs immediately. */
@@ -203,7 +203,7 @@ export function moved() {
 
 /** @param {string} name */
 function read(name) {
-  return readFileSync(new URL(name, lessons), "utf8");
+  return readText(new URL(name, lessons));
 }
 
 /** Returns each protocol's key and name. The first is the front page's. */
@@ -243,7 +243,7 @@ export const coursePlugin = {
   load(id) {
     if (id === `\0${OPENING}`) {
       this.addWatchFile(firstStoryFile());
-      return `export const opening = ${JSON.stringify(readFileSync(firstStoryFile(), "utf8"))};`;
+      return `export const opening = ${JSON.stringify(readText(firstStoryFile()))};`;
     }
     if (id === `\0${TEXTS}`) return `export const texts = ${JSON.stringify(texts())};`;
     if (id !== `\0${COURSE}`) return undefined;

@@ -3,6 +3,7 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { normalizePath } from "vite";
 
 /** Matches a module's path up to the folder of the npm package that contains it. */
 const PACKAGE = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/;
@@ -33,7 +34,7 @@ export function workerLicencesPlugins(fileName) {
       name: "collect-worker-licences",
       renderChunk(_code, { moduleIds }) {
         for (const id of moduleIds) {
-          const [folder] = (!id.startsWith("\0") && PACKAGE.exec(id)) || [];
+          const [folder] = (!id.startsWith("\0") && PACKAGE.exec(normalizePath(id))) || [];
           if (folder) folders.add(folder);
         }
       },

@@ -2,13 +2,13 @@
 // search engines and link previews need a real page per lesson. Without JavaScript, the page shows a picture
 // of each step; with JavaScript, it also has a live figure.
 
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { stepsOf } from "../../www/player/story/story.js";
 import { escaped } from "../../www/ui/escape.js";
 import { course, hour, moved, readingHtml } from "../build/course.mjs";
 import { momentOf, openRun, svgOf } from "../picture/stills.mjs";
-import { at } from "../tools.mjs";
+import { at, readText } from "../tools.mjs";
 import { page, previewOf } from "./pages.mjs";
 
 /** @import { Site } from "./make.mjs" */
@@ -59,7 +59,7 @@ export async function writeLessons(site) {
  * @param {Site} site
  */
 async function writeLesson({ key, title, name, chapter }, next, site) {
-  const text = readFileSync(at("www", "lessons", chapter.key, `${key}.scenario`), "utf8");
+  const text = readText(at("www", "lessons", chapter.key, `${key}.scenario`));
   const run = await openRun({ text });
   const steps = stepsOf(run.info());
   const folder = path.join(site.out, FOLDER, key);

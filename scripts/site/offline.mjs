@@ -3,7 +3,7 @@
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { at, hashOf } from "../tools.mjs";
+import { at, hashOf, urlPath } from "../tools.mjs";
 
 const WORKER = "offline-worker.js";
 const STARTER = "offline.js";
@@ -20,7 +20,7 @@ export function workOffline({ out }) {
   writeFileSync(path.join(out, STARTER), source(STARTER));
   const files = readdirSync(out, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
-    .map((entry) => path.relative(out, path.join(entry.parentPath, entry.name)).replaceAll(path.sep, "/"));
+    .map((entry) => urlPath(out, path.join(entry.parentPath, entry.name)));
   for (const file of files.filter((name) => name.endsWith(".html") && !WITHOUT_WORKER.includes(name))) {
     const up = "../".repeat(file.split("/").length - 1) || "./";
     const html = readFileSync(path.join(out, file), "utf8");

@@ -16,6 +16,7 @@ import { ENGINE_NAMES } from "../../build/engine.mjs";
 import { headerOf } from "../../build/header.mjs";
 import { LANDING_PAGES, landingPagesPlugin } from "../../build/landing-pages.mjs";
 import { pictures } from "../../build/pictures.mjs";
+import { rawTextPlugin } from "../../build/raw-text.mjs";
 import { substitutePlugin } from "../../build/substitute.mjs";
 import { at } from "../../tools.mjs";
 import { notices } from "../notices.mjs";
@@ -46,7 +47,7 @@ async function bundled(entry) {
     configFile: false,
     root: www,
     logLevel: "warn",
-    plugins: [substitutePlugin(SUBSTITUTES), coursePlugin],
+    plugins: [substitutePlugin(SUBSTITUTES), coursePlugin, rawTextPlugin],
     build: {
       write: false,
       modulePreload: false,

@@ -1,6 +1,7 @@
-//! Catches leftovers from development: to-do markers, debugging code, disabled tests and local paths.
+//! Catches leftovers from development: to-do markers, debugging code, disabled tests, local paths and
+//! symbolic links.
 
-use crate::sources::{Source, is_in, none, pattern, sources};
+use crate::sources::{Source, is_in, none, paths, pattern, root, sources};
 
 const TEXT: [&str; 12] =
     [".rs", ".js", ".mjs", ".html", ".css", ".md", ".toml", ".json", ".svg", ".txt", ".scenario", "run"];
@@ -50,4 +51,11 @@ fn no_test_is_skipped_in_javascript() {
 fn sources_have_no_machine_specific_paths() {
     let found = hits(is_text, r#"(^|[\s"'(=`:])/(work|root|home|Users)\b/?"#);
     none(&found, "use paths relative to the repository root");
+}
+
+#[test]
+fn no_file_is_a_symbolic_link() {
+    let links = paths().into_iter().filter(|path| root().join(path).is_symlink());
+    let findings: Vec<String> = links.map(|path| format!("{path}:1: a symbolic link")).collect();
+    none(&findings, "refer to the file itself, because Git for Windows checks a link out as a text file");
 }

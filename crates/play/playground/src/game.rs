@@ -20,7 +20,7 @@ struct Round {
     run: String,
     cards: Vec<Card>,
     everyday: Everyday,
-    /// The scenario's text.
+    /// The scenario's text, with LF line endings.
     #[serde(skip)]
     text: String,
 }
@@ -79,7 +79,7 @@ impl Game {
     pub fn of(rounds: &str, run: impl Fn(&str) -> Result<String, Error>) -> Result<Game, Error> {
         let mut rounds: Vec<Round> = serde_json::from_str(rounds).map_err(|error| error.to_string())?;
         for round in &mut rounds {
-            round.text = run(&round.run)?;
+            round.text = run(&round.run)?.replace("\r\n", "\n");
         }
         let first = rounds.first().ok_or("the game has no rounds")?;
         let protocol = first.text.lines().find_map(|line| line.strip_prefix("protocol "));

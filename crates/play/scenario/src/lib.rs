@@ -39,7 +39,8 @@
 //!
 //! Printing doesn't preserve comments or layout. There are no variables, loops or includes; a scenario that
 //! needs them is better written as a test. Conditions don't support arithmetic.
-#![doc = include_str!("../scenario.md")]
+// Only rustdoc reads the reference, so that the crate still compiles when it's vendored without `docs`.
+#![cfg_attr(doc, doc = include_str!("../../../../docs/scenario.md"))]
 
 mod caption;
 mod eval;

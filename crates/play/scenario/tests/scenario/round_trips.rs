@@ -6,7 +6,7 @@ use scenario::{link, parse, parse_action, print, print_action};
 
 #[test]
 fn the_examples_in_the_reference_parse() {
-    let reference = include_str!("../../scenario.md");
+    let reference = include_str!("../../../../../docs/scenario.md");
     let examples: Vec<&str> = reference.split("```scenario\n").skip(1).collect();
     assert!(examples.len() >= 2, "the reference has examples");
     for example in examples {
