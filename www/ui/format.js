@@ -1,6 +1,14 @@
 // Formats times, numbers and lists.
 
 /**
+ * Formats a time for a clock or a column, always with three decimals.
+ * @param {number} micros
+ */
+export function formatSeconds(micros) {
+  return `${(Math.floor(micros / 1000) / 1000).toFixed(3)} s`;
+}
+
+/**
  * Formats a time in milliseconds: `1,262 ms`, or `12.1 ms` for short times. Long times are truncated rather
  * than rounded, to match the timeline.
  * @param {number} micros

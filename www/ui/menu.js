@@ -4,15 +4,25 @@ import { BaseElement, css, define, html, nothing } from "./element.js";
 import { base, controls } from "./styles.js";
 
 /**
- * `why` explains why a disabled item can't be chosen, and `note` describes an enabled one. `more` holds the items
- * of its submenu.
- * @typedef {{ label: string, enabled: boolean, why: string, note?: string, more?: MenuItem[] }} MenuItem
+ * @typedef {object} MenuItem
+ * @property {string} label
+ * @property {boolean} enabled
+ * @property {string} why why a disabled item can't be chosen
+ * @property {string} [note] a description of an enabled item
+ * @property {MenuItem[]} [more] the items of its submenu
+ * @property {MenuItem[]} [row] short alternatives, such as numbers, that are shown side by side below its label
+ * @property {"radio" | "checkbox"} [control] set if the item is one of several alternatives, or a switch
+ * @property {boolean} [checked]
+ * @property {string} [section] starts a new section, with this heading unless it's empty
  */
 
-/** `above` is where the menu's bottom edge goes if there is no room below `y`. */
 /**
- * @typedef {{ title: string, at: { x: number, y: number, above?: number }, items: MenuItem[], back: Element |
- *   null }} MenuView
+ * @typedef {object} MenuView
+ * @property {string} title
+ * @property {{ x: number, y: number, above?: number }} at `above` is where the menu's bottom edge goes if there
+ *   is no room below `y`
+ * @property {MenuItem[]} items
+ * @property {Element | null} back the element that gets the focus when the menu closes
  */
 
 export class Menu extends BaseElement {
@@ -52,7 +62,12 @@ export class Menu extends BaseElement {
         color: var(--dim);
         overflow-wrap: anywhere;
       }
-      [role="menuitem"] {
+      hr {
+        margin: 6px -6px;
+        border: 0;
+        border-top: 1px solid var(--line);
+      }
+      [role^="menuitem"] {
         display: block;
         width: 100%;
         text-align: left;
@@ -62,10 +77,32 @@ export class Menu extends BaseElement {
         padding: 4px 10px;
         min-height: 34px;
       }
-      [role="menuitem"]:hover,
-      [role="menuitem"]:focus {
+      [role^="menuitem"]:hover,
+      [role^="menuitem"]:focus {
         background: var(--press);
         outline-offset: -2px;
+      }
+      [aria-checked="true"] {
+        font-weight: 650;
+      }
+      [role="menu"] > [aria-checked="true"]::before {
+        content: "✓" / "";
+        float: right;
+        margin-left: 16px;
+      }
+      .row {
+        display: flex;
+        padding: 0 2px;
+      }
+      .row > [role] {
+        min-width: 28px;
+        padding: 4px 0;
+        text-align: center;
+      }
+      .row > [aria-checked="true"]:enabled,
+      .row > [aria-checked="true"]:hover:enabled {
+        background: var(--ink);
+        color: var(--ground);
       }
       [aria-disabled="true"] {
         color: var(--dim);
@@ -85,7 +122,7 @@ export class Menu extends BaseElement {
           bottom: 8px;
           max-height: 70vh;
         }
-        [role="menuitem"] {
+        [role^="menuitem"] {
           min-height: 42px;
         }
       }
@@ -104,7 +141,7 @@ export class Menu extends BaseElement {
       <div class="box" @keydown=${this.onKey}>
         <div class="title" id="title">${this.view.title}</div>
         <div role="menu" aria-labelledby="title">
-          ${this.view.items.map((item) => this.renderItem(item))}
+          ${this.view.items.map((item) => [renderSection(item), item.row ? this.renderRow(item) : this.renderItem(item)])}
         </div>
       </div>`;
   }
@@ -112,9 +149,17 @@ export class Menu extends BaseElement {
   /** @param {MenuItem} item */
   renderItem(item) {
     const note = item.enabled ? item.note : item.why;
-    return html`<button role="menuitem" tabindex="-1" aria-haspopup=${item.more ? "menu" : nothing} aria-disabled=${!item.enabled} @click=${() => this.choose(item)}>
+    return html`<button role=${`menuitem${item.control ?? ""}`} tabindex="-1" aria-checked=${item.control ? item.checked === true : nothing}
+      aria-haspopup=${item.more ? "menu" : nothing} aria-disabled=${!item.enabled} @click=${() => this.choose(item)}>
       ${item.label}${item.more ? "…" : ""}${note ? html`<small>${note}</small>` : nothing}
     </button>`;
+  }
+
+  /** @param {MenuItem} item */
+  renderRow({ label, row = [] }) {
+    return html`
+      <div class="title" aria-hidden="true">${label}</div>
+      <div class="row" role="group" aria-label=${label}>${row.map((item) => this.renderItem(item))}</div>`;
   }
 
   connectedCallback() {
@@ -142,7 +187,7 @@ export class Menu extends BaseElement {
 
   /** @returns {HTMLElement[]} */
   get items() {
-    return [.../** @type {NodeListOf<HTMLElement>} */ (this.renderRoot.querySelectorAll("[role=menuitem]"))];
+    return [.../** @type {NodeListOf<HTMLElement>} */ (this.renderRoot.querySelectorAll("[role^=menuitem]"))];
   }
 
   place() {
@@ -173,7 +218,8 @@ export class Menu extends BaseElement {
   onKey(event) {
     const items = this.items;
     const at = items.indexOf(/** @type {HTMLElement} */ (this.renderRoot.activeElement));
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
+    const along = items[at]?.closest(".row") ? { ArrowRight: at + 1, ArrowLeft: at - 1 }[event.key] : undefined;
+    const to = along ?? { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
     event.stopPropagation();
     if (event.key === "Escape" || event.key === "Tab") this.dismiss();
     else if (to !== undefined) items[(to + items.length) % items.length].focus();
@@ -191,6 +237,15 @@ export class Menu extends BaseElement {
     const order = [...this.items.slice(at + 1), ...this.items.slice(0, at + 1)];
     order.find((item) => item.textContent?.trim().toLowerCase().startsWith(letter.toLowerCase()))?.focus();
   }
+}
+
+/**
+ * Renders the line and the heading above the first item of a section.
+ * @param {MenuItem} item
+ */
+function renderSection({ section }) {
+  if (section === undefined) return nothing;
+  return html`<hr>${section ? html`<div class="title" aria-hidden="true">${section}</div>` : nothing}`;
 }
 
 define("playground-menu", Menu);

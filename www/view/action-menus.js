@@ -4,6 +4,7 @@
 import "../ui/menu.js";
 import { messageText } from "../stage/message-text.js";
 import { html, nothing } from "../ui/element.js";
+import { submenu } from "../ui/menu-item.js";
 
 /** @import { ActionView } from "../engine/types" */
 /** @import { MenuView } from "../ui/menu.js" */
@@ -15,10 +16,10 @@ import { html, nothing } from "../ui/element.js";
 
 /**
  * A menu item that opens a submenu.
- * @typedef {import("../ui/menu.js").MenuItem & { more: (ActionView | OwnItem)[] }} MoreItem
+ * @typedef {import("../ui/menu.js").MenuItem & { more: Item[] }} MoreItem
  */
 
-/** @typedef {ActionView | OwnItem | MoreItem} Item */
+/** @typedef {ActionView | OwnItem | MoreItem | import("../ui/menu.js").MenuItem} Item */
 
 /**
  * @typedef
@@ -37,6 +38,8 @@ import { html, nothing } from "../ui/element.js";
  */
 const FIRST = [/^(crash|restart) /, /^resume /, /^partition /, /^fire /];
 const RARE = /^(pause|transfer|sync|disk|damage|snapshot|remove|add|wipe) /;
+
+const MORE = "More";
 
 export class ActionMenus {
   /**
@@ -99,7 +102,7 @@ export class ActionMenus {
     const rank = (/** @type {ActionView} */ { line }) => FIRST.findIndex((kind) => kind.test(line));
     const usual = actions.filter(({ line }) => !RARE.test(line)).sort((a, b) => rank(a) - rank(b));
     const more = actions.filter(({ line }) => RARE.test(line));
-    const rest = more.length > 1 ? [{ label: "More", enabled: true, why: "", more }] : more;
+    const rest = more.length > 1 ? [submenu(MORE, more)] : more;
     return [
       ...own.filter(({ isFirst }) => isFirst),
       ...usual,
@@ -119,7 +122,11 @@ export class ActionMenus {
   /** @param {Item} item */
   choose(item) {
     if ("more" in item && item.more && this.view) {
-      this.view = { ...this.view, items: item.more };
+      this.view = {
+        ...this.view,
+        title: item.label === MORE ? this.view.title : item.label,
+        items: item.more,
+      };
       return this.owner.requestUpdate();
     }
     this.close();

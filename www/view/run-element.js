@@ -436,7 +436,7 @@ export class RunElement extends BaseElement {
    * Opens a menu next to the button that was pressed.
    * @param {string} title
    * @param {Item[] | Promise<Item[]>} items
-   * @param {Event} press
+   * @param {{ currentTarget: EventTarget | null }} press
    */
   openMenu(title, items, press) {
     const element = /** @type {HTMLElement} */ (press.currentTarget);
