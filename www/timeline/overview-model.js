@@ -1,9 +1,11 @@
 // Works out what the full timeline shows: its extent, the pins for the user's actions, and the periods in
 // which the network was partitioned.
 
+import { WIDTHS } from "../engine/window-format.js";
 import { capital } from "../ui/format.js";
+import { rows } from "./window.js";
 
-/** @import { PastActionView } from "../engine/types" */
+/** @import { PastActionView, TimelineWindow } from "../engine/types" */
 /** @import { Scale } from "../player/player.js" */
 
 /** The extent of an empty timeline, in microseconds or events. */
@@ -14,6 +16,10 @@ const GROWTH = 1.5;
 const MARK_ROOM = 9;
 /** The minimum gap between two labels, in pixels. */
 const LABEL_GAP = 3;
+/** The kind of mark for a commit. */
+const COMMITTED = 0;
+/** Commits that are closer than this many pixels share a mark. */
+const COMMIT_GAP = 6;
 
 /**
  * Labels for the actions whose keyword in a scenario isn't the best name for them.
@@ -36,8 +42,8 @@ export function extentOf(scale, end) {
 }
 
 /**
- * Returns an action's position on the axis.
- * @param {PastActionView} action
+ * Returns a moment's position on the axis.
+ * @param {{ at: number, position: number }} moment
  * @param {Scale} scale
  */
 export function placeOf({ at, position }, scale) {
@@ -129,4 +135,24 @@ export function partitionsOf(actions, scale) {
     if (groups.length > 0) periods.push({ from: placeOf(action, scale), to: null, groups });
   }
   return periods;
+}
+
+/**
+ * Returns the first moments at which any server knew that another entry was committed.
+ * @param {TimelineWindow} window
+ * @param {(place: number) => number} x converts a time or event number to pixels
+ */
+export function commitsOf({ marks }, x) {
+  const all = rows(marks, WIDTHS.marks).filter(([, , kind]) => kind === COMMITTED);
+
+  /** @type {{ x: number, lane: number }[]} */
+  const commits = [];
+  let highest = 0;
+  for (const [lane, at, , index] of all.sort((a, b) => a[1] - b[1])) {
+    if (index <= highest) continue;
+    highest = index;
+    const last = commits.at(-1);
+    if (!last || x(at) - last.x >= COMMIT_GAP) commits.push({ x: x(at), lane });
+  }
+  return commits;
 }

@@ -1,19 +1,18 @@
-// The timeline, which shows the whole run to scale: who led when, the commits, a pin for every action, and the
+// The timeline by server, which shows the whole run to scale: who led when, the commits, a pin for every action, and the
 // partitions. Dragging across it moves through time.
 //
 // With the `compact` attribute, it only shows leaders and crashes, and labels the latest moments instead of an axis.
 
 import { guard } from "lit/directives/guard.js";
 import { textWidth } from "../draw/labels.js";
-import { WIDTHS } from "../engine/window-format.js";
 import { drag } from "../ui/drag.js";
 import { BaseElement, css, define, html, nothing, svg } from "../ui/element.js";
-import { formatPosition } from "../ui/format.js";
+import { formatPosition, formatSeconds } from "../ui/format.js";
 import { base } from "../ui/styles.js";
 import { stepOf } from "./axis.js";
 import { momentsOf, PACE, placeOfMoment, positionOf, timeAt } from "./moments.js";
-import { extentOf, mergeLabels, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
-import { lanesOf, rankOf, rows, termText } from "./window.js";
+import { commitsOf, extentOf, mergeLabels, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
+import { lanesOf, rankOf, termText } from "./window.js";
 
 /** @import { Info, TimelineWindow } from "../engine/types" */
 /** @import { Player, Scale } from "../player/player.js" */
@@ -42,20 +41,13 @@ import { lanesOf, rankOf, rows, termText } from "./window.js";
  * @property {(ReturnType<typeof pinOf> & { x: number })[]} pins
  */
 
-/**
- * A moment to point out, such as a failure.
- * @typedef {{ at: number, position: number, label: string }} Flag
- */
-
 /** The room for the servers' names, the pins' labels and the axis, in pixels. */
 const LEFT = 26;
 const TOP = 24;
 const AXIS = 22;
-/** The height that the lanes share, and the height that a lane needs for its name, in pixels. */
-const LANES_HEIGHT = { wide: 80, narrow: 72 };
+/** The height that a lane needs for its name, and its maximum height, in pixels. */
 const NAMED_ROW = 12;
-/** A timeline is narrow below this width, in pixels. */
-const NARROW = 420;
+const MAX_ROW = 48;
 /** The maximum thickness of a leader's bar, and the thickness that it needs for a label, in pixels. */
 const BAR = { full: 15, compact: 9, labelled: 14 };
 /** The share of a compact lane that a leader's bar may fill. */
@@ -66,54 +58,149 @@ const PLAYHEAD_RISE = { full: 4, compact: 8 };
 const COMPACT_HEIGHT = { small: 60, large: 75 };
 const LARGE_CLUSTER = 5;
 const FONT = 14;
-/** The role number of a server that is trying to become leader, and the kind of mark for a commit. */
+/** The role number of a server that is trying to become leader. */
 const SEEKING = 1;
-const COMMITTED = 0;
-/** Commits that are closer than this many pixels share a mark. */
-const COMMIT_GAP = 6;
-/** The gap between the labels of two flags, in pixels. */
-const FLAG_GAP = 12;
 
 const styles = css`
-  :host { font-size: var(--s1); }
-  svg { display: block; width: 100%; overflow: visible; }
-  div { cursor: ew-resize; touch-action: pan-y; border-radius: 4px; user-select: none; -webkit-user-select: none; }
-  text { fill: var(--ink); font-weight: 650; text-anchor: middle; font-variant-numeric: tabular-nums; }
-  .name, .term { text-anchor: start; dominant-baseline: central; }
-  .term { fill: var(--on-now); }
-  .tick { fill: var(--dim); font-weight: 400; }
-  .lane { stroke: var(--line); stroke-width: 1.5; }
-  .played { stroke: var(--edge); stroke-width: 1.5; }
-  .led { fill: var(--past); }
-  .leads { fill: var(--now); }
-  .seeks { stroke: var(--past); stroke-dasharray: 2 2; }
-  .gap { stroke: var(--ground); stroke-width: 3; }
-  .down { stroke: var(--red); stroke-width: 2; stroke-dasharray: 2 4; }
-  .partition { fill: var(--red); opacity: 0.07; }
-  .partition.minority { opacity: 0.13; }
-  .divide { stroke: var(--red); stroke-width: 1.3; stroke-dasharray: 3 4; }
-  .commit { fill: var(--data); stroke: var(--data-edge); }
-  .pin { stroke: var(--ink); stroke-width: 1.2; }
-  .pin circle { fill: var(--ink); stroke: var(--ground); }
-  .pin.fault { stroke: var(--red); }
-  .fault circle, text.fault { fill: var(--red); }
-  .flag { stroke: var(--red); stroke-width: 2; }
-  .playhead line { stroke: var(--ink); stroke-width: 2; }
-  .playhead circle { fill: var(--ink); }
+  :host {
+    font-size: var(--s1);
+  }
+  :host(:not([compact])) {
+    align-content: center;
+  }
+  svg {
+    display: block;
+    width: 100%;
+    overflow: visible;
+  }
+  div {
+    cursor: ew-resize;
+    touch-action: pan-y;
+    border-radius: 4px;
+    user-select: none;
+    -webkit-user-select: none;
+  }
+  text {
+    fill: var(--ink);
+    font-weight: 650;
+    text-anchor: middle;
+    font-variant-numeric: tabular-nums;
+  }
+  .name,
+  .term {
+    text-anchor: start;
+    dominant-baseline: central;
+  }
+  .term {
+    fill: var(--on-now);
+  }
+  .tick {
+    fill: var(--dim);
+    font-weight: 400;
+  }
+  .lane {
+    stroke: var(--line);
+    stroke-width: 1.5;
+  }
+  .played {
+    stroke: var(--edge);
+    stroke-width: 1.5;
+  }
+  .led {
+    fill: var(--past);
+  }
+  .leads {
+    fill: var(--now);
+  }
+  .seeks {
+    stroke: var(--past);
+    stroke-dasharray: 2 2;
+  }
+  .gap {
+    stroke: var(--ground);
+    stroke-width: 3;
+  }
+  .down {
+    stroke: var(--red);
+    stroke-width: 2;
+    stroke-dasharray: 2 4;
+  }
+  .partition {
+    fill: var(--red);
+    opacity: 0.07;
+  }
+  .partition.minority {
+    opacity: 0.13;
+  }
+  .divide {
+    stroke: var(--red);
+    stroke-width: 1.3;
+    stroke-dasharray: 3 4;
+  }
+  .commit {
+    fill: var(--data);
+    stroke: var(--data-edge);
+  }
+  .pin {
+    stroke: var(--ink);
+    stroke-width: 1.2;
+  }
+  .pin circle {
+    fill: var(--ink);
+    stroke: var(--ground);
+  }
+  .pin.fault {
+    stroke: var(--red);
+  }
+  .fault circle,
+  text.fault {
+    fill: var(--red);
+  }
+  .playhead line {
+    stroke: var(--ink);
+    stroke-width: 2;
+  }
+  .playhead circle {
+    fill: var(--ink);
+  }
 
-  :host([compact]) { position: relative; } /* the playhead overlaps the stage */
-  :host([compact]) svg { height: var(--height); }
-  .moment line { stroke: var(--line); stroke-width: 1.5; }
-  .moment text { font-weight: 400; text-anchor: start; }
-  .moment .later { fill: var(--dim); }
-  .moment text.fault { font-weight: 650; }
+  :host([compact]) {
+    position: relative;
+  } /* the playhead overlaps the stage */
+  :host([compact]) svg {
+    height: var(--height);
+  }
+  .moment line {
+    stroke: var(--line);
+    stroke-width: 1.5;
+  }
+  .moment text {
+    font-weight: 400;
+    text-anchor: start;
+  }
+  .moment .later {
+    fill: var(--dim);
+  }
+  .moment text.fault {
+    font-weight: 650;
+  }
   @container (width < 520px) or (height < 520px) or ((width < 900px) and (orientation: portrait)) {
-    :host([compact]) svg { height: 45px; }
-    .moment text { display: none; }
+    :host([compact]) svg {
+      height: 45px;
+    }
+    .moment text {
+      display: none;
+    }
     /* Unlike a figure, the page has room for five names and for every third label. */
-    :host([labelled]) { padding-bottom: 12px; }
-    :host([compact][labelled]) svg { height: calc(min(var(--lanes), 5) * ${NAMED_ROW}px); }
-    :host([labelled]) .moment .spaced { display: initial; }
+    :host([labelled]) {
+      padding-bottom: 12px;
+    }
+    :host([compact][labelled]) svg {
+      height: calc(min(var(--lanes), 5) * 12px);
+    }
+    :host([labelled]) .moment .spaced {
+      display: initial;
+    }
   }
 `;
 
@@ -123,7 +210,6 @@ export class Overview extends BaseElement {
     stamp: { attribute: false },
     width: { attribute: false },
     height: { attribute: false },
-    flags: { attribute: false },
     clock: { attribute: false },
     compact: { type: Boolean },
   };
@@ -140,7 +226,7 @@ export class Overview extends BaseElement {
     this.player = null;
     this.stamp = 0;
     this.width = 0;
-    /** The height of a compact timeline's lanes, which its styles choose. */
+    /** The height that the styles give to the element, or to the lanes of a compact timeline. */
     this.height = 0;
     this.compact = false;
     /**
@@ -148,13 +234,6 @@ export class Overview extends BaseElement {
      * @type {((at: number) => string) | null}
      */
     this.clock = null;
-    /** The maximum height of a lane, in pixels. */
-    this.maxRow = 26;
-    /**
-     * If there are any flags, they are labelled instead of the actions.
-     * @type {Flag[]}
-     */
-    this.flags = [];
   }
 
   /** @returns {HTMLElement | null} */
@@ -165,7 +244,7 @@ export class Overview extends BaseElement {
   measure() {
     const { clientWidth = 0, clientHeight = 0 } = this.slider ?? {};
     this.width = clientWidth;
-    this.height = this.compact ? clientHeight : 0;
+    this.height = this.compact ? clientHeight : this.clientHeight;
   }
 
   updated() {
@@ -214,8 +293,7 @@ export class Overview extends BaseElement {
   /** @param {number} count the number of lanes */
   rowHeight(count) {
     if (this.compact) return this.height / count;
-    if (this.width < NARROW) return Math.min(NAMED_ROW, LANES_HEIGHT.narrow / count);
-    return Math.max(NAMED_ROW, Math.min(this.maxRow, LANES_HEIGHT.wide / count));
+    return Math.max(1, Math.min(MAX_ROW, (this.height - TOP - AXIS) / count));
   }
 
   render() {
@@ -246,14 +324,12 @@ export class Overview extends BaseElement {
    * @param {Info} info
    */
   renderFull(geometry, { visited, scale, cursor, moving, edition }, window, info) {
-    const { width, flags } = this;
+    const { width, height } = this;
     const end = visited[scale];
     // During playback most frames move the run's end by less than a pixel, so only the playhead is redrawn.
     const version = moving ? `${Math.round(geometry.x(end))} ${window.actions.length}` : `${edition}`;
     return [
-      guard([version, geometry.extent, width, flags], () =>
-        renderHistory(geometry, window, info, end, flags),
-      ),
+      guard([version, geometry.extent, width, height], () => renderHistory(geometry, window, info, end)),
       renderAxis(geometry, cursor),
     ];
   }
@@ -313,38 +389,16 @@ function renderMoments({ moments, bottom, right }, cursor, clock) {
  * @param {TimelineWindow} window
  * @param {Info} info
  * @param {number} end how far the run has been played
- * @param {Flag[]} flags
  */
-function renderHistory(geometry, window, info, end, flags) {
-  const marks = { commits: commitsOf(geometry, window), pins: pinsOf(geometry, window) };
+function renderHistory(geometry, window, info, end) {
+  const marks = { commits: commitsOf(window, geometry.x), pins: pinsOf(geometry, window) };
   return [
     renderPartitions(geometry, window, end),
     renderLanes(geometry, end),
     renderRoles(geometry, window, info, end, marks),
     renderCommits(geometry, marks),
-    renderPins(geometry, marks, flags.length === 0),
-    renderFlags(geometry, flags),
+    renderPins(geometry, marks),
   ];
-}
-
-/**
- * Renders the flags. Each label is centred on its line, unless it has to make room for another.
- * @param {Geometry} geometry
- * @param {Flag[]} flags
- */
-function renderFlags({ scale, extent, bottom, x }, flags) {
-  const lines = flags.map(({ at, position }) => x(scale === "time" ? at : position));
-  const widths = flags.map(({ label }) => textWidth(label, FONT) + FLAG_GAP);
-  let free = 0;
-  return flags.map(({ label }, n) => {
-    const after = widths.slice(n + 1).reduce((sum, width) => sum + width, 0);
-    const limit = Math.min(x(extent) - after, (lines[n + 1] ?? Infinity) - (widths[n + 1] ?? 0) / 2);
-    const left = Math.max(free, Math.min(lines[n] - widths[n] / 2, limit - widths[n]));
-    free = left + widths[n];
-    return svg`
-      <line class="flag" x1=${lines[n]} x2=${lines[n]} y1=${TOP - 7} y2=${bottom}></line>
-      <text class="fault" x=${left + widths[n] / 2} y=${TOP - 11}>${label}</text>`;
-  });
 }
 
 /**
@@ -416,25 +470,6 @@ function renderPartitions({ scale, count, row, x }, { actions }, end) {
 }
 
 /**
- * Returns the first moments at which any server knew that another entry was committed.
- * @param {Geometry} geometry
- * @param {TimelineWindow} window
- */
-function commitsOf({ x }, { marks }) {
-  const all = rows(marks, WIDTHS.marks).filter(([, , kind]) => kind === COMMITTED);
-  /** @type {Marks["commits"]} */
-  const commits = [];
-  let highest = 0;
-  for (const [lane, at, , index] of all.sort((a, b) => a[1] - b[1])) {
-    if (index <= highest) continue;
-    highest = index;
-    const last = commits.at(-1);
-    if (!last || x(at) - last.x >= COMMIT_GAP) commits.push({ x: x(at), lane });
-  }
-  return commits;
-}
-
-/**
  * @param {Geometry} geometry
  * @param {TimelineWindow} window
  */
@@ -456,11 +491,10 @@ function renderCommits({ row, y }, { commits }) {
 /**
  * @param {Geometry} geometry
  * @param {Marks} marks
- * @param {boolean} hasLabels
  */
-function renderPins({ count, bottom, y }, { pins }, hasLabels) {
+function renderPins({ count, bottom, y }, { pins }) {
   const distinct = new Map(pins.map((pin) => [`${Math.round(pin.x / 2)} ${pin.lane}`, pin]));
-  const labels = hasLabels ? mergeLabels(pins, (text) => textWidth(text, FONT)) : [];
+  const labels = mergeLabels(pins, (text) => textWidth(text, FONT));
   return [
     Array.from(distinct.values(), ({ x, lane, isFault, spansLanes }) => {
       const hasLane = lane >= 0 && lane < count;
@@ -483,8 +517,7 @@ function renderPins({ count, bottom, y }, { pins }, hasLabels) {
  * @param {number} cursor
  */
 function renderAxis({ scale, extent, bottom, x }, cursor) {
-  const seconds = (/** @type {number} */ at) => (Math.floor(at / 1000) / 1000).toFixed(3);
-  const now = scale === "time" ? `${seconds(cursor)} s` : formatPosition(scale, cursor);
+  const now = scale === "time" ? formatSeconds(cursor) : formatPosition(scale, cursor);
   const half = textWidth(now, FONT) / 2;
   const here = Math.max(half, Math.min(x(cursor), x(extent) - half));
   const step = stepOf(scale, (extent * 100) / (x(extent) - x(0)));

@@ -20,7 +20,7 @@ import { sameWindow } from "./window.js";
 
 /** The space above the lanes for actions, and below them for the axis. */
 export const HEAD = 30;
-const AXIS = 24;
+export const AXIS = 24;
 /** At or below this screen width, in pixels, the log grid replaces the lanes. */
 const NARROW = 720;
 export class Timeline extends BaseElement {
