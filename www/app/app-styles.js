@@ -20,7 +20,7 @@ export const appStyles = css`
   .run > .more { display: flex; gap: 16px; margin-left: 16px; font-size: var(--s1); }
   .run > .more button { min-height: 24px; }
   :host([sandboxed]) { grid-template: "bar" auto "stage" minmax(0, 1fr) / minmax(0, 1fr); }
-  :host main.sandboxed { display: block; min-height: 0; overflow: hidden auto; }
+  :host main.sandboxed { display: block; min-height: 0; }
   playground-transport { grid-area: 1 / 1; margin-top: 12px; }
   .run:has(> playground-rows) { grid-template-columns: 84px minmax(0, 1fr); padding: 0 16px 8px 8px; }
   .run > playground-overview { grid-column: 2; margin-left: 8px; }

@@ -226,7 +226,8 @@ export class App extends RunElement {
     const isBundled = isBuiltIn(player.info?.title ?? "");
     if (!plays || isBundled) await toFirstStep(player, plays && !this.page.lesson.key);
     if ((!plays && !this.startsEmpty) || player.frame?.pause || player.isFixed) return;
-    player.clock.send("play");
+    if (this.page.sandbox.isWanted) this.page.sandbox.autoplay();
+    else player.clock.send("play");
   }
 
   /** True at the start of a run with no story, where there's nothing to see until time passes. */
@@ -336,7 +337,9 @@ export class App extends RunElement {
    * @returns {Iterable<import("../ui/element.js").BaseElement>}
    */
   get clocks() {
-    return this.renderRoot.querySelectorAll("playground-rows, playground-overview, playground-lanes");
+    return this.renderRoot.querySelectorAll(
+      "playground-track, playground-rows, playground-overview, playground-lanes",
+    );
   }
 
   /** @param {KeyboardEvent} event */
@@ -351,7 +354,6 @@ export class App extends RunElement {
     const { modes, sandbox } = this.page;
     if (this.notice) this.notify("");
     else if (this.why?.why) this.why.close();
-    else if (sandbox.isOpen && sandbox.isExpanded) sandbox.expand(false);
     else if (sandbox.isOpen && !sandbox.isDefault) sandbox.close();
     else modes.dismiss();
   }

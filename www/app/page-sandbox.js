@@ -20,7 +20,7 @@ export class PageSandbox extends Sandbox {
       start: (text) => app.openText(text, false),
       isWanted: () => this.isWanted,
       renderStory: () => (app.hasStoryBar ? renderStory(app) : null),
-      renderDiagram: () => (app.details.areOpen ? app.details.render?.(app) : null),
+      renderDiagram: (height) => (app.details.areOpen ? app.details.render?.(app, height) : null),
       open: () => this.isWanted || this.setChosen(true),
       exit: () => (this.isChosen && !this.isDefault ? () => this.close() : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
@@ -31,13 +31,19 @@ export class PageSandbox extends Sandbox {
     /** True if the user has taken a story or a mode into the sandbox. */
     this.isChosen = app.address.has(OPTION);
     this.isHidden = false;
-    if (storedText(EDITING, "sessionStorage")) Object.assign(this, { tab: "text", isExpanded: true });
+    if (storedText(EDITING, "sessionStorage")) this.tab = "text";
   }
 
   /** @param {import("../sandbox/sandbox.js").Choice} choice */
   select(choice) {
     super.select(choice);
     storeText(EDITING, this.tab === "text" ? "yes" : "", "sessionStorage");
+  }
+
+  render() {
+    // Only the message diagram zooms in on a part of the run.
+    this.app.player.showsAll = !this.app.details.areOpen;
+    return super.render();
   }
 
   /** True if a mode has its own text for this run. A mode that outlives runs only does while it has a result. */
@@ -87,7 +93,6 @@ export class PageSandbox extends Sandbox {
 
   /** Returns to the story or mode, if there is one. */
   close() {
-    this.expand(false);
     this.setChosen(false);
   }
 

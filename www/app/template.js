@@ -29,7 +29,7 @@ export function renderPage(app) {
   const { page } = app;
   const { modes, sandbox } = page;
   return html`
-    ${renderBar(page)} ${sandbox.isOpen ? renderSandbox(app) : renderStoryScreen(app)} ${modes.render("page")}
+    ${renderBar(page, sandbox.renderSetup())} ${sandbox.isOpen ? renderSandbox(app) : renderStoryScreen(app)} ${modes.render("page")}
     <div @dismiss=${app.onDismiss}>${app.dialog}</div>`;
 }
 

@@ -83,11 +83,6 @@ export const figureStyles = css`
     display: block;
     overflow: hidden auto;
   }
-  .frame {
-    box-sizing: border-box;
-    height: 100%;
-    padding-top: 12px;
-  }
   .figure.alone {
     grid-template: "marks" auto "words" minmax(0, 1fr) "time" auto / minmax(0, 1fr);
   }

@@ -1,152 +1,15 @@
-// The sandbox's tab bar and body. The Events tab shows the slotted feed. Every other tab is a template function,
-// loaded on demand. A step's card takes the place of the feed, and shares the Messages tab.
+// The sandbox's tab bar and body. The Task, Events and Step tabs show slotted elements. Every other tab is a template
+// function, loaded on demand. The less common tabs are in a menu, whose button takes the name of the open one.
 
 import { colourTerms } from "../ui/colour.js";
-import { addStyles, BaseElement, css, define, html, nothing } from "../ui/element.js";
+import { addStyles, BaseElement, define, html, nothing } from "../ui/element.js";
 import { FocusKeeper } from "../ui/keep-focus.js";
 import { track } from "../ui/pending.js";
 import { base, controls, hues } from "../ui/styles.js";
+import { panelStyles } from "./panel-styles.js";
 import { renderSwitchMarks } from "./switch-marks.js";
 
 /** @import { ClientFrame, Declined, Frame, Info, LinkView, OptionView, RuleView } from "../engine/types" */
-
-const panelStyles = css`
-  :host {
-    display: flex;
-    flex-direction: column;
-    min-height: 0;
-    container-type: inline-size;
-    font-size: var(--s1);
-    line-height: 1.45;
-  }
-  .bar {
-    flex: none;
-    display: flex;
-    border-bottom: 1px solid var(--line);
-    font-size: var(--s2);
-  }
-  .tabs {
-    flex: 1;
-    min-width: 0;
-    display: flex;
-    gap: 0 16px;
-    overflow-x: auto;
-    scrollbar-width: none;
-  }
-  .tabs button {
-    min-height: 36px;
-    padding: 4px 0;
-    border: 0;
-    border-radius: 0;
-    background: none;
-    color: var(--dim);
-    white-space: nowrap;
-  }
-  .tabs button:hover:enabled {
-    background: none;
-    color: var(--ink);
-  }
-  @container (width < 600px) {
-    .bar {
-      font-size: var(--s1);
-    }
-  }
-  @container (width < 480px) {
-    .tabs {
-      gap: 0 9px;
-    }
-  }
-  @container (width < 400px) {
-    .tabs {
-      gap: 0 6px;
-      justify-content: space-between;
-      letter-spacing: -0.02em;
-    }
-  }
-  .tabs button[aria-selected="true"] {
-    color: var(--ink);
-    font-weight: 600;
-    box-shadow: inset 0 -2px var(--ink);
-  }
-  .tabs button:focus-visible {
-    outline-offset: -3px;
-  }
-  .body {
-    flex: 1;
-    min-height: 0;
-    overflow: auto;
-    margin: 0 -14px;
-    padding: 10px 14px;
-    overscroll-behavior: contain;
-  }
-  .body:focus-visible {
-    outline-offset: -3px;
-  }
-  .body:has(playground-text) {
-    overflow: hidden;
-  }
-  .body:has(slot) {
-    display: flex;
-    flex-direction: column;
-    padding-block: 4px 0;
-  }
-  .bar:has(+ .body > [name="card"]) {
-    display: var(--bar-above-card, flex);
-  }
-  .body:has(+ slot) {
-    flex: 1 1 0;
-    min-height: 76px;
-    padding-block: 4px;
-  }
-  .switched {
-    flex: none;
-    max-height: 40%;
-    overflow: hidden auto;
-    scrollbar-width: thin;
-    border-bottom: 1px solid var(--line);
-  }
-  .switched li {
-    display: flex;
-    align-items: baseline;
-    gap: 8px;
-  }
-  .switched p {
-    flex: 1;
-    min-width: 0;
-  }
-  .body .switched button {
-    min-height: 26px;
-    padding: 2px;
-  }
-  .hint,
-  .was {
-    color: var(--dim);
-  }
-  h2 {
-    font-size: inherit;
-    font-weight: 650;
-  }
-  /* Shared styles for buttons and cards. */
-  .body button {
-    min-height: 30px;
-    padding: 2px 10px;
-    text-align: left;
-  }
-  .body [aria-pressed="true"] {
-    border-color: var(--ink);
-    background: var(--press);
-    font-weight: 650;
-  }
-  .witness,
-  .kept,
-  .lost,
-  .progress {
-    padding: 8px 12px;
-    border: 1px solid var(--line);
-    border-radius: 12px;
-    background: var(--raised);
-  }
-`;
 
 /**
  * @typedef {object} PanelView
@@ -164,6 +27,7 @@ const panelStyles = css`
  * @property {string} server the selected server or client
  * @property {() => Promise<Tab>} [loadEditor] only the page has an editor, so figures don't bundle it
  * @property {boolean} hasTools false in an embedded figure, which can't search for counterexamples
+ * @property {boolean} hasTask true if the host has a tab of its own
  * @property {boolean} hasRules false for a user's program
  * @property {{ client: string } | null} asked the client whose command field has the focus
  * @property {string} text the whole run as scenario text
@@ -187,21 +51,26 @@ const panelStyles = css`
  * @type {Record<string, string>}
  */
 const NAMES = {
+  task: "Task",
   events: "Events",
+  step: "Step",
   server: "Inspect",
-  hand: "Messages",
   rules: "Rules",
+  hand: "Messages",
   network: "Network",
   text: "Scenario",
-  checks: "Checks",
+  checks: "Invariants",
 };
+
+const IN_MENU = ["hand", "network", "text", "checks"];
+const SLOTTED = ["task", "events", "step"];
 
 export class Panel extends BaseElement {
   static properties = {
     view: { attribute: false },
     tab: { attribute: false },
     bodies: { attribute: false },
-    hasCard: { attribute: false },
+    isCovered: { attribute: false },
   };
 
   static styles = [base, controls, hues, panelStyles];
@@ -220,7 +89,8 @@ export class Panel extends BaseElement {
     /** @type {PanelView | null} */
     this.view = null;
     this.tab = "events";
-    this.hasCard = false;
+    /** True while a slotted “Why?” box covers the open tab. */
+    this.isCovered = false;
     /**
      * The tabs that have loaded.
      * @type {Record<string, Tab>}
@@ -228,36 +98,51 @@ export class Panel extends BaseElement {
     this.bodies = {};
   }
 
-  /**
-   * The visible tabs. Checks is opened from the stage, and takes the place of Scenario while it's open so that
-   * the row still fits.
-   */
+  /** The tabs that this run has. */
   get tabs() {
-    const last = this.tab === "checks" ? "checks" : this.view?.loadEditor ? "text" : "";
-    const hidden = ["text", "checks", this.view?.hasRules ? "" : "rules"];
-    return Object.keys(NAMES).filter((tab) => tab === last || !hidden.includes(tab));
+    const { hasTask, hasRules, loadEditor } = this.view ?? {};
+    const missing = [!hasTask && "task", !hasRules && "rules", !loadEditor && "text"];
+    return Object.keys(NAMES).filter((tab) => !missing.includes(tab));
+  }
+
+  get tabsInBar() {
+    return this.tabs.filter((tab) => !IN_MENU.includes(tab));
   }
 
   /** The tab that is open. */
   get shown() {
-    const tabs = this.tabs;
-    return tabs.includes(this.tab) ? this.tab : tabs[0];
+    return this.tabs.includes(this.tab) ? this.tab : "events";
   }
 
   render() {
     if (!this.view) return nothing;
-    const tab = this.shown;
+    const { shown, isCovered } = this;
+    const isFromMenu = IN_MENU.includes(shown);
+
     return html`
-      <div class="bar"><div class="tabs" role="tablist" aria-label="About this run" @keydown=${this.onKey}>
-        ${this.tabs.map(
-          (
-            key,
-          ) => html`<button role="tab" id="tab-${key}" aria-selected=${key === tab} aria-controls="body" tabindex=${key === tab ? 0 : -1}
-            @click=${this.sender("tab", key)}>${NAMES[key]}</button>`,
-        )}
-      </div><slot name="actions"></slot></div>
-      <div class="body" id="body" role="tabpanel" aria-labelledby="tab-${tab}" tabindex="0">${this.renderBody(this.view, tab)}</div>
-      ${this.hasCard && tab === "hand" ? html`<slot name="card"></slot>` : nothing}`;
+      <div class="bar">
+        <div class="tabs" role="tablist" aria-label="About this run" @keydown=${this.onKey}>
+          ${this.tabsInBar.map((key, n) => this.renderTab(key, isFromMenu ? n === 0 : key === shown))}
+        </div>
+        <button class="more ${isFromMenu ? "open" : ""}" aria-haspopup="menu"
+          aria-label=${isFromMenu ? `More tabs: ${NAMES[shown]}` : "More tabs"} @click=${this.askForMenu}>
+          <span>${isFromMenu ? NAMES[shown] : "More"}</span>
+          <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 6l4 4 4-4"></path></svg>
+        </button>
+      </div>
+      <div class="body" id="body" data-tab=${shown} role="tabpanel" aria-label=${NAMES[shown]} tabindex="0"
+        ?inert=${isCovered}>${this.renderBody(this.view, shown)}</div>
+      <slot></slot>`;
+  }
+
+  /**
+   * @param {string} key
+   * @param {boolean} isTabStop
+   */
+  renderTab(key, isTabStop) {
+    return html`
+      <button role="tab" id="tab-${key}" aria-selected=${key === this.shown} aria-controls="body"
+        tabindex=${isTabStop ? 0 : -1} data-name=${NAMES[key]} @click=${this.sender("tab", key)}>${NAMES[key]}</button>`;
   }
 
   /**
@@ -265,9 +150,19 @@ export class Panel extends BaseElement {
    * @param {string} tab
    */
   renderBody(view, tab) {
-    if (tab !== "events") return this.bodies[tab]?.(view, this.sender);
-    if (this.hasCard) return html`<slot name="card"></slot>`;
-    return html`${renderSwitchMarks(view, this.sender)}<slot name="events"></slot>`;
+    if (tab === "task") return html`<slot name="task"></slot>`;
+    if (tab === "events") return html`${renderSwitchMarks(view, this.sender)}<slot name="events"></slot>`;
+    if (tab === "step") return html`<slot name="card"></slot>`;
+
+    const body = this.bodies[tab]?.(view, this.sender);
+    // The card explains each delivery that the user chooses from the list.
+    return tab === "hand" ? html`<div class="choices">${body}</div><slot name="card"></slot>` : body;
+  }
+
+  /** @param {Event} event */
+  askForMenu({ currentTarget: button }) {
+    const keys = this.tabs.filter((tab) => IN_MENU.includes(tab));
+    this.bubble("more", { button, tabs: keys.map((key) => ({ key, name: NAMES[key] })) });
   }
 
   /**
@@ -293,7 +188,7 @@ export class Panel extends BaseElement {
     if (this.view) colourTerms(this, this.view.frame.nodes);
     this.focused.restore();
     const part = this.shown === "text" ? "text" : "others";
-    const isLoaded = this.shown === "events" || this.bodies[this.shown];
+    const isLoaded = SLOTTED.includes(this.shown) || this.bodies[this.shown];
     if (this.view && !isLoaded) this.loading[part] ??= this.load(part);
     const body = this.renderRoot.querySelector(".body");
     if (body && this.opened !== this.shown) body.scrollTop = 0;
@@ -306,8 +201,9 @@ export class Panel extends BaseElement {
     if (!step) return;
     event.stopPropagation();
     event.preventDefault();
-    const tabs = this.tabs;
-    const to = tabs[(tabs.indexOf(this.shown) + step + tabs.length) % tabs.length];
+    const tabs = this.tabsInBar;
+    const from = Math.max(0, tabs.indexOf(this.shown));
+    const to = tabs[(from + step + tabs.length) % tabs.length];
     this.sender("tab", to)();
     /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(`#tab-${to}`))?.focus();
   }

@@ -25,7 +25,7 @@ export const tabStyles = css`
   .matrix tbody th {
     position: sticky;
     left: 0;
-    background: var(--ground);
+    background: var(--raised);
   }
   .matrix button {
     display: block;
@@ -207,18 +207,16 @@ export const tabStyles = css`
   .servers {
     display: flex;
     flex-wrap: wrap;
-    gap: 6px;
+    gap: 4px;
     margin-bottom: 10px;
   }
   .kept,
   .lost {
-    margin-top: 12px;
     display: grid;
     gap: 6px;
-  }
-  .lost {
-    border-style: dotted;
-    border-color: var(--edge);
+    margin-top: 12px;
+    padding-top: 12px;
+    border-top: 1px solid var(--line);
   }
   .kept h2,
   .lost h2 {
@@ -265,8 +263,8 @@ export const tabStyles = css`
   }
   dl {
     display: grid;
-    grid-template-columns: minmax(90px, max-content) 1fr;
-    gap: 3px 14px;
+    grid-template-columns: minmax(min(120px, 40%), max-content) 1fr;
+    gap: 5px 14px;
   }
   dt {
     color: var(--dim);

@@ -358,10 +358,31 @@ export class Player {
     const { line } = frame.pause;
     const lines = linesAfter(info.story, line).filter((one) => !marks.has(one));
     if (lines.length === 0) return;
-    const calls = lines.flatMap((one) => /** @type {Call[]} */ ([["seekLine", [one]], ["frame"]]));
-    const results = await this.engine.all([...calls, ["seekLine", [line]]]);
-    for (const [n, one] of lines.entries())
-      marks.set(one, markOf(one, /** @type {Frame} */ (results[2 * n + 1])));
+    await this.findMarks(lines, [["seekLine", [line]]]);
+  }
+
+  /** Finds the positions of all the story's pauses. Only call this while a run is opening. */
+  async scoutPauses() {
+    const { frame, info } = this;
+    if (!frame?.onStory || !info) return;
+
+    const lines = info.story.filter(({ kind }) => kind !== "caption").map(({ line }) => line);
+    if (frame.pause) return this.findMarks(lines, [["seekLine", [frame.pause.line]]]);
+
+    await this.findMarks(lines, []);
+    await this.goTo(frame);
+  }
+
+  /**
+   * Visits some story lines to record their positions.
+   * @param {number[]} lines
+   * @param {Call[]} wayBack the calls that return the cursor to where it is now
+   */
+  async findMarks(lines, wayBack) {
+    const visits = lines.flatMap((line) => /** @type {Call[]} */ ([["seekLine", [line]], ["frame"]]));
+    const results = await this.engine.all([...visits, ...wayBack]);
+    for (const [n, line] of lines.entries())
+      this.marks.set(line, markOf(line, /** @type {Frame} */ (results[2 * n + 1])));
   }
 
   /** The story's next step. An accepted invitation counts as passed even if its action hasn't run yet. */

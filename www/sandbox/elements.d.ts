@@ -3,6 +3,7 @@
 declare global {
   interface HTMLElementTagNameMap {
     "playground-feed": import("./feed.js").PlaygroundFeed;
+    "playground-log-grid": import("../logs/grid.js").LogGrid;
     "playground-playback": import("./playback.js").Playback;
     "playground-toolbar": import("./toolbar.js").Toolbar;
   }

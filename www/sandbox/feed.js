@@ -6,7 +6,7 @@ import { FeedSource } from "../player/feed-source.js";
 import { VIOLATION } from "../player/story/content.js";
 import { renderCitation } from "../scenarios/citations.js";
 import { css, define, html, nothing } from "../ui/element.js";
-import { formatPosition } from "../ui/format.js";
+import { formatPosition, formatSeconds } from "../ui/format.js";
 import { base } from "../ui/styles.js";
 import { FeedElement } from "./feed-element.js";
 import { plainText, sentence, sentenceStyles } from "./sentence.js";
@@ -17,10 +17,10 @@ const styles = css`
   :host {
     position: relative;
     min-height: 0;
+    padding: 6px var(--inset) 14px;
     overflow: hidden auto;
     scrollbar-width: thin;
-    font-size: var(--s2);
-    line-height: 1.35;
+    line-height: 1.45;
   }
   button {
     padding: 0;
@@ -32,8 +32,8 @@ const styles = css`
     cursor: pointer;
   }
   :focus-visible {
-    outline-offset: -2px;
     border-radius: 6px;
+    outline-offset: -2px;
   }
   .row {
     display: flex;
@@ -46,9 +46,10 @@ const styles = css`
     align-items: baseline;
     gap: 12px;
     min-width: 0;
-    padding: 3.5px 0;
+    padding: 7px 0;
     border-radius: 6px;
     overflow-wrap: anywhere;
+    text-wrap: pretty;
   }
   .moment:hover {
     background: var(--press);
@@ -57,7 +58,6 @@ const styles = css`
     flex: none;
     min-width: 3.6em;
     color: var(--dim);
-    font-size: var(--s1);
     font-variant-numeric: tabular-nums;
   }
   .action > .row,
@@ -68,7 +68,7 @@ const styles = css`
     font-style: italic;
   }
   .later + li:not(.later) {
-    border-top: 1px solid var(--ink);
+    box-shadow: 0 -1px var(--ink);
   }
   .violation > .row b {
     color: var(--red);
@@ -77,25 +77,26 @@ const styles = css`
     flex: none;
     min-height: 24px;
     padding: 2px;
-    font-size: var(--s1);
+    color: var(--dim);
     font-style: normal;
   }
   .link,
   .why .time {
     text-decoration-line: underline;
     text-decoration-thickness: 1px;
-    text-decoration-color: var(--edge);
+    text-decoration-color: var(--line);
     text-underline-offset: 0.28em;
   }
   .link:hover {
+    color: var(--ink);
     text-decoration-color: currentColor;
   }
   .why {
-    margin: 2px 0 4px;
-    padding: 5px 12px;
-    border: 1px solid var(--line);
+    margin: 2px 0 8px;
+    padding: 8px 12px;
     border-radius: 10px;
-    background: var(--raised);
+    background: var(--ground);
+    scroll-margin-bottom: 14px;
   }
   .why .moment {
     width: 100%;
@@ -106,27 +107,35 @@ const styles = css`
     padding: 5px 0 2px;
     border-top: 1px solid var(--line);
     color: var(--dim);
-    font-size: var(--s1);
   }
   .reason b,
   .reason .link {
     color: var(--ink);
   }
   .reason .row {
+    flex-wrap: wrap;
     justify-content: space-between;
   }
   .empty {
-    padding: 4px 0;
+    padding: 7px 0;
     color: var(--dim);
   }
-  @media (pointer: coarse) {
-    .moment,
+  @container (width < 300px) {
+    .row > .moment > .time {
+      display: none;
+    }
     .why .moment {
-      padding: 9px 0;
+      flex-direction: column;
+      gap: 0;
+    }
+  }
+  @media (pointer: coarse) {
+    .why .moment {
+      padding: 7px 0;
     }
     .link {
       min-width: 44px;
-      min-height: 40px;
+      min-height: 36px;
       text-align: right;
     }
   }
@@ -209,17 +218,6 @@ export class PlaygroundFeed extends FeedElement {
     /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("ol"))?.focus({ preventScroll: true });
   }
 
-  /** Asks a low screen to make room for an open explanation, until playback resumes. */
-  askForRoom() {
-    const isReading = !this.player?.isPlaying && this.renderRoot.querySelector(".why") !== null;
-    this.toggleAttribute("data-explaining", isReading);
-  }
-
-  load() {
-    this.askForRoom();
-    return super.load();
-  }
-
   showEarlier() {
     if (this.player) FeedSource.of(this.player).showEarlier();
     return this.load();
@@ -264,10 +262,11 @@ export class PlaygroundFeed extends FeedElement {
    * @param {Pick<KeyEvent, "position" | "at" | "sentence">} moment
    */
   moment(moment, isLater = false) {
-    const seconds = `${(Math.floor(moment.at / 1000) / 1000).toFixed(3)} s`;
-    const time = this.player?.info?.byHand ? formatPosition("steps", moment.position) : seconds;
+    const time = this.player?.info?.byHand
+      ? formatPosition("steps", moment.position)
+      : formatSeconds(moment.at);
     return html`<button class="moment" @click=${() => this.seek(moment)}>
-      <span class="time">${isLater ? html`<span class="sr">Later: </span>` : nothing}${time}</span>
+      ${isLater ? html`<span class="sr">Later: </span>` : nothing}<span class="time">${time}</span>
       <span>${sentence(moment.sentence)}</span>
     </button>`;
   }
@@ -289,7 +288,6 @@ export class PlaygroundFeed extends FeedElement {
 
   /** @param {import("lit").PropertyValues} changed */
   updated(changed) {
-    this.askForRoom();
     // After a seek, the newest event that has happened marks the playhead, so keep it in view.
     const before = /** @type {PlaygroundFeed["feed"]} */ (changed.get("feed"));
     const [was, is] = [before, this.feed].map((feed) => feed?.events[0]?.id);

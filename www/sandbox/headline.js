@@ -1,6 +1,6 @@
 // <playground-headline> shows the most important fact about the current moment, and announces it to screen
-// readers. Except in a narrow column, its height is fixed, so that nothing below it moves when the text changes.
-// If it is given a caption, such as that of a paused experiment, it shows that instead.
+// readers. It fills a slot of a fixed height, in which a long text scrolls. If it is given a caption, such as that of
+// a paused experiment, it shows that instead. The text flows around the element's children.
 
 import { withChips } from "../player/chips.js";
 import { commandStates, statesInParts } from "../player/commands.js";
@@ -21,56 +21,43 @@ export class PlaygroundHeadline extends FeedElement {
     css`
       :host {
         position: relative;
-        container-type: inline-size;
+        height: 100%;
         font-size: var(--s2);
       }
       .text {
-        --lines: var(--headline-lines, 2);
-        --height: calc(var(--s3) * 1.5 + var(--lines) * 1.4em + 2px);
-        height: var(--height);
+        height: 100%;
+        padding: 2px 0 6px;
         overflow: hidden auto;
         scrollbar-width: thin;
+        mask: linear-gradient(0deg, #0000, #000 6px);
       }
-      .text.caption {
-        height: auto;
-        min-height: var(--height);
-      }
-      .caption p {
-        color: var(--ink);
+      .text:focus-visible {
+        outline-offset: -3px;
       }
       h2 {
+        padding-bottom: 4px;
         font-size: var(--s3);
-        line-height: 1.3;
-        padding-bottom: 0.2em;
+        line-height: 1.2;
         letter-spacing: -0.02em;
       }
       h2.violation {
         color: var(--red);
       }
       p {
-        line-height: 1.4;
         color: var(--dim);
+        line-height: 1.35;
+        text-wrap: pretty;
       }
-      @container (width < 500px) {
-        .text {
-          --lines: var(--headline-lines, 3);
-        }
-      }
-      /* A phone has no room to reserve for the longest text, and shows no scroll bar to say that there is more. */
-      @container (width < 410px) {
-        .text {
-          height: auto;
-          min-height: var(--height);
-        }
-        h2 {
-          font-size: calc(var(--s3) * 0.9);
-        }
+      .caption p {
+        color: var(--ink);
       }
     `,
   ];
 
   /** The text for screen readers, and the title and key event that it was last updated for. */
   announcement = { text: "", about: "" };
+  /** Tracked here because asking the browser would force a layout at every event. */
+  isScrolled = false;
 
   constructor() {
     super();
@@ -87,16 +74,32 @@ export class PlaygroundHeadline extends FeedElement {
   }
 
   render() {
-    return html`${this.caption ? this.renderCaption() : this.renderHeadline()}
+    return html`
+      <div class="text ${this.caption ? "caption" : ""}" tabindex="0" @scroll=${this.onScroll}>
+        <slot></slot>${this.caption ? this.renderCaption() : this.renderHeadline()}
+      </div>
       <div class="sr" role="status">${this.caption || this.announcement.text}</div>`;
+  }
+
+  /**
+   * A new text starts at its top, however far the last one was scrolled.
+   * @param {import("lit").PropertyValues} changed
+   */
+  updated(changed) {
+    if (this.isScrolled && (changed.has("caption") || changed.has("feed")))
+      this.renderRoot.querySelector(".text")?.scrollTo({ top: 0 });
+  }
+
+  /** @param {Event} event */
+  onScroll({ target }) {
+    this.isScrolled = /** @type {Element} */ (target).scrollTop > 0;
   }
 
   renderHeadline() {
     const { kind = "", title = "", titleParts = [], body = [], hint = "" } = this.feed?.headline ?? {};
-    return html`<div class="text">
-        <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts)}</h2>
-        <p part="body">${hint || sentence(body)}</p>
-      </div>`;
+    return html`
+      <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts)}</h2>
+      <p part="body">${hint || sentence(body)}</p>`;
   }
 
   renderCaption() {
@@ -104,10 +107,9 @@ export class PlaygroundHeadline extends FeedElement {
     const inLogs = commandStates(this.player?.frame);
     const inFeed = statesInParts(this.feed?.events.flatMap((event) => event.sentence) ?? []);
     const stateOf = (/** @type {string} */ command) => inLogs(command) ?? inFeed(command);
-    return html`<div class="text caption">
-        <h2 part="title">${withChips(title, stateOf)}</h2>
-        <p part="body">${withChips(body, stateOf)}</p>
-      </div>`;
+    return html`
+      <h2 part="title">${withChips(title, stateOf)}</h2>
+      <p part="body">${withChips(body, stateOf)}</p>`;
   }
 }
 

@@ -10,7 +10,7 @@ const SHAPES = {
   cut: svg`<circle cx="3.5" cy="4" r="2"></circle><circle cx="3.5" cy="12" r="2"></circle><path d="M5.2 5.2L14.5 13M5.2 10.8L14.5 3"></path>`,
   link: svg`<circle cx="3" cy="8" r="2"></circle><circle cx="13" cy="8" r="2"></circle><path d="M5 8h6"></path>`,
   down: svg`<path d="M4 6l4 4 4-4"></path>`,
-  enlarge: svg`<path d="M9.5 2.5h4v4m0-4L9 7M6.5 13.5h-4v-4m0 4L7 9"></path>`,
+  dots: svg`<path stroke-width="3" d="M2.5 8h0M8 8h0M13.5 8h0"></path>`,
   tick: svg`<path d="M2.5 8.5l3.5 3.5 7.5-8"></path>`,
   dash: svg`<path d="M4 8h8"></path>`,
   cross: svg`<path d="M3.5 3.5l9 9m0-9l-9 9"></path>`,

@@ -3,22 +3,26 @@
 
 import { isManual } from "../engine/manual-mode.js";
 import { PROTOCOLS } from "../scenarios/protocols.js";
+import { BoxWatcher } from "../ui/box-watcher.js";
 import { nothing } from "../ui/element.js";
+import { prefersReducedMotion } from "../ui/media-queries.js";
 import { track } from "../ui/pending.js";
-import { isExperiment } from "./experiment-story.js";
+import { isExperiment, stopsOf } from "./experiment-story.js";
 import { PanelData } from "./panel-data.js";
 import { withClients } from "./partitions.js";
-import { DEFAULT_RATE, rateOf, setRate } from "./speed.js";
+import { isCompact, sizeOf } from "./size.js";
+import { DEFAULT_RATE, rateOf, setPaced, setRate } from "./speed.js";
 import { Stepper } from "./stepper.js";
 
 /** @import { Frame, StepCard } from "../engine/types" */
 /** @import { Call } from "../engine/worker-host.js" */
 /** @import { PanelView } from "../panel/panel.js" */
+/** @import { Flag } from "../timeline/track-model.js" */
 /** @import { Item } from "../view/action-menus.js" */
 /** @import { RunElement } from "../view/run-element.js" */
 
 /**
- * What the sandbox needs from the element that shows it. Only the page supplies the optional members.
+ * What the sandbox needs from the element that shows it.
  * @typedef {object} Host
  * @property {(text: string) => Promise<unknown>} start opens another scenario
  * @property {() => boolean} isWanted true if the sandbox should be showing
@@ -28,7 +32,10 @@ import { Stepper } from "./stepper.js";
  * @property {() => void} [open] makes the sandbox show
  * @property {() => (() => void) | null} [exit] returns the way back to the story, if there is one
  * @property {() => Promise<Item[]>} [tools] returns the items of the Tools menu
- * @property {() => unknown} [renderDiagram] renders a replacement for the timeline, or returns null
+ * @property {() => Item[]} [options] returns more items for the time bar's menu
+ * @property {(height: number) => unknown} [renderDiagram] renders the message diagram, to fit a height in pixels
+ * @property {() => unknown} [renderTask] renders a tab that comes before the others
+ * @property {() => Flag[] | undefined} [flags] returns the moments to point out on the track
  * @property {(position: number) => StepCard["changes"]} [changesAt] returns the variables that a program changed
  *   in an event
  * @property {PanelView["loadEditor"]} [loadEditor]
@@ -42,6 +49,11 @@ import { Stepper } from "./stepper.js";
  */
 
 /**
+ * What the cluster is drawn as.
+ * @typedef {"ring" | "timeline" | "diagram"} Picture
+ */
+
+/**
  * The tabs that a scenario's `look panel` line may name, but whose content is a client's part of another tab.
  * @type {Record<string, string>}
  */
@@ -52,7 +64,7 @@ const TAB_ALIASES = {
 /** The calls that change the whole run, rather than act at the current moment. */
 const REWRITES = ["switchBranch", "switchRule", "setOption"];
 
-const TABS_WITH_CARD = ["events", "hand"];
+const TABS_WITH_CARD = ["step", "hand"];
 
 export class Sandbox {
   tab = "events";
@@ -60,15 +72,23 @@ export class Sandbox {
   ends = "";
   /** @type {{ client: string } | null} */
   asked = null;
-  /** True if the tabs cover the log grid. On a phone they are hidden otherwise. */
-  isExpanded = false;
+  /** @type {Picture} */
+  picture = "ring";
+  /** The optional parts of the log grid. The legend is only optional where the grid is small. */
+  logs = { showsLegend: false, showsProgress: false };
+  /**
+   * The steps of the current experiment.
+   * @type {Flag[]}
+   */
+  experimentStops = [];
   /** @type {typeof import("./screen.js") | null} */
   screen = null;
   /** @type {PanelView | null} */
   cachedView = null;
-  /** The playback rate to return to when the sandbox opens again. */
+  /** The constant playback rate to return to after a story or an experiment. */
   rate = DEFAULT_RATE;
-  wasOpen = false;
+  /** @type {"story" | "experiment" | "constant"} */
+  pace = "story";
   /** True if the user last operated the controls with a mouse or by touch, rather than with the keyboard. */
   usesPointer = false;
   /** The notice that the user's last action started a branch, or an empty string. */
@@ -84,7 +104,24 @@ export class Sandbox {
     this.owner = owner;
     this.host = host;
     this.data = new PanelData(owner, this);
-    this.stepper = new Stepper(owner);
+    this.stepper = new Stepper(owner, (isStepping) => this.followStepping(isStepping));
+    /** The space that the sandbox has, and the part of it that the cluster has. */
+    this.room = new BoxWatcher(() => owner.redraw());
+    this.cell = new BoxWatcher(() => this.picture === "diagram" && owner.redraw());
+  }
+
+  get size() {
+    return sizeOf(this.room);
+  }
+
+  /** True if the log grid has no room for its title, switch and legend. */
+  get hasSmallLogs() {
+    return isCompact(this.size);
+  }
+
+  /** True if the sandbox was showing in the last frame. */
+  get wasOpen() {
+    return this.pace !== "story";
   }
 
   get isOpen() {
@@ -101,6 +138,17 @@ export class Sandbox {
     return isExperiment(this.owner.player.info);
   }
 
+  /** True from an experiment's question to its answer, unless the user has left it. */
+  get isInExperiment() {
+    const { story } = this.owner;
+    return this.hasExperiment && story.onStory && !story.isOver;
+  }
+
+  /** The steps to show on the track, unless the user has left the experiment. */
+  get stops() {
+    return this.owner.story.onStory && this.experimentStops.length > 0 ? this.experimentStops : undefined;
+  }
+
   /**
    * The text that replaces the headline, or an empty string. An experiment shows its caption while it's paused at a key
    * moment. A lone caption, such as one added in Share, is only shown at its own moment, so the headline stays live.
@@ -112,7 +160,7 @@ export class Sandbox {
     return story.steps.length === 0 && caption?.authored && caption.position === position ? caption.text : "";
   }
 
-  /** The card of the event on screen, if the user is stepping and the open tab has room for it. */
+  /** The card of the event on screen, if the user is stepping and the open tab shows it. */
   get card() {
     const { card } = this.stepper;
     if (!card || !TABS_WITH_CARD.includes(this.tab)) return null;
@@ -122,26 +170,76 @@ export class Sandbox {
 
   async load() {
     this.screen ??= await track(import("./screen.js"));
+    this.screen.adoptStyles(this.owner.renderRoot);
   }
 
   /** Called when another run has opened, before it is drawn. */
   async arrive() {
-    const { frame } = this.owner.player;
+    const { player } = this.owner;
+    const { frame, info } = player;
     this.stepper.closeCard();
     this.violations = frame?.checks.broken.length ?? 0;
-    if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : "events" });
+
+    const firstTab = this.host.renderTask ? "task" : "events";
+    if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : firstTab });
     this.select({ server: "n1", ends: "" });
+
+    if (this.hasExperiment) await player.scoutPauses();
+    this.experimentStops = info && this.hasExperiment ? stopsOf(info.story, player.marks) : [];
+
     if (this.host.isWanted()) await this.load();
   }
 
   /** @param {Choice} choice */
   select(choice) {
-    const wasEditing = this.tab === "text";
     const alias = TAB_ALIASES[choice.tab ?? ""];
     const client = choice.asked?.client ?? "c1";
     Object.assign(this, choice, alias && { tab: alias, server: client }, { cachedView: null });
-    if (wasEditing !== (this.tab === "text")) this.isExpanded = !wasEditing; // the editor needs the room
     this.owner.redraw();
+  }
+
+  /**
+   * Opens a tab at the user's request.
+   * @param {string} tab
+   */
+  openTab(tab) {
+    const { owner, stepper } = this;
+    owner.why?.close();
+    this.select({ tab, asked: null });
+
+    if (tab === "events") stepper.closeCard();
+    if (tab !== "step") return;
+    // A card explains one event, so it needs the run to be paused.
+    owner.player.clock.send("stop");
+    stepper.openCard();
+  }
+
+  /**
+   * Lets the card and the feed take turns. Any other tab stays open, so that the user can watch it while stepping.
+   * @param {boolean} isStepping
+   */
+  followStepping(isStepping) {
+    const [from, to] = isStepping ? ["events", "step"] : ["step", "events"];
+    if (this.tab === from) this.select({ tab: to });
+  }
+
+  /** @param {Picture} picture */
+  draw(picture) {
+    const { owner } = this;
+    this.picture = picture;
+    owner.redraw();
+    owner.reportErrors(owner.updateComplete.then(() => owner.player.refresh()));
+  }
+
+  /** @param {Partial<Sandbox["logs"]>} parts */
+  showInLogs(parts) {
+    this.logs = { ...this.logs, ...parts };
+    this.owner.redraw();
+  }
+
+  /** Starts a fresh cluster's playback, unless the user prefers reduced motion. */
+  autoplay() {
+    this.owner.player.clock.send(prefersReducedMotion() ? "stop" : "play");
   }
 
   /**
@@ -158,12 +256,6 @@ export class Sandbox {
     this.screen?.focusTabs(this);
   }
 
-  /** @param {boolean} isExpanded */
-  expand(isExpanded) {
-    this.isExpanded = isExpanded;
-    this.owner.redraw();
-  }
-
   /**
    * Updates the sandbox for a frame that is about to be drawn.
    * @param {Frame} frame
@@ -172,7 +264,7 @@ export class Sandbox {
    */
   follow(frame, now) {
     const { player } = this.owner;
-    this.followOpening();
+    this.followPace();
     if (this.isOpen) this.stepper.follow(frame);
     else this.stepper.closeCard();
     const { length } = frame.checks.broken;
@@ -184,16 +276,21 @@ export class Sandbox {
     return isNew;
   }
 
-  /** Switches between the sandbox's constant rate and a story's pacing, which skips quiet periods. */
-  followOpening() {
-    const { player } = this.owner;
-    if (!this.screen && this.host.isWanted())
-      this.owner.reportErrors(this.load().then(() => this.owner.redraw()));
-    if (this.isOpen === this.wasOpen) return;
-    this.wasOpen = this.isOpen;
-    if (this.isOpen) return setRate(player, this.rate);
-    this.rate = rateOf(player);
-    player.setSpeed(1);
+  /** Changes the pace of playback when the sandbox opens or closes, and when an experiment starts or ends. */
+  followPace() {
+    const { owner } = this;
+    const { player } = owner;
+    if (!this.screen && this.host.isWanted()) owner.reportErrors(this.load().then(() => owner.redraw()));
+
+    const inSandbox = this.isInExperiment ? "experiment" : "constant";
+    const pace = this.isOpen ? inSandbox : "story";
+    if (pace === this.pace) return;
+    if (this.wasOpen && player.pacing.even) this.rate = rateOf(player);
+    this.pace = pace;
+
+    if (pace === "constant") setRate(player, this.rate);
+    else if (pace === "experiment") setPaced(player);
+    else player.setSpeed(1);
   }
 
   /** The data for the tabs. The same object is returned until something changes, so that they don't re-render. */
@@ -204,6 +301,7 @@ export class Sandbox {
     const { own, handed } = host.written?.() ?? { own: "", handed: null };
     const features = {
       hasTools: host.tools !== undefined,
+      hasTask: host.renderTask !== undefined,
       hasRules: this.isBuiltIn,
       loadEditor: host.loadEditor,
     };
@@ -241,7 +339,7 @@ export class Sandbox {
    */
   noteBranch(hasBranched) {
     const { owner, host } = this;
-    const where = host.tools ? " The old one is under Tools, Branches." : "";
+    const where = host.tools ? " The old one is under More, Tools, Branches." : "";
     const isShown = owner.notice === this.branchNotice;
     this.branchNotice = hasBranched ? `You acted in the past, so this is a new branch.${where}` : "";
     if (hasBranched || isShown) owner.notify(this.branchNotice, true);
@@ -262,6 +360,11 @@ export class Sandbox {
    */
   itemsFor(target) {
     return (this.isOpen && this.screen?.serverItems(this, target)) || [];
+  }
+
+  /** Renders the controls for the host's header. */
+  renderSetup() {
+    return (this.isOpen && this.screen?.renderSetup(this)) || nothing;
   }
 
   render() {

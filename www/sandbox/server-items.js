@@ -15,7 +15,7 @@ export function serverItems({ owner }, server) {
   const { nodes = [], clients = [] } = owner.player.frame ?? {};
   if (!toolbar || clients.length === 0 || !nodes.some(({ name }) => name === server)) return [];
   return [
-    menuItem(`Submit ${toolbar.command.replace(/^set /, "")}`, () => toolbar.submit(server)),
+    menuItem(`Submit ${toolbar.shortCommand}`, () => toolbar.submit(server)),
     menuItem("Read x", () => toolbar.submit(server, "get x")),
   ].map((item) => ({ ...item, isFirst: true }));
 }

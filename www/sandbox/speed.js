@@ -1,5 +1,5 @@
-// The sandbox's playback rate, as a fraction of real time. Unlike a story, it plays at a constant rate, so that
-// timers and latencies can be compared by eye.
+// The sandbox's playback rate, as a fraction of real time. The rate is constant, so that timers and latencies can be
+// compared by eye. An experiment is paced by its events instead, like a story.
 
 import { EVEN_RATE } from "../player/time/pacing.js";
 
@@ -7,6 +7,8 @@ import { EVEN_RATE } from "../player/time/pacing.js";
 
 export const RATES = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1];
 export const DEFAULT_RATE = 0.1;
+/** An experiment has no captions between its steps, so it plays more slowly than a story. */
+const PACED_SPEED = 0.6;
 
 /**
  * Returns the entry of `RATES` that is closest to the player's speed.
@@ -23,6 +25,14 @@ export function rateOf({ speed }) {
  */
 export function setRate(player, rate) {
   player.setSpeed(rate / EVEN_RATE, true);
+}
+
+/**
+ * Plays slowly while messages change something, and quickly in between.
+ * @param {Player} player
+ */
+export function setPaced(player) {
+  player.setSpeed(PACED_SPEED);
 }
 
 /**

@@ -17,7 +17,7 @@ export function withActorMarked(frame, actor) {
 }
 
 export class Stepper {
-  /** True from the user's first step until they play the run, act in it or close the card. */
+  /** True from the user's first step until they play the run, act in it or go back to the feed. */
   isStepping = false;
   movesInFlight = 0;
   /**
@@ -37,9 +37,13 @@ export class Stepper {
    */
   requested = null;
 
-  /** @param {RunElement} owner */
-  constructor(owner) {
+  /**
+   * @param {RunElement} owner
+   * @param {(isStepping: boolean) => void} onchange called after each step, and when the user stops stepping
+   */
+  constructor(owner, onchange) {
     this.owner = owner;
+    this.onchange = onchange;
   }
 
   /** Runs the next event. With manual delivery nothing happens by itself, so it picks the event that's due. */
@@ -87,8 +91,14 @@ export class Stepper {
     } finally {
       this.movesInFlight -= 1;
     }
+    this.openCard();
+  }
+
+  /** Shows the card of the event on screen. */
+  openCard() {
     this.isStepping = true;
     this.run = this.owner.engine.source;
+    this.onchange(true);
     this.owner.redraw();
   }
 
@@ -97,6 +107,7 @@ export class Stepper {
     this.isStepping = false;
     this.card = null;
     this.requested = null;
+    this.onchange(false);
     this.owner.redraw();
   }
 

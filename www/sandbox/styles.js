@@ -1,413 +1,279 @@
-// The sandbox's layout. It responds to the size of the page or figure that contains it. With less than about
-// 760 pixels, everything is stacked with the controls at the bottom, and the tabs open as a sheet over the logs.
+// The sandbox's grid. It only depends on the size class (see size.js) and on the number of servers. No selector looks
+// at the state of the run, so nothing moves when the user steps, acts or opens a tab.
 
 import { css } from "../ui/element.js";
 
 export const sandboxStyles = css`
-  .sandbox {
-    --margin: clamp(16px, 2.4cqw, 34px);
-    box-sizing: border-box;
+  .sandbox-room {
     height: 100%;
-    min-height: 0;
-    padding: 0 var(--margin);
+    overflow: hidden auto;
+    container-type: size;
+  }
+  .sandbox {
+    --margin: 34px;
+    --gap: 24px;
+    --inset: 18px;
+    --playback: 216px;
+    --bar-gap: 20px;
+    box-sizing: border-box;
     display: grid;
-    gap: 0 clamp(20px, 3cqw, 44px);
-    grid-template: "setup tools" auto "side stage" minmax(0, 1fr) "side time" auto "play time" auto / clamp(
-        min(420px, 44cqw),
-        38cqw,
-        640px
-      ) minmax(0, 1fr);
+    gap: 0 var(--gap);
+    height: 100%;
+    padding: 0 var(--margin);
   }
   .sandbox > * {
     min-width: 0;
+    min-height: 0;
   }
   /* The browser reuses what it has painted of a stacking context, for as long as nothing in it changes. */
-  .sandbox :is(.setup, playground-headline, playground-log-grid, playground-feed, playground-overview) {
+  .sandbox > :is(.head, playground-log-grid, .tabs, .time) {
     isolation: isolate;
   }
-  .sandbox .setup {
-    grid-area: setup;
-    align-self: start;
-    display: flex;
-    align-items: center;
-    gap: 8px;
+
+  .sandbox[data-size="wide"] {
+    grid-template:
+      "head head panel" 92px
+      "stage logs panel" minmax(0, 1fr)
+      "tools tools panel" 56px
+      "bar bar bar" 68px
+      / minmax(0, 1fr) clamp(300px, 27.9cqw, 460px) clamp(300px, 29.3cqw, 480px);
   }
-  .sandbox .label {
-    margin-left: auto;
-    color: var(--dim);
+  .sandbox[data-size="tall"] {
+    --gap: 40px;
+    --inset: 22px;
+    --pitch: 32px;
+    grid-template:
+      "head panel" 88px
+      "stage panel" minmax(0, 1fr)
+      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + var(--around-logs, 76px))
+      "tools panel" 68px
+      "bar bar" 68px
+      / minmax(0, 1fr) clamp(300px, 32cqw, 520px);
   }
-  .segments {
-    display: flex;
-    align-items: center;
-    height: 40px;
-    padding: 3px;
-    border-radius: 12px;
-    background: var(--press);
+  .sandbox[data-size="short"] {
+    --margin: 14px;
+    --gap: 14px;
+    --pitch: 30px;
+    --bar-gap: 12px;
+    --toolbar: clamp(170px, 23cqw, 220px);
+    min-height: 280px;
+    grid-template:
+      "head head panel" 72px
+      "stage logs panel" minmax(0, 1fr)
+      "bar bar bar" 56px
+      / minmax(0, 1fr) 27cqw max(31cqw, 216px);
   }
-  .segments > * {
-    height: 34px;
-    min-height: 0;
-    padding: 0 11px;
-    border: 1px solid transparent;
-    border-radius: 9px;
-    background: none;
-    color: var(--dim);
-    white-space: nowrap;
+  .sandbox[data-size="stack"] {
+    --margin: 12px;
+    --pitch: clamp(23px, 3cqh, 32px);
+    --head: clamp(72px, 13cqh, 104px);
+    --logs: calc(min(var(--servers) * var(--pitch), 24cqh) + 30px);
+    min-height: 560px;
+    grid-template:
+      "head" var(--head)
+      "stage" minmax(170px, 52fr)
+      "logs" var(--logs)
+      "panel" minmax(0, 48fr)
+      "bar" 92px
+      / minmax(0, 1fr);
   }
-  .segments > :is([aria-pressed="true"], output),
-  .segments > [aria-pressed="true"]:hover:enabled {
-    border-color: var(--edge);
-    background: var(--raised);
-    color: var(--ink);
-    font-weight: 650;
-  }
-  .segments > button:hover {
-    color: var(--ink);
-  }
-  .segments > [aria-disabled="true"] {
-    opacity: 0.4;
-    cursor: default;
-  }
-  .size > * {
-    width: 34px;
-    padding: 0;
-    text-align: center;
-  }
-  .size output {
-    line-height: 32px;
-  }
-  .sandbox playground-toolbar {
-    grid-area: tools;
-  }
-  .sandbox playground-playback {
-    grid-area: play;
-    padding-top: 10px;
-  }
-  .sandbox playground-playback .plain {
-    min-height: 28px;
-    color: var(--ink);
-  }
-  .sandbox .all-events {
-    display: none;
+  .sandbox:is([data-size="short"], [data-size="stack"]) {
+    --inset: 12px;
+    --playback: clamp(150px, 21cqw, 216px);
   }
 
-  .sandbox .cluster {
-    grid-area: stage;
+  .sandbox > .head {
+    --s2: 16px;
+    --s3: 26px;
+    grid-area: head;
+    container-type: size;
+  }
+  .sandbox:is([data-size="short"], [data-size="stack"]) > .head {
+    --s2: var(--s1);
+    --s3: 20px;
+  }
+
+  .sandbox > .cluster {
     position: relative;
     display: grid;
-    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
-    min-height: 0;
-    margin-top: 8px;
+    grid-area: stage;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    margin-bottom: 6px;
   }
-  .sandbox playground-stage {
-    grid-area: 1 / 1;
+  .sandbox .cluster > * {
     min-height: 0;
+  }
+  .sandbox playground-rows {
+    align-self: center;
+    max-height: 100%;
+    overflow-y: auto;
   }
   .sandbox .marks {
     position: absolute;
-    inset: 0 22% auto;
-    padding: 0;
+    inset: 0 0 auto;
     z-index: 2;
+    padding: 0;
+    font-size: var(--s1);
+    text-align: center;
+    pointer-events: none;
   }
   .sandbox .notice {
     position: static;
-    margin: 0 auto;
     max-width: 560px;
+    margin: 0 auto;
+    text-align: left;
+    pointer-events: auto;
+  }
+  .sandbox > playground-log-grid {
+    grid-area: logs;
+  }
+  .sandbox[data-size="wide"] > playground-log-grid {
+    --pitch: 38px;
+  }
+  .sandbox[data-size="stack"] > playground-log-grid {
+    margin-bottom: 6px;
+  }
+
+  .sandbox > .tabs {
+    grid-area: panel;
+    margin-bottom: 12px;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: 14px;
+    outline: none;
+    background: var(--raised);
+  }
+  .sandbox playground-why {
+    --ground: var(--raised);
+    padding: 0 var(--inset) 12px;
+    border-top: 10px solid var(--raised);
+  }
+  .sandbox[data-size="short"] > .tabs {
+    margin-bottom: 8px;
+  }
+  .sandbox[data-size="stack"] > .tabs {
+    margin: 0 calc(-1 * var(--margin));
+    border-width: 1px 0 0;
+    border-radius: 0;
+  }
+
+  .sandbox > .tools {
+    display: flex;
+    grid-area: tools;
+    align-items: center;
+    gap: 12px;
+    align-self: end;
+    height: 38px;
+    margin-bottom: 12px;
+  }
+  .sandbox playground-toolbar {
+    flex: 1;
+    min-width: 0;
   }
   .sandbox .checks {
-    display: flex;
-    justify-content: end;
-    gap: 16px;
-    font-size: var(--s1);
+    display: grid;
+    flex: none;
+    justify-items: end;
+    width: 180px;
     color: var(--dim);
+    font-size: var(--s1);
+    line-height: 1.15;
   }
   .sandbox .checks button {
     display: flex;
     align-items: center;
     gap: 6px;
     min-height: 24px;
+    text-align: right;
+    text-decoration-line: none;
+  }
+  .sandbox .checks button:hover {
+    text-decoration-line: underline;
   }
   .sandbox .checks .red {
     color: var(--red);
     font-weight: 650;
   }
-  .sandbox .time {
-    grid-area: time;
-    align-self: end;
-    padding-bottom: 8px;
+  /* The toolbar needs the whole row. The headline and the Events tab report the same things. */
+  @container (width < 1100px) {
+    .sandbox[data-size="tall"] .checks {
+      display: none;
+    }
   }
 
-  .sandbox .side {
-    grid-area: side;
+  /* The bar's parts share one grid area rather than a parent, so that the main actions can come first in the tab order. */
+  .sandbox::before {
+    content: "";
+    grid-area: bar;
+    margin: 0 calc(-1 * var(--margin));
+    border-top: 1px solid var(--line);
+  }
+  .sandbox > playground-playback {
+    grid-area: bar;
+    align-self: center;
+    width: var(--playback);
+  }
+  .sandbox > .time {
     display: flex;
-    flex-direction: column;
-    gap: 8px;
-    min-height: 0;
-    margin: 14px -6px 0;
-    padding: 0 6px;
-    overflow: hidden auto;
-  }
-  .sandbox .side > * {
-    flex: none;
-  }
-  .sandbox .side > playground-story {
-    --edge-room: 0;
-    --s4: var(--s3);
-    width: auto;
-    min-height: 0;
-    padding: 0;
-    grid-template-rows: auto auto;
-  }
-  .sandbox .side > .tabs {
-    flex: 1 0 150px;
-    display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    min-height: 0;
-    outline: none;
-  }
-  .sandbox .tabs > * {
-    grid-area: 1 / 1;
-    min-height: 0;
-  }
-  .sandbox .tabs > playground-why {
-    position: relative;
-    padding: 0;
-    border-top: 8px solid var(--ground);
-  }
-  .sandbox [slot="actions"] {
-    display: flex;
+    grid-area: bar;
     align-items: center;
+    gap: calc(var(--bar-gap) - 6px);
+    align-self: center;
+    height: 50px;
+    margin-left: calc(var(--playback) + var(--bar-gap));
+    font-size: var(--s1);
+  }
+  .sandbox playground-track {
+    flex: 1;
+    min-width: 0;
+    height: 100%;
+  }
+  .sandbox .time > button {
+    display: flex;
+    flex: none;
+    align-items: center;
+    justify-content: center;
     gap: 4px;
-    min-height: 36px;
-    padding: 0 0 0 8px;
+    min-width: 32px;
+    padding: 0;
     border: 0;
     background: none;
-  }
-  .sandbox [slot="actions"]:hover:enabled {
-    background: none;
-  }
-  .sandbox .expand {
     color: var(--dim);
   }
-  .sandbox playground-feed {
-    flex: 1 1 0;
-    min-height: 56px;
+  .sandbox .time > button:hover {
+    color: var(--ink);
   }
-  .sandbox playground-step-card {
-    flex: 0 1 auto;
-  }
-  .sandbox[data-expanded] playground-log-grid {
-    display: none;
+  .sandbox .time > .speed {
+    justify-content: end;
+    width: 4.4em;
   }
 
-  @container (width < 1240px) {
-    .sandbox .setup {
-      font-size: var(--s1);
-    }
-    .segments > * {
-      padding: 0 7px;
-    }
-    .size > * {
-      width: 28px;
-      padding: 0;
-    }
+  .sandbox[data-size="short"] > .time > .options {
+    margin-left: calc(var(--toolbar) + var(--bar-gap));
   }
-  @container (height < 860px) and (width >= 760px) {
-    .sandbox .side {
-      --s2: var(--s1);
-      --max-row: 26px;
-      --headline-lines: 2;
-      gap: 4px;
-      margin-top: 8px;
-    }
-    .sandbox playground-step-card {
-      --card-gap: 4px;
-      --row-gap: 0px;
-      --card-leading: 1.22;
-    }
-    .sandbox playground-playback {
-      --button: 44px;
-      padding-top: 6px;
-    }
+  .sandbox[data-size="short"] > .tools {
+    z-index: 1;
+    grid-area: bar;
+    place-self: center end;
+    width: var(--toolbar);
+    height: auto;
+    margin: 0 38px 0 0;
   }
-  @container (height < 860px) and (760px <= width < 1240px) {
-    .sandbox .side {
-      --headline-lines: 3;
-    }
+
+  .sandbox[data-size="stack"] > .time {
+    align-self: start;
+    height: 34px;
+    margin: 3px 0 0;
   }
-  /* A step's card needs the headline's room, and on a low screen that of the bars above it too. */
-  @container (height < 960px) {
-    .sandbox[data-card-in] playground-headline:not([data-captioned]) {
-      display: none;
-    }
+  .sandbox[data-size="stack"] > :is(playground-playback, .tools) {
+    grid-area: bar;
+    align-self: end;
+    width: min(50% - 4px, 260px);
+    height: auto;
+    margin: 0 0 7px;
   }
-  @container (height < 700px) and (width >= 760px) {
-    .sandbox[data-crowded] .side {
-      --max-row: 19px;
-    }
-    .sandbox[data-explaining] :is(.setup, playground-headline) {
-      display: none;
-    }
-    .sandbox[data-explaining] .side {
-      grid-row-start: setup;
-      margin-top: 0;
-    }
-    .sandbox .side > .tabs {
-      flex-basis: 100px;
-    }
-    .sandbox[data-tab="events"]:not([data-card-in])
-      .side:has(playground-feed[data-explaining])
-      :is(playground-log-grid, .experiments) {
-      display: none;
-    }
-    .sandbox[data-card-in] {
-      --bar-above-card: none;
-    }
-    .sandbox[data-card-in] .setup,
-    .sandbox:is([data-card-in="hand"], [data-tab="rules"]) playground-log-grid {
-      display: none;
-    }
-    .sandbox[data-card-in] .side {
-      --max-row: 20px;
-      grid-row-start: setup;
-      margin-top: 0;
-    }
-  }
-  /* The longest cards fill the column of a low screen, so the logs move below the cluster, in the timeline's place. */
-  @container (height < 700px) and (width >= 900px) {
-    .sandbox[data-stepping] {
-      grid-template-areas: "head tools" "head stage" "experiment stage" "side stage" "side time" "play time";
-      grid-template-rows: auto auto auto minmax(0, 1fr) auto auto;
-      & .side {
-        display: contents;
-      }
-      & .side > playground-headline {
-        display: block;
-        grid-area: head;
-      }
-      & .experiment {
-        grid-area: experiment;
-        margin-bottom: 4px;
-      }
-      & .tabs {
-        grid-area: side;
-      }
-      & playground-log-grid {
-        grid-area: time;
-        min-width: 0;
-        margin-bottom: 6px;
-      }
-      & .time {
-        display: none;
-      }
-    }
-  }
-  @container (width < 1080px) {
-    .sandbox .label {
-      width: 0;
-      overflow: hidden;
-    }
-  }
-  @container (width < 760px) or ((width < 900px) and (orientation: portrait)) {
-    .sandbox {
-      --margin: 12px;
-      position: relative;
-      overflow: hidden auto;
-      grid-template: "setup" auto "stage" minmax(240px, 1fr) "side" max-content "time" max-content "tools" max-content "play" max-content / minmax(
-          0,
-          1fr
-        );
-    }
-    .segments {
-      height: 34px;
-      padding: 2px;
-    }
-    .segments > * {
-      height: 30px;
-    }
-    .size output {
-      line-height: 28px;
-    }
-    .sandbox .cluster {
-      margin: 4px 0;
-    }
-    .sandbox .side {
-      gap: 2px;
-      margin-top: 0;
-      overflow: visible;
-    }
-    .sandbox .side > .tabs {
-      display: none;
-    }
-    .sandbox[data-expanded] .side > .tabs {
-      display: grid;
-      flex-basis: max(280px, 38cqh);
-    }
-    .sandbox[data-expanded] .time {
-      display: none;
-    }
-    .sandbox[data-card-in] .side > .tabs {
-      --bar-above-card: none;
-      display: grid;
-      flex-basis: max(300px, 45cqh);
-    }
-    .sandbox[data-card-in] :is(playground-log-grid, .time, .all-events) {
-      display: none;
-    }
-    .sandbox playground-step-card {
-      --card-gap: 4px;
-      --row-gap: 0px;
-      --card-leading: 1.22;
-    }
-    .sandbox .marks {
-      inset-inline: 0;
-    }
-    .sandbox .all-events {
-      display: block;
-    }
-    .sandbox .expand,
-    .sandbox .checks button:not(.red) {
-      display: none;
-    }
-    .sandbox .side {
-      --s2: var(--s1);
-      --max-row: 25px;
-    }
-    .sandbox .time {
-      padding-bottom: 2px;
-    }
-    .sandbox playground-toolbar {
-      position: sticky;
-      bottom: 76px;
-      z-index: 3;
-      padding-top: 4px;
-      background: var(--ground);
-    }
-    .sandbox playground-playback {
-      --button: 42px;
-      --under: 28px;
-      position: sticky;
-      bottom: 0;
-      z-index: 3;
-      padding-top: 6px;
-      background: var(--ground);
-    }
-  }
-  /* In an article's column, the controls come right after the cluster, so that the two are always in view together. */
-  @container (520px <= width < 760px) {
-    .frame > .sandbox {
-      grid-template: "setup" auto "tools" max-content "stage" minmax(240px, 1fr) "play" max-content "side" max-content "time" max-content / minmax(
-          0,
-          1fr
-        );
-    }
-    .frame > .sandbox :is(playground-toolbar, playground-playback) {
-      position: static;
-    }
-  }
-  @container (width >= 760px) and (height < 520px) {
-    .sandbox {
-      min-height: 520px;
-    }
+  .sandbox[data-size="stack"] > .tools {
+    z-index: 1;
+    justify-self: end;
   }
 `;

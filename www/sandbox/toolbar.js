@@ -1,17 +1,18 @@
-// The toolbar for acting on the cluster: submit a command to the leader or to any server, partition the
-// network, and heal it.
+// The toolbar for acting on the cluster: submit a command to the leader or to any server, partition the network, and
+// heal it. A compact toolbar only has two buttons, and the time bar's menu offers its other actions.
 
 import { live } from "lit/directives/live.js";
 import { leadersOf } from "../engine/leaders.js";
 import { nextValue } from "../engine/next-value.js";
 import { decidesOneValue, termsOf } from "../engine/terms.js";
 import { commandOf } from "../engine/typed-command.js";
-import { BaseElement, css, define, html, nothing } from "../ui/element.js";
+import { BaseElement, define, html, nothing } from "../ui/element.js";
 import { menuItem } from "../ui/menu-item.js";
 import { base, controls } from "../ui/styles.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
 import { clientFor, leaderMinority, partitionCall } from "./partitions.js";
+import { toolbarStyles } from "./toolbar-styles.js";
 
 /** @import { Frame } from "../engine/types" */
 /** @import { RunElement } from "../view/run-element.js" */
@@ -21,194 +22,16 @@ const MAX_WIDE_BUTTONS = 6;
 /** Matches a write of a number, such as `set x=1` or `x=1`, and captures the number separately. */
 const NUMERIC_WRITE = /^((?:set .*|\S+)=)(\d{1,9})$/;
 
-const styles = css`
-  :host {
-    container-type: inline-size;
-  }
-  .bar {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 8px;
-  }
-  .group {
-    display: flex;
-    height: 40px;
-    border: 1px solid var(--edge);
-    border-radius: 10px;
-    background: var(--raised);
-    overflow: hidden;
-  }
-  .group:has(> :disabled:first-child) {
-    border-color: var(--line);
-    background: none;
-  }
-  .group > * {
-    display: flex;
-    align-items: center;
-    justify-content: center;
-    gap: 8px;
-    min-height: 0;
-    padding: 0 12px;
-    border: 0;
-    border-radius: 0;
-    background: none;
-    font-weight: 650;
-    white-space: nowrap;
-  }
-  .group > * + * {
-    border-left: 1px solid var(--line);
-  }
-  .group :focus-visible {
-    outline-offset: -3px;
-    border-radius: 9px;
-  }
-  .group > input {
-    width: 6.6em;
-    padding: 0 0 0 12px;
-    font:
-      var(--s1) ui-monospace,
-      "SF Mono",
-      Menlo,
-      Consolas,
-      monospace;
-  }
-  .group > .more {
-    padding: 0 9px;
-  }
-  .servers > * {
-    width: 40px;
-    padding: 0;
-    font-size: var(--s1);
-  }
-  .many .servers > * {
-    width: 29px;
-  }
-  .servers .down {
-    color: var(--dim);
-    font-weight: 400;
-  }
-  .servers .stale,
-  .servers .stale:hover:enabled {
-    background: var(--past);
-    color: var(--on-now);
-  }
-  .servers .leader,
-  .servers .leader:hover:enabled {
-    background: var(--now);
-    color: var(--on-now);
-  }
-  .servers [aria-pressed="true"],
-  .servers [aria-pressed="true"]:hover:enabled {
-    background: var(--ink);
-    color: var(--ground);
-  }
-  .network {
-    display: flex;
-    gap: 8px;
-    margin-left: auto;
-  }
-  .group > .narrow {
-    display: none;
-  }
-  @container (width < 775px) {
-    .bar {
-      gap: 6px;
-      font-size: var(--s1);
-    }
-    .or {
-      display: none;
-    }
-    .group > * {
-      padding: 0 9px;
-      gap: 6px;
-    }
-    .group > input {
-      width: 5.8em;
-      padding: 0 0 0 9px;
-    }
-    .group > .more {
-      padding: 0 6px;
-    }
-    .servers > * {
-      width: 31px;
-      padding: 0;
-    }
-    .network {
-      gap: 6px;
-    }
-  }
-  @container (width < 960px) {
-    .many {
-      gap: 6px;
-      font-size: var(--s1);
-    }
-    .many .or,
-    .many .wide {
-      display: none;
-    }
-    .many .network {
-      gap: 6px;
-    }
-    .many :not(.servers).group > * {
-      padding: 0 9px;
-      gap: 6px;
-    }
-  }
-  /* If the servers' buttons don't fit, a menu takes their place. */
-  @container (width < 690px) {
-    .many .targets {
-      display: none;
-    }
-    .many .group > .narrow {
-      display: flex;
-    }
-  }
-  @container (width < 775px) {
-    .most .targets {
-      display: none;
-    }
-    .most .group > .narrow {
-      display: flex;
-    }
-  }
-  @container (width < 650px) {
-    .wide,
-    .network .symbol:not(.more .symbol) {
-      display: none;
-    }
-  }
-  @container (width < 505px) {
-    form {
-      flex: 1;
-      min-width: 0;
-    }
-    .group > input {
-      flex: 1;
-      min-width: 0;
-      width: 0;
-    }
-    .targets {
-      display: none;
-    }
-    .group > .narrow {
-      display: flex;
-    }
-    .prompt {
-      flex-basis: 100%;
-    }
-  }
-`;
-
 export class Toolbar extends BaseElement {
   static properties = {
     owner: { attribute: false },
     frame: { attribute: false },
     typed: { attribute: false },
     side: { attribute: false },
+    compact: { type: Boolean },
   };
 
-  static styles = [base, controls, iconStyles, styles];
+  static styles = [base, controls, iconStyles, toolbarStyles];
 
   constructor() {
     super();
@@ -226,10 +49,16 @@ export class Toolbar extends BaseElement {
      * @type {string[] | null}
      */
     this.side = null;
+    this.compact = false;
   }
 
   get command() {
     return this.typed ?? (this.frame ? `set x=${nextValue(this.frame)}` : "");
+  }
+
+  /** The command as a label, such as `x=4`. */
+  get shortCommand() {
+    return this.command.replace(/^set /, "");
   }
 
   /** False for a protocol in which any server may propose. */
@@ -271,18 +100,53 @@ export class Toolbar extends BaseElement {
   render() {
     const { frame, side } = this;
     if (!frame) return nothing;
-    if (side) return this.renderChooser(frame, side);
+
     return html`
-      <div class="bar ${sizeClass(frame)}" role="group" aria-label="Act on the cluster">
-        ${frame.clients.length > 0 ? this.renderSubmit(frame) : html`<span class="dim">This run has no clients.</span>`}
-        <span class="network">
-          <span class="group">
-            <button title="Put the leader in a minority (X)" ?disabled=${frame.nodes.length < 2} @click=${() => this.partition()}>${icon("cut")}Partition</button>
-            <button class="more" aria-haspopup="menu" aria-label="Other partitions" ?disabled=${frame.nodes.length < 2} @click=${this.offerPartitions}>${icon("down")}</button>
-          </span>
-          <span class="group"><button title="Restore every link (H)" ?disabled=${frame.cuts.length === 0} @click=${this.heal}>${icon("link")}Heal</button></span>
-        </span>
-      </div>`;
+      <div class="bar ${sizeClass(frame)}" role="group" aria-label="Act on the cluster" ?inert=${side !== null}>
+        ${this.compact ? this.renderCompact(frame) : this.renderFull(frame)}
+      </div>
+      ${side ? this.renderChooser(frame, side) : nothing}`;
+  }
+
+  /**
+   * Heal is only marked as disabled, because disabling it would take the keyboard focus away.
+   * @param {Frame} frame
+   */
+  renderFull(frame) {
+    const isAlone = frame.nodes.length < 2;
+    /** @param {Event} event */
+    const offerPartitions = (event) => this.owner?.openMenu("Partition", this.partitionItems(), event);
+
+    return html`
+      ${frame.clients.length > 0 ? this.renderSubmit(frame) : html`<span class="dim">This run has no clients.</span>`}
+      <span class="group network">
+        <button title="Put the leader in a minority (X)" ?disabled=${isAlone} @click=${() => this.partition()}>
+          ${icon("cut")}Partition
+        </button>
+        <button class="more" aria-haspopup="menu" aria-label="Other partitions" ?disabled=${isAlone}
+          @click=${offerPartitions}>${icon("down")}</button>
+      </span>
+      <span class="group">
+        <button title="Restore every link (H)" aria-disabled=${frame.cuts.length === 0} @click=${this.heal}>
+          ${icon("link")}Heal
+        </button>
+      </span>`;
+  }
+
+  /** @param {Frame} frame */
+  renderCompact({ nodes, clients, cuts }) {
+    const isCut = cuts.length > 0;
+    return html`
+      <span class="group submit">
+        <button ?disabled=${clients.length === 0} @click=${() => this.submit()}>
+          <span>Submit ${this.shortCommand}</span>
+        </button>
+      </span>
+      <span class="group network">
+        <button ?disabled=${nodes.length < 2 && !isCut} @click=${() => (isCut ? this.heal() : this.partition())}>
+          ${isCut ? "Heal" : "Partition"}
+        </button>
+      </span>`;
   }
 
   /** @param {Frame} frame */
@@ -295,6 +159,10 @@ export class Toolbar extends BaseElement {
       event.preventDefault();
       this.submit();
     };
+    /** @param {Event} event */
+    const offerServers = (event) =>
+      this.owner?.openMenu(`Submit ${this.command} to`, this.serverItems(), event);
+
     const { stale } = termsOf({ nodes, quorums });
     const buttons = nodes.map(({ name, up }) => {
       const look = !up ? "down" : !leader ? "" : stale.has(name) ? "stale" : name === leader ? "leader" : "";
@@ -304,9 +172,8 @@ export class Toolbar extends BaseElement {
       <form class="group" @submit=${onSubmit}>
         <input aria-label="Command to submit" maxlength="256" spellcheck="false" autocomplete="off" autocapitalize="off" .value=${live(this.command)} @input=${onInput}>
         <button title="Submit this command (S)"><span>Submit${this.hasLeaders ? html`<span class="wide"> to leader</span>` : nothing}</span></button>
-        <button type="button" class="more narrow" aria-haspopup="menu" aria-label="Choose a server to submit to" @click=${this.offerServers}>${icon("down")}</button>
+        <button type="button" class="more narrow" aria-haspopup="menu" aria-label="Choose a server to submit to" @click=${offerServers}>${icon("down")}</button>
       </form>
-      <span class="or dim" aria-hidden="true">or to</span>
       <span class="group servers targets" translate="no">${buttons}</span>`;
   }
 
@@ -320,15 +187,15 @@ export class Toolbar extends BaseElement {
     };
     const isValid = side.length > 0 && side.length < nodes.length;
     return html`
-      <div class="bar ${sizeClass({ nodes })}" role="group" aria-label="Choose the sides of the partition">
+      <div class="chooser ${sizeClass({ nodes })}" role="group" aria-label="Choose the sides of the partition">
         <span class="prompt">Pick the servers on one side:</span>
         <span class="group servers" translate="no">
           ${nodes.map(({ name }) => html`<button aria-pressed=${side.includes(name)} @click=${() => toggle(name)}>${name}</button>`)}
         </span>
-        <span class="network">
-          <span class="group"><button ?disabled=${!isValid} @click=${() => this.partition(side)}>${icon("cut")}Partition</button></span>
-          <span class="group"><button @click=${() => (this.side = null)}>Cancel</button></span>
+        <span class="group">
+          <button ?disabled=${!isValid} @click=${() => this.partition(side)}>${icon("cut")}Partition</button>
         </span>
+        <span class="group"><button @click=${() => (this.side = null)}>Cancel</button></span>
       </div>`;
   }
 
@@ -338,20 +205,19 @@ export class Toolbar extends BaseElement {
     const wasChoosing = Boolean(changed.get("side"));
     if (changed.has("side") && wasChoosing !== Boolean(this.side))
       /** @type {HTMLElement | null} */ (
-        this.renderRoot.querySelector(this.side ? "button" : ".network button")
+        this.renderRoot.querySelector(this.side ? ".chooser button" : ".network button")
       )?.focus();
   }
 
-  /** @param {Event} event */
-  offerServers(event) {
-    const items = (this.frame?.nodes ?? []).map(({ name, up, role }) =>
+  /** Returns a menu item for each server that the command could be sent to. */
+  serverItems() {
+    return (this.frame?.nodes ?? []).map(({ name, up, role }) =>
       menuItem(`${name} (${up ? role.toLowerCase() : "down"})`, () => this.submit(name)),
     );
-    this.owner?.openMenu(`Submit ${this.command} to`, items, event);
   }
 
-  /** @param {Event} event */
-  offerPartitions(event) {
+  /** Returns the menu items for the partitions that have no button. */
+  partitionItems() {
     const { leader, frame } = this;
     const follower = frame?.nodes.findLast(({ up, kind }) => up && kind !== "leading")?.name;
     const isolate = (
@@ -360,7 +226,7 @@ export class Toolbar extends BaseElement {
       /** @type {string} */ why,
     ) =>
       name ? menuItem(`${label}, ${name}`, () => this.partition([name])) : menuItem(label, () => {}, why);
-    const items = [
+    return [
       ...(this.hasLeaders
         ? [
             isolate("Isolate the leader", leader, "There is no leader right now"),
@@ -369,7 +235,6 @@ export class Toolbar extends BaseElement {
         : [isolate("Isolate a server", follower ?? null, "No server is running")]),
       menuItem("Choose sides…", () => (this.side = [])),
     ];
-    this.owner?.openMenu("Partition", items, event);
   }
 }
 

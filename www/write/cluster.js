@@ -6,13 +6,13 @@ import { VIOLATION } from "../player/story/content.js";
 import { stepsOf } from "../player/story/story.js";
 import { startProgramHost } from "../program/host.js";
 import { ProgramError } from "../program/mistake.js";
-import { freshProgramCluster, STAGES } from "../program/stages.js";
+import { freshProgramCluster } from "../program/stages.js";
 import { Sandbox } from "../sandbox/sandbox.js";
 import { withActorMarked } from "../sandbox/stepper.js";
 import { define, html, nothing } from "../ui/element.js";
 import { errorMessage } from "../ui/failure.js";
-import { counted } from "../ui/format.js";
 import { prefersReducedMotion } from "../ui/media-queries.js";
+import { checkboxItem } from "../ui/menu-item.js";
 import { base, controls } from "../ui/styles.js";
 import { noticeStyles, RunElement } from "../view/run-element.js";
 import { clusterStyles } from "./cluster-styles.js";
@@ -22,19 +22,13 @@ import { describeEvent, withOwnMessages } from "./shown-event.js";
 /** @import { Frame, Info } from "../engine/types" */
 /** @import { Program } from "../program/types" */
 /** @import { Question } from "../view/action-menus.js" */
-/** @import { Flag } from "../timeline/overview.js" */
+/** @import { Flag } from "../timeline/track-model.js" */
 /** @import { Place, Review } from "./review.js" */
 /** @import { ShownEvent } from "./shown-event.js" */
 /** @import { Start } from "./workbench.js" */
 
 /** A failing run with at most this many events is laid out by event, because its steps take no time. */
 const MAX_BY_EVENT = 150;
-/** The stage needs more height for more servers than this. */
-const ROOMY_SERVERS = 3;
-/** The height of a lane in the timeline, in pixels. */
-const LANE = 16;
-/** @type {Flag[]} */
-const NO_FLAGS = [];
 
 export class ProgramCluster extends RunElement {
   static styles = [base, controls, noticeStyles, clusterStyles];
@@ -78,7 +72,8 @@ export class ProgramCluster extends RunElement {
     fresh: (servers) => freshProgramCluster(this.program?.stage ?? "retries", servers),
     isWanted: () => this.program !== null,
     renderStory: () => null, // the page shows the story bar itself
-    renderDiagram: () => this.renderTimeline(),
+    flags: () => (this.isFailure && this.flags) || undefined,
+    options: () => this.messageItems(),
     changesAt: (position) =>
       this.event?.position === position ? this.event.notes.flatMap(({ changes }) => changes) : [],
   });
@@ -315,28 +310,16 @@ export class ProgramCluster extends RunElement {
   }
 
   render() {
-    return this.sandbox.isOpen ? this.sandbox.render() : nothing;
+    return this.sandbox.isOpen ? html`${this.sandbox.renderSetup()}${this.sandbox.render()}` : nothing;
   }
 
-  renderTimeline() {
-    const { player, event, showsAllMessages } = this;
-    const { messages = [] } = player.frame ?? {};
-    const others = event && this.isFailure ? messages.filter(({ id }) => !event.sent.includes(id)).length : 0;
-    const toggle = () => {
-      this.showsAllMessages = !showsAllMessages;
+  /** Returns the switch for the messages that a failing run hides. */
+  messageItems() {
+    const set = (/** @type {boolean} */ isOn) => {
+      this.showsAllMessages = isOn;
       this.redraw();
     };
-    return html`
-      <button class="plain others" ?hidden=${others === 0} @click=${toggle}>${showsAllMessages ? "Hide" : "Show"} ${counted(others, "other message")}</button>
-      <playground-overview .player=${player} .stamp=${this.stamp} .maxRow=${LANE} .flags=${(this.isFailure && this.flags) || NO_FLAGS}></playground-overview>`;
-  }
-
-  updated() {
-    const { hasClients } = STAGES.find(({ key }) => key === this.program?.stage) ?? {};
-    this.toggleAttribute("logless", !hasClients && this.player.frame?.log.last === 0);
-    this.toggleAttribute("failing", this.isFailure);
-    this.toggleAttribute("crowded", (this.player.frame?.nodes.length ?? 0) > ROOMY_SERVERS);
-    super.updated();
+    return this.isFailure ? [checkboxItem("Show all messages", this.showsAllMessages, set)] : [];
   }
 }
 

@@ -94,7 +94,7 @@ export function withoutExpectations(text) {
 /**
  * Returns the moments to mark on a run's timeline.
  * @param {Review} review
- * @returns {import("../timeline/overview.js").Flag[]}
+ * @returns {import("../timeline/track-model.js").Flag[]}
  */
 export function flagsOf({ violation, sign, lastWorking, end }) {
   const first = sign ? [{ at: sign.at, position: sign.position, label: "first sign of trouble" }] : [];

@@ -15,15 +15,17 @@ export class Details {
     this.areWanted = Boolean(storedText(KEY));
     /**
      * Renders the diagram. Null until its module has loaded.
-     * @type {((app: import("../app.js").App) => unknown) | null}
+     * @type {((app: import("../app.js").App, height?: number) => unknown) | null}
      */
     this.render = null;
   }
 
   /** True if the diagram should be drawn. */
   get areOpen() {
-    const { player, modes } = this.page;
-    const isOpen = player.frame !== null && this.areWanted && !modes.isProjected;
+    const { player, modes, sandbox } = this.page;
+    // In the sandbox the diagram replaces the ring, so there the choice only lasts for a visit.
+    const isWanted = sandbox.isOpen ? sandbox.picture === "diagram" : this.areWanted;
+    const isOpen = player.frame !== null && isWanted && !modes.isProjected;
     if (isOpen && !this.render) this.page.reportErrors(this.load());
     player.showsAll = !(isOpen && this.render);
     return !player.showsAll;

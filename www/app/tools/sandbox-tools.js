@@ -1,13 +1,12 @@
-// The page's items in the sandbox's Tools menu: searches, comparisons, random faults, the message diagram and the
-// run's other branches.
+// The page's items in the sandbox's Tools menu: searches, comparisons, random faults and the run's other branches.
 
-import { menuItem } from "../../ui/menu-item.js";
+import { menuItem, submenu } from "../../ui/menu-item.js";
 
 /** @import { App } from "../app.js" */
 
 /** @param {App} app */
 export async function sandboxTools(app) {
-  const { page, player, details } = app;
+  const { page, player } = app;
   const { modes, sandbox } = page;
   const { off = [], harm } = player.frame ?? {};
   const findCounterexample = async () => {
@@ -31,7 +30,6 @@ export async function sandboxTools(app) {
           () => modes.open("chaos"),
           player.info?.byHand ? "Time doesn't pass in this run" : "",
         ),
-    menuItem(details.areWanted ? "Hide the message diagram" : "Message diagram", () => details.toggle()),
     ...(await branchItems(app)),
   ];
 }
@@ -50,5 +48,5 @@ async function branchItems(app) {
       menuItem(name, () => page.act(["switchBranch", [id]]), current ? "You're on this branch" : ""),
     ),
   ];
-  return [{ label: "Branches", enabled: true, why: "", more }];
+  return [submenu("Branches", more)];
 }

@@ -8,6 +8,7 @@ import { chosen } from "../../ui/lists.js";
 import { delay, noteActivity } from "../../ui/pending.js";
 import { base, controls } from "../../ui/styles.js";
 import { withChips } from "../chips.js";
+import { bandStyles } from "./band-styles.js";
 import { barStyles } from "./story-bar-styles.js";
 import { WordTip } from "./word-tip.js";
 
@@ -72,7 +73,7 @@ export class StoryBar extends BaseElement {
     protocol: { attribute: false },
   };
 
-  static styles = [base, controls, barStyles];
+  static styles = [base, controls, barStyles, bandStyles];
 
   measured = this;
   tip = new WordTip(this);

@@ -1,0 +1,29 @@
+// The sandbox's size classes. Nothing but the size of its container chooses between them.
+
+/**
+ * `tall`: the cluster above the logs, beside the panel. `wide`: all three side by side. `short`: the same with fewer
+ * controls, as on a phone in landscape. `stack`: all three in one column, as on a phone in portrait.
+ * @typedef {"tall" | "wide" | "short" | "stack"} Size
+ */
+
+/** @typedef {{ width: number, height: number }} Box */
+
+/**
+ * @param {Box} container its size in CSS pixels
+ * @returns {Size}
+ */
+export function sizeOf({ width, height }) {
+  // A small phone in landscape and a laptop at 200 % zoom are narrow too, but have no height for a stack.
+  if (height < 480 && width >= 560) return "short";
+  if (width < 760 || (width < 900 && height >= width)) return "stack";
+  if (width >= 900 && height >= 720) return "tall";
+  return width < 1000 ? "short" : "wide";
+}
+
+/**
+ * True if only the main actions fit on screen, and the others are in the time bar's menu.
+ * @param {Size} size
+ */
+export function isCompact(size) {
+  return size === "short" || size === "stack";
+}
