@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { appStyles } from "../../www/app/app-styles.js";
 import { HINT, INTRODUCTION } from "../../www/app/first-screen-text.js";
 import { chipClasses } from "../../www/player/chips.js";
-import { commandStates, splitAtCommands } from "../../www/player/commands.js";
+import { commandStates, partsOf } from "../../www/player/commands.js";
 import { stepsOf } from "../../www/player/story/story.js";
 import { barStyles } from "../../www/player/story/story-bar-styles.js";
 import { boxOf, layout } from "../../www/stage/layout.js";
@@ -78,10 +78,11 @@ export function drawPoster(Run, scenario) {
   run.seekLine(first.line);
   const frame = run.frame();
   run.free();
-  const stateOf = commandStates(frame);
-  const headline = splitAtCommands(first.text)
-    .map(({ text, isCommand }) =>
-      isCommand ? `<span class="${chipClasses(stateOf(text))}">${escaped(text)}</span>` : escaped(text),
+  const headline = partsOf(first.text, commandStates(frame))
+    .map((part) =>
+      part.kind === "entry"
+        ? `<span class="${chipClasses(part.state)}">${escaped(part.text)}</span>`
+        : escaped(part.text),
     )
     .join("");
   const invitation = info.story.find(({ kind }) => kind === "invite")?.text ?? "";

@@ -7,6 +7,7 @@ import "../stage/stage.js";
 import { Superseded } from "../engine/errors.js";
 import { startHost } from "../engine/worker-host.js";
 import { pageTitle } from "../player/captions.js";
+import { plainText } from "../player/commands.js";
 import { toFirstStep } from "../player/controls.js";
 import { isBuiltIn, start } from "../scenarios/scenarios.js";
 import { printAsPicture } from "../still/print.js";
@@ -301,7 +302,7 @@ export class App extends RunElement {
       ? (this.page.run.content ?? {})
       : { text: "Sandbox" };
     const documentTitle = pageTitle(
-      modes.cover?.title || text || headline,
+      modes.cover?.title || text || plainText(headline),
       info,
       frame.off.length > 0 || this.engine.hideAnswer !== null,
       frame.extra.length > 0,

@@ -2,7 +2,7 @@
 
 import { ENTRY_CSS } from "../draw/entry.js";
 import { css, html, nothing, unsafeCSS } from "../ui/element.js";
-import { splitAtCommands } from "./commands.js";
+import { partsOf } from "./commands.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
 /** @import { CommandStates } from "./commands.js" */
@@ -31,13 +31,13 @@ export function chip(text, state) {
 }
 
 /**
- * Renders a text with a chip for each command in it.
+ * Renders plain text with a chip for each command in it.
  * @param {string} sentence
  * @param {CommandStates} stateOf
  */
 export function withChips(sentence, stateOf) {
-  return splitAtCommands(sentence).map(({ text, isCommand }) =>
-    isCommand ? chip(text, stateOf(text)) : text,
+  return partsOf(sentence, stateOf).map((part) =>
+    part.kind === "entry" ? chip(part.text, part.state) : part.text,
   );
 }
 

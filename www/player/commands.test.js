@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { playTo, Run, scenarios, toScriptEnd } from "../../tests/unit/engines.js";
+import { stateOfEntry } from "../draw/entry.js";
 import { STALE_LEADER, TWO_LEADERS } from "../testing/stale-leader.js";
 import { commandStates } from "./commands.js";
 import { Losses } from "./losses.js";
@@ -40,9 +41,16 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
         const committed = frame.chosen.map(
           ({ index }) => final.cells.find((cell) => cell.index === index)?.chip,
         );
+        const doomed = frame.nodes.flatMap(({ cells, lost }) => [
+          ...cells.filter(({ conflicts }) => conflicts),
+          ...(lost?.cells ?? []),
+        ]);
         for (let n = 0; n < WRITES; n += 1) {
           const state = commandStates(frame)(`x=${n}`);
           seen.add(state);
+          // A retried command stays neutral while the picture also shows its doomed first entry.
+          const isAmbiguous = state === null && doomed.some(({ chip }) => chip === `x=${n}`);
+          if (isAmbiguous) continue;
           expect(state === "committed", `x=${n}, seed ${seed}, event ${position}`).toBe(
             committed.includes(`x=${n}`),
           );
@@ -83,4 +91,33 @@ test("a repeated request doesn't borrow the state of the first", () => {
     return commandStates(run.frame())("x=1");
   };
   expect([1_999_000, 2_001_000, 2_999_000].map(stateAt)).toEqual(["committed", null, "committed"]);
+});
+
+const THREE_SERVERS = "consensus 1\nprotocol raft\nservers 3\nclients 1\n";
+
+test("a command that matches entries in different states stays neutral, whatever the feed says", () => {
+  // The README's example: the leader is cut off with x=1, and its successor commits the client's retry.
+  const run = Run.fromText(THREE_SERVERS);
+  run.seekTime(1_000_000);
+  run.submit("c1", null, "set x=1");
+  run.step();
+  run.partition([["leader"], ["follower.1", "follower.2"]]);
+  run.seekTime(3_000_000);
+  const frame = run.frame();
+
+  const copies = frame.nodes.flatMap(({ cells }) => cells.filter(({ chip }) => chip === "x=1"));
+  expect(new Set(copies.map(stateOfEntry))).toEqual(new Set(["committed", "conflicts"]));
+  expect(commandStates(frame, [{ kind: "entry", text: "x=1", state: "committed" }])("x=1")).toBeNull();
+});
+
+test("the feed decides for a command that no log has, unless it names entries in different states", () => {
+  const frame = Run.fromText(THREE_SERVERS).frame();
+  const [discarded, committed] = ["discarded", "committed"].map((state) => ({
+    kind: "entry",
+    text: "x=1",
+    state,
+  }));
+
+  expect(commandStates(frame, [discarded, discarded])("x=1")).toBe("discarded");
+  expect(commandStates(frame, [discarded, committed])("x=1")).toBeNull();
 });

@@ -1,8 +1,6 @@
 // The headline of a run without a story. The sandbox, figures, exported pictures and transcripts all show it, so
 // that they say the same about a moment.
 
-import { commandStates, statesInParts } from "./commands.js";
-
 /** @import { Frame, Headline, Info } from "../engine/types" */
 
 /**
@@ -20,15 +18,4 @@ export function hasHeadline({ frame, info }) {
  */
 export function detailsOf({ body }) {
   return body.map(({ text }) => text).join("");
-}
-
-/**
- * Returns the states of the commands in a moment's text. The headline decides for those that it names.
- * @param {{ frame: Frame, headline?: Headline | null }} moment
- * @returns {import("./commands.js").CommandStates}
- */
-export function statesAt({ frame, headline }) {
-  const inHeadline = statesInParts(headline ? [...headline.titleParts, ...headline.body] : []);
-  const inLogs = commandStates(frame);
-  return (command) => inHeadline(command) ?? inLogs(command);
 }

@@ -3,7 +3,7 @@
 // a paused experiment, it shows that instead. The text flows around the element's children.
 
 import { withChips } from "../player/chips.js";
-import { commandStates, statesInParts } from "../player/commands.js";
+import { commandStates } from "../player/commands.js";
 import { css, define, html } from "../ui/element.js";
 import { base } from "../ui/styles.js";
 import { FeedElement } from "./feed-element.js";
@@ -104,9 +104,8 @@ export class PlaygroundHeadline extends FeedElement {
 
   renderCaption() {
     const [, title = this.caption, body = ""] = FIRST_SENTENCE.exec(this.caption) ?? [];
-    const inLogs = commandStates(this.player?.frame);
-    const inFeed = statesInParts(this.feed?.events.flatMap((event) => event.sentence) ?? []);
-    const stateOf = (/** @type {string} */ command) => inLogs(command) ?? inFeed(command);
+    const history = this.feed?.events.flatMap((event) => event.sentence);
+    const stateOf = commandStates(this.player?.frame, history);
     return html`
       <h2 part="title">${withChips(title, stateOf)}</h2>
       <p part="body">${withChips(body, stateOf)}</p>`;

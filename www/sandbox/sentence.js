@@ -4,6 +4,7 @@ import { chip } from "../player/chips.js";
 import { html } from "../ui/element.js";
 
 export { chipStyles as sentenceStyles } from "../player/chips.js";
+export { plainText } from "../player/commands.js";
 
 /** @import { SentencePart } from "../engine/types" */
 
@@ -14,9 +15,4 @@ export function sentence(parts) {
     if (part.kind === "emphasis") return html`<b>${part.text}</b>`;
     return chip(part.text, part.state);
   });
-}
-
-/** @param {SentencePart[]} parts */
-export function plainText(parts) {
-  return parts.map(({ text }) => text).join("");
 }

@@ -3,7 +3,7 @@
 // viewer can display them.
 
 import { changedRules } from "../player/captions.js";
-import { detailsOf, statesAt } from "../player/headline.js";
+import { commandStates, partsOf } from "../player/commands.js";
 import { explainViolation } from "../player/violation.js";
 import { FREE } from "../scenarios/titles.js";
 import { group, movedTo } from "../stage/scene.js";
@@ -153,9 +153,9 @@ export const placed = (key, x, y, children) => group(key, movedTo(x, y), childre
 function headShapes({ frame, info, headline }, width, isTimed) {
   const impact = explainViolation({ frame });
   const when = isTimed ? formatMoment(frame, info.byHand) : "";
-  return heading(titleOf(info), when, width, statesAt({ frame: impact?.picture ?? frame, headline }), [
-    [headline?.title ?? frame.caption?.text ?? "", "ink"],
-    [headline ? detailsOf(headline) : "", "dim"],
+  return heading(titleOf(info), when, width, commandStates(impact?.picture ?? frame), [
+    [headline?.titleParts ?? frame.caption?.text ?? "", "ink"],
+    [headline?.body ?? "", "dim"],
     [frame.pause?.kind === "ask" ? frame.pause.text : "", "ink"],
     [impact ? `${impact.harm} ${impact.clients}` : "", "red"],
     [impact ? `${impact.how} That breaks ${impact.promise}.` : "", "dim"],
@@ -169,24 +169,23 @@ function headShapes({ frame, info, headline }, width, isTimed) {
  * @param {string} title
  * @param {string} when
  * @param {number} width
- * @param {import("../player/commands.js").CommandStates} stateOf
- * @param {[text: string, colour: string][]} texts
+ * @param {import("../player/commands.js").CommandStates} stateOf colours the commands in plain text
+ * @param {[text: string | import("../engine/types").SentencePart[], colour: string][]} texts
  */
 export function heading(title, when, width, stateOf, texts) {
   const room = width - 2 * EDGE;
   const face = { width: room - TIME.width, size: SMALL, colour: "dim", bold: true, most: 2 };
   const { shapes, bottom } = paragraph(title, EDGE, 12, face);
   let top = title ? bottom + 4 : bottom;
-  for (const [text, colour] of texts.filter(([text]) => text)) {
+  for (const [text, colour] of texts.filter(([text]) => text.length > 0)) {
     const bold = colour !== "dim";
     // Without a title, the first paragraph shares its line with the time.
     const free = top < TIME.baseline && when ? room - TIME.width : room;
-    const next = paragraph(text, EDGE, top, {
+    const next = paragraph(typeof text === "string" ? partsOf(text, stateOf) : text, EDGE, top, {
       width: free,
       size: bold ? STRONG : SMALL,
       colour,
       bold,
-      stateOf,
     });
     shapes.push(...next.shapes);
     top = next.bottom + 4;

@@ -3,13 +3,12 @@
 import { ENTRY_SVG_CSS } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
-import { splitAtCommands } from "../player/commands.js";
 import { group, part, words } from "../stage/scene.js";
 import { SIZES } from "../ui/colour.js";
 import { rulesOf, styled } from "./cascade.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
-/** @import { CommandStates } from "../player/commands.js" */
+/** @import { Part } from "../player/commands.js" */
 /** @import { Shape } from "../stage/scene.js" */
 
 /** The font sizes, which are the same as a figure's. */
@@ -31,28 +30,51 @@ export const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
  * @property {string} colour
  * @property {boolean} [bold]
  * @property {number} [most] the maximum number of lines
- * @property {CommandStates} [stateOf] a command that has a state is drawn as a chip
  */
 
 /**
- * Splits a line into chips and the plain text between them.
- * @param {string} line
- * @param {Face} face
+ * A chip, or the plain text between chips if it has no state.
+ * @typedef {{ text: string, state?: EntryState | null }} Piece
  */
-function piecesOf(line, { stateOf }) {
-  /** @type {{ text: string, state: EntryState | null }[]} */
-  const pieces = [];
-  for (const { text, isCommand } of splitAtCommands(line)) {
-    const state = (isCommand && stateOf?.(text)) || null;
-    const last = pieces.at(-1);
-    if (last && !last.state && !state) last.text += text;
-    else pieces.push({ text, state });
+
+/**
+ * Splits a sentence at its spaces. An entry with a state is a chip, and is never split.
+ * @param {string | Part[]} sentence
+ * @returns {Piece[][]}
+ */
+function wordsOf(sentence) {
+  /** @type {Piece[][]} */
+  const found = [[]];
+  for (const { text, state } of /** @type {Piece[]} */ (
+    typeof sentence === "string" ? [{ text: sentence }] : sentence
+  )) {
+    const [first, ...others] = state ? [text] : text.split(/\s+/);
+    found.at(-1)?.push({ text: first, state });
+    found.push(...others.map((word) => [{ text: word }]));
   }
-  return pieces;
+  return found.map(joined).filter((word) => word.length > 0);
 }
 
 /**
- * @param {{ text: string, state?: EntryState | null }} piece
+ * Merges neighbouring pieces of plain text, and drops empty ones.
+ * @param {Piece[]} pieces
+ */
+function joined(pieces) {
+  /** @type {Piece[]} */
+  const merged = [];
+  for (const { text, state } of pieces) {
+    const last = merged.at(-1);
+    if (last && !last.state && !state) last.text += text;
+    else if (text) merged.push({ text, state });
+  }
+  return merged;
+}
+
+/** @param {Piece[]} line */
+const textOf = (line) => line.map(({ text }) => text).join("");
+
+/**
+ * @param {Piece} piece
  * @param {Face} face
  */
 function widthOf({ text, state }, { size, bold }) {
@@ -60,55 +82,72 @@ function widthOf({ text, state }, { size, bold }) {
 }
 
 /**
- * Wraps text to a width, truncating it with an ellipsis if it has too many lines.
+ * Wraps a sentence to a width, truncating it with an ellipsis if it has too many lines.
+ * @param {string | Part[]} sentence
+ * @param {Face} face
+ */
+function linesOf(sentence, face) {
+  const { width, most = 8 } = face;
+  const isWide = (/** @type {Piece[]} */ line) =>
+    line.reduce((sum, piece) => sum + widthOf(piece, face), 0) > width;
+
+  /** @type {Piece[][]} */
+  const lines = [];
+  for (const word of wordsOf(sentence)) {
+    const last = lines.at(-1);
+    const longer = last && joined([...last, { text: " " }, ...word]);
+    if (longer && !isWide(longer)) lines[lines.length - 1] = longer;
+    else lines.push(cut(word, isWide));
+  }
+  if (lines.length <= most) return lines;
+
+  return [...lines.slice(0, most - 1), cut(joined([...lines[most - 1], { text: " …" }]), isWide)];
+}
+
+/**
+ * Returns the lines of plain text, wrapped as in a paragraph.
  * @param {string} text
  * @param {Face} face
  */
 export function wrapped(text, face) {
-  const { width, most = 8 } = face;
-  const isWide = (/** @type {string} */ line) =>
-    piecesOf(line, face).reduce((sum, piece) => sum + widthOf(piece, face), 0) > width;
-  /** @type {string[]} */
-  const lines = [];
-  for (const word of text.split(/\s+/).filter(Boolean)) {
-    const longer = lines.length ? `${lines.at(-1)} ${word}` : word;
-    if (lines.length && !isWide(longer)) lines[lines.length - 1] = longer;
-    else lines.push(isWide(word) ? cut(word, isWide) : word);
-  }
-  if (lines.length <= most) return lines;
-  const last = cut(`${lines[most - 1]} …`, isWide);
-  return [...lines.slice(0, most - 1), last];
+  return linesOf(text, face).map(textOf);
 }
 
 /**
- * @param {string} text
- * @param {(text: string) => boolean} isWide
+ * Replaces the end of a line with an ellipsis, if the line is too wide.
+ * @param {Piece[]} line
+ * @param {(line: Piece[]) => boolean} isWide
  */
-function cut(text, isWide) {
-  let short = text;
-  while (short.length > 1 && isWide(short)) short = `${short.slice(0, -2).trimEnd()}…`;
+function cut(line, isWide) {
+  let kept = line;
+  let short = line;
+  while (kept.length > 0 && isWide(short)) {
+    const last = kept[kept.length - 1];
+    kept = joined([...kept.slice(0, -1), { ...last, text: last.text.slice(0, -1).trimEnd() }]);
+    short = joined([...kept, { text: "…" }]);
+  }
   return short;
 }
 
 /**
  * Lays out a paragraph starting at `top`. Returns its shapes and its bottom edge.
- * @param {string} text
+ * @param {string | Part[]} sentence
  * @param {number} x
  * @param {number} top
  * @param {Face} face
  */
-export function paragraph(text, x, top, face) {
+export function paragraph(sentence, x, top, face) {
   const { size, colour, bold } = face;
   const high = Math.round(size * 1.4);
-  const lines = wrapped(text, face);
+  const lines = linesOf(sentence, face);
   const look = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})` };
-  const hasChips = piecesOf(text, face).some(({ state }) => state);
+  const hasChips = lines.flat().some(({ state }) => state);
   const shapes = lines.map((line, n) => {
     const key = `${top} ${n}`;
     const baseline = top + n * high + Math.round(size * 1.05);
     return hasChips
       ? group(key, look, lineWithChips(line, x, baseline, face))
-      : words(key, line, x, baseline, size, look);
+      : words(key, textOf(line), x, baseline, size, look);
   });
   return { shapes, bottom: top + lines.length * high };
 }
@@ -116,7 +155,7 @@ export function paragraph(text, x, top, face) {
 /**
  * Draws a line piece by piece. The viewer's font is unknown, so plain text gets a fixed length, which keeps it clear
  * of the chips.
- * @param {string} line
+ * @param {Piece[]} line
  * @param {number} x
  * @param {number} baseline
  * @param {Face} face
@@ -126,7 +165,7 @@ function lineWithChips(line, x, baseline, face) {
   const lengthOf = (/** @type {string} */ text) => widthOf({ text }, face) * TYPICAL_WIDTH;
   const shapes = [];
   let left = x;
-  for (const [n, { text, state }] of piecesOf(line, face).entries()) {
+  for (const [n, { text, state }] of line.entries()) {
     const width = state ? widthOf({ text, state }, face) : lengthOf(text);
     if (state) {
       shapes.push(chipShape(`chip ${n}`, text, state, { left, baseline, width }, face.size));

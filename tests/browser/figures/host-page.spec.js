@@ -150,6 +150,11 @@ test("the README's example page plays and logs the documented output", { tag: "@
   await page.goto(site.put("/article", html(body.replace("http://127.0.0.1:4173/", baseURL))));
   expect((await logged).text()).toBe(promised);
   await expect(page.getByRole("button", { name: /^n\d .*Leader/ })).toHaveCount(2);
+
+  // The headline names the old leader's doomed x=1, and then twice the retry that its successor committed.
+  const chips = page.locator("playground-story .chip");
+  await expect(chips).toHaveText(["x=1", "x=1", "x=1"]);
+  await expect(chips).toContainClass(["conflicts", "committed", "committed"]);
 });
 
 test("a scenario can be loaded from a file, even behind a login", async ({ page, site, baseURL }) => {

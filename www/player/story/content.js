@@ -3,8 +3,7 @@
 
 import { counted } from "../../ui/format.js";
 import { AHEAD, BETWEEN, UNFOLDING, WITHOUT } from "../captions.js";
-import { commandStates } from "../commands.js";
-import { detailsOf, statesAt } from "../headline.js";
+import { commandStates, partsOf, plainText } from "../commands.js";
 import { barStateOf, isUsersRun } from "./bar-state.js";
 
 /** @import { Frame, Headline } from "../../engine/types" */
@@ -106,7 +105,7 @@ export function contentOf(context) {
     violated: frame.checks.broken.map(({ name, words }) => ({ word: name, says: words })),
     answers: onStory ? (pause?.answers ?? []) : [],
     verdict: onStory ? story.verdict : null,
-    stateOfCommand: statesAt(context),
+    stateOfCommand: commandStates(frame),
     ...WORDINGS[barStateOf(context)](context),
   };
 }
@@ -116,7 +115,7 @@ export function contentOf(context) {
  * @param {Pick<Content, "text" | "headline"> | null} content
  */
 export function spokenOf(content) {
-  return [content?.text, content?.headline].filter(Boolean).join(" ");
+  return [content?.text, plainText(content?.headline ?? "")].filter(Boolean).join(" ");
 }
 
 /**
@@ -229,11 +228,12 @@ function stepWording({ story, frame, moving, ending, impact }) {
  * @param {Context} context
  * @returns {Wording}
  */
-function headlineWording({ headline, frame: { told: latest, position, at }, moving }) {
-  const shown = /** @type {Headline} */ (headline);
+function headlineWording({ headline, frame, moving }) {
+  const { titleParts, body } = /** @type {Headline} */ (headline);
+  const { told: latest, position, at } = frame;
   const isOnEvent = !moving && latest?.position === position && latest.at === at;
-  const details = [detailsOf(shown), isOnEvent ? latest.text : ""];
-  return { headline: shown.title, detail: details.filter(Boolean).join(" "), about: "" };
+  const event = isOnEvent ? partsOf(` ${latest.text}`, commandStates(frame)) : [];
+  return { headline: titleParts, detail: [...body, ...event], about: "" };
 }
 
 /**

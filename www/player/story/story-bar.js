@@ -7,12 +7,14 @@ import { counted } from "../../ui/format.js";
 import { chosen } from "../../ui/lists.js";
 import { delay, noteActivity } from "../../ui/pending.js";
 import { base, controls } from "../../ui/styles.js";
-import { withChips } from "../chips.js";
+import { chip, withChips } from "../chips.js";
+import { plainText } from "../commands.js";
 import { bandStyles } from "./band-styles.js";
 import { barStyles } from "./story-bar-styles.js";
 import { WordTip } from "./word-tip.js";
 
 /** @import { Offer } from "./offer.js" */
+/** @import { Part } from "../commands.js" */
 /** @import { Step, Verdict } from "./story.js" */
 
 /**
@@ -26,11 +28,11 @@ import { WordTip } from "./word-tip.js";
  * @property {Pick<Offer, "kind" | "words">[]} links secondary navigation links
  * @property {"" | "dare" | "solved" | "failure"} tone `dare` is a challenge to the user, which has no back button
  * @property {boolean} [isCommandLost] true if the headline names a command that a server has lost
- * @property {import("../commands.js").CommandStates} stateOfCommand colours the commands in the text
+ * @property {import("../commands.js").CommandStates} stateOfCommand colours the commands in plain text
  * @property {string} text
- * @property {string} detail a second line that explains the first
+ * @property {string | Part[]} detail a second line that explains the first
  * @property {string} [about] the subject that *why?* explains for the current caption
- * @property {string} headline a question, result or takeaway. If it is empty, `text` supplies the headline
+ * @property {string | Part[]} headline a question, result or takeaway. If it is empty, `text` supplies the headline
  * @property {import("../../scenarios/glossary.js").Entry[]} violated the violated invariants, with their
  *   definitions
  * @property {unknown} [more] extra content shown after the text
@@ -136,7 +138,7 @@ export class StoryBar extends BaseElement {
     const { text = "", headline = "", answers = [] } = this.content ?? {};
     this.toggleAttribute("asks", answers.length > 0);
     // The focused glossary term is about to disappear.
-    if (this.tip.follow(`${text} ${headline}`)) this.focusButton();
+    if (this.tip.follow(`${text} ${plainText(headline)}`)) this.focusButton();
     this.hadFocus = this.renderRoot.activeElement !== null;
   }
 
@@ -147,7 +149,7 @@ export class StoryBar extends BaseElement {
     const { offer, now, headline } = content;
     // These offers mean the same at every step.
     const isSame = ["return", "act", "ahead", "moment"].includes(offer.kind);
-    const what = isSame ? offer.words : `${offer.words} ${now} ${headline}`;
+    const what = isSame ? offer.words : `${offer.words} ${now} ${plainText(headline)}`;
     // The first label needs no delay, because it doesn't replace another.
     if (this.offered && what !== this.offered)
       this.freshen(offer.isDestructive ? DESTRUCTIVE_GUARD_MS : GUARD_MS);
@@ -210,16 +212,19 @@ export class StoryBar extends BaseElement {
    */
   renderText({ text, headline, detail, tone, violated, more, isCommandLost, stateOfCommand }) {
     const known = new Set();
-    const marked = (/** @type {string} */ words, stateOf = stateOfCommand) =>
-      this.tip
-        .mark(words, known, violated)
-        .map((part) => (typeof part === "string" ? withChips(part, stateOf) : part));
+    const withTips = (/** @type {string} */ words) => this.tip.mark(words, known, violated);
+    const marked = (/** @type {string | Part[]} */ words, stateOf = stateOfCommand) =>
+      typeof words === "string"
+        ? withTips(words).map((piece) => (typeof piece === "string" ? withChips(piece, stateOf) : piece))
+        : words.map((part) => (part.kind === "entry" ? chip(part.text, part.state) : withTips(part.text)));
+
     const [, first = text, rest = ""] = (!headline && text.length > SHORT && SENTENCE.exec(text)) || [];
     const title = headline || first;
-    const heading = html`<b class=${title.length > TITLE ? "long" : title.length > SHORT ? "wide" : ""}>${marked(title, isCommandLost ? () => "discarded" : stateOfCommand)}</b>`;
+    const { length } = plainText(title);
+    const heading = html`<b class=${length > TITLE ? "long" : length > SHORT ? "wide" : ""}>${marked(title, isCommandLost ? () => "discarded" : stateOfCommand)}</b>`;
     const lines = headline ? text : rest;
     const [above, below] = headline && !tone ? [lines, ""] : ["", lines];
-    return html`<p class="text" data-tone=${tone || nothing}>${above ? html`<span>${marked(above)}</span> ` : nothing}${heading}${below ? html` <span>${marked(below)}</span>` : nothing}${detail ? html` <small>${marked(detail)}</small>` : nothing}<slot></slot></p>${more ?? nothing}`;
+    return html`<p class="text" data-tone=${tone || nothing}>${above ? html`<span>${marked(above)}</span> ` : nothing}${heading}${below ? html` <span>${marked(below)}</span>` : nothing}${detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing}<slot></slot></p>${more ?? nothing}`;
   }
 
   /**

@@ -1,6 +1,7 @@
 // The “Spot the rule” quiz. One rule is switched off, and the user works out which from what happens. The run
 // is the shortest counterexample that a fresh search finds, so it's different every time.
 
+import { plainText } from "../../../player/commands.js";
 import { ALONE } from "../../../player/story/content.js";
 import { disguised, hideAnswer } from "../../../search/hide-answer.js";
 import { ParallelSearch } from "../../../search/parallel-search.js";
@@ -187,7 +188,7 @@ export class RuleQuiz extends VisitingMode {
     if (phase === "watched") return { ...run, links: [ANOTHER, LEAVE] };
     return {
       ...here,
-      text: run.headline || run.text,
+      text: plainText(run.headline) || run.text,
       headline: "One rule is off in this run. Which one?",
       answers: rules.map(({ words }) => ({ text: words })),
       offer: run.offer,
