@@ -16,7 +16,7 @@ const LEFT_OUT = isFull ? [] : [/@full/];
 /** The tag of the journeys that `npm test` runs. They may only use the main engine. All other tests run in CI. */
 const EVERYDAY = /@everyday/;
 
-const IN_FIREFOX = ["smoke", "cross-platform", ...(isFull ? ["one-file", "play", "link"] : [])];
+const IN_FIREFOX = ["smoke", "cross-platform", "snippets", ...(isFull ? ["one-file", "play", "link"] : [])];
 
 const inChromium = {
   testIgnore: "**/cross-platform.spec.js",

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "vite";
 import { coursePlugin } from "./scripts/build/course.mjs";
 import { coursePagePlugin } from "./scripts/build/course-page.mjs";
-import { metaPolicy } from "./scripts/build/csp.mjs";
+import { FRAMED_PAGE, framedPolicy, metaPolicy } from "./scripts/build/csp.mjs";
 import { headersPlugin } from "./scripts/build/headers.mjs";
 import { landingPagesPlugin } from "./scripts/build/landing-pages.mjs";
 import { posterPlugin } from "./scripts/build/poster.mjs";
@@ -32,10 +32,13 @@ const inputs = {
 const contentSecurityPolicy = {
   name: "content-security-policy",
   apply: "build",
-  transformIndexHtml: () => [
+  transformIndexHtml: (_html, { path }) => [
     {
       tag: "meta",
-      attrs: { "http-equiv": "Content-Security-Policy", content: metaPolicy },
+      attrs: {
+        "http-equiv": "Content-Security-Policy",
+        content: FRAMED_PAGE.test(path) ? framedPolicy : metaPolicy,
+      },
       injectTo: "head-prepend",
     },
   ],

@@ -29,5 +29,11 @@ export const metaPolicy = policyText(POLICY);
 /** The policy for the HTTP header. It also forbids framing, which a <meta> tag can't do. */
 export const headerPolicy = policyText({ ...POLICY, "frame-ancestors": "'none'" });
 
-/** The policy for embed.html, which any site may frame. */
-export const framedPolicy = policyText(POLICY);
+/** Matches the path of embed.html, the only page that other sites may frame. */
+export const FRAMED_PAGE = /\/embed(\.html)?$/;
+
+/**
+ * The policy that embed.html starts with. WebKit doesn't match 'self' in a frame with an opaque origin, so the page's
+ * script narrows each `*` to the site's origin: see www/embed/narrow-policy.js.
+ */
+export const framedPolicy = metaPolicy.replaceAll("'self'", "*");

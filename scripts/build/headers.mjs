@@ -1,10 +1,7 @@
 // The HTTP headers that the preview server sends with the built site. See docs/host.md for the headers that
 // other hosts need.
 
-import { framedPolicy, headerPolicy } from "./csp.mjs";
-
-/** Matches the only page that other sites may frame. */
-const FRAMED = /\/embed(\.html)?$/;
+import { FRAMED_PAGE, framedPolicy, headerPolicy } from "./csp.mjs";
 
 /** Matches files with a content hash in their names, which browsers can cache indefinitely. */
 const HASHED = /^\/assets\//;
@@ -16,7 +13,7 @@ const HASHED = /^\/assets\//;
 export function headersOf(path) {
   return {
     ...(HASHED.test(path) && { "Cache-Control": "public, max-age=31536000, immutable" }),
-    "Content-Security-Policy": FRAMED.test(path) ? framedPolicy : headerPolicy,
+    "Content-Security-Policy": FRAMED_PAGE.test(path) ? framedPolicy : headerPolicy,
     // Other sites and sandboxed iframes need CORS to load the scripts and the engine.
     "Access-Control-Allow-Origin": "*",
     "Cross-Origin-Resource-Policy": "cross-origin",

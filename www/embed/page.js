@@ -2,6 +2,7 @@
 // It forwards the figure's events to the host page and ignores incoming messages.
 
 import { EVENTS } from "./events.js";
+import { narrowPolicy } from "./narrow-policy.js";
 import "./element.js";
 
 /** @import { ConsensusPlayground } from "./element.js" */
@@ -33,6 +34,7 @@ function forward(event) {
   parent.postMessage({ source: "consensus-playground", type, detail }, "*");
 }
 
+narrowPolicy();
 for (const [name, value] of new URLSearchParams(location.search))
   if (OPTIONS.includes(name)) figure.setAttribute(name, value);
 for (const name of EVENTS) figure.addEventListener(name, forward);

@@ -44,10 +44,10 @@ let isPrefetched = false;
 
 /**
  * Starts downloading the main engine while its worker is still starting. The worker then finds it in the HTTP
- * cache.
+ * cache. Browsers cache nothing for a frame with an opaque origin, where this would only double the download.
  */
 export function prefetchEngine() {
-  if (isPrefetched || !urlOf("engine")) return;
+  if (isPrefetched || globalThis.origin === "null" || !urlOf("engine")) return;
   isPrefetched = true;
   fetch(urlOf("engine")).then(
     (response) => (response.ok ? trackDownload(response, sizeOf("engine")) : undefined),

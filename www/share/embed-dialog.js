@@ -27,8 +27,10 @@ const OPENINGS = [
   ["At the beginning", "whole"],
   ["At this moment", "here"],
 ];
-/** A program only runs in a worker, which needs an origin. Its link to the editor opens a new tab. */
-const FOR_PROGRAM = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox";
+/** A frame that keeps the playground's origin shares its cache and its engine with the other frames on the page. */
+const FOR_RUN = "allow-scripts allow-same-origin";
+/** A program's link to the editor opens a new tab. */
+const FOR_PROGRAM = `${FOR_RUN} allow-popups allow-popups-to-escape-sandbox`;
 
 export class EmbedDialog extends Dialog {
   static properties = {
@@ -99,8 +101,8 @@ export class EmbedDialog extends Dialog {
   get embedding() {
     const [, width, height] = this.sizes[this.size];
     const link = this.opening === "here" ? this.here : this.whole;
-    const { root, theme, autoplay, sandbox, loads, name: title } = this;
-    return { root, link, title, width, height, theme, autoplay, sandbox, loads };
+    const { root, theme, autoplay, sandbox, name: title } = this;
+    return { root, link, title, width, height, theme, autoplay, sandbox };
   }
 
   get sizes() {
@@ -177,23 +179,20 @@ export class EmbedDialog extends Dialog {
  * @property {"auto" | "light" | "dark"} theme
  * @property {boolean} autoplay
  * @property {boolean} [sandbox] true to show the sandbox instead of a figure
- * @property {boolean} [loads] false if only the playground's own site may load its scripts
  */
 
 /**
- * Returns the iframe snippet. An opaque origin isolates the frame best, but only works if the server lets
- * other origins load its scripts.
+ * Returns the iframe snippet.
  * @param {Embedding} embedding
  */
 export function frameSnippet(embedding) {
-  const { root, link, title, width, height, theme, autoplay, loads = true } = embedding;
+  const { root, link, title, width, height, theme, autoplay } = embedding;
   const page = new URL("embed.html", root);
   if (theme !== "auto") page.searchParams.set("theme", theme);
   if (autoplay) page.searchParams.set("autoplay", "");
   if (embedding.sandbox) page.searchParams.set("sandbox", "");
   page.hash = link;
-  const scripts = loads ? "allow-scripts" : "allow-scripts allow-same-origin";
-  const sandbox = isProgramLink(link) ? FOR_PROGRAM : scripts;
+  const sandbox = isProgramLink(link) ? FOR_PROGRAM : FOR_RUN;
   const inside = attributes({ src: page.href, title, width, height, style: "max-width: 100%", sandbox });
   return `<iframe ${inside} loading="lazy" frameborder="0"></iframe>`;
 }

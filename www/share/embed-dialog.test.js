@@ -24,8 +24,7 @@ test("the title is escaped in both snippets", () => {
   expect(elementSnippet(embedding)).toContain('theme="dark" autoplay=""');
 });
 
-test("the iframe keeps the playground's origin if other origins can't load its scripts", () => {
+test("the iframe keeps the playground's origin, so that figures share one download of the engine", () => {
   const embedding = { root: "https://a.example/", link: "1", title: "", width: 1, height: 1, theme: "auto" };
-  expect(frameSnippet(embedding)).toContain('sandbox="allow-scripts"');
-  expect(frameSnippet({ ...embedding, loads: false })).toContain('sandbox="allow-scripts allow-same-origin"');
+  expect(frameSnippet(embedding)).toContain('sandbox="allow-scripts allow-same-origin"');
 });

@@ -7,7 +7,7 @@ import { createServer } from "node:http";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { headerPolicy } from "../../../scripts/build/csp.mjs";
+import { FRAMED_PAGE, framedPolicy, headerPolicy } from "../../../scripts/build/csp.mjs";
 
 const dist = fileURLToPath(new URL("../../../www/dist", import.meta.url));
 
@@ -73,7 +73,11 @@ async function answer(request, response, state) {
   served.push(new Served(pathname, body));
   if (lasting.test(pathname))
     response.setHeader("Cache-Control", "public, max-age=600, stale-while-revalidate=31536000");
-  response.writeHead(200, { "Content-Type": typeOf(file), "Content-Security-Policy": headerPolicy });
+  response.writeHead(200, {
+    "Content-Type": typeOf(file),
+    "Content-Security-Policy": FRAMED_PAGE.test(pathname) ? framedPolicy : headerPolicy,
+    "Access-Control-Allow-Origin": "*",
+  });
   if (!held.test(pathname)) return response.end(body);
   const half = body.length / 2;
   response.write(body.subarray(0, half));

@@ -48,6 +48,11 @@ class WebKit {
     return this.ask("POST", "/url", { url });
   }
 
+  /** Sends later commands to one of the page's iframes, until another page is opened. */
+  enterFrame(index) {
+    return this.ask("POST", "/frame", { id: index });
+  }
+
   /**
    * Evaluates a function in the page and returns its awaited result.
    * @param {Function} body self-contained

@@ -1,10 +1,12 @@
-// A WebKit smoke test: the page opens and plays, clicks work, and the engine matches the native one. Run it
-// with `npm test -- webkit`, which locates the driver.
+// A WebKit smoke test: the page opens and plays, clicks work, figures start on other sites, and the engine matches the
+// native one. Run it with `npm test -- webkit`, which locates the driver.
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { preview } from "vite";
 import { generated, written } from "../../unit/records.js";
+import { embeddings, foreignScenario, hasFigureStarted } from "../figures/snippets.js";
+import { foreignSite } from "../figures/third-party-site.js";
 import { isProgramRunning, programsPlayedOtherwise } from "../support/play-programs.js";
 import { playedOtherwise } from "../support/play-records.js";
 import { patiently, startWebKit } from "./driver.js";
@@ -15,9 +17,11 @@ const EVERY = 8;
 /** @type {Awaited<ReturnType<typeof startWebKit>>} */
 let webkit;
 let server;
+let site;
 
 before(async () => {
   server = await preview({ preview: { port: 0, open: false }, logLevel: "warn" });
+  site = await foreignSite();
   webkit = await startWebKit(process.env.WEBKIT_DRIVER);
   console.log(webkit.version);
   const [address] = server.resolvedUrls.local;
@@ -32,6 +36,7 @@ before(async () => {
 after(async () => {
   await webkit?.close();
   await server?.close();
+  await site?.close();
 });
 
 /** Returns the play/pause button's label and the clock's text. Runs in the page. */
@@ -79,4 +84,28 @@ test("frozen links to programs replay as they do in Node", async () => {
   await webkit.open(`${server.resolvedUrls.local[0]}write.html`);
   await patiently(() => webkit.run(isProgramRunning), "the program to start");
   assert.deepEqual(await programsPlayedOtherwise((work, ...args) => webkit.run(work, ...args)), []);
+});
+
+for (const { name, isFrame, snippet } of embeddings)
+  test(`${name} starts on another site`, async () => {
+    await webkit.open(site.put("/article", `<!doctype html>${snippet(server.resolvedUrls.local[0])}`));
+    if (isFrame) await webkit.enterFrame(0);
+    await patiently(() => webkit.run(hasFigureStarted), "the figure to start");
+  });
+
+test("an iframe with an opaque origin doesn't load a scenario from another site", async () => {
+  const { frame, requests } = foreignScenario(site, server.resolvedUrls.local[0]);
+  await webkit.open(site.put("/article", `<!doctype html>${frame}`));
+  await webkit.enterFrame(0);
+
+  const outcome = () =>
+    document
+      .querySelector("consensus-playground")
+      .frame()
+      .then(
+        () => "opened",
+        () => "failed",
+      );
+  assert.equal(await patiently(() => webkit.run(outcome), "the figure to try the scenario"), "failed");
+  assert.equal(requests.length, 0);
 });
