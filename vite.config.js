@@ -6,6 +6,7 @@ import { defineConfig } from "vite";
 import { coursePlugin } from "./scripts/build/course.mjs";
 import { coursePagePlugin } from "./scripts/build/course-page.mjs";
 import { FRAMED_PAGE, framedPolicy, metaPolicy } from "./scripts/build/csp.mjs";
+import { fontPlugin } from "./scripts/build/font.mjs";
 import { headersPlugin } from "./scripts/build/headers.mjs";
 import { landingPagesPlugin } from "./scripts/build/landing-pages.mjs";
 import { posterPlugin } from "./scripts/build/poster.mjs";
@@ -59,6 +60,7 @@ export default defineConfig({
     coursePlugin,
     coursePagePlugin,
     landingPagesPlugin,
+    fontPlugin(LICENCES),
     headersPlugin,
     posterPlugin,
     rawTextPlugin,

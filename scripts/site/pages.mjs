@@ -1,12 +1,13 @@
 // The parts that the site's pages share: the HTML skeleton, the style sheet, and link preview tags and
 // images.
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { colourRules, sizeRules } from "../../www/ui/colour.js";
 import { escaped } from "../../www/ui/escape.js";
 import { firstStoryFile } from "../build/course.mjs";
 import { metaPolicy } from "../build/csp.mjs";
+import { BUILT_FONT, FONT_FOLDER, fontPreload } from "../build/font.mjs";
 import { headerOf } from "../build/header.mjs";
 import { SECTION_PAGES } from "../build/landing-pages.mjs";
 import { momentOf, openRun, pngOf, svgOf } from "../picture/stills.mjs";
@@ -65,6 +66,11 @@ export function previewTags({ title, description, file, picture }, { address }) 
   return [...canonicalLink(address, file), ...tags, card].join("\n    ");
 }
 
+/** Returns the path of the playground's font, relative to the site root. */
+function fontPath() {
+  return `assets/${readdirSync(at("www", "dist", "assets")).find((file) => BUILT_FONT.test(file))}`;
+}
+
 /**
  * Wraps a body in a complete HTML page.
  * @param {About} about
@@ -87,6 +93,7 @@ export function page(about, body, up, site, scripts = []) {
     <meta name="description" content="${escaped(about.description)}">
     ${previewTags(about, site)}
     <link rel="icon" href="${up}icon.svg" type="image/svg+xml">
+    ${fontPreload(up + fontPath())}
     <link rel="stylesheet" href="${up}site.css">
     ${modules.join("\n    ")}
   </head>
@@ -113,17 +120,18 @@ export function previewOf({ frame, info }, claim) {
 }
 
 /**
- * Writes the style sheet for the generated pages, using the playground's colours.
+ * Writes the style sheet for the generated pages, using the playground's colours and font.
  * @param {Site} site
  */
 export function writeStyles({ out }) {
   const sheets = [at("www", "ui", "header.css"), at("scripts", "site", "site.css")];
   const own = sheets.map((file) => readFileSync(file, "utf8")).join("\n");
+  const font = readFileSync(path.join(FONT_FOLDER, "font.css"), "utf8").replace("inter.woff2", fontPath());
   const dark = `@media (prefers-color-scheme: dark) { :root { ${colourRules("dark")} } }`;
   const small = `@media (max-width: 1099px) { :root { ${sizeRules("small")} } }`;
   writeFileSync(
     path.join(out, "site.css"),
-    `:root { ${colourRules("light")}${sizeRules("page")} }\n${dark}\n${small}\n${own}`,
+    `:root { ${colourRules("light")}${sizeRules("page")} }\n${dark}\n${small}\n${font}\n${own}`,
   );
 }
 

@@ -3,7 +3,6 @@
 // engine.
 
 import { allowsCrossOrigin, hasSite, isFile, siteAddress } from "../share/site-address.js";
-import "../ui/font.js";
 import { track } from "../ui/pending.js";
 import { SITE_NAME } from "../ui/sections.js";
 import { onTheme, switchTheme, theme } from "../ui/theme.js";

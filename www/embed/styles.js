@@ -2,6 +2,7 @@
 // events. It doesn't reset the text direction, so that is set explicitly.
 
 import { css } from "../ui/element.js";
+import "../ui/font/fallback.js";
 
 export const figureStyles = css`
   :host {
@@ -37,6 +38,7 @@ export const figureStyles = css`
       "Narrowed DejaVu",
       system-ui,
       sans-serif;
+    text-rendering: geometricPrecision;
     -webkit-text-size-adjust: 100%;
   }
   .figure:focus {

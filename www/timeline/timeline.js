@@ -201,6 +201,7 @@ export class Timeline extends BaseElement {
   firstUpdated() {
     this.sizes.observe(this.lanes);
     this.measure();
+    document.fonts.ready.then(() => this.redraw()); // a canvas doesn't repaint when its font arrives
   }
 
   /** @returns {HTMLElement} */

@@ -66,6 +66,7 @@ export async function settled() {
     await idle();
     await new Promise(requestAnimationFrame);
     await nextTask(); // resize observers run after the frame's callbacks
+    if (document.fonts.status === "loading") await track(document.fonts.ready);
   } while (activity !== seen || delays.size > 0);
 }
 

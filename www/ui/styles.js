@@ -2,7 +2,6 @@
 
 import { HUES } from "./colour.js";
 import { css, unsafeCSS } from "./element.js";
-import "./font.js";
 
 const numbers = Array.from({ length: HUES + 1 }, (_, n) => n);
 
@@ -19,6 +18,11 @@ export const base = css`
   *::before,
   *::after {
     box-sizing: border-box;
+  }
+  button,
+  input,
+  select {
+    text-rendering: inherit;
   }
   [hidden] {
     display: none !important;

@@ -50,6 +50,7 @@ async function bundled(entry) {
     plugins: [substitutePlugin(SUBSTITUTES), coursePlugin, rawTextPlugin],
     build: {
       write: false,
+      assetsInlineLimit: (file) => file.endsWith(".woff2") || undefined,
       modulePreload: false,
       rolldownOptions: { input: here(entry), output: { codeSplitting: false, strictExecutionOrder: true } },
     },
@@ -120,6 +121,7 @@ export async function oneFile(address) {
     "script-src": `'sha256-${hash}' 'wasm-unsafe-eval'`,
     "worker-src": "blob:",
     "img-src": "data: blob:",
+    "font-src": "data:",
     "base-uri": "'none'",
     "form-action": "'none'",
   });

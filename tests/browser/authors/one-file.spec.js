@@ -6,6 +6,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
 import { ONE_FILE, oneFile } from "../../../scripts/site/one-file/build.mjs";
 import { inspect, playToOffer, proceed, server, servers, setProtocol, step } from "../support/cluster.js";
+import { loadedFonts } from "../support/fonts.js";
 import { freshTest as test } from "../support/kept-page.js";
 import { controlledContext, playUntil } from "../support/playback.js";
 
@@ -38,6 +39,7 @@ async function openFile(browser, browserName, fragment = "") {
 test("a lesson plays to the end and is marked as done in the course", async ({ browser, browserName }) => {
   const { page, problems } = await openFile(browser, browserName, `#${LESSON}`);
   await expect(servers(page)).toHaveCount(4);
+  await expect.poll(() => loadedFonts(page)).toContain("Inter");
   await proceed(page);
   await playUntil(page, step(page), /^Step 2 /);
   await page.getByLabel("Story step").selectOption({ index: 6 });

@@ -5,6 +5,7 @@ import { pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
 import { course, moved } from "../../../scripts/build/course.mjs";
 import { beginSite, makeSite } from "../../../scripts/site/make.mjs";
+import { loadedFonts } from "../support/fonts.js";
 import { freshTest as test } from "../support/kept-page.js";
 import { countingServer } from "../support/static-server.js";
 
@@ -42,6 +43,14 @@ test("an unfinished site can be rebuilt", () => {
   const out = path.join(folder, "unfinished");
   for (const _ of "12") beginSite({ out, address: "" });
   expect(readdirSync(out)).toContain("index.html");
+});
+
+test("a lesson's page is set in the site's typeface, whose licence the site includes", async ({ page }) => {
+  await page.goto(at(`lessons/${LESSON}.html`));
+  await expect.poll(() => loadedFonts(page)).toContain("Inter");
+  expect(readFileSync(path.join(folder, "some", "path", "licences.md"), "utf8")).toContain(
+    "The Inter Project Authors",
+  );
 });
 
 test("every lesson has a page with a picture of each step", () => {

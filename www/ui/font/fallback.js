@@ -1,7 +1,6 @@
-// Defines a version of DejaVu Sans that is an eighth smaller. DejaVu is the fallback on systems with no other
-// fonts, and it is wider than the fonts the layout was designed for. It isn't used if any of those is
-// available (see the font families in page.css). Unlike a stylesheet, adding a font doesn't affect a page
-// that embeds a figure.
+// Defines a smaller version of DejaVu Sans for figures on other sites, which don't get font.css. DejaVu is the fallback
+// on systems with no other fonts, and it is much wider than Inter. Unlike a style sheet, adding a local font doesn't
+// affect the page that embeds the figure.
 
 const NAME = "Narrowed DejaVu";
 const sizeAdjust = "88%";
