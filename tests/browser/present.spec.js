@@ -119,7 +119,7 @@ for (const [lesson, at] of [
 
 test("the write lost in Figure 8 is struck out in the log grid", async ({ page }) => {
   await present(page, 9, "a-majority-is-not-enough-for-an-entry-of-an-older-term");
-  await expect(page.locator("playground-log-grid s")).toHaveText(["t2 b=2", "t2 b=2"]);
+  await expect(page.locator("playground-log-grid s")).toHaveText(["b=2", "b=2"]);
 });
 
 /** Returns the text that is smaller than the given size or extends off screen. */

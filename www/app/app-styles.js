@@ -11,7 +11,7 @@ export const appStyles = css`
   header { grid-area: bar; }
   main { grid-area: stage; position: relative; display: grid; grid-template-rows: auto minmax(0, 1fr) auto; min-width: 0; min-height: 0; }
   playground-stage { min-height: 0; }
-  main > playground-log-grid { justify-self: center; width: min(100% - 32px, 620px); --max-row: 30px; }
+  main > playground-log-grid { justify-self: center; width: min(100% - 32px, 620px); --pitch: 30px; }
   main > playground-intervals { justify-self: center; width: min(100% - 32px, 720px); }
   playground-story { grid-area: words; width: clamp(320px, 30cqw, 520px); }
   .why button { min-height: 0; color: inherit; }

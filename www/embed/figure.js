@@ -675,7 +675,7 @@ export class Figure extends RunElement {
     if (!(isCrowded || isShown) || !needsLogGrid(player, false, isCrowded)) return nothing;
     track(import("../logs/grid.js"));
     // Reserving its height keeps the figure from shifting while the grid loads.
-    const style = `--max-row: ${row}px; min-height: ${servers * row + GRID_HEAD}px`;
+    const style = `--pitch: ${row}px; min-height: ${servers * row + GRID_HEAD}px`;
     return html`<playground-log-grid .player=${player} .stamp=${this.stamp} .style=${style} compact></playground-log-grid>`;
   }
 

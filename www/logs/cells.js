@@ -10,6 +10,7 @@ import { slotsOf } from "./rows.js";
 /** @import { EntryState } from "../draw/entry.js" */
 /** @import { Cell, Info, NodeFrame } from "../engine/types" */
 /** @import { Column } from "./folds.js" */
+/** @import { Pins } from "./mentions.js" */
 /** @import { Input } from "./model.js" */
 /** @import { Pointer } from "./progress.js" */
 /** @import { Row, Slot } from "./rows.js" */
@@ -31,10 +32,13 @@ import { slotsOf } from "./rows.js";
  * @property {number} [answer] the story's answer that a click chooses
  * @property {"end" | "inside"} [bar] where the server's commit index is, if it is in this cell
  * @property {Pointer["kind"][]} [pointers] the leader's pointers to this cell
- * @property {{ text: string, how: string }} [lost] the entry that was here before, and how it was lost
+ * @property {boolean} [isPinned] true if the text on screen names the entry
  */
 
-/** @typedef {Input & { hasText: boolean, pointers: Pointer[] }} Context */
+/**
+ * @typedef {Input & { isTerse: boolean, pins: Pins, pointers: Pointer[] }} Context
+ * In a terse grid, an entry without a command shows its term instead of its text.
+ */
 
 /** A fold with at least this many entries gets a shorter label. */
 const LONG_FOLD = 100;
@@ -46,28 +50,45 @@ export const EMPTY = { kind: "empty", text: "", label: "" };
  * @param {Row} row
  * @param {Column[]} columns
  * @param {Context} context
+ * @param {(cell: GridCell, column: Column) => boolean} [keepsTab] true for a pinned entry that starts a new strip
  * @returns {GridCell[]}
  */
-export function cellsOf(row, columns, context) {
+export function cellsOf(row, columns, context, keepsTab) {
+  const { isTerse, pins } = context;
   const slots = slotsOf(row, columns);
-  const entries = slots.map(({ slot }) => (slot.kind === "entry" ? slot.cell : undefined));
-  return slots.map(({ slot, column }, n) => {
+  /** @type {GridCell[]} */
+  const cells = [];
+
+  for (const [n, { slot, column }] of slots.entries()) {
     const cell =
       slot.kind === "entry"
         ? entryCell(slot.cell, slot.state, row.node, context)
         : summaryCell(slot, column, context);
-    Object.assign(cell, marksOn(slot, column, row, context));
-    if (slot.kind !== "entry") return cell;
-    const { term, mark } = slot.cell;
-    if (!context.hasText) cell.text = "";
-    cell.joinsRight = entries[n + 1]?.term === term;
-    cell.joinsLeft = entries[n - 1]?.term === term;
-    if (cell.joinsLeft) cell.tab = undefined;
+    cells.push(addMarks(cell, column, row, context));
+    if (slot.kind === "snapshot") cell.isPinned = pins.indexes[0] <= column.to;
+    if (slot.kind !== "entry") continue;
+
+    cell.isPinned = pins.has(slot.cell);
+    if (isTerse && isBlank(slot.cell)) cell.text = "";
+
+    const left = slots[n - 1]?.slot;
+    if (left?.kind !== "entry" || left.cell.term !== slot.cell.term) continue;
+    if (cell.isPinned && cell.text && keepsTab?.(cell, column)) continue;
+
+    cells[n - 1].joinsRight = true;
+    cell.joinsLeft = true;
+    cell.tab = undefined;
     // A conflicting entry repeats its term, which is what sets it apart from the committed one.
-    if (cell.joinsLeft && entries[n - 1]?.mark === mark && slot.state !== "conflicts") cell.mark = "";
-    return cell;
-  });
+    if (cell.text && left.cell.mark === slot.cell.mark && slot.state !== "conflicts") cell.mark = "";
+  }
+  return cells;
 }
+
+/**
+ * True for an entry that has nothing to show but its term.
+ * @param {Cell} cell
+ */
+export const isBlank = ({ plain, brief }) => plain === true && !brief;
 
 /**
  * Describes an entry that has no neighbours.
@@ -138,50 +159,25 @@ function summaryCell(slot, column, context) {
     return { kind: "fold", state, flags: isMixed ? ["plain", "mixed"] : ["plain"], text, label, fold };
   }
   return slot.kind === "empty"
-    ? { ...EMPTY, fold }
+    ? { kind: "empty", text: "", label: "", fold }
     : { kind: "unknown", text: "…", label: "not shown", fold };
 }
 
 /**
- * Returns a cell's commit bar, pointers and struck-out entry, if it has them.
- * @param {Slot} slot
+ * Adds the commit bar and the leader's pointers to a cell, if they are in it.
+ * @param {GridCell} cell
  * @param {Column} column
  * @param {Row} row
  * @param {Context} context
- * @returns {Pick<GridCell, "bar" | "pointers" | "lost">}
  */
-function marksOn(slot, column, { node, isSeen }, { info, losses, pointers }) {
-  const from = slot.kind === "snapshot" ? 1 : column.from;
+function addMarks(cell, column, { node, isSeen }, { pointers }) {
+  const from = cell.kind === "snapshot" ? 1 : column.from;
   const isHere = (/** @type {number} */ index) => index >= from && index <= column.to;
-  /** @type {ReturnType<typeof marksOn>} */
-  const marks = {};
-  const kinds = pointers.filter(({ index }) => isHere(index)).map(({ kind }) => kind);
-  if (kinds.length > 0) marks.pointers = kinds;
-  if (!isSeen) return marks;
-  if (node.up && isHere(node.commit)) marks.bar = node.commit === column.to ? "end" : "inside";
-  const loss = losses.get(node.name);
-  const gone = loss?.cells.filter(({ index }) => isHere(index)) ?? [];
-  if (loss && gone.length > 0)
-    marks.lost = {
-      text: gone.length > 1 ? `${gone.length} entries` : `${markOf(gone[0], info)} ${gone[0].chip}`,
-      how: !loss.by ? "lost" : info.protocol.slots ? "overwritten" : "truncated",
-    };
-  return marks;
-}
 
-/**
- * Returns where to write how a row's entries were lost: next to the struck-out ones, on the side that has more
- * room. Returns null if nothing is struck out.
- * @param {GridCell[]} cells
- * @returns {{ cell: number, text: string, isBefore: boolean } | null}
- */
-export function lossNote(cells) {
-  const last = cells.findLastIndex(({ lost }) => lost);
-  const text = cells[last]?.lost?.how;
-  if (!text) return null;
-  const first = cells.findIndex(({ lost }) => lost);
-  const isBefore = first > cells.length - 1 - last;
-  return { cell: isBefore ? first - 1 : last + 1, text, isBefore };
+  const here = pointers.filter((pointer) => pointer.node === node.id && isHere(pointer.index));
+  if (here.length > 0) cell.pointers = here.map(({ kind }) => kind);
+  if (isSeen && node.up && isHere(node.commit)) cell.bar = node.commit === column.to ? "end" : "inside";
+  return cell;
 }
 
 /**
@@ -189,7 +185,7 @@ export function lossNote(cells) {
  * @param {Pick<Cell, "mark">} cell
  * @param {Info} info
  */
-const markOf = ({ mark }, { protocol }) => (/^\d+$/.test(mark) ? `${protocol.term[0]}${mark}` : mark);
+export const markOf = ({ mark }, { protocol }) => (/^\d+$/.test(mark) ? `${protocol.term[0]}${mark}` : mark);
 
 /**
  * Describes a state in full, for screen readers.

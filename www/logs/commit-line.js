@@ -43,8 +43,11 @@ export class CommitLine {
   render() {
     if (!this.isAsked) return nothing;
     return html`
-      <div class="commit-line" aria-hidden="true" @pointerdown=${this.onPress} @pointermove=${this.onMove} @pointerup=${this.onLift} @pointercancel=${this.onCancel}><i></i></div>
-      <p class="key" aria-hidden="true">Drag the line to your answer, or click the last entry before it.</p>`;
+      <div class="commit-line" aria-hidden="true" @pointerdown=${this.onPress} @pointermove=${this.onMove} @pointerup=${this.onLift} @pointercancel=${this.onCancel}><i></i></div>`;
+  }
+
+  renderHint() {
+    return html`<p class="legend" aria-hidden="true">Drag the line to your answer, or click the last entry before it.</p>`;
   }
 
   /** Computes the line's stops. Call this after the table has rendered. */
@@ -89,9 +92,10 @@ export class CommitLine {
    */
   onMove = (event) => {
     if (!this.isMoving) return;
-    const box = this.table.getBoundingClientRect();
+    const logs = /** @type {HTMLElement} */ (this.line?.offsetParent);
+    const box = logs.getBoundingClientRect();
     // The table may be scaled up, for example on a slide.
-    const x = ((event.clientX - box.x) * this.table.offsetWidth) / box.width;
+    const x = ((event.clientX - box.x) * logs.offsetWidth) / box.width;
     const away = (/** @type {{ x: number }} */ stop) => Math.abs(stop.x - x);
     const [near] = [...this.stops].sort((a, b) => away(a) - away(b));
     this.chosen = near && away(near) < Math.abs(this.start - x) ? near : null;
@@ -140,6 +144,12 @@ export const commitLineStyles = css`
     outline-offset: -3px;
     border-radius: 50%;
     background: var(--ink);
+  }
+  @media (forced-colors: active) {
+    .commit-line::before,
+    .commit-line i {
+      background: CanvasText;
+    }
   }
   @media (prefers-reduced-motion: reduce) {
     .commit-line {

@@ -9,27 +9,50 @@
 export const MIN_COLUMNS = 3;
 
 /**
- * Returns exactly `room` columns. By default they follow the end of the logs, and keep the first index at
- * which the logs disagree in view.
+ * Returns exactly `room` columns. They show as many of the wanted indexes as fit, and then the end of the logs.
  * @param {number} last the highest index in any log
  * @param {number} room the number of columns that fit
- * @param {number} difference the first index at which the logs disagree, or 0
- * @param {number | null} start the first index to show if the user has scrolled
+ * @param {number[]} wanted the indexes to keep in view, most important first
+ * @param {number | null} start the first index to show if the user has scrolled, which overrides `wanted`
  * @returns {Column[]}
  */
-export function columnsOf(last, room, difference, start) {
+export function columnsOf(last, room, wanted, start) {
   if (last <= room) return singles(1, room);
-  const tail = tailStart(last, room);
-  if (start !== null && start < tail) return withFolds(start, last, room);
-  // The first difference needs a fold on each side, and must not push out the last entry.
-  if (difference === 0 || difference >= tail || room < 4)
-    return [{ from: 1, to: tail - 1 }, ...singles(tail, last)];
-  const head = [
-    ...(difference > 1 ? [{ from: 1, to: difference - 1 }] : []),
-    ...singles(difference, difference),
-  ];
-  const rest = last - (room - head.length - 1) + 1;
-  return [...head, { from: difference + 1, to: rest - 1 }, ...singles(rest, last)];
+  if (start !== null && start < tailStart(last, room)) return withFolds(start, last, room);
+
+  /** @type {number[]} */
+  const shown = [];
+  let count = 1;
+  const newest = singles(last - room + 1, last).map(({ from }) => from);
+  for (const index of [...(start === null ? wanted : []), ...newest.reverse()]) {
+    if (shown.includes(index)) continue;
+
+    // Showing an index splits its fold, unless it is at the fold's edge.
+    const isFolded = (/** @type {number} */ other) => other >= 1 && other <= last && !shown.includes(other);
+    const added = Number(isFolded(index - 1)) + Number(isFolded(index + 1));
+    if (count + added > room) continue;
+
+    shown.push(index);
+    count += added;
+  }
+  return foldedAround(shown, last);
+}
+
+/**
+ * Returns a column for each of the given indexes, and a fold for each gap.
+ * @param {number[]} indexes
+ * @param {number} last
+ * @returns {Column[]}
+ */
+export function foldedAround(indexes, last) {
+  const columns = [];
+  let from = 1;
+  for (const index of indexes.toSorted((a, b) => a - b)) {
+    if (index > from) columns.push({ from, to: index - 1 });
+    if (index >= from) columns.push({ from: index, to: index });
+    from = index + 1;
+  }
+  return from <= last ? [...columns, { from, to: last }] : columns;
 }
 
 /**
@@ -67,6 +90,9 @@ function withFolds(start, last, room) {
  * @param {number} from
  * @param {number} to
  */
-function singles(from, to) {
-  return Array.from({ length: to - from + 1 }, (_, n) => ({ from: from + n, to: from + n }));
+export function singles(from, to) {
+  /** @type {Column[]} */
+  const columns = [];
+  for (let index = from; index <= to; index += 1) columns.push({ from: index, to: index });
+  return columns;
 }

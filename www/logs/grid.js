@@ -1,46 +1,46 @@
 // The log grid: a table of all the servers' logs, aligned by index, so that they can be compared at a glance.
-// It takes the width that it is given and chooses its own height, which the CSS variable `--max-row` can limit.
+// Its content never changes its size. The rows share its height, up to the CSS variable `--pitch` each, and it
+// scrolls if they still don't fit. If it isn't given a height, it takes what its rows need at that pitch.
 
-import { guard } from "lit/directives/guard.js";
 import { isEqual } from "../draw/equal.js";
 import { leadersOf } from "../engine/leaders.js";
 import { decidesOneValue } from "../engine/terms.js";
+import { FeedSource } from "../player/feed-source.js";
 import { targetOfAnswer } from "../player/story/picture-answers.js";
 import { BaseElement, define, html, keepKey, nothing } from "../ui/element.js";
 import { base } from "../ui/styles.js";
-import { lossNote } from "./cells.js";
 import { CommitLine, commitLineStyles } from "./commit-line.js";
 import { startAfterOpening, tailStart } from "./folds.js";
 import { logGridStyles } from "./grid-styles.js";
+import { mentionsInCard, mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "./mentions.js";
 import { commitName, gridOf, haveSameLogs } from "./model.js";
 import { pointerKind, progressKeys, variableName } from "./progress.js";
 import { LogQueries } from "./queries.js";
+import { renderPill, renderTable } from "./table.js";
 import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
 
-/** @import { Frame, Info } from "../engine/types" */
+/** @import { Frame, Info, StepCard } from "../engine/types" */
 /** @import { Call } from "../engine/worker-host.js" */
 /** @import { Player } from "../player/player.js" */
 /** @import { Column } from "./folds.js" */
 /** @import { GridCell } from "./cells.js" */
+/** @import { Mentions } from "./mentions.js" */
 /** @import { Grid, GridRow, Input } from "./model.js" */
 
-/** A narrower grid, as on a phone, leaves out its heading and legend. */
-const COMPACT = 380;
-/** A narrower grid has shorter rows, and no room to explain the commit bar. */
+/** A narrower grid has no room to explain the commit bar. */
 const NARROW = 480;
-/** The maximum height of a row in a narrow grid, in a compact one, and in a compact one with many servers. */
-const MAX_ROW = { narrow: 30, compact: 28, crowded: 22 };
-const MANY_SERVERS = 7;
-/** The height of a row, indexed by the number of servers. */
-const ROW_HEIGHTS = [40, 40, 40, 40, 38, 36, 32, 30, 28, 26];
 /** How far a wheel or touchpad has to scroll sideways to move by one column, in pixels. */
 const WHEEL_STEP = 40;
 
 export class LogGrid extends BaseElement {
+  /** @type {import("lit").PropertyDeclarations} */
   static properties = {
     player: { attribute: false },
     stamp: { attribute: false },
-    isCompact: { type: Boolean, attribute: "compact" },
+    card: { attribute: false },
+    caption: { attribute: false },
+    showsProgress: { attribute: false },
+    compact: { type: Boolean },
   };
 
   static styles = [base, logGridStyles, commitLineStyles];
@@ -49,14 +49,12 @@ export class LogGrid extends BaseElement {
   width = 0;
   fontSize = 14;
   /**
-   * The first index in view, or null to follow the end of the logs.
+   * The first index in view, or null to follow the text on screen and the end of the logs.
    * @type {number | null}
    */
   start = null;
-  /** True if the leader's variables for each server are shown. */
-  showsPeers = false;
   /**
-   * The names of those variables, once the run has had a leader.
+   * The keys of the leader's variables for each server, once the run has had a leader.
    * @type {string[]}
    */
   peerNames = [];
@@ -72,8 +70,16 @@ export class LogGrid extends BaseElement {
    * @type {Input | null}
    */
   input = null;
+  /** What the caption and the card name. */
+  named = merged();
   queries = new LogQueries(() => this.requestUpdate());
   commitLine = new CommitLine(this);
+  /** @type {import("./table.js").Actions} */
+  actions = {
+    open: (fold) => this.open(fold),
+    press: (cell) => this.press(cell),
+    onWheel: (event) => this.onWheel(event),
+  };
 
   constructor() {
     super();
@@ -81,12 +87,26 @@ export class LogGrid extends BaseElement {
     this.player = null;
     /** Changes whenever the run or the moment does. */
     this.stamp = 0;
-    /** True to leave out the heading and the legend at any width. */
-    this.isCompact = false;
+    /**
+     * The step card on screen, if any.
+     * @type {StepCard | null}
+     */
+    this.card = null;
+    /** An author's text that is on screen instead of the headline. */
+    this.caption = "";
+    /** True to show the leader's variables for each server. Pressing the switch emits `progress`. */
+    this.showsProgress = false;
+    /** True to leave out the title, the switch and the legend. */
+    this.compact = false;
   }
 
   get frame() {
     return this.player?.frame ?? null;
+  }
+
+  /** The label of the switch for the leader's variables. It is empty until there is a leader that has any. */
+  get progressLabel() {
+    return this.peerNames.map(variableName).join(" and ");
   }
 
   measure() {
@@ -95,23 +115,67 @@ export class LogGrid extends BaseElement {
     this.requestUpdate();
   }
 
-  shouldUpdate() {
+  /** @param {import("lit").PropertyValues} changed */
+  shouldUpdate(changed) {
     const { player, queries } = this;
-    if (!player?.frame || !player.info || this.width === 0) return false;
+    if (changed.has("caption") || changed.has("card")) this.followText();
+    if (!player?.frame || !player.info) return false;
+
+    this.setRows(player.frame.nodes.length);
+    if (this.width === 0) return false;
+
     if (player.info !== queries.info) Object.assign(this, { start: null, peerNames: [] });
     queries.follow(player);
     const names = progressKeys(queries.insides[0]);
     if (names.length > 0 && !decidesOneValue(player.info)) this.peerNames = names;
+
     const input = this.inputOf(player, player.frame, player.info);
     const { shown } = this;
     const isSame = this.input !== null && isSameInput(input, this.input);
-    const isSameHeading = shown?.showsPeers === this.showsPeers && isEqual(shown.peerNames, this.peerNames);
-    if (!isSame || !isSameHeading) {
+    if (!isSame || !isEqual(shown?.peerNames, this.peerNames)) {
       this.input = input;
       this.shown = this.describe(input);
     }
+
     if (this.input && this.shown) this.requestMore(player, this.input, this.shown.grid);
-    return !isEqual(this.shown, shown);
+    return changed.has("compact") || !isEqual(this.shown, shown);
+  }
+
+  /** @param {number} count */
+  setRows(count) {
+    if (this.style.getPropertyValue("--rows") !== `${count}`) this.style.setProperty("--rows", `${count}`);
+  }
+
+  /** Reads a new caption or card. If it names anything, that matters more than where the user has scrolled to. */
+  followText() {
+    const { caption, card } = this;
+    this.named = merged(mentionsInText(caption), ...(card ? [mentionsInCard(card)] : []));
+    if (this.named.commands.length + this.named.indexes.length > 0) this.start = null;
+  }
+
+  /**
+   * Returns everything that the text on screen names.
+   * @param {Player} player
+   * @param {Frame} frame
+   * @returns {Mentions}
+   */
+  mentionsAt(player, frame) {
+    const headline = this.caption || player.isFixed ? null : this.headlineOf(player);
+    return merged(this.named, mentionsInLooks(frame), ...(headline ? [mentionsInHeadline(headline)] : []));
+  }
+
+  /**
+   * Returns the headline on screen. If it is out of date, the grid is drawn again once the new one has arrived.
+   * @param {Player} player
+   */
+  headlineOf(player) {
+    const source = FeedSource.of(player);
+    // The player uses the same engine and reports its failures.
+    source.refresh()?.then(
+      () => this.requestUpdate(),
+      () => {},
+    );
+    return source.feed?.headline;
   }
 
   /**
@@ -121,12 +185,12 @@ export class LogGrid extends BaseElement {
    * @returns {Input}
    */
   inputOf(player, frame, info) {
-    const { width, fontSize: size, start, queries } = this;
+    const { width, fontSize: size, start, queries, showsProgress } = this;
     const { seenAs } = player;
-    const leader = this.showsPeers ? leadersOf(frame)[0]?.name : undefined;
+    const leader = this.needsLeader ? leadersOf(frame)[0]?.name : undefined;
     const isWanted = (/** @type {{ name: string }} */ { name }) =>
       decidesOneValue(info) || (name === leader && (!seenAs || seenAs === name));
-    const insides = queries.insides.filter(isWanted);
+
     return {
       frame,
       info,
@@ -134,30 +198,41 @@ export class LogGrid extends BaseElement {
       size,
       start,
       seenAs,
+      showsProgress,
       logs: queries.logs,
-      insides,
+      insides: queries.insides.filter(isWanted),
       losses: player.losses.recent(frame, player.window?.actions),
+      mentions: this.mentionsAt(player, frame),
+      repeatsTerms: this.caption !== "",
     };
+  }
+
+  /** True if any of the leader's variables are shown, because of the switch or because the text names them. */
+  get needsLeader() {
+    const { showsProgress, peerNames, named } = this;
+    return showsProgress || peerNames.some((key) => named.variables.includes(variableName(key)));
   }
 
   /** @param {Input} input */
   describe(input) {
-    const { frame, info, width } = input;
-    const { showsPeers, peerNames } = this;
+    const { frame, info, width, names = NAMES_WIDTH } = input;
+    const { showsProgress, peerNames } = this;
     const grid = gridOf(input);
     reuseUnchanged(grid.rows, this.shown?.grid.rows ?? []);
+
     const end = tailStart(frame.log.last, grid.columns.length);
-    if (this.start !== null && (this.start >= end || end <= 2)) this.start = null;
+    if (end <= 2) this.start = null;
+
     const isOneValue = decidesOneValue(info);
     return {
       grid,
-      width,
+      names,
       title: isOneValue ? "Proposals" : "Logs",
       barName: isOneValue || width < NARROW ? "" : commitName(info),
-      scroll: this.start === null ? null : { start: this.start, end },
-      leader: (showsPeers && leadersOf(frame)[0]?.name) || "",
+      scroll: this.start === null ? null : { start: Math.min(this.start, end), end },
+      leader: (grid.markers.length > 0 && leadersOf(frame)[0]?.name) || "",
       peerNames,
-      showsPeers,
+      showsProgress,
       isAsked: this.commitLine.isAsked,
     };
   }
@@ -172,106 +247,86 @@ export class LogGrid extends BaseElement {
     const inside = (/** @type {{ name: string }} */ { name }) => /** @type {Call} */ (["inside", [name]]);
     if (decidesOneValue(info))
       return this.queries.request(player, frame.nodes.map(inside), player.frame?.nodes);
+
+    const { needsLeader } = this;
     const calls = logCalls(frame, grid, this.start);
-    const isWanted = this.showsPeers || (this.peerNames.length === 0 && frame.nodes.length > 1);
+    const isWanted = needsLeader || (this.peerNames.length === 0 && frame.nodes.length > 1);
     if (isWanted) calls.push(...leadersOf(frame).slice(0, 1).map(inside));
     // The leader's variables can change while all the logs stay the same.
-    return this.queries.request(player, calls, this.showsPeers ? player.frame?.nodes : frame);
+    return this.queries.request(player, calls, needsLeader ? player.frame?.nodes : frame);
   }
 
   render() {
-    if (!this.shown) return nothing;
-    const { grid, width, title, isAsked, scroll } = this.shown;
-    const isCompact = width < COMPACT || this.isCompact;
-    this.style.setProperty("--row", `min(${rowHeight(grid.rows.length, width)}px, var(--max-row, 40px))`);
-    this.style.setProperty("--rows", String(grid.rows.length));
-    // The last column takes the spare width, so that the entries stay still as the logs grow.
-    const valueStyle = (/** @type {number} */ n) =>
-      n < grid.values.length - 1 ? `width:${grid.values[n].width}px` : "";
+    const { shown, compact } = this;
+    if (!shown) return nothing;
+
     return html`
-      ${isCompact && !scroll ? nothing : this.renderHeading(this.shown)}
-      <table translate="no" aria-label=${title} @wheel=${this.onWheel}>
-        <thead>
-          <tr>
-            <td .style=${`width:${NAMES_WIDTH}px`}>${grid.corner}</td>
-            ${grid.columns.map((column) => this.renderHead(column))}
-            ${grid.values.map(({ title }, n) => html`<th scope="col" class="value" .style=${valueStyle(n)}>${title}</th>`)}
-          </tr>
-        </thead>
-        <tbody>${grid.rows.map((row) => guard([row], () => this.renderRow(row)))}</tbody>
-      </table>
-      ${this.commitLine.render()}
-      ${isCompact || isAsked ? nothing : html`<ul class="legend" aria-hidden="true">${grid.legend.map(({ state, words }) => html`<li><i class="entry ${state}"></i>${words}</li>`)}</ul>`}`;
+      <div class="box ${compact ? "" : "titled explained"}">
+        ${compact ? nothing : this.renderHeading(shown)}
+        <div class="logs">${this.renderLogs(shown, !compact)} ${this.commitLine.render()}</div>
+        ${compact ? nothing : this.renderLegend(shown)}
+      </div>`;
   }
 
   updated() {
     this.commitLine.place();
   }
 
+  /**
+   * @param {NonNullable<LogGrid["shown"]>} shown
+   * @param {boolean} hasHeading false if the way back from scrolling has to go in the table itself
+   * @param {(row: GridRow) => unknown} [renderName]
+   */
+  renderLogs({ grid, title, names, scroll }, hasHeading, renderName = renderPill) {
+    const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;
+    return renderTable({ grid, title, names, renderName, lastHead }, this.actions);
+  }
+
+  /** @param {string} label */
+  renderLatest(label) {
+    return html`<button class="latest" aria-label="Show latest" @click=${() => this.scrollLogs(null)}>${label}</button>`;
+  }
+
   /** @param {NonNullable<LogGrid["shown"]>} shown */
-  renderHeading({ grid: { corner }, title, barName, scroll, leader, peerNames, showsPeers }) {
+  renderHeading({ grid: { corner }, title, barName, scroll, peerNames, showsProgress }) {
     const onSlide = (/** @type {Event} */ { target }) =>
       this.scrollLogs(/** @type {HTMLInputElement} */ (target).valueAsNumber);
     const onSwitch = () => {
-      this.showsPeers = !showsPeers;
-      this.requestUpdate();
+      this.showsProgress = !showsProgress;
+      this.emit("progress", this.showsProgress);
     };
+
     const slider =
       scroll &&
       html`
-      <input type="range" aria-label="First ${corner} shown" min="1" max=${scroll.end - 1} .value=${String(scroll.start)} @input=${onSlide} @keydown=${keepKey}>
-      <button class="latest" @click=${() => this.scrollLogs(null)}>Show latest</button>`;
-    const names = peerNames.map((key, n) => {
-      const kind = showsPeers && pointerKind(key);
-      return html`${n > 0 ? " and " : ""}${kind ? html`<u class=${kind}></u>` : nothing}${variableName(key)}`;
-    });
-    const toggle = html`<button role="switch" aria-checked=${showsPeers} @click=${onSwitch}><span>${leader && `${leader}’s `}${names}</span><i></i></button>`;
+      <input type="range" aria-label="First ${corner} shown" min="1" max=${scroll.end} .value=${String(scroll.start)} @input=${onSlide} @keydown=${keepKey}>
+      ${this.renderLatest("Show latest")}`;
+    const toggle = html`<button role="switch" aria-checked=${showsProgress} @click=${onSwitch}><span>${this.progressLabel}</span><i></i></button>`;
     const key = html`<span class="commit" aria-hidden="true">${barName}</span>`;
-    return html`<header><h2>${title}</h2>${slider || [barName ? key : nothing, names.length > 0 ? toggle : nothing]}</header>`;
-  }
-
-  /** @param {Grid["columns"][number]} column */
-  renderHead(column) {
-    const { from, to, title, width } = column;
-    const style = `width:${width}px`;
-    if (from === to) return html`<th scope="col" data-index=${from} .style=${style}>${title}</th>`;
-    return html`<th scope="col" .style=${style}><button aria-label="${title}, show these entries" @click=${() => this.open(column)}>${title}</button></th>`;
-  }
-
-  /** @param {GridRow} row */
-  renderRow({ name, badge, startsSide, description, cells, values }) {
-    const note = lossNote(cells);
-    return html`
-      <tr class=${classes(badge, startsSide && "apart", note && "struck")}>
-        <th scope="row" title=${description}><b>${name}</b><span class="sr">, ${description}</span></th>
-        ${cells.map((cell, n) => guard([cell, n === note?.cell && note], () => this.renderCell(cell, n === note?.cell ? note : null)))}
-        ${values.map((value) => html`<td class="value" title=${value}>${value}</td>`)}
-      </tr>`;
+    return html`<header><h2>${title}</h2>${slider || [barName ? key : nothing, peerNames.length > 0 ? toggle : nothing]}</header>`;
   }
 
   /**
-   * @param {GridCell} cell
-   * @param {ReturnType<typeof lossNote>} note the note to write under this cell
+   * @param {NonNullable<LogGrid["shown"]>} shown
+   * @param {unknown} [note] a remark at the end of the line
    */
-  renderCell(cell, note) {
-    const { kind, state, flags = [], mark, tab, text, label, span, fold, answer, about, bar, lost } = cell;
-    const onClick = () => {
-      if (fold) this.open(fold);
-      else if (answer !== undefined) this.giveAnswer(answer);
-      else if (about) this.bubble("why", about);
-    };
-    const look = classes(
-      kind !== "entry" && kind,
-      state && `entry ${state}`,
-      ...flags,
-      (fold || about) && "pressable",
+  renderLegend({ grid, leader, isAsked }, note = nothing) {
+    if (isAsked) return this.commitLine.renderHint();
+
+    const states = grid.legend.map(
+      ({ state, words }) => html`<li><i class="entry ${state}"></i>${words}</li>`,
     );
-    return html`<td colspan=${span ?? nothing} class=${classes(bar && `bar ${bar}`, cell.joinsLeft && "joins-left", cell.joinsRight && "joins-right")}>
-      <div class="cell ${look}" title=${label || nothing} aria-hidden="true" @click=${onClick}>${mark ? html`<small class=${tab ?? ""}>${mark}</small>` : nothing}${text ? html`<span>${text}</span>` : nothing}</div>
-      <span class="sr">${label}${lost ? `, ${lost.how}: ${lost.text}` : ""}</span>
-      ${cell.pointers ? html`<span class="pointers">${cell.pointers.map((pointer) => html`<u class=${pointer}></u>`)}</span>` : nothing}
-      ${lost ? html`<s class="entry discarded" aria-hidden="true">${lost.text}</s>` : note ? html`<em class=${note.isBefore ? "before" : ""} aria-hidden="true">${note.text}</em>` : nothing}
-    </td>`;
+    const markers = grid.markers.map(
+      (key) => html`<li><u class=${pointerKind(key) ?? ""}></u>${leader}’s ${variableName(key)}</li>`,
+    );
+    return html`<ul class="legend" aria-hidden="true">${states}${markers}${note}</ul>`;
+  }
+
+  /** @param {GridCell} cell */
+  press({ fold, answer, about }) {
+    if (fold) this.open(fold);
+    else if (answer !== undefined) this.giveAnswer(answer);
+    else if (about) this.bubble("why", about);
   }
 
   /**
@@ -280,7 +335,9 @@ export class LogGrid extends BaseElement {
    */
   open(fold) {
     const room = this.shown?.grid.columns.length ?? 0;
-    return this.scrollLogs(startAfterOpening(fold, this.frame?.log.last ?? 0, room));
+    const start = startAfterOpening(fold, this.frame?.log.last ?? 0, room);
+    // Pinned entries can push the end of the logs into a fold, and then only scrolling shows it.
+    return this.scrollLogs(start ?? (this.start === null ? fold.from : null));
   }
 
   /**
@@ -302,11 +359,16 @@ export class LogGrid extends BaseElement {
     const last = this.frame?.log.last ?? 0;
     const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
     if (!isSideways || last <= room) return;
+
     event.preventDefault();
     this.wheeled += event.deltaX || event.deltaY;
     const steps = Math.trunc(this.wheeled / WHEEL_STEP);
     this.wheeled -= steps * WHEEL_STEP;
-    if (steps) this.scrollLogs(Math.max(1, (this.start ?? tailStart(last, room)) + steps));
+    if (steps === 0) return;
+
+    const end = tailStart(last, room);
+    const start = Math.max(1, Math.min(this.start ?? end, end) + steps);
+    this.scrollLogs(start < end ? start : null);
   }
 
   /**
@@ -338,15 +400,7 @@ function reuseUnchanged(rows, before) {
  * @param {Input} b
  */
 function isSameInput(a, b) {
-  const settings = (/** @type {Input} */ { width, size, start, seenAs, logs, insides, losses }) => [
-    width,
-    size,
-    start,
-    seenAs,
-    logs,
-    insides,
-    [...losses],
-  ];
+  const settings = (/** @type {Input} */ { frame, info, losses, ...others }) => [others, [...losses]];
   return (
     a.info === b.info &&
     haveSameLogs(a.frame, b.frame, Boolean(a.seenAs)) &&
@@ -365,23 +419,10 @@ function isSameInput(a, b) {
 function logCalls({ log }, { columns }, start) {
   if (log.from === 1) return [];
   if (start !== null) return [["logs", [start, MAX_COLUMNS]]];
-  const difference = columns.find(({ from, to }) => from === to && from < log.from);
-  return [["logs", difference ? [difference.from, 1] : [1, 0]]];
-}
 
-/**
- * Returns the height of a row, in pixels.
- * @param {number} servers
- * @param {number} width
- */
-function rowHeight(servers, width) {
-  const height = ROW_HEIGHTS[Math.min(servers, ROW_HEIGHTS.length - 1)];
-  if (width >= NARROW) return height;
-  if (width >= COMPACT) return Math.min(height, MAX_ROW.narrow);
-  return Math.min(height, servers >= MANY_SERVERS ? MAX_ROW.crowded : MAX_ROW.compact);
+  const early = columns.filter(({ from, to }) => from === to && from < log.from);
+  if (early.length === 0) return [["logs", [1, 0]]];
+  return early.map(({ from }) => ["logs", [from, 1]]);
 }
-
-/** @param {unknown[]} names class names, or falsy values to leave out */
-const classes = (...names) => names.filter(Boolean).join(" ");
 
 define("playground-log-grid", LogGrid);

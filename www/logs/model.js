@@ -4,17 +4,22 @@
 import { stateWords } from "../draw/entry.js";
 import { isEqual } from "../draw/equal.js";
 import { decidesOneValue, termsOf } from "../engine/terms.js";
-import { cellsOf } from "./cells.js";
-import { columnsOf, MIN_COLUMNS } from "./folds.js";
+import { isBlank } from "./cells.js";
+import { fitColumns } from "./fit.js";
+import { NO_MENTIONS, pinsOf } from "./mentions.js";
 import { progressOf, variableName } from "./progress.js";
 import { proposalCells, proposalTitles } from "./proposals.js";
-import { firstDifference, rowsOf } from "./rows.js";
-import { columnWidths, fitInto, MAX_COLUMNS, NAMES_WIDTH, sum, valueWidth } from "./widths.js";
+import { placedAfter, removalOf } from "./removed.js";
+import { rowsOf } from "./rows.js";
+import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
 /** @import { Cell, Frame, Info, Inside, NodeFrame, ServerLog } from "../engine/types" */
 /** @import { GridCell } from "./cells.js" */
 /** @import { Column } from "./folds.js" */
+/** @import { Mentions, Pins } from "./mentions.js" */
+/** @import { Removed } from "./removed.js" */
+/** @import { Reserve } from "./reserve.js" */
 /** @import { Row } from "./rows.js" */
 
 /**
@@ -29,25 +34,33 @@ import { columnWidths, fitInto, MAX_COLUMNS, NAMES_WIDTH, sum, valueWidth } from
  *   the leader's, if the user has asked for them
  * @property {Map<string, NonNullable<NodeFrame["lost"]>>} losses the entries to strike out, by server
  * @property {string} [seenAs] limits the grid to what this server or client knows
+ * @property {Mentions} [mentions] what the text on screen names, which is never folded
+ * @property {boolean} [repeatsTerms] true if a named entry shows its own term where its column has room
+ * @property {boolean} [showsProgress] true to show all the leader's variables, and not just the named ones
+ * @property {number} [names] the width of the column of names, if it isn't the usual one
+ * @property {Reserve | null} [reserve] the widths that a story needs at its longest
  */
 
 /**
  * @typedef {object} GridRow
  * @property {string} name
  * @property {"" | "leader" | "stale" | "down"} badge how the server's name is drawn
+ * @property {string} role the server's role in a word
  * @property {boolean} startsSide true if a partition separates this row from the one above
  * @property {string} description the server's role and log positions, for screen readers
  * @property {GridCell[]} cells
+ * @property {Removed} [removed] the entries that the server has just lost
  * @property {string[]} values the texts in the columns after the entries
  */
 
 /**
  * @typedef {object} Grid
  * @property {string} corner the heading of the column of names
- * @property {(Column & { title: string, width: number })[]} columns
+ * @property {(Column & { title: string, width: number, isPinned?: boolean })[]} columns
  * @property {{ title: string, width: number }[]} values the columns after the entries: the leader's variables
  *   that aren't log positions, and each server's state machine
  * @property {GridRow[]} rows
+ * @property {string[]} markers the keys of the leader's variables that point at cells
  * @property {{ state: EntryState, words: string }[]} legend the states that the cells show
  */
 
@@ -106,7 +119,9 @@ export function haveSameLogs(a, b, showsAcks = false) {
 export function gridOf(input) {
   const { frame, info, logs = [], seenAs = "" } = input;
   const rows = rowsOf(frame, logs, seenAs);
-  const grid = decidesOneValue(info) ? proposalGrid(rows, input) : logGrid(rows, input);
+  const pins = pinsIn(rows, input);
+  const grid = decidesOneValue(info) ? proposalGrid(rows, pins, input) : logGrid(rows, pins, input);
+
   const shown = new Set(grid.rows.flatMap(({ cells }) => cells.map(({ state }) => state)));
   const words = /** @type {[EntryState, string][]} */ (Object.entries(stateWords(info, frame)));
   const legend = words.filter(([state]) => shown.has(state)).map(([state, words]) => ({ state, words }));
@@ -115,94 +130,118 @@ export function gridOf(input) {
 
 /**
  * @param {Row[]} rows
+ * @param {Pick<Input, "frame" | "mentions">} input
+ */
+export function pinsIn(rows, { frame, mentions = NO_MENTIONS }) {
+  const cells = mentions.commands.length > 0 ? rows.flatMap((row) => [...row.cells.values()]) : [];
+  return pinsOf(mentions, cells, frame.log.last);
+}
+
+/**
+ * @param {Row[]} rows
+ * @param {Pins} pins
  * @param {Input} input
  * @returns {Omit<Grid, "legend">}
  */
-function logGrid(rows, input) {
-  const { frame, info, width, insides = [] } = input;
-  const progress = progressOf(insides[0]);
-  const texts = rows.map(({ node, isSeen }) => [
-    ...progress.columns.map(({ values }) => values.get(node.id) ?? "–"),
-    !isSeen ? "?" : node.up ? node.state : "–",
-  ]);
-  const values = [...progress.columns.map(({ title }) => title), "state"].map((title, n) => ({
-    title,
-    width: valueWidth([title, ...texts.map((row) => row[n])], input),
-  }));
-  const room = width - NAMES_WIDTH - sum(values.map((value) => value.width));
+function logGrid(rows, pins, input) {
+  const { frame, info, width, reserve, names = NAMES_WIDTH } = input;
+  const { pointers, columns: variables } = shownProgress(input);
+  const values = variables.map(({ title, values }) =>
+    valueColumn(
+      title,
+      rows.map(({ node }) => values.get(node.id) ?? "–"),
+      input,
+    ),
+  );
+  const state = valueColumn("state", rows.map(stateOf), input);
+
   // A leader may point just past the end of its log.
-  const last = Math.max(frame.log.last, ...progress.pointers.map(({ index }) => index));
-  const layOut = (/** @type {boolean} */ hasText) =>
-    fitColumns(rows, last, room, input, (row, columns) => {
-      const pointers = progress.pointers.filter(({ node }) => node === row.node.id);
-      return cellsOf(row, columns, { ...input, hasText, pointers });
-    });
-  const whole = layOut(true);
-  // Long logs that consist of nothing but no-ops only show their terms.
-  const isBlank = rows.every(({ node }) => node.cells.every(({ plain, brief }) => plain && !brief));
-  const { columns, cells } = isBlank && whole.columns.length < last ? layOut(false) : whole;
+  const last = Math.max(frame.log.last, ...pointers.map(({ index }) => index));
+  const layOut = (/** @type {boolean} */ isTerse) => {
+    const context = { ...input, isTerse, pins, pointers };
+    const removals = rows.map((row) => removalOf(row, context));
+    const room = width - names - sum(values.map((value) => value.width));
+    const stateWidth = reserve?.stateWidth === 0 ? 0 : Math.max(state.width, reserve?.stateWidth ?? 0);
+    return { removals, ...fitColumns({ rows, removals, last, room, stateWidth }, context) };
+  };
+
+  // The entries of a preset log stand for any commands, and so do those in a long log of nothing but no-ops.
+  const whole = layOut(info.synthetic !== "");
+  const isAllBlank = whole.columns.length < last && rows.every(({ node }) => node.cells.every(isBlank));
+  const { columns, cells, removals, stateWidth } = isAllBlank ? layOut(true) : whole;
+  if (stateWidth > 0) values.push({ ...state, width: stateWidth });
+
   const positionsOf = (/** @type {Row} */ { node, isSeen }) => [
     ...(node.up && isSeen ? [`${commitName(info)} ${node.commit}`] : []),
-    ...progress.pointers
+    ...pointers
       .filter((pointer) => pointer.node === node.id)
       .map(({ key, index }) => `${variableName(key)} ${index}`),
   ];
+  const space = { columns, room: width - names, values: sum(values.map((value) => value.width)) };
   return {
     corner: info.protocol.slots ? info.protocol.index : "index", // the feed's word for it
     columns,
-    values,
-    rows: rows.map((row, n) => ({
-      ...headOf(row, positionsOf(row), input),
-      cells: cells[n],
-      values: texts[n],
-    })),
+    values: values.map(({ title, width }) => ({ title, width })),
+    markers: [...new Set(pointers.map(({ key }) => key))],
+    rows: rows.map((row, n) =>
+      Object.assign(headOf(row, positionsOf(row), input), placedAfter(cells[n], removals[n], space), {
+        values: values.map(({ texts }) => texts[n]),
+      }),
+    ),
   };
 }
 
 /**
- * Returns as many columns as fit, with each row's cells. A column is as wide as its widest cell.
- * @param {Row[]} rows
- * @param {number} last the highest index to show
- * @param {number} room in pixels
+ * Returns the leader's variables: all of them if the user has asked, and otherwise the markers that the text names.
  * @param {Input} input
- * @param {(row: Row, columns: Column[]) => GridCell[]} cellsIn
  */
-function fitColumns(rows, last, room, { start = null, size }, cellsIn) {
-  const difference = firstDifference(rows);
-  const layOut = (/** @type {number} */ count, /** @type {Row[]} */ some) => {
-    const spans = columnsOf(last, count, difference, start);
-    const titles = spans.map(({ from, to }) => (from === to ? `${from}` : `${from}–${to}`));
-    const cells = some.map((row) => cellsIn(row, spans));
-    return { spans, titles, cells, needed: columnWidths(titles, cells, size, room) };
-  };
-  // Whatever doesn't fit for one row can't fit for all, so the longest log rules out most counts cheaply.
-  const longest = rows.reduce((a, b) => (b.cells.size > a.cells.size ? b : a));
-  let count = MAX_COLUMNS;
-  while (count > MIN_COLUMNS && sum(layOut(count, [longest]).needed) > room) count -= 1;
-  let layout = layOut(count, rows);
-  while (count > MIN_COLUMNS && sum(layout.needed) > room) {
-    count -= 1;
-    layout = layOut(count, rows);
-  }
-  const { spans, titles, cells, needed } = layout;
-  const widths = fitInto(needed, room);
-  return { cells, columns: spans.map((span, n) => ({ ...span, title: titles[n], width: widths[n] })) };
+function shownProgress({ insides = [], showsProgress = true, mentions = NO_MENTIONS }) {
+  const progress = progressOf(insides[0]);
+  if (showsProgress) return progress;
+
+  const pointers = progress.pointers.filter(({ key }) => mentions.variables.includes(variableName(key)));
+  return { pointers, columns: [] };
+}
+
+/**
+ * Returns the contents of a server's state machine.
+ * @param {Row} row
+ */
+export const stateOf = ({ node, isSeen }) => (!isSeen ? "?" : node.up ? node.state : "–");
+
+/**
+ * @param {string} title
+ * @param {string[]} texts one for each server
+ * @param {Input} input
+ */
+function valueColumn(title, texts, input) {
+  return { title, texts, width: valueWidth([title, ...texts], input) };
 }
 
 /**
  * Returns the grid for a protocol that decides one value.
  * @param {Row[]} rows
+ * @param {Pins} pins
  * @param {Input} input
  * @returns {Omit<Grid, "legend">}
  */
-function proposalGrid(rows, input) {
+function proposalGrid(rows, pins, input) {
+  const { names = NAMES_WIDTH } = input;
   const titles = proposalTitles(input);
-  const width = Math.floor((input.width - NAMES_WIDTH) / titles.length);
+  const width = Math.floor((input.width - names) / titles.length);
+  const marked = (/** @type {GridCell} */ cell) =>
+    cell.kind === "entry" && pins.has({ index: 1, chip: cell.text }) ? { ...cell, isPinned: true } : cell;
+
   return {
     corner: "",
     columns: titles.map((title) => ({ from: 1, to: 1, title, width })),
     values: [],
-    rows: rows.map((row) => ({ ...headOf(row, [], input), cells: proposalCells(row, input), values: [] })),
+    markers: [],
+    rows: rows.map((row) => ({
+      ...headOf(row, [], input),
+      cells: proposalCells(row, input).map(marked),
+      values: [],
+    })),
   };
 }
 
@@ -218,12 +257,13 @@ export function commitName({ protocol }) {
  * @param {Row} row
  * @param {string[]} positions
  * @param {Input} input
- * @returns {Omit<GridRow, "cells" | "values">}
+ * @returns {Omit<GridRow, "cells" | "values" | "removed">}
  */
 function headOf({ node, startsSide, isSeen }, positions, { frame, info }) {
   const head = (/** @type {GridRow["badge"]} */ badge, /** @type {string} */ role) => ({
     name: node.name,
     badge,
+    role: badge === "stale" ? "stale" : role,
     startsSide,
     description: [role, ...positions].join(", "),
   });

@@ -3,8 +3,9 @@ import { Run, scenarios, toScriptEnd } from "../../tests/unit/engines.js";
 import { stateOfCopy } from "../draw/entry.js";
 import { STALE_LEADER, TRUNCATED, TWO_LEADERS } from "../testing/stale-leader.js";
 import { needsLogGrid } from "./lessons.js";
+import { mentionsInCard, mentionsInHeadline, mentionsInText } from "./mentions.js";
 import { gridOf, haveSameLogs } from "./model.js";
-import { NAMES_WIDTH } from "./widths.js";
+import { NAMES_WIDTH, sum } from "./widths.js";
 
 function runAt(text, at) {
   const run = Run.fromText(text);
@@ -84,7 +85,7 @@ test("Raft has at least ten columns on a desktop and six on a phone, and they ne
   }
 });
 
-test("a truncated entry is struck out below its replacement, and the leader's indexes point at cells", () => {
+test("a truncated entry is struck out after its row's last entry, and the leader's indexes point at cells", () => {
   const run = runAt(STALE_LEADER, TRUNCATED);
   const cells = run.frame().nodes[4].cells.slice(2);
   const shown = grid(run, { insides: [run.inside("n2")], losses: new Map([["n4", { by: "n2", cells }]]) });
@@ -93,7 +94,8 @@ test("a truncated entry is struck out below its replacement, and the leader's in
   expect(pointers(1)).toEqual(["", "", "", "", ""]);
   expect(pointers(3)).toEqual(["", "match", "next", "", ""]);
   expect(shown.rows[3].description).toBe("follower, commit index 4, nextIndex 3, matchIndex 2");
-  expect(shown.rows[3].cells[2]).toMatchObject({ text: "no-op", lost: { text: "t1 x=2", how: "truncated" } });
+  expect(shown.rows[3].removed).toMatchObject({ text: "x=2", where: "at 3", label: "truncated: x=2 at 3" });
+  expect(shown.rows[3].removed.left).toBe(sum(shown.columns.slice(0, 4).map(({ width }) => width)));
 });
 
 test("a stale leader doesn't know that its entry will be overwritten, or what the other side holds", () => {
@@ -146,6 +148,63 @@ test("scrolling shows entries that the frame omits, and a fold shows how much a 
   expect(row(grid(run, { logs: run.logs(1, 0) }), "n1")).toEqual([
     expect.stringMatching(/^unlearned 5 of 3\d$/),
   ]);
+});
+
+test("rows keep their order in a partition, with a line wherever neighbours are on different sides", () => {
+  const { rows } = grid(runAt(writes(0, "at 1s partition n1 n3 | n2 n4 n5"), 2_000_000));
+  const names = rows.map(({ name, startsSide }) => (startsSide ? `| ${name}` : name));
+  expect(names.join(" ")).toBe("n1 | n2 | n3 | n4 n5");
+});
+
+test.each([
+  ["It ends at index 10, with an entry from term 6.", [10]],
+  ["n7 refuses at entries 10 down to 8. At entry 3 the check passes.", [8, 9, 10, 3]],
+  ["Slots 2 and 4 are chosen, but not slot 3.", [2, 4, 3]],
+  ["The snapshot replaces entries 1 to 5000.", [1, 5000]],
+  ["Both servers have 3 entries from term 2.", []],
+])("a caption names indexes: %s", (text, indexes) => {
+  expect(mentionsInText(text).indexes).toEqual(indexes);
+});
+
+test("a step card names the entries that changed and the positions in its message", () => {
+  const card = runAt(STALE_LEADER, TRUNCATED).stepCard(runAt(STALE_LEADER, TRUNCATED).frame().position);
+  expect(new Set(mentionsInCard(card).indexes)).toEqual(new Set([2, 3, 4]));
+});
+
+test("the headline's entries are pinned", () => {
+  const run = runAt(STALE_LEADER, TWO_LEADERS);
+  const { rows } = grid(run, { mentions: mentionsInHeadline(run.feed(0, 1).headline) });
+  const pinned = rows.map(({ cells }) =>
+    cells.flatMap(({ isPinned, text }) => (isPinned ? text : [])).join(),
+  );
+  expect(pinned).toEqual(["x=3", "x=3", "x=3", "x=2", "x=2"]);
+});
+
+test("named entries are folded last, then the state column goes, and then only the ends of the range stay", () => {
+  const run = runAt(writes(9, ""), 6_000_000);
+  const titles = (text, width) => {
+    const { columns, values } = grid(run, { width, mentions: mentionsInText(text) });
+    return [...columns, ...values].map(({ title }) => title).join(" ");
+  };
+  expect(titles("", 340)).toBe("1–5 6 7 8 9 10 state");
+  expect(titles("y=1", 340)).toBe("1–2 3 4–7 8 9 10 state");
+  expect(titles("entries 2 to 6", 340)).toBe("1 2 3 4 5 6 7–10");
+  expect(titles("entries 3 to 8", 200)).toBe("1–2 3 4–7 8 9–10");
+});
+
+test("a caption's entry shows its own term, and a named variable its markers", () => {
+  const run = runAt(STALE_LEADER, TWO_LEADERS);
+  const mentions = mentionsInText("n2 has x=3, and keeps a nextIndex.");
+  const input = {
+    width: 871,
+    mentions,
+    repeatsTerms: true,
+    showsProgress: false,
+    insides: [run.inside("n2")],
+  };
+  const shown = grid(run, input);
+  expect(row(shown, "n2").at(-1)).toBe("committed t2 x=3 |");
+  expect(shown.rows[0].cells.flatMap(({ pointers = [] }) => pointers)).toEqual(["next"]);
 });
 
 test("a snapshot spans the columns that it covers", () => {

@@ -33,7 +33,7 @@ import { asksForLine, openAnswers } from "../player/story/picture-answers.js";
 const URGENCY = /** @type {const} */ (["conflicts", "uncommitted", "unlearned", "committed"]);
 
 /**
- * Returns a row for each server, with the servers on each side of a partition together.
+ * Returns a row for each server. Their order never changes, even in a partition.
  * @param {Frame} frame
  * @param {ServerLog[]} logs the results of any calls to `logs`
  * @param {string} seenAs the server or client whose point of view is shown, if any
@@ -42,9 +42,8 @@ const URGENCY = /** @type {const} */ (["conflicts", "uncommitted", "unlearned", 
 export function rowsOf(frame, logs, seenAs) {
   const { nodes, groups, log } = frame;
   const sideOf = (/** @type {NodeFrame} */ { name }) => groups.findIndex((group) => group.includes(name));
-  const sorted = [...nodes].sort((a, b) => sideOf(a) - sideOf(b));
   const shown = withoutSpoilers(frame);
-  const rows = sorted.map((node, n) => {
+  const rows = nodes.map((node, n) => {
     const pages = logs.filter(({ name }) => name === node.name);
     const outline = pages.at(0);
     const earlier = outline?.segments ?? (log.same ? [agreed(log.from - 1)] : []);
@@ -61,7 +60,7 @@ export function rowsOf(frame, logs, seenAs) {
       cells: new Map(cells.filter((cell) => !cell.snapshotFrom).map((cell) => [cell.index, shown(cell)])),
       segments: [...before, ...node.cells.map(segmentOf)].map(shown),
       outlined: outline || log.same || snapshot ? 1 : log.from,
-      startsSide: n > 0 && sideOf(node) !== sideOf(sorted[n - 1]),
+      startsSide: n > 0 && sideOf(node) !== sideOf(nodes[n - 1]),
       isSeen: true,
     };
   });

@@ -10,10 +10,12 @@ export const MAX_COLUMNS = 12;
 export const NAMES_WIDTH = 38;
 /** The gap before a cell that isn't joined to its neighbour. */
 export const CELL_GAP = 4;
+/** The width of the stripe that starts a term if the entries have no text. */
+export const STRIPE = 4;
 /** The space around a cell's text, around its term, and before a value. */
 const PADDING = { text: 8, mark: 6, value: 10 };
-/** The narrowest column, as a multiple of the font size. */
-const MIN_WIDTH = 2.5;
+/** The width that a column has if there is room: a multiple of the font size, or a share of the grid's width. */
+const USUAL_WIDTH = { ems: 2.5, share: 0.069 };
 /** Longer commands are truncated rather than widening their column. In characters. */
 const MAX_TEXT = 9;
 /** The largest share of the grid's width that a column of values may take. */
@@ -30,15 +32,27 @@ export const sum = (widths) => widths.reduce((total, width) => total + width, 0)
 export const markWidth = (mark, size) => (mark ? Math.ceil(textWidth(mark, size)) + PADDING.mark : 0);
 
 /**
- * Returns the width that each column needs.
+ * Returns the width that a text needs inside a cell.
+ * @param {string} text
+ * @param {number} size the font size
+ */
+export const paddedWidth = (text, size) => (text ? textWidth(text, size) + PADDING.text : 0);
+
+/**
+ * Returns the width of a column whose content needs less. It doesn't depend on the logs, so that columns stay still.
+ * @param {{ width: number, size: number }} grid
+ */
+export const usualWidth = ({ width, size }) =>
+  Math.floor(Math.max(USUAL_WIDTH.ems * size, USUAL_WIDTH.share * width));
+
+/**
+ * Returns the width that each column needs for its title and its widest cell.
  * @param {string[]} titles
  * @param {GridCell[][]} rows
  * @param {number} size the font size
- * @param {number} room the width available for all columns
  */
-export function columnWidths(titles, rows, size, room) {
-  const least = Math.max(MIN_WIDTH * size, Math.floor(room / (MAX_COLUMNS + 1)));
-  const widths = titles.map((title) => Math.max(least, textWidth(title, size) + CELL_GAP));
+export function columnWidths(titles, rows, size) {
+  const widths = titles.map((title) => textWidth(title, size) + CELL_GAP);
   for (const cells of rows) {
     let column = 0;
     for (const cell of cells) {
@@ -55,10 +69,10 @@ export function columnWidths(titles, rows, size, room) {
  * @param {GridCell} cell
  * @param {number} size
  */
-function cellWidth({ kind, text, mark = "", joinsLeft, lost }, size) {
-  const padded = (/** @type {string} */ words) => (words ? textWidth(words, size) + PADDING.text : 0);
-  const own = markWidth(mark, size) + padded(kind === "entry" ? text.slice(0, MAX_TEXT) : text);
-  return Math.max(own, padded(lost?.text ?? "")) + (joinsLeft ? 0 : CELL_GAP);
+export function cellWidth({ kind, text, mark = "", tab, joinsLeft }, size) {
+  const content =
+    markWidth(mark, size) + paddedWidth(kind === "entry" ? text.slice(0, MAX_TEXT) : text, size);
+  return content + (tab && !text ? STRIPE : 0) + (joinsLeft ? 0 : CELL_GAP);
 }
 
 /**

@@ -107,7 +107,7 @@ function serverSigns(scene, nodes) {
  */
 function entrySigns({ info, plan: { preset } }) {
   const names = stateWords(info, {});
-  const { committed } = info.protocol;
+  const { committed, slots } = info.protocol;
   const sign = (/** @type {string} */ text, /** @type {Omit<DrawnEntry, "text">} */ look) => {
     const entry = { ...look, text: "x=1" };
     const w = entryWidth(entry, SMALL);
@@ -123,9 +123,28 @@ function entrySigns({ info, plan: { preset } }) {
       : []),
     sign(`${capital(names.uncommitted)}: it may still be lost.`, { state: "uncommitted" }),
     sign("In italics, it isn't on this server's disk yet.", { state: "uncommitted", isUnsaved: true }),
-    sign(`A different entry is ${committed} in its place.`, { state: "conflicts" }),
+    sign(
+      `${capital(names.conflicts)}: a different entry is ${committed} at its ${slots ? "slot" : "index"}.`,
+      { state: "conflicts" },
+    ),
     sign("Lost in a crash, or overwritten.", { state: "discarded" }),
+    ...(preset.logs ? [] : [commitBarSign(sign, committed)]),
   ];
+}
+
+/**
+ * Explains the bar in the log grid, which has no room for its own legend on a small screen.
+ * @param {(text: string, look: Omit<DrawnEntry, "text">) => Sign} entrySign
+ * @param {string} committed the protocol's word for it
+ * @returns {Sign}
+ */
+function commitBarSign(entrySign, committed) {
+  const meaning = `The server knows that its log is ${committed} up to the bar.`;
+  const { text, shapes } = entrySign(meaning, { state: "committed" });
+  const x = CENTRE.x + entryWidth({ text: "x=1" }, SMALL) / 2;
+  const height = entryHeight(SMALL) + 4;
+  const bar = { x: x - 1, y: CENTRE.y - height / 2, width: 3, height, rx: 1.5, fill: "var(--ink)" };
+  return { text, shapes: [...shapes, part("bar", "rect", bar)] };
 }
 
 /**

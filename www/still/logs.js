@@ -2,9 +2,10 @@
 
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
-import { lossNote } from "../logs/cells.js";
+import { mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "../logs/mentions.js";
 import { commitName, gridOf } from "../logs/model.js";
-import { CELL_GAP, markWidth, NAMES_WIDTH, sum } from "../logs/widths.js";
+import { NOTE_GAP } from "../logs/removed.js";
+import { CELL_GAP, markWidth, NAMES_WIDTH, paddedWidth, STRIPE, sum } from "../logs/widths.js";
 import { group, movedTo, words } from "../stage/scene.js";
 import { styled } from "./cascade.js";
 import { ENTRY_RULES, note, SMALL, wrapped } from "./words.js";
@@ -14,12 +15,11 @@ import { ENTRY_RULES, note, SMALL, wrapped } from "./words.js";
 /** @import { Shape } from "../stage/scene.js" */
 /** @import { Moment } from "./still.js" */
 
-/** Heights in pixels: of the headings, a row, a cell, a struck-out entry, a partition and a line of the legend. */
+/** Heights in pixels: of the headings, a row, a cell, a struck-out entry and a line of the legend. */
 const HEAD = 22;
 const ROW = 28;
 const CELL = 23;
-const LOST = 16;
-const DIVIDE = 8;
+const REMOVED = 19;
 const LEGEND = 20;
 const RADIUS = 6;
 const BAR = 3;
@@ -35,13 +35,20 @@ const ITALIC = { "font-style": "italic" };
 const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke-dasharray": "4 3" };
 
 /**
- * @param {Pick<Moment, "frame" | "info" | "losses">} moment
+ * @param {Pick<Moment, "frame" | "info" | "losses" | "headline">} moment
  * @param {number} width
  * @returns {{ shapes: Shape[], height: number }}
  */
-export function logShapes({ frame, info, losses = new Map() }, width) {
+export function logShapes({ frame, info, losses = new Map(), headline }, width) {
   if (frame.nodes.every(({ cells }) => cells.length === 0)) return { shapes: [], height: 0 };
-  const grid = gridOf({ frame, info, width, size: SMALL, losses });
+
+  const caption = frame.caption?.authored ? frame.caption.text : "";
+  const named = headline ? mentionsInHeadline(headline) : mentionsInText(caption);
+  const mentions = merged(named, mentionsInLooks(frame));
+  // A picture only has the entries in the frame.
+  mentions.indexes = mentions.indexes.filter((index) => index >= frame.log.from);
+
+  const grid = gridOf({ frame, info, width, size: SMALL, losses, mentions });
   const widths = grid.columns.map((column) => column.width);
   const edges = [...widths, 0].map((_, n) => NAMES_WIDTH + sum(widths.slice(0, n)));
   const shapes = [
@@ -53,12 +60,9 @@ export function logShapes({ frame, info, losses = new Map() }, width) {
   ];
   let top = HEAD;
   for (const row of grid.rows) {
-    if (row.startsSide) {
-      shapes.push(divider(row.name, top + DIVIDE / 4, width));
-      top += DIVIDE;
-    }
+    if (row.startsSide) shapes.push(divider(row.name, top - (ROW - CELL) / 2, width));
     shapes.push(group(row.name, movedTo(0, top), rowShapes(row, grid, edges, width)));
-    top += ROW + (lossNote(row.cells) ? LOST : 0);
+    top += ROW;
   }
   const hasBar = grid.rows.some(({ cells }) => cells.some(({ bar }) => bar));
   const legend = legendShapes(grid, hasBar ? commitName(info) : "", width);
@@ -73,7 +77,7 @@ export function logShapes({ frame, info, losses = new Map() }, width) {
  * @param {number} width
  * @returns {Shape[]}
  */
-function rowShapes({ name, badge, cells, values }, grid, edges, width) {
+function rowShapes({ name, badge, cells, values, removed }, grid, edges, width) {
   const baseline = CELL / 2 + BASELINE;
   const isLeader = badge === "leader" || badge === "stale";
   const nameWidth = NAMES_WIDTH - CELL_GAP;
@@ -81,27 +85,41 @@ function rowShapes({ name, badge, cells, values }, grid, edges, width) {
   const shapes = [
     ...(isLeader ? [box("badge", 0, 0, nameWidth, CELL, { rx: CELL / 2, ...filled(FILLS[badge]) })] : []),
     note("name", nameWidth / 2, baseline, name, ink, { ...CENTRED, ...BOLD }),
-    ...values.map((value, n) =>
+    ...(removed?.coversValues ? [] : values).map((value, n) =>
       note(`value ${n}`, width, baseline, shortened(value, grid.values[n].width), "ink", {
         "text-anchor": "end",
       }),
     ),
   ];
-  const loss = lossNote(cells);
+
   const bars = [];
   let column = 0;
   for (const [n, cell] of cells.entries()) {
     const left = edges[column] + (cell.joinsLeft ? 0 : CELL_GAP);
     column += cell.span ?? 1;
     const right = edges[column];
+    if (cell.flags?.includes("covered")) continue;
     shapes.push(group(`cell ${n}`, movedTo(left, 0), cellShapes(cell, right - left)));
     if (cell.bar) bars.push(commitBar(right - (cell.bar === "end" ? BAR / 2 : 2 * BAR), -1, CELL + 2));
-    if (loss?.cell !== n) continue;
-    const anchor = { "text-anchor": loss.isBefore ? "end" : "start" };
-    const x = loss.isBefore ? right - CELL_GAP : left + CELL_GAP;
-    shapes.push(note("loss", x, CELL + 2 + LOST / 2 + BASELINE, loss.text, "red", anchor));
   }
+
+  if (removed)
+    shapes.push(group("removed", movedTo(edges[0] + removed.left + NOTE_GAP, 0), removedShapes(removed)));
   return [...shapes, ...bars];
+}
+
+/**
+ * @param {NonNullable<GridRow["removed"]>} removed
+ * @returns {Shape[]}
+ */
+function removedShapes({ text, where }) {
+  const baseline = CELL / 2 + BASELINE;
+  const width = paddedWidth(text, SMALL);
+  const entry = group("lost", { class: "entry discarded" }, [
+    box("box", 0, (CELL - REMOVED) / 2, width, REMOVED, { rx: RADIUS - 1 }),
+    words("text", text, width / 2, baseline, SMALL, CENTRED),
+  ]);
+  return where ? [entry, note("where", width + CELL_GAP, baseline, where, "red")] : [entry];
 }
 
 /**
@@ -109,7 +127,7 @@ function rowShapes({ name, badge, cells, values }, grid, edges, width) {
  * @param {number} width
  * @returns {Shape[]}
  */
-function cellShapes({ kind, state, flags = [], text, mark = "", tab, joinsLeft, joinsRight, lost }, width) {
+function cellShapes({ kind, state, flags = [], text, mark = "", tab, joinsLeft, joinsRight }, width) {
   const baseline = CELL / 2 + BASELINE;
   const tabWidth = text || !mark ? markWidth(mark, SMALL) : width;
   const face = { ...(!flags.includes("plain") && BOLD), ...(flags.includes("unsaved") && ITALIC) };
@@ -119,22 +137,16 @@ function cellShapes({ kind, state, flags = [], text, mark = "", tab, joinsLeft, 
   const body = [
     box("box", 0, 0, width, CELL, { rx, ...(state ? {} : blank) }),
     ...(label ? [note("text", (tabWidth + width) / 2, baseline, label, "ink", { ...CENTRED, ...face })] : []),
-    ...(mark && !tab ? [words("mark", mark, tabWidth / 2, baseline, SMALL, CENTRED)] : []),
+    ...(mark && !(tab && text) ? [words("mark", mark, tabWidth / 2, baseline, SMALL, CENTRED)] : []),
   ];
   const shapes = [group("body", { class: state ? `entry ${state}` : "" }, body)];
-  if (mark && tab)
+  if (tab && !text) shapes.push(box("tab", 0, 0, STRIPE, CELL, { rx: STRIPE / 2, ...filled(FILLS[tab]) }));
+  if (mark && tab && text)
     shapes.push(
       box("tab", 0, 0, tabWidth, CELL, { rx, ...filled(FILLS[tab]) }),
       note("mark", tabWidth / 2, baseline, mark, "on-now", CENTRED),
     );
   if (flags.includes("damaged")) shapes.push(box("damage", -1, -1, width + 2, CELL + 2, { rx, ...DAMAGED }));
-  if (lost)
-    shapes.push(
-      group("lost", { class: "entry discarded", ...movedTo(0, CELL + 2) }, [
-        box("box", 0, 0, width, LOST, { rx: RADIUS / 2 }),
-        words("text", shortened(lost.text, width), width / 2, LOST / 2 + BASELINE, SMALL, CENTRED),
-      ]),
-    );
   return shapes;
 }
 
@@ -177,7 +189,7 @@ function legendShapes({ legend }, barName, width) {
  * @returns {Shape}
  */
 function divider(name, y, width) {
-  const look = { stroke: "var(--red)", "stroke-width": 2, "stroke-dasharray": "5 5" };
+  const look = { stroke: "var(--red)", "stroke-width": 1.5, "stroke-dasharray": "5 5" };
   return { key: `above ${name}`, tag: "line", attrs: { x1: 0, x2: width, y1: y, y2: y, ...look } };
 }
 

@@ -115,7 +115,7 @@ export class Timeline extends BaseElement {
       playground-log-grid {
         width: min(46cqw, 520px);
         margin-left: 16px;
-        --max-row: 24px;
+        --pitch: 24px;
       }
       @container (width <= 720px) {
         :host([tabled]) :is(.names, .lanes) {
@@ -125,7 +125,6 @@ export class Timeline extends BaseElement {
           grid-column: 1 / 4;
           width: auto;
           max-height: 36dvh;
-          overflow: hidden auto;
           margin: 4px 0 8px;
         }
       }

@@ -11,6 +11,6 @@ test("a shared link strikes out the entries that were truncated before its momen
   });
   await page.goto("about:blank");
   await open(page, `#${link}`);
-  await expect(page.locator("playground-log-grid s")).toHaveText(["t1 x=2", "t1 x=2"]);
+  await expect(page.locator("playground-log-grid s")).toHaveText(["x=2", "x=2"]);
   await expect(page.getByRole("slider", { name: /^Playhead/ })).toHaveAttribute("aria-valuenow", "3600000");
 });

@@ -1,0 +1,174 @@
+// Fits the logs into the grid's width. Empty columns go first, and then the oldest entries that the text on screen
+// doesn't name. The state column gives way to named entries, and so does the width itself: the grid then scrolls.
+
+import { cellsOf } from "./cells.js";
+import { columnsOf, foldedAround, MIN_COLUMNS, singles } from "./folds.js";
+import { usedColumns } from "./removed.js";
+import { firstDifference } from "./rows.js";
+import { cellWidth, columnWidths, fitInto, MAX_COLUMNS, sum, usualWidth } from "./widths.js";
+
+/** @import { Context, GridCell } from "./cells.js" */
+/** @import { Column } from "./folds.js" */
+/** @import { Removal } from "./removed.js" */
+/** @import { Row } from "./rows.js" */
+
+/**
+ * @typedef {object} Logs
+ * @property {Row[]} rows
+ * @property {(Removal | null)[]} removals each row's note on its lost entries
+ * @property {number} last the highest index to show
+ * @property {number} room the width for the entries and the state column, in pixels
+ * @property {number} stateWidth
+ */
+
+/**
+ * A choice of columns, with the cells of some rows.
+ * @typedef {{ spans: Column[], cells: GridCell[][], widths: number[] }} Layout
+ */
+
+/**
+ * Returns as many columns as fit, each row's cells, and the width of the state column, which is 0 if it was dropped.
+ * @param {Logs} logs
+ * @param {Context} context
+ */
+export function fitColumns(logs, context) {
+  const { pins, size, repeatsTerms } = context;
+  const { layout, stateWidth } = unfolded(logs, context) ?? folded(logs, context);
+  const { spans, widths, cells } = layout;
+
+  const hasRoom = (/** @type {GridCell} */ cell, /** @type {Column} */ column) =>
+    cellWidth(cell, size) <= widths[spans.indexOf(column)];
+  const showsTerms = repeatsTerms && pins.indexes.length > 0;
+
+  return {
+    stateWidth,
+    cells: showsTerms ? logs.rows.map((row) => cellsOf(row, spans, context, hasRoom)) : cells,
+    columns: spans.map((span, n) => ({
+      from: span.from,
+      to: span.to,
+      title: titleOf(span),
+      width: widths[n],
+      isPinned: span.from === span.to && pins.indexes.includes(span.from),
+    })),
+  };
+}
+
+/**
+ * Lays out logs that fit as they are, and fills the rest of the width with empty columns. Returns null if they don't.
+ * @param {Logs} logs
+ * @param {Context} context
+ */
+function unfolded(logs, context) {
+  const { rows, last, room, stateWidth } = logs;
+  if (last > MAX_COLUMNS) return null;
+
+  const layout = measured(rows, singles(1, last), context);
+  const { spans, widths, cells } = layout;
+  for (const span of singles(last + 1, MAX_COLUMNS)) {
+    const width = leastWidth(span, context);
+    if (sum(widths) + width > room - stateWidth) break;
+
+    spans.push(span);
+    widths.push(width);
+    for (const [n, row] of rows.entries()) cells[n].push(...cellsOf(row, [span], context));
+  }
+  return fits(layout, logs) ? { layout, stateWidth } : null;
+}
+
+/**
+ * Folds as few entries as possible.
+ * @param {Logs} logs
+ * @param {Context} context
+ */
+function folded(logs, context) {
+  const { rows, last, room } = logs;
+  const pinned = typeof context.start === "number" ? [] : context.pins.indexes;
+  const ends = [...pinned.slice(-1), ...pinned.slice(0, 1)];
+  const difference = firstDifference(rows);
+  const wanted = [...ends, ...pinned.toReversed(), last, ...(difference ? [difference] : [])];
+  const countPins = (/** @type {Layout} */ { spans }) =>
+    spans.filter(({ from, to }) => from === to && pinned.includes(from)).length;
+
+  const fewest = Math.max(MIN_COLUMNS, foldedAround(ends, last).length);
+  const attempt = (/** @type {number} */ stateWidth) => ({
+    stateWidth,
+    ...widest({ ...logs, stateWidth }, wanted, fewest, context),
+  });
+  let best = attempt(logs.stateWidth);
+  if (pinned.length > 0 && (!best.isFitting || countPins(best.layout) < pinned.length)) {
+    const stateless = attempt(0);
+    if (!best.isFitting || countPins(stateless.layout) > countPins(best.layout)) best = stateless;
+  }
+
+  // Narrower columns would truncate their text, which is only acceptable if nothing names it.
+  const { layout, stateWidth, isFitting } = best;
+  if (!isFitting && pinned.length === 0) layout.widths = fitInto(layout.widths, room - stateWidth);
+  return best;
+}
+
+/**
+ * Returns the layout with the most columns that fit, or else the one with the fewest.
+ * @param {Logs} logs
+ * @param {number[]} wanted the indexes to keep in view, most important first
+ * @param {number} fewest
+ * @param {Context} context
+ */
+function widest(logs, wanted, fewest, context) {
+  const { rows, last, room, stateWidth } = logs;
+
+  const layOut = (/** @type {number} */ count, /** @type {Row[]} */ some, isNarrow = false) =>
+    measured(some, columnsOf(last, count, wanted, context.start ?? null), context, isNarrow);
+
+  // Whatever doesn't fit for one row can't fit for all, so the longest log rules out most counts cheaply.
+  const longest = rows.reduce((a, b) => (b.cells.size > a.cells.size ? b : a));
+  const most = context.reserve ? MAX_COLUMNS : Math.floor((room - stateWidth) / usualWidth(context));
+  let count = Math.max(fewest, Math.min(MAX_COLUMNS, most, last));
+  while (count > fewest && sum(layOut(count, [longest]).widths) > room - stateWidth) count -= 1;
+
+  let layout = layOut(count, rows);
+  while (count > fewest && !fits(layout, logs)) {
+    count -= 1;
+    layout = layOut(count, rows);
+  }
+  if (fits(layout, logs)) return { layout, isFitting: true };
+
+  layout = layOut(count, rows, true);
+  return { layout, isFitting: fits(layout, logs) };
+}
+
+/**
+ * @param {Row[]} rows
+ * @param {Column[]} spans
+ * @param {Context} context
+ * @param {boolean} [isNarrow] true to give each column only what its content needs
+ * @returns {Layout}
+ */
+function measured(rows, spans, context, isNarrow = false) {
+  const cells = rows.map((row) => cellsOf(row, spans, context));
+  const needed = columnWidths(spans.map(titleOf), cells, context.size);
+  const widths = isNarrow ? needed : spans.map((span, n) => Math.max(needed[n], leastWidth(span, context)));
+  return { spans, cells, widths };
+}
+
+/**
+ * Returns the width of a column whose content needs less.
+ * @param {Column} column
+ * @param {Context} context
+ */
+function leastWidth({ from, to }, context) {
+  return (from === to && context.reserve?.widths[from - 1]) || usualWidth(context);
+}
+
+/**
+ * True if the columns leave room for the state column, and each row for its note, which may cover that column.
+ * @param {Layout} layout
+ * @param {Logs} logs
+ */
+function fits({ widths, cells }, { removals, room, stateWidth }) {
+  const hasRoomForNote = (/** @type {Removal | null} */ removal, /** @type {number} */ n) =>
+    !removal || sum(widths.slice(0, usedColumns(cells[n]))) + removal.short.width <= room;
+  return sum(widths) <= room - stateWidth && removals.every(hasRoomForNote);
+}
+
+/** @param {Column} column */
+const titleOf = ({ from, to }) => (from === to ? `${from}` : `${from}–${to}`);
