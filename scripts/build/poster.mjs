@@ -110,7 +110,7 @@ ${DRAWINGS.map((drawing, n) => drawStage(frame, info, drawing, n)).join("")}</ma
  */
 function drawStage(frame, info, { width, height, type }, n) {
   const [servers, clients] = [frame.nodes, frame.clients].map((list) => list.map(({ name }) => name));
-  const plan = layout(frame, WITHOUT_TERMS, width, height, SIZES[type]);
+  const plan = layout(frame, WITHOUT_TERMS, width, height, { type: SIZES[type] });
   const scene = { frame, info, at: frame.at, plan, still: true, focus: null, hintsAtCuts: true };
   const targets = [...servers, ...clients].map((name) => {
     const { x, y, w, h } = boxOf(plan, name);

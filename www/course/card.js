@@ -3,10 +3,11 @@
 
 import { stateOfEntry } from "../draw/entry.js";
 import { distance, hull, lerp, outline, round } from "../draw/geometry.js";
+import { usualOrder } from "../engine/seats.js";
 import { termsOf } from "../engine/terms.js";
 import { bandClass } from "../stage/groups.js";
 import { isRead } from "../stage/log-end.js";
-import { ringPoints, usualOrder } from "../stage/ring.js";
+import { ringPoints } from "../stage/ring.js";
 import { group, part } from "../stage/scene.js";
 import { asOnStage } from "../still/stage.js";
 import { sheet } from "../still/still.js";

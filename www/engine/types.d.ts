@@ -104,6 +104,8 @@ export interface Info extends Answers.Info {
   windows?: TimelineWindow[];
   /** For the logs of a real cluster: the name to draw for each server, instead of its number. */
   labels?: string[];
+  /** Where the servers and clients sit, if not in their usual seats. Set by whoever opens the run. */
+  seats?: { servers: string[]; clients: string[] };
 }
 
 /**

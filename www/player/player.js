@@ -3,6 +3,7 @@
 
 import { isManualText } from "../engine/manual-mode.js";
 import { pointOfView } from "../engine/point-of-view.js";
+import { seatsFor } from "../engine/seats.js";
 import { Losses } from "./losses.js";
 import { stepsOf } from "./story/story.js";
 import { Clock } from "./time/clock.js";
@@ -146,6 +147,7 @@ export class Player {
     this.isFixed = this.pacing.isShared || "files" in (this.engine.source ?? {});
     this.scale = this.info.byHand ? "steps" : "time";
     await this.go(); // the engine has already moved to the moment stored in a link
+    if (this.frame) this.info.seats = seatsFor(this.frame, this.info, String(text));
     await this.restoreLosses();
     // A script may contain waits that take no time. If a whole election and a commit have happened at time zero,
     // a time axis would show nothing.

@@ -5,7 +5,9 @@
 // puts every client on one side.
 
 import { leadersOf } from "../engine/leaders.js";
+import { serverNextTo, usualOrder, usualSeats } from "../engine/seats.js";
 
+/** @import { Seats } from "../engine/seats.js" */
 /** @import { Frame } from "../engine/types" */
 /** @import { Call } from "../engine/worker-host.js" */
 
@@ -15,9 +17,10 @@ import { leadersOf } from "../engine/leaders.js";
  * Returns the largest minority that contains the leader, or the last server if there is no leader. Its servers
  * are neighbours on the ring. In a cluster of two, neither side is a majority.
  * @param {Pick<Frame, "nodes">} frame
+ * @param {Seats} [seats] the run's seats, if it has its own
  */
-export function leaderMinority(frame) {
-  const names = frame.nodes.map(({ name }) => name);
+export function leaderMinority(frame, seats) {
+  const names = seats?.servers ?? usualOrder(frame.nodes);
   const last = names.indexOf(leadersOf(frame)[0]?.name ?? names[names.length - 1]);
   const size = Math.max(1, Math.floor((names.length - 1) / 2));
   return Array.from({ length: size }, (_, n) => names[(last - n + names.length) % names.length]).reverse();
@@ -25,20 +28,24 @@ export function leaderMinority(frame) {
 
 /**
  * Returns the call that partitions the cluster into the given groups of servers, plus one for all the others.
- * The first client joins the smallest group and the rest join the largest. A single client stays connected to
- * everyone, because it couldn't otherwise write to both sides.
+ * A client that sits next to the smallest group joins it, or else the first one does, and the rest join the
+ * largest. A single client stays connected to everyone, because it couldn't otherwise write to both sides.
  * @param {Cluster} frame
  * @param {string[][]} groups
+ * @param {Seats} [seats] the run's seats, if it has its own
  * @returns {Call}
  */
-export function partitionCall({ nodes, clients }, groups) {
+export function partitionCall({ nodes, clients }, groups, seats = usualSeats({ nodes, clients })) {
   const named = groups.flat();
   const others = nodes.map(({ name }) => name).filter((name) => !named.includes(name));
   const sides = [...groups, others].filter(({ length }) => length > 0).map((side) => [...side]);
   const hasClients = clients.some(({ name }) => named.includes(name));
   if (sides.length < 2 || clients.length < 2 || hasClients) return ["partition", [groups]];
+
   const bySize = [...sides].sort((a, b) => a.length - b.length);
-  for (const [n, { name }] of clients.entries()) bySize[n === 0 ? 0 : bySize.length - 1].push(name);
+  const [smallest, largest] = [bySize[0], bySize[bySize.length - 1]];
+  const stranded = clients.find(({ name }) => smallest.includes(serverNextTo(name, seats))) ?? clients[0];
+  for (const client of clients) (client === stranded ? smallest : largest).push(client.name);
   return ["partition", [sides]];
 }
 
@@ -46,10 +53,11 @@ export function partitionCall({ nodes, clients }, groups) {
  * Puts the clients on the sides of every partition among the calls.
  * @param {Cluster} frame
  * @param {Call[]} calls
+ * @param {Seats} [seats] the run's seats, if it has its own
  */
-export function withClients(frame, calls) {
+export function withClients(frame, calls, seats) {
   return calls.map((call) =>
-    call[0] === "partition" ? partitionCall(frame, /** @type {string[][]} */ (call[1]?.[0])) : call,
+    call[0] === "partition" ? partitionCall(frame, /** @type {string[][]} */ (call[1]?.[0]), seats) : call,
   );
 }
 

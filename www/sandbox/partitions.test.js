@@ -40,6 +40,13 @@ test("each side of a partition gets a client", () => {
   ]);
 });
 
+test("the minority consists of neighbours in the run's own seats, and gets the client next to it", () => {
+  const seats = { servers: ["n1", "n3", "n2", "n4", "n5"], clients: ["c1", "c2"] };
+  const frame = cluster(5, { leader: 3 });
+  const [, [sides]] = partitionCall(frame, [leaderMinority(frame, seats)], seats);
+  expect(sides.map((side) => side.join(" "))).toEqual(["n1 n3 c2", "n2 n4 n5 c1"]);
+});
+
 test("a single client, clients that are already placed and other calls are left alone", () => {
   const calls = [
     ["partition", [[["n1", "c2"]]]],

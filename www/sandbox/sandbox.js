@@ -351,7 +351,7 @@ export class Sandbox {
    */
   placeClients(calls) {
     const { frame } = this.owner.player;
-    return this.isOpen && frame ? withClients(frame, calls) : calls;
+    return this.isOpen && frame ? withClients(frame, calls, this.owner.player.info?.seats) : calls;
   }
 
   /**

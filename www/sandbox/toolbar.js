@@ -90,7 +90,9 @@ export class Toolbar extends BaseElement {
   partition(side) {
     const { owner, frame } = this;
     this.side = null;
-    if (frame && frame.nodes.length > 1) owner?.act(partitionCall(frame, [side ?? leaderMinority(frame)]));
+    const seats = owner?.player.info?.seats;
+    if (frame && frame.nodes.length > 1)
+      owner?.act(partitionCall(frame, [side ?? leaderMinority(frame, seats)], seats));
   }
 
   heal() {

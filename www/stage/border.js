@@ -1,11 +1,22 @@
 // Computes the red line between the sides of a partition. It is straight if there is room. Otherwise it comes
-// in between two servers, curves round the smaller side and leaves between two others.
+// in between two servers, curves round the smaller side and leaves between two others. If a side's servers
+// aren't neighbours, it closes around every side but the largest.
 
 import { distance, distanceOutside, distanceToSegment, hull, lerp, segmentsCross } from "../draw/geometry.js";
+import { boxAt } from "../draw/labels.js";
+import { enclosure } from "./enclosure.js";
 
 /** @import { Box, Point } from "../draw/geometry.js" */
+/** @import { Layout } from "./layout.js" */
 
 /** @typedef {Point[][]} Border the lines that separate the sides, each as a list of points */
+/**
+ * @typedef {object} Side
+ * @property {string[]} servers clockwise
+ * @property {Point[] | null} enclosure the closed line around them, if there is one
+ */
+/** @typedef {{ home: Point, sides: number[] }} Client a client's position, and the sides that it can reach */
+/** @typedef {Pick<Layout, "centre" | "radius" | "halo" | "shore" | "client" | "width" | "height">} Plan */
 
 /** Where a straight line may pass through a gap between two servers, as a fraction of the gap. */
 const THROUGH = [0.5, 0.58, 0.42, 0.65, 0.35];
@@ -20,36 +31,94 @@ const PIECES = 21;
 const INSET = 4;
 
 /**
- * @param {Point[]} points the servers, clockwise
- * @param {number[]} sides each server's side. The servers of a side must be adjacent
- * @param {{ centre: Point, halo: number, width: number, height: number }} plan
- * @param {Box[]} avoided areas that a straight line is tilted to avoid, if it can be
+ * Arranges the sides of a partition on the ring.
+ * @param {string[][]} groups
+ * @param {string[]} order the servers, clockwise
+ * @param {Point[]} points their positions
+ * @param {Plan} plan
+ * @returns {Side[]}
+ */
+export function sidesOf(groups, order, points, plan) {
+  const starts = groups.map((group) =>
+    order.flatMap((name, n) => (group.includes(name) && !group.includes(order.at(n - 1) ?? "") ? [n] : [])),
+  );
+  const isScattered = starts.some(({ length }) => length > 1);
+  const largest = Math.max(...groups.map(({ length }) => length));
+  const open = groups.find(({ length }) => length === largest);
+
+  return groups.map((group, side) => {
+    const [start = 0] = starts[side];
+    const servers = [...order.slice(start), ...order.slice(0, start)].filter((name) => group.includes(name));
+    const isInside = order.map((name) => group.includes(name));
+    return { servers, enclosure: isScattered && group !== open ? enclosure(points, isInside, plan) : null };
+  });
+}
+
+/**
+ * @param {Side[]} sides
+ * @param {string[]} order the servers, clockwise
+ * @param {Point[]} points their positions
+ * @param {Client[]} clients
+ * @param {Plan} plan
  * @returns {Border}
  */
-export function borderOf(points, sides, plan, avoided) {
+export function borderOf(sides, order, points, clients, plan) {
+  const enclosures = sides.flatMap((side) => (side.enclosure ? [side.enclosure] : []));
+  if (sides.length < 2 || enclosures.length > 0) return enclosures;
+
   const count = points.length;
-  const starts = sides.flatMap((side, n) => (side === sides[(n + count - 1) % count] ? [] : [n]));
-  if (starts.length < 2) return [];
-  // A joint that lay exactly on the link between two neighbours wouldn't count as crossing it.
-  const gaps = starts.map((n) =>
-    lerp(lerp(points[(n + count - 1) % count], points[n], 0.5), plan.centre, 0.01),
-  );
-  if (starts.length === 2) {
-    const inGap = (/** @type {number} */ n, /** @type {number} */ t) =>
-      lerp(points.at(starts[n] - 1) ?? gaps[n], points[starts[n]], t);
+  const starts = sides.map(({ servers }) => order.indexOf(servers[0]));
+  const members = sides.map(({ servers }) => servers.map((name) => points[order.indexOf(name)]));
+  const inGap = (/** @type {number} */ seat, /** @type {number} */ t) =>
+    lerp(points[(seat + count - 1) % count], points[seat % count], t);
+
+  if (sides.length === 2) {
     const lines = TILTS.map(([s, t]) => {
-      const [a, b] = count === 2 ? [gaps[0], { x: gaps[0].x, y: gaps[0].y + 1 }] : [inGap(0, s), inGap(1, t)];
+      const a = inGap(starts[0], s);
+      const b = count === 2 ? { x: a.x, y: a.y + 1 } : inGap(starts[1], t);
       return [toEdge(b, a, plan), toEdge(a, b, plan)];
     }).filter(([a, b]) => points.every((point) => distanceToSegment(point, a, b) >= plan.halo + 2));
-    if (lines.length > 0)
-      return [lines.find((line) => !avoided.some((box) => crosses([line], box))) ?? lines[0]];
+    const costs = lines.map((line) => costOf([line], clients, members, plan));
+    if (lines.length > 0) return [lines[costs.indexOf(Math.min(...costs))]];
   }
-  const members = starts.map((n) => points.filter((_, other) => sides[other] === sides[n]));
+
+  // A joint that lay exactly on the link between two neighbours wouldn't count as crossing it.
+  const gapBefore = (/** @type {number} */ seat) => lerp(inGap(seat, 0.5), plan.centre, 0.01);
+  const rays = starts.map(gapBefore).map((gap) => [gap, toEdge(plan.centre, gap, plan)]);
   const largest = members.reduce((a, b) => (b.length > a.length ? b : a));
   const curves = members.flatMap((group, n) =>
-    group === largest ? [] : [curveRound(hull(group), gaps[n], gaps[(n + 1) % gaps.length], plan)],
+    group === largest
+      ? []
+      : [curveRound(hull(group), gapBefore(starts[n]), gapBefore(starts[n] + group.length), plan)],
   );
-  return [...gaps.map((gap) => [gap, toEdge(plan.centre, gap, plan)]), ...curves];
+  return [...rays, ...curves];
+}
+
+/**
+ * Rates a border by the clients that it cuts off from their own side or passes behind. Lower is better.
+ * @param {Border} border
+ * @param {Client[]} clients
+ * @param {Point[][]} members the positions of each side's servers
+ * @param {Plan} plan
+ */
+function costOf(border, clients, members, { client }) {
+  const strays = clients.filter(
+    ({ home, sides }) => sides.length === 1 && !isOnSide(border, home, members[sides[0]]),
+  );
+  const crossed = clients.filter(({ home }) =>
+    crosses(border, boxAt({ w: client.w + 8, h: client.h + 8 }, home)),
+  );
+  return strays.length + crossed.length;
+}
+
+/**
+ * Whether a point is on the same side of the border as some servers.
+ * @param {Border} border
+ * @param {Point} point
+ * @param {Point[]} servers
+ */
+export function isOnSide(border, point, servers) {
+  return servers.some((server) => !separates(border, point, server));
 }
 
 /**
@@ -102,9 +171,14 @@ export function separates(border, a, b) {
  * @param {Box} box
  */
 export function crosses(border, { x, y, w, h }) {
-  return (
-    separates(border, { x, y }, { x: x + w, y: y + h }) || separates(border, { x, y: y + h }, { x: x + w, y })
-  );
+  const corners = [
+    { x, y },
+    { x: x + w, y },
+    { x: x + w, y: y + h },
+    { x, y: y + h },
+  ];
+  // A line that passes through has to cross two edges, so three are enough to check.
+  return corners.slice(1).some((corner, n) => separates(border, corners[n], corner));
 }
 
 /**

@@ -72,3 +72,18 @@ export function statesOf(op, { off, extra }, { protocol }) {
   const done = `${isProof ? protocol.committed : "acknowledged"} ${sign}`;
   return [...(tries > 1 ? [`${done} attempt ${tries}`] : []), done, `OK ${sign}`, sign];
 }
+
+/**
+ * Lists servers in several lengths, longest first: `n1, n2, n3, n5`, `n1–n3, n5`, `n1–3,5` and `n1 +3`.
+ * @param {string[]} names in numerical order
+ */
+export function serverLists(names) {
+  const numbers = names.map((name) => Number(name.slice(1)));
+  const firsts = numbers.filter((number) => !numbers.includes(number - 1));
+  const lasts = numbers.filter((number) => !numbers.includes(number + 1));
+  const ranges = firsts.map((first, n) => (first === lasts[n] ? `n${first}` : `n${first}–n${lasts[n]}`));
+
+  const terse = `n${ranges.join(",").replaceAll("n", "")}`;
+  const counted = names.length > 1 ? `${names[0]} +${names.length - 1}` : names[0];
+  return [names.join(", "), ranges.join(", "), terse, counted];
+}

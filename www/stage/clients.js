@@ -4,7 +4,8 @@ import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { unseenClass } from "../engine/point-of-view.js";
 import { answerText } from "../ui/format.js";
-import { answersOf, signOf, startedOps, statesOf } from "./client-text.js";
+import { isOnSide } from "./border.js";
+import { answersOf, serverLists, signOf, startedOps, statesOf } from "./client-text.js";
 import { positionOf, sidesReached } from "./layout.js";
 import { group, isFull, movedTo, part, pressable, words } from "./scene.js";
 
@@ -34,9 +35,11 @@ export function clientShapes(client, scene) {
   const ops = shownOps(client, scene);
   const op = ops.at(-1);
   const states = statesOf(op, frame, info);
-  const reach = reachOf(name, scene);
+  const distant = distantSide(name, scene);
+  const reach = distant ? `reaches ${distant.join(", ")}` : reachOf(name, scene);
+  const lists = distant ? serverLists(distant) : [];
   const title = frame.clients.length > 1 || isFull(scene) ? `client ${name}` : "client";
-  const titles = reach ? [`${title} · ${reach}`, `${name} · ${reach}`, name] : [title];
+  const titles = titlesOf(name, title, reach, lists);
   const retry = scene.isFixed || pointOfView ? undefined : client.retry;
   const reserved = retry ? plan.sizes.small * RETRY_WIDTH : 0;
   const listsReplies = !isFull(scene) && !retry && plan.client.lines === 3;
@@ -45,7 +48,7 @@ export function clientShapes(client, scene) {
     : [op?.text, states[0]];
   const parts =
     plan.client.lines < 3
-      ? chipParts(name, op, states, reserved, plan)
+      ? chipParts(name, op, states, lists, reserved, plan)
       : [
           ...titleParts(titles, plan),
           ...(listsReplies ? replyParts(ops, plan) : cardParts(op, states, reserved, plan)),
@@ -76,6 +79,33 @@ function shownOps(client, scene) {
   return startedOps(client)
     .slice(isFull(scene) || scene.plan.client.lines < 3 ? -1 : -MAX_REPLIES)
     .map((op) => (isFalse(op) ? { ...op, isWrong: true } : op));
+}
+
+/**
+ * Returns the servers that a client reaches, if its corner is on another side of the border than they are.
+ * @param {string} name
+ * @param {Scene} scene
+ */
+function distantSide(name, { frame, plan, pointOfView }) {
+  const reached = sidesReached(name, frame);
+  if (reached.length !== 1 || pointOfView) return null;
+
+  const servers = frame.groups[reached[0]];
+  const points = servers.map((server) => positionOf(plan, server));
+  return isOnSide(plan.border, positionOf(plan, name), points) ? null : servers;
+}
+
+/**
+ * Returns the texts for the line above a card, longest first.
+ * @param {string} name
+ * @param {string} title
+ * @param {string} reach
+ * @param {string[]} lists the servers that a distant client reaches, longest first
+ */
+function titlesOf(name, title, reach, lists) {
+  if (lists.length === 0) return reach ? [`${title} · ${reach}`, `${name} · ${reach}`, name] : [title];
+  const spelledOut = lists.slice(0, -1).map((list) => `${name} reaches ${list}`);
+  return [...spelledOut, ...lists.map((list) => `${name} → ${list}`)];
 }
 
 /**
@@ -177,13 +207,15 @@ function cardParts(op, states, reserved, plan) {
 
 /**
  * Draws the small forms, which have the name and the command on one line, and the state after or below them.
+ * A distant client lists the servers that it reaches instead, and shortens its state to a sign.
  * @param {string} name
  * @param {OpView | undefined} op
  * @param {string[]} states
+ * @param {string[]} lists the servers that a distant client reaches, longest first
  * @param {number} reserved the width to leave free for the Retry button
  * @param {Layout} plan
  */
-function chipParts(name, op, states, reserved, { client: { w, h, lines }, sizes: { small } }) {
+function chipParts(name, op, states, lists, reserved, { client: { w, h, lines }, sizes: { small } }) {
   const padding = small * 0.5;
   const left = -w / 2 + padding;
   const baseline = lines > 1 ? -h / 2 + small * 1.35 : small * 0.36;
@@ -196,24 +228,36 @@ function chipParts(name, op, states, reserved, { client: { w, h, lines }, sizes:
     rx: 10,
   });
   const below = baseline + small * 1.25;
+  const reach = lists.map((list) => `→ ${list}`);
+  const details = reach.length > 0 ? reach : states;
+
   // The Retry button leaves no room for the name on the first line.
   if (op && reserved && lines > 1)
     return [
       box,
       words("name", `${name} `, left, below, small),
       words("command", `${fitted([op.chip], w - padding - reserved, small)} `, left, baseline, small),
-      words("state", fitted(states, w / 2 - start, small), start, below, small),
+      words("state", fitted(details, w / 2 - start, small), start, below, small),
     ];
-  const sign = states[states.length - 1];
-  const state = lines > 1 ? fitted(states, w - 2 * padding + 6, small) : sign;
-  const end = w / 2 - padding - (lines > 1 ? 0 : Math.max(reserved, textWidth(state, small)));
+
+  // A single line only has room for the servers or the command, and the border can't show the servers.
+  if (lines === 1 && reach.length > 0 && !reserved)
+    return [
+      box,
+      words("name", `${name} `, left, baseline, small),
+      words("state", fitted(reach, w / 2 - start, small), start, baseline, small),
+    ];
+
+  const hasSign = lines === 1 ? !reserved : op !== undefined && reach.length > 0;
+  const sign = hasSign ? states[states.length - 1] : "";
+  const end = w / 2 - padding - Math.max(reserved, textWidth(sign, small));
   const command = op && end - start > small ? fitted([op.chip], end - start, small) : "";
   return [
     box,
     words("name", `${name} `, left, baseline, small),
     words("command", `${command} `, start, baseline, small),
-    ...(lines > 1 ? [words("state", state, left, below, small)] : []),
-    ...(lines > 1 || reserved ? [] : [words("state", state, end, baseline, small)]),
+    ...(sign ? [words("sign", `${sign} `, end, baseline, small, { class: "state" })] : []),
+    ...(lines > 1 ? [words("state", fitted(details, w - 2 * padding + 6, small), left, below, small)] : []),
   ];
 }
 
@@ -233,7 +277,7 @@ function retryShape(name, line, plan) {
   const middle = [0, -client.h / 2 + h / 2 + 2, inCard][client.lines - 1];
   const attrs = { class: "retry", tabindex: 0, role: "button", "aria-label": `Retry ${name}'s request` };
   const spot = movedTo(x + client.w / 2 - w / 2 - (client.lines === 3 ? 6 : 2), y + middle);
-  return group(`${name} retry`, { ...spot, ...attrs, "data-action": line }, [
+  return group(`${name} retry`, { ...spot, ...attrs, "data-action": line, "data-client": name }, [
     part("button", "rect", { x: round(-w / 2), y: round(-h / 2), width: round(w), height: round(h), rx: 8 }),
     words("text", "Retry", 0, sizes.small * 0.35, sizes.small),
   ]);

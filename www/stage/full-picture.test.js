@@ -5,17 +5,18 @@ import { pointAt } from "../draw/geometry.js";
 import { termsOf } from "../engine/terms.js";
 import { STALE_LEADER, TWO_LEADERS } from "../testing/stale-leader.js";
 import { distanceToBorder } from "./border.js";
-import { statesOf } from "./client-text.js";
+import { serverLists, statesOf } from "./client-text.js";
 import { quorumOf } from "./islands.js";
 import { layout, layoutKey } from "./layout.js";
+import { nextTimer } from "./notes.js";
 import { picture } from "./picture.js";
 import { SANDBOX } from "./presets.js";
 import { routesOf } from "./routes.js";
 
 const SIZES = [
   [790, 610],
-  [560, 480],
-  [390, 290],
+  [489, 366],
+  [366, 209],
 ];
 
 function sceneAt(text, at, [width, height] = SIZES[0]) {
@@ -51,22 +52,43 @@ describe("with a leader on each side of a partition", () => {
     expect(find(shapes, "n5").attrs.class).toBe("server leading old");
   });
 
-  test("the sides, the clients and the next timer are labelled", () => {
+  test("the sides and the clients are labelled", () => {
     expect(texts("side 0", "side 1")).toEqual(["3 of 5 quorum", "2 of 5 no quorum"]);
     expect(texts("c1", "c2")).toEqual([
       "client c1 set x=2 pending · attempt 2",
       "client c2 set x=3 committed ✓",
     ]);
-    expect(texts("timeout")).toEqual(["election timeout in 336 ms"]);
   });
 
-  test("heartbeats are named, and a dropped one ends on the red line", () => {
-    expect(labelsOf(shapes).sort()).toEqual([
-      "AppendEntries dropped",
-      "AppendEntries heartbeat",
-      "AppendEntries heartbeat",
-      "AppendEntriesReply ok",
+  test("a timer only counts down for the server under the pointer", () => {
+    expect(find(shapes, "timeout")).toBeUndefined();
+    expect(textOf(find(picture({ ...scene, focus: "n4" }), "timeout"))).toMatch(
+      /^election timeout in \d+ ms$/,
+    );
+  });
+
+  test("a heartbeat is only named while it is under the pointer or has the focus", () => {
+    const { id } = scene.frame.messages.find(({ routine, reply, lost }) => routine && !reply && !lost);
+    expect(labelsOf(shapes)).toEqual([]);
+    for (const picked of [{ focus: `m${id}` }, { held: `m${id}` }])
+      expect(labelsOf(picture({ ...scene, ...picked }))).toContain("AppendEntries heartbeat");
+  });
+
+  test("a server's accessible name says everything once", () => {
+    expect(find(shapes, "n1").attrs["aria-label"]).toBe("n1 follower, term 2, follows n2. Actions");
+  });
+
+  test("a small server leaves out “follower” but keeps its other roles", () => {
+    const small = picture(sceneAt(STALE_LEADER, TWO_LEADERS, SIZES[2]));
+    expect(["n1", "n2", "n5"].map((name) => textOf(find(small, name)))).toEqual([
+      "n1 term 2",
+      "n2 leader term 2",
+      "n5 stale term 1",
     ]);
+    expect(find(small, "n1").attrs["aria-label"]).toBe("n1 term 2, follower, follows n2. Actions");
+  });
+
+  test("a dropped message ends on the red line", () => {
     const { path, end } = routesOf(scene, termsOf(scene.frame)).find(({ message }) => message.lost);
     expect(distanceToBorder(scene.plan.border, pointAt(path, end))).toBeLessThan(1);
   });
@@ -80,6 +102,36 @@ describe("with a leader on each side of a partition", () => {
 
 test("a leader that has only just been cut off isn't stale yet", () => {
   expect(textOf(find(picture(sceneAt(STALE_LEADER, 1_600_000)), "n5"))).toBe("n5 leader term 1");
+});
+
+test("a step names the heartbeats that it sends, and counts down a timer that is about to expire", () => {
+  const run = Run.fromText(STALE_LEADER);
+  const stepUntil = (isThere) => {
+    do run.step();
+    while (!isThere(run.frame()));
+    const frame = run.frame();
+    const plan = layout(frame, SANDBOX, ...SIZES[0]);
+    const looks = [{ kind: "place", place: "n5" }];
+    return picture({ frame: { ...frame, looks }, info: run.info(), at: frame.at, plan, focus: null });
+  };
+
+  const sent = stepUntil(({ at, messages }) =>
+    messages.some((one) => one.routine && !one.reply && one.sentAt === at),
+  );
+  expect(labelsOf(sent)).toContain("AppendEntries heartbeat");
+  expect(find(sent, "timeout")).toBeUndefined();
+
+  const due = stepUntil((frame) => nextTimer(frame)?.timer.dueAt === frame.nextAt);
+  expect(textOf(find(due, "timeout"))).toMatch(/timeout in/);
+});
+
+test("a client that sits on the wrong side of the border says whom it reaches", () => {
+  const text = "consensus 1\nprotocol raft\nservers 5\nclients 2\npartition n1 n3 c1 | n2 n4 n5 c2\nrun 1s\n";
+  const clientsAt = (size) =>
+    ["c1", "c2"].map((name) => textOf(find(picture(sceneAt(text, 1000, size)), name)));
+  expect(clientsAt(SIZES[0])).toEqual(["c1 reaches n1, n3 no requests yet", "client c2 no requests yet"]);
+  expect(clientsAt(SIZES[2])).toEqual(["c1 → n1, n3", "c2 idle"]);
+  expect(serverLists(["n1", "n2", "n3", "n5"])).toEqual(["n1, n2, n3, n5", "n1–n3, n5", "n1–3,5", "n1 +3"]);
 });
 
 test("a broadcast to eight peers has one label", () => {
@@ -119,28 +171,34 @@ test("a client's card only says committed if the reply proves it", () => {
 });
 
 describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
-  test.each([3, 5, 9])("%i servers always show a role and term, and no label covers anything", (servers) => {
-    const run = Run.fromText(`consensus 1\nprotocol ${protocol}\nservers ${servers}\nclients 2\nseed 3
+  test.each([3, 5, 9])(
+    "%i servers keep their seats and show their terms, and no label covers anything",
+    (servers) => {
+      const run = Run.fromText(`consensus 1\nprotocol ${protocol}\nservers ${servers}\nclients 2\nseed 3
 at 900ms submit c1 -> n1 set x=1\nat 1200ms partition n1 n3 c1\nat 1300ms submit c2 -> n2 set x=2
-at 1900ms crash n2\nat 2200ms heal\nrun 500ms\n`);
-    const info = run.info();
-    const plans = new Map();
-    for (let at = 0; at < 2_700_000; at += 47_000) {
-      run.seekTime(at);
-      const frame = run.frame();
-      for (const size of SIZES) {
-        const key = `${size} ${layoutKey(frame, SANDBOX)}`;
-        const plan = plans.get(key) ?? layout(frame, SANDBOX, ...size);
-        plans.set(key, plan);
-        const shapes = picture({ frame, info, at, plan, still: false, focus: null });
-        expect(
-          [...lostIn(shapes), ...clashes(wordsOf(shapes), thingsOf(shapes, plan, false), plan)],
-          `${key} at ${at}`,
-        ).toEqual([]);
-        expect(new Set(shapes.map((shape) => shape.key)).size).toBe(shapes.length);
-        for (const { name, term } of frame.nodes)
-          expect(textOf(find(shapes, name))).toMatch(new RegExp(`^${name} [a-z -]+ [a-z]+ ?${term}$`));
+at 1600ms partition n2 c2\nat 1900ms crash n2\nat 2200ms heal\nrun 500ms\n`);
+      const info = run.info();
+      const plans = new Map();
+      const starts = SIZES.map((size) => layout(run.frame(), SANDBOX, ...size));
+      for (let at = 0; at < 2_700_000; at += 47_000) {
+        run.seekTime(at);
+        const frame = run.frame();
+        for (const [n, size] of SIZES.entries()) {
+          const key = `${size} ${layoutKey(frame, SANDBOX)}`;
+          const plan = plans.get(key) ?? layout(frame, SANDBOX, ...size);
+          plans.set(key, plan);
+          expect([plan.positions, plan.radius]).toEqual([starts[n].positions, starts[n].radius]);
+
+          const shapes = picture({ frame, info, at, plan, still: false, focus: null });
+          expect(
+            [...lostIn(shapes), ...clashes(wordsOf(shapes), thingsOf(shapes, plan, false), plan)],
+            `${key} at ${at}`,
+          ).toEqual([]);
+          expect(new Set(shapes.map((shape) => shape.key)).size).toBe(shapes.length);
+          for (const { name, term } of frame.nodes)
+            expect(textOf(find(shapes, name))).toMatch(new RegExp(`^${name} [a-z -]+${term}$`));
+        }
       }
-    }
-  });
+    },
+  );
 });

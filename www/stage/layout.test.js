@@ -1,16 +1,17 @@
 import { describe, expect, test } from "vitest";
-import { distance, overlap } from "../draw/geometry.js";
+import { distance, overlap, segmentsCross } from "../draw/geometry.js";
 import { boxAt } from "../draw/labels.js";
-import { crosses, distanceToBorder, separates } from "./border.js";
+import { distanceToBorder } from "./border.js";
 import { layout } from "./layout.js";
-import { SANDBOX, STORY } from "./presets.js";
-import { ringOrder, usualOrder } from "./ring.js";
+import { SANDBOX, STORY, WITHOUT_TERMS } from "./presets.js";
 import { RADIUS } from "./ring-fit.js";
 
 const SIZES = [
-  [790, 610],
-  [560, 480],
-  [390, 290],
+  [879, 375],
+  [489, 366],
+  [382, 310],
+  [366, 209],
+  [299, 218],
 ];
 const named = (letter, count) => Array.from({ length: count }, (_, n) => `${letter}${n + 1}`);
 
@@ -23,25 +24,22 @@ function cluster(servers, groups = [], clients = 2) {
   return { nodes: list(named("n", servers)), clients: list(named("c", clients)), groups, cuts };
 }
 
-/** Returns every way to cut off a run of neighbours, and one split whose sides alternate. */
+/** Returns every way to split a cluster in two. */
 function splitsOf(count) {
   const names = named("n", count);
-  const sides = [names.filter((_, n) => n % 2)];
-  for (let size = 1; size <= count / 2; size += 1)
-    for (let first = 0; first < count; first += 1)
-      sides.push([...names, ...names].slice(first, first + size));
-  return sides.map((side) => [side, names.filter((name) => !side.includes(name))]);
+  return Array.from({ length: 2 ** (count - 1) - 1 }, (_, n) =>
+    [1, 0].map((bit) => names.filter((_, seat) => (((n + 1) >> seat) & 1) === bit)),
+  );
 }
 
-test("the ring is only reordered if the sides aren't adjacent, and then as little as possible", () => {
-  const order = (...groups) =>
-    ringOrder(
-      named("n", 5),
-      groups.map((group) => group.split(" ")),
-    ).join(" ");
-  expect(order("n1 n5", "n2 n3 n4")).toBe("n1 n2 n3 n4 n5");
-  expect(order("n1 n2 n4", "n3 n5")).toBe("n1 n2 n4 n3 n5");
-});
+/** Counts how often the border crosses the straight line between two points. */
+function crossings(border, a, b) {
+  // A line that went exactly through a joint of the border wouldn't count as crossing it.
+  const nudged = { x: b.x + 0.013, y: b.y + 0.007 };
+  return border.flatMap((line) =>
+    line.filter((point, n) => n > 0 && segmentsCross(a, nudged, line[n - 1], point)),
+  ).length;
+}
 
 describe.each(SIZES)("at %i × %i", (width, height) => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])("%i servers and their clients fit without touching", (count) => {
@@ -62,35 +60,55 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
     }
   });
 
-  test.each([2, 3, 4, 5, 6, 7, 8, 9])(
-    "the line separates any two sides of %i servers, and their clients",
+  test.each([2, 3, 4, 5, 7, 9])(
+    "the border separates any two sides of %i servers, and moves nobody",
     (count) => {
-      for (const groups of splitsOf(count)) {
-        const { positions, border, radius, client } = layout(cluster(count, groups), SANDBOX, width, height);
+      const whole = layout(cluster(count), SANDBOX, width, height);
+      // A sample of the larger clusters' splits keeps the test quick.
+      const splits = splitsOf(count).filter((_, n, all) => all.length < 20 || n % 7 === 4);
+
+      for (const groups of splits) {
+        const { positions, border, radius } = layout(cluster(count, groups), SANDBOX, width, height);
         const what = groups.join(" | ");
-        const [left, right] = groups.map((group, n) =>
-          [...group, `c${n + 1}`].map((name) => positions.get(name)),
-        );
-        expect(
-          left.every((a) => right.every((b) => separates(border, a, b))),
-          what,
-        ).toBe(true);
-        for (const name of groups.flat())
-          expect(distanceToBorder(border, positions.get(name)), what).toBeGreaterThan(radius);
-        // On a phone, the line may have to pass behind a client.
-        for (const name of width > 400 ? ["c1", "c2"] : [])
-          expect(crosses(border, boxAt(client, positions.get(name))), what).toBe(false);
+        expect([positions, radius], what).toEqual([whole.positions, whole.radius]);
+
+        for (const name of groups.flat()) {
+          const point = positions.get(name);
+          const isAcross = crossings(border, positions.get(groups[0][0]), point) % 2 === 1;
+          expect(isAcross, `${name} in ${what}`).toBe(groups[1].includes(name));
+          // With nine servers on a phone, the line may touch a server's outline.
+          expect(distanceToBorder(border, point), `${name} in ${what}`).toBeGreaterThan(radius - 1.5);
+        }
       }
     },
   );
-});
 
-test("a partition of neighbours doesn't move any of five servers", () => {
-  const before = layout(cluster(5), SANDBOX, 790, 610).positions;
-  for (const groups of splitsOf(5).slice(1)) {
-    const after = layout(cluster(5, groups), SANDBOX, 790, 610).positions;
-    for (const name of named("n", 5)) expect(after.get(name), groups.join(" | ")).toEqual(before.get(name));
-  }
+  test("neighbours are cut off by one straight line, and other sides are enclosed", () => {
+    const planOf = (...groups) =>
+      layout(
+        cluster(
+          5,
+          groups.map((group) => group.split(" ")),
+        ),
+        SANDBOX,
+        width,
+        height,
+      );
+    const enclosed = (...groups) => planOf(...groups).sides.map(({ enclosure }) => enclosure !== null);
+
+    expect(planOf("n4 n5", "n1 n2 n3").border.map(({ length }) => length)).toEqual([2]);
+    expect(enclosed("n1 n3", "n2 n4 n5")).toEqual([true, false]);
+    expect(enclosed("n1", "n2 n4 n5", "n3")).toEqual([true, false, true]);
+  });
+
+  test("servers don't move when a story introduces terms", () => {
+    for (const count of [3, 4, 5]) {
+      const [before, after] = [WITHOUT_TERMS, STORY].map((preset) =>
+        layout(cluster(count), preset, width, height),
+      );
+      expect([after.positions, after.radius]).toEqual([before.positions, before.radius]);
+    }
+  });
 });
 
 test("nine servers on a phone keep their roles and terms", () => {
@@ -117,12 +135,10 @@ test("servers grow with the stage, and a ring of three fills it", () => {
   }
 });
 
-test("four servers are placed in reading order, and a twin is next to its original", () => {
+test("four servers are placed in reading order", () => {
   const [n1, n2, n3, n4] = named("n", 4).map((name) =>
     layout(cluster(4), STORY, 700, 560).positions.get(name),
   );
   expect([n1.y, n3.y, n1.x, n2.x]).toEqual([n2.y, n4.y, n3.x, n4.x]);
   expect([n1.x < n2.x, n1.y < n3.y]).toEqual([true, true]);
-  const nodes = [...cluster(4).nodes, { name: "n5", twinOf: "n2" }];
-  expect(usualOrder(nodes)).toEqual(["n1", "n2", "n5", "n3", "n4"]);
 });

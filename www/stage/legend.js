@@ -22,9 +22,9 @@ import { serverShape, timerRing } from "./servers.js";
 /** @typedef {Pick<Info["protocol"], "term" | "committed" | "slots" | "leads" | "findsLeader">} Vocabulary */
 
 /** The size of a sign's picture. */
-export const SIGN = { width: 104, height: 80 };
+export const SIGN = { width: 104, height: 88 };
 const CENTRE = { x: SIGN.width / 2, y: SIGN.height / 2 };
-const RADIUS = 29;
+const RADIUS = 32;
 const [SMALL] = SIZES.small;
 /** The terms of the sample cluster, in which n2 is a stale leader. */
 const TERMS = { newest: "2", current: new Set(["2"]), stale: new Set(["n2"]) };

@@ -8,7 +8,7 @@ import { arrowsOn, progress } from "./arrow-progress.js";
 import { crosses } from "./border.js";
 import { labelShape } from "./labels.js";
 import { cargoOf, detailOf, plainTextOf } from "./message-text.js";
-import { isFull } from "./scene.js";
+import { isFull, isSubject } from "./scene.js";
 
 /** @import { Box, Point } from "../draw/geometry.js" */
 /** @import { Scene, Shape } from "./scene.js" */
@@ -98,8 +98,7 @@ function bundlesOf(routes, scene) {
   for (const route of routes) {
     const { message } = route;
     const { id, kind, from, to, reply, lost, routine } = message;
-    // In the plain picture, heartbeats go without a label, and commands speak for themselves.
-    if (!isFull(scene) && !isPicked(route, scene) && (routine || cargoOf(message).length > 0)) continue;
+    if (!isLabelled(route, scene)) continue;
     const detail = isFull(scene)
       ? plan.isCompact
         ? ""
@@ -116,6 +115,23 @@ function bundlesOf(routes, scene) {
       ? 0
       : 1 + 2 * Number(bundle[0].message.routine) + Number(bundle[0].message.lost);
   return [...bundles].sort(([, a], [, b]) => rank(a) - rank(b)).slice(0, MAX_LABELS);
+}
+
+/**
+ * Whether a message gets a label. Unless the user points at it, a heartbeat only does in the step that sends or
+ * highlights it. In the plain picture it never does, and commands speak for themselves.
+ * @param {Route} route
+ * @param {Scene} scene
+ */
+function isLabelled(route, scene) {
+  const { message } = route;
+  if (isPicked(route, scene)) return true;
+  if (!isFull(scene)) return !message.routine && cargoOf(message).length === 0;
+  if (!message.routine) return true;
+
+  const { at, looks } = scene.frame;
+  const isJustSent = message.sentAt === at && isSubject(message.from, scene);
+  return isJustSent || looks.some((look) => look.kind === "message" && look.id === message.id);
 }
 
 /**

@@ -1,5 +1,5 @@
 // Writes short notes next to servers: a fault, a candidate's votes, what a point of view has heard, the
-// state of the server under the pointer, and the time left on the next timer to expire.
+// state of the server under the pointer, and the time left on its timer.
 
 import { distance } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
@@ -94,14 +94,28 @@ export function nextTimer({ nodes }) {
 }
 
 /**
- * Reserves room for the label of the next timer, and adds it to `taken`.
+ * Returns the timer to count down: that of the server that the user points at or, while they step through a run,
+ * the one that will expire in the next step.
+ * @param {Scene} scene
+ */
+function countedTimer({ frame, focus }) {
+  const pointedAt = frame.nodes.filter(({ name }) => name === focus);
+  if (pointedAt.length > 0) return nextTimer({ nodes: pointedAt });
+  if (!frame.looks.some(({ kind }) => kind === "place")) return undefined;
+
+  const next = nextTimer(frame);
+  return next?.timer.dueAt === frame.nextAt ? next : undefined;
+}
+
+/**
+ * Reserves room for a timer's countdown, and adds it to `taken`.
  * @param {Scene} scene
  * @param {Box[]} taken
  * @returns {(at: number) => Shape[]} draws the label at a given time
  */
 export function timerLabel(scene, taken) {
   const { frame, info, plan, pointOfView } = scene;
-  const next = isFull(scene) ? nextTimer(frame) : undefined;
+  const next = isFull(scene) ? countedTimer(scene) : undefined;
   if (!next || pointOfView || info.byHand || isManual(frame)) return () => [];
   const { node, timer } = next;
   const left = (/** @type {number} */ at) =>
@@ -109,7 +123,7 @@ export function timerLabel(scene, taken) {
   const longest = `in ${left(timer.setAt)}`;
   // The short form is for stages that have little room between the servers.
   for (const text of [timer.name.replace(/timer$/, "timeout"), "timeout"]) {
-    const box = boxNextTo(node.name, text, longest, plan, taken);
+    const box = boxNextTo(node.name, text, longest, plan, taken, true);
     if (!box) continue;
     const label = { key: "timeout", class: "plain remark", text, size: plan.sizes.small };
     return (at) => [labelShape({ ...label, more: `in ${left(at)}` }, box)];

@@ -26,38 +26,121 @@ import { cargoOf } from "./message-text.js";
 /** The families of messages that ask for votes or give them. */
 const VOTING = new Set(["solicit", "support"]);
 
+const cardStyles = css`
+  :host {
+    min-width: 0;
+    min-height: 0;
+    padding: 2px 34px 34px 8px;
+    line-height: 1.4;
+  }
+  ol {
+    display: grid;
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+    gap: 14px;
+    height: 100%;
+  }
+  .choices {
+    grid-template-rows: repeat(2, minmax(0, 1fr));
+  }
+  .steps {
+    align-content: center;
+    grid-template-rows: minmax(0, 360px) auto;
+    row-gap: 0;
+  }
+  .steps li {
+    grid-row: span 2;
+    grid-template-rows: subgrid;
+  }
+  li {
+    position: relative;
+    display: grid;
+    grid-template-rows: minmax(0, 1fr) auto;
+    min-height: 0;
+    padding: 8px 18px 14px;
+    border: 1.5px solid var(--line);
+    border-radius: 16px;
+    background: var(--raised);
+    --ground: var(--raised);
+  }
+  li:hover {
+    border-color: var(--edge);
+  }
+  .next {
+    border-color: var(--ink);
+    outline: 1.5px solid var(--ink);
+  }
+  .seen {
+    border-color: transparent;
+    background: none;
+    --ground: inherit;
+  }
+  .failure {
+    border-color: var(--red);
+    background: var(--red-ground);
+    --ground: var(--red-ground);
+  }
+  playground-stage {
+    min-height: 0;
+    margin: 0 -10px;
+  }
+  button {
+    min-height: 0;
+    padding: 0;
+    border: 0;
+    background: none;
+    font-size: var(--s3);
+    font-weight: 650;
+    letter-spacing: -0.01em;
+    line-height: 1.3;
+    text-align: left;
+  }
+  button:hover:not(:disabled) {
+    background: none;
+  }
+  button::after {
+    content: "";
+    position: absolute;
+    inset: 0;
+    border-radius: inherit;
+  }
+  .steps button {
+    font-size: var(--s2);
+  }
+  p {
+    min-height: 2.8em;
+    color: var(--dim);
+    font-size: var(--s1);
+  }
+`;
+
+/** On a phone, the cards form one row that scrolls sideways. */
+const portraitStyles = css`
+  :host {
+    padding: 2px 0 4px;
+  }
+  ol:is(.choices, .steps) {
+    grid-template: minmax(0, 1fr) auto / none;
+    grid-auto-flow: column;
+    grid-auto-columns: 78%;
+    gap: 0 10px;
+    padding: 2px 16px;
+    overflow-x: auto;
+    scroll-snap-type: x mandatory;
+    scroll-padding: 16px;
+    scrollbar-width: none;
+  }
+  li {
+    grid-row: span 2;
+    scroll-snap-align: start;
+  }
+`;
+
 export class PicturesView extends BaseElement {
   static properties = {
     view: { attribute: false },
   };
 
-  static styles = [
-    base,
-    controls,
-    css`
-      :host { min-width: 0; min-height: 0; padding: 2px 34px 34px 8px; line-height: 1.4; }
-      ol { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 14px; height: 100%; }
-      .choices { grid-template-rows: repeat(2, minmax(0, 1fr)); }
-      .steps { align-content: center; grid-template-rows: minmax(0, 360px) auto; row-gap: 0; }
-      .steps li { grid-row: span 2; grid-template-rows: subgrid; }
-      li { position: relative; display: grid; grid-template-rows: minmax(0, 1fr) auto; min-height: 0; padding: 8px 18px 14px; border: 1.5px solid var(--line); border-radius: 16px; background: var(--raised); --ground: var(--raised); }
-      li:hover { border-color: var(--edge); }
-      .next { border-color: var(--ink); outline: 1.5px solid var(--ink); }
-      .seen { border-color: transparent; background: none; --ground: inherit; }
-      .failure { border-color: var(--red); background: var(--red-ground); --ground: var(--red-ground); }
-      playground-stage { min-height: 0; margin: 0 -10px; }
-      button { min-height: 0; padding: 0; border: 0; background: none; font-size: var(--s3); font-weight: 650; letter-spacing: -0.01em; line-height: 1.3; text-align: left; }
-      button:hover:not(:disabled) { background: none; }
-      button::after { content: ""; position: absolute; inset: 0; border-radius: inherit; }
-      .steps button { font-size: var(--s2); }
-      p { min-height: 2.8em; color: var(--dim); font-size: var(--s1); }
-      @media ${unsafeCSS(PORTRAIT)} {
-        :host { padding: 2px 0 4px; }
-        ol:is(.choices, .steps) { grid-template: minmax(0, 1fr) auto / none; grid-auto-flow: column; grid-auto-columns: 78%; gap: 0 10px; padding: 2px 16px; overflow-x: auto; scroll-snap-type: x mandatory; scroll-padding: 16px; scrollbar-width: none; }
-        li { grid-row: span 2; scroll-snap-align: start; }
-      }
-    `,
-  ];
+  static styles = [base, controls, cardStyles, css`@media ${unsafeCSS(PORTRAIT)} { ${portraitStyles} }`];
 
   constructor() {
     super();

@@ -3,8 +3,8 @@
 
 /**
  * @typedef {object} Preset
- * @property {"plain" | "full"} detail `full` names every role and every message as the protocol does, and counts
- *   down the next timeout. `plain` uses everyday words, plays down followers and heartbeats, and outlines the
+ * @property {"plain" | "full"} detail `full` names every role and every message as the protocol does, and can
+ *   count down a timeout. `plain` uses everyday words, plays down followers and heartbeats, and outlines the
  *   majority that is being counted
  * @property {boolean} terms true to show each server's term
  * @property {boolean} logs true to show the end of each server's log, because there is no log grid

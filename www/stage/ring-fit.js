@@ -30,7 +30,7 @@ const ENLARGED = { compact: 1.16, alone: 1.2 };
  */
 export const RADIUS = { max: 88, termWithLog: 28, role: 24, log: 18, term: 11, min: 3 };
 /** A stage that is narrower or lower than this is compact. */
-const COMPACT = { width: 480, height: 340 };
+const COMPACT = { width: 450, height: 340 };
 /** The maximum ratio of the ring's width to its height: normally, on a compact stage, and as a last resort. */
 const ASPECT = { normal: 1.32, compact: 2.4, flat: 5 };
 /** The maximum ratio of the ring's height to its width. */
@@ -82,8 +82,10 @@ function largestRing({ servers, clients }, room, seatings, minRadius) {
       ASPECT[isCompact ? "compact" : "normal"],
       ...(radius <= RADIUS.role + 2 ? [ASPECT.flat] : []),
     ];
+    // The full picture's clients need two lines, so the servers shrink first, for as long as they keep their roles.
+    const minLines = preset.detail === "full" && radius > RADIUS.role ? 2 : 1;
     for (const aspect of aspects)
-      for (const seating of seatings) {
+      for (const seating of seatings.filter(({ client }) => client.lines >= minLines)) {
         const ring = ringOf(servers, radius, aspect, room, seating);
         if (ring.isClear && hasRoomForClients(ring, clients)) return ring;
       }
@@ -128,7 +130,8 @@ function seatingsFor(clients, { width, height, isCompact, sizes: { small, text }
 
 /**
  * Returns the space for a server's term and log, relative to its centre. Both sit on its lower edge, so the
- * term moves to the upper edge if there is a log.
+ * term moves to the upper edge if there is a log. The term has its space even while it is hidden, so that the
+ * servers don't move when a story introduces terms.
  * @param {number} radius
  * @param {Room} room
  * @returns {Pick<Layout, "term" | "log">}
@@ -154,7 +157,7 @@ function attachmentsOf(radius, { sizes: { small, text, strong }, preset }) {
     y: Math.max(radius * 0.98, Math.min(radius + 4, 33)),
     size: logSize,
   };
-  return { term: preset.terms && radius >= RADIUS.term ? term : null, log: preset.logs ? log : null };
+  return { term: radius >= RADIUS.term ? term : null, log: preset.logs ? log : null };
 }
 
 /**
@@ -166,11 +169,12 @@ function attachmentsOf(radius, { sizes: { small, text, strong }, preset }) {
  * @returns {Ring & { isClear: boolean }}
  */
 function ringOf(count, radius, aspect, room, { client, perRow, side, top }) {
-  const { width, height, isCompact } = room;
+  const { width, height, isCompact, preset } = room;
   const halo = radius + Math.max(Math.min(5, radius / 3), Math.round(radius * 0.15));
   const { term, log } = attachmentsOf(radius, room);
   const attachments = [term, log].flatMap((one) => one ?? []);
-  const margin = halo + (isCompact ? 3 : 7);
+  const shore = halo + (isCompact ? 2 : 6);
+  const margin = shore + 1;
   const above = Math.max(margin, ...attachments.map(({ y, h }) => h / 2 - y + 3));
   const below = Math.max(margin, ...attachments.map(({ y, h }) => h / 2 + y + 3));
   const freeHeight = height - top - above - below;
@@ -192,7 +196,22 @@ function ringOf(count, radius, aspect, room, { client, perRow, side, top }) {
   // On a wide stage, the clients stay near the ring.
   const inset = Math.max(width * MIN_INSET, perRow ? 0 : (width - w) / 2 - margin - client.w - 12);
   const taken = areas.flat();
-  return { ...room, radius, halo, term, log, client, perRow, inset, apart, points, taken, centre, isClear };
+  const attached = { term: preset.terms ? term : null, log };
+  return {
+    ...room,
+    ...attached,
+    radius,
+    halo,
+    shore,
+    client,
+    perRow,
+    inset,
+    apart,
+    points,
+    taken,
+    centre,
+    isClear,
+  };
 }
 
 /**

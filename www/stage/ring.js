@@ -1,4 +1,4 @@
-// Places the servers on an ellipse, and keeps the servers on each side of a partition next to each other.
+// Places the servers on an ellipse.
 
 import { distance } from "../draw/geometry.js";
 
@@ -6,45 +6,6 @@ import { distance } from "../draw/geometry.js";
 
 /** The number of straight pieces that approximate the ellipse when measuring it. */
 const PIECES = 180;
-
-/**
- * Returns the servers in their usual clockwise order. Four servers are in reading order instead, so that the two
- * sides of a split vote form columns, and a liar's twin is next to it.
- * @param {{ name: string, twinOf?: string }[]} nodes
- */
-export function usualOrder(nodes) {
-  const twinsOf = (/** @type {string} */ original) => nodes.filter(({ twinOf }) => twinOf === original);
-  const originals = nodes.filter(({ twinOf }) => !twinOf);
-  const names = originals.flatMap((node) => [node, ...twinsOf(node.name)]).map(({ name }) => name);
-  return names.length === 4 ? [names[0], names[1], names[3], names[2]] : names;
-}
-
-/**
- * Returns the servers in clockwise order. The usual order is kept if each side is already adjacent in it.
- * Otherwise the sides are gathered in the way that moves the fewest servers.
- * @param {string[]} names
- * @param {string[][]} groups the sides of the partition, if there is one
- */
-export function ringOrder(names, groups) {
-  const sideOf = (/** @type {string} */ name) => groups.findIndex((group) => group.includes(name));
-  const borders = names.filter((name, n) => sideOf(name) !== sideOf(names[(n + 1) % names.length]));
-  if (borders.length <= groups.length) return names;
-  const seats = groups.flatMap((group, side) => group.map(() => side));
-  const kept = (/** @type {number[]} */ sides) => names.filter((name, n) => sideOf(name) === sides[n]).length;
-  const best = names.map((_, n) => rotated(seats, n)).reduce((a, b) => (kept(b) > kept(a) ? b : a));
-  const moving = groups.map((group, side) => group.filter((name) => best[names.indexOf(name)] !== side));
-  return names.map((name, n) => (sideOf(name) === best[n] ? name : (moving[best[n]].shift() ?? name)));
-}
-
-/**
- * Returns a list with each item moved `steps` places towards the start, wrapping around.
- * @template T
- * @param {T[]} list
- * @param {number} steps
- */
-export function rotated(list, steps) {
-  return list.map((_, n) => list[(n + steps + list.length) % list.length]);
-}
 
 /**
  * Returns evenly spaced points on an ellipse that fills a box, clockwise from the top. Four points take its

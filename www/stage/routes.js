@@ -37,6 +37,8 @@ const BENDS = [0, 0.3, 0.6, 0.9, 1.2];
 const BOWS = [0, 40, -40, 80, -80, 125, -125, 180, -180, 240, -240];
 /** How far along its path a lost message disappears, on a cut link and on a lossy one. */
 const LOST_AT = { cut: 0.5, loss: 0.74 };
+/** How far a message gets if the border is right next to its sender. A shorter arrow would have no direction. */
+const MIN_FLIGHT = 0.15;
 /** The space between a server's halo and an arrow, in pixels. */
 const CLEARANCE = 4;
 
@@ -100,7 +102,7 @@ function newLink(from, to, plan) {
   const path = clear.length > PIECES / 3 ? section(whole, clear[0], clear[clear.length - 1]) : whole;
   for (const t of steps.slice(1)) {
     const share = crossingAt(plan.border, pointAt(path, t - 1 / PIECES), pointAt(path, t));
-    if (share !== null) return { path, border: t - (1 - share) / PIECES };
+    if (share !== null) return { path, border: Math.max(t - (1 - share) / PIECES, MIN_FLIGHT) };
   }
   return { path, border: null };
 }

@@ -41,6 +41,14 @@ import { round } from "../draw/geometry.js";
 export const isFull = ({ plan }) => plan.preset.detail === "full";
 
 /**
+ * Whether the current step is about a server or a client.
+ * @param {string} name
+ * @param {Pick<Scene, "frame">} scene
+ */
+export const isSubject = (name, { frame }) =>
+  frame.looks.some((look) => look.kind === "place" && look.place === name);
+
+/**
  * Whether two scenes differ only in time.
  * @param {Scene} a
  * @param {Scene} b

@@ -26,7 +26,7 @@ const BOLD = 1.15;
 const MAX_NAME_SIZE = 0.62;
 /** How much wider than its space a role may be before a shorter word is used instead of condensing it. */
 const SQUEEZE = 1.22;
-/** Below this radius, a server's name and role move closer together. */
+/** Below this radius, a follower goes without its role, and any other role moves closer to the name. */
 const TIGHT_RADIUS = 32;
 /** Below this radius, a role is no larger than a note. */
 const LARGE_RADIUS = 54;
@@ -44,10 +44,11 @@ export function serverShape(node, scene, terms) {
   const roles = rolesOf(node, isStale(node, scene, terms));
   const form = node.up ? node.kind : "down";
   const isOrdinary = form === "idle" && !node.paused && !node.membership && !node.isLiar;
+  const showsRole = !isOrdinary || (isFull(scene) && plan.radius >= TIGHT_RADIUS);
   const children = [
     part("halo", "circle", { r: plan.halo + 2 }),
     part("body", "circle", { r: form === "leading" ? plan.radius : plan.radius - 1.5 }),
-    ...textShapes(nameOf(node, scene), isOrdinary && !isFull(scene) ? [] : roles, plan),
+    ...textShapes(nameOf(node, scene), showsRole ? roles : [], plan),
     ...(plan.term && node.term !== "?" ? [termShape(node.term, info.protocol.term, plan.term)] : []),
     ...(pointOfView && pointOfView.place !== node.name ? [] : voteShapes(node, plan)),
     ...diskShapes(node, plan.radius),
@@ -270,7 +271,10 @@ function serverText(node, scene, drawn) {
   const [name, ...parts] = drawn.flatMap(textsOf).flatMap((text) => text?.trim() || []);
   if (!node.up) parts.push(node.sealed ? "sealed" : "down");
   if (node.paused) parts.push("paused");
-  if (node.up) parts.push(`${info.protocol.term} ${node.term}`, node.fault?.text ?? node.role);
+  if (node.up) parts.push(`${info.protocol.term} ${node.term}`);
+  const role = node.role.toLowerCase();
+  if (node.up && !parts.some((part) => part.endsWith(role))) parts.push(role);
+  if (node.up && node.fault) parts.push(node.fault.text);
   if (node.disk?.faulty) parts.push(`disk ${node.disk.state}`);
   // Servers can't know that they are cut off.
   if (!pointOfView && cutOff(frame).some((side) => side.includes(node.name))) parts.push("cut off");

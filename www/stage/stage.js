@@ -41,6 +41,13 @@ export class Stage extends BaseElement {
         overflow: hidden;
         contain: paint;
       }
+      /* Forced colours don't apply to shapes, so they keep the background that their colours were chosen for. */
+      @media (forced-colors: active) {
+        :host {
+          forced-color-adjust: none;
+          background: var(--ground);
+        }
+      }
     `,
     stageStyles,
   ];
@@ -118,14 +125,13 @@ export class Stage extends BaseElement {
     // Use the cached size, because measuring the element would force a layout.
     const { width, height } = this.size;
     if (!ground || !view || width < 40 || height < 40) return;
-    const plan = this.planFor(view.frame);
-    // Servers glide to their places in a new partition, but follow a resize at once.
-    if (plan !== this.plan) ground.classList.toggle("gliding", this.plan !== null);
+    const plan = this.planFor(view);
     this.plan = plan;
     // Removing the focused shape fires an event that would re-enter this method.
     if (this.drawing) return;
     this.drawing = true;
-    const held = this.focused;
+    const { activeElement } = this.renderRoot;
+    const held = activeElement?.getAttribute("data-target") ?? null;
     const { pointedAt: focus } = this;
     const stroke = this.isStroke ? this.stroke : [];
     const crossed = linksCrossed(plan, view.frame, stroke);
@@ -144,33 +150,30 @@ export class Stage extends BaseElement {
     this.showsAllLogs = !this.preset.logs || fixedParts(scene).showsAllLogs;
     this.texts.during(() => draw(ground, shapes));
     this.drawing = false;
-    if (held && held !== this.focused) this.focusReceiver(messages.find(({ id }) => `m${id}` === held));
+
+    // The focus passes from a message that has arrived to its recipient, and from Retry to its client.
+    if (activeElement?.isConnected === false)
+      this.focusOn(
+        activeElement.getAttribute("data-client") ?? messages.find(({ id }) => `m${id}` === held)?.to,
+      );
   }
 
   /**
-   * @param {Frame} frame
+   * @param {StageView} view
    * @returns {Layout}
    */
-  planFor(frame) {
-    const key = layoutKey(frame, this.preset);
+  planFor({ frame, info: { seats } }) {
+    const key = layoutKey(frame, this.preset, seats);
     if (this.plan && key === this.planKey) return this.plan;
+
     this.planKey = key;
-    return layout(frame, this.preset, this.size.width, this.size.height, this.type);
+    return layout(frame, this.preset, this.size.width, this.size.height, { type: this.type, seats });
   }
 
-  /** The target of the focused shape, if any. */
-  get focused() {
-    const { activeElement } = this.renderRoot;
-    return activeElement?.getAttribute("data-target") ?? null;
-  }
-
-  /**
-   * Moves the focus from a message that has arrived to its recipient.
-   * @param {import("../engine/types").MessageFrame} [message]
-   */
-  focusReceiver(message) {
-    const heir = message ? this.renderRoot.querySelector(`[data-target="${message.to}"]`) : null;
-    if (heir instanceof SVGElement) heir.focus();
+  /** @param {string} [endpoint] a server or a client */
+  focusOn(endpoint) {
+    const shape = endpoint ? this.renderRoot.querySelector(`[data-target="${endpoint}"]`) : null;
+    if (shape instanceof SVGElement) shape.focus();
   }
 
   /** @param {Event} event */

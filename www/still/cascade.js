@@ -25,7 +25,8 @@ const CLEAR = ["none", "transparent"];
  * @returns {Rule[]}
  */
 export function rulesOf(text) {
-  const rules = [...text.matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors, body]) => {
+  const uncommented = text.replace(/\/\*.*?\*\//gs, "");
+  const rules = [...uncommented.matchAll(/([^{}]+)\{([^{}]*)\}/g)].flatMap(([, selectors, body]) => {
     const values = valuesOf(body);
     return selectors.split(",").flatMap((selector) => ruleOf(selector.trim(), values) ?? []);
   });

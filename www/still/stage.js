@@ -32,7 +32,9 @@ export function asOnStage(shapes, { isHarmed } = {}) {
  */
 export function stageShapes({ frame: original, info, preset }, width, height, bare) {
   const frame = explainViolation({ frame: original })?.picture ?? original;
-  const plan = layout(frame, { ...(preset ?? presetFor(info)), logs: !bare }, width, height);
+  const plan = layout(frame, { ...(preset ?? presetFor(info)), logs: !bare }, width, height, {
+    seats: info.seats,
+  });
   const scene = { frame, info, at: frame.at, plan, still: true, focus: null, isFixed: true };
   /** @type {Shape[]} */
   const shapes = [{ key: "floor", tag: "rect", attrs: { width, height, class: "floor" } }, ...picture(scene)];

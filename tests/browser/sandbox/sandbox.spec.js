@@ -92,6 +92,7 @@ test("the minority's write only takes effect once the user retries it", async ({
   await expect(headline(page)).toHaveText("x=2 survived. x=1 was discarded.");
   await page.getByRole("button", { name: /^Retry/ }).click();
   await expect(page.getByRole("button", { name: /^Retry/ })).toBeHidden();
+  await expect(page.locator('[data-target="c1"]')).toBeFocused();
   await runTo(page, 5500);
   await expect(feed(page)).toContainText("committed c1's retry of x=1");
 });

@@ -3,6 +3,7 @@
 
 import { parseArgs } from "node:util";
 import { isManualText } from "../../engine/manual-mode.js";
+import { seatsFor } from "../../engine/seats.js";
 import { hasHeadline } from "../../player/headline.js";
 import { Losses, positionsToReplay, RECENT_EVENTS } from "../../player/losses.js";
 import { lineOfStep, stepsOf } from "../../player/story/story.js";
@@ -65,7 +66,9 @@ export function momentOf(run, where) {
   goTo(run, where);
   const frame = run.frame();
   const info = run.info();
-  info.byHand ||= isManualText(run.text());
+  const text = run.text();
+  info.byHand ||= isManualText(text);
+  info.seats = seatsFor(frame, info, text);
   const window = run.window(...stretchBefore(frame, info));
   if (!hasHeadline({ frame, info })) return { frame, info, window };
   const feed = run.feed(frame.position, RECENT_EVENTS);
