@@ -1,7 +1,7 @@
 // Finds what the text on screen names, so that the log grid can keep it in view. Headlines and step cards are typed
 // data. An author's caption is free text, so it is searched, as it is for its command chips.
 
-import { splitAtCommands } from "../player/commands.js";
+import { partsOf } from "../player/commands.js";
 import { MAX_COLUMNS } from "./widths.js";
 
 /** @import { Cell, Frame, Headline, StepCard } from "../engine/types" */
@@ -34,7 +34,7 @@ const ENTRY_NAME = /(?<!\bstate)\[([\d–]+)\]$/;
  */
 export function mentionsInText(text) {
   return {
-    commands: splitAtCommands(text).flatMap((part) => (part.isCommand ? part.text : [])),
+    commands: partsOf(text, () => null).flatMap((part) => (part.kind === "entry" ? part.text : [])),
     indexes: [...text.matchAll(POSITIONS)].flatMap(([, list]) => indexesIn(list)),
     variables: text.match(VARIABLE) ?? [],
   };
