@@ -23,14 +23,14 @@ test("the keyboard can play, step and crash a server, and moments are announced"
   await openHeld(page, SMALL_CLUSTER);
   await page.keyboard.press("Space");
   await playFor(page, 1_000);
-  await expect(clock(page)).not.toHaveText("0 ms");
+  await expect(clock(page)).not.toHaveText("0.000 s");
   await page.keyboard.press("Space");
   await expect(key(page, /^Play/)).toBeVisible();
   await lead(page);
   await page.keyboard.press("Home");
-  await expect(clock(page)).toHaveText("0 ms");
+  await expect(clock(page)).toHaveText("0.000 s");
   await page.keyboard.press("Shift+ArrowRight");
-  await expect(clock(page)).not.toHaveText("0 ms");
+  await expect(clock(page)).not.toHaveText("0.000 s");
   await expect(page.locator("playground-headline").getByRole("status")).toContainText("asking for votes");
   await page.keyboard.press(".");
   await page.keyboard.press(",");
@@ -82,7 +82,7 @@ test("axe reports no violations in any view, in light or dark mode", async ({ pa
   await lead(page);
   expect(await violationsInAnyLight(page)).toEqual([]);
   const panel = page.locator("playground-panel");
-  const tabs = ["Rules", "Network", "Checks", "Inspect", "Messages"];
+  const tabs = ["Rules", "Network", "Invariants", "Inspect", "Messages"];
   const inDark = process.env.CAMPAIGN === "full" ? tabs : []; // the tabs share the page's colours
   for (const tab of tabs) {
     await inspect(page, tab);

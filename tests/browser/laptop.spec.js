@@ -1,13 +1,10 @@
-// Checks that nothing is clipped on a typical laptop, whose browser leaves a page 1366 × 650 pixels.
+// Checks that all text can be reached on a typical laptop, whose browser leaves a page 1366 × 650 pixels.
 
 import { STALE_LEADER, TRUNCATED } from "../../www/testing/stale-leader.js";
 import { clippedTexts } from "./support/clipped-text.js";
 import { goOn, open } from "./support/cluster.js";
 import { playFor, playUntilLasting, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
-
-/** The lists that grow with the run, the code, and the workshop's instructions, which share its column. */
-const SCROLLERS = "playground-feed, playground-why, .cm-editor, .instructions";
 
 const withText = (text) => `#text=${encodeURIComponent(text)}`;
 const why = (page) => page.getByRole("region", { name: "Why" });
@@ -24,22 +21,22 @@ for (const servers of [5, 9]) {
   test(`the sandbox shows everything, with ${servers} servers`, async ({ page }) => {
     await open(page, withText(STALE_LEADER.replace("servers 5", `servers ${servers}`).replace(/ \| .*/, "")));
     await pauseAt(page, TRUNCATED);
-    expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+    expect(await clippedTexts(page)).toEqual([]);
     const asks = page.locator("playground-feed").getByRole("button", { name: /^Why/ });
     await expect(asks.nth(1), "the feed shows several events").toBeInViewport({ ratio: 1 });
     await asks.nth(1).click();
     await expect(page.locator("playground-feed .why")).toBeInViewport({ ratio: 0.99 });
-    expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+    expect(await clippedTexts(page)).toEqual([]);
     await page.locator("consensus-app").evaluate((app) => app.askWhy("n1.term"));
     await expect(why(page).getByRole("listitem").last()).toBeInViewport({ ratio: 1 });
-    expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+    expect(await clippedTexts(page)).toEqual([]);
   });
 }
 
 test.describe("with the default timeline", () => {
   test.use({ isFirstVisit: true });
 
-  test("the longest step cards, which truncate a log, are shown in full", async ({ page }) => {
+  test("the longest step cards, which truncate a log, can be read in full", async ({ page }) => {
     await open(page, withText(STALE_LEADER));
     await pauseAt(page, TRUNCATED);
     await page.locator("playground-feed .truncated .moment").first().click();
@@ -50,7 +47,7 @@ test.describe("with the default timeline", () => {
     await settled(page);
     await expect(page.locator("playground-step-card")).toContainText("AppendEntries 3");
     await expect(page.locator("playground-log-grid")).toBeVisible();
-    expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+    expect(await clippedTexts(page)).toEqual([]);
   });
 });
 
@@ -64,7 +61,7 @@ test("a violation's explanation and the conclusion of Why? are in view together"
   await page.getByRole("button", { name: "Why?" }).click();
   await settled(page);
   await expect(why(page).getByRole("listitem").last()).toBeInViewport({ ratio: 0.99 });
-  expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+  expect(await clippedTexts(page)).toEqual([]);
 });
 
 for (const address of ["write.html", "write.html#workshop/replicate"]) {
@@ -72,7 +69,7 @@ for (const address of ["write.html", "write.html#workshop/replicate"]) {
     await page.goto(`./${address}`);
     await expect(page.locator("playground-stage .server")).toHaveCount(3);
     await playFor(page, 10_000);
-    expect(await clippedTexts(page, SCROLLERS)).toEqual([]);
+    expect(await clippedTexts(page)).toEqual([]);
   });
 }
 
@@ -85,7 +82,7 @@ test("the editor shows all of a five-server failure, a step's card and the concl
     await settled(page);
     await page.getByRole("button", { name, exact: true }).click();
     await settled(page);
-    expect(await clippedTexts(page, SCROLLERS), name).toEqual([]);
+    expect(await clippedTexts(page), name).toEqual([]);
   }
   await expect(why(page).getByRole("listitem").last()).toBeInViewport({ ratio: 0.99 });
 });

@@ -218,7 +218,9 @@ export class Menu extends BaseElement {
   onKey(event) {
     const items = this.items;
     const at = items.indexOf(/** @type {HTMLElement} */ (this.renderRoot.activeElement));
-    const along = items[at]?.closest(".row") ? { ArrowRight: at + 1, ArrowLeft: at - 1 }[event.key] : undefined;
+    const along = items[at]?.closest(".row")
+      ? { ArrowRight: at + 1, ArrowLeft: at - 1 }[event.key]
+      : undefined;
     const to = along ?? { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
     event.stopPropagation();
     if (event.key === "Escape" || event.key === "Tab") this.dismiss();

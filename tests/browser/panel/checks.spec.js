@@ -8,14 +8,14 @@ import { expect, test } from "../support/playground.js";
 const STALE =
   "#an-old-leader-that-answers-at-once-shows-an-old-value.114f7T6K_1nyRp-FYRwUi9QXDjIbWhoqDtuWyItcDSreRZV_WUVN9-WzyHa0l1XKdjqJJeBQ8N2fm7todFdQKtK4AeKKlEx97AzDlj5CU7qnIxVWGRK7ohLrwNdK7nR7MrfXfSl_iuy0_HzgwrZx5EomtRjefpHA";
 
-const panel = (page) => page.getByRole("tabpanel", { name: "Checks" });
+const panel = (page) => page.getByRole("tabpanel", { name: "Invariants" });
 
 test("a violated invariant links to its witnesses, and a property that isn't guaranteed is explained", async ({
   page,
 }) => {
   await open(page, STALE);
   await page.keyboard.press("End");
-  await inspect(page, "Checks");
+  await inspect(page, "Invariants");
   const broken = panel(page).locator(".check.broken").filter({ hasText: "Fresh reads" });
   await expect(broken.getByText(/c3 was told 1 for get x, an old value/)).toBeVisible();
   const witnesses = broken.getByRole("group").locator(".witness");

@@ -17,7 +17,7 @@ const seek = (page, seconds) =>
 
 test("the stall meter rises while a liveness rule is off and resets when it is back on", async ({ page }) => {
   await open(page, text(`${EVEN}\nwithout random-timeout`));
-  await inspect(page, "Checks");
+  await inspect(page, "Invariants");
   await seek(page, 3);
   await expect(progress(page)).toContainText("A majority is connected: n1, n2, n3 and n4 are up");
   await expect(progress(page)).toContainText(/No progress for [12],\d{3} ms\. They have no leader\./);
@@ -30,7 +30,7 @@ test("the stall meter rises while a liveness rule is off and resets when it is b
   await inspect(page, "Rules");
   await expect(progress(page)).toContainText("No progress for");
   await page.getByRole("switch", { checked: false }).first().click();
-  await inspect(page, "Checks");
+  await inspect(page, "Invariants");
   await seek(page, 8);
   await expect(progress(page)).toContainText("Nothing is stalled.");
 });

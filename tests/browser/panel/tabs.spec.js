@@ -13,7 +13,6 @@ import {
 import { settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
-const tab = (page, name) => page.getByRole("tab", { name });
 const cell = (page, from, to) => page.getByRole("button", { name: `${from} to ${to} cut`, exact: true });
 
 /** Elects a leader, then opens a tab. */
@@ -35,7 +34,8 @@ test("a tab opened with the keyboard is next in the focus order", async ({ page 
   await page.getByRole("menuitem", { name: "Cut individual links…" }).press("Enter");
   await expect(page.getByRole("region", { name: "About this run" })).toBeFocused();
   await page.keyboard.press("Tab");
-  await expect(page.getByRole("tab", { name: "Network" })).toBeFocused();
+  await expect(page.getByRole("tab", { name: "Events" })).toBeFocused();
+  await expect(page.getByRole("tabpanel", { name: "Network" })).toBeVisible();
 });
 
 test("the link matrix cuts and restores one direction by keyboard, and a row header cuts the whole row", async ({
@@ -192,31 +192,20 @@ test("when a message leaves the list, focus moves to the next item", async ({ pa
   await expect.poll(focused).toBe("LI");
 });
 
-test("all tabs fit at every screen size in manual mode", async ({ page }) => {
-  await enterManualMode(page);
-  await expect(tab(page, "Messages")).toHaveAttribute("aria-selected", "true");
-  for (const [width, height] of [
-    [1440, 900],
-    [1280, 800],
-    [1024, 700],
-    [768, 1024],
-    [390, 800],
-  ]) {
-    await page.setViewportSize({ width, height });
-    await inspect(page, "Messages");
-    const clipped = await page.getByRole("tab").evaluateAll((tabs) =>
-      tabs
-        .filter((one) => {
-          const [box, row] = [one.getBoundingClientRect(), one.parentElement.getBoundingClientRect()];
-          return box.left < row.left || box.right > row.right || one.scrollWidth > one.clientWidth;
-        })
-        .map((one) => one.textContent),
-    );
-    expect(clipped, `${width} × ${height}`).toEqual([]);
-    await expect(page.getByRole("tab")).toHaveCount(6);
-    const over = await page.getByRole("tablist").evaluate((row) => row.scrollWidth - row.clientWidth);
-    expect(over, `${width} × ${height}`).toBeLessThanOrEqual(0);
-  }
+test("stepping swaps the feed for the card, but leaves any other tab open", async ({ page }) => {
+  await openTab(page, "Events");
+  const shown = page.getByRole("tabpanel");
+  await key(page, "Step").click();
+  await expect(shown).toHaveAccessibleName("Step");
+  await page.keyboard.press("s");
+  await expect(shown).toHaveAccessibleName("Events");
+
+  await inspect(page, "Inspect");
+  await key(page, "Step").click();
+  await settled(page);
+  await expect(shown).toHaveAccessibleName("Inspect");
+  await inspect(page, "Step");
+  await expect(page.getByRole("article", { name: "This step" })).toBeVisible();
 });
 
 test("a story that mentions a tab offers to open it but doesn't open it automatically", async ({ page }) => {
@@ -225,7 +214,7 @@ test("a story that mentions a tab offers to open it but doesn't open it automati
   await expect(button).toBeVisible();
   await expect(page.getByRole("tab")).toHaveCount(0);
   await button.click();
-  await expect(tab(page, "Checks")).toHaveAttribute("aria-selected", "true");
+  await expect(page.getByRole("tabpanel", { name: "Invariants" })).toBeVisible();
   await expect(button).toHaveCount(0);
 });
 
@@ -240,7 +229,7 @@ test("an untimed run labels events with consistent numbers instead of times", as
 
   await settled(page);
   const step = await clock(page).textContent();
-  for (const name of ["Rules", "Checks", "Inspect", "Messages"]) {
+  for (const name of ["Rules", "Invariants", "Inspect", "Messages"]) {
     await inspect(page, name);
     await settled(page);
     expect(await page.locator("playground-panel").innerText(), name).not.toMatch(/(^|\D)0 ms/);

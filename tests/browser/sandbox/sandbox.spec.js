@@ -1,16 +1,13 @@
 import { STALE_LEADER, TRUNCATED } from "../../../www/testing/stale-leader.js";
 import { violations } from "../support/axe.js";
-import { halt, instant, item, open, server } from "../support/cluster.js";
+import { chooseCluster, chooseOption, halt, instant, item, open, server } from "../support/cluster.js";
 import { playFor, playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
-
-// A returning visitor in these tests has the message diagram switched on, which replaces the timeline.
-test.use({ isFirstVisit: true });
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 const headline = (page) => page.locator("playground-headline h2");
 const feed = (page) => page.getByRole("list", { name: "Key events, newest first" });
-const timeline = (page) => page.locator("playground-overview");
+const timeline = (page) => page.locator("playground-track");
 
 /** Runs the cluster up to a simulated time, without waiting for playback. */
 async function runTo(page, ms) {
@@ -25,6 +22,12 @@ async function openLed(page) {
   await page.evaluate(() => document.querySelector("consensus-app").player.first());
   await runTo(page, 1000);
   await expect(headline(page)).toHaveText("n5 is the leader of term 1.");
+}
+
+/** Opens an experiment from the header's menu. */
+async function startExperiment(page, name) {
+  await button(page, "Experiments").click();
+  await page.getByRole("menuitem", { name, exact: true }).click();
 }
 
 /** Partitions the cluster and writes x=1 to the old leader and x=2 to the new one. */
@@ -52,13 +55,14 @@ test("a write to the minority stays there, and healing shows which write survive
 
   await button(page, "Heal").click();
   await expect(button(page, "Heal")).toBeDisabled();
+  await expect(button(page, "Heal")).toBeFocused();
   await runTo(page, 2800);
   await expect(headline(page)).toHaveText("x=2 survived. x=1 was discarded.");
   await expect(feed(page)).toContainText("n5 stepped down");
   await page.getByRole("button", { name: /^Why\? n5 truncated/ }).click();
   await expect(page.getByRole("list", { name: "Causes" })).toContainText("n5 stored x=1");
-  await expect(timeline(page).locator("g.pin")).toHaveCount(4);
-  await expect(timeline(page).locator(".partition.minority")).toHaveCount(2);
+  await expect(timeline(page).locator(".reign")).toHaveCount(2);
+  await expect(timeline(page).locator(".partition")).toHaveCount(1);
 });
 
 test("a phone shows the whole explanation of a discarded write", async ({ page }) => {
@@ -109,7 +113,7 @@ test("a shared link opens on the same screen, and can be replayed from the first
   await page.goto("about:blank");
   await open(page, `#${link}`);
   await expect.poll(seen).toEqual(sent);
-  await button(page, "Replay").click();
+  await chooseOption(page, "Replay");
   await expect(button(page, "Pause")).toBeVisible();
   await playFor(page, 1_000);
   expect(await instant(page)).toBeGreaterThan(900_000);
@@ -120,7 +124,7 @@ test("Step explains the event that it runs, and Back undoes it", { tag: "@everyd
   await openLed(page);
   await page.keyboard.press("s");
   await expect(feed(page)).toContainText("submitted x=1 to n5.");
-  await page.getByLabel("Skip heartbeats").check();
+  await chooseOption(page, "Skip heartbeats");
   const card = page.getByRole("article", { name: "This step" });
   await button(page, "Step").click();
   await expect(card).toContainText("n5 receives ClientRequest from c1.");
@@ -130,7 +134,7 @@ test("Step explains the event that it runs, and Back undoes it", { tag: "@everyd
   await button(page, "Back").click();
   await expect(card).toContainText("log[2] → x=1 (term 1)");
   await expect(card).toContainText("sent AppendEntries to n1, n2, n3, n4");
-  await button(page, "Close this step's card").click();
+  await button(page, "Play").click();
   await expect(feed(page)).toBeVisible();
 });
 
@@ -156,9 +160,9 @@ test("another protocol or size starts a new run, and the browser's Back restores
   await openLed(page);
   await page.keyboard.press("x");
   await expect(feed(page)).toContainText("were partitioned");
-  await button(page, "ZAB").click();
-  await expect(button(page, "ZAB")).toHaveAttribute("aria-pressed", "true");
-  await button(page, "More servers").click();
+  await chooseCluster(page, "ZAB");
+  await chooseCluster(page, "6");
+  await expect(button(page, "ZAB 6 servers")).toBeVisible();
   await expect(button(page, "Submit to n6")).toBeVisible();
   await page.goBack();
   await expect(button(page, "Submit to n6")).toBeHidden();
@@ -170,7 +174,7 @@ test("an experiment asks a question, pauses at its key moments and ends with the
   tag: "@everyday",
 }, async ({ page }) => {
   await openLed(page);
-  await button(page, "Force a split vote").click();
+  await startExperiment(page, "Force a split vote");
   await expect(headline(page)).toHaveText("What if two servers start an election together?");
   for (const title of [
     "The vote is split two against two.",
@@ -188,31 +192,39 @@ test("an experiment asks a question, pauses at its key moments and ends with the
 test("an experiment survives a reload and the user's own actions", async ({ page }) => {
   await openLed(page);
   await button(page, "Partition").click();
-  await button(page, "Experiments").click();
-  await page.getByRole("menuitem", { name: "Figure 8", exact: true }).click();
+  await startExperiment(page, "Figure 8");
   await button(page, "Next").click();
   await playToStop(page);
   await page.reload();
   await expect(headline(page)).toHaveText(/^\(a\) /);
-  await button(page, "Heal").click();
+  await button(page, "Partition").click();
   await expect(headline(page)).not.toHaveText(/^\(a\) /);
   await button(page, "Back to the experiment").click();
   await expect(headline(page)).toHaveText(/^\(a\) /);
 });
 
-test("every experiment's button is in view on a laptop", async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
+test("an experiment is paced by its events, so a crash and an election take seconds", async ({ page }) => {
   await openLed(page);
-  const buttons = await page.getByRole("group", { name: "Try an experiment" }).getByRole("button").all();
-  expect(buttons).toHaveLength(6);
-  for (const one of buttons) await expect(one).toBeInViewport({ ratio: 0.99 });
+  await startExperiment(page, "Figure 8");
+  await button(page, "Next").click();
+  await playToStop(page);
+
+  await button(page, "Next").click();
+  await playFor(page, 3_000);
+  await expect(button(page, "Skip")).toBeVisible();
+  await playToStop(page);
+  await expect(headline(page)).toHaveText(/^\(b\) /);
+
+  await expect(button(page, "Speed: Auto")).toBeVisible();
+  await button(page, "Partition").click();
+  await expect(button(page, "Speed: 0.1×")).toBeVisible();
 });
 
 test("Space plays or pauses after a click, but presses a button that the keyboard reached", async ({
   page,
 }) => {
   await openLed(page);
-  const pins = timeline(page).locator("g.pin");
+  const pins = feed(page).locator(".action");
   await button(page, "Submit to leader").click();
   await settled(page);
   await page.keyboard.press("Space");
@@ -225,13 +237,15 @@ test("Space plays or pauses after a click, but presses a button that the keyboar
   await expect(pins).toHaveCount(2);
 });
 
-test("the playback buttons are the sandbox's first tab stops", async ({ page }) => {
+test("the playback buttons and the toolbar are the sandbox's first tab stops", async ({ page }) => {
   await openLed(page);
   await button(page, "Share").focus();
   for (const name of ["Back", "Step", "Play"]) {
     await page.keyboard.press("Tab");
     await expect(button(page, name)).toBeFocused();
   }
+  await page.keyboard.press("Tab");
+  await expect(page.getByLabel("Command to submit")).toBeFocused();
 });
 
 test("acting before a later action says that it starts a branch", async ({ page }) => {
@@ -248,17 +262,18 @@ test("acting before a later action says that it starts a branch", async ({ page 
   await expect(notice).toBeHidden();
 });
 
-test("a large cluster keeps the toolbar on one line, and can be made smaller", async ({ page }) => {
-  await page.setViewportSize({ width: 1440, height: 900 });
+test("a large cluster keeps its size in another protocol, and its toolbar on one line", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, `#text=${encodeURIComponent("consensus 1\nprotocol raft\nservers 12\n")}`);
-  await button(page, "ZAB").click();
-  await expect(button(page, "ZAB")).toHaveAttribute("aria-pressed", "true");
-  const top = async (locator) => (await locator.boundingBox()).y;
-  for (const servers of ["11", "10", "9"]) {
-    await button(page, "Fewer servers").click();
-    await expect(page.getByRole("group", { name: "Number of servers" })).toContainText(servers);
-    expect(await top(button(page, "Heal"))).toBe(await top(page.getByLabel("Command to submit")));
-  }
+  await chooseCluster(page, "ZAB");
+  await expect(button(page, "ZAB 12 servers")).toBeVisible();
+  await chooseCluster(page, "9");
+
+  const [heal, checks] = await Promise.all(
+    [button(page, "Heal"), page.locator(".checks")].map((one) => one.boundingBox()),
+  );
+  expect(heal.x + heal.width).toBeLessThan(checks.x);
+  await expect(button(page, "Submit to n9")).toBeVisible();
 });
 
 test("a lesson opens in the sandbox at the same moment, also after a reload", { tag: "@everyday" }, async ({
@@ -276,20 +291,50 @@ test("a lesson opens in the sandbox at the same moment, also after a reload", { 
   await expect(page).not.toHaveURL(/sandbox/);
 });
 
-test("the controls are on screen at every size", async ({ page }) => {
+test("a phone reaches the folded actions through the time bar's menu", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
   await openLed(page);
-  for (const [width, height] of [
-    [1440, 900],
-    [1024, 768],
-    [768, 1024],
-    [390, 800],
-  ]) {
-    await page.setViewportSize({ width, height });
-    for (const name of ["Step", "Back", "Play", "Partition", "Heal", "ZAB", "More servers", "Share"])
-      await expect(button(page, name), `${name} at ${width}`).toBeInViewport({ ratio: 0.99 });
-    for (const part of [timeline(page), page.locator("playground-log-grid")])
-      await expect(part).toBeInViewport({ ratio: 0.95 });
-  }
+  await chooseOption(page, "Other partitions", "Choose sides");
+  for (const name of ["n1", "n3", "Partition"]) await button(page, name).click();
+  await expect(feed(page)).toContainText("n1 and n3 were partitioned from the rest.");
+  await chooseOption(page, "Submit x=1 to", "n3");
+  await expect(feed(page)).toContainText("submitted x=1 to n3.");
+
+  await chooseOption(page, "Log legend");
+  await expect(page.locator("playground-log-grid .legend")).toBeVisible();
+  await chooseOption(page, "Type a command");
+  await expect(page.getByRole("tabpanel").getByRole("textbox")).toBeFocused();
+});
+
+test("the timeline by server and the message diagram take the ring's place", async ({ page }) => {
+  await writeOnBothSides(page);
+  const cell = await page.locator(".sandbox .cluster").boundingBox();
+  await chooseOption(page, "Timeline by server");
+  await expect(page.locator("playground-overview .partition.minority")).toHaveCount(2);
+  await chooseOption(page, "Message diagram");
+  await expect(page.locator("playground-rows")).toBeInViewport({ ratio: 0.99 });
+  expect(await page.locator(".sandbox .cluster").boundingBox()).toEqual(cell);
+  await chooseOption(page, "Ring");
+  await expect(server(page, "n1")).toBeVisible();
+});
+
+test("at 200 % zoom, the cluster, the logs and the main buttons are all on screen", async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  await openLed(page);
+  for (const name of ["Step", "Submit x=1", "Partition", "Options"])
+    await expect(button(page, name)).toBeInViewport({ ratio: 0.99 });
+  for (const part of ["playground-stage", "playground-log-grid", "playground-panel"])
+    await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+});
+
+test("with reduced motion, a fresh cluster waits for the user", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await open(page, "?play=free");
+  await expect(button(page, "Play")).toBeVisible();
+  await chooseCluster(page, "Paxos");
+  await page.keyboard.press("s");
+  await playFor(page, 1_000);
+  expect(await instant(page)).toBe(0);
 });
 
 test("one attribute embeds the sandbox", { tag: "@everyday" }, async ({ page }) => {

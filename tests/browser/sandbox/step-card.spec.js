@@ -1,5 +1,6 @@
 import { violations } from "../support/axe.js";
-import { halt, open } from "../support/cluster.js";
+import { clippedTexts } from "../support/clipped-text.js";
+import { chooseOption, halt, open } from "../support/cluster.js";
 import { settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -15,26 +16,26 @@ const SCREENS = [
 /** More steps than five servers take to elect a leader, or to commit a command. */
 const MAX_STEPS = 20;
 
-/** Steps until the card has some text, and checks that every card on the way is shown in full. */
+/** Steps until the card has some text, and checks that every card on the way can be read in full. */
 async function stepUntil(page, text) {
   for (let steps = 0; steps < MAX_STEPS; steps += 1) {
     await page.getByRole("button", { name: "Step", exact: true }).click();
     await settled(page);
-    await expect(card(page)).toBeInViewport({ ratio: 0.99 });
-    const { y, height } = await card(page).boundingBox();
-    expect(y + height).toBeLessThanOrEqual((await page.locator("playground-playback").boundingBox()).y + 1);
+    expect(await clippedTexts(page)).toEqual([]);
     if ((await card(page).textContent()).includes(text)) return;
   }
   throw new Error(`No card says “${text}”.`);
 }
 
 for (const screen of SCREENS)
-  test(`the cards of an election and a commit fit in ${screen.width}×${screen.height}`, async ({ page }) => {
+  test(`the cards of an election and a commit can be read at ${screen.width}×${screen.height}`, async ({
+    page,
+  }) => {
     await page.setViewportSize(screen);
     await open(page, "?play=free");
     await halt(page);
     await page.evaluate(() => document.querySelector("consensus-app").player.first());
-    await page.getByLabel("Skip heartbeats").check();
+    await chooseOption(page, "Skip heartbeats");
     await stepUntil(page, "Candidate → Leader");
     await page.evaluate(() => document.querySelector("consensus-app").player.go(["run", [1_000_000]]));
     await page.keyboard.press("s");
@@ -46,7 +47,7 @@ test("manual mode opens on the Messages tab, and explains each event that the us
   page,
 }) => {
   await open(page, "?play=hand");
-  await expect(page.getByRole("tab", { name: "Messages" })).toHaveAttribute("aria-selected", "true");
+  await expect(page.getByRole("tabpanel", { name: "Messages" })).toBeVisible();
   await page.getByRole("button", { name: "Fire n1's election timer" }).click();
   await expect(card(page)).toContainText("role Follower → Candidate");
   await page

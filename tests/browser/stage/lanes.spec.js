@@ -1,6 +1,6 @@
 // The lanes are only repainted when they change. This test checks that they never go stale.
 
-import { halt, lead, openFree, openHistory, play } from "../support/cluster.js";
+import { chooseOption, halt, lead, openFree, openHistory, play } from "../support/cluster.js";
 import { playFor, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -30,6 +30,7 @@ async function expectCurrent(page, when) {
 test("the lanes stay up to date after every kind of change", async ({ page }) => {
   await openFree(page);
   await lead(page);
+  await chooseOption(page, "Message diagram");
   await play(page);
   await playFor(page, 1_000);
   await halt(page);

@@ -2,6 +2,7 @@ import { violations } from "../support/axe.js";
 import {
   ask,
   choose,
+  chooseOption,
   client,
   clock,
   goOnTo,
@@ -15,27 +16,28 @@ import {
 } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
-test("dragging across the lanes moves the playhead", async ({ page }) => {
+test("dragging along the track moves the playhead", async ({ page }) => {
   await openFree(page);
   await lead(page);
   await page.keyboard.press("Home");
-  await expect(clock(page)).toHaveText("0 ms");
-  const lanes = await page.locator("playground-rows .lanes").boundingBox();
-  await page.mouse.move(lanes.x + 40, lanes.y + 60);
+  await expect(clock(page)).toHaveText("0.000 s");
+  const track = await page.getByRole("slider", { name: /^Playhead/ }).boundingBox();
+  await page.mouse.move(track.x + 10, track.y + 20);
   await page.mouse.down();
-  await page.mouse.move(lanes.x + 80, lanes.y + 60, { steps: 4 });
+  await page.mouse.move(track.x + 30, track.y + 20, { steps: 4 });
   await page.mouse.up();
-  await expect(clock(page)).toHaveText(/^[1-9]\d? ms|^1\d\d ms/);
+  await expect(clock(page)).toHaveText(/^0\.1\d\d s/);
 });
 
-test("the speed can be changed by slider and by key", async ({ page }) => {
+test("the speed can be changed by menu and by key", async ({ page }) => {
   await openFree(page);
-  const speed = page.getByRole("slider", { name: "Speed" });
-  await expect(speed).toHaveAttribute("aria-valuetext", "0.1 times real time");
+  const speed = page.getByRole("button", { name: /^Speed/ });
+  await expect(speed).toHaveText("0.1×");
   await page.keyboard.press("+");
-  await expect(speed).toHaveAttribute("aria-valuetext", "0.2 times real time");
-  await speed.press("Home");
-  await expect(speed).toHaveAttribute("aria-valuetext", "0.01 times real time");
+  await expect(speed).toHaveText("0.2×");
+  await speed.click();
+  await item(page, "0.01× real time").click();
+  await expect(speed).toHaveText("0.01×");
 });
 
 test("an invalid command shows an error, and a valid one gets a response", async ({ page }) => {
@@ -66,11 +68,11 @@ test("two branches can be compared and are named after their actions", async ({ 
   await openFree(page);
   await setServers(page, "5");
   const leader = await lead(page);
-  await expect(page.getByLabel("Branch")).toHaveCount(0);
   await choose(page, server(page, leader), /^Crash/);
   await key(page, "Back").click();
   await key(page, "Back").click();
   await choose(page, server(page, leader), /^Pause n\d$/);
+  await chooseOption(page, "Message diagram");
   await expect(page.getByLabel("Branch").locator("option")).toHaveText([/^n\d crashed/, /^n\d paused at /]);
   await openHistory(page);
   await page.getByRole("button", { name: "Compare" }).click();

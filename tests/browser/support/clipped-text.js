@@ -1,27 +1,47 @@
-// Finds text that a user can't read in full, because something cuts it off or it is off the screen.
+// Finds text that a user can't read in full. Text may scroll inside its panel, but nothing may cut it off, and the
+// panel itself must be on screen.
 
 /**
- * Lists the clipped texts on a page.
+ * Lists the texts on a page that can't be reached.
  * @param {import("@playwright/test").Page} page
- * @param {string} scrollers a selector for the elements that are meant to scroll, such as a list of events
  */
-export const clippedTexts = (page, scrollers) => page.evaluate(findClippedTexts, scrollers);
+export const clippedTexts = (page) => page.evaluate(findClippedTexts);
 
 /** Runs in the page. */
-function findClippedTexts(scrollers) {
+function findClippedTexts() {
   /** Rounding and line boxes may overlap an edge by this many pixels. */
   const TOLERANCE = 3;
+  /** A scrolling panel must be able to show a line of text, in pixels. */
+  const MIN_PANEL = 24;
+  const AXES = [
+    { from: "left", to: "right", overflow: "overflowX", scrolled: "scrollLeft" },
+    { from: "top", to: "bottom", overflow: "overflowY", scrolled: "scrollTop" },
+  ];
+
   const parentOf = (node) => node.assignedSlot ?? node.parentElement ?? node.getRootNode().host;
   const ancestorsOf = (node) => (parentOf(node) ? [parentOf(node), ...ancestorsOf(parentOf(node))] : []);
   const textsIn = (node) =>
     node.nodeType === Node.TEXT_NODE
       ? [node]
       : [...(node.shadowRoot?.childNodes ?? []), ...node.childNodes].flatMap(textsIn);
-  const isWithin = (inner, outer) =>
-    inner.top >= outer.top - TOLERANCE &&
-    inner.bottom <= outer.bottom + TOLERANCE &&
-    inner.left >= outer.left - TOLERANCE &&
-    inner.right <= outer.right + TOLERANCE;
+  const isWithin = (inner, outer, { from, to }) =>
+    inner[from] >= outer[from] - TOLERANCE && inner[to] <= outer[to] + TOLERANCE;
+
+  /** Follows a text outwards through the elements that clip it. From a scrolling panel on, the panel must fit instead. */
+  function isReachable(textBox, clippers, axis) {
+    let box = textBox;
+    for (const element of clippers) {
+      const frame = element.getBoundingClientRect();
+      const overflow = getComputedStyle(element)[axis.overflow];
+      if (overflow === "visible" || isWithin(box, frame, axis)) continue;
+
+      const scrolls = ["auto", "scroll"].includes(overflow) && frame[axis.to] - frame[axis.from] >= MIN_PANEL;
+      const isBeforeStart = box[axis.from] + element[axis.scrolled] < frame[axis.from] - TOLERANCE;
+      if (!scrolls || isBeforeStart) return false;
+      box = frame;
+    }
+    return isWithin(box, new DOMRect(0, 0, innerWidth, innerHeight), axis);
+  }
 
   function isClipped(text) {
     const range = document.createRange();
@@ -29,14 +49,16 @@ function findClippedTexts(scrollers) {
     const box = range.getBoundingClientRect();
     const ancestors = ancestorsOf(text);
     const isHidden = (element) => element.matches(".sr") || getComputedStyle(element).visibility === "hidden";
-    if (box.width === 0 || ancestors.some((one) => isHidden(one) || one.matches(scrollers))) return false;
+    if (box.width === 0 || ancestors.some(isHidden)) return false;
+
     const clips = (element) =>
       !["contents", "inline"].includes(getComputedStyle(element).display) &&
       getComputedStyle(element).overflow !== "visible";
-    const frames = ancestors.filter(clips).map((element) => element.getBoundingClientRect());
+    const clippers = ancestors.filter(clips);
     // A box without a width hides a label on purpose, and leaves it to screen readers.
-    if (frames.some(({ width }) => width <= 1)) return false;
-    return ![...frames, new DOMRect(0, 0, innerWidth, innerHeight)].every((frame) => isWithin(box, frame));
+    if (clippers.some((element) => element.getBoundingClientRect().width <= 1)) return false;
+
+    return !AXES.every((axis) => isReachable(box, clippers, axis));
   }
 
   return textsIn(document.body)

@@ -33,7 +33,7 @@ const MAX_MOMENTS = 200;
 
 /** The breadcrumb in the top bar. */
 export const path = (page) => page.getByRole("navigation", { name: "Breadcrumb" });
-export const clock = (page) => page.locator("playground-rows .clock");
+export const clock = (page) => page.locator("playground-rows .clock, playground-track .clock").first();
 export const bar = (page) => page.locator("playground-story");
 export const caption = (page) => bar(page).locator(".text");
 /** The button that advances the story. */
@@ -44,7 +44,11 @@ export const servers = (page) => page.getByRole("button", { name: /^n\d+ / });
 export const leaders = (page) => page.getByRole("button", { name: /^n\d+ .*, Leader/ });
 export const client = (page, status) =>
   page.getByRole("button", { name: new RegExp(`^client (c1 )?.*${status}`) });
-export const item = (page, name) => page.getByRole("menuitem", { name });
+export const item = (page, name) =>
+  page
+    .getByRole("menuitem", { name })
+    .or(page.getByRole("menuitemradio", { name }))
+    .or(page.getByRole("menuitemcheckbox", { name }));
 export const key = (page, name) =>
   page.getByRole("group", { name: "Playback" }).getByRole("button", { name });
 
@@ -125,8 +129,23 @@ export async function toSandbox(page) {
 /** Chooses an item from the sandbox's Tools menu. */
 export async function useTool(page, name) {
   await toSandbox(page);
-  await page.getByRole("button", { name: "Tools" }).click();
+  await page.getByRole("button", { name: /^More tabs/ }).click();
+  await item(page, "Tools…").click();
   await item(page, name).click();
+}
+
+/** Chooses an item from the menu at the end of the sandbox's time bar, after any submenus that lead to it. */
+export async function chooseOption(page, ...names) {
+  await page.locator(".sandbox").getByRole("button", { name: "Options" }).click();
+  for (const name of names) await item(page, name).click();
+  await settled(page);
+}
+
+/** Chooses a protocol, a number of servers or another item from the menu that starts a new cluster. */
+export async function chooseCluster(page, name) {
+  await page.getByRole("button", { name: /\d+ servers?$/ }).click();
+  await item(page, new RegExp(`^${name}$`)).click();
+  await settled(page);
 }
 
 /** Switches to the side-by-side comparison. */
@@ -139,13 +158,13 @@ export async function compareProtocols(page) {
 export async function inspect(page, name) {
   await toSandbox(page);
   await expect(page.locator(".sandbox")).toBeVisible();
-  const allEvents = page.getByRole("button", { name: "All events" });
-  if (await allEvents.isVisible()) await allEvents.click(); // on a phone
-  await settled(page);
-  const tab = page.locator("playground-panel").getByRole("tab", { name });
-  if (name === "Checks" && !(await tab.isVisible())) return useTool(page, "Invariants");
-  if (name === "Scenario") await page.getByRole("tab", { name: "Events" }).click(); // Checks takes its place
-  await tab.click();
+  const panel = page.locator("playground-panel");
+  const tab = panel.getByRole("tab", { name });
+  if (await tab.isVisible()) await tab.click();
+  else {
+    await panel.getByRole("button", { name: /^More tabs/ }).click();
+    await item(page, name).click();
+  }
   await settled(page);
 }
 

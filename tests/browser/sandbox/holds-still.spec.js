@@ -1,0 +1,126 @@
+// Whatever the user does in the sandbox, its parts stay where they are and its text stays within reach.
+
+import { clippedTexts } from "../support/clipped-text.js";
+import { chooseOption, halt, inspect, open } from "../support/cluster.js";
+import { playFor, playToStop, settled } from "../support/playback.js";
+import { expect, test } from "../support/playground.js";
+import { SCREENS } from "../support/screens.js";
+
+const MOVES_PER_RUN = process.env.CAMPAIGN === "full" ? 120 : 12;
+
+const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+/** Presses a button if it's there and enabled. */
+async function press(locator) {
+  if ((await locator.count()) > 0 && (await locator.first().isEnabled())) await locator.first().click();
+}
+
+const MOVES = {
+  submit: (page) => page.keyboard.press("s"),
+  partition: (page) => press(button(page, "Partition")),
+  play: async (page) => {
+    await button(page, "Play").click();
+    await playFor(page, 8_000);
+    await halt(page);
+  },
+  heal: (page) => press(button(page, "Heal")),
+  step: (page) => button(page, "Step").click(),
+  back: (page) => button(page, "Back").click(),
+  why: async (page) => {
+    await inspect(page, "Events");
+    await press(page.getByRole("button", { name: /^Why\? / }));
+  },
+  whyTerm: (page) => page.locator("consensus-app").evaluate((app) => app.askWhy("n1.term")),
+  crash: (page) => page.locator("consensus-app").evaluate((app) => app.act(["act", ["try crash n3"]])),
+  inspect: (page) => inspect(page, "Inspect"),
+  rules: (page) => inspect(page, "Rules"),
+  messages: (page) => inspect(page, "Messages"),
+};
+
+/** A student's first experiment comes first, so that every run has two leaders and a discarded write. */
+const OPENING = ["partition", "submit", "play", "submit", "play", "heal", "step", "play", "why"];
+
+/** Returns moves from a linear congruential generator. */
+function seededMoves(seed) {
+  const names = Object.keys(MOVES);
+  let state = seed;
+  return Array.from({ length: MOVES_PER_RUN }, () => {
+    state = (state * 48_271) % 2_147_483_647;
+    return names[state % names.length];
+  });
+}
+
+/** Returns the rectangles of the sandbox's parts, main buttons, seats and log rows. */
+function layoutOf(page) {
+  const parts = [
+    ".sandbox > .head",
+    "playground-stage",
+    "playground-log-grid",
+    "playground-panel",
+    "playground-track",
+    "playground-panel [role=tab]",
+    "playground-playback button",
+    "playground-toolbar button",
+    "playground-log-grid tbody tr",
+  ];
+  const rectangles = (elements) =>
+    elements.map((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return [x, y, width, height].map(Math.round).join(" ");
+    });
+  const seats = (servers) =>
+    servers.map((server) => {
+      const { x, y, width } = server.querySelector(".halo").getBoundingClientRect();
+      return `${server.getAttribute("aria-label").split(" ")[0]} ${[x, y, width].map(Math.round).join(" ")}`;
+    });
+
+  return Promise.all([
+    ...parts.map(async (part) => [part, await page.locator(part).evaluateAll(rectangles)]),
+    page
+      .locator("playground-stage .server")
+      .evaluateAll(seats)
+      .then((all) => ["seats", all.sort()]),
+  ]).then(Object.fromEntries);
+}
+
+for (const { width, height } of SCREENS) {
+  test(`nothing moves when the user steps, acts, asks why or opens a tab, at ${width}×${height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, "?play=free");
+    await playFor(page, 10_000);
+    await halt(page);
+    await chooseOption(page, "Skip heartbeats");
+
+    const layout = await layoutOf(page);
+    for (const [part, boxes] of Object.entries(layout)) expect(boxes, part).not.toEqual([]);
+    for (const part of ["playground-stage", "playground-log-grid", "playground-panel", "playground-track"])
+      await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+
+    for (const [n, move] of [...OPENING, ...seededMoves(width)].entries()) {
+      await MOVES[move](page);
+      await settled(page);
+      expect(await layoutOf(page), `move ${n + 1}, ${move}`).toEqual(layout);
+      expect(await clippedTexts(page), `move ${n + 1}, ${move}`).toEqual([]);
+    }
+  });
+}
+
+test("nothing moves during Figure 8 on a phone, and the track carries its labels", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await open(page, "?play=free");
+  await page.getByRole("button", { name: /^Raft 5 servers/ }).click();
+  for (const name of ["Experiments…", "Figure 8"])
+    await page.getByRole("menuitem", { name, exact: true }).click();
+  await settled(page);
+
+  const layout = await layoutOf(page);
+  await expect(page.locator("playground-track .stop text")).toHaveText(["(a)", "(b)", "(c)", "(d)"]);
+  for (const label of "abcd") {
+    await button(page, "Next").click();
+    await playToStop(page);
+    await expect(page.locator("playground-headline h2")).toContainText(`(${label})`);
+    expect(await layoutOf(page), label).toEqual(layout);
+  }
+});

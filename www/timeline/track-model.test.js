@@ -1,0 +1,33 @@
+import { expect, test } from "vitest";
+import { placeLabels, reignsOf, steppedAxis } from "./track-model.js";
+import { LEADING } from "./window.js";
+
+/** Returns a window in which servers lead, from rows of [lane, from, to, term]. */
+function led(...rows) {
+  const lanes = rows.flatMap(([lane, from, to, term]) => [lane, from, to, term, LEADING, 0, 0, 0]);
+  return { lanes: Float64Array.from(lanes), to: 1_000 };
+}
+
+test("a leader only takes the second row while an earlier one still leads", () => {
+  const reigns = reignsOf(led([0, 600, 900, 3], [1, 300, 550, 2], [4, 100, 500, 1]), 1_000);
+  expect(reigns.map(({ term, row, isNewest }) => [term, row, isNewest])).toEqual([
+    [1, 0, false],
+    [2, 1, false],
+    [3, 0, true],
+  ]);
+});
+
+test("the segments of one term's leader form one bar", () => {
+  expect(reignsOf(led([0, 100, 300, 1], [0, 300, 500, 1]), 1_000)).toMatchObject([{ from: 100, to: 500 }]);
+});
+
+test("an experiment's stretches have equal widths, and steps at the same time share a place", () => {
+  const { shareOf, placeAt } = steppedAxis([500, 580, 1_300, 1_400, 1_400]);
+  expect([0, 500, 540, 580, 1_400].map(shareOf)).toEqual([0, 0.25, 0.375, 0.5, 1]);
+  expect([0, 0.375, 1].map(placeAt)).toEqual([0, 540, 1_400]);
+});
+
+test("a label goes to the right of its tick, to the left at the end, or nowhere if an earlier one is in the way", () => {
+  const ticks = [10, 20, 195].map((x) => ({ x, label: "Heal" }));
+  expect(placeLabels(ticks, 200, () => 30).map(({ left }) => left)).toEqual([13, null, 162]);
+});
