@@ -1,6 +1,7 @@
 // Works out where the user is: which of the site's sections the page is showing, and the name of the view
 // within it.
 
+import { experimentName } from "../sandbox/experiment-story.js";
 import { lessonWith, PUZZLES, START_TITLE } from "../scenarios/scenarios.js";
 import { FREE } from "../scenarios/titles.js";
 import { html, nothing } from "../ui/element.js";
@@ -35,9 +36,11 @@ export function isInSandbox({ sandbox, modes }) {
  */
 export function renderPath(page) {
   const { lesson, title } = currentView(page);
-  const name = lesson?.name ?? title;
+  const name = lesson?.name ?? experimentName(title);
   if (!name || [START_TITLE, FREE].includes(name)) return nothing;
-  const { key, title: chapter } = lesson?.chapter ?? {};
+
+  // The sandbox's controls need the chapter's room.
+  const { key, title: chapter } = (!page.sandbox.isOpen && lesson?.chapter) || {};
   const href = key === PUZZLES ? landingAt("play", key) : courseAt(key);
   return html`
     <nav class="path" aria-label="Breadcrumb">

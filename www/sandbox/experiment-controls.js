@@ -16,14 +16,15 @@ export const experimentStyles = css`
     justify-items: end;
     gap: 2px;
     max-width: 40%;
-    margin: 4px 4px 0 12px;
+    margin: 2px 4px 0 8px;
     color: var(--dim);
     font-size: var(--s1);
     line-height: 1.15;
   }
   .sandbox .experiment button {
-    min-width: 4.8em;
-    padding: 2px 14px;
+    min-width: 4.4em;
+    min-height: 2.3em;
+    padding: 2px 10px;
     border-radius: 10px;
     font-weight: 650;
   }

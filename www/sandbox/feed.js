@@ -44,7 +44,7 @@ const styles = css`
     display: flex;
     flex: 1;
     align-items: baseline;
-    gap: 12px;
+    gap: 8px;
     min-width: 0;
     padding: 7px 0;
     border-radius: 6px;
@@ -56,7 +56,7 @@ const styles = css`
   }
   .time {
     flex: none;
-    min-width: 3.6em;
+    min-width: 3.9em;
     color: var(--dim);
     font-variant-numeric: tabular-nums;
   }

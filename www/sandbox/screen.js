@@ -57,6 +57,7 @@ export function renderSandbox(sandbox) {
         </div>
         <div class="head">${sandbox.host.renderStory() ?? renderHeadline(sandbox, info)}</div>
         ${renderTimeBar(sandbox)} ${renderCluster(sandbox, info)} ${renderLogs(sandbox)} ${renderTabs(sandbox)}
+        ${owner.renderNotice()}
       </div>
     </div>
     ${owner.menus?.render() ?? nothing}`;
@@ -82,9 +83,7 @@ function renderCluster(sandbox, { synthetic }) {
   return html`
     <div class="cluster" ${sandbox.cell.target}>
       ${renderPicture(sandbox)}
-      <div class="marks">
-        ${synthetic ? html`<p class="mark">${synthetic}</p>` : nothing} ${sandbox.owner.renderNotice()}
-      </div>
+      ${synthetic ? html`<p class="mark">${synthetic}</p>` : nothing}
     </div>`;
 }
 

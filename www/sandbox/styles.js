@@ -45,7 +45,7 @@ export const sandboxStyles = css`
     grid-template:
       "head panel" 88px
       "stage panel" minmax(0, 1fr)
-      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + var(--around-logs, 76px))
+      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + var(--around-logs, 73px))
       "tools panel" 68px
       "bar bar" 68px
       / minmax(0, 1fr) clamp(300px, 32cqw, 520px);
@@ -67,7 +67,7 @@ export const sandboxStyles = css`
     --margin: 12px;
     --pitch: clamp(23px, 3cqh, 32px);
     --head: clamp(72px, 13cqh, 104px);
-    --logs: calc(min(var(--servers) * var(--pitch), 24cqh) + 30px);
+    --logs: calc(min(var(--servers) * var(--pitch), 24cqh) + 26px);
     min-height: 560px;
     grid-template:
       "head" var(--head)
@@ -93,6 +93,13 @@ export const sandboxStyles = css`
     --s3: 20px;
   }
 
+  /* The host sizes its story bar for a column. */
+  .sandbox-room .sandbox > .head > playground-story:not([hidden]) {
+    width: auto;
+    min-height: 0;
+    margin: 0;
+  }
+
   .sandbox > .cluster {
     position: relative;
     display: grid;
@@ -108,21 +115,14 @@ export const sandboxStyles = css`
     max-height: 100%;
     overflow-y: auto;
   }
-  .sandbox .marks {
+  .sandbox .mark {
     position: absolute;
-    inset: 0 0 auto;
-    z-index: 2;
+    inset: auto auto -6px 0;
+    margin: 0;
     padding: 0;
+    color: var(--dim);
     font-size: var(--s1);
-    text-align: center;
     pointer-events: none;
-  }
-  .sandbox .notice {
-    position: static;
-    max-width: 560px;
-    margin: 0 auto;
-    text-align: left;
-    pointer-events: auto;
   }
   .sandbox > playground-log-grid {
     grid-area: logs;
@@ -155,6 +155,19 @@ export const sandboxStyles = css`
     margin: 0 calc(-1 * var(--margin));
     border-width: 1px 0 0;
     border-radius: 0;
+  }
+
+  /* A notice floats over the end of the panel, so that it covers neither the cluster nor the logs. */
+  .sandbox-room .sandbox > .notice {
+    position: static;
+    z-index: 2;
+    grid-area: panel;
+    align-self: end;
+    max-width: none;
+    margin: 0 8px 20px;
+    padding-left: 12px;
+    box-shadow: 0 4px 16px rgb(0 0 0 / 14%);
+    font-size: var(--s1);
   }
 
   .sandbox > .tools {

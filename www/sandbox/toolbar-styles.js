@@ -110,13 +110,13 @@ export const toolbarStyles = css`
   .most .group > .narrow {
     display: flex;
   }
-  @container (width < 730px) {
+  @container (width < 700px) {
     .many .wide,
     .many .symbol:not(.more .symbol) {
       display: none;
     }
   }
-  @container (width < 630px) {
+  @container (width < 600px) {
     .wide,
     .symbol:not(.more .symbol),
     .many .targets {
@@ -126,7 +126,7 @@ export const toolbarStyles = css`
       display: flex;
     }
   }
-  @container (width < 530px) {
+  @container (width < 500px) {
     .targets {
       display: none;
     }

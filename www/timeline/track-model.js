@@ -22,6 +22,8 @@ import { lanesOf, rankOf } from "./window.js";
 export const LEADER_ROWS = 2;
 /** The minimum gap between a label and the next tick, in pixels. */
 const LABEL_GAP = 6;
+/** The room after an experiment's last stop, for its label, in stretches. */
+const LAST_LABEL = 1;
 
 /**
  * Returns an axis that is to scale, and has room for a run that has reached `end`.
@@ -36,24 +38,25 @@ export function evenAxis(scale, end) {
 
 /**
  * Returns an axis that gives each stretch between two stops the same width, because a crash and an election may
- * take a tenth as long as the wait before them. It ends at the last stop.
+ * take a tenth as long as the wait before them.
  * @param {number[]} stops in order
  * @returns {Axis}
  */
 export function steppedAxis(stops) {
   const knots = [...new Set([0, ...stops])];
   const stretches = knots.length - 1;
+  const whole = stretches + LAST_LABEL;
 
   return {
     shareOf(place) {
       const next = knots.findIndex((knot) => knot > place);
-      if (next < 0) return 1;
+      if (next < 0) return stretches / whole;
       const [from, to] = [knots[next - 1], knots[next]];
-      return (next - 1 + (place - from) / (to - from)) / stretches;
+      return (next - 1 + (place - from) / (to - from)) / whole;
     },
     placeAt(share) {
-      const n = Math.max(0, Math.min(Math.floor(share * stretches), stretches - 1));
-      return knots[n] + (share * stretches - n) * (knots[n + 1] - knots[n]);
+      const n = Math.max(0, Math.min(Math.floor(share * whole), stretches - 1));
+      return knots[n] + (share * whole - n) * (knots[n + 1] - knots[n]);
     },
   };
 }

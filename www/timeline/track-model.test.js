@@ -23,8 +23,8 @@ test("the segments of one term's leader form one bar", () => {
 
 test("an experiment's stretches have equal widths, and steps at the same time share a place", () => {
   const { shareOf, placeAt } = steppedAxis([500, 580, 1_300, 1_400, 1_400]);
-  expect([0, 500, 540, 580, 1_400].map(shareOf)).toEqual([0, 0.25, 0.375, 0.5, 1]);
-  expect([0, 0.375, 1].map(placeAt)).toEqual([0, 540, 1_400]);
+  expect([0, 500, 540, 580, 1_400].map(shareOf)).toEqual([0, 0.2, 0.3, 0.4, 0.8]);
+  expect([0, 0.3, 0.8].map(placeAt)).toEqual([0, 540, 1_400]);
 });
 
 test("a label goes to the right of its tick, to the left at the end, or nowhere if an earlier one is in the way", () => {

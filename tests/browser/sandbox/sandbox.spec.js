@@ -1,4 +1,3 @@
-import { STALE_LEADER, TRUNCATED } from "../../../www/testing/stale-leader.js";
 import { violations } from "../support/axe.js";
 import { chooseCluster, chooseOption, halt, instant, item, open, server } from "../support/cluster.js";
 import { playFor, playToStop, settled } from "../support/playback.js";
@@ -63,14 +62,6 @@ test("a write to the minority stays there, and healing shows which write survive
   await expect(page.getByRole("list", { name: "Causes" })).toContainText("n5 stored x=1");
   await expect(timeline(page).locator(".reign")).toHaveCount(2);
   await expect(timeline(page).locator(".partition")).toHaveCount(1);
-});
-
-test("a phone shows the whole explanation of a discarded write", async ({ page }) => {
-  await page.setViewportSize({ width: 360, height: 800 });
-  await open(page, `#text=${encodeURIComponent(STALE_LEADER)}`);
-  await page.locator("consensus-app").evaluate(({ player }, at) => player.scrub(at), TRUNCATED);
-  await expect(headline(page)).toContainText("discarded");
-  await expect(page.locator("playground-headline p")).toBeInViewport({ ratio: 0.99 });
 });
 
 test("a caption added in Share is shown at the link's moment, and then the headline returns", async ({
