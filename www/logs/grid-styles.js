@@ -33,7 +33,7 @@ const frame = css`
   .box {
     --taken: calc(var(--head) + var(--title) + var(--legend));
     /* The text of a lower row would be illegible, so the grid scrolls instead. */
-    --row: clamp(12.5px, (100cqh - var(--taken)) / var(--rows), var(--pitch, 32px));
+    --row: clamp(1em + 1px, (100cqh - var(--taken)) / var(--rows), var(--pitch, 32px));
     --cell: min(var(--row) * 0.88, var(--max-cell, 28px));
     align-self: center;
     display: flex;
@@ -199,7 +199,6 @@ const rows = css`
   tbody :is(th, td) {
     height: var(--row);
     padding-left: var(--cell-gap);
-    font-size: min(1em, var(--row) - 2px);
     line-height: 1;
   }
   tbody :is(th, td.joins-left) {
@@ -209,9 +208,13 @@ const rows = css`
     display: block;
     width: 35px;
     border-radius: 12px;
-    font-size: min(var(--s2), var(--row) - 2px);
+    font-size: var(--s2);
     line-height: min(22px, var(--cell));
     text-align: center;
+  }
+  .crowded .pill,
+  :host([compact]) .pill {
+    font-size: var(--s1);
   }
   .leader .pill {
     background: var(--now);
@@ -301,7 +304,7 @@ const cells = css`
     min-width: 0;
     overflow: hidden;
     font-weight: 700;
-    line-height: 1.2;
+    line-height: 1.15;
     text-overflow: ellipsis;
   }
   .cell.plain span {

@@ -16,7 +16,7 @@ import { mentionsInCard, mentionsInHeadline, mentionsInLooks, mentionsInText, me
 import { commitName, gridOf, haveSameLogs } from "./model.js";
 import { pointerKind, progressKeys, variableName } from "./progress.js";
 import { LogQueries } from "./queries.js";
-import { renderPill, renderTable } from "./table.js";
+import { classes, renderPill, renderTable } from "./table.js";
 import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
 
 /** @import { Frame, Info, StepCard } from "../engine/types" */
@@ -29,6 +29,8 @@ import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
 
 /** A narrower grid has no room to explain the commit bar. */
 const NARROW = 480;
+/** With this many servers, the rows are too low for large names. */
+const MANY_SERVERS = 7;
 /** How far a wheel or touchpad has to scroll sideways to move by one column, in pixels. */
 const WHEEL_STEP = 40;
 
@@ -261,7 +263,7 @@ export class LogGrid extends BaseElement {
     if (!shown) return nothing;
 
     return html`
-      <div class="box ${compact ? "" : "titled explained"}">
+      <div class=${classes("box", !compact && "titled explained", shown.grid.rows.length >= MANY_SERVERS && "crowded")}>
         ${compact ? nothing : this.renderHeading(shown)}
         <div class="logs">${this.renderLogs(shown, !compact)} ${this.commitLine.render()}</div>
         ${compact ? nothing : this.renderLegend(shown)}
