@@ -53,12 +53,14 @@ function messageTemplate(message, isTimed, send) {
   return html`<li>
     <span class="route" translate="no">${from} → ${to}</span>
     <details>
-      <summary><b>${kind}</b> <span class="dim">${lost ? "will be lost" : says}</span></summary>
+      <summary><b>${kind}</b>${lost ? html` <span class="dim">will be lost</span>` : nothing}</summary>
       <p class="hint">${says}${says ? ". " : ""}${isTimed ? times : ""}</p>
     </details>
-    <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost} @click=${send("step", ["deliver", [id]])}>Deliver</button>
-    <button class="plain" aria-label="Drop ${text}" @click=${send("do", ["drop", [id]])}>Drop</button>
-    <button class="plain" aria-haspopup="menu" aria-label="More actions for ${kind} to ${to}" @click=${more}>More</button>
+    <span class="moves">
+      <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost} @click=${send("step", ["deliver", [id]])}>Deliver</button>
+      <button class="plain" aria-label="Drop ${text}" @click=${send("do", ["drop", [id]])}>Drop</button>
+      <button class="plain" aria-haspopup="menu" aria-label="More actions for ${kind} to ${to}" @click=${more}>More</button>
+    </span>
   </li>`;
 }
 

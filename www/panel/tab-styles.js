@@ -99,31 +99,37 @@ export const tabStyles = css`
   }
   .held li {
     display: flex;
+    flex-wrap: wrap;
     align-items: baseline;
-    gap: 12px;
+    gap: 0 8px;
   }
   .held .route {
     flex: none;
-    width: 4.2em;
+    width: 4em;
     color: var(--dim);
     white-space: nowrap;
   }
   .held .route + * {
-    flex: 1;
+    flex: 1 1 9.6em;
     min-width: 0;
+    overflow-wrap: anywhere;
+  }
+  .held .moves {
+    display: flex;
+    gap: 10px;
+    margin-left: auto;
   }
   .held summary {
-    overflow: hidden;
     list-style: none;
-    white-space: nowrap;
-    text-overflow: ellipsis;
     cursor: pointer;
   }
   .held summary::-webkit-details-marker {
     display: none;
   }
-  .held [open] summary .dim {
-    display: none;
+  .held summary b {
+    font-weight: 600;
+    text-decoration: underline dotted var(--dim) 1px;
+    text-underline-offset: 4px;
   }
   .body .held button {
     flex: none;

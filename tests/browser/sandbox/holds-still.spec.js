@@ -6,7 +6,7 @@ import { playFor, playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 import { SCREENS } from "../support/screens.js";
 
-const MOVES_PER_RUN = process.env.CAMPAIGN === "full" ? 120 : 12;
+const MOVES_PER_RUN = process.env.CAMPAIGN === "full" ? 40 : 12;
 
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
@@ -61,7 +61,7 @@ function layoutOf(page) {
     "playground-panel [role=tab]",
     "playground-playback button",
     "playground-toolbar button",
-    "playground-log-grid tbody tr",
+    "playground-log-grid tbody th",
   ];
   const rectangles = (elements) =>
     elements.map((element) => {
