@@ -61,7 +61,7 @@ test("every line of every program fits the editor", () => {
     ...EXAMPLES.map(({ source }) => source),
     ...WORKSHOP.flatMap((one) => [one.starter, one.solution]),
   ];
-  expect(sources.flatMap((source) => source.split("\n")).filter((line) => line.length > 80)).toEqual([]);
+  expect(sources.flatMap((source) => source.split("\n")).filter((line) => line.length > 76)).toEqual([]);
 });
 
 describe("the examples", () => {

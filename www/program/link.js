@@ -127,7 +127,7 @@ function validated(contents) {
  * Returns the 32-bit FNV-1a hash of a string.
  * @param {string} data
  */
-function checksum(data) {
+export function checksum(data) {
   let hash = 0x811c9dc5;
   for (let n = 0; n < data.length; n += 1) hash = Math.imul(hash ^ data.charCodeAt(n), 0x01000193);
   return base36(hash >>> 0, CHECKSUM_DIGITS);

@@ -25,12 +25,23 @@ export function deletionsIn({ example, source }) {
     const at = originals.findIndex((line) => line.trim() === text);
     const present = lines.findIndex((line) => line.trim() === text);
     if (present >= 0) return { label, text, gap: 0, toggled: lines.toSpliced(present, 1).join("\n") };
+
+    // Comments are skipped, because a stored draft may have started from an example that worded them differently.
     const gap = lines.findIndex(
-      (line, n) => lines[n - 1] === originals[at - 1] && line === originals[at + 1],
+      (line, n) => line === originals[at + 1] && codeBefore(lines, n) === codeBefore(originals, at),
     );
     const toggled = lines.toSpliced(gap, 0, originals[at]).join("\n");
     return gap < 0 ? [] : { label, text: originals[at], gap, toggled };
   });
+}
+
+/**
+ * Returns the last line before an index that isn't a comment.
+ * @param {string[]} lines
+ * @param {number} index
+ */
+function codeBefore(lines, index) {
+  return lines.slice(0, index).findLast((line) => !line.trim().startsWith("//"));
 }
 
 /**

@@ -10,6 +10,7 @@ test.each(SUGGESTED_DELETIONS)(
     const toggle = (source) => deletionsIn({ example, source }).find((one) => one.label === label)?.toggled;
     expect(toggle(original)).not.toContain(text);
     expect(toggle(`// Mine\n${toggle(original)}`)).toBe(`// Mine\n${original}`);
+    expect(toggle(toggle(original).replaceAll("// ", "// Reworded "))).toContain(text);
     expect(toggle("// Rewritten")).toBeUndefined();
   },
 );

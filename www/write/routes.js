@@ -2,6 +2,7 @@
 // draft.
 
 import { isProgramLink } from "../program/address.js";
+import { currentEdition } from "../program/editions.js";
 import { EXAMPLES } from "../program/examples.js";
 import { LESSONS } from "../program/lessons.js";
 import { decodeProgramLink } from "../program/link.js";
@@ -58,7 +59,11 @@ function openLink({ source, stage, run, passed }, own) {
     return own.source === source && own.stage === stage
       ? { draft: own, start, claim: passed }
       : { draft: own };
-  const known = [...savedDrafts(), ...shippedDrafts()].find((draft) => draft.source === source);
+
+  const edition = currentEdition(source);
+  const known =
+    savedDrafts().find((draft) => draft.source === source) ??
+    shippedDrafts().find((draft) => draft.source === edition);
   const draft = known ?? newDraft({ name: "Shared program", source, stage, isTrusted: false });
   return { draft: { ...draft, stage }, start, claim: passed };
 }

@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from "vitest";
+import { frozenLinks } from "../../tests/unit/program/frozen.js";
 import { EXAMPLES } from "../program/examples.js";
 import { encodeProgramLink } from "../program/link.js";
 import { WORKSHOP } from "../program/workshop.js";
@@ -28,6 +29,12 @@ test("only a link to the user's own code or to an example is trusted", () => {
     false,
     false,
   ]);
+});
+
+test("a link to an earlier edition of an example opens today's, without waiting for Run", () => {
+  const { draft, start } = openingAt(frozenLinks().find(({ name }) => name === "raft-with-faults").link);
+  expect(draft).toMatchObject({ source: EXAMPLES[0].source, example: "raft", isTrusted: true });
+  expect(start.link).not.toBe("");
 });
 
 test("a reload shows the saved draft even if the address is a keystroke behind", () => {

@@ -2,17 +2,17 @@
 // server is a proposer, an acceptor and a learner, and together they choose
 // exactly one command.
 //
-// Once a command is chosen, the store can never change again. Reads are still
-// answered, but other writes never are, so this program is checked for safety
-// and not for progress.
+// Once a command is chosen, the store can never change again. Reads are
+// still answered, but other writes never are, so this program is checked
+// for safety and not for progress.
 
-// An acceptor must remember the highest ballot it has promised, and the last
-// proposal it has accepted. A proposal is { ballot, command }.
+// An acceptor must remember the highest ballot it has promised, and the
+// last proposal it has accepted. A proposal is { ballot, command }.
 const disk = persistent({ ballot: 0, accepted: null });
 
 let role = "acceptor";
 let proposal = null; // this proposer's current proposal
-let promises = {}; // the proposal that each acceptor reported in its promise
+let promises = {}; // the proposal that each acceptor reported
 let accepts = []; // the acceptors that accepted this proposal
 let waiting = {}; // for each client, its unanswered command
 
@@ -20,7 +20,7 @@ let log = []; // the chosen proposal, once this server has learned it
 let commitIndex = 0;
 let result = null; // the result of applying the chosen command
 
-// ---- Phase 1: find out whether a command may already have been chosen ----
+// ---- Phase 1: find out whether a command may have been chosen ----
 
 // If a ballot fails, the client's retry starts a higher one.
 onRequest((command) => {
@@ -60,9 +60,11 @@ on("Promise", ({ ballot, accepted }, from) => {
 
 function countPromises() {
   if (Object.keys(promises).length < majority) return;
-  // Any two majorities overlap, so if a lower ballot has chosen a command, the
-  // highest-numbered report contains it. The proposer must adopt that command.
-  const reported = Object.values(promises).filter((report) => report !== null);
+  // Any two majorities overlap, so if a lower ballot has chosen a command,
+  // the highest-numbered report has it. The proposer must adopt it.
+  const reported = Object.values(promises).filter(
+    (report) => report !== null,
+  );
   reported.sort((a, b) => b.ballot - a.ballot);
   if (reported.length > 0) proposal.command = reported[0].command;
   disk.accepted = { ...proposal };
@@ -96,7 +98,7 @@ function countAccepts() {
 
 on("Chosen", learn);
 
-// A server that misses this, or restarts, finds out by running another ballot.
+// A server that misses this, or restarts, finds out in another ballot.
 function learn(chosen) {
   role = "acceptor";
   proposal = null;
@@ -110,6 +112,7 @@ function learn(chosen) {
 
 function answer(command) {
   const { client, seq } = log[0].command;
-  if (command.client === client && command.seq === seq) reply(command, result);
+  if (command.client === client && command.seq === seq)
+    reply(command, result);
   else if (command.op === "get") reply(command, read(command));
 }

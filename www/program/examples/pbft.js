@@ -1,22 +1,28 @@
 // The normal case of PBFT, following §4.2 of "Practical Byzantine Fault
-// Tolerance" (Castro and Liskov, 1999). Nothing here lies: the playground makes
-// a liar by running two copies of one server under the same name.
+// Tolerance" (Castro and Liskov, 1999). Nothing here lies: the playground
+// makes a liar by running two copies of one server under the same name.
 //
 // There are no view changes, checkpoints or retransmissions, so a liar or a
-// lost message can stall the cluster. But honest servers must never disagree.
-// As in the paper, nobody can forge another server's or a client's messages.
+// lost message can stall the cluster. But honest servers must never
+// disagree. As in the paper, nobody can forge another server's or a
+// client's messages.
 
 // f, the number of liars to tolerate. A single server has to be honest.
 const FAULTY = servers.length > 1 ? 1 : 0;
 
-// The liars may stay silent, so with N servers a quorum can be at most N - f.
+// The liars may stay silent, so a quorum of N servers is at most N - f.
 // Two such quorums may share only N - 2f servers, and one of those must be
-// honest. That requires N >= 3f + 1: four servers are safe, but three aren't.
+// honest. That requires N >= 3f + 1: four are safe, but three aren't.
 const quorum = servers.length - FAULTY;
 
-// log[n] is the command with sequence number n, counting from 1. prepares[n]
-// and commits[n] hold each server's vote for that number.
-const disk = persistent({ view: 0, log: [null], prepares: {}, commits: {} });
+// log[n] is the command with sequence number n, counting from 1.
+// prepares[n] and commits[n] hold each server's vote for that number.
+const disk = persistent({
+  view: 0,
+  log: [null],
+  prepares: {},
+  commits: {},
+});
 
 const primary = servers[disk.view]; // always n1, as the view never changes
 const role = me === primary ? "primary" : "backup";
@@ -55,29 +61,32 @@ on("Prepare", ({ n, digest }, from) => {
 
 // ---- Commit: the servers find out that a quorum is prepared ----
 
-// Within one view, the prepare phase already rules out disagreement. The commit
-// phase ensures that enough honest servers are prepared to carry a command into
-// the next view.
+// Within one view, the prepare phase already rules out disagreement. The
+// commit phase ensures that enough honest servers are prepared to carry a
+// command into the next view.
 on("Commit", ({ n, digest }, from) => {
   record(disk.commits, n, from, digest);
   advance(n);
 });
 
-const isPrepared = (n) => disk.log[n] && 1 + count(disk.prepares, n) >= quorum;
-const isCommitted = (n) => isPrepared(n) && count(disk.commits, n) >= quorum;
+const isPrepared = (n) =>
+  disk.log[n] && 1 + count(disk.prepares, n) >= quorum;
+const isCommitted = (n) =>
+  isPrepared(n) && count(disk.commits, n) >= quorum;
 
 function advance(n) {
-  if (isPrepared(n) && !disk.commits[n]?.[me]) vote("Commit", disk.commits, n);
+  if (isPrepared(n) && !disk.commits[n]?.[me])
+    vote("Commit", disk.commits, n);
   while (isCommitted(commitNumber + 1)) {
     commitNumber += 1;
     const command = disk.log[commitNumber];
     const { client, seq } = command;
-    // A retry may have a second sequence number, but it's only executed once.
+    // A retry may get a second sequence number, but only executes once.
     if (seq > (lastReplies[client]?.seq ?? 0)) {
       lastReplies[client] = { seq, result: apply(commitNumber, command) };
     }
-    // A real client waits for f + 1 matching replies. These clients believe the
-    // first one, so the playground discards a liar's replies.
+    // A real client waits for f + 1 matching replies. These clients believe
+    // the first one, so the playground discards a liar's replies.
     const last = lastReplies[client];
     if (seq === last.seq) reply(command, last.result);
   }
@@ -95,7 +104,7 @@ function record(votes, n, server, digest) {
   votes[n] = { ...votes[n], [server]: digest };
 }
 
-// Counts the votes for the command that this server has at sequence number n.
+// Counts the votes for this server's command at sequence number n.
 function count(votes, n) {
   const digest = digestOf(disk.log[n]);
   return servers.filter((server) => votes[n]?.[server] === digest).length;

@@ -1,28 +1,28 @@
-// Primary-backup replication with automatic failover. THIS DESIGN IS BROKEN.
+// Primary-backup replication with failover. THIS DESIGN IS BROKEN.
 //
 // The primary only answers a client once every live backup has stored the
-// command. If the primary goes silent, a backup takes over. That sounds safe,
-// but "live" is decided by a timeout, and a timeout can't tell a crashed server
-// from a slow or cut-off one. Both sides of a partition can declare the other
-// dead and carry on alone: split brain.
+// command. If the primary goes silent, a backup takes over. That sounds
+// safe, but "live" is decided by a timeout, and a timeout can't tell a
+// crashed server from a slow or cut-off one. Both sides of a partition can
+// declare the other dead and carry on alone: split brain.
 //
-// Raft and Viewstamped Replication avoid this by requiring a majority both to
-// take over and to commit. At most one side of a partition has a majority.
-// Real primary-backup systems leave failover to a configuration service, which
-// is itself built on consensus.
+// Raft and Viewstamped Replication avoid this by requiring a majority both
+// to take over and to commit. At most one side of a partition has a
+// majority. Real primary-backup systems leave failover to a configuration
+// service, which is itself built on consensus.
 
-// Each takeover starts a new view, and the primary with the highest view wins.
+// Each takeover starts a new view, and the highest view's primary wins.
 const disk = persistent({ view: 0, log: [] });
 
 let role = "backup";
 let primary = null;
-let stored = {}; // for each backup, the number of entries it has acknowledged
-let missed = {}; // for each backup, the heartbeats sent since it last answered
+let stored = {}; // for each backup, how many entries it has acknowledged
+let missed = {}; // for each backup, the heartbeats since its last answer
 let commitIndex = 0;
 let lastApplied = 0;
 let sessions = {}; // each client's latest command number and its result
 
-// The timeouts are staggered, so that n1 is first in line, then n2, and so on.
+// The timeouts are staggered: n1 is first in line, then n2, and so on.
 const waitForPrimary = () =>
   setTimer("failover", 300 + 150 * servers.indexOf(me));
 
@@ -30,8 +30,9 @@ waitForPrimary();
 
 // ---- Failover ----
 
-// The first flaw: a backup takes over without asking anyone. The old primary
-// may still be running, and may have committed entries that this backup lacks.
+// The first flaw: a backup takes over without asking anyone. The old
+// primary may still be running, and may have committed entries that this
+// backup lacks.
 onTimer("failover", () => {
   // Views are unique. With three servers, n1 uses 1, 4, 7 and so on.
   do disk.view += 1;
@@ -88,8 +89,8 @@ on("Ack", (m, from) => {
 });
 
 // The second flaw: the primary stops waiting for silent backups, so that a
-// crash can't block it. If it's the primary that is cut off, it commits entries
-// that nobody else has.
+// crash can't block it. If it's the primary that is cut off, it commits
+// entries that nobody else has.
 function commitStored() {
   const live = others.filter((server) => missed[server] <= 3);
   const lengths = live.map((server) => stored[server]);
@@ -104,7 +105,7 @@ function commitUpTo(index) {
     lastApplied += 1;
     const { command } = disk.log[lastApplied - 1];
     const { client, seq } = command;
-    // A retry isn't applied again, but gets the result of the first attempt.
+    // A retry isn't applied again, but gets the first attempt's result.
     if (seq > (sessions[client]?.seq ?? 0)) {
       sessions[client] = { seq, result: apply(lastApplied, command) };
     }

@@ -1,14 +1,14 @@
 // Viewstamped Replication, following "Viewstamped Replication Revisited"
-// (Liskov and Cowling, 2012). There are no elections: the servers take turns as
-// primary, one per view, and a new primary collects the logs of a majority
-// before it starts.
+// (Liskov and Cowling, 2012). There are no elections: the servers take
+// turns as primary, one per view, and a new primary collects the logs of a
+// majority before it starts.
 //
 // This program departs from the paper in two ways:
-// - The paper needs no disk, because a restarted server recovers its state from
-//   the others (§4.3). That only works while a majority is still running. Here
-//   every server may crash at once, so the state is on disk and there is no
-//   recovery protocol.
-// - State transfer doesn't truncate the log in advance (see `followPrimary`).
+// - The paper needs no disk, because a restarted server recovers its state
+//   from the others (§4.3). That only works while a majority is still
+//   running. Here every server may crash at once, so the state is on disk
+//   and there is no recovery protocol.
+// - State transfer doesn't truncate the log first (see `followPrimary`).
 
 // `lastNormalView` is the latest view whose log this server has adopted.
 const disk = persistent({ view: 0, lastNormalView: 0, log: [] });
@@ -17,16 +17,18 @@ let role = "backup";
 let primary = null;
 let commitNumber = 0; // the number of committed and executed operations
 let clientTable = {}; // each client's latest command number and its result
-let acknowledged = {}; // for each backup, its highest PrepareOK in this view
+let acknowledged = {}; // each backup's highest PrepareOK in this view
 let changing = []; // the other servers that have started this view change
 let reports = {}; // the DoViewChange messages for this view, by sender
 
 const opNumber = () => disk.log.length;
 const primaryOf = (view) => servers[view % servers.length];
-const isNormalIn = (view) => view === disk.view && view === disk.lastNormalView;
-const awaitsLogOf = (view) => view >= disk.view && view > disk.lastNormalView;
+const isNormalIn = (view) =>
+  view === disk.view && view === disk.lastNormalView;
+const awaitsLogOf = (view) =>
+  view >= disk.view && view > disk.lastNormalView;
 
-// The timeout needn't be random, because the view number decides who is next.
+// The timeout needn't be random, as the view number decides who is next.
 const waitForPrimary = () => setTimer("viewChange", 400);
 
 takeRole();
@@ -56,8 +58,8 @@ onRequest((command) => {
   const latest = clientTable[client];
   if (seq < latest?.seq) return;
   if (seq === latest?.seq) return reply(command, latest.result);
-  // A view change can discard uncommitted operations, so the client table only
-  // records executed ones. The others are looked up in the log.
+  // A view change can discard uncommitted operations, so the client table
+  // only records executed ones. The others are looked up in the log.
   const pending = disk.log.slice(commitNumber);
   if (pending.some((op) => op.client === client && op.seq >= seq)) return;
   disk.log.push(command);
@@ -67,11 +69,16 @@ onRequest((command) => {
 function prepareLatest() {
   const { view } = disk;
   const command = disk.log.at(-1);
-  broadcast("Prepare", { view, opNumber: opNumber(), command, commitNumber });
+  broadcast("Prepare", {
+    view,
+    opNumber: opNumber(),
+    command,
+    commitNumber,
+  });
   countCopies(opNumber()); // a single server is a majority by itself
 }
 
-// Resending the latest Prepare is enough: a backup fetches any earlier ones.
+// Resending the latest Prepare is enough: a backup fetches earlier ones.
 onTimer("heartbeat", () => {
   if (commitNumber < opNumber()) prepareLatest();
   else broadcast("Commit", { view: disk.view, commitNumber });
@@ -85,10 +92,11 @@ on("Prepare", (m, from) => {
 });
 
 on("Commit", (m, from) => {
-  if (followPrimary(m.view, from, m.commitNumber)) executeUpTo(m.commitNumber);
+  if (followPrimary(m.view, from, m.commitNumber))
+    executeUpTo(m.commitNumber);
 });
 
-// Backups append in order, so one PrepareOK covers all earlier operations too.
+// Backups append in order, so a PrepareOK covers earlier operations too.
 function acknowledge(committed) {
   executeUpTo(committed);
   send(primary, "PrepareOK", { view: disk.view, opNumber: opNumber() });
@@ -117,10 +125,10 @@ function executeUpTo(number) {
 
 // ---- View changes (§4.2) ----
 
-// If the next primary is down too, the timer fires again and skips its view.
+// If the next primary is down too, the next timeout skips its view.
 onTimer("viewChange", () => noteViewChange(disk.view + 1));
 
-// Joins a newer view change. From then on, this server ignores the old primary.
+// Joins a newer view change, and ignores the old primary from then on.
 function noteViewChange(view) {
   if (view <= disk.view) return;
   disk.view = view;
@@ -147,7 +155,7 @@ function collectReport(m, from) {
   reports[from] = m;
   const all = Object.values(reports);
   if (all.length < majority) return;
-  // Each committed operation is on a majority, which overlaps with this one.
+  // Each committed operation is on a majority, which overlaps this one.
   // The longest log from the latest view is sure to contain them all.
   const latest = Math.max(...all.map((report) => report.lastNormalView));
   const [best] = all
@@ -174,17 +182,17 @@ function enterView(view, log) {
 
 // ---- State transfer (§5.2) ----
 
-// Handles contact from the primary of `view`. Returns true if this server is in
-// that view and has its first `needed` operations. If it's behind, it asks for
-// what it's missing.
+// Handles contact from the primary of `view`. Returns true if this server
+// is in that view and has its first `needed` operations. If it's behind, it
+// asks for what it's missing.
 function followPrimary(view, from, needed) {
   if (view < disk.view) return false;
   waitForPrimary();
   if (isNormalIn(view) && opNumber() >= needed) return true;
-  // After a missed view change, only the committed operations are known to be
-  // valid. The paper truncates the log to those right away, but the rest may
-  // have been committed too, and another view change could then lose them. This
-  // version keeps the whole log until NewState replaces it.
+  // After a missed view change, only the committed operations are known to
+  // be valid. The paper truncates the log to those right away, but the rest
+  // may have been committed too, and another view change could then lose
+  // them. This version keeps the whole log until NewState replaces it.
   const after = isNormalIn(view) ? opNumber() : commitNumber;
   send(from, "GetState", { view, after });
   return false;

@@ -1,11 +1,11 @@
-// Stage 1: Raft's leader election. Every server runs a copy of this program.
+// Stage 1: Raft's leader election. Every server runs this program.
 
 let role = "follower";
 let term = 0;
 let votedFor = null;
 let votes = []; // the servers that voted for this candidate
 
-// A random timeout makes it unlikely that candidates split the vote (§5.2).
+// A random timeout makes a split vote unlikely (§5.2).
 const waitForLeader = () => setTimer("election", 300, 600);
 
 waitForLeader();

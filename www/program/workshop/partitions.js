@@ -14,7 +14,7 @@ let matchIndex = {}; // for each follower, the last entry known to match
 
 const lastIndex = () => disk.log.length - 1;
 
-// A random timeout makes it unlikely that candidates split the vote (§5.2).
+// A random timeout makes a split vote unlikely (§5.2).
 const waitForLeader = () => setTimer("election", 300, 600);
 
 waitForLeader();
@@ -48,7 +48,7 @@ onTimer("election", () => {
 
 on("RequestVote", (m, from) => {
   noteTerm(m.term);
-  // Refusing a candidate whose log is behind protects committed entries (§5.4).
+  // Refusing an outdated candidate protects committed entries (§5.4).
   const myTerm = disk.log.at(-1).term;
   const upToDate =
     m.lastTerm > myTerm ||
@@ -87,7 +87,7 @@ onRequest((command) => {
 
 onTimer("heartbeat", replicate);
 
-// A heartbeat resends all unacknowledged entries, in case a message was lost.
+// A heartbeat resends all unacknowledged entries, in case any were lost.
 function replicate() {
   for (const server of others) sendEntries(server);
   setTimer("heartbeat", 100);
@@ -123,14 +123,18 @@ on("AppendEntries", (m, from) => {
   let index = m.prevIndex;
   for (const entry of m.entries) {
     index += 1;
-    // Only truncate on a conflict, or a late message could remove new entries.
+    // Only truncate on a conflict, or a late message could erase entries.
     if (disk.log[index]?.term === entry.term) continue;
     disk.log.length = index;
     disk.log.push(entry);
   }
   // Any entries after `index` may still differ from the leader's.
   commitUpTo(Math.min(m.commitIndex, index));
-  send(from, "AppendEntriesReply", { term: disk.term, success: true, index });
+  send(from, "AppendEntriesReply", {
+    term: disk.term,
+    success: true,
+    index,
+  });
 });
 
 on("AppendEntriesReply", (m, from) => {
@@ -142,8 +146,8 @@ on("AppendEntriesReply", (m, from) => {
     const index = matchIndex[from];
     const copies =
       1 + others.filter((server) => matchIndex[server] >= index).length;
-    // An older term's entry can be overwritten even if a majority has it, so it
-    // only commits along with one from the current term (§5.4.2, Figure 8).
+    // An older term's entry can be overwritten even if a majority has it,
+    // so it only commits with one from this term (§5.4.2, Figure 8).
     if (copies >= majority && disk.log[index].term === disk.term) {
       commitUpTo(index);
     }

@@ -14,7 +14,7 @@ let matchIndex = {}; // for each follower, the last entry known to match
 
 const lastIndex = () => log.length - 1;
 
-// A random timeout makes it unlikely that candidates split the vote (§5.2).
+// A random timeout makes a split vote unlikely (§5.2).
 const waitForLeader = () => setTimer("election", 300, 600);
 
 waitForLeader();
@@ -48,7 +48,7 @@ onTimer("election", () => {
 
 on("RequestVote", (m, from) => {
   noteTerm(m.term);
-  // Refusing a candidate whose log is behind protects committed entries (§5.4).
+  // Refusing an outdated candidate protects committed entries (§5.4).
   const myTerm = log.at(-1).term;
   const upToDate =
     m.lastTerm > myTerm ||
@@ -87,7 +87,7 @@ onRequest((command) => {
 
 onTimer("heartbeat", replicate);
 
-// A heartbeat resends all unacknowledged entries, in case a message was lost.
+// A heartbeat resends all unacknowledged entries, in case any were lost.
 function replicate() {
   for (const server of others) sendEntries(server);
   setTimer("heartbeat", 100);
@@ -123,7 +123,7 @@ on("AppendEntries", (m, from) => {
   let index = m.prevIndex;
   for (const entry of m.entries) {
     index += 1;
-    // Only truncate on a conflict, or a late message could remove new entries.
+    // Only truncate on a conflict, or a late message could erase entries.
     if (log[index]?.term === entry.term) continue;
     log.length = index;
     log.push(entry);
@@ -140,10 +140,10 @@ on("AppendEntriesReply", (m, from) => {
     matchIndex[from] = Math.max(matchIndex[from], m.index);
     nextIndex[from] = matchIndex[from] + 1;
     const index = matchIndex[from];
-    // An older term's entry can be overwritten even if a majority has it, so it
-    // only commits along with one from the current term (§5.4.2, Figure 8).
-    // Shortcut: the leader and one follower are only a majority in a cluster of
-    // three. Stage 4 fixes this.
+    // An older term's entry can be overwritten even if a majority has it,
+    // so it only commits with one from this term (§5.4.2, Figure 8).
+    // Shortcut: the leader and one follower are only a majority in a
+    // cluster of three. Stage 4 fixes this.
     if (log[index].term === term) {
       commitUpTo(index);
     }
