@@ -36,7 +36,64 @@ test("the workshop shows twenty lines of code and the playback controls on a sma
   await expect(page.getByRole("region", { name: "Instructions" })).toBeVisible();
   await expect(code(page).locator(".cm-line").nth(19)).toBeInViewport({ ratio: 1 });
   await expect(button(page, "Step")).toBeInViewport({ ratio: 1 });
+  expect((await page.locator("playground-stage").boundingBox()).height).toBeGreaterThan(250);
+
+  await button(page, "API").click();
   await expect(page.getByText("Role: role · Term: term")).toBeVisible();
+});
+
+test("the examples' longest lines fit the editor on a small laptop", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto("./write.html#example/pbft");
+  const lines = await code(page)
+    .locator(".cm-line")
+    .evaluateAll((all) => all.map(({ textContent, offsetHeight }) => [textContent.length, offsetHeight]));
+
+  expect(Math.max(...lines.map(([length]) => length))).toBe(76);
+  expect(Math.max(...lines.map(([, height]) => height))).toBeLessThan(1.5 * lines[0][1]);
+});
+
+test("nothing moves when the user attacks, steps or opens a tab", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto("./write.html");
+  await page.getByLabel("What the attack tries").selectOption("byzantine");
+  await settled(page);
+
+  const parts = [
+    ".cm-scroller",
+    "playground-stage",
+    "playground-log-grid",
+    "playground-panel",
+    ".actions .go",
+  ];
+  const boxes = () =>
+    Promise.all(
+      [...parts.map((part) => page.locator(part)), button(page, "Step")].map((one) => one.boundingBox()),
+    );
+  const before = await boxes();
+
+  const tab = (name) => page.getByRole("tab", { name });
+  const presses = ["Attack", "Start", "Step", "Failure", "Why?"].map((name) => button(page, name));
+  for (const control of [...presses, ...["Events", "Step", "Inspect", "Task"].map(tab)]) {
+    await control.click();
+    await settled(page);
+    expect(await boxes(), String(control)).toEqual(before);
+  }
+  await expect(headline(page)).toHaveText(/^Broken/);
+});
+
+test("on a phone, the code and the cluster take turns, and the task is shown with both", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.goto("./write.html");
+  await expect(headline(page)).toBeInViewport();
+  await expect(code(page)).toBeVisible();
+  await expect(page.locator("playground-stage")).toBeHidden();
+
+  await page.getByRole("banner").getByRole("button", { name: "3 servers" }).click();
+  await page.getByRole("menuitemradio", { name: "5" }).click();
+  await expect(page.locator("playground-stage .server:visible")).toHaveCount(5);
+  await expect(headline(page)).toBeInViewport();
+  await expect(code(page)).toBeHidden();
 });
 
 test("a link waits for Run and leaves the user's draft alone", async ({ page }) => {

@@ -119,6 +119,11 @@ export class Sandbox {
     return isCompact(this.size);
   }
 
+  /** The number of rows that the log grid has room for. */
+  get logRows() {
+    return this.owner.player.frame?.nodes.length ?? 0;
+  }
+
   /** True if the sandbox was showing in the last frame. */
   get wasOpen() {
     return this.pace !== "story";

@@ -48,12 +48,12 @@ export function renderSandbox(sandbox) {
 
   return html`
     <div class="sandbox-room" ${sandbox.room.target}>
-      <div class="sandbox" data-size=${size} .style=${`--servers: ${frame.nodes.length}`}
+      <div class="sandbox" data-size=${size} .style=${`--servers: ${sandbox.logRows}`}
         @pointerdown=${() => (sandbox.usesPointer = true)}>
         <playground-playback .owner=${owner} .stepper=${stepper} .isPlaying=${isPlaying}></playground-playback>
         <div class="tools">
           <playground-toolbar .owner=${owner} .frame=${frame} ?compact=${isCompact(size)}></playground-toolbar>
-          ${isCompact(size) ? nothing : renderChecks(sandbox, frame)}
+          ${isCompact(size) || size === "beside" ? nothing : renderChecks(sandbox, frame)}
         </div>
         <div class="head">${sandbox.host.renderStory() ?? renderHeadline(sandbox, info)}</div>
         ${renderTimeBar(sandbox)} ${renderCluster(sandbox, info)} ${renderLogs(sandbox)} ${renderTabs(sandbox)}
@@ -113,7 +113,7 @@ function renderLogs(sandbox) {
  * @param {Sandbox} sandbox
  * @param {Frame} frame
  */
-function renderChecks(sandbox, { checks, off, extra }) {
+export function renderChecks(sandbox, { checks, off, extra }) {
   /** @param {string} tab */
   const reveal = (tab) => () => sandbox.owner.reportErrors(sandbox.reveal(tab));
 

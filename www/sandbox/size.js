@@ -2,8 +2,9 @@
 
 /**
  * `tall`: the cluster above the logs, beside the panel. `wide`: all three side by side. `short`: the same with fewer
- * controls, as on a phone in landscape. `stack`: all three in one column, as on a phone in portrait.
- * @typedef {"tall" | "wide" | "short" | "stack"} Size
+ * controls, as on a phone in landscape. `stack`: all three in one column, as on a phone in portrait. `beside` is
+ * a narrow `tall`, which Write your own chooses next to its code.
+ * @typedef {"tall" | "wide" | "short" | "stack" | "beside"} Size
  */
 
 /** @typedef {{ width: number, height: number }} Box */

@@ -50,6 +50,22 @@ export const sandboxStyles = css`
       "bar bar" 68px
       / minmax(0, 1fr) clamp(300px, 32cqw, 520px);
   }
+  .sandbox[data-size="beside"] {
+    --margin: clamp(16px, 16.7cqw - 91px, 34px);
+    --gap: clamp(16px, 3.2cqw, 24px);
+    --pitch: 32px;
+    --bar-gap: 14px;
+    --playback: 200px;
+    min-height: 480px;
+    padding-left: var(--gap);
+    grid-template:
+      "head panel" clamp(74px, 10cqh, 88px)
+      "stage panel" minmax(0, 1fr)
+      "logs panel" calc(min(var(--servers) * var(--pitch), 17cqh) + 24px)
+      "tools panel" 58px
+      "bar bar" 68px
+      / minmax(0, 1fr) clamp(240px, 38.5cqw, 420px);
+  }
   .sandbox[data-size="short"] {
     --margin: 14px;
     --gap: 14px;
@@ -88,7 +104,7 @@ export const sandboxStyles = css`
     grid-area: head;
     container-type: size;
   }
-  .sandbox:is([data-size="short"], [data-size="stack"]) > .head {
+  .sandbox:is([data-size="short"], [data-size="stack"], [data-size="beside"]) > .head {
     --s2: var(--s1);
     --s3: 20px;
   }
@@ -220,6 +236,9 @@ export const sandboxStyles = css`
     grid-area: bar;
     margin: 0 calc(-1 * var(--margin));
     border-top: 1px solid var(--line);
+  }
+  .sandbox[data-size="beside"]::before {
+    margin-left: calc(-1 * var(--gap));
   }
   .sandbox > playground-playback {
     grid-area: bar;

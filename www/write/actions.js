@@ -43,7 +43,6 @@ export function renderFileBar(page, draft) {
   return html`
     <div slot="bar" class="file">
       <p><b>${draft.name}</b> <span class=${saving === "failed" ? "red" : "dim"}>${saving ? SAVING[saving] : ""}</span></p>
-      <p class="readings" title="The variables that the picture and the checks read">${prose(readingsOf(page))}</p>
       ${menu("Examples", () => exampleItems(page))}
       ${menu("Drafts", () => fileItems(page, draft))}
       <button aria-expanded=${page.hasReference} @click=${() => (page.hasReference = !page.hasReference)}>API</button>

@@ -2,20 +2,20 @@
 // program changes, and reports what the program did in the event on screen.
 
 import { goOn, toFirstStep, toStep } from "../player/controls.js";
-import { VIOLATION } from "../player/story/content.js";
 import { stepsOf } from "../player/story/story.js";
 import { startProgramHost } from "../program/host.js";
 import { ProgramError } from "../program/mistake.js";
 import { freshProgramCluster } from "../program/stages.js";
-import { Sandbox } from "../sandbox/sandbox.js";
+import { adoptStyles, renderChecks } from "../sandbox/screen.js";
 import { withActorMarked } from "../sandbox/stepper.js";
-import { define, html, nothing } from "../ui/element.js";
+import { css, define, html, nothing } from "../ui/element.js";
 import { errorMessage } from "../ui/failure.js";
 import { prefersReducedMotion } from "../ui/media-queries.js";
 import { checkboxItem } from "../ui/menu-item.js";
 import { base, controls } from "../ui/styles.js";
 import { noticeStyles, RunElement } from "../view/run-element.js";
-import { clusterStyles } from "./cluster-styles.js";
+import { EditorSandbox } from "./editor-sandbox.js";
+import { placeholderStyles, renderPlaceholder } from "./placeholder.js";
 import { flagsOf, reviewRun, withoutExpectations } from "./review.js";
 import { describeEvent, withOwnMessages } from "./shown-event.js";
 
@@ -30,8 +30,23 @@ import { describeEvent, withOwnMessages } from "./shown-event.js";
 /** A failing run with at most this many events is laid out by event, because its steps take no time. */
 const MAX_BY_EVENT = 150;
 
+/** The Task tab ends with the state of the invariants, for which the toolbar has no room beside the code. */
+const taskTabStyles = css`
+  .sandbox [slot="task"] {
+    display: flex;
+    flex-direction: column;
+    justify-content: space-between;
+    gap: 12px;
+    min-height: 100%;
+  }
+  .sandbox [slot="task"] .checks {
+    justify-items: start;
+    width: auto;
+  }
+`;
+
 export class ProgramCluster extends RunElement {
-  static styles = [base, controls, noticeStyles, clusterStyles];
+  static styles = [base, controls, noticeStyles, taskTabStyles, placeholderStyles];
 
   /** @type {Program | null} */
   program = null;
@@ -67,16 +82,22 @@ export class ProgramCluster extends RunElement {
   /** The player's edition at the last draw. */
   edition = -1;
 
-  sandbox = new Sandbox(this, {
+  sandbox = new EditorSandbox(this, {
     start: (text) => this.start(text),
     fresh: (servers) => freshProgramCluster(this.program?.stage ?? "retries", servers),
     isWanted: () => this.program !== null,
-    renderStory: () => null, // the page shows the story bar itself
+    renderStory: () => null, // a lesson is told in the Task tab
+    renderTask: () => this.renderTask(),
     flags: () => (this.isFailure && this.flags) || undefined,
     options: () => this.messageItems(),
     changesAt: (position) =>
       this.event?.position === position ? this.event.notes.flatMap(({ changes }) => changes) : [],
   });
+
+  constructor() {
+    super();
+    adoptStyles(this.renderRoot);
+  }
 
   startHost() {
     return startProgramHost();
@@ -213,14 +234,6 @@ export class ProgramCluster extends RunElement {
     return this.reportErrors(this.player.go(["seek", [position]]));
   }
 
-  /** Shows the chain of causes of the violation on screen. */
-  async explain() {
-    await this.askWhy(VIOLATION);
-    await this.reportErrors(this.sandbox.reveal("events"));
-    await this.updateComplete;
-    this.why?.scrollIntoView({ block: "nearest" }); // on a low screen, the tabs may be out of sight
-  }
-
   /** @param {number} now */
   advance(now) {
     const { player, sandbox } = this;
@@ -309,8 +322,20 @@ export class ProgramCluster extends RunElement {
     return !this.isHeld; // the player has no frame while a run is opening
   }
 
+  /** The page supplies the task, and the message to show until a program is running. */
   render() {
-    return this.sandbox.isOpen ? html`${this.sandbox.renderSetup()}${this.sandbox.render()}` : nothing;
+    return this.sandbox.isOpen ? this.sandbox.render() : renderPlaceholder(this.sandbox);
+  }
+
+  renderTask() {
+    const { sandbox, player } = this;
+    const checks = sandbox.size === "beside" && player.frame ? renderChecks(sandbox, player.frame) : nothing;
+    return html`<slot name="task"></slot>${checks}`;
+  }
+
+  updated() {
+    super.updated();
+    this.emit("render");
   }
 
   /** Returns the switch for the messages that a failing run hides. */

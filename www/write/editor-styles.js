@@ -17,7 +17,8 @@ export const editorStyles = css`
   }
   .code {
     flex: 1 1 0;
-    min-height: 72px;
+    min-height: 40px;
+    container-type: inline-size;
     --mark: var(--now);
     --tint: color-mix(in srgb, var(--now) 9%, var(--raised));
   }
@@ -29,10 +30,12 @@ export const editorStyles = css`
     box-shadow: inset 0 0 0 1px var(--edge);
   }
   .code .cm-editor .cm-scroller {
+    /* The examples have 76 columns of 0.53 em, next to the line numbers and a scroll bar. */
+    font-size: clamp(13px, (100cqw - 54px) / 40.3, var(--s1));
     line-height: 1.5;
     scrollbar-width: thin;
   }
-  /* Monospace fonts differ in width. This fits 80 columns on a laptop with any of them. */
+  /* Monospace fonts differ in width, so they are all scaled to the same one. */
   code {
     font-family: ui-monospace, Menlo, Consolas, monospace;
   }
@@ -45,11 +48,11 @@ export const editorStyles = css`
     outline: none;
   }
   .code .cm-editor .cm-lineNumbers .cm-gutterElement {
-    min-width: 42px;
-    padding: 0 8px 0 6px;
+    min-width: 32px;
+    padding: 0 4px 0 2px;
   }
   .code .cm-line {
-    padding: 0 8px 0 calc(9px + 4ch);
+    padding: 0 0 0 calc(8px + 4ch);
     text-indent: -4ch;
   }
   .code .cm-editor.cm-focused .cm-matchingBracket {
@@ -106,7 +109,7 @@ export const editorStyles = css`
   .note.deleted {
     display: block;
     margin: 0;
-    padding-left: 9px;
+    padding-left: 8px;
     background: var(--red-pale);
     color: var(--red);
     font-weight: 400;
@@ -138,7 +141,7 @@ export const editorStyles = css`
     flex: none;
     display: flex;
     gap: 8px;
-    min-height: 57px;
+    height: calc(5.8em + 17px);
     padding: 0 8px 0 14px;
     border-top: 1px solid var(--line);
     line-height: 1.45;
@@ -149,7 +152,6 @@ export const editorStyles = css`
   .said {
     flex: 1;
     min-width: 0;
-    max-height: calc(5.8em + 16px);
     padding: 8px 0;
     overflow: hidden auto;
     overflow-wrap: anywhere;
@@ -182,24 +184,32 @@ export const editorStyles = css`
   .values .change {
     color: var(--now);
   }
-  /* The cluster has the playback controls, so these are only for a phone, where it's out of sight. */
+  /* The cluster has the playback controls, so these are only for a narrow screen, where it's out of sight. */
   .steps {
     display: none;
     align-items: end;
     gap: 4px;
     padding-bottom: 8px;
   }
-  @container (width < 760px) or ((width < 900px) and (orientation: portrait)) {
+  @media (width < 1240px) {
     .steps {
       display: flex;
     }
   }
-  @container (height < 780px) {
+  @media (height < 840px) {
     .code .cm-editor .cm-scroller {
-      line-height: 1.3;
+      line-height: 1.38;
+    }
+    .strip {
+      height: calc(4.35em + 13px);
     }
     .said {
-      max-height: calc(4.35em + 8px);
+      padding: 6px 0;
+    }
+  }
+  @media (height < 480px) {
+    .strip {
+      height: calc(2.9em + 13px);
     }
   }
   .steps button {

@@ -1,4 +1,4 @@
-// Tells a lesson's story above the program that it's about.
+// Tells a lesson's story in the task, next to the program that it's about.
 
 import { toStep } from "../player/controls.js";
 import { spokenOf } from "../player/story/content.js";
@@ -8,59 +8,49 @@ import { css, define, html, nothing } from "../ui/element.js";
 
 /** @import { WritePage } from "./page.js" */
 
-/** The story bar, made low enough to leave room for the code. */
+/** The story bar, fitted into the task. The task scrolls, so the bar doesn't. */
 class LessonBar extends StoryBar {
   static styles = [
     ...StoryBar.styles,
     css`
       :host,
       :host([asks]) {
-        --s4: var(--s3);
-        padding: 0;
+        --s3: var(--s2);
+        --s4: var(--s2);
         grid-template-rows: auto auto;
-        font-size: var(--s1);
+        padding: 0;
       }
       .said {
-        gap: 6px;
-        min-height: 116px;
-        max-height: none;
-        padding-bottom: 10px;
         align-content: start;
+        gap: 6px;
+        min-height: 0;
+        max-height: none;
+        padding: 10px 0 0;
       }
       .text b {
-        margin: 4px 0;
+        line-height: 1.35;
       }
-      .text b.long {
+      /* The button comes first, so that captions of different lengths can't move it. */
+      :host(:not([asks])) .acts {
+        order: -1;
+      }
+      :host(:not([asks])) .go:not(.plain) {
+        flex: 1 1 0;
+        min-height: 40px;
         font-size: var(--s2);
+      }
+      :host(:not([asks])) .links {
+        display: contents;
       }
       hr {
         display: none;
       }
-      .links {
-        display: contents;
-      }
-      .go:not(.plain) {
-        flex: none;
-        min-height: 42px;
-        padding-inline: 18px;
-        font-size: var(--s2);
-      }
       .answers {
-        gap: 4px;
-        margin: 0;
+        margin: 10px 0 0;
       }
       .answer {
-        min-height: 34px;
+        min-height: 36px;
         padding-block: 4px;
-      }
-      @container (width < 760px) {
-        :host,
-        :host([asks]) {
-          --s4: var(--s2);
-        }
-        .text b.wide {
-          font-size: var(--s2);
-        }
       }
     `,
   ];

@@ -1,9 +1,12 @@
-// <write-page> is the Write your own page: the editor on the left, and on the right the instructions and the
-// cluster that runs its program. The state is in workbench.js. This element connects it to the editor, the cluster and the
-// address bar.
+// <write-page> is the Write your own page: the editor on the left, and on the right the sandbox that runs its
+// program, with the task in its first tab. The state is in workbench.js. This element connects it to the editor, the
+// cluster and the address bar.
 
 import "../ui/menu.js";
+import { render } from "lit";
+import { chipStyles } from "../player/chips.js";
 import { answerKey, isTaken, moveOf } from "../player/keys.js";
+import { VIOLATION } from "../player/story/content.js";
 import { attack } from "../program/attack.js";
 import { checkSyntax } from "../program/compile.js";
 import { encodeProgramLink } from "../program/link.js";
@@ -15,15 +18,17 @@ import { capital, grouped } from "../ui/format.js";
 import { base, controls } from "../ui/styles.js";
 import { renderActions } from "./actions.js";
 import { AddressBar, addressOf } from "./address-bar.js";
-import { renderBrief } from "./brief.js";
 import { ProgramCluster } from "./cluster.js";
 import { isUnsaved, newDraft } from "./drafts.js";
+import { sideBySide } from "./editor-sandbox.js";
 import { readProgram, watchDrops } from "./files.js";
-import { renderClusterPane, renderCodePane } from "./panes.js";
+import { ClusterControl } from "./header-control.js";
+import { renderClusterStatus, renderCodePane } from "./panes.js";
 import { defaultOpening, openingAt } from "./routes.js";
 import { pageStyles } from "./styles.js";
+import { renderTask } from "./task.js";
+import { taskStyles } from "./task-styles.js";
 import { Workbench } from "./workbench.js";
-import { renderStageBar, workshopStep } from "./workshop.js";
 
 /** @import { MenuView } from "../ui/menu.js" */
 /** @import { ProgramEditor } from "./editor.js" */
@@ -37,16 +42,16 @@ const COPIED_MS = 2_000;
 export class WritePage extends BaseElement {
   static properties = {
     pane: { state: true },
-    isExplained: { state: true },
     hasReference: { state: true },
     isCopied: { state: true },
     notice: { state: true },
     menu: { state: true },
   };
 
-  static styles = [base, controls, iconStyles, pageStyles];
+  static styles = [base, controls, iconStyles, chipStyles, pageStyles, taskStyles];
 
   cluster = new ProgramCluster();
+  control = Object.assign(new ClusterControl(), { sandbox: this.cluster.sandbox });
   workbench = new Workbench({
     runner: this.cluster,
     attack,
@@ -64,15 +69,16 @@ export class WritePage extends BaseElement {
   previousId = "";
   /** False until the user does something that the address they opened doesn't describe. */
   isTouched = false;
+  /** The task's heading at the last update, so that a new one can be scrolled into view. */
+  heading = "";
 
   constructor() {
     super();
     /**
-     * The pane that a phone shows.
+     * The pane that shows where the two take turns.
      * @type {"code" | "cluster"}
      */
     this.pane = "code";
-    this.isExplained = true;
     this.hasReference = false;
     this.isCopied = false;
     /** @type {unknown} */
@@ -81,7 +87,11 @@ export class WritePage extends BaseElement {
     this.menu = null;
     this.cluster.addEventListener("change", () => this.onChange(this.cluster.player.moving));
     this.cluster.addEventListener("restart", () => this.workbench.forgetFailure());
-    this.cluster.addEventListener("pointerdown", () => this.touch());
+    this.cluster.addEventListener("render", () => this.control.requestUpdate());
+    // The task is slotted into the cluster, but pressing it doesn't change the run.
+    this.cluster.addEventListener("pointerdown", ({ target }) => target === this.cluster && this.touch());
+    this.control.addEventListener("click", () => this.showCluster());
+    sideBySide.addEventListener("change", () => this.onResize());
     addEventListener("keydown", (event) => this.onKey(event));
     addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
     watchDrops((file) => this.openFile(file));
@@ -96,7 +106,23 @@ export class WritePage extends BaseElement {
     return /** @type {ProgramEditor} */ (this.renderRoot.querySelector("program-editor"));
   }
 
+  /** True if the cluster is on screen, and so has the task in its first tab. */
+  get showsCluster() {
+    return sideBySide.matches || this.pane === "cluster";
+  }
+
+  showCluster() {
+    this.pane = "cluster";
+    this.touch();
+  }
+
+  onResize() {
+    this.cluster.redraw();
+    this.requestUpdate();
+  }
+
   firstUpdated() {
+    document.querySelector("header.site .space")?.after(this.control);
     this.openAddress();
   }
 
@@ -138,11 +164,11 @@ export class WritePage extends BaseElement {
       opening,
       previousId: workbench.draft?.id ?? "",
       notice: "",
-      isExplained: !opening.isSolution,
     });
     this.isTouched = false;
     this.pane = start && "text" in start ? "cluster" : "code"; // a lesson is about the picture
     this.editor.open(draft.source);
+    this.showTask();
     workbench.open(draft, start, claim);
   }
 
@@ -210,10 +236,25 @@ export class WritePage extends BaseElement {
     const { workbench } = this;
     if (!workbench.draft?.isTrusted) return;
     this.touch();
-    if (workbench.mistakes.length === 0) this.isExplained = false; // the result needs their room
+    this.showTask();
     await workbench.attack();
     const [mistake] = workbench.mistakes;
     if (mistake) await this.goTo(mistake);
+  }
+
+  showTask() {
+    this.cluster.sandbox.openTab("task");
+  }
+
+  /**
+   * Shows the chain of causes of a failure.
+   * @param {Place} end where it happens
+   */
+  async explain(end) {
+    await this.visit(end);
+    this.showCluster();
+    await this.cluster.askWhy(VIOLATION);
+    await this.cluster.reportErrors(this.cluster.sandbox.reveal());
   }
 
   /** @param {import("../program/types").Mistake} mistake */
@@ -246,7 +287,7 @@ export class WritePage extends BaseElement {
     if (event.key === "Escape") this.notice = "";
     // The editor keeps its own keys, and text that scrolls needs the space bar and the arrows.
     const isElsewhere = path.some(
-      (one) => one instanceof Element && one.matches("header, dialog, .reference, .instructions"),
+      (one) => one instanceof Element && one.matches("header, dialog, .reference, .aside"),
     );
     if (isElsewhere || event.defaultPrevented || isTaken(event.key, path[0])) return;
     const bar = /** @type {import("../player/story/story-bar.js").StoryBar | null} */ (
@@ -288,23 +329,37 @@ export class WritePage extends BaseElement {
   render() {
     const { pane, menu, notice } = this;
     const { draft } = this.workbench;
-    const isWorkshop = draft !== null && workshopStep(draft) !== undefined;
     const tab = (/** @type {WritePage["pane"]} */ key) =>
       html`<button aria-pressed=${pane === key} @click=${() => (this.pane = key)}>${capital(key)}</button>`;
     return html`
-      <div class="page" data-pane=${pane} ?data-workshop=${isWorkshop} ?data-lesson=${this.cluster.hasStoryBar}>
-        ${isWorkshop ? renderStageBar(this, draft) : nothing}
-        <section class="brief" aria-label="What to do">
-          ${notice ? html`<div class="notice" role="alert"><p>${notice}</p><button aria-label="Close this message" @click=${() => (this.notice = "")}>✕</button></div>` : nothing}
-          ${draft ? renderBrief(this, draft) : nothing}
-        </section>
+      <div class="page" data-pane=${pane}>
+        ${notice ? this.renderNotice() : nothing}
         <div class="panes switch" role="group" aria-label="Show">${tab("code")}${tab("cluster")}</div>
+        ${this.showsCluster ? nothing : html`<section class="aside" aria-label="Task" tabindex="0">${renderTask(this)}</section>`}
         ${renderCodePane(this)}
         ${draft ? renderActions(this, draft) : nothing}
-        ${renderClusterPane(this)}
+        <section class="run" aria-label="Cluster">${this.cluster}</section>
       </div>
       <p class="sr" role="status">${this.announcement}</p>
       ${menu ? html`<playground-menu .view=${menu} @dismiss=${() => this.onChoice(null)} @choose=${(/** @type {CustomEvent<Item>} */ { detail }) => this.onChoice(detail)}></playground-menu>` : nothing}`;
+  }
+
+  renderNotice() {
+    return html`
+      <div class="notice" role="alert">
+        <p>${this.notice}</p>
+        <button aria-label="Close this message" @click=${() => (this.notice = "")}>✕</button>
+      </div>`;
+  }
+
+  /** The cluster is created before the page renders, so its slotted content is rendered separately. */
+  updated() {
+    render(html`${renderClusterStatus(this)}${this.showsCluster ? renderTask(this) : nothing}`, this.cluster);
+
+    const task = this.renderRoot.querySelector(".task");
+    const heading = task?.querySelector("h1")?.textContent ?? "";
+    if (heading !== this.heading) task?.firstElementChild?.scrollIntoView({ block: "nearest" });
+    this.heading = heading;
   }
 
   /** What screen readers are told about the attack and the link. */

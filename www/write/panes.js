@@ -69,15 +69,15 @@ function remarkOf(page) {
   return "Edit the code and the cluster follows. Step through the run to see which lines ran and what they changed.";
 }
 
-/** @param {WritePage} page */
-export function renderClusterPane({ workbench, cluster }) {
-  const { draft, mistakes } = workbench;
+/**
+ * Renders what the cluster says until a program is running.
+ * @param {WritePage} page
+ */
+export function renderClusterStatus({ workbench: { draft, mistakes }, cluster }) {
+  if (cluster.program) return nothing;
+
   const loading =
     mistakes.length > 0 ? "The cluster will start as soon as the program loads." : "Starting the servers…";
-  const placeholder = html`
-    <div class="placeholder">
-      <div aria-hidden="true"><i>n1</i><i>n3</i><i>n2</i></div>
-      <playground-loading role="status">${draft?.isTrusted === false ? "Press Run to start this program's cluster." : loading}</playground-loading>
-    </div>`;
-  return html`<section class="run" aria-label="Cluster">${cluster}${cluster.program ? nothing : placeholder}</section>`;
+  const status = draft?.isTrusted === false ? "Press Run to start this program's cluster." : loading;
+  return html`<playground-loading slot="status" role="status">${status}</playground-loading>`;
 }

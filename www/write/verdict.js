@@ -87,7 +87,7 @@ function renderWarning(page) {
   const warning = warnings.find(({ line }) => line > 0) ?? warnings[0];
   if (!warning) return nothing;
   const where = html`<button class="plain" @click=${() => page.goTo(warning)}>Line ${warning.line}</button>: `;
-  return html`<p class="note" tabindex="0">${warning.line > 0 ? where : nothing}${prose(warning.message)}</p>`;
+  return html`<p class="note">${warning.line > 0 ? where : nothing}${prose(warning.message)}</p>`;
 }
 
 /**
@@ -116,11 +116,6 @@ function renderFailure(page, { impact, sign, lastWorking, end, lastStep }, viola
   const states = commandStates(cluster.isChanged ? null : cluster.player.frame);
   const jump = (/** @type {string} */ label, /** @type {Place} */ place) =>
     html`<button class="moment" aria-pressed=${position === place.position} @click=${() => page.visit(place)}>${label}</button>`;
-  const explain = async () => {
-    await page.visit(end);
-    page.pane = "cluster";
-    await cluster.explain();
-  };
   const effects = [impact?.how, impact?.clients, `That violates “${violation.name}”.`];
   const isAtSign = sign && !lastWorking && position !== end.position;
   const details = [
@@ -141,17 +136,19 @@ function renderFailure(page, { impact, sign, lastWorking, end, lastStep }, viola
   const { draft } = workbench;
   const { note } =
     EXAMPLES.find(({ source, stage }) => source === draft?.source && stage === draft.stage) ?? {};
+
+  // The details change with the moment on screen, so they come last, where they can't move the buttons.
   return html`
     <h1 class="long"><span class="red">${opening}</span> ${withChips(what, states)}</h1>
-    <p tabindex="0">${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons below go back to it." : withChips(details.filter(Boolean).join(" "), states)}</p>
-    ${note ? html`<p class="note" tabindex="0">${note}</p>` : renderWarning(page)}
     <div class="choices" role="group" aria-label="Moments of the failing run">
       ${jump("Start", { at: 0, position: 1 })}
       ${trouble ? jump(label, trouble) : nothing}
       ${jump("Failure", end)}
-      <button class="plain" @click=${explain}>Why?</button>
+      <button class="plain" @click=${() => page.explain(end)}>Why?</button>
       ${restore}
-    </div>`;
+    </div>
+    <p>${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons above go back to it." : withChips(details.filter(Boolean).join(" "), states)}</p>
+    ${note ? html`<p class="note">${note}</p>` : renderWarning(page)}`;
 }
 
 /**

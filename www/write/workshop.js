@@ -32,7 +32,6 @@ export function workshopStep({ isWorkshop, stage }, offset = 0) {
  * @param {StageKey} stage
  */
 export function enterStage(page, stage) {
-  page.isExplained = true;
   page.workbench.setStage(stage);
 }
 
@@ -47,14 +46,13 @@ export function renderStageBar(page, draft) {
       return html`<span title="Still searching">…<span class="sr">Still searching:</span></span>`;
     return passed.includes(stage) ? html`${icon("tick")}<span class="sr">Passed:</span>` : index + 1;
   };
-  const button = (/** @type {WorkshopStep} */ { stage }, /** @type {number} */ index) => html`
-    <button aria-current=${stage === draft.stage ? "step" : nothing} @click=${() => enterStage(page, stage)}>
-      ${markOf(stage, index)} <span class="name">${capital(stage)}</span>
+  const button = (/** @type {WorkshopStep} */ { stage, title }, /** @type {number} */ index) => html`
+    <button title=${title} aria-current=${stage === draft.stage ? "step" : nothing} @click=${() => enterStage(page, stage)}>
+      ${markOf(stage, index)} <span class="sr">${capital(stage)}</span>
     </button>`;
   return html`
     <div class="stages">
       <nav aria-label="Workshop stages">${WORKSHOP.map(button)}</nav>
-      <button class="plain" aria-expanded=${page.isExplained} aria-controls="instructions" @click=${() => (page.isExplained = !page.isExplained)}>${page.isExplained ? "Hide instructions" : "Instructions"}</button>
       ${renderSolutionButton(page, draft)}
     </div>`;
 }
@@ -92,20 +90,28 @@ function renderSolutionButton(page, { stage }) {
  * @param {WritePage} page
  * @param {Draft} draft
  * @param {WorkshopStep} step
+ * @param {boolean} isBelowVerdict true if a verdict has the main heading
  */
-export function renderInstructions(page, draft, { stage, explanation, goal, starter }) {
+export function renderInstructions(
+  page,
+  draft,
+  { stage, title, explanation, goal, starter },
+  isBelowVerdict,
+) {
   const { workbench } = page;
   const addStarter = () => {
     page.editor.change(withStarter(draft.source, starter, workbench.inspection?.handled));
     workbench.amend({ starters: [...draft.starters, stage] });
-    page.editor.view.focus(); // the button is about to disappear
+    page.pane = "code";
+    page.updateComplete.then(() => page.editor.view.focus()); // the button is about to disappear
   };
   const isDone = draft.starters.includes(stage) || workbench.passed || workbench.attacking?.clean;
   const offer = html`<div class="choices"><button @click=${addStarter}>Add this stage's starter code</button></div>`;
   return html`
-    <div class="instructions" id="instructions" role="region" aria-label="Instructions" tabindex="0" ?hidden=${!page.isExplained}>
+    <section class="instructions" aria-label="Instructions">
+      ${isBelowVerdict ? html`<h2>${title}</h2>` : html`<h1>${title}</h1>`}
       <p class="goal"><b>Goal:</b> ${prose(goal)}</p>
+      ${isDone ? nothing : offer}
       ${explanation.map((paragraph) => html`<p>${prose(paragraph)}</p>`)}
-    </div>
-    ${page.isExplained && !isDone ? offer : nothing}`;
+    </section>`;
 }

@@ -1,5 +1,5 @@
-// The text above the cluster, or above the editor in a lesson. It says what to do next: delete a line, reach a workshop goal, follow a lesson,
-// or agree to run a link's program. The result of an attack takes its place (see verdict.js).
+// The task says what to do next: delete a line, reach a workshop goal, follow a lesson, or agree to run a link's
+// program. The result of an attack takes its place, or goes above a workshop's instructions (see verdict.js).
 
 import { EXAMPLES } from "../program/examples.js";
 import { icon } from "../sandbox/icons.js";
@@ -9,17 +9,24 @@ import { savedDrafts } from "./drafts.js";
 import { renderLesson } from "./lesson.js";
 import { prose } from "./prose.js";
 import { renderClaim, renderVerdict } from "./verdict.js";
-import { renderInstructions, renderSetback, workshopStep } from "./workshop.js";
+import { renderInstructions, renderSetback, renderStageBar, workshopStep } from "./workshop.js";
 
 /** @import { Deletion } from "./deletions.js" */
 /** @import { Draft } from "./drafts.js" */
 /** @import { WritePage } from "./page.js" */
 
+/** @param {WritePage} page */
+export function renderTask(page) {
+  const { draft } = page.workbench;
+  if (!draft) return nothing;
+  return html`<div class="task" slot="task">${draft.isTrusted ? renderContent(page, draft) : renderGate(page)}</div>`;
+}
+
 /**
  * @param {WritePage} page
  * @param {Draft} draft
  */
-export function renderBrief(page, draft) {
+function renderContent(page, draft) {
   const step = workshopStep(draft);
   const deletions = deletionsIn(draft);
   const restore = deletions
@@ -29,11 +36,12 @@ export function renderBrief(page, draft) {
         html`<button class="plain" title=${label} @click=${() => page.editor.change(toggled)}>Put the line back</button>`,
     );
   const verdict = renderVerdict(page, draft, restore[0] ?? nothing);
-  const heading = step ? html`<h1>${step.title}</h1>` : renderIntroduction(page, draft, deletions);
+  if (!step) return verdict ?? renderIntroduction(page, draft, deletions);
+
   return html`
-    ${step ? renderSetback(page) : nothing}
-    <div class="headline" ?data-low=${Boolean(step && !verdict)}>${draft.isTrusted ? (verdict ?? heading) : renderGate(page)}</div>
-    ${step ? renderInstructions(page, draft, step) : nothing}`;
+    ${renderStageBar(page, draft)} ${renderSetback(page)}
+    ${verdict ? html`<div class="verdict">${verdict}</div>` : nothing}
+    ${renderInstructions(page, draft, step, verdict !== null)}`;
 }
 
 /**
@@ -48,7 +56,7 @@ function renderIntroduction(page, draft, deletions) {
   const note =
     example?.note ??
     "Every server runs this program. Edit it and the cluster follows, then press Attack to look for a run that breaks it.";
-  return html`<h1>${draft.name}</h1><p tabindex="0">${prose(note)}</p>`;
+  return html`<h1>${draft.name}</h1><p>${prose(note)}</p>`;
 }
 
 /**
@@ -62,11 +70,11 @@ function renderInvitation(page, deletions) {
     : "Start from nothing";
   return html`
     <h1>${isReady ? "Now press Attack." : "Delete a line of Raft."}</h1>
-    <p>${isReady ? "The cluster may look fine, but some run needs that line." : "We'll find the run that needs it. Pick one below, or edit the code."}
-      <a href="#workshop">${workshop}</a></p>
+    <p>${isReady ? "The cluster may look fine, but some run needs that line." : "We'll find the run that needs it. Pick one below, or edit the code."}</p>
     <div class="choices" role="group" aria-label="Lines to delete">
       ${deletions.map(({ label, text, gap, toggled }) => html`<button class="deletion" aria-pressed=${gap > 0} title="${gap > 0 ? "Put back" : "Delete"}: ${text.trim()}" @click=${() => page.editor.change(toggled)}>${icon("cut")}${label}</button>`)}
-    </div>`;
+    </div>
+    <a href="#workshop">${workshop}</a>`;
 }
 
 /**
