@@ -37,6 +37,8 @@ const ASPECT = { normal: 1.32, compact: 2.4, flat: 5 };
 const MAX_TALLNESS = 1.25;
 /** The minimum distance between servers with logs, in radii and in pixels. */
 const LOGS_APART = { radii: 2.9, pixels: 80 };
+/** The fraction of their radius to which servers may shrink, to give the clients two lines. */
+const MIN_SHRINKAGE = 0.85;
 /** The parts of a client's width by which the ring may be narrowed to make room for it. */
 const NARROWINGS = [0, 0.15, 0.3, 0.45];
 /** The minimum space between the clients and the sides of the stage, as a fraction of its width. */
@@ -57,11 +59,15 @@ export function fittedRing(counts, width, height, sizes, preset) {
   const room = { width, height, isCompact, sizes, preset };
   const bare = { ...room, preset: { ...preset, logs: false } };
   const seatings = seatingsFor(counts.clients, room);
-  return (
+  const ring =
     (preset.logs ? largestRing(counts, room, seatings, RADIUS.log) : null) ??
     largestRing(counts, bare, seatings, RADIUS.min) ??
-    ringOf(counts.servers, RADIUS.min, ASPECT.flat, bare, seatings[0])
-  );
+    ringOf(counts.servers, RADIUS.min, ASPECT.flat, bare, seatings[0]);
+  if (preset.detail === "plain" || preset.logs || ring.client.lines > 1) return ring;
+
+  // In the full picture, a second line for the clients' state is worth slightly smaller servers.
+  const roomier = seatings.filter(({ client }) => client.lines > 1);
+  return largestRing(counts, room, roomier, Math.max(RADIUS.role, ring.radius * MIN_SHRINKAGE)) ?? ring;
 }
 
 /**
@@ -82,10 +88,8 @@ function largestRing({ servers, clients }, room, seatings, minRadius) {
       ASPECT[isCompact ? "compact" : "normal"],
       ...(radius <= RADIUS.role + 2 ? [ASPECT.flat] : []),
     ];
-    // The full picture's clients need two lines, so the servers shrink first, for as long as they keep their roles.
-    const minLines = preset.detail === "full" && radius > RADIUS.role ? 2 : 1;
     for (const aspect of aspects)
-      for (const seating of seatings.filter(({ client }) => client.lines >= minLines)) {
+      for (const seating of seatings) {
         const ring = ringOf(servers, radius, aspect, room, seating);
         if (ring.isClear && hasRoomForClients(ring, clients)) return ring;
       }
