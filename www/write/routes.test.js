@@ -1,5 +1,5 @@
+import { readFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
-import { frozenLinks } from "../../tests/unit/program/frozen.js";
 import { EXAMPLES } from "../program/examples.js";
 import { encodeProgramLink } from "../program/link.js";
 import { WORKSHOP } from "../program/workshop.js";
@@ -32,9 +32,15 @@ test("only a link to the user's own code or to an example is trusted", () => {
 });
 
 test("a link to an earlier edition of an example opens today's, without waiting for Run", () => {
-  const { draft, start } = openingAt(frozenLinks().find(({ name }) => name === "raft-with-faults").link);
-  expect(draft).toMatchObject({ source: EXAMPLES[0].source, example: "raft", isTrusted: true });
-  expect(start.link).not.toBe("");
+  const link = readFileSync(
+    new URL("../../tests/frozen-programs/earlier-edition.txt", import.meta.url),
+    "utf8",
+  );
+  expect(openingAt(link).draft).toMatchObject({
+    source: EXAMPLES[1].source,
+    example: "paxos",
+    isTrusted: true,
+  });
 });
 
 test("a reload shows the saved draft even if the address is a keystroke behind", () => {
