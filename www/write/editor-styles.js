@@ -31,7 +31,8 @@ export const editorStyles = css`
   }
   .code .cm-editor .cm-scroller {
     /* The examples have 76 columns of 0.53 em, next to the line numbers and a scroll bar. */
-    font-size: clamp(13px, (100cqw - 54px) / 40.3, var(--s1));
+    --s1: clamp(13px, (100cqw - 54px) / 40.3, 15px);
+    font-size: var(--s1);
     line-height: 1.5;
     scrollbar-width: thin;
   }

@@ -13,7 +13,7 @@ export const taskStyles = css`
   }
   .task h1 {
     margin: 0;
-    font-size: 20px;
+    font-size: var(--s3);
     line-height: 1.25;
     letter-spacing: -0.02em;
   }
