@@ -90,7 +90,7 @@ export class Stage extends BaseElement {
       <svg translate="no" role="group" aria-label="Servers, clients and messages in flight"
         @click=${this.onClick} @keydown=${this.onKey} @contextmenu=${this.onContext}
         @pointerdown=${this.onPress} @pointermove=${this.onMove} @pointerup=${this.onRelease} @pointercancel=${this.onCancel}
-        @focusin=${this.onPoint} @focusout=${this.onPoint} @pointerover=${this.onPoint}>
+        @focusin=${this.onPoint} @focusout=${this.onPoint} @pointerover=${this.onPoint} @pointerleave=${this.onPoint}>
         <g id="shapes"></g>
       </svg>`;
   }
@@ -184,7 +184,7 @@ export class Stage extends BaseElement {
 
   /** @param {Event} event */
   onPoint(event) {
-    const target = event.type === "focusout" ? null : this.targetOf(event);
+    const target = ["focusout", "pointerleave"].includes(event.type) ? null : this.targetOf(event);
     if (target === this.pointedAt) return;
     this.pointedAt = target;
     this.draw();
