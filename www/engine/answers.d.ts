@@ -80,6 +80,16 @@ export type Caption = {
   /** The number of moments up to and including this one. */ moment: number,
 };
 
+/** A log entry in a message's field, or on one side of a change. */
+export type CardEntry = {
+  /** The entry's index, if it is in a list that gives indexes. */ index: number | null,
+  /** The entry's term. */ term: Term,
+  /** The label in front of the content, such as `t2`, or the protocol's own id for the entry. */ mark: string,
+  /** The entry's content, such as `x=1`. */ text: string,
+  /** True if the content is a client's command. */ isCommand: boolean,
+  /** The entry's state after the event. */ state: EntryState,
+};
+
 /** Something that led to a key event. */
 export type Cause = {
   /** The position just after it happened. */ position: number,
@@ -548,6 +558,7 @@ export type MessageEntry = {
 export type MessageField = {
   /** The field's name in the paper. */ name: string,
   /** The formatted value. */ value: string,
+  /** The log entries that `value` describes, if any. */ entries?: Array<CardEntry>,
 };
 
 /** A message in flight. */
@@ -1032,6 +1043,8 @@ export type VariableChange = {
   /** The name in the paper, such as `commitIndex` or `log[3]`. */ name: string,
   /** The old value, or `None` if it didn't exist. */ before: string | null,
   /** The new value, or `None` if it was deleted. */ after: string | null,
+  /** The log entry that `before` describes, if it is one. */ entryBefore?: CardEntry,
+  /** The log entry that `after` describes, if it is one. */ entryAfter?: CardEntry,
 };
 
 /** An invariant violation. */

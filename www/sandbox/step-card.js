@@ -1,12 +1,21 @@
 // <playground-step-card> explains one event: what arrived, what the server checked, what changed, and which rule
 // decided. All of the protocol's terms come from the engine.
 
+import { termsOf } from "../engine/terms.js";
+import { chipStyles, withChips } from "../player/chips.js";
+import { commandStates } from "../player/commands.js";
 import { renderCitation } from "../scenarios/citations.js";
-import { BaseElement, css, define, html, nothing } from "../ui/element.js";
-import { base, controls } from "../ui/styles.js";
+import { BaseElement, define, html, nothing } from "../ui/element.js";
+import { base } from "../ui/styles.js";
 import { icon, iconStyles } from "./icons.js";
+import { cardStyles } from "./step-card-styles.js";
 
-/** @import { CheckView, MessageField, SentMessages, StepCard, VariableChange } from "../engine/types" */
+/** @import { CardEntry, CheckView, Frame, MessageField, SentMessages, StepCard, VariableChange } from "../engine/types" */
+
+/**
+ * A card with the frame after its event, which decides the colours of its terms and commands.
+ * @typedef {StepCard & { frame: Frame }} FramedCard
+ */
 
 /**
  * The icon for each outcome of a check, and its name for screen readers.
@@ -20,228 +29,190 @@ const OUTCOMES = {
 
 const DISK = { saved: "saved to disk", pending: "disk write started" };
 
-const styles = css`
-  :host {
-    min-height: 0;
-    overflow: hidden auto;
-    scrollbar-width: thin;
-    container-type: inline-size;
-    font-size: var(--s1);
-    line-height: var(--card-leading, 1.3);
-  }
-  article {
-    display: grid;
-    gap: var(--card-gap, 8px);
-    grid-template-columns: minmax(0, 1fr);
-    padding: var(--card-gap, 8px) 12px;
-    border: 1px solid var(--line);
-    border-radius: 12px;
-    background: var(--raised);
-    overflow-wrap: anywhere;
-  }
-  header {
-    display: flex;
-    align-items: start;
-    justify-content: space-between;
-    gap: 8px;
-  }
-  h2 {
-    font-size: var(--s2);
-    font-weight: 650;
-  }
-  header button {
-    flex: none;
-    display: grid;
-    place-items: center;
-    width: 28px;
-    min-height: 28px;
-    margin: -4px -6px;
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--dim);
-  }
-  h3 {
-    display: inline;
-    margin-right: 2px;
-    font-size: inherit;
-    font-weight: 400;
-    color: var(--dim);
-  }
-  b {
-    font-weight: 650;
-  }
-  dl {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 1px;
-    border: 1px solid var(--line);
-    border-radius: 8px;
-    background: var(--line);
-    overflow: hidden;
-  }
-  dl > div {
-    flex: 1 1 auto;
-    padding: 2px 6px;
-    background: var(--raised);
-  }
-  dt {
-    color: var(--dim);
-  }
-  dd {
-    font-weight: 650;
-    font-variant-numeric: tabular-nums;
-  }
-  .columns,
-  .checks li {
-    display: flex;
-    align-items: start;
-    gap: 6px;
-  }
-  .columns {
-    justify-content: space-between;
-    color: var(--dim);
-  }
-  .checks li {
-    padding-top: var(--row-gap, 3px);
-  }
-  .checks .symbol {
-    width: 13px;
-    height: 1lh;
-    stroke-width: 2.2;
-  }
-  .checks p {
-    flex: 1;
-  }
-  .checks b {
-    display: inline-block;
-  }
-  .checks .idle {
-    color: var(--dim);
-  }
-  .checks .idle b {
-    font-weight: 400;
-  }
-  .heading {
-    flex: none;
-    max-width: 36%;
-    color: var(--dim);
-    text-align: right;
-  }
-  .changes {
-    line-height: calc(var(--card-leading, 1.3) + 0.1);
-  }
-  .change {
-    display: inline-block;
-    padding: 0 5px;
-    border-radius: 6px;
-    background: var(--press);
-    line-height: var(--card-leading, 1.3);
-  }
-  .effect + .effect::before {
-    content: "· ";
-    color: var(--dim);
-  }
-  .rule {
-    padding-top: var(--card-gap, 8px);
-    border-top: 1px solid var(--line);
-  }
-  @media (pointer: coarse) {
-    header button {
-      width: 40px;
-      min-height: 40px;
-      margin: -10px -12px;
-    }
-  }
-`;
+/** A longer list of entries is folded, so that it doesn't push the checks out of view. */
+const MAX_ENTRIES = 6;
+
+/** Matches the heading of a numbered rule in a paper's figure, such as “AppendEntries 3”. */
+const NUMBERED_RULE = /^([A-Z]\w+) (\d+)$/;
 
 export class PlaygroundStepCard extends BaseElement {
   static properties = { card: { attribute: false } };
-  static styles = [base, controls, iconStyles, styles];
+  static styles = [base, iconStyles, chipStyles, cardStyles];
 
   constructor() {
     super();
-    /** @type {StepCard | null} */
+    /** @type {FramedCard | null} */
     this.card = null;
   }
 
   render() {
     if (!this.card) return nothing;
-    const { title, fields, checks, rule } = this.card;
+    const { title, fields, checks, sent, rule, frame } = this.card;
     return html`<article aria-label="This step">
-      <header>
-        <h2 aria-live="polite">${title}</h2>
-        <button aria-label="Close this step's card" title="Close" @click=${() => this.bubble("close-card")}>${icon("cross")}</button>
-      </header>
-      ${fields.length > 0 ? html`<dl aria-label="The message's fields">${fields.map(renderField)}</dl>` : nothing}
+      <h2 aria-live="polite">${title}</h2>
+      ${renderFields(fields, frame)}
       ${renderChecks(checks)}
       ${renderChanges(this.card)}
-      ${rule ? html`<div class="rule"><h3>Rule:</h3> ${rule.words} <span class="dim">${renderCitation(rule.source)}</span></div>` : nothing}
+      ${sent.map((messages) => renderSent(messages, frame))}
+      ${rule ? html`<div class="rule"><h3 class="sr">Rule</h3> ${rule.words} <span class="dim">${renderCitation(rule.source)}</span></div>` : nothing}
     </article>`;
   }
-
-  updated() {
-    this.scrollTop = 0;
-  }
-}
-
-/** @param {MessageField} field */
-function renderField({ name, value }) {
-  return html`<div><dt translate="no">${name}</dt><dd>${value}</dd></div>`;
 }
 
 /**
- * Renders the checks, with the paper that they cite as the heading of the right-hand column.
+ * Renders the fields of the message that arrived. A list of entries gets a row of its own, below the other fields.
+ * @param {MessageField[]} fields
+ * @param {Frame} frame
+ */
+function renderFields(fields, frame) {
+  if (fields.length === 0) return nothing;
+  const cells = fields.map((field) => {
+    const { entries = [] } = field;
+    const isList = entries.length > 1 || entries.some(({ index }) => index !== null);
+    return html`<div class=${isList ? "list" : nothing}><dt translate="no">${field.name}</dt> <dd>${renderValue(field, frame)}</dd></div> `;
+  });
+  return html`<dl class="fields" aria-label="The message's fields">${cells}</dl>`;
+}
+
+/**
+ * @param {MessageField} field
+ * @param {Frame} frame
+ */
+function renderValue({ value, entries = [] }, frame) {
+  if (entries.length === 0) return withChips(value, commandStates(frame));
+
+  const items = entries.map(
+    (entry) =>
+      html`<span>${entry.index === null ? nothing : html`<span class="dim">${entry.index}</span> `}${renderEntry(entry, frame)}</span> `,
+  );
+  const folded = items.length > MAX_ENTRIES ? items.splice(MAX_ENTRIES - 1) : [];
+  return html`<div class="entries" title=${value}>
+    ${items}
+    ${folded.length > 0 ? html`<details><summary>${folded.length} more</summary><div class="entries">${folded}</div></details>` : nothing}
+  </div>`;
+}
+
+/**
+ * Renders an entry as the log grid does, with its term in front of its content.
+ * @param {CardEntry} entry
+ * @param {Frame} frame
+ */
+function renderEntry({ term, mark, text, isCommand, state }, frame) {
+  const age = termsOf(frame).current.has(term) ? "current" : "";
+  return html`<span class="cell entry ${state}" translate="no"><span class="mark ${age}">${mark}</span> <span class=${isCommand ? "command" : nothing}>${text}</span></span>`;
+}
+
+/**
+ * Renders the checks. The part of their citations that they share goes above them, and the rest next to each one.
  * @param {CheckView[]} checks
  */
 function renderChecks(checks) {
   if (checks.length === 0) return nothing;
-  const mainPaper = checks.find(({ paper }) => paper)?.paper ?? "";
+  const paper = checks.find((check) => check.paper)?.paper ?? "";
+  const section = sharedSection(
+    checks.filter((check) => check.paper === paper).map(({ heading }) => heading),
+  );
   return html`<section class="checks">
-    <div class="columns"><h3>Checked:</h3><span>${renderCitation(mainPaper)}</span></div>
-    <ol>${checks.map((check) => renderCheck(check, mainPaper))}</ol>
+    <header><h3>Checked</h3> <span>${renderCitation([paper, section].filter(Boolean).join(", "))}</span></header>
+    <ol>${checks.map((check) => renderCheck(check, paper, section))}</ol>
   </section>`;
 }
 
 /**
- * @param {CheckView} check
- * @param {string} mainPaper
+ * Returns the section whose numbered rules the headings cite, or else the heading that they all have, if any.
+ * @param {string[]} headings
  */
-function renderCheck({ test, finding, outcome, paper, heading, rule, isOverridden }, mainPaper) {
+function sharedSection(headings) {
+  const numbered = headings.map((heading) => NUMBERED_RULE.exec(heading)?.[1]).find(Boolean);
+  return numbered ?? (new Set(headings).size === 1 ? headings[0] : "");
+}
+
+/**
+ * @param {CheckView} check
+ * @param {string} paper the paper that is cited above the checks
+ * @param {string} section its section that is cited there, if any
+ */
+function renderCheck(check, paper, section) {
+  const { test, finding, outcome, rule, isOverridden } = check;
   const [symbol, label] = OUTCOMES[outcome];
-  const location = paper === mainPaper ? heading : `${paper} ${heading}`.trim();
   return html`<li class="${outcome} ${isOverridden ? "red" : ""}" title="${rule.words} (${rule.source})">
     ${icon(symbol)}
     <p><span class="sr">${label}: </span>${isOverridden ? html`<b>Rule off:</b> ` : nothing}${test}${finding ? html`: <b>${finding}</b>` : nothing}</p>
-    ${location ? html`<span class="heading">${location}</span>` : nothing}
+    ${renderHeading(check, paper, section)}
   </li>`;
 }
 
-/** @param {StepCard} card */
-function renderChanges({ changes, timers, disk, sent, checks }) {
-  const effects = [
-    ...timers.map(({ name, change }) => `${name} ${change}`),
-    ...(disk ? [DISK[disk]] : []),
-    ...sent.map(renderSent),
-  ];
+/**
+ * Renders the part of a check's citation that isn't given above the checks.
+ * @param {CheckView} check
+ * @param {string} paper
+ * @param {string} section
+ */
+function renderHeading(check, paper, section) {
+  const heading = check.paper === paper ? check.heading : `${check.paper} ${check.heading}`.trim();
+  if (!heading || heading === section) return nothing;
+
+  const [, name, number] = NUMBERED_RULE.exec(heading) ?? [];
+  if (name === section) return html`<span class="dim"><span class="sr">${name} </span>${number}</span>`;
+  return html`<span class="heading">${heading}</span>`;
+}
+
+/** @param {FramedCard} card */
+function renderChanges({ changes, timers, disk, checks, frame }) {
+  const effects = [...timers.map(({ name, change }) => `${name} ${change}`), ...(disk ? [DISK[disk]] : [])];
   const isEmpty = changes.length + effects.length === 0;
   if (isEmpty && checks.length === 0) return nothing;
-  return html`<section class="changes">
-    <h3>Changed:</h3>
-    ${changes.map(renderChange)}
-    ${(isEmpty ? ["nothing"] : effects).map((effect) => html`<span class="effect">${effect} </span>`)}
+
+  const tables = tablesOf(changes).map(
+    (rows) => html`<dl>${rows.map((change) => renderChange(change, frame))}</dl>`,
+  );
+  const summary = isEmpty ? "nothing" : effects.join(", ");
+  return html`<section>
+    <h3>Changed</h3>
+    <div class="tables">${tables}</div>
+    ${summary ? html`<p class="effects">${summary}</p>` : nothing}
   </section>`;
 }
 
-/** @param {VariableChange} change */
-function renderChange({ name, before, after }) {
-  return html`<span class="change"><span translate="no">${name}</span> ${before ?? nothing} → <b>${after ?? "deleted"}</b></span> `;
+/**
+ * Groups the changes into tables. Several log entries get one of their own.
+ * @param {VariableChange[]} changes
+ */
+function tablesOf(changes) {
+  const entries = changes.filter(({ entryBefore, entryAfter }) => entryBefore || entryAfter);
+  const tables =
+    entries.length > 1 ? [entries, changes.filter((change) => !entries.includes(change))] : [changes];
+  return tables.filter((rows) => rows.length > 0);
 }
 
-/** @param {SentMessages} messages */
-function renderSent({ kind, to, fields, isWaiting }) {
-  const details = fields.map(({ name, value }) => `${name} ${value}`).join(", ");
-  return html`${isWaiting ? "will send" : "sent"} <b>${kind}</b> to ${to.join(", ")}${isWaiting ? " once that's saved" : nothing}${details ? html` <span class="dim">(${details})</span>` : nothing}`;
+/**
+ * @param {VariableChange} change
+ * @param {Frame} frame
+ */
+function renderChange({ name, before, after, entryBefore, entryAfter }, frame) {
+  const stateOf = commandStates(frame);
+  const old = entryBefore ? renderEntry(entryBefore, frame) : withChips(before ?? "none", stateOf);
+  const now = entryAfter ? renderEntry(entryAfter, frame) : withChips(after ?? "deleted", stateOf);
+  return html`<div class="change">
+    <dt translate="no">${name}</dt>
+    <dd><span class=${before === null ? "dim" : nothing} title=${(entryBefore && before) ?? nothing}>${old}</span> <span><span class="dim">→</span> <b title=${(entryAfter && after) ?? nothing}>${now}</b></span></dd>
+  </div>`;
+}
+
+/**
+ * @param {SentMessages} messages
+ * @param {Frame} frame
+ */
+function renderSent({ kind, to, fields, isWaiting }, frame) {
+  const details = fields.map(
+    (field) =>
+      html`<div class="field"><span translate="no">${field.name}</span> ${renderValue(field, frame)}</div> `,
+  );
+  return html`<section class="sent">
+    <h3>${isWaiting ? "Will send" : "Sent"}</h3>
+    <b>${kind}</b> to ${to.join(", ")}${isWaiting ? " once the write is saved" : nothing}
+    ${details.length > 0 ? html`<div class="details">${details}</div>` : nothing}
+  </section>`;
 }
 
 define("playground-step-card", PlaygroundStepCard);

@@ -3,8 +3,9 @@
 import { isManual } from "../engine/manual-mode.js";
 import { goOn, move } from "../player/controls.js";
 
-/** @import { Frame, StepCard } from "../engine/types" */
+/** @import { Frame } from "../engine/types" */
 /** @import { RunElement } from "../view/run-element.js" */
+/** @import { FramedCard } from "./step-card.js" */
 
 /**
  * Returns a frame that points at the server or client that acted.
@@ -28,7 +29,7 @@ export class Stepper {
   skipsHeartbeats = false;
   /**
    * The card of the event before the cursor. It stays until the next one arrives, so that the layout doesn't jump.
-   * @type {StepCard | null}
+   * @type {FramedCard | null}
    */
   card = null;
   /**
@@ -125,7 +126,7 @@ export class Stepper {
     // The player uses the same engine, and reports its failures.
     const card = await engine.do("stepCard", frame.position).catch(() => null);
     if (frame !== this.requested) return;
-    this.card = card;
+    this.card = card && { ...card, frame };
     this.owner.redraw();
   }
 

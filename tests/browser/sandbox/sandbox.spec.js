@@ -123,8 +123,8 @@ test("Step explains the event that it runs, and Back undoes it", { tag: "@everyd
   await button(page, "Step").click();
   await expect(card).toContainText("prevLogIndex 1 has term 1 here: match");
   await button(page, "Back").click();
-  await expect(card).toContainText("log[2] → x=1 (term 1)");
-  await expect(card).toContainText("sent AppendEntries to n1, n2, n3, n4");
+  await expect(card).toContainText("log[2] none → t1 x=1");
+  await expect(card).toContainText("Sent AppendEntries to n1, n2, n3, n4");
   await button(page, "Play").click();
   await expect(feed(page)).toBeVisible();
 });

@@ -1,4 +1,5 @@
-import { violations } from "../support/axe.js";
+import { STALE_LEADER, TRUNCATED } from "../../../www/testing/stale-leader.js";
+import { violations, violationsInAnyLight } from "../support/axe.js";
 import { clippedTexts } from "../support/clipped-text.js";
 import { chooseOption, halt, open } from "../support/cluster.js";
 import { settled } from "../support/playback.js";
@@ -22,7 +23,7 @@ async function stepUntil(page, text) {
     await page.getByRole("button", { name: "Step", exact: true }).click();
     await settled(page);
     expect(await clippedTexts(page)).toEqual([]);
-    if ((await card(page).textContent()).includes(text)) return;
+    if (await card(page).filter({ hasText: text }).isVisible()) return;
   }
   throw new Error(`No card says “${text}”.`);
 }
@@ -42,6 +43,31 @@ for (const screen of SCREENS)
     await stepUntil(page, "commitIndex 1 → 2");
     expect(await violations(page)).toEqual([]);
   });
+
+test("a truncation's card has a cell for each change, and draws entries as the log grid does", async ({
+  page,
+}) => {
+  await page.setViewportSize(SCREENS[0]);
+  await open(page, `#text=${encodeURIComponent(STALE_LEADER)}`);
+  await halt(page);
+  await page.evaluate(
+    (at) => document.querySelector("consensus-app").player.go(["run", [at]]),
+    TRUNCATED - 10_000,
+  );
+  await stepUntil(page, "log[3]");
+
+  await expect(card(page).locator(".change")).toHaveText([
+    "log[3] t1 x=2 → t2 no-op",
+    "log[4] none → t2 x=3",
+    "commitIndex 2 → 4",
+    "lastApplied 2 → 4",
+    "state[x] 1 → 3",
+  ]);
+  await expect(card(page).locator(".change .entry")).toContainClass(["discarded", "committed", "committed"]);
+  await expect(card(page).locator(".fields .entries")).toHaveText("3 t2 no-op 4 t2 x=3");
+  await expect(card(page).locator(".checks header")).toHaveText("Checked Raft Fig. 2, AppendEntries");
+  expect(await violationsInAnyLight(page, card(page))).toEqual([]);
+});
 
 test("manual mode opens on the Messages tab, and explains each event that the user chooses", async ({
   page,

@@ -68,7 +68,7 @@ pub use page::json::LastSent;
 pub use page::links::LinkView;
 pub use page::logs::{LogSegment, ServerLog};
 pub use page::step_card::{
-    CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
+    CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
 };
 pub use play::budget::MAX_EVENTS;
 pub use protocol::{CheckOutcome, Time};

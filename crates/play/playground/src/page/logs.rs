@@ -45,7 +45,7 @@ fn agree(facts: &[ServerFacts<'_>], index: Index) -> bool {
 
 /// How a server's entry relates to the entry that is committed at the same index.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Match {
+pub(super) enum Match {
     /// It is the committed entry.
     Chosen,
     /// A different entry is committed.
@@ -59,7 +59,7 @@ enum Match {
 ///
 /// Comparing content isn't enough, because a client that times out sends the same command to the next leader,
 /// which often appends it at the same index.
-fn compare(
+pub(super) fn compare(
     term: Term,
     content: Option<&Content>,
     is_known: bool,

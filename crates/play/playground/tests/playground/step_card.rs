@@ -1,7 +1,7 @@
 //! Tests the card that explains each step, and stepping over heartbeats.
 
 use crate::feed::{open, played};
-use playground::{CheckOutcome, Run, StepCard, Time};
+use playground::{CardEntry, CheckOutcome, EntryState, Run, StepCard, Time};
 use std::fmt::Write;
 
 const GOLDEN: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/playground/step_cards.txt");
@@ -109,6 +109,49 @@ fn every_event_has_a_card_and_asking_for_it_leaves_the_run_alone() {
         assert_eq!((run.fingerprint(end), run.text()), before);
         assert_eq!(run.position(), end);
         assert!(run.step_card(0).is_err());
+    }
+}
+
+#[test]
+fn a_truncation_shows_the_discarded_entry_and_the_committed_one_that_replaces_it() {
+    let cards = cards(&mut *played("raft\nservers 3", REFUSALS));
+    let change = cards.iter().flat_map(|card| &card.changes).find(|change| change.entry_before.is_some());
+    let change = change.expect("n1 loses an entry");
+
+    let shown = |entry: &Option<CardEntry>| entry.clone().map(|entry| (entry.mark, entry.text, entry.state));
+    assert_eq!(change.name, "log[2]");
+    assert_eq!(shown(&change.entry_before), Some(("t1".into(), "x=1".into(), EntryState::Discarded)));
+    assert_eq!(shown(&change.entry_after), Some(("t2".into(), "no-op".into(), EntryState::Committed)));
+}
+
+#[test]
+fn a_message_field_has_the_entries_of_its_text_in_the_state_that_the_logs_show() {
+    for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
+        let mut run = stormy(protocol, 1);
+        let mut compared = 0;
+        for card in cards(&mut *run) {
+            let fields = card.fields.iter().chain(card.sent.iter().flat_map(|sent| &sent.fields));
+            for field in fields.filter(|field| field.name != "command") {
+                let names_a_write = ["x=1", "x=2"].iter().any(|write| field.value.contains(write));
+                let has_a_write = field.entries.iter().any(|entry| entry.is_command);
+                assert_eq!(has_a_write, names_a_write, "{protocol}: {}", printed(&card));
+            }
+
+            let carried = card.fields.iter().flat_map(|field| &field.entries);
+            for entry in carried.filter(|entry| entry.is_command) {
+                run.seek(card.position);
+                let frame = run.frame();
+                let cells = frame.nodes.iter().flat_map(|node| &node.cells);
+                // A server that has learned a decision counts its copy as chosen, whatever the ballot.
+                let mut copies = cells
+                    .filter(|cell| cell.term == entry.term && cell.chip == entry.text && !cell.committed);
+                let Some(copy) = copies.next() else { continue };
+                let state = (entry.state == EntryState::Committed, entry.state == EntryState::Conflicts);
+                assert_eq!(state, (copy.chosen, copy.conflicts), "{protocol}: {}", printed(&card));
+                compared += 1;
+            }
+        }
+        assert!(compared > 0, "{protocol}");
     }
 }
 

@@ -1,17 +1,18 @@
 //! Compares a server before and after an event.
 
+use super::entries::{Aftermath, LOG_TAIL};
 use super::views::{TimerChange, VariableChange};
+use crate::explain::feed::EntryState;
 use crate::play::cluster::Server;
 use crate::text::role_words;
 use protocol::{Cell, Index, NodeView, ProtocolSpec, TimerId};
 
-/// How many entries at the end of the log are compared.
-const LOG_TAIL: Index = 1_000;
 /// How many changed entries, and how many changed keys, are listed one by one.
 const MAX_LISTED: usize = 3;
 
 /// Returns the changes to a running server's role, variables, log and state machine.
-pub(super) fn variables(spec: &ProtocolSpec, old: &dyn Server, new: &dyn Server) -> Vec<VariableChange> {
+pub(super) fn variables(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Server) -> Vec<VariableChange> {
+    let spec = aftermath.cluster.spec();
     let (Some(before), Some(after)) = (old.view(), new.view()) else { return Vec::new() };
     let role = |view: &NodeView| Some(role_words(view.role).into_owned());
     let mut changes = Vec::from_iter(change("role".into(), role(&before), role(&after)));
@@ -19,7 +20,7 @@ pub(super) fn variables(spec: &ProtocolSpec, old: &dyn Server, new: &dyn Server)
         let was = before.facts.iter().find(|old| old.key == fact.key).map(|old| old.value.clone());
         changes.extend(change(spec.notation.name(fact.key), was, Some(fact.value.clone())));
     }
-    changes.extend(log(spec, old, new));
+    changes.extend(log(aftermath, old, new));
     for key in spec.notation.per_peer {
         changes.extend(per_peer(&spec.notation.name(key), key, &before, &after));
     }
@@ -28,10 +29,11 @@ pub(super) fn variables(spec: &ProtocolSpec, old: &dyn Server, new: &dyn Server)
 }
 
 fn change(name: String, before: Option<String>, after: Option<String>) -> Option<VariableChange> {
-    (before != after).then_some(VariableChange { name, before, after })
+    (before != after).then(|| VariableChange::new(name, before, after))
 }
 
-fn log(spec: &ProtocolSpec, old: &dyn Server, new: &dyn Server) -> Vec<VariableChange> {
+fn log(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Server) -> Vec<VariableChange> {
+    let spec = aftermath.cluster.spec();
     let (Some(name), Some(was), Some(now)) = (spec.notation.log, old.status(), new.status()) else {
         return Vec::new();
     };
@@ -53,8 +55,34 @@ fn log(spec: &ProtocolSpec, old: &dyn Server, new: &dyn Server) -> Vec<VariableC
         [from, .., to] if indexes.len() > MAX_LISTED => {
             vec![summary(format!("{name}[{from}–{to}]"), &changes)]
         }
-        _ => changes,
+        _ => {
+            let typed = |(index, change)| with_entries(change, index, aftermath, old, new);
+            indexes.into_iter().zip(changes).map(typed).collect()
+        }
     }
+}
+
+/// Adds the entries that a server had at an index before and after the event.
+fn with_entries(
+    change: VariableChange,
+    index: Index,
+    aftermath: Aftermath<'_>,
+    old: &dyn Server,
+    new: &dyn Server,
+) -> VariableChange {
+    let entry = |server: &dyn Server| {
+        let cell = server.cells(index, index).into_iter().find(|cell| cell.snapshot_from.is_none())?;
+        Some(aftermath.held_entry(&cell, server.content_at(index)?))
+    };
+    let mut entry_before = entry(old);
+
+    // A slot that accepts the same value in a higher ballot hasn't lost anything.
+    let is_kept = aftermath.cluster.spec().slots && old.content_at(index) == new.content_at(index);
+    if let Some(entry) = entry_before.as_mut().filter(|_| !is_kept) {
+        entry.state = EntryState::Discarded;
+    }
+
+    VariableChange { entry_before, entry_after: entry(new), ..change }
 }
 
 /// Replaces many changed entries with their numbers before and after.
@@ -66,7 +94,7 @@ fn summary(name: String, changes: &[VariableChange]) -> VariableChange {
     };
     let before = entries(changes.iter().filter(|one| one.before.is_some()).count());
     let after = entries(changes.iter().filter(|one| one.after.is_some()).count());
-    VariableChange { name, before, after }
+    VariableChange::new(name, before, after)
 }
 
 /// Returns the changes to a variable that the server keeps for each peer. If all of them change alike, as when a
@@ -99,11 +127,7 @@ fn state_machine(before: &NodeView, after: &NodeView) -> Vec<VariableChange> {
     if changes.len() <= MAX_LISTED {
         return changes;
     }
-    vec![VariableChange {
-        name: "state".into(),
-        before: None,
-        after: Some(format!("{} keys updated", changes.len())),
-    }]
+    vec![VariableChange::new("state".into(), None, Some(format!("{} keys updated", changes.len())))]
 }
 
 /// Returns the changes to a server's timers. The timer that `fired` has stopped by itself, which isn't a change.

@@ -5,10 +5,13 @@
 
 mod changes;
 mod checks;
+mod entries;
 mod recorder;
 mod views;
 
-pub use views::{CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange};
+pub use views::{
+    CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
+};
 
 use crate::explain::caption;
 use crate::explain::event::EventSummary;
@@ -17,8 +20,9 @@ use crate::play::action_text::{ActionText, timer_name};
 use crate::play::cluster::Server;
 use crate::play::observers::Recording;
 use crate::play::session::Session;
+use entries::Aftermath;
 use protocol::{ProtocolSpec, Time, TimerId};
-use recorder::{StepRecorder, add_sent};
+use recorder::{Departure, StepRecorder, add_sent};
 use sim::{Addr, Fate, What};
 
 /// Returns the card for the event that leads to `position`, or `None` if the run has no such event.
@@ -44,18 +48,20 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
     }
     let (checks, rule) = checks::describe(&*replay.cluster, &recorder.reports);
     let is_lost = recorder.arrival.as_ref().is_some_and(|arrival| arrival.fate != Fate::Delivered);
+    let aftermath = Aftermath { cluster: &*replay.cluster, checker: &replay.checker };
     let mut card = StepCard {
         position,
         actor: recorder.place.filter(|_| !is_lost).map(|place| place.to_string()),
         title: title(session, event, &recorder, fired),
-        fields: recorder.arrival.map(|arrival| arrival.fields).unwrap_or_default(),
+        fields: recorder.arrival.map(|arrival| aftermath.fields(arrival.fields)).unwrap_or_default(),
         checks,
         changes: Vec::new(),
         timers: Vec::new(),
         disk: recorder.has_written.then_some(DiskWrite::Saved),
-        sent: recorder.sent,
+        sent: Vec::new(),
         rule,
     };
+
     for (old, new) in before.servers().zip(replay.cluster.servers()) {
         if !old.is_up() || !new.is_up() {
             continue;
@@ -63,16 +69,24 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
         let is_actor = recorder.place == Some(Addr::Server(new.id()));
         if is_actor {
             card.timers = changes::timers(spec, old, new, fired);
-            add_pending_writes(&mut card, spec, old, new);
+            add_pending_writes(&mut card, &mut recorder.sent, spec, old, new);
         }
         if !spec.is_program() {
             // Closing a channel can change the servers at both of its ends.
             let owner = if is_actor { String::new() } else { format!("{}.", new.id()) };
-            let found = changes::variables(spec, old, new).into_iter();
+            let found = changes::variables(aftermath, old, new).into_iter();
             card.changes
                 .extend(found.map(|one| VariableChange { name: format!("{owner}{}", one.name), ..one }));
         }
     }
+
+    let describe = |Departure { kind, to, fields, is_waiting }| SentMessages {
+        kind,
+        to,
+        fields: aftermath.fields(fields),
+        is_waiting,
+    };
+    card.sent = recorder.sent.into_iter().map(describe).collect();
     Some(card)
 }
 
@@ -95,15 +109,18 @@ fn title(session: &Session, event: u32, recorder: &StepRecorder, fired: Option<T
 }
 
 /// Adds a write that the event started on a slow disk, and the messages that now wait for it.
-fn add_pending_writes(card: &mut StepCard, spec: &ProtocolSpec, old: &dyn Server, new: &dyn Server) {
+fn add_pending_writes(
+    card: &mut StepCard,
+    sent: &mut Vec<Departure>,
+    spec: &ProtocolSpec,
+    old: &dyn Server,
+    new: &dyn Server,
+) {
     if new.issued() > old.issued() && new.unsynced() > 0 {
         card.disk = Some(DiskWrite::Pending);
     }
     for (kind, to) in new.waiting().into_iter().skip(old.waiting().len()) {
         let to = vec![to.to_string()];
-        add_sent(
-            &mut card.sent,
-            SentMessages { kind: kind.name(spec), to, fields: Vec::new(), is_waiting: true },
-        );
+        add_sent(sent, Departure { kind: kind.name(spec), to, fields: Vec::new(), is_waiting: true });
     }
 }

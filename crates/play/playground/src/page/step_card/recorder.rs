@@ -1,9 +1,9 @@
 //! Collects what a server reports while one event is replayed.
 
-use super::views::{MessageField, SentMessages};
+use super::entries::holds_entries;
 use crate::play::cluster::Message;
 use crate::play::observers::Recorder;
-use protocol::{Check, Firing, NodeId, ProtocolSpec};
+use protocol::{Check, Firing, NodeId, ProtocolSpec, SentEntry};
 use sim::{Addr, Event, Fate, What};
 
 /// Something that a server reported about its reasoning.
@@ -12,12 +12,27 @@ pub(super) enum Report {
     Firing(NodeId, Firing),
 }
 
+/// A message's field, with the entries that its value describes.
+pub(super) struct Field {
+    pub(super) key: &'static str,
+    pub(super) value: String,
+    pub(super) entries: Vec<SentEntry>,
+}
+
+/// Messages of one kind that an event sent, or that are waiting for the disk.
+pub(super) struct Departure {
+    pub(super) kind: &'static str,
+    pub(super) to: Vec<String>,
+    pub(super) fields: Vec<Field>,
+    pub(super) is_waiting: bool,
+}
+
 /// The message that an event delivered or lost.
 pub(super) struct Arrival {
     pub(super) kind: &'static str,
     pub(super) from: Addr,
     pub(super) fate: Fate,
-    pub(super) fields: Vec<MessageField>,
+    pub(super) fields: Vec<Field>,
 }
 
 #[derive(Default)]
@@ -25,7 +40,7 @@ pub(super) struct StepRecorder {
     pub(super) place: Option<Addr>,
     pub(super) arrival: Option<Arrival>,
     pub(super) reports: Vec<Report>,
-    pub(super) sent: Vec<SentMessages>,
+    pub(super) sent: Vec<Departure>,
     pub(super) has_written: bool,
     /// True in the first event, in which every server starts. It has nothing to show for any one of them.
     is_boot: bool,
@@ -52,10 +67,10 @@ impl Recorder for StepRecorder {
     }
 
     fn sent(&mut self, message: &Message<'_>, spec: &ProtocolSpec) {
-        let sent = SentMessages {
+        let sent = Departure {
             kind: message.kind.name(spec),
             to: vec![message.to.to_string()],
-            fields: fields(message, spec),
+            fields: fields(message),
             is_waiting: false,
         };
         add_sent(&mut self.sent, sent);
@@ -64,7 +79,7 @@ impl Recorder for StepRecorder {
     fn ended(&mut self, message: &Message<'_>, fate: Fate, spec: &ProtocolSpec) {
         if self.arrival.is_none() {
             let kind = message.kind.name(spec);
-            self.arrival = Some(Arrival { kind, from: message.from, fate, fields: fields(message, spec) });
+            self.arrival = Some(Arrival { kind, from: message.from, fate, fields: fields(message) });
         }
     }
 
@@ -73,15 +88,18 @@ impl Recorder for StepRecorder {
     }
 }
 
-fn fields(message: &Message<'_>, spec: &ProtocolSpec) -> Vec<MessageField> {
-    let fields = message.body.fields().into_iter();
-    fields.map(|(key, value)| MessageField { name: spec.notation.name(key), value }).collect()
+fn fields(message: &Message<'_>) -> Vec<Field> {
+    let field = |(key, value)| {
+        let entries = if holds_entries(key) { message.body.entries() } else { Vec::new() };
+        Field { key, value, entries }
+    };
+    message.body.fields().into_iter().map(field).collect()
 }
 
 /// Adds a message to the list, merging it with any others of its kind.
-pub(super) fn add_sent(list: &mut Vec<SentMessages>, message: SentMessages) {
+pub(super) fn add_sent(list: &mut Vec<Departure>, message: Departure) {
     let is_alike =
-        |other: &&mut SentMessages| other.kind == message.kind && other.is_waiting == message.is_waiting;
+        |other: &&mut Departure| other.kind == message.kind && other.is_waiting == message.is_waiting;
     let Some(group) = list.iter_mut().find(is_alike) else { return list.push(message) };
     group.fields.clear();
     for recipient in message.to {

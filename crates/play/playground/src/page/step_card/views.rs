@@ -1,6 +1,7 @@
 //! The data of a step's card.
 
-use crate::frame::RuleCite;
+use crate::explain::feed::EntryState;
+use crate::frame::{RuleCite, TermView};
 use protocol::CheckOutcome;
 use serde::Serialize;
 
@@ -38,6 +39,31 @@ pub struct MessageField {
     pub name: String,
     /// The formatted value.
     pub value: String,
+    /// The log entries that `value` describes, if any.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<CardEntry>>"))]
+    pub entries: Vec<CardEntry>,
+}
+
+/// A log entry in a message's field, or on one side of a change.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct CardEntry {
+    /// The entry's index, if it is in a list that gives indexes.
+    pub index: Option<u64>,
+    /// The entry's term.
+    #[cfg_attr(feature = "types", ts(as = "protocol::Term"))]
+    pub term: TermView,
+    /// The label in front of the content, such as `t2`, or the protocol's own id for the entry.
+    pub mark: String,
+    /// The entry's content, such as `x=1`.
+    pub text: String,
+    /// True if the content is a client's command.
+    pub is_command: bool,
+    /// The entry's state after the event.
+    pub state: EntryState,
 }
 
 /// A condition that a server evaluated, or another rule that made a difference.
@@ -64,6 +90,7 @@ pub struct CheckView {
 /// A variable, a log entry or a key of the state machine, before and after an event.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
 pub struct VariableChange {
     /// The name in the paper, such as `commitIndex` or `log[3]`.
     pub name: String,
@@ -71,6 +98,20 @@ pub struct VariableChange {
     pub before: Option<String>,
     /// The new value, or `None` if it was deleted.
     pub after: Option<String>,
+    /// The log entry that `before` describes, if it is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub entry_before: Option<CardEntry>,
+    /// The log entry that `after` describes, if it is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub entry_after: Option<CardEntry>,
+}
+
+impl VariableChange {
+    pub(super) fn new(name: String, before: Option<String>, after: Option<String>) -> VariableChange {
+        VariableChange { name, before, after, entry_before: None, entry_after: None }
+    }
 }
 
 /// What an event did to a timer.
