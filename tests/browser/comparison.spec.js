@@ -46,10 +46,10 @@ run 600ms
 
 const answers = (page) => page.getByRole("group", { name: "Answers" });
 const tables = (page) => page.getByRole("complementary", { name: "Comparison" });
-const clock = (page) => page.locator("playground-lanes .clock");
+const clock = (page) => page.locator("playground-lane-track .clock");
 /** When there is no story, the comparison's result replaces the caption. */
 const sentence = caption;
-const playhead = (page) => page.locator("playground-lanes").getByRole("slider");
+const playhead = (page) => page.locator("playground-lane-track").getByRole("slider");
 const at = async (page) => Number(await playhead(page).getAttribute("aria-valuenow"));
 
 /** Runs the comparison directly in the engine, to get the expected values. */
@@ -67,7 +67,9 @@ test("a new user can compare three protocols under the same failure and then ret
   await expect(goOn(page)).toHaveText("Next");
   for (const { name } of comparison.sides) {
     await expect(page.getByRole("heading", { name, exact: true })).toBeVisible();
-    await expect(page.getByRole("img", { name: new RegExp(`^${name}: n1 `) })).toBeVisible();
+    await expect(
+      page.getByRole("region", { name, exact: true }).getByRole("row", { name: /^n1/ }),
+    ).toBeVisible();
   }
   await page.getByRole("button", { name: "Show the numbers" }).click();
   await expect(tables(page)).toContainText(comparison.sentence);

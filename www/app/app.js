@@ -9,6 +9,7 @@ import { startHost } from "../engine/worker-host.js";
 import { pageTitle } from "../player/captions.js";
 import { plainText } from "../player/commands.js";
 import { toFirstStep } from "../player/controls.js";
+import { iconStyles } from "../sandbox/icons.js";
 import { isBuiltIn, start } from "../scenarios/scenarios.js";
 import { printAsPicture } from "../still/print.js";
 import { define } from "../ui/element.js";
@@ -21,6 +22,7 @@ import { appStyles } from "./app-styles.js";
 import { FirstVisit } from "./first-visit.js";
 import { Branches } from "./history/branches.js";
 import { Details } from "./history/details.js";
+import { lessonStyles } from "./lesson-styles.js";
 import { openLink } from "./open-link.js";
 import { pageOf } from "./page.js";
 import { pathStyles } from "./path-styles.js";
@@ -45,7 +47,18 @@ export class App extends RunElement {
     busy: { attribute: false },
   };
 
-  static styles = [base, controls, noticeStyles, appStyles, pathStyles, workingStyles, printed, openStyles];
+  static styles = [
+    base,
+    controls,
+    noticeStyles,
+    appStyles,
+    pathStyles,
+    workingStyles,
+    printed,
+    openStyles,
+    iconStyles,
+    lessonStyles,
+  ];
 
   constructor() {
     super();
@@ -176,7 +189,7 @@ export class App extends RunElement {
    */
   async openNow(source, addsHistory, plays) {
     const { player, address } = this;
-    const { modes, lesson, sandbox, run, written, front } = this.page;
+    const { modes, lesson, lessonScreen, sandbox, run, written, front } = this.page;
     player.clock.send("leave");
     front.stop();
     const waiting = setTimeout(() => player.frame && this.notify(SLOW_OPEN, true), SLOW_OPEN_MS);
@@ -191,6 +204,7 @@ export class App extends RunElement {
         for (const part of [run, lesson, written]) part.arrive(source);
         await sandbox.enter(addsHistory);
         this.story.endsFree = lesson.isFirst;
+        await lessonScreen.arrive();
         if (lesson.isFirst && !this.activity.acted) await front.begin();
         else if (!isBack) await this.startStory(plays);
         if (!isBack) await lesson.toFirstStep(source);
@@ -339,7 +353,7 @@ export class App extends RunElement {
    */
   get clocks() {
     return this.renderRoot.querySelectorAll(
-      "playground-track, playground-rows, playground-overview, playground-lanes",
+      "playground-track, playground-rows, playground-overview, playground-lanes, playground-lane-track",
     );
   }
 
@@ -395,6 +409,7 @@ export class App extends RunElement {
 
   willUpdate() {
     this.toggleAttribute("sandboxed", this.page.sandbox.isOpen);
+    this.toggleAttribute("lesson", this.page.lessonScreen.isOpen);
     this.toggleAttribute("pictured", this.page.modes.picture !== null);
     if (this.cover) this.toggleAttribute("violated", this.cover.isHarmed === true);
     super.willUpdate();

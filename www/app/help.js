@@ -18,6 +18,9 @@ const SHARED_TERMS = {
   findsLeader: true,
 };
 
+/** Without a stage, the legend explains the log grid, which a lesson may be showing in its place. */
+const WITH_GRID = { ...STORY, logs: false };
+
 /** The keyboard shortcuts and their descriptions. The bindings are in `../player/keys.js`. */
 const KEYS = [
   ["→  ←", "Press the highlighted button, or go back a step (also Enter, Page Down and Page Up)"],
@@ -68,7 +71,7 @@ export class HelpDialog extends Dialog {
 
   get legend() {
     const { plan, frame } = this.scene ?? {};
-    return legendOf(plan?.preset ?? STORY, this.protocol ?? SHARED_TERMS, frame?.nodes ?? []);
+    return legendOf(plan?.preset ?? WITH_GRID, this.protocol ?? SHARED_TERMS, frame?.nodes ?? []);
   }
 
   updated() {

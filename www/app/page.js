@@ -1,6 +1,7 @@
 // Builds the `Page` object, through which the page's components reach the app and the services they share.
 
 import { FirstScreen } from "./first-screen.js";
+import { LessonScreen } from "./lesson-screen.js";
 import { Modes } from "./modes/modes.js";
 import { RunMode } from "./modes/run/mode.js";
 import { PageSandbox } from "./page-sandbox.js";
@@ -36,6 +37,7 @@ export function pageOf(app) {
   page.stage = () => app.stage;
   page.modes = new Modes(page);
   page.lesson = new ShownLesson(page);
+  page.lessonScreen = new LessonScreen(app);
   page.front = new FirstScreen(page);
   page.sandbox = new PageSandbox(app);
   page.written = new TextOfRun(page);

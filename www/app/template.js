@@ -1,14 +1,11 @@
-// The page's template: the top bar, and below it either the sandbox or a story with its stage and timeline. Events are handled by the
+// The page's template: the top bar, and below it the sandbox, a lesson, or another story with its stage and timeline. Events are handled by the
 // app's methods.
 
 import "../timeline/overview.js";
-import { needsLogGrid } from "../logs/lessons.js";
 import { spokenOf } from "../player/story/content.js";
 import { SHARED } from "../scenarios/glossary.js";
 import { STORY } from "../stage/presets.js";
-import { renderIntervals } from "../timeline/intervals-slot.js";
 import { html, nothing } from "../ui/element.js";
-import { track } from "../ui/pending.js";
 import { renderPlayback, renderTools } from "./tools/tools.js";
 import { renderBar } from "./top-bar.js";
 
@@ -51,45 +48,29 @@ function renderSandbox({ page }) {
 function renderStoryScreen(app) {
   const { player, page } = app;
   const { modes } = page;
-  const grid = renderLessonLogs(app);
+  const lesson = page.lessonScreen.isOpen ? page.lessonScreen : null;
   return html`
     ${renderStory(app)}
     <main aria-label=${modes.on.find(({ title }) => title)?.title ?? nothing}>
       <div class="marks">${renderMarks(app)} ${app.renderNotice()}</div>
-      <playground-stage .fixed=${player.isFixed} .preset=${presetOf(app, grid === nothing)}></playground-stage>
-      ${grid}
-      ${grid !== nothing || modes.picture || app.details.areOpen ? nothing : renderIntervals(player)}
+      ${lesson && !modes.picture ? lesson.renderPicture() : renderStage(app)}
       ${renderPicture(app)}
       <playground-loading class="wait" role="status">${player.frame || modes.cover || !app.busy ? nothing : "Starting the engine…"}</playground-loading>
       ${app.menus?.render() ?? nothing}
     </main>
-    ${modes.picture ? nothing : renderRun(app)}
+    ${lesson?.renderBar() ?? (modes.picture ? nothing : renderRun(app))}
     ${app.renderWhy()}`;
 }
 
 /**
- * Returns the preset for a story's stage. The first story doesn't mention terms, so it leaves them out until the
- * user goes their own way or asks why something happened.
+ * Renders the stage of a run that isn't a lesson. The first story doesn't mention terms, so it leaves them out until
+ * the user goes their own way or asks why something happened.
  * @param {App} app
- * @param {boolean} logs false if the log grid is showing
  */
-function presetOf({ page, player, why }, logs) {
+function renderStage({ page, player, why }) {
   const isIntroduction = page.lesson.isFirst && (player.frame?.onStory ?? true) && !why?.why;
-  return { ...STORY, terms: !isIntroduction, logs };
-}
-
-/**
- * Renders the log grid below the stage, if a lesson's logs diverge or a question asks for an entry.
- * @param {App} app
- */
-function renderLessonLogs({ player, page, details, stage, stamp }) {
-  const { lesson, modes } = page;
-  if (modes.picture || details.areOpen) return nothing;
-  // An audience can't open the logs that the stage has no room for.
-  const isCrowded = modes.isProjected && stage?.showsAllLogs === false;
-  if (!needsLogGrid(player, lesson.key !== "" && !lesson.isFirst, isCrowded)) return nothing;
-  track(import("../logs/grid.js"));
-  return html`<playground-log-grid .player=${player} .stamp=${stamp}></playground-log-grid>`;
+  const preset = { ...STORY, terms: !isIntroduction };
+  return html`<playground-stage .fixed=${player.isFixed} .preset=${preset}></playground-stage>`;
 }
 
 /**

@@ -45,14 +45,26 @@ function formatAction(text) {
 }
 
 /**
- * Returns one fault per instant: the first that causes a failure, or else the first of any kind.
+ * Returns one fault per instant: all the actions that cause a failure, or else the first of any kind.
  * @param {Comparison["faults"]} faults
  */
 export function groupedFaults(faults) {
   const instants = [...new Set(faults.map(({ at }) => at))];
   return instants.map((at) => {
     const labels = faults.filter((fault) => fault.at === at).map(({ text }) => formatAction(text));
-    const failure = labels.find((text) => FAILURE.test(text));
-    return { at, isFailure: failure !== undefined, text: failure ?? labels[0] };
+    const failures = labels.filter((text) => FAILURE.test(text));
+    return { at, isFailure: failures.length > 0, text: failures.length > 0 ? listed(failures) : labels[0] };
   });
+}
+
+/**
+ * Lists actions without repeating their verb: "crash a follower and the leader".
+ * @param {string[]} actions
+ */
+function listed(actions) {
+  const verbOf = (/** @type {string} */ action) => action.split(" ")[0];
+  const parts = actions.map((action, n) =>
+    n > 0 && verbOf(action) === verbOf(actions[n - 1]) ? action.slice(verbOf(action).length + 1) : action,
+  );
+  return new Intl.ListFormat("en-GB").format(parts);
 }

@@ -17,3 +17,10 @@ test("summarises simultaneous actions with one label, preferring a failure", () 
     { at: 1_500_000, isFailure: false, text: "restart last-crashed" },
   ]);
 });
+
+test("a label names every failure at its instant", () => {
+  const faults = ["crash follower.4", "crash leader"].map((text) => ({ at: 1, text }));
+  expect(groupedFaults(faults)).toEqual([
+    { at: 1, isFailure: true, text: "crash a follower and the leader" },
+  ]);
+});

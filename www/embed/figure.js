@@ -7,7 +7,8 @@ import "../timeline/overview.js";
 import { checkCall, checkedArguments } from "../engine/bindings/arguments.js";
 import { Superseded } from "../engine/errors.js";
 import { shareHost } from "../engine/shared-host.js";
-import { needsLogGrid } from "../logs/lessons.js";
+import { decidesOneValue } from "../engine/terms.js";
+import { surveyStory, withAnswers } from "../logs/survey.js";
 import { move, toFirstStep, toNamedStep, toStep } from "../player/controls.js";
 import { FeedSource } from "../player/feed-source.js";
 import { hasHeadline } from "../player/headline.js";
@@ -83,6 +84,11 @@ export class Figure extends RunElement {
 
   static styles = [base, controls, noticeStyles, figureStyles, printed];
 
+  /**
+   * What the run's story needs to have on screen, if it has one.
+   * @type {import("../logs/survey.js").Survey | null}
+   */
+  survey = null;
   /** @param {ConsensusPlayground} host the element that contains the figure */
   constructor(host) {
     super();
@@ -283,6 +289,7 @@ export class Figure extends RunElement {
       this.reporter = new EventReporter(this);
       await this.beginRun(async () => {
         if (player.info?.comparison) await track(import("../compare/lanes.js"));
+        this.survey = await surveyStory(player);
         await this.loadSandbox();
         await toFirstStep(player);
       });
@@ -642,14 +649,14 @@ export class Figure extends RunElement {
     const { comparison } = player.info ?? {};
     const has = (/** @type {string} */ part) => parts.has(part);
     const content = figureContent(this);
-    const grid = has("stage") ? this.renderLogGrid() : nothing;
+    const grid = has("stage") ? this.renderLogGrid(withAnswers(spokenOf(content), player.frame)) : nothing;
     return html`
       <div class="figure ${parts.has("stage") ? "staged" : "alone"}" ?data-violated=${this.presenter.impact !== null} role="group" aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1" @keydown=${this.onKey}>
         ${parts.has("caption") ? figureMarks(this, parts, content) : nothing}
         ${has("stage") && !comparison ? html`<playground-stage .preset=${{ ...presetFor(player.info), logs: grid === nothing }} ?inert=${!has("actions")}></playground-stage>` : nothing}
         ${grid}
         ${has("stage") && has("caption") && grid === nothing ? renderIntervals(player) : nothing}
-        ${comparison && (has("stage") || has("rows")) ? html`<playground-lanes .player=${player} .stamp=${this.stamp} @answer=${(/** @type {CustomEvent} */ { detail }) => this.answer(detail)}></playground-lanes>` : nothing}
+        ${comparison && (has("stage") || has("rows")) ? html`<playground-lanes .survey=${this.survey} .caption=${withAnswers(spokenOf(content), player.frame)} .player=${player} .stamp=${this.stamp} @answer=${(/** @type {CustomEvent} */ { detail }) => this.answer(detail)}></playground-lanes>` : nothing}
         ${player.frame || this.notice ? nothing : html`<playground-loading class="wait" role="status">Starting the engine…</playground-loading>`}
         ${this.hasWords && this.built >= BUILT.bar ? figureBar(this, content, parts, this.renderTools(parts)) : nothing}
         ${has("rows") && !comparison && this.built >= BUILT.rows ? html`<playground-overview compact .player=${player} .stamp=${this.stamp}></playground-overview>` : nothing}
@@ -661,22 +668,23 @@ export class Figure extends RunElement {
 
   /**
    * Renders the log grid if the stage can spare the room. A run without a story always has it, as in the sandbox,
-   * and a story gets it once its logs no longer fit next to their servers.
+   * and a story has it for all its steps or for none.
+   * @param {string} caption the text on screen
    */
-  renderLogGrid() {
-    const { player, stage } = this;
+  renderLogGrid(caption) {
+    const { player, stage, survey } = this;
     const servers = player.frame?.nodes.length ?? 0;
     const row = GRID_ROW[servers > MANY_SERVERS ? "tight" : "usual"];
-    const isUrgent = stage?.showsAllLogs === false && (servers > MANY_SERVERS || !stage.plan?.log);
-    const needed = MIN_STAGE_HEIGHT[isUrgent ? "urgent" : "usual"];
+    const needed = MIN_STAGE_HEIGHT[servers > MANY_SERVERS ? "urgent" : "usual"];
     const hasRoom = stage !== null && stage.size.height - servers * row - GRID_HEAD >= needed;
-    const isCrowded = hasRoom && (!stage.showsAllLogs || player.info?.story.length === 0);
     const isShown = stage?.preset.logs === false;
-    if (!(isCrowded || isShown) || !needsLogGrid(player, false, isCrowded)) return nothing;
+    const hasLogs = player.info !== null && !player.info.comparison && !decidesOneValue(player.info);
+    if (!hasLogs || survey?.needsLogs === false || !(hasRoom || isShown)) return nothing;
+
     track(import("../logs/grid.js"));
     // Reserving its height keeps the figure from shifting while the grid loads.
     const style = `--pitch: ${row}px; min-height: ${servers * row + GRID_HEAD}px`;
-    return html`<playground-log-grid .player=${player} .stamp=${this.stamp} .style=${style} compact></playground-log-grid>`;
+    return html`<playground-log-grid .player=${player} .stamp=${this.stamp} .survey=${survey} .caption=${survey ? caption : ""} .style=${style} compact></playground-log-grid>`;
   }
 
   /**

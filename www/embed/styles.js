@@ -69,7 +69,7 @@ export const figureStyles = css`
     }
     .figure.staged playground-lanes {
       grid-area: stage;
-      padding: 34px 16px 0;
+      padding: 8px 16px 0;
     }
   }
   @container (width < 520px) and (height < 520px) {
@@ -110,7 +110,7 @@ export const figureStyles = css`
   }
   playground-lanes {
     grid-area: stage-start / stage-start / time-end / time-end;
-    padding: 34px 16px 12px 0;
+    padding: 8px 16px 12px 0;
   }
   playground-story {
     grid-area: words;

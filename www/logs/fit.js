@@ -72,7 +72,10 @@ function unfolded(logs, context) {
     widths.push(width);
     for (const [n, row] of rows.entries()) cells[n].push(...cellsOf(row, [span], context));
   }
-  return fits(layout, logs) ? { layout, stateWidth } : null;
+
+  // A story's logs aren't folded for the sake of a note that its text doesn't name.
+  const removals = logs.removals.map((removal) => (context.reserve && !removal?.isPinned ? null : removal));
+  return fits(layout, { ...logs, removals }) ? { layout, stateWidth } : null;
 }
 
 /**

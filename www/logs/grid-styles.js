@@ -30,6 +30,9 @@ const frame = css`
   :host([compact]) {
     --around: 0px;
   }
+  :host([untitled]) {
+    --title: 0px;
+  }
   .box {
     --taken: calc(var(--head) + var(--title) + var(--legend));
     /* The text of a lower row would be illegible, so the grid scrolls instead. */
@@ -188,6 +191,17 @@ const rows = css`
   thead .named {
     color: var(--ink);
     font-weight: 700;
+  }
+  /* Side by side, an outline leads the eye to the named entries, whose indexes differ. */
+  :host([outlined]) .named::after {
+    content: "";
+    position: absolute;
+    z-index: 3;
+    inset: -1px -2px auto 2px;
+    height: calc(var(--head) + var(--rows) * var(--row) + 2px);
+    border: 1px solid var(--ink);
+    border-radius: 8px;
+    pointer-events: none;
   }
   thead td,
   tbody th {

@@ -16,6 +16,16 @@ import { mentionsInCard, mentionsInHeadline, mentionsInLooks, mentionsInText, me
 import { commitName, gridOf, haveSameLogs } from "./model.js";
 import { pointerKind, progressKeys, variableName } from "./progress.js";
 import { LogQueries } from "./queries.js";
+import { reserveFor } from "./reserve.js";
+import {
+  bundlesOf,
+  renderBundles,
+  renderServer,
+  serverHeads,
+  serverSpace,
+  serverStyles,
+  sharedTerm,
+} from "./servers.js";
 import { classes, renderPill, renderTable } from "./table.js";
 import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
 
@@ -26,6 +36,13 @@ import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
 /** @import { GridCell } from "./cells.js" */
 /** @import { Mentions } from "./mentions.js" */
 /** @import { Grid, GridRow, Input } from "./model.js" */
+/** @import { Reserve } from "./reserve.js" */
+/** @import { Survey } from "./survey.js" */
+
+/**
+ * A moment to show without a player, such as one side of a comparison. The grid can't ask the engine for more.
+ * @typedef {Pick<Input, "frame" | "info" | "losses">} LogSource
+ */
 
 /** A narrower grid has no room to explain the commit bar. */
 const NARROW = 480;
@@ -42,10 +59,13 @@ export class LogGrid extends BaseElement {
     card: { attribute: false },
     caption: { attribute: false },
     showsProgress: { attribute: false },
+    source: { attribute: false },
+    survey: { attribute: false },
     compact: { type: Boolean },
+    servers: { type: Boolean },
   };
 
-  static styles = [base, logGridStyles, commitLineStyles];
+  static styles = [base, logGridStyles, serverStyles, commitLineStyles];
 
   measured = /** @type {Element} */ (this);
   width = 0;
@@ -68,10 +88,20 @@ export class LogGrid extends BaseElement {
    */
   shown = null;
   /**
+   * What the grid shows in place of the ring. It changes more often than the logs.
+   * @type {ReturnType<typeof ringOf> | null}
+   */
+  ring = null;
+  /**
    * What `shown` was computed from.
    * @type {Input | null}
    */
   input = null;
+  /**
+   * The story's column widths, and what they were chosen for.
+   * @type {{ survey: Survey | null, space: string, reserve: Reserve | null }}
+   */
+  reserved = { survey: null, space: "", reserve: null };
   /** What the caption and the card name. */
   named = merged();
   queries = new LogQueries(() => this.requestUpdate());
@@ -100,10 +130,23 @@ export class LogGrid extends BaseElement {
     this.showsProgress = false;
     /** True to leave out the title, the switch and the legend. */
     this.compact = false;
+    /**
+     * What to show if there is no player.
+     * @type {LogSource | null}
+     */
+    this.source = null;
+    /**
+     * The survey of the run's story. With it, the columns stay still for the whole story, and there is no title or
+     * switch, because the captions say what to look at.
+     * @type {Survey | null}
+     */
+    this.survey = null;
+    /** True to start each row with its server, because there is no ring. */
+    this.servers = false;
   }
 
   get frame() {
-    return this.player?.frame ?? null;
+    return (this.source ?? this.player)?.frame ?? null;
   }
 
   /** The label of the switch for the leader's variables. It is empty until there is a leader that has any. */
@@ -119,28 +162,32 @@ export class LogGrid extends BaseElement {
 
   /** @param {import("lit").PropertyValues} changed */
   shouldUpdate(changed) {
-    const { player, queries } = this;
+    const { player, queries, frame } = this;
+    const info = (this.source ?? player)?.info;
     if (changed.has("caption") || changed.has("card")) this.followText();
-    if (!player?.frame || !player.info) return false;
+    if (!frame || !info) return false;
 
-    this.setRows(player.frame.nodes.length);
+    this.setRows(frame.nodes.length);
+    this.toggleAttribute("untitled", this.survey !== null);
     if (this.width === 0) return false;
 
-    if (player.info !== queries.info) Object.assign(this, { start: null, peerNames: [] });
-    queries.follow(player);
+    if (info !== queries.info) Object.assign(this, { start: null, peerNames: [] });
+    queries.follow({ info });
     const names = progressKeys(queries.insides[0]);
-    if (names.length > 0 && !decidesOneValue(player.info)) this.peerNames = names;
+    if (names.length > 0 && !decidesOneValue(info)) this.peerNames = names;
 
-    const input = this.inputOf(player, player.frame, player.info);
-    const { shown } = this;
+    const input = this.inputOf(frame, info);
+    const { shown, ring } = this;
     const isSame = this.input !== null && isSameInput(input, this.input);
     if (!isSame || !isEqual(shown?.peerNames, this.peerNames)) {
       this.input = input;
       this.shown = this.describe(input);
     }
+    this.ring = this.servers && this.shown ? ringOf(input, this.shown.grid) : null;
 
-    if (this.input && this.shown) this.requestMore(player, this.input, this.shown.grid);
-    return changed.has("compact") || !isEqual(this.shown, shown);
+    if (player && this.input && this.shown) this.requestMore(player, this.input, this.shown.grid);
+    const isRestyled = changed.has("compact") || changed.has("survey");
+    return isRestyled || !isEqual(this.shown, shown) || !isEqual(this.ring, ring);
   }
 
   /** @param {number} count */
@@ -157,12 +204,12 @@ export class LogGrid extends BaseElement {
 
   /**
    * Returns everything that the text on screen names.
-   * @param {Player} player
    * @param {Frame} frame
    * @returns {Mentions}
    */
-  mentionsAt(player, frame) {
-    const headline = this.caption || player.isFixed ? null : this.headlineOf(player);
+  mentionsAt(frame) {
+    const { player, caption, survey } = this;
+    const headline = !player || player.isFixed || caption || survey ? null : this.headlineOf(player);
     return merged(this.named, mentionsInLooks(frame), ...(headline ? [mentionsInHeadline(headline)] : []));
   }
 
@@ -181,14 +228,14 @@ export class LogGrid extends BaseElement {
   }
 
   /**
-   * @param {Player} player
    * @param {Frame} frame
    * @param {Info} info
    * @returns {Input}
    */
-  inputOf(player, frame, info) {
-    const { width, fontSize: size, start, queries, showsProgress } = this;
-    const { seenAs } = player;
+  inputOf(frame, info) {
+    const { player, width, fontSize: size, start, queries, showsProgress } = this;
+    const seenAs = player?.seenAs ?? "";
+    const names = this.servers ? serverSpace(width).names : NAMES_WIDTH;
     const leader = this.needsLeader ? leadersOf(frame)[0]?.name : undefined;
     const isWanted = (/** @type {{ name: string }} */ { name }) =>
       decidesOneValue(info) || (name === leader && (!seenAs || seenAs === name));
@@ -203,10 +250,27 @@ export class LogGrid extends BaseElement {
       showsProgress,
       logs: queries.logs,
       insides: queries.insides.filter(isWanted),
-      losses: player.losses.recent(frame, player.window?.actions),
-      mentions: this.mentionsAt(player, frame),
+      losses: this.source?.losses ?? player?.losses.recent(frame, player.window?.actions) ?? new Map(),
+      mentions: this.mentionsAt(frame),
       repeatsTerms: this.caption !== "",
+      names,
+      reserve: this.reserveIn({ info, width, size, names }),
     };
+  }
+
+  /**
+   * Returns the story's column widths, which are only chosen again for another story or size.
+   * @param {Parameters<typeof reserveFor>[1]} grid
+   */
+  reserveIn(grid) {
+    const { survey, reserved } = this;
+    const space = `${grid.width} ${grid.size} ${grid.names}`;
+    if (survey === reserved.survey && space === reserved.space) return reserved.reserve;
+
+    // The grids of a comparison would look unalike if only some of them had room for the state.
+    const reserve = survey?.hasLogs ? reserveFor(survey.steps, grid, this.source === null) : null;
+    this.reserved = { survey, space, reserve };
+    return reserve;
   }
 
   /** True if any of the leader's variables are shown, because of the switch or because the text names them. */
@@ -259,14 +323,30 @@ export class LogGrid extends BaseElement {
   }
 
   render() {
-    const { shown, compact } = this;
+    const { shown, ring, compact } = this;
     if (!shown) return nothing;
 
+    const { grid, title, names, scroll } = shown;
+    const hasHeading = !compact && !this.survey;
+    const look = classes(
+      hasHeading && "titled",
+      !compact && "explained",
+      grid.rows.length >= MANY_SERVERS && "crowded",
+      ring && "with-servers",
+    );
+    // Without a heading, the way back from scrolling has to go in the table itself.
+    const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;
+    const renderName = ring ? this.serverRenderer(ring) : renderPill;
+
     return html`
-      <div class=${classes("box", !compact && "titled explained", shown.grid.rows.length >= MANY_SERVERS && "crowded")}>
-        ${compact ? nothing : this.renderHeading(shown)}
-        <div class="logs">${this.renderLogs(shown, !compact)} ${this.commitLine.render()}</div>
-        ${compact ? nothing : this.renderLegend(shown)}
+      <div class="box ${look}" .style=${ring ? `--margin:${ring.margin}px;--indent:${ring.hasDetails ? names : 0}px` : ""}>
+        ${hasHeading ? this.renderHeading(shown) : nothing}
+        <div class="logs">
+          ${renderTable({ grid, title, names, renderName, lastHead }, this.actions)}
+          ${ring ? renderBundles(ring.bundles) : nothing}
+          ${this.commitLine.render()}
+        </div>
+        ${compact ? nothing : this.renderLegend(shown, ring?.note)}
       </div>`;
   }
 
@@ -275,13 +355,17 @@ export class LogGrid extends BaseElement {
   }
 
   /**
-   * @param {NonNullable<LogGrid["shown"]>} shown
-   * @param {boolean} hasHeading false if the way back from scrolling has to go in the table itself
-   * @param {(row: GridRow) => unknown} [renderName]
+   * Returns the function that starts a row with its server, which opens the same menu as on the ring.
+   * @param {NonNullable<LogGrid["ring"]>} ring
+   * @returns {(row: GridRow, n: number) => unknown}
    */
-  renderLogs({ grid, title, names, scroll }, hasHeading, renderName = renderPill) {
-    const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;
-    return renderTable({ grid, title, names, renderName, lastHead }, this.actions);
+  serverRenderer({ heads, hasDetails }) {
+    const press = (/** @type {string} */ target, /** @type {Event} */ { currentTarget }) => {
+      const element = /** @type {HTMLElement} */ (currentTarget);
+      const { x, top, bottom } = element.getBoundingClientRect();
+      this.bubble("ask", { target, at: { x, y: bottom + 4, above: top - 4 }, element });
+    };
+    return (row, n) => renderServer(row, heads[n], hasDetails, press);
   }
 
   /** @param {string} label */
@@ -310,9 +394,9 @@ export class LogGrid extends BaseElement {
 
   /**
    * @param {NonNullable<LogGrid["shown"]>} shown
-   * @param {unknown} [note] a remark at the end of the line
+   * @param {string} [note] a remark at the end of the line
    */
-  renderLegend({ grid, leader, isAsked }, note = nothing) {
+  renderLegend({ grid, leader, isAsked }, note) {
     if (isAsked) return this.commitLine.renderHint();
 
     const states = grid.legend.map(
@@ -321,14 +405,14 @@ export class LogGrid extends BaseElement {
     const markers = grid.markers.map(
       (key) => html`<li><u class=${pointerKind(key) ?? ""}></u>${leader}’s ${variableName(key)}</li>`,
     );
-    return html`<ul class="legend" aria-hidden="true">${states}${markers}${note}</ul>`;
+    return html`<ul class="legend" aria-hidden="true">${states}${markers}${note ? html`<li class="note">${note}</li>` : nothing}</ul>`;
   }
 
   /** @param {GridCell} cell */
   press({ fold, answer, about }) {
     if (fold) this.open(fold);
     else if (answer !== undefined) this.giveAnswer(answer);
-    else if (about) this.bubble("why", about);
+    else if (about && this.player) this.bubble("why", about);
   }
 
   /**
@@ -380,6 +464,22 @@ export class LogGrid extends BaseElement {
   giveAnswer(answer) {
     this.bubble("ask", { target: targetOfAnswer(answer), menu: false });
   }
+}
+
+/**
+ * Describes the servers and messages that a grid shows in place of the ring.
+ * @param {Input} input
+ * @param {Grid} grid
+ */
+function ringOf({ frame, info, width, seenAs = "" }, { rows }) {
+  const { margin, hasDetails } = serverSpace(width);
+  return {
+    margin,
+    hasDetails,
+    heads: serverHeads(frame, info, rows, seenAs),
+    bundles: margin > 0 && !seenAs ? bundlesOf(frame) : [],
+    note: hasDetails || seenAs ? "" : sharedTerm(frame, info),
+  };
 }
 
 /**

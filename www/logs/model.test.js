@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
-import { Run, scenarios, toScriptEnd } from "../../tests/unit/engines.js";
+import { Run, toScriptEnd } from "../../tests/unit/engines.js";
 import { stateOfCopy } from "../draw/entry.js";
 import { STALE_LEADER, TRUNCATED, TWO_LEADERS } from "../testing/stale-leader.js";
-import { needsLogGrid } from "./lessons.js";
 import { mentionsInCard, mentionsInHeadline, mentionsInText } from "./mentions.js";
 import { gridOf, haveSameLogs } from "./model.js";
 import { NAMES_WIDTH, sum } from "./widths.js";
@@ -218,24 +217,4 @@ test("single-decree Paxos shows what each server has promised, accepted and lear
   expect(shown.columns.map(({ title }) => title)).toEqual(["promised", "accepted", "learned"]);
   expect(row(shown, "n2")).toEqual(["promise ballot 1.1", "committed 1.1 x=1", "committed x=1"]);
   expect(row(grid(run, { insides: undefined }), "n2")).toEqual(["promise ballot 1.1", "committed 1.1 x=1"]);
-});
-
-test("a lesson that is opened after a truncation gets the grid too", () => {
-  const run = runAt(STALE_LEADER, 4_000_000);
-  const player = { frame: run.frame(), info: run.info(), window: run.window(0, 4_000_000, 800, "time") };
-  expect([needsLogGrid(player, false), needsLogGrid(player, true)]).toEqual([false, true]);
-});
-
-test("a lesson gets the grid when its logs diverge, and keeps it", () => {
-  const figure8 = scenarios("www/lessons").find(({ path }) => path.includes("a-majority-is-not-enough"));
-  const run = Run.fromText(figure8.text);
-  const info = run.info();
-  const end = toScriptEnd(run);
-  const needs = (position) => {
-    run.seek(position);
-    return needsLogGrid({ frame: run.frame(), info }, true);
-  };
-  expect(needs(1)).toBe(false);
-  expect(Array.from({ length: end }, (_, position) => needs(position))).toContain(true);
-  expect(needs(1)).toBe(true);
 });

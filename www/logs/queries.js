@@ -37,7 +37,7 @@ export class LogQueries {
 
   /**
    * Discards the results if they belong to another run.
-   * @param {Player} player
+   * @param {Pick<Player, "info">} player
    */
   follow({ info }) {
     if (info !== this.info) Object.assign(this, { info, logs: [], insides: [], next: null });

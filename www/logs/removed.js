@@ -92,6 +92,7 @@ export function placedAfter(cells, removal, { columns, room, values }) {
   const used = usedColumns(cells);
   const left = edgeAt(used);
   const { text, where, width } = left + full.width <= room ? full : short;
+  if (left + width > room && !isPinned) return { cells };
 
   // Empty cells never span columns, so they can be counted from the end.
   const isCovered = (/** @type {number} */ n) => {

@@ -28,9 +28,10 @@ const ROOMY_WIDTH = 4.6;
  * Returns the widths for a story, or null if its logs have to be folded.
  * @param {StepLogs[]} steps
  * @param {Pick<Input, "info" | "width" | "size" | "names">} grid
+ * @param {boolean} [wantsState] false to go without the state column even if there is room
  * @returns {Reserve | null}
  */
-export function reserveFor(steps, grid) {
+export function reserveFor(steps, grid, wantsState = true) {
   const { width, size, names = NAMES_WIDTH } = grid;
   const needs = needsOf(steps, grid);
   if (!needs) return null;
@@ -38,11 +39,12 @@ export function reserveFor(steps, grid) {
   const { withTerms, bare, notes, states } = needs;
   const room = width - names;
   const choices = [
-    { needed: withTerms, stateWidth: valueWidth(["state", ...states], grid) },
-    { needed: withTerms, stateWidth: 0 },
-    { needed: bare, stateWidth: 0 },
+    { needed: withTerms, stateWidth: wantsState ? valueWidth(["state", ...states], grid) : 0, notes },
+    { needed: withTerms, stateWidth: 0, notes },
+    { needed: bare, stateWidth: 0, notes },
+    { needed: bare, stateWidth: 0, notes: notes.filter(({ isPinned }) => isPinned) },
   ];
-  for (const { needed, stateWidth } of choices)
+  for (const { needed, stateWidth, notes } of choices)
     for (let least = Math.floor(ROOMY_WIDTH * size); least >= 0; least -= 1) {
       const widths = needed.map((one) => Math.max(one, least));
       const hasRoomForNotes = notes.every((note) => sum(widths.slice(0, note.after)) + note.width <= room);
@@ -98,7 +100,7 @@ function needsOf(steps, { info, size }) {
     withTerms: widthsOf("tabbed"),
     bare: widthsOf("cells"),
     notes: rows.flatMap(({ cells, removal }) =>
-      removal ? { after: usedColumns(cells), width: removal.short.width } : [],
+      removal ? { after: usedColumns(cells), width: removal.short.width, isPinned: removal.isPinned } : [],
     ),
     states: rows.map(({ state }) => state),
   };

@@ -23,7 +23,7 @@ import { CELL_GAP, sum } from "./widths.js";
  * @property {Grid} grid
  * @property {string} title
  * @property {number} names the width of the column of names
- * @property {(row: GridRow) => unknown} renderName
+ * @property {(row: GridRow, n: number) => unknown} renderName
  * @property {unknown} [lastHead] replaces the title of the last column of values
  */
 
@@ -50,7 +50,7 @@ export function renderTable({ grid, title, names, renderName, lastHead }, action
           ${valueHeads}
         </tr>
       </thead>
-      <tbody>${rows.map((row) => guard([row, renderName], () => renderRow(row, renderName, actions)))}</tbody>
+      <tbody>${rows.map((row, n) => guard([row, renderName], () => renderRow(row, renderName(row, n), actions)))}</tbody>
     </table>`;
 }
 
@@ -77,14 +77,14 @@ function renderHead(column, { open }) {
 
 /**
  * @param {GridRow} row
- * @param {TableView["renderName"]} renderName
+ * @param {unknown} name
  * @param {Actions} actions
  */
-function renderRow(row, renderName, actions) {
+function renderRow(row, name, actions) {
   const { badge, startsSide, description, cells, values, removed } = row;
   return html`
     <tr class=${classes(badge, startsSide && "apart")}>
-      <th scope="row" title=${description}>${renderName(row)}${removed ? renderRemoved(removed) : nothing}</th>
+      <th scope="row" title=${description}>${name}${removed ? renderRemoved(removed) : nothing}</th>
       ${cells.map((cell) => guard([cell], () => renderCell(cell, actions)))}
       ${values.map((value) => html`<td class=${classes("value", removed?.coversValues && "covered")} title=${value}>${value}</td>`)}
     </tr>`;

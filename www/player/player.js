@@ -360,7 +360,9 @@ export class Player {
     const { line } = frame.pause;
     const lines = linesAfter(info.story, line).filter((one) => !marks.has(one));
     if (lines.length === 0) return;
-    await this.findMarks(lines, [["seekLine", [line]]]);
+
+    const frames = await this.framesAt(lines, [["seekLine", [line]]]);
+    for (const [n, one] of lines.entries()) marks.set(one, markOf(one, frames[n]));
   }
 
   /** Finds the positions of all the story's pauses. Only call this while a run is opening. */
@@ -369,22 +371,35 @@ export class Player {
     if (!frame?.onStory || !info) return;
 
     const lines = info.story.filter(({ kind }) => kind !== "caption").map(({ line }) => line);
-    if (frame.pause) return this.findMarks(lines, [["seekLine", [frame.pause.line]]]);
-
-    await this.findMarks(lines, []);
-    await this.goTo(frame);
+    const frames = await this.preview(lines);
+    for (const [n, line] of lines.entries()) this.marks.set(line, markOf(line, frames[n]));
   }
 
   /**
-   * Visits some story lines to record their positions.
+   * Returns the frames at some story lines without showing them. Only call this while a run is opening.
+   * @param {number[]} lines
+   */
+  async preview(lines) {
+    const { frame } = this;
+    if (!frame) return [];
+    if (frame.pause) return this.framesAt(lines, [["seekLine", [frame.pause.line]]]);
+
+    const frames = await this.framesAt(lines, []);
+    await this.goTo(frame);
+    // Seeking to a time stops at its first pause, which a link may already have passed.
+    while (this.frame?.pause && this.frame.pause.line < frame.line) await this.go(["proceed"]);
+    return frames;
+  }
+
+  /**
+   * Visits some story lines, and returns their frames.
    * @param {number[]} lines
    * @param {Call[]} wayBack the calls that return the cursor to where it is now
    */
-  async findMarks(lines, wayBack) {
+  async framesAt(lines, wayBack) {
     const visits = lines.flatMap((line) => /** @type {Call[]} */ ([["seekLine", [line]], ["frame"]]));
     const results = await this.engine.all([...visits, ...wayBack]);
-    for (const [n, line] of lines.entries())
-      this.marks.set(line, markOf(line, /** @type {Frame} */ (results[2 * n + 1])));
+    return lines.map((_, n) => /** @type {Frame} */ (results[2 * n + 1]));
   }
 
   /** The story's next step. An accepted invitation counts as passed even if its action hasn't run yet. */

@@ -13,10 +13,16 @@ const ICONS = {
   step: svg`<path d="M3.5 3v10M6 3l7 5-7 5z"></path>`,
 };
 
+const STEP_KEYS = /** @type {const} */ ([
+  ["stepBack", "Previous event (,)"],
+  ["step", "Next event (.)"],
+]);
+
 export class Transport extends BaseElement {
   static properties = {
     player: { attribute: false },
     stamp: { attribute: false },
+    steady: { type: Boolean },
   };
 
   static styles = [
@@ -34,6 +40,9 @@ export class Transport extends BaseElement {
         display: grid;
         place-items: center;
       }
+      button:disabled {
+        color: var(--line);
+      }
       svg {
         width: 16px;
         height: 16px;
@@ -50,6 +59,8 @@ export class Transport extends BaseElement {
     /** @type {Player | null} */
     this.player = null;
     this.stamp = 0;
+    /** True to disable the step buttons instead of hiding them, so that the controls keep their width. */
+    this.steady = false;
   }
 
   render() {
@@ -60,7 +71,7 @@ export class Transport extends BaseElement {
     return html`
       <div role="group" aria-label="Playback">
         ${player.isPlaying ? this.renderKey("play", "Pause (space)", "halt") : this.renderKey("play", "Play (space)")}
-        ${steps ? [this.renderKey("stepBack", "Previous event (,)"), this.renderKey("step", "Next event (.)")] : nothing}
+        ${steps || this.steady ? STEP_KEYS.map(([move, label]) => this.renderKey(move, label, move, !steps)) : nothing}
       </div>`;
   }
 
@@ -68,10 +79,11 @@ export class Transport extends BaseElement {
    * @param {import("./keys.js").Move} move
    * @param {string} label
    * @param {string} [icon]
+   * @param {boolean} [isDisabled]
    */
-  renderKey(move, label, icon = move) {
+  renderKey(move, label, icon = move, isDisabled = false) {
     const send = () => this.emit("move", move);
-    return html`<button title=${label} aria-label=${label} @click=${send}><svg viewBox="0 0 16 16" aria-hidden="true">${ICONS[icon]}</svg></button>`;
+    return html`<button title=${label} aria-label=${label} ?disabled=${isDisabled} @click=${send}><svg viewBox="0 0 16 16" aria-hidden="true">${ICONS[icon]}</svg></button>`;
   }
 }
 

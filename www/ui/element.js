@@ -1,6 +1,6 @@
 // The base class of the page's elements, and the parts of Lit that they use.
 
-import { LitElement } from "lit";
+import { css, LitElement, unsafeCSS } from "lit";
 import { noteActivity } from "./pending.js";
 import { TranslationGuard } from "./translation-guard.js";
 
@@ -24,6 +24,13 @@ export function addStyles(root, ...styles) {
   const sheets = styles.flatMap(({ styleSheet }) => styleSheet ?? []);
   root.adoptedStyleSheets = [...new Set([...root.adoptedStyleSheets, ...sheets])];
 }
+
+/**
+ * Limits styles to a media query. Writing the query into their own template would stop the formatter from formatting it.
+ * @param {string} query
+ * @param {import("lit").CSSResult} styles
+ */
+export const media = (query, styles) => css`@media ${unsafeCSS(query)} { ${styles} }`;
 
 /**
  * Stops a key press from reaching the player's shortcuts.

@@ -39,5 +39,5 @@ test("the curve shares the timeline's axis, the headline has the answer, and two
   await compare.click();
   await settled(page);
   await expect(caption(page)).toContainText("n5 is elected without b=2 in A");
-  await expect(page.locator("playground-lanes .clock")).not.toHaveText("0 ms");
+  await expect(page.locator("playground-lane-track .clock")).not.toHaveText("0 ms");
 });

@@ -49,6 +49,8 @@ test("Figure 8 compares its logs in the grid", async ({ page }) => {
   const grid = page.getByRole("table", { name: "Logs" });
   await expect(grid.getByRole("row", { name: /^n5/ })).toContainText("c=3, term 3, uncommitted");
   await expect(page.locator("playground-stage .log")).toHaveCount(0);
+
+  await page.getByRole("button", { name: "Open in Sandbox" }).click();
   await page.getByRole("switch", { name: /nextIndex and matchIndex/ }).click();
   await expect(grid.locator("u.next").first()).toBeVisible();
   expect(await violations(page)).toEqual([]);

@@ -138,6 +138,7 @@ export interface Page {
   redraw: App["redraw"];
   /** Schedules a redraw of the current frame. */
   drawSoon(): void;
+  lessonScreen: import("../lesson-screen.js").LessonScreen;
   /** Returns the stage, or null before it has rendered. */
   stage(): import("../../stage/stage.js").Stage | null;
 }

@@ -10,9 +10,10 @@ import { isLow } from "../../ui/media-queries.js";
 /**
  * The playback buttons.
  * @param {Page} page
+ * @param {boolean} [isSteady] true if they must keep their width
  */
-export function renderPlayback({ player, run }) {
-  return html`<playground-transport .player=${player} .stamp=${player.edition} @move=${(/** @type {CustomEvent} */ { detail }) => run.move(detail)}></playground-transport>`;
+export function renderPlayback({ player, run }, isSteady = false) {
+  return html`<playground-transport ?steady=${isSteady} .player=${player} .stamp=${player.edition} @move=${(/** @type {CustomEvent} */ { detail }) => run.move(detail)}></playground-transport>`;
 }
 
 /**

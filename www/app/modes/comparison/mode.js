@@ -149,7 +149,8 @@ export class ComparisonMode extends VisitingMode {
         (shown) => page.reportErrors(this.show(branches.all, shown)),
         (id) => page.reportErrors(this.take(id)),
       );
-    return html`<playground-lanes .player=${page.player} .stamp=${page.player.edition} .headings=${branches ? heading : null}
+    const { survey, caption } = page.lessonScreen;
+    return html`<playground-lanes trackless .survey=${survey} .caption=${caption} .player=${page.player} .stamp=${page.player.edition} .headings=${branches ? heading : null}
       @answer=${(/** @type {CustomEvent} */ { detail }) => page.reportErrors(page.run.do("answer", detail))}></playground-lanes>`;
   }
 
@@ -184,6 +185,9 @@ export class ComparisonMode extends VisitingMode {
 
   /** @param {string} location */
   render(location) {
+    const { player } = this.page;
+    if (location === "history")
+      return html`<playground-lane-track .player=${player} .stamp=${player.edition}></playground-lane-track>`;
     return location === "cluster" && !this.branches ? renderChoices(this) : null;
   }
 }

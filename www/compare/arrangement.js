@@ -1,0 +1,36 @@
+// Arranges the runs of a side-by-side comparison in the space that they have.
+
+/**
+ * `columns` puts the runs next to each other, and `rows` below each other. With `turns`, one is shown at a time.
+ * @typedef {"columns" | "rows" | "turns"} Arrangement
+ */
+
+/** The gap between two columns, and the height of a run's heading. In pixels, like all sizes here. */
+export const GAP = 20;
+const HEADING = 56;
+/** The smallest ring that is worth drawing. */
+const MIN_RING = { width: 240, height: 200 };
+
+/**
+ * Arranges log grids, which are all visible at once because their entries are there to be compared.
+ * @param {number[]} widths the width that each grid needs
+ * @param {{ width: number }} box
+ * @returns {Arrangement}
+ */
+export function arrangeLogs(widths, { width }) {
+  const needed = widths.reduce((total, one) => total + GAP + one, -GAP);
+  return needed <= width ? "columns" : "rows";
+}
+
+/**
+ * Arranges rings. If they would all be too small, they take turns.
+ * @param {number} count
+ * @param {{ width: number, height: number }} box
+ * @returns {Arrangement}
+ */
+export function arrangeRings(count, { width, height }) {
+  const fits = (/** @type {number} */ across, /** @type {number} */ down) =>
+    (width - GAP * (across - 1)) / across >= MIN_RING.width && height / down - HEADING >= MIN_RING.height;
+  if (fits(count, 1) && width >= height) return "columns";
+  return fits(1, count) ? "rows" : fits(count, 1) ? "columns" : "turns";
+}
