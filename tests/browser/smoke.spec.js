@@ -29,7 +29,7 @@ test("a user crashes the leader, sees another server take over and restarts the 
   const message = `${leader} is down`;
   await expect(caption(page)).toHaveText(new RegExp(message));
   await expect(page).toHaveTitle(new RegExp(`^${message}.* · Consensus Playground$`));
-  await goOnTo(page, page.getByRole("button", { name: new RegExp(`^n[^${leader[1]}] .*, Leader`) }));
+  await goOnTo(page, page.getByRole("button", { name: new RegExp(`^n[^${leader[1]}] (.*, )?leader[,.]`) }));
   await choose(page, server(page, leader), /^Restart/);
   await expect(server(page, leader)).not.toHaveAccessibleName(/down/);
   await page.keyboard.press("Home");

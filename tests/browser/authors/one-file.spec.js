@@ -75,7 +75,7 @@ test("the single file can run a search and switch protocols", { tag: "@full" }, 
   await page.getByRole("tabpanel").getByRole("button", { name: "Show what breaks" }).click();
   await playUntil(page, page.getByRole("button", { name: "Watch it happen" }));
   await setProtocol(page, "ZAB");
-  await playUntil(page, page.getByRole("button", { name: /^n\d .*, Leading/ }));
+  await playUntil(page, page.getByRole("button", { name: /^n\d (.*, )?leading[,.]/ }));
   expect(problems).toEqual([]);
   await page.context().close();
 });

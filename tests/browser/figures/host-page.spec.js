@@ -149,7 +149,7 @@ test("the README's example page plays and logs the documented output", { tag: "@
   const logged = page.waitForEvent("console", (message) => message.type() === "log");
   await page.goto(site.put("/article", html(body.replace("http://127.0.0.1:4173/", baseURL))));
   expect((await logged).text()).toBe(promised);
-  await expect(page.getByRole("button", { name: /^n\d .*Leader/ })).toHaveCount(2);
+  await expect(page.getByRole("button", { name: /^n\d (stale |.*, )?leader[,.]/ })).toHaveCount(2);
 
   // The headline names the old leader's doomed x=1, and then twice the retry that its successor committed.
   const chips = page.locator("playground-story .chip");

@@ -41,7 +41,7 @@ export const goOn = (page) => bar(page).locator(".go");
 export const step = (page) => page.getByLabel("Story step").locator("option:checked");
 export const server = (page, name) => page.getByRole("button", { name: new RegExp(`^${name} `) });
 export const servers = (page) => page.getByRole("button", { name: /^n\d+ / });
-export const leaders = (page) => page.getByRole("button", { name: /^n\d+ .*, Leader/ });
+export const leaders = (page) => page.getByRole("button", { name: /^n\d+ (stale |.*, )?leader[,.]/ });
 export const client = (page, status) =>
   page.getByRole("button", { name: new RegExp(`^client (c1 )?.*${status}`) });
 export const item = (page, name) =>
