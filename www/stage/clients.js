@@ -56,14 +56,25 @@ export function clientShapes(client, scene) {
   const look = `client ${ops.some(({ isWrong }) => isWrong) ? "wrong" : (op?.outcome ?? "unused")}`;
   const seen = unseenClass(!pointOfView || pointOfView.place === name);
   const said = [...summary, reach].filter(Boolean).join(", ") || "idle";
-  // An accessible name has to contain the visible text, which a small form abbreviates.
-  const visible = parts.flatMap(({ text }) => text?.trim() || []).join(" ");
-  const label = plan.client.lines < 3 ? `client ${visible}: ${said}` : `${title} ${said}`;
+  const label = labelOf(title, said, parts);
   const attrs = pressable(name, look + seen, `${label}. Actions`);
   return [
     group(name, { ...movedTo(x, y), ...attrs }, parts),
     ...(retry ? [retryShape(name, retry, plan)] : []),
   ];
+}
+
+/**
+ * Returns a client's accessible name. It has to contain the visible text, so that comes first if it's abbreviated.
+ * @param {string} title
+ * @param {string} said the client's state in full
+ * @param {Shape[]} drawn
+ */
+function labelOf(title, said, drawn) {
+  const wordsIn = (/** @type {string} */ text) => text.match(/[\p{L}\d]+/gu)?.join(" ") ?? "";
+  const visible = drawn.flatMap(({ text }) => text?.trim() || []).join(" ");
+  if (wordsIn(`${title} ${said}`).includes(wordsIn(visible))) return `${title} ${said}`;
+  return `client ${visible.replace(/^client /, "")}: ${said}`;
 }
 
 /**

@@ -78,6 +78,13 @@ describe("with a leader on each side of a partition", () => {
     expect(find(shapes, "n1").attrs["aria-label"]).toBe("n1 follower, term 2, follows n2. Actions");
   });
 
+  test("a client's accessible name contains its visible text, even if that is abbreviated", () => {
+    const labelAt = (size) =>
+      find(picture(sceneAt(STALE_LEADER, TWO_LEADERS, size)), "c1").attrs["aria-label"];
+    expect(labelAt(SIZES[0])).toBe("client c1 set x=2, pending · attempt 2. Actions");
+    expect(labelAt(SIZES[1])).toBe("client c1 set x=2 retrying…: set x=2, pending · attempt 2. Actions");
+  });
+
   test("a small server leaves out “follower” but keeps its other roles", () => {
     const small = picture(sceneAt(STALE_LEADER, TWO_LEADERS, SIZES[2]));
     expect(["n1", "n2", "n5"].map((name) => textOf(find(small, name)))).toEqual([

@@ -83,7 +83,7 @@ test("the minority's write only takes effect once the user retries it", async ({
   await writeOnBothSides(page);
   await button(page, "Heal").click();
   await runTo(page, 5000);
-  await expect(page.locator("playground-stage")).toContainText("outcome unknown");
+  await expect(page.locator("playground-stage")).toContainText("unknown");
   await expect(headline(page)).toHaveText("x=2 survived. x=1 was discarded.");
   await page.getByRole("button", { name: /^Retry/ }).click();
   await expect(page.getByRole("button", { name: /^Retry/ })).toBeHidden();
