@@ -7,8 +7,9 @@ use crate::explain::event::{EventSummary, RoleChange};
 use crate::frame::{Caption, RuleCite, grade_name};
 use crate::play::session::Session;
 use crate::text::stopped;
-use protocol::{Firing, Grade, NodeId, RuleInfo, Topic, Verdict};
+use protocol::{Firing, Grade, NodeId, RuleInfo, RuleSet, Topic, Verdict};
 use scenario::{Line, words_of};
+use std::collections::BTreeSet;
 
 /// Returns the author's caption at the cursor. It stays up until the next caption, or until something happens
 /// that isn't in the script.
@@ -97,12 +98,15 @@ fn count_words(text: &str) -> usize {
 /// Returns an event's firings, leaving out any refusal that was reversed in the same event. That happens when a
 /// rule waits for a disk whose writes take no time.
 pub(crate) fn last_words(firings: &[Fired]) -> Vec<&Fired> {
-    let same =
-        |a: &Fired, b: &Fired| a.0 == b.0 && a.1.rule == b.1.rule && a.1.values[..2] == b.1.values[..2];
-    let is_final = |(index, fired): &(usize, &Fired)| {
-        fired.1.verdict != Verdict::Refused || !firings[index + 1..].iter().any(|later| same(fired, later))
+    let mut later = BTreeSet::new();
+    let is_final = |(node, firing): &&Fired| {
+        let is_last = later.insert((*node, firing.rule, firing.values[0], firing.values[1]));
+        is_last || firing.verdict != Verdict::Refused
     };
-    firings.iter().enumerate().filter(is_final).map(|(_, fired)| fired).collect()
+
+    let mut kept: Vec<&Fired> = firings.iter().rev().filter(is_final).collect();
+    kept.reverse();
+    kept
 }
 
 /// Returns the caption for an event, and the most important rule that it cites.
@@ -130,6 +134,47 @@ pub(crate) fn sentence(session: &Session, position: u32) -> (String, Option<&'st
         draft.body(&cited, MAX_WORDS.saturating_sub(count_words(&required.join(" "))));
     sentences.extend(required);
     (sentences.join(" "), rule)
+}
+
+/// How much a firing deserves a place in the caption. Earlier fields matter more.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Weight {
+    explains_wait: bool,
+    grade: Grade,
+    is_overridden: bool,
+}
+
+/// Returns the positions of the `count` most important firings, best first. When one rule fired for several
+/// servers, the sentence about the sender of the message wins. Otherwise the later of two equal firings does.
+///
+/// A new leader may fire a rule for each of thousands of slots, so this takes linear time and only calls
+/// `names_sender`, which formats a sentence, once per firing.
+fn most_important(
+    firings: &[&Fired],
+    count: usize,
+    weight: impl Fn(&Fired) -> Weight,
+    names_sender: impl Fn(&Fired) -> bool,
+) -> Vec<usize> {
+    let ranks: Vec<(Weight, bool)> =
+        firings.iter().map(|fired| (weight(fired), names_sender(fired))).collect();
+    let rule_at = |index: usize| usize::from(firings[index].1.rule.0);
+
+    // For each rule, the weight of its best sentence about the sender.
+    let mut about_sender = [None; RuleSet::CAPACITY as usize];
+    for (index, (weight, _)) in ranks.iter().enumerate().filter(|(_, (_, names_sender))| *names_sender) {
+        about_sender[rule_at(index)] = about_sender[rule_at(index)].max(Some(*weight));
+    }
+
+    let importance = |index: &usize| {
+        let (weight, names_sender) = ranks[*index];
+        (weight, names_sender || about_sender[rule_at(*index)] < Some(weight))
+    };
+    let mut chosen = Vec::new();
+    for _ in 0..count {
+        let best = (0..firings.len()).filter(|index| !chosen.contains(index)).max_by_key(importance);
+        chosen.extend(best);
+    }
+    chosen
 }
 
 /// The material for one event's caption.
@@ -184,35 +229,35 @@ impl<'a> Draft<'a> {
                     || changes.iter().any(|change| self.announces(fired, change))
             }
         };
-        let mut cited: Vec<&Fired> = self.firings.iter().copied().filter(is_candidate).collect();
+        let candidates: Vec<&Fired> = self.firings.iter().copied().filter(is_candidate).collect();
         let max = if self.head.is_empty() { 2 } else { 1 };
         let min = usize::from(self.head.is_empty() || self.wait_rule.is_some());
-        let length = |cited: &[&Fired]| {
+
+        let mut chosen =
+            most_important(&candidates, max, |one| self.weight(one), |one| self.names_sender(one));
+        loop {
+            let mut in_order = chosen.clone();
+            in_order.sort_unstable();
+            let cited: Vec<&Fired> = in_order.into_iter().map(|index| candidates[index]).collect();
             let rules: usize = cited.iter().map(|fired| count_words(&self.text(fired))).sum();
-            count_words(&self.head) + rules + reserved(cited)
-        };
-        while cited.len() > max || cited.len() > min && length(&cited) > MAX_WORDS {
-            let least_important = (0..cited.len()).min_by_key(|index| self.importance(&cited, cited[*index]));
-            least_important.map(|index| cited.remove(index));
+            if cited.len() <= min || count_words(&self.head) + rules + reserved(&cited) <= MAX_WORDS {
+                return cited;
+            }
+            chosen.pop();
         }
-        cited
     }
 
-    /// Returns a sort key for a firing. When one rule fired for several servers, the sentence about the sender
-    /// of the message ranks highest.
-    fn importance(&self, cited: &[&Fired], fired: &Fired) -> (bool, Grade, bool, bool) {
-        let sender = self.summary.sender();
-        let names_sender = |fired: &Fired| {
-            self.text(fired).split(|c: char| !c.is_alphanumeric()).any(|word| Some(word) == sender.as_deref())
-        };
-        let is_relevant = names_sender(fired)
-            || !cited.iter().any(|other| other.1.rule == fired.1.rule && names_sender(other));
-        (
-            self.wait_rule == Some(fired),
-            self.grade(fired),
-            fired.1.verdict == Verdict::Overridden,
-            is_relevant,
-        )
+    fn names_sender(&self, fired: &Fired) -> bool {
+        let Some(sender) = self.summary.sender() else { return false };
+        self.text(fired).split(|c: char| !c.is_alphanumeric()).any(|word| word == sender)
+    }
+
+    fn weight(&self, fired: &Fired) -> Weight {
+        Weight {
+            explains_wait: self.wait_rule == Some(fired),
+            grade: self.grade(fired),
+            is_overridden: fired.1.verdict == Verdict::Overridden,
+        }
     }
 
     /// Returns the sentences that precede the required ones, and the rule to cite. `room` is in words.
@@ -245,5 +290,30 @@ impl<'a> Draft<'a> {
             Some(fired) => (vec![self.text(fired)], Some(self.rule(fired))),
             None => (vec![self.summary.fallback()], None),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use protocol::RuleId;
+    use std::cell::Cell;
+
+    #[test]
+    fn ranking_thousands_of_firings_formats_each_sentence_once() {
+        let about =
+            |slot| (NodeId(1), Firing { rule: RuleId(0), verdict: Verdict::Held, values: [slot, 0, 0, 0] });
+        let firings: Vec<Fired> = (0..5_000).map(about).collect();
+        let weight = Weight { explains_wait: false, grade: Grade::Notable, is_overridden: false };
+        let formatted = Cell::new(0);
+        let names_sender = |fired: &Fired| {
+            formatted.set(formatted.get() + 1);
+            *fired == about(7)
+        };
+
+        let chosen = most_important(&Vec::from_iter(&firings), 2, |_| weight, names_sender);
+
+        assert_eq!(chosen, [7, 4_999]);
+        assert_eq!(formatted.get(), firings.len());
     }
 }

@@ -302,7 +302,8 @@ impl<'a> EventSummary<'a> {
     /// Returns the content of an entry in this server's log, unless a later event has replaced it.
     fn content_at(&self, index: u32) -> Option<String> {
         let node = NodeId(self.record.lane? + 1);
-        let mut later = self.session.trace.marks.iter().filter(|mark| mark.position > self.position);
+        let marks = &self.session.trace.marks;
+        let mut later = marks[marks.partition_point(|mark| mark.position <= self.position)..].iter();
         let replaces = |mark: &Mark| {
             Some(mark.lane) == self.record.lane
                 && (mark.kind == MarkKind::Truncated && mark.value <= index

@@ -2,6 +2,7 @@
 //!
 //! They form a single test binary, so that it only has to be linked once.
 
+mod big_events;
 mod branches;
 mod experiments;
 mod feed;

@@ -6,19 +6,21 @@ use crate::explain::caption::cite;
 use crate::frame::RuleCite;
 use crate::play::cluster::Cluster;
 use crate::text::stopped;
-use protocol::{Check, CheckOutcome, Firing, Grade, NodeId, ProtocolSpec, RuleId, Verdict};
+use protocol::{Check, CheckOutcome, Firing, Grade, NodeId, ProtocolSpec, RuleId, RuleSet, Verdict};
 
 /// Returns the checks to show, and the deciding rule.
 pub(super) fn describe(cluster: &dyn Cluster, reports: &[Report]) -> (Vec<CheckView>, Option<RuleCite>) {
     let spec = cluster.spec();
     let deciding = deciding_rule(spec, reports);
+    let checked: RuleSet = checks(reports).map(|check| check.clause.rule).collect();
+
     let mut rows = Vec::new();
     for (index, report) in reports.iter().enumerate() {
         let later = &reports[index + 1..];
         match report {
             Report::Check(check) if !is_repeated(check, later) => rows.push(check_view(spec, check)),
             Report::Firing(node, firing)
-                if needs_sentence(spec, firing, reports, deciding) && is_last(firing, later) =>
+                if needs_sentence(spec, firing, checked, deciding) && is_last(firing, later) =>
             {
                 rows.push(sentence_view(cluster, *node, firing));
             }
@@ -56,19 +58,13 @@ fn is_last(firing: &Firing, later: &[Report]) -> bool {
 }
 
 /// Whether a firing says something that the checks don't. Checks only cover the core of a protocol, and don't
-/// know which rules are off.
-fn needs_sentence(
-    spec: &ProtocolSpec,
-    firing: &Firing,
-    reports: &[Report],
-    deciding: Option<RuleId>,
-) -> bool {
-    if firing.verdict == Verdict::Overridden || checks(reports).next().is_none() {
+/// know which rules are off. `checked` holds the rules that have a check on this card.
+fn needs_sentence(spec: &ProtocolSpec, firing: &Firing, checked: RuleSet, deciding: Option<RuleId>) -> bool {
+    if firing.verdict == Verdict::Overridden || checked.is_empty() {
         return true;
     }
-    let is_checked = checks(reports).any(|check| check.clause.rule == firing.rule);
     let is_quoted = firing.verdict == Verdict::Held && deciding == Some(firing.rule);
-    !is_checked && !is_quoted && spec.rule(firing.rule).grade(firing.verdict) > Grade::Routine
+    !checked.has(firing.rule) && !is_quoted && spec.rule(firing.rule).grade(firing.verdict) > Grade::Routine
 }
 
 /// Returns a rule that is off and would have mattered, or else the rule of the last check that failed, the most
