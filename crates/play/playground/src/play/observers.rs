@@ -151,6 +151,10 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
         if let Some(seen) = &mut self.seen {
             seen.message = Some(flight.id);
             seen.arrival = (fate == Fate::Delivered).then(|| arrival(flight));
+            if let (Body::Protocol(message), true) = (&flight.body, P::spec().slots) {
+                seen.carried
+                    .extend(protocol::Message::entries(message).iter().filter_map(|entry| entry.index));
+            }
         }
         match &mut self.recording {
             Recording::None => {}

@@ -11,6 +11,7 @@ use protocol::{
     Cell, Command, Content, Fact, Index, NodeId, NodeSet, RoleKind, Status, Term, Topic, Verdict,
 };
 use sim::Addr;
+use std::ops::RangeInclusive;
 
 /// How many committed entries are kept per server. They can only be discarded if a rule is off.
 const COMMITTED_TAIL: Index = 32;
@@ -83,6 +84,25 @@ pub(super) fn entry_at(log: &[Entry], index: Index) -> Option<&Entry> {
     log.get(log.binary_search_by_key(&index, |entry| entry.index).ok()?)
 }
 
+/// Returns the slots whose decisions a server may have learned. That replaces a value without reporting a fact, but
+/// the server has either counted the slot, received it, or moved its commit index or snapshot past it.
+fn learned_slots(
+    cx: &Context<'_>,
+    node: NodeId,
+    before: Status,
+    after: Status,
+) -> Vec<RangeInclusive<Index>> {
+    let counted = cx.facts_of(node).filter_map(|fact| match fact {
+        Fact::Counted { index, .. } => Some(index),
+        _ => None,
+    });
+    let single = counted.chain(cx.seen.carried.iter().copied()).filter(|slot| *slot > before.commit);
+
+    let passed =
+        before.commit + 1..=if before.snapshot == after.snapshot { after.commit } else { Index::MAX };
+    single.map(|slot| slot..=slot).chain(Some(passed).filter(|passed| !passed.is_empty())).collect()
+}
+
 impl Journal {
     /// Returns the servers that hold a copy of an entry, including those that are down.
     pub(crate) fn holders(&self, entry: &Entry) -> NodeSet {
@@ -112,17 +132,30 @@ impl Journal {
         copies.find(|entry| entry.content.hash() == content && (self.spec.slots || entry.term == term))
     }
 
-    /// Returns the lowest index at which the current event may have changed a server's log.
-    fn first_change(&self, cx: &Context<'_>, node: NodeId, before: Option<Status>, after: Status) -> Index {
-        let Some(before) = before else { return after.commit.saturating_sub(COMMITTED_TAIL).max(1) };
+    /// Returns the indexes at which the current event may have changed a server's log, if any.
+    fn changed_range(
+        &self,
+        cx: &Context<'_>,
+        node: NodeId,
+        before: Option<Status>,
+        after: Status,
+    ) -> Option<RangeInclusive<Index>> {
+        let Some(before) = before else {
+            return Some(after.commit.saturating_sub(COMMITTED_TAIL).max(1)..=Index::MAX);
+        };
+
         let reported = cx.facts_of(node).filter_map(|fact| match fact {
-            Fact::Appended { index, .. } | Fact::Truncated { from: index } => Some(index),
-            Fact::Restored { .. } => Some(before.commit + 1),
+            // Slots are independent, and a recovering server fills thousands of them, one per event.
+            Fact::Appended { index, .. } if self.spec.slots => Some(index..=index),
+            Fact::Appended { index, .. } | Fact::Truncated { from: index } => Some(index..=Index::MAX),
+            Fact::Restored { .. } => Some(before.commit + 1..=Index::MAX),
             _ => None,
         });
-        // Learning a decision replaces the value in a slot without reporting a fact.
-        let learned = (self.spec.slots && before.log_hash != after.log_hash).then_some(before.commit + 1);
-        reported.chain(learned).min().unwrap_or(Index::MAX)
+        let has_learned = self.spec.slots && before.log_hash != after.log_hash;
+        let learned = has_learned.then(|| learned_slots(cx, node, before, after)).into_iter().flatten();
+        reported
+            .chain(learned)
+            .reduce(|one, other| *one.start().min(other.start())..=*one.end().max(other.end()))
     }
 
     /// Updates the copy of a server's log, and reports the entries that the server discarded.
@@ -130,14 +163,15 @@ impl Journal {
         let node = server.id();
         let has_slots = self.spec.slots;
         let Some(after) = server.status() else { return };
-        let from = self.first_change(cx, node, before, after);
-        if from == Index::MAX {
-            return;
-        }
+        let Some(range) = self.changed_range(cx, node, before, after) else { return };
         self.has_changed = true;
-        let current = self.read_log(cx, server, from, after.last);
+
+        let (from, to) = range.into_inner();
+        let current = self.read_log(cx, server, from, to.min(after.last));
         let log = &mut self.servers[node.slot()].log;
-        let mut gone = log.split_off(log.partition_point(|entry| entry.index < from));
+        let replaced =
+            log.partition_point(|entry| entry.index < from)..log.partition_point(|entry| entry.index <= to);
+        let mut gone: Vec<Entry> = log.splice(replaced, current.iter().cloned()).collect();
         let is_committed =
             |entry: &Entry| entry.commit_status(cx.checker, has_slots, u32::MAX) == CommitStatus::Committed;
         gone.retain(|old| match entry_at(&current, old.index) {
@@ -145,7 +179,6 @@ impl Journal {
             None if old.index > after.snapshot => true,
             None => old.commit_status(cx.checker, has_slots, u32::MAX) == CommitStatus::Conflicts,
         });
-        log.extend(current);
         log.drain(..log.partition_point(|entry| entry.index + COMMITTED_TAIL <= after.commit));
 
         // Entries that a crash took from a server weren't discarded by the protocol.
@@ -186,8 +219,7 @@ impl Journal {
         let entries = cells.filter_map(|cell| {
             let Cell { index, term, .. } = cell;
             let content = server.content_at(index)?.clone();
-            let mut entry =
-                Entry { index, term, content, author: server.id(), created: self.now, stored: self.now };
+            let mut entry = self.new_entry(server.id(), index, term, content);
             let held = entry_at(own, index).filter(|held| held.is_same(&entry, self.spec.slots));
             let copied = self.find_entry(index, entry.content.hash(), term).filter(|_| !is_request);
             if let Some(known) = held.or(copied) {
@@ -200,21 +232,38 @@ impl Journal {
         entries.collect()
     }
 
-    /// Returns an entry that is known only by its hash. If no server holds it, a client must have sent it.
-    fn resolve(&self, cx: &Context<'_>, node: NodeId, index: Index, hash: u64, term: Term) -> Option<Entry> {
+    /// Returns an entry that is known only by its hash, if it's a no-op or in the tail of some server's log.
+    fn look_up(&self, node: NodeId, index: Index, hash: u64, term: Term) -> Option<Entry> {
         let own = entry_at(&self.servers[node.slot()].log, index)
             .filter(|entry| entry.content.hash() == hash && entry.term == term);
-        if let Some(entry) = own.or_else(|| self.find_entry(index, hash, term)) {
-            return Some(Entry { term, ..entry.clone() });
+        match own.or_else(|| self.find_entry(index, hash, term)) {
+            Some(entry) => Some(Entry { term, ..entry.clone() }),
+            None => (hash == Content::Noop.hash()).then(|| self.new_entry(node, index, term, Content::Noop)),
         }
+    }
+
+    fn new_entry(&self, author: NodeId, index: Index, term: Term, content: Content) -> Entry {
+        Entry { index, term, content, author, created: self.now, stored: self.now }
+    }
+
+    /// Returns an entry that is known only by its hash. If no server holds it, a client must have sent it.
+    fn resolve(&self, cx: &Context<'_>, node: NodeId, index: Index, hash: u64, term: Term) -> Option<Entry> {
+        if let Some(entry) = self.look_up(node, index, hash, term) {
+            return Some(entry);
+        }
+
         let operations = cx.cluster.clients().iter().flat_map(|client| client.operations.iter().rev());
-        let commands = operations.map(|operation| Content::Command(operation.command.clone()));
-        let content = [Content::Noop].into_iter().chain(commands).find(|content| content.hash() == hash)?;
-        Some(Entry { index, term, content, author: node, created: self.now, stored: self.now })
+        let mut commands = operations.map(|operation| Content::Command(operation.command.clone()));
+        let content = commands.find(|content| content.hash() == hash)?;
+        Some(self.new_entry(node, index, term, content))
     }
 
     /// Reports the entries that the checker has found to be committed in this event.
     pub(super) fn note_commits(&mut self, cx: &Context<'_>) {
+        // In a slot, a value is chosen when a quorum has accepted it, whether or not anybody has counted.
+        let is_count = |(_, fact): &&(NodeId, Fact)| !self.spec.slots && matches!(fact, Fact::Counted { .. });
+        let counts: Vec<&(NodeId, Fact)> = cx.seen.facts.iter().filter(is_count).collect();
+
         while let Some(chosen) = cx.checker.chosen().get(self.commits) {
             self.commits += 1;
             self.highest_commit = self.highest_commit.max(chosen.index);
@@ -223,9 +272,8 @@ impl Journal {
             let Some(entry) = self.resolve(cx, node, chosen.index, chosen.content, chosen.term) else {
                 continue;
             };
-            // In a slot, a value is chosen when a quorum has accepted it, whether or not anybody has counted.
-            let counted = cx.facts_of(node).filter(|_| !self.spec.slots).find_map(|fact| match fact {
-                Fact::Counted { index, servers } if index >= chosen.index => {
+            let counted = counts.iter().find_map(|(by, fact)| match *fact {
+                Fact::Counted { index, servers } if *by == node && index >= chosen.index => {
                     Some(NodeSet::from_bits(servers))
                 }
                 _ => None,
@@ -240,7 +288,7 @@ impl Journal {
     pub(super) fn note_recovery(&mut self, cx: &Context<'_>, node: NodeId, voters: NodeSet) {
         for fact in cx.facts_of(node) {
             let Fact::Proposed { term, index, content } = fact else { continue };
-            let Some(entry) = self.resolve(cx, node, index, content, term) else { continue };
+            let Some(entry) = self.look_up(node, index, content, term) else { continue };
             let found_on = self.holders(&entry).common(voters);
             if !found_on.is_empty() || entry.content == Content::Noop {
                 self.push(Happening::Recovered { node, entry, found_on });

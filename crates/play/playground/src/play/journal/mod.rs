@@ -66,6 +66,8 @@ pub(crate) struct Seen {
     /// The ID of the message that was delivered or lost.
     pub(crate) message: Option<u32>,
     pub(crate) arrival: Option<Arrival>,
+    /// The slots of the entries in that message, in a protocol with slots.
+    pub(crate) carried: Vec<Index>,
     /// The server to which a client sent a request.
     pub(crate) requested: Option<NodeId>,
     pub(crate) concluded: Option<Operation>,
