@@ -8,6 +8,7 @@ import { main, run, say } from "../tools.mjs";
 import { measureBreaks } from "./breaks.mjs";
 import { measureEditing } from "./editing.mjs";
 import { measureEngine } from "./engine.mjs";
+import { measureFaults } from "./faults.mjs";
 import { buildLoad, measureInBrowser, measureInNode } from "./load.mjs";
 import { measureLoading } from "./loading.mjs";
 import { Table } from "./measure.mjs";
@@ -63,6 +64,11 @@ const measures = {
     const table = new Table();
     await measureEngine(table);
     table.print("The production engine in Node");
+  },
+  faults: async () => {
+    const table = new Table();
+    await measureFaults(table);
+    table.print("An hour of random faults, in Node");
   },
   loading: async () => {
     const table = new Table();
