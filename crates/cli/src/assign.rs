@@ -1,13 +1,14 @@
 //! `consensus assign`: derives a variant of a puzzle for each student and prints their links as CSV.
 
-use crate::class_list::{self, List, Row};
 use crate::course::{address, open_puzzle};
 use crate::examples;
-use crate::input::{is_list, name_of, read_text};
-use crate::spreadsheet::print_csv;
+use crate::input::{is_list, name_of, read_text, run_in};
+use crate::output::{print, print_stderr};
 use clap::builder::NonEmptyStringValueParser;
+use class_lists::{List, Row};
 use playground::{Address, Assignment, student_key};
 use std::collections::BTreeMap;
+use std::io::IsTerminal as _;
 
 /// Give each student their own variant of a puzzle
 #[derive(clap::Args)]
@@ -62,19 +63,29 @@ pub(crate) fn assign(arguments: &Arguments) -> Result<bool, String> {
     Ok(true)
 }
 
+fn print_csv(records: &[Vec<String>]) {
+    let text = class_lists::to_csv(records);
+
+    // Excel only reads UTF-8 after a byte order mark. Scripts may not expect one, so ASCII goes without.
+    let needs_mark = !text.is_ascii() && !std::io::stdout().is_terminal();
+    print(&format!("{}{text}", if needs_mark { "\u{feff}" } else { "" }));
+}
+
 /// Returns the students, each with the location to name in an error.
 fn students(Arguments { students, column, .. }: &Arguments) -> Result<Vec<(String, String)>, String> {
     let mut all = Vec::new();
     for (number, argument) in (1..).zip(students) {
         if is_list(argument) {
             let file = name_of(argument);
-            let List { rows, doubt } = class_list::parse(file, &read_text(argument)?.1, column.as_deref())?;
+            let List { rows, doubt, skipped, .. } =
+                class_lists::parse(file, &read_text(argument)?.1, column.as_deref(), &run_in)?;
+            skipped.iter().for_each(|note| print_stderr(note));
             if let Some(doubt) = doubt {
                 return Err(doubt);
             }
             all.extend(rows.into_iter().map(|Row { line, name, .. }| (format!("{file}:{line}"), name)));
         } else {
-            all.push((format!("student {number}"), class_list::composed(argument.trim())));
+            all.push((format!("student {number}"), class_lists::composed(argument.trim())));
         }
     }
     let mut seen = BTreeMap::new();

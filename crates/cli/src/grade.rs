@@ -1,16 +1,16 @@
 //! `consensus grade`: checks students' links against a puzzle or a game and prints a line for each student.
 
-use crate::class_list::{self, List, Row};
 use crate::course::{self, open_puzzle};
 use crate::examples;
-use crate::input::{is_list, name_of, open, read, read_text};
+use crate::input::{is_list, name_of, open, read, read_text, run_in};
 use crate::output::{print, print_stderr};
-use crate::spelling::is_similar;
+use crate::spelling::{first_name_first, is_similar};
 use clap::builder::NonEmptyStringValueParser;
+use class_lists::{List, Row};
 use files::Kind;
-use playground::{Address, Assignment, Game, Progress, Puzzle, Run, Solution, student_key};
+use playground::{Address, Assignment, Game, GameStart, Progress, Puzzle, Run, Solution, student_key};
 use protocols::PROTOCOLS;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 /// Check which links solve a puzzle or complete a game
@@ -57,7 +57,7 @@ struct Grade {
 enum Owner {
     /// The row's own student, who was assigned the variant under this name.
     Own(String),
-    /// A student with a similar name and no row of their own. Only the teacher knows if it's the same person.
+    /// A student with a similar name, who has no row that is certainly theirs. Only the teacher knows if it's the same person.
     Similar,
     Other,
 }
@@ -67,6 +67,31 @@ struct Class<'a> {
     rows: &'a [Row],
     /// The keys of all their names and aliases.
     keys: BTreeSet<String>,
+    /// The same keys, grouped by what they become when “Lee, Ann” is read as “Ann Lee”.
+    spellings: BTreeMap<String, BTreeSet<String>>,
+}
+
+impl<'a> Class<'a> {
+    fn of(rows: &'a [Row]) -> Class<'a> {
+        let mut class = Class { rows, keys: BTreeSet::new(), spellings: BTreeMap::new() };
+        for name in rows.iter().flat_map(Row::names) {
+            class.keys.insert(student_key(name));
+            class.spellings.entry(ordered_key(name)).or_default().insert(student_key(name));
+        }
+        class
+    }
+
+    /// Returns the keys under which the student with this name may be listed. Canvas writes “Lee, Ann” in its
+    /// gradebook and “Ann Lee” in a quiz report.
+    fn keys_for(&self, name: &str) -> BTreeSet<String> {
+        let mut keys = self.spellings.get(&ordered_key(name)).cloned().unwrap_or_default();
+        keys.extend(self.keys.get(&student_key(name)).cloned());
+        keys
+    }
+}
+
+fn ordered_key(name: &str) -> String {
+    student_key(&first_name_first(name))
 }
 
 impl Grade {
@@ -116,6 +141,13 @@ impl Task {
         Ok(Task::Variants(Box::new((assignment, puzzle))))
     }
 
+    /// Returns the link that the text starts with, if it's the kind that this task is graded from.
+    fn solution_in(&self, text: &str) -> Option<String> {
+        let Task::Game(_) = self else { return run_in(text) };
+        let address = Address::parse(text).ok()?;
+        matches!(address, Address::Game { start: GameStart::After { .. }, .. }).then(|| address.to_string())
+    }
+
     /// Grades one row of the class list.
     ///
     /// # Errors
@@ -160,12 +192,17 @@ fn grade_variant(task: &(Assignment, Puzzle), row: &Row, run: &mut dyn Run, clas
             _ => "this is the original puzzle, not the student's variant",
         });
     };
-    let key = student_key(&name);
-    let has_row = class.keys.contains(&key);
-    let (owner, whose) = if row.name.is_empty() || row.names().any(|own| student_key(own) == key) {
+
+    // A row's name has the same key as the assigned one, but only the title shows where its comma was.
+    let assigned = assignment.owner(run, []).unwrap_or(&name);
+    let keys = class.keys_for(assigned);
+    let has_row = !keys.is_empty();
+    let is_named = row.names().any(|own| student_key(own) == student_key(&name));
+    let is_reordered = row.names().any(|own| ordered_key(own) == ordered_key(assigned));
+    let (owner, whose) = if row.name.is_empty() || is_named || (is_reordered && keys.len() == 1) {
         (Owner::Own(name.clone()), "own variant".to_owned())
-    } else if !has_row && is_similar(&row.name, &name) {
-        (Owner::Similar, format!("the name differs: assigned to “{name}”"))
+    } else if is_reordered || (!has_row && is_similar(&row.name, &name)) {
+        (Owner::Similar, format!("the name differs: assigned to “{assigned}”"))
     } else {
         let absent = if has_row { "" } else { ", and that name isn't in the list" };
         return Grade {
@@ -173,6 +210,7 @@ fn grade_variant(task: &(Assignment, Puzzle), row: &Row, run: &mut dyn Run, clas
             ..Grade::failed(format!("this is {name}'s variant{absent}"))
         };
     };
+
     let grade = match assignment.grade(&name, run) {
         Solution::Another => Grade::failed("but not attempted or with changed settings"),
         solution => Grade::of(solution, assignment.par()),
@@ -181,16 +219,19 @@ fn grade_variant(task: &(Assignment, Puzzle), row: &Row, run: &mut dyn Run, clas
 }
 
 /// Reads the rows to grade from the arguments and the lists that they name.
-fn read_list(Arguments { links, column, .. }: &Arguments) -> Result<List, String> {
+fn read_list(Arguments { links, column, .. }: &Arguments, task: &Task) -> Result<List, String> {
+    let recognise = |text: &str| task.solution_in(text);
     let mut all = List::default();
     for argument in links {
         match is_list(argument).then(|| read_text(argument)).transpose()? {
             Some((kind, text)) if kind != Kind::Scenario || argument == "-" => {
-                let List { rows, doubt } = class_list::parse(name_of(argument), &text, column.as_deref())?;
+                let List { rows, doubt, skipped, .. } =
+                    class_lists::parse(name_of(argument), &text, column.as_deref(), &recognise)?;
+                skipped.iter().for_each(|note| print_stderr(note));
                 all.rows.extend(rows);
                 all.doubt = all.doubt.or(doubt);
             }
-            _ => all.rows.extend(class_list::of_argument(argument)),
+            _ => all.rows.extend(class_lists::of_argument(argument, &recognise)),
         }
     }
     if all.rows.is_empty() { Err("there are no links to grade".to_owned()) } else { Ok(all) }
@@ -203,8 +244,8 @@ fn read_list(Arguments { links, column, .. }: &Arguments) -> Result<List, String
 /// because the headings are unfamiliar. An invalid link is only reported in its own row.
 pub(crate) fn grade(arguments: &Arguments) -> Result<bool, String> {
     let task = Task::of(&arguments.puzzle, arguments.secret.as_deref())?;
-    let List { rows, doubt } = read_list(arguments)?;
-    let class = Class { rows: &rows, keys: rows.iter().flat_map(Row::names).map(student_key).collect() };
+    let List { rows, doubt, .. } = read_list(arguments, &task)?;
+    let class = Class::of(&rows);
     let invalid = |error: String| Grade::failed(error.lines().next().unwrap_or_default());
     let grades: Vec<Grade> = rows.iter().map(|row| task.grade(row, &class).unwrap_or_else(invalid)).collect();
     let owners: Vec<&Owner> = grades.iter().filter_map(|grade| grade.owner.as_ref()).collect();
@@ -223,7 +264,8 @@ pub(crate) fn grade(arguments: &Arguments) -> Result<bool, String> {
             _ if row.name.is_empty() => number.to_string(),
             _ => row.name.clone(),
         };
-        print(&format!("{}  {name:<20}  {}", grade.mark(), grade.summary));
+        let remark = row.remark.as_ref().map_or(String::new(), |remark| format!("; {remark}"));
+        print(&format!("{}  {name:<20}  {}{remark}", grade.mark(), grade.summary));
     }
     if matches!(task, Task::Variants(_)) && owners.is_empty() {
         print_stderr(

@@ -153,6 +153,14 @@ pub(crate) fn is_list(word: &str) -> bool {
     word == "-" || path.is_file() || (has_ending && !is_url(word) && !word.contains(' '))
 }
 
+/// Returns the intact link to a run, or the name of the file, that an entry in a class list starts with.
+pub(crate) fn run_in(text: &str) -> Option<String> {
+    match Address::parse(text) {
+        Ok(Address::Run(code)) => Some(code),
+        _ => Path::new(text.trim()).is_file().then(|| text.trim().to_owned()),
+    }
+}
+
 fn no_such_file(name: &str) -> String {
     format!("{name}: no such file")
 }

@@ -14,7 +14,6 @@
 //! make it a failure, add `expect not stalled(5s)` to the scenario.
 
 mod assign;
-mod class_list;
 mod compare;
 mod completions;
 mod course;
@@ -33,7 +32,6 @@ mod rules;
 mod run;
 mod shards;
 mod spelling;
-mod spreadsheet;
 mod trace;
 mod verify;
 

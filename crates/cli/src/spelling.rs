@@ -23,6 +23,14 @@ pub(crate) fn is_similar(one: &str, other: &str) -> bool {
         })
 }
 
+/// Turns “Lee, Ann” into “Ann Lee”. A name without exactly one comma stays as it is.
+pub(crate) fn first_name_first(name: &str) -> String {
+    match name.split(',').collect::<Vec<_>>()[..] {
+        [last, first] if !name.contains(char::is_numeric) => format!("{} {last}", first.trim()),
+        _ => name.to_owned(),
+    }
+}
+
 /// Returns a name's words in lowercase and without accents.
 fn words(name: &str) -> Vec<String> {
     let bare: String = name.to_lowercase().nfkd().filter(|c| !is_combining_mark(*c)).collect();

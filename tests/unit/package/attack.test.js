@@ -1,12 +1,13 @@
 // Grades small classes with the `attack` command, in worker threads.
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { createCsv } from "../../../www/package/cli/attack/csv.js";
 import { grade, unfinished } from "../../../www/package/cli/attack/grade.js";
 import { Journal } from "../../../www/package/cli/attack/journal.js";
+import { readOptions } from "../../../www/package/cli/attack/options.js";
 import { readSubmissions } from "../../../www/package/cli/attack/submissions.js";
 import { attack } from "../../../www/package/cli/attack.js";
 import { THREADS } from "../../../www/package/cli/threads.js";
@@ -20,6 +21,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 afterEach(() => vi.restoreAllMocks());
 
 function write(name, text) {
+  mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
   writeFileSync(path.join(folder, name), text);
   return path.join(folder, name);
 }
@@ -49,26 +51,110 @@ test.each([
   ["escaped.txt", `See https://mail.example/?url=${encodeURIComponent(linkTo("mine"))}&id=7`, "mine"],
   ["commented.js", `// From ${linkTo("theirs")}\nlet = ;`, expect.stringContaining("let = ;")],
   ["commented.txt", `// From ${linkTo("theirs")}\nlet a;`, expect.stringContaining("let a;")],
-])("%s holds one submission", (name, text, source) => {
+])("%s holds one submission", async (name, text, source) => {
   const file = write(name, text);
-  expect(readSubmissions([file])).toMatchObject([{ name: file, source }]);
+  expect(await readSubmissions([file])).toMatchObject([{ name: file, source }]);
 });
 
-test("each row of a class list is a submission, even if its link is damaged or the same as another", () => {
+/** Returns each submission's name, with its program or the reason why it has none. */
+async function submitted(args, column) {
+  const submissions = await readSubmissions(args, column);
+  return submissions.map(({ name, source, mistake }) => [path.basename(name), source ?? mistake.message]);
+}
+
+// crates/cli/tests/cli/classes.rs tests the parser itself. These are the things that depend on programs' links.
+test.each([
+  [
+    "quoted.csv",
+    `"Timestamp","Name","Link"\n"10:10","Ann Lee","${linkTo("a")}"\n"10:11","Bob Ray","${linkTo("b")}"`,
+  ],
+  ["quoted.txt", `"Ann Lee","${linkTo("a")}"\n"Bob Ray","${linkTo("b")}"`],
+  ["link-first.txt", `Link,Name\n${linkTo("a")},Ann Lee\n${linkTo("b")},Bob Ray`],
+  [
+    "two-lines.csv",
+    `Name,Hardest,Link\nAnn Lee,"Elections.\nAlso logs",${linkTo("a")}\nBob Ray,,${linkTo("b")}`,
+  ],
+  [
+    "sources.tsv",
+    `Name\tSources\tYour work\nAnn Lee\thttps://raft.example/#safety\t${linkTo("a")}\nBob Ray\t#none\t${linkTo("b")}`,
+  ],
+  ["wrapped.txt", `Ann Lee ${linkTo("a").replace(/.{50}/g, "$&\n")}\nBob Ray: <${linkTo("b")}>`],
+  ["mail.eml", `Hello,\nAnn Lee ${linkTo("a")}\nBob Ray ${linkTo("b")}\nThanks`],
+])("%s has two students", async (name, text) => {
+  expect(await submitted([write(name, text)])).toEqual([
+    ["Ann Lee", "a"],
+    ["Bob Ray", "b"],
+  ]);
+});
+
+test("each row of a class list gets a program or a reason, even if its link is the same as another", async () => {
   const rows = [
     "Name,Link",
     `"Müller, Zoë",${linkTo("a")}`,
-    `Ann\t${linkTo("a")}`,
-    `Bob;"${linkTo("b").slice(0, -9)}"`,
-    linkTo("c"),
+    `Ann,${linkTo("a")}`,
+    `Bob,"${linkTo("b").slice(0, -9)}"`,
+    "Cy,https://playground.example/write.html",
+    "Di,",
+    `,${linkTo("c")}`,
   ];
-  const file = write("class.csv", rows.join("\r\n"));
-  expect(readSubmissions([file, linkTo("d")])).toMatchObject([
-    { file, name: "Müller, Zoë", source: "a" },
-    { name: "Ann", source: "a" },
-    { name: "Bob", mistake: { message: expect.stringContaining("truncated") } },
-    { name: `${file}, line 5`, source: "c" },
-    { name: "link 2", source: "d" },
+
+  expect(await submitted([write("class.csv", rows.join("\r\n")), linkTo("d")])).toEqual([
+    ["Müller, Zoë", "a"],
+    ["Ann", "a"],
+    ["Bob", expect.stringContaining("truncated")],
+    ["Cy", "this link doesn't contain a program"],
+    ["Di", "no link"],
+    ["class.csv, line 7", "c"],
+    ["link 2", "d"],
+  ]);
+});
+
+test("a class list is never attacked as a program, and a column can name its students", async () => {
+  const file = write("roster.csv", '"Name","Number"\n"Ann","17"');
+
+  expect(await submitted([file], "number")).toEqual([["17", "no link"]]);
+  expect(await submitted([file], "Email")).toEqual([
+    ["roster.csv", expect.stringMatching(/^the list has no column/)],
+  ]);
+  expect(await submitted([write("empty.csv", "")])).toEqual([
+    ["empty.csv", "there are no students in the list"],
+  ]);
+});
+
+test("a row with two programs gets a warning that says which one was graded", async () => {
+  const file = write("two.csv", `Name,Draft,Link\nAnn,${linkTo("draft")},${linkTo(THROWS)}`);
+  const { printed } = await run(file, "--stage", "crashes");
+
+  expect(printed).toMatch(
+    /^FAIL {2}Ann.+Warning: this row has 2 possible solutions, and only the one under “Link” is graded/s,
+  );
+});
+
+test("each student's folder gives a program or a reason, and wildcards need no shell", async () => {
+  const files = {
+    "ann/src/raft.js": THROWS,
+    "ann/vite.config.js": "export default {};",
+    "ann/node_modules/x/index.js": "on('x', f);",
+    "ann/README.md": linkTo("older"),
+    "bob/onlinetext.html": `<p><a href="${linkTo("b")}">${linkTo("b")}</a></p>`,
+    "cy/one.js": THROWS,
+    "cy/two.js": THROWS,
+    "di/work.zip": "PK",
+    "eve.zip": "PK",
+    "fay.xlsx": "PK",
+  };
+  for (const [name, text] of Object.entries(files)) write(`class/${name}`, text);
+
+  expect(await submitted(readOptions([path.join(folder, "class", "*")]).inputs)).toEqual([
+    ["raft.js", THROWS],
+    ["onlinetext.html", "b"],
+    ["cy", expect.stringContaining("this folder has 2 programs (one.js, two.js); pass the one to grade")],
+    ["di", "this folder has no .js file and no link to a program; extract work.zip first"],
+    ["eve.zip", "this is an archive; extract it, and pass the files or folders in it"],
+    ["fay.xlsx", "this is a spreadsheet; save it as CSV in UTF-8"],
+  ]);
+  expect(readOptions([path.join(folder, "class", "*", "one.js")]).inputs).toEqual([
+    path.join(folder, "class", "cy", "one.js"),
   ]);
 });
 

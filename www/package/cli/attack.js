@@ -39,7 +39,7 @@ export async function attack(args, version) {
     return 0;
   }
   const { settings } = options;
-  const submissions = readSubmissions(options.inputs);
+  const submissions = await readSubmissions(options.inputs, options.column);
   const isClass = submissions.length > 1;
   const timeLimit = options.timeLimit ?? (isClass ? defaultTimeLimit(settings) : 0);
   const journal = options.resume === undefined ? null : new Journal(options.resume, settings, version);
@@ -52,10 +52,11 @@ export async function attack(args, version) {
   const reports = [];
   const endedBy = await interruptibly(async (interruption) => {
     for (const [n, submission] of submissions.entries()) {
-      const { file, name, isLink } = submission;
+      const { file, name, isLink, remark } = submission;
       const wasReached = !interruption.aborted;
       const result = await gradeSubmission(submission, { settings, timeLimit, journal, interruption });
       const report = { file, name, ...result, link: result.link && options.page + result.link };
+      if (remark) report.warnings = [{ line: 0, column: 0, message: `${remark}.` }, ...report.warnings];
       showProgress("");
       reports.push(report);
       addRow?.(report);

@@ -29,3 +29,14 @@ export async function loadPrograms() {
     new URL("../../wasm/program_bg.wasm", import.meta.url),
   );
 }
+
+let filesEngine;
+
+/** Loads the engine that reads class lists. */
+export async function loadFilesEngine() {
+  filesEngine ??= started(
+    await import("../../wasm/files.js"),
+    new URL("../../wasm/files_bg.wasm", import.meta.url),
+  );
+  return filesEngine;
+}

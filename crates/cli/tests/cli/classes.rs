@@ -134,9 +134,10 @@ fn names_stay_text_in_a_spreadsheet_and_are_read_back() {
     let (_, again, _) = run_on(&["assign", PUZZLE, "-", "--secret", "owl", "--solutions"], &out);
     assert_eq!(again, out);
     let (code, graded, _) = grade(&out.replacen("link,solution", "puzzle,link", 1));
+    let remark = "this row has 2 possible solutions, and only the one under “link” is graded";
     assert_eq!(
         (code, graded),
-        (0, names.map(|name| format!("✓ {name} own variant, 2 moves (par 2)")).to_vec())
+        (0, names.map(|name| format!("✓ {name} own variant, 2 moves (par 2); {remark}")).to_vec())
     );
 }
 
@@ -226,7 +227,7 @@ fn a_variant_is_credited_to_whatever_in_its_row_it_was_assigned_to() {
 fn a_differently_spelled_name_is_told_from_a_copied_link() {
     let link = solution("Zoë Miller");
     let numbered = solution("20417");
-    let spellings = ["Miller, Zoë", "Zoe Miller", "Zoë M. Miller", "Z. Miller", "Zoë Millre"];
+    let spellings = ["Miller Zoë", "Zoe Miller", "Zoë M. Miller", "Z. Miller", "Zoë Millre"];
     let list = spellings.map(|name| format!("{name} {link}\n")).concat();
     let (code, graded, _) = grade(&format!("{list}Bob Miller {link}\n20418 {numbered}"));
     let differs = |name| format!("? {name} the name differs: assigned to “Zoë Miller”, 2 moves (par 2)");
@@ -236,6 +237,56 @@ fn a_differently_spelled_name_is_told_from_a_copied_link() {
 
     let (_, graded, _) = grade(&format!("Zoe Miller {link}\nZoë Miller {link}"));
     assert_eq!(graded[0], "✗ Zoe Miller this is Zoë Miller's variant");
+}
+
+#[test]
+fn a_name_with_the_last_name_first_is_the_same_student() {
+    let passed = |name: &str| format!("✓ {name} own variant, 2 moves (par 2)");
+    let (gradebook, quiz) = (solution("Lee, Ann"), solution("Bob Ray"));
+    let (_, graded, _) = grade(&format!("Ann Lee {gradebook}\nRay, Bob {quiz}\nEve Fox {gradebook}"));
+    assert_eq!(
+        graded,
+        [passed("Lee, Ann"), passed("Bob Ray"), "✗ Eve Fox this is Lee, Ann's variant".to_owned()]
+    );
+
+    // The variant could belong to either of these two.
+    let (_, graded, _) = grade(&format!("Ann Lee {gradebook}\nLee Ann"));
+    assert!(graded[0].starts_with("? Ann Lee the name differs"), "{graded:?}");
+}
+
+#[test]
+fn the_solution_is_found_among_a_rows_other_links() {
+    let link = solution("Ann Lee");
+    let paper = "https://raft.example/paper.html#section-5-4-2";
+    for list in [
+        format!("Name,Sources,Your work\nAnn Lee,{paper},{link}"),
+        format!("Name,URL,Your work\nAnn Lee,https://ann.example/,{link}"),
+        format!("Name,Team,Your work\nAnn Lee,#owls,{link}"),
+        format!("Team,Name,Your work\n# 3,Ann Lee,{link}\n# a comment"),
+        format!("Name,Your work,Game\nAnn Lee,\"I read {paper} first.\n{link}\",{GAME}"),
+        format!("Name,Link,Copy\nAnn Lee,{link},{link}"),
+        format!("Ann Lee {paper} {link}"),
+    ] {
+        assert_eq!(grade(&list).1, ["✓ Ann Lee own variant, 2 moves (par 2)"], "{list}");
+    }
+
+    let cut = &link[..link.len() - 9];
+    for list in
+        [format!("Name,Sources,Work\nAnn Lee,{paper},{cut}"), format!("Name,Key,Link\nAnn Lee,{link},{cut}")]
+    {
+        assert!(grade(&list).1[0].contains("truncated"), "{list}");
+    }
+}
+
+#[test]
+fn a_row_with_several_solutions_says_which_one_was_graded() {
+    let (own, other) = (solution("Ann"), solution("Bob"));
+    let graded = "✓ Ann own variant, 2 moves (par 2); this row has 2 possible solutions, and only";
+    assert_eq!(
+        grade(&format!("Name,Draft,Link\nAnn,{other},{own}")).1,
+        [format!("{graded} the one under “Link” is graded")]
+    );
+    assert_eq!(grade(&format!("Ann {own} {other}")).1, [format!("{graded} the first is graded")]);
 }
 
 #[test]

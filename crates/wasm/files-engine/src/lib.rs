@@ -1,7 +1,8 @@
-//! The engine for users' own files: server logs and client histories.
+//! The engine for users' own files: server logs, client histories and class lists.
 //!
 //! It is separate from the main engine because it is nearly as large and most visitors never open a file.
 
+mod class_list;
 mod history;
 mod logs;
 

@@ -6,12 +6,14 @@ import { parseArgs } from "node:util";
 import { DEFAULT_SCHEDULES, DEFAULT_SEED } from "../../../program/coordinator.js";
 import { WORKSHOP_STAGES } from "../../../program/stages.js";
 import { STAGE_KEYS } from "../files.js";
+import { expandWildcards } from "./paths.js";
 
 /** @import { Settings } from "./grade.js" */
 
 /**
  * @typedef {object} Options
- * @property {string[]} inputs the files and links
+ * @property {string[]} inputs the files, folders and links
+ * @property {string} [column] the heading of the column that identifies the students in a list
  * @property {Settings} settings
  * @property {number} stages how often `--stage` was given
  * @property {number} [timeLimit] in seconds, where 0 means none
@@ -38,6 +40,7 @@ const OPTIONS = {
   schedules: { type: "string" },
   servers: { type: "string" },
   "time-limit": { type: "string" },
+  column: { type: "string" },
   page: { type: "string" },
   json: { type: "boolean" },
   csv: { type: "string" },
@@ -45,9 +48,10 @@ const OPTIONS = {
   help: { type: "boolean", short: "h" },
 };
 
-export const HELP = `usage: consensus-playground attack FILE|LINK... [OPTIONS]
+export const HELP = `usage: consensus-playground attack FILE|FOLDER|LINK... [OPTIONS]
 
-Searches for a run that breaks each program, and prints its verdict. A file holds a program, or links to programs.
+Searches for a run that breaks each program, and prints its verdict. A file holds a program, a link to one, or a
+class list with a link in each row. A folder holds one student's program.
 
   --stage NAME          ${STAGE_KEYS.join(", ")} (default: ${DEFAULT_STAGE})
   --highest             find the highest stage that each program passes, up to --stage
@@ -56,6 +60,7 @@ Searches for a run that breaks each program, and prints its verdict. A file hold
   --servers N           a fixed cluster size (default: the stage's sizes)
   --time-limit SECONDS  leave a program unfinished after this long, or never if 0
                         (default: ${DEFAULT_TIME_LIMIT} per ${DEFAULT_SCHEDULES} schedules if there are several programs)
+  --column HEADING      the column that identifies the students in a class list (default: their names)
   --page ADDRESS        the playground's URL, to print complete links
   --json                print the results as a JSON array
   --csv FILE.csv        also write the results to a spreadsheet
@@ -69,9 +74,10 @@ Exits with 0 if no failure was found, 1 if a program is broken, and 2 if one doe
  * @returns {Options | null}
  */
 export function readOptions(args) {
-  const { values, positionals: inputs, tokens } = parsed(args);
+  const { values, positionals, tokens } = parsed(args);
   if (values.help) return null;
-  const { stage = DEFAULT_STAGE, highest = false, page = "", json = false, csv, resume } = values;
+  const inputs = positionals.flatMap(expandWildcards);
+  const { stage = DEFAULT_STAGE, highest = false, page = "", json = false, csv, resume, column } = values;
   const allowed = highest ? WORKSHOP_STAGES : STAGE_KEYS;
   if (!allowed.includes(stage))
     throw new Error(
@@ -94,7 +100,7 @@ export function readOptions(args) {
   if (inputs.length === 0) throw new Error(`attack needs at least one file or link\n\n${HELP}`);
   if (csv !== undefined) checkCsvPath(csv, [...inputs, resume ?? ""]);
   const stages = tokens.filter(({ name }) => name === "stage").length;
-  return { inputs, settings, stages, timeLimit, page: page.replace(/#.*/s, ""), json, csv, resume };
+  return { inputs, column, settings, stages, timeLimit, page: page.replace(/#.*/s, ""), json, csv, resume };
 }
 
 /**

@@ -1,9 +1,10 @@
 //! Finds a class list's header row, which may be below a title but comes before the first link.
 
-use super::headings::Headings;
-use super::plain::{find_link, is_entry};
-use super::shape;
-use super::table::Table;
+use crate::headings::Headings;
+use crate::links::find_link;
+use crate::plain::is_entry;
+use crate::shape;
+use crate::table::Table;
 
 /// The characters that may separate a table's cells.
 const DELIMITERS: [u8; 4] = *b"|,;\t";
@@ -36,7 +37,7 @@ fn candidates(text: &str) -> Vec<Candidate<'_>> {
 
 /// Returns the table that has the column with this heading, and that column. Several headings may be
 /// separated by commas.
-pub(super) fn with_column<'a>(text: &'a str, wanted: &str) -> Option<(Table<'a>, Vec<usize>)> {
+pub(crate) fn with_column<'a>(text: &'a str, wanted: &str) -> Option<(Table<'a>, Vec<usize>)> {
     let with_columns = |table: Table<'a>| {
         let several = || wanted.split(',').map(|heading| table.headings.column(heading)).collect();
         let columns = table.headings.column(wanted).map(|column| vec![column]).or_else(several)?;
@@ -48,7 +49,7 @@ pub(super) fn with_column<'a>(text: &'a str, wanted: &str) -> Option<(Table<'a>,
 }
 
 /// Returns the table that the list consists of, or `None` if it has no header row.
-pub(super) fn find(text: &str) -> Option<Table<'_>> {
+pub(crate) fn find(text: &str) -> Option<Table<'_>> {
     let mut tables = Vec::new();
     for Candidate { tables: readings, has_link } in candidates(text) {
         let table =
@@ -76,7 +77,7 @@ pub(super) fn find(text: &str) -> Option<Table<'_>> {
 }
 
 /// Returns true for a header whose columns are aligned with spaces, so that they end up in one cell.
-pub(super) fn is_aligned(table: &Table) -> bool {
+pub(crate) fn is_aligned(table: &Table) -> bool {
     let [cell] = &table.header.cells[..] else { return false };
     let words: Vec<&str> = cell.split_whitespace().collect();
     words.len() > 1 && Headings::of(&words).known() == words.len()

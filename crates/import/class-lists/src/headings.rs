@@ -72,7 +72,7 @@ const QUESTION_WORDS: &[&str] = &["what", "is", "s", "please", "enter", "type", 
 const FILLER_WORDS: &[&str] = &["s", "of", "and", "here"];
 
 /// Reduces a cell to lowercase letters and digits without accents.
-pub(super) fn key(text: &str) -> String {
+pub(crate) fn key(text: &str) -> String {
     text.to_lowercase().nfd().filter(|c| c.is_alphanumeric()).collect()
 }
 
@@ -85,13 +85,13 @@ fn subject(text: &str) -> String {
 }
 
 /// The cells of a row, read as headings.
-pub(super) struct Headings {
-    pub(super) keys: Vec<String>,
+pub(crate) struct Headings {
+    pub(crate) keys: Vec<String>,
     subjects: Vec<String>,
 }
 
 impl Headings {
-    pub(super) fn of(cells: &[impl AsRef<str>]) -> Headings {
+    pub(crate) fn of(cells: &[impl AsRef<str>]) -> Headings {
         Headings {
             keys: cells.iter().map(|cell| key(cell.as_ref())).collect(),
             subjects: cells.iter().map(|cell| subject(cell.as_ref())).collect(),
@@ -99,7 +99,7 @@ impl Headings {
     }
 
     /// Returns the column with exactly this heading.
-    pub(super) fn column(&self, heading: &str) -> Option<usize> {
+    pub(crate) fn column(&self, heading: &str) -> Option<usize> {
         let wanted = key(heading);
         self.keys.iter().position(|own| *own == wanted)
     }
@@ -120,12 +120,12 @@ impl Headings {
         self.exact(&[FIRST_NAME, NAME, LAST_NAME, ID].concat())
     }
 
-    pub(super) fn has_standard(&self) -> bool {
+    pub(crate) fn has_standard(&self) -> bool {
         !self.standard().is_empty()
     }
 
     /// Returns the number of columns with a recognised heading.
-    pub(super) fn known(&self) -> usize {
+    pub(crate) fn known(&self) -> usize {
         let all =
             [NAME, FIRST_NAME, LAST_NAME, ID, LINK, OTHER_NAME, OTHER_FIRST_NAME, OTHER_LAST_NAME, OTHER_ID]
                 .concat();
@@ -133,13 +133,13 @@ impl Headings {
     }
 
     /// Returns the column that is headed as holding the links.
-    pub(super) fn link(&self) -> Option<usize> {
+    pub(crate) fn link(&self) -> Option<usize> {
         let find = |headings: &[String]| headings.iter().position(|own| LINK.contains(&own.as_str()));
         find(&self.keys).or_else(|| find(&self.subjects))
     }
 
     /// Returns true if there is at most one column besides the links, which must then hold the names.
-    pub(super) fn is_name_and_link(&self) -> bool {
+    pub(crate) fn is_name_and_link(&self) -> bool {
         self.link().is_some() && self.keys.iter().filter(|key| !key.is_empty()).count() <= 2
     }
 
@@ -152,7 +152,7 @@ impl Headings {
     }
 
     /// Returns each set of columns that identifies a student, starting with the preferred one.
-    pub(super) fn identities(&self) -> Vec<Vec<usize>> {
+    pub(crate) fn identities(&self) -> Vec<Vec<usize>> {
         let standard = self.standard();
         let others = [self.loose(NAME, OTHER_NAME), self.loose(ID, OTHER_ID)].concat();
         let mut identities: Vec<Vec<usize>> =

@@ -1,9 +1,6 @@
 //! Writes CSV for spreadsheets, and recognises their special cells. Students often type their own names, so a
 //! cell must never be evaluated as a formula.
 
-use crate::output::print;
-use std::io::IsTerminal as _;
-
 /// The characters that start a formula, including the full-width forms of East Asian keyboards.
 const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 /// The prefix that makes a spreadsheet treat a cell as text.
@@ -11,13 +8,10 @@ const TEXT_MARK: char = '\'';
 /// A cell with one of these is quoted. Depending on its language, a spreadsheet also splits at `;` or a tab.
 const SPECIAL: [char; 6] = [',', ';', '\t', '"', '\n', '\r'];
 
-/// Prints a table as CSV.
-pub(crate) fn print_csv(records: &[Vec<String>]) {
+/// Formats a table as CSV, without a final line break.
+pub fn to_csv(records: &[Vec<String>]) -> String {
     let line = |record: &Vec<String>| record.iter().map(|text| cell(text)).collect::<Vec<_>>().join(",");
-    let text = records.iter().map(line).collect::<Vec<_>>().join("\n");
-    // Excel only reads UTF-8 after a byte order mark. Scripts may not expect one, so ASCII goes without.
-    let needs_mark = !text.is_ascii() && !std::io::stdout().is_terminal();
-    print(&format!("{}{text}", if needs_mark { "\u{feff}" } else { "" }));
+    records.iter().map(line).collect::<Vec<_>>().join("\n")
 }
 
 fn cell(text: &str) -> String {
@@ -34,7 +28,7 @@ fn is_formula(text: &str) -> bool {
     text.trim_start().starts_with(FORMULA_STARTS)
 }
 
-/// Returns a cell's text without the prefix that [`print_csv`] may have added.
+/// Returns a cell's text without the prefix that [`to_csv`] may have added.
 pub(crate) fn unprotected(cell: &str) -> &str {
     cell.strip_prefix(TEXT_MARK).filter(|text| is_formula(text)).unwrap_or(cell)
 }

@@ -1,8 +1,8 @@
 //! Tells an unfamiliar header row from a student by comparing its cells with those below it.
 
-use super::headings::key;
-use super::plain::find_link;
-use super::table::{Record, Table};
+use crate::headings::key;
+use crate::links::find_link;
+use crate::table::{Record, Table};
 
 /// The number of rows that are compared with the first.
 const SAMPLE_ROWS: usize = 50;
@@ -56,14 +56,14 @@ fn sample(table: &Table) -> Vec<Record> {
 }
 
 /// Returns true if the first row has several cells, and so do most of the rows below it.
-pub(super) fn is_table(table: &Table) -> bool {
+pub(crate) fn is_table(table: &Table) -> bool {
     let rows = sample(table);
     let fits = |row: &&Record| (2..=table.header.cells.len()).contains(&row.cells.len());
     table.header.filled().count() > 1 && 2 * rows.iter().filter(fits).count() > rows.len()
 }
 
 /// Returns true unless something shows that a table's first row is a student.
-pub(super) fn has_header(table: &Table) -> bool {
+pub(crate) fn has_header(table: &Table) -> bool {
     let first = &table.header;
     let rows = sample(table);
     let shapes = |column| (Shape::of(first.cell(column)), Shape::of_column(&rows, column));
@@ -92,7 +92,7 @@ pub(super) fn has_header(table: &Table) -> bool {
 }
 
 /// Returns true for a word above a single column of student numbers, usernames or email addresses.
-pub(super) fn is_heading_of_numbers(table: &Table) -> bool {
+pub(crate) fn is_heading_of_numbers(table: &Table) -> bool {
     let rows = sample(table);
     let is_identifier = |row: &Record| match &row.cells[..] {
         [cell] => matches!(Shape::of(cell), Shape::Number | Shape::Code | Shape::Email),

@@ -2,15 +2,24 @@
 //!
 //! Teachers export these lists from spreadsheets, forms and gradebooks, or paste them together from emails.
 //! `header` finds the header row, from the `headings` that it knows or from the `shape` of the cells. A list
-//! that has one is read as a `table`, and any other list as `plain` lines.
+//! that has one is read as a `table`, and any other list as `plain` lines. In both, `links` picks the
+//! solution from each row.
+//!
+//! `consensus assign`, `consensus grade` and the npm package's `attack` all use this crate, so they agree on
+//! who is in a list. `crates/cli/tests/cli/classes.rs` tests it through the first two.
 
 mod header;
 mod headings;
+mod links;
 mod plain;
 mod shape;
+mod spreadsheet;
 mod table;
 
-use crate::output::print_stderr;
+pub use links::Recogniser;
+pub use spreadsheet::to_csv;
+
+use serde::Serialize;
 use table::Table;
 use unicode_normalization::UnicodeNormalization as _;
 
@@ -18,39 +27,47 @@ use unicode_normalization::UnicodeNormalization as _;
 const MAX_LISTED: usize = 20;
 
 /// One student's entry.
-#[derive(Debug)]
-pub(crate) struct Row {
+#[derive(Debug, Default, Serialize)]
+pub struct Row {
     /// The line on which the entry starts, counting from 1.
-    pub(crate) line: usize,
+    pub line: usize,
     /// The student's name, or an empty string.
-    pub(crate) name: String,
+    pub name: String,
     /// What else in the row the student's variant may have been assigned to, such as their number.
-    pub(crate) aliases: Vec<String>,
+    pub aliases: Vec<String>,
     /// The link, which may be followed by other text, or the name of a scenario file.
-    pub(crate) link: Option<String>,
+    pub link: Option<String>,
+    /// A message for the user if the row has several solutions.
+    pub remark: Option<String>,
 }
 
 impl Row {
     /// Returns the name, followed by the aliases.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+    pub fn names(&self) -> impl Iterator<Item = &str> {
         std::iter::once(&self.name).chain(&self.aliases).map(String::as_str)
     }
 }
 
 /// The entries of a class list.
-#[derive(Default)]
-pub(crate) struct List {
-    pub(crate) rows: Vec<Row>,
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct List {
+    /// The students, in the order of the list.
+    pub rows: Vec<Row>,
     /// A message for the user if no heading shows which column identifies the students. Each name is then
     /// the whole row, apart from its link.
-    pub(crate) doubt: Option<String>,
+    pub doubt: Option<String>,
+    /// True if the list has a header row that shows which column identifies the students.
+    pub has_known_header: bool,
+    /// A message for each row that was skipped because it isn't a student.
+    pub skipped: Vec<String>,
 }
 
-/// Parses a class list and reports any rows that it skips. `column` is the value of `--column`.
+/// Parses a class list. `column` is the value of `--column`.
 ///
 /// # Errors
 /// Fails if there is no such column, or if a quote isn't closed.
-pub(crate) fn parse(file: &str, text: &str, column: Option<&str>) -> Result<List, String> {
+pub fn parse(file: &str, text: &str, column: Option<&str>, recognise: Recogniser) -> Result<List, String> {
     // A lone carriage return ends a line in files from older spreadsheets.
     let text = composed(text).replace("\r\n", "\n").replace('\r', "\n");
     let (table, identities) = if let Some(column) = column {
@@ -61,37 +78,40 @@ pub(crate) fn parse(file: &str, text: &str, column: Option<&str>) -> Result<List
         let identities = table.headings.identities();
         (table, identities)
     } else {
-        return Ok(List { rows: plain::rows(&text, 0), doubt: None });
+        return Ok(List { rows: plain::rows(&text, 0, recognise), ..List::default() });
     };
+
     let is_clear = !identities.is_empty() || table.headings.is_name_and_link() || header::is_aligned(&table);
     let doubt = (!is_clear).then(|| unfamiliar(file, &table));
+    let mut list = List { doubt, has_known_header: is_clear, ..List::default() };
     if table.header.cells.len() == 1 {
-        return Ok(List { rows: plain::rows(&text, table.body_line - 1), doubt });
+        return Ok(List { rows: plain::rows(&text, table.body_line - 1, recognise), ..list });
     }
-    let mut rows = Vec::new();
+
     for record in table.records() {
         let line = record.line;
         if record.is_unclosed {
             return Err(format!("{file}:{line}: this row has a quotation mark that is never closed"));
         }
-        let row = table.row(&record, &identities, column.is_none());
+
+        let row = table.row(&record, &identities, column.is_none(), recognise);
         if let Some(label) = table.bookkeeping(&record).filter(|_| row.link.is_none()) {
-            print_stderr(&format!("{file}:{line}: skipped “{label}”, which isn't a student"));
+            list.skipped.push(format!("{file}:{line}: skipped “{label}”, which isn't a student"));
         } else {
-            rows.push(row);
+            list.rows.push(row);
         }
     }
-    Ok(List { rows, doubt })
+    Ok(list)
 }
 
 /// Parses the entries in a command-line argument, which has no header.
-pub(crate) fn of_argument(argument: &str) -> Vec<Row> {
-    plain::rows(&composed(argument), 0)
+pub fn of_argument(argument: &str, recognise: Recogniser) -> Vec<Row> {
+    plain::rows(&composed(argument), 0, recognise)
 }
 
 /// Joins letters with their accents. Programs store `é` as either one character or two, and a student must
 /// get the same variant from both.
-pub(crate) fn composed(text: &str) -> String {
+pub fn composed(text: &str) -> String {
     text.nfc().collect()
 }
 

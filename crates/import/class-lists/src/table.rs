@@ -1,8 +1,8 @@
 //! Reads the rows below a header.
 
-use super::Row;
-use super::headings::{Headings, key};
-use super::plain::find_link;
+use crate::Row;
+use crate::headings::{Headings, key};
+use crate::links::{self, Link, Recogniser, find_link};
 use crate::spreadsheet::{is_error, unprotected};
 
 /// The labels that start the rows below the students in a spreadsheet, in the form of a [`key`].
@@ -14,27 +14,28 @@ const TEST_STUDENT: &[&str] = &["studenttest", "teststudent"];
 
 /// A row's cells.
 #[derive(Default)]
-pub(super) struct Record {
+pub(crate) struct Record {
     /// The line on which the row starts, counting from 1.
-    pub(super) line: usize,
-    pub(super) cells: Vec<String>,
+    pub(crate) line: usize,
+    pub(crate) cells: Vec<String>,
     /// True if an opening quote has swallowed the rest of the list.
-    pub(super) is_unclosed: bool,
-    is_comment: bool,
+    pub(crate) is_unclosed: bool,
+    /// True if the row starts with `# `, outside quotes.
+    starts_with_hash: bool,
 }
 
 impl Record {
-    pub(super) fn cell(&self, column: usize) -> &str {
+    pub(crate) fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
     }
 
     /// Returns the text of the cells that aren't blank.
-    pub(super) fn filled(&self) -> impl Iterator<Item = String> {
+    pub(crate) fn filled(&self) -> impl Iterator<Item = String> {
         (0..self.cells.len()).map(|column| self.joined([column])).filter(|text| !text.is_empty())
     }
 
     /// Returns the first cell that isn't blank.
-    pub(super) fn label(&self) -> String {
+    pub(crate) fn label(&self) -> String {
         self.filled().next().unwrap_or_default()
     }
 
@@ -79,24 +80,24 @@ impl Iterator for Records<'_> {
             is_unclosed: rest.is_empty()
                 && text.trim_end().contains('\n')
                 && text.matches('"').count() % 2 == 1,
-            is_comment: text.starts_with("# "),
+            starts_with_hash: text.starts_with("# "),
         })
     }
 }
 
 /// A header row and the text below it.
-pub(super) struct Table<'a> {
-    pub(super) header: Record,
-    pub(super) headings: Headings,
-    pub(super) delimiter: u8,
+pub(crate) struct Table<'a> {
+    pub(crate) header: Record,
+    pub(crate) headings: Headings,
+    pub(crate) delimiter: u8,
     body: &'a str,
     /// The line on which the body starts, counting from 1.
-    pub(super) body_line: usize,
+    pub(crate) body_line: usize,
 }
 
 impl<'a> Table<'a> {
     /// Reads the first row of `text`, which is on this line of the list, as a header.
-    pub(super) fn starting(text: &'a str, line: usize, delimiter: u8) -> Table<'a> {
+    pub(crate) fn starting(text: &'a str, line: usize, delimiter: u8) -> Table<'a> {
         let mut records = Records::of(text, line, delimiter);
         let header = records.next().filter(|header| !header.is_unclosed).unwrap_or_default();
         // The last line of a list may not end with a line break.
@@ -105,15 +106,27 @@ impl<'a> Table<'a> {
     }
 
     /// Returns the rows below the header, without blank rows, comments and repeats of the header.
-    pub(super) fn records(&self) -> impl Iterator<Item = Record> {
+    pub(crate) fn records(&self) -> impl Iterator<Item = Record> {
         Records::of(self.body, self.body_line, self.delimiter).filter(|record| {
             let is_header = record.cells.iter().map(|cell| key(cell)).eq(self.headings.keys.iter().cloned());
-            !is_header && !record.is_comment && record.cells.iter().any(|cell| !key(cell).is_empty())
+            !is_header && !self.is_comment(record) && record.cells.iter().any(|cell| !key(cell).is_empty())
         })
     }
 
+    /// Returns true for a row that has been commented out. In a row with a link, `# ` may just be the start of
+    /// an answer, unless it's in front of the student's name.
+    fn is_comment(&self, record: &Record) -> bool {
+        let is_answer = || {
+            let identities = self.headings.identities().concat();
+            !identities.is_empty()
+                && !identities.contains(&0)
+                && record.cells.iter().skip(1).any(|cell| find_link(cell).is_some())
+        };
+        record.starts_with_hash && !is_answer()
+    }
+
     /// Returns the label of a row that a gradebook or a spreadsheet has added to the students.
-    pub(super) fn bookkeeping(&self, record: &Record) -> Option<String> {
+    pub(crate) fn bookkeeping(&self, record: &Record) -> Option<String> {
         if SUMMARIES.contains(&key(&record.label()).as_str()) {
             return Some(record.label());
         }
@@ -133,14 +146,20 @@ impl<'a> Table<'a> {
     }
 
     /// Reads a student's row. The first of the `identities` gives the name, and the others give aliases.
-    pub(super) fn row(&self, record: &Record, identities: &[Vec<usize>], may_be_whole: bool) -> Row {
+    pub(crate) fn row(
+        &self,
+        record: &Record,
+        identities: &[Vec<usize>],
+        may_be_whole: bool,
+        recognise: Recogniser,
+    ) -> Row {
         let width = record.cells.len();
-        let link_in = |column: usize| {
-            let cell = Some(record.cell(column)).filter(|cell| !is_error(cell))?;
-            Some((column, find_link(cell)?.1))
-        };
-        let link = self.headings.link().and_then(link_in).or_else(|| (0..width).find_map(link_in));
-        let link_column = link.map(|(column, _)| column).or(self.headings.link()).unwrap_or(width);
+        let cells = record.cells.iter().enumerate().filter(|(_, cell)| !is_error(cell));
+        let links: Vec<Link> =
+            cells.flat_map(|(column, cell)| links::in_cell(cell, column, recognise)).collect();
+        let link = links::choose(&links, self.headings.link());
+        let link_column = link.map(|link| link.column).or(self.headings.link()).unwrap_or(width);
+
         let mut names: Vec<String> =
             identities.iter().map(|columns| record.joined(columns.iter().copied())).collect();
         if may_be_whole {
@@ -148,12 +167,22 @@ impl<'a> Table<'a> {
             names.push(record.joined((0..width).filter(|column| *column != link_column)));
             names.push(record.joined(0..link_column));
         }
+
         let mut names = names.into_iter();
         Row {
             line: record.line,
             name: names.next().unwrap_or_default(),
             aliases: names.filter(|alias| !alias.is_empty()).collect(),
-            link: link.map(|(_, link)| link.to_owned()),
+            link: link.map(|link| link.text.to_owned()),
+            remark: link.and_then(|link| links::remark(&links, &self.describe(link))),
+        }
+    }
+
+    /// Says where in its row a link is.
+    fn describe(&self, link: &Link) -> String {
+        match self.header.joined([link.column]).as_str() {
+            "" => format!("the one in column {}", link.column + 1),
+            heading => format!("the one under “{heading}”"),
         }
     }
 }
