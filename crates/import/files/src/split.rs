@@ -65,7 +65,7 @@ impl Splitter {
 
     /// Describes the conversions applied while splitting.
     pub(crate) fn conversions(&self) -> impl Iterator<Item = &'static str> {
-        let array = self.had_array.then_some("split a JSON array into lines");
+        let array = self.had_array.then_some("read as a JSON array");
         array.into_iter().chain(self.had_layout.then_some("joined multi-line JSON objects"))
     }
 

@@ -37,7 +37,7 @@ fn a_history_is_unwrapped_and_keeps_its_line_numbers() {
     let plain = format!("{OPERATION}\n\n{OPERATION}\n");
     assert_eq!(opened(&plain), (Kind::History, plain.clone(), None));
     for (text, note) in [
-        (format!("[{OPERATION},\n\n{OPERATION}]"), "Split a JSON array into lines."),
+        (format!("[{OPERATION},\n\n{OPERATION}]"), "Read as a JSON array."),
         (format!("> {OPERATION}\n>\n> {OPERATION}"), "Removed quote markers from 3 lines."),
         (
             format!("worker-1  | {OPERATION}\n\nworker-1  | {OPERATION}"),
@@ -131,5 +131,5 @@ fn reading_in_chunks_gives_the_same_lines() {
     }
     let notes: Notes = reader.end(&mut take).expect("it is text");
     assert_eq!(lines, [(1, OPERATION.to_owned()), (2, OPERATION.to_owned())]);
-    assert_eq!(notes.say().as_deref(), Some("Split a JSON array into lines."));
+    assert_eq!(notes.say().as_deref(), Some("Read as a JSON array."));
 }
