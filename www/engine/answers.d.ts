@@ -631,6 +631,7 @@ export type NodeFrame = {
   /** True for both copies of a server that lies. The invariants don't apply to them. */ isLiar?: boolean,
   /** For a liar's second copy, the name under which it runs, such as `n1`. */ twinOf?: string,
   /** True if an imported log shows that the server is down because it is sealed. */ sealed?: boolean,
+  /** True if an imported log only suggests that the server is down, because the server has stopped logging. */ silent?: boolean,
   /** The server that this one has voted for in its current election, if the protocol has votes. */ votedFor?: string,
   /** The highest term that the server has promised to respect, if the protocol has promises. It can be higher than `term`, in which the server is still trying to lead. */ promised?: string,
   /** The servers whose support this one has counted so far, while it is trying to become the leader. */ supporters?: Array<string>,

@@ -102,8 +102,8 @@ const nameOf = (node, { info }) => info.labels?.[node.id - 1] ?? node.name;
  * @param {NodeFrame} node
  * @param {boolean} isSuperseded
  */
-function rolesOf({ up, sealed, paused, role, kind, membership, isLiar }, isSuperseded) {
-  if (!up) return [sealed ? "sealed" : "down"];
+function rolesOf({ up, sealed, silent, paused, role, kind, membership, isLiar }, isSuperseded) {
+  if (!up) return [sealed ? "sealed" : silent ? "silent" : "down"];
   if (paused) return ["paused"];
   if (isLiar) return [`lying ${role.toLowerCase()}`, "liar"];
   if (isSuperseded) return ["stale leader", "stale"];
@@ -269,7 +269,7 @@ function serverText(node, scene, drawn) {
     ...children.map((one) => one.text),
   ];
   const [name, ...parts] = drawn.flatMap(textsOf).flatMap((text) => text?.trim() || []);
-  if (!node.up) parts.push(node.sealed ? "sealed" : "down");
+  if (!node.up) parts.push(node.sealed ? "sealed" : node.silent ? "silent" : "down");
   if (node.paused) parts.push("paused");
   if (node.up) parts.push(`${info.protocol.term} ${node.term}`);
   const role = node.role.toLowerCase();

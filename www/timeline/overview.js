@@ -27,7 +27,9 @@ import { lanesOf, rankOf, termText } from "./window.js";
  * @property {number} row the height of a lane
  * @property {number} top
  * @property {number} bottom
+ * @property {number} left where the lanes begin, after their names
  * @property {number} right
+ * @property {string[]} names each lane's server
  * @property {number} bar the thickness of a leader's bar
  * @property {Moment[]} moments the moments on a compact timeline
  * @property {(at: number) => number} x
@@ -41,7 +43,7 @@ import { lanesOf, rankOf, termText } from "./window.js";
  * @property {(ReturnType<typeof pinOf> & { x: number })[]} pins
  */
 
-/** The room for the servers' names, the pins' labels and the axis, in pixels. */
+/** The minimum room for the servers' names, and the room for the pins' labels and the axis, in pixels. */
 const LEFT = 26;
 const TOP = 24;
 const AXIS = 22;
@@ -60,6 +62,8 @@ const LARGE_CLUSTER = 5;
 const FONT = 14;
 /** The role number of a server that is trying to become leader. */
 const SEEKING = 1;
+/** The room after a server's name, in pixels. It also allows for the name's bold type. */
+const NAME_GAP = 12;
 
 const styles = css`
   :host {
@@ -274,6 +278,10 @@ export class Overview extends BaseElement {
       compact ? positionOf(moments, at, PACE[scale], end) : at / extent;
     const top = compact ? 0 : TOP;
     const row = this.rowHeight(count);
+    // A real cluster's servers have their own names, which need more room.
+    const labels = player.info?.labels ?? [];
+    const names = Array.from({ length: count }, (_, lane) => labels[lane] ?? `n${lane + 1}`);
+    const left = Math.max(LEFT, ...labels.map((label) => Math.ceil(textWidth(label, FONT)) + NAME_GAP));
     return {
       scale,
       extent,
@@ -282,9 +290,11 @@ export class Overview extends BaseElement {
       top,
       moments,
       bottom: top + count * row,
+      left,
       right: width,
+      names,
       bar: compact ? Math.min(BAR.compact, row * COMPACT_BAR_SHARE) : Math.min(BAR.full, row - 1),
-      x: (at) => LEFT + Math.round(shareOf(at) * (width - LEFT) * 2) / 2,
+      x: (at) => left + Math.round(shareOf(at) * (width - left) * 2) / 2,
       at: (share) => (compact ? timeAt(moments, share, PACE[scale], end) : share * extent),
       y: (lane) => top + (lane + 0.5) * row,
     };
@@ -355,8 +365,8 @@ export class Overview extends BaseElement {
     if (!player || !slider) return;
     const box = slider.getBoundingClientRect();
     // The axis stays fixed during the drag.
-    const { at, scale } = this.geometryOf(player);
-    const left = box.x + (LEFT * box.width) / this.width; // the page may be zoomed
+    const { at, scale, left: inset } = this.geometryOf(player);
+    const left = box.x + (inset * box.width) / this.width; // the page may be zoomed
     drag(press, ({ clientX }) =>
       this.bubble("scrub", Math.min(player.visited[scale], at((clientX - left) / (box.right - left)))),
     );
@@ -369,9 +379,9 @@ export class Overview extends BaseElement {
  * @param {number} cursor
  * @param {Overview["clock"]} clock
  */
-function renderMoments({ moments, bottom, right }, cursor, clock) {
+function renderMoments({ moments, bottom, left, right }, cursor, clock) {
   return moments.map(({ at, text, isFailure }, n) => {
-    const x = LEFT + placeOfMoment(n) * (right - LEFT);
+    const x = left + placeOfMoment(n) * (right - left);
     const look = at > cursor ? "later" : isFailure ? "fault" : "";
     const isSpaced = (moments.length - n) % 3 === 1;
     return svg`
@@ -405,12 +415,12 @@ function renderHistory(geometry, window, info, end) {
  * @param {Geometry} geometry
  * @param {number} end how far the run has been played
  */
-function renderLanes({ count, row, right, x, y }, end) {
+function renderLanes({ count, row, right, names, x, y }, end) {
   const namedEvery = Math.ceil(NAMED_ROW / row);
   return Array.from({ length: count }, (_, lane) => {
     const hasName = lane % namedEvery === 0;
     return svg`
-      <text class="name" y=${y(lane)}>${hasName ? `n${lane + 1}` : ""}</text>
+      <text class="name" y=${y(lane)}>${hasName ? names[lane] : ""}</text>
       <line class="lane" x1=${x(end)} x2=${right} y1=${y(lane)} y2=${y(lane)}></line>
       <line class="played" x1=${x(0)} x2=${x(end)} y1=${y(lane)} y2=${y(lane)}></line>`;
   });

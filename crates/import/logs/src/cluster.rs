@@ -54,6 +54,8 @@ pub(crate) struct Server {
     stopped_at: Option<i64>,
     /// True for a leader that the others have lost, until it logs something again.
     pub(crate) is_silent: bool,
+    /// True once its log has ended for good, and the others are missing it.
+    pub(crate) has_vanished: bool,
     pub(crate) term: Option<u64>,
     pub(crate) role: Option<Role>,
     /// The candidate it voted for in this term.

@@ -245,6 +245,10 @@ pub struct NodeFrame {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
     pub sealed: bool,
+    /// True if an imported log only suggests that the server is down, because the server has stopped logging.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
+    pub silent: bool,
     /// The server that this one has voted for in its current election, if the protocol has votes.
     #[serde(rename = "votedFor", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]

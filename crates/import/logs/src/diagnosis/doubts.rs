@@ -161,11 +161,11 @@ fn lost_since(context: &Context, leadership: &Leadership, open: Option<&Outage>)
     };
     let searches = open.into_iter().flat_map(|open| &open.symptoms.searches).filter(misses_leader);
     let since = Symptoms::collect(context, context.events.iter().filter(|event| event.position >= from));
-    let links =
-        since.failed_links.iter().filter_map(|(server, links)| Some((links.get(&leader)?.first, *server)));
-    // A follower whose log goes on without an election timeout still hears from the leader.
-    let links = links.filter(|(at, server)| {
-        context.log_end(*server).is_none_or(|end| end.saturating_sub(context.times[*at]) < 2 * MAX_DETECTION)
+    let links = since.failed_links.iter().filter_map(|(server, links)| Some((links.get(&leader)?, *server)));
+    // A follower whose log goes on without more failures or an election timeout hears from the leader again.
+    let links = links.filter_map(|(link, server)| {
+        let is_failing = |end: u64| end.saturating_sub(context.last_seen(link.last)) < 2 * MAX_DETECTION;
+        context.log_end(server).is_none_or(is_failing).then_some((link.first, server))
     });
     let losses = searches.map(|(server, search)| (search.first, *server)).chain(links);
     let is_witness = |server: NodeId| {

@@ -5,11 +5,12 @@
 
 use super::cause::{LOOPBACKS, overlapping};
 use super::context::Context;
+use super::coverage::replaced_leader;
 use super::events::{Event, EventKind, MAX_TRANSFER};
 use super::leadership::Leadership;
 use super::outage::{LOG_LAG, MAX_DETECTION, Outage, SAME_OUTAGE};
 use super::state::MAX_REPLY;
-use super::symptoms::Symptoms;
+use super::symptoms::{Search, Symptoms};
 use super::{
     Cause, CauseKind, Departure, Finding, LONG_OUTAGE, LeaderLoss, LossReason, MINUTE, Position, Quote,
     Servers, State,
@@ -258,7 +259,8 @@ impl Collector<'_> {
         let mut findings =
             Vec::from_iter(voted.map(|at| Finding::AlreadyVoted { server: lines[at].server, at }));
         let Some(Outage { symptoms, .. }) = self.open else { return findings };
-        if !matches!(self.cause_kind(), Some(CauseKind::SplitVote(_))) {
+        let are_pre_votes = symptoms.searches.values().any(Search::is_stuck_in_pre_vote);
+        if !are_pre_votes && !matches!(self.cause_kind(), Some(CauseKind::SplitVote(_))) {
             findings.extend(symptoms.candidacies.iter().rev().find_map(|(&term, candidates)| {
                 let rivals = overlapping(candidates);
                 let at = *rivals.values().max()?;
@@ -268,7 +270,11 @@ impl Collector<'_> {
         let attempts = symptoms.searches.iter().map(|(&server, search)| {
             // Some programs log each election twice, so the terms are a better count.
             let elections = if search.terms.len() > 1 { search.terms.len() } else { search.elections };
-            (elections.max(search.pre_votes), search.pre_votes > elections, server)
+            (
+                elections.max(search.pre_votes),
+                search.pre_votes > elections || search.is_stuck_in_pre_vote(),
+                server,
+            )
         });
         let most = attempts.max().filter(|(count, ..)| *count >= MANY_ELECTIONS);
         findings.extend(most.map(|(count, is_pre_vote, server)| Finding::RepeatedElections {
@@ -567,10 +573,12 @@ impl Collector<'_> {
             .chain([self.current])
             .flat_map(|symptoms| &symptoms.failed_links);
         let mut missing: Servers = links.flat_map(|(_, links)| links.keys().copied()).collect();
-        if let Some(LeaderLoss { leader, reason: LossReason::LostContact { at, .. }, .. }) = self.leader_loss
-            && context.log_end(*leader).is_some_and(|end| end <= context.times[*at])
+        for (leader, at) in
+            self.leader_loss.and_then(LeaderLoss::lost_contact).into_iter().chain(replaced_leader(context))
         {
-            missing.insert(*leader);
+            if context.log_end(leader).is_some_and(|end| end <= context.times[at]) {
+                missing.insert(leader);
+            }
         }
         if self.state.is_outage() {
             missing.extend(&context.voters.known);

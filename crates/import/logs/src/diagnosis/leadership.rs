@@ -55,6 +55,13 @@ impl Collector {
             {
                 return;
             }
+            // A term only has one leader. After a vote, RabbitMQ names its old one with the new term.
+            None if leader != server
+                && term.is_some()
+                && self.leaderships.last().is_some_and(|last| last.term == term && last.leader != leader) =>
+            {
+                return;
+            }
             None => {
                 let followers = BTreeMap::new();
                 self.leaderships.push(Leadership { leader, term, from: position, followers, end: None });
@@ -79,7 +86,9 @@ impl Collector {
         let found = match term {
             Some(term) => {
                 let exact = self.by_term.get(&(leader, term)).copied();
-                exact.or(latest.filter(|index| self.leaderships[*index].term.is_none()))
+                // If somebody else has led since the report without a term, this is a new leadership.
+                let is_last = |index: &usize| index + 1 == self.leaderships.len();
+                exact.or(latest.filter(|index| is_last(index) && self.leaderships[*index].term.is_none()))
             }
             // Without a term, it's the same leadership unless the reporter has seen another one since.
             None if leader == reporter => latest.filter(|index| index + 1 == self.leaderships.len()),

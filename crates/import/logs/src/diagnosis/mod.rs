@@ -6,6 +6,7 @@
 //! 1. `events` reduces the lines to leadership events, `strays` sets aside those of another cluster, and
 //!    `leadership` works out who led when.
 //! 2. `outage` finds the periods without a leader, and `symptoms` gathers what went wrong in each.
+//!    `coverage` says which of those periods the logs can speak for.
 //! 3. `state` decides how the logs end, `doubts` checks that the evidence supports naming a leader, and `cause`
 //!    looks for the reason if there is none.
 //! 4. `findings`, `errors` and `timeline` add the supporting detail.
@@ -16,6 +17,7 @@
 
 mod cause;
 mod context;
+mod coverage;
 mod doubts;
 mod errors;
 mod events;
@@ -90,8 +92,12 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
     let outages: Vec<&Outage> = closed.iter().chain(open.filter(|_| !state.has_leader())).collect();
     let is_unjoined = matches!(state, State::LastSeen { doubt: Doubt::NotJoined, .. });
     let unjoined = leaderships.last().filter(|_| is_unjoined).map(|last| last.from);
+    let findings = collector.collect();
+    let symptoms = open.map(|open| &open.symptoms).into_iter().chain([&current]);
     let mut diagnosis = Diagnosis {
-        findings: collector.collect(),
+        vanished: coverage::vanished(context, &state, leader_loss.as_ref(), &findings, symptoms),
+        down: coverage::left_down(context),
+        findings,
         evidence: Vec::new(),
         decided: context.lines.len() - 1,
         timeline: timeline::build(context, &outages, unjoined),
@@ -169,7 +175,9 @@ fn leader_loss(
     };
     match *state {
         State::Leader { leader, term, since, .. } => {
+            let current = context.leaderships.last();
             let previous = context.leaderships.iter().rev().nth(1);
+            let previous = previous.filter(|previous| coverage::gap_after(context, previous, current).is_none());
             let loss = last.and_then(|outage| outage.leader_loss(context));
             let mut loss = loss.or_else(|| Some(by_own_account(previous?, since.at)))?;
             // A server that was cut off or down for a while may have missed other leaders.
@@ -210,7 +218,7 @@ fn past_outages(context: &Context, closed: &[Outage], last: Option<&Outage>) -> 
 fn past_outage(context: &Context, outage: &Outage) -> Option<PastOutage> {
     let to = outage.until.filter(|_| context.has_timestamps())?;
     // Without every log, another server may have led in between.
-    let is_cluster_wide = outage.is_cluster_wide && context.has_all_logs();
+    let is_cluster_wide = outage.is_cluster_wide && context.has_all_logs() && outage.gap_end.is_none();
     let (server, from) = if is_cluster_wide {
         (None, outage.since)
     } else {
@@ -299,6 +307,7 @@ fn evidence(diagnosis: &Diagnosis) -> Vec<Position> {
 fn decided(context: &Context, diagnosis: &Diagnosis, open: Option<&Outage>) -> Position {
     let last_line = context.lines.len() - 1;
     let last_evidence = diagnosis.evidence.last().copied().unwrap_or(last_line);
+    let last_evidence = diagnosis.vanished.values().copied().fold(last_evidence, usize::max);
     match open {
         // Show the servers that are still looking for the leader.
         Some(_) if diagnosis.state.has_leader() => last_line,

@@ -39,6 +39,10 @@ pub(crate) struct Diagnosis {
     pub(crate) leaderships: Vec<Leadership>,
     /// The lines at which the others notice that a leader has gone silent. A killed process logs nothing.
     pub(crate) silent_leaders: BTreeMap<Position, NodeId>,
+    /// The servers whose logs just stop, each with the line from which it seems to be gone.
+    pub(crate) vanished: BTreeMap<NodeId, Position>,
+    /// The servers whose logs end with a shutdown, a crash or a sealed start.
+    pub(crate) down: Servers,
     /// The line at which a ZooKeeper server won the last election, if no quorum is known to have joined it.
     pub(crate) unjoined: Option<Position>,
 }
@@ -193,7 +197,8 @@ pub(crate) enum CauseKind {
 pub(crate) struct BrokenLinks {
     pub(crate) from: Servers,
     pub(crate) to: Servers,
-    pub(crate) errors: BTreeSet<LinkError>,
+    /// The errors with which the connections to each of `to` failed.
+    pub(crate) errors: BTreeMap<NodeId, BTreeSet<LinkError>>,
     /// True if nothing suggests that any of `from` has stopped since.
     pub(crate) is_from_running: bool,
     /// A line that shows one of the failures.
@@ -251,6 +256,12 @@ pub(crate) struct LeaderLoss {
 }
 
 impl LeaderLoss {
+    /// Returns the leader and the line at which a follower stopped hearing from it, if that's how it was lost.
+    pub(super) fn lost_contact(&self) -> Option<(NodeId, Position)> {
+        let LossReason::LostContact { at, .. } = self.reason else { return None };
+        Some((self.leader, at))
+    }
+
     pub(crate) fn position(&self) -> Option<Position> {
         match self.reason {
             LossReason::Departed { at, .. }

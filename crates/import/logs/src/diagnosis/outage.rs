@@ -1,10 +1,11 @@
 //! Finds the periods in which servers had no leader, and gathers the symptoms that belong to each.
 
 use super::context::Context;
+use super::coverage;
 use super::events::{Event, EventKind, SAME_ACTION};
 use super::leadership::Leadership;
 use super::symptoms::{Search, Symptoms};
-use super::{Departure, LeaderLoss, LossReason, MINUTE, Position, SECOND};
+use super::{Departure, LeaderLoss, LossReason, MINUTE, Onset, Position, SECOND};
 use crate::line::{Ineligibility, Lifecycle, Symptom};
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
@@ -32,6 +33,8 @@ pub(super) struct Outage<'a> {
     pub(super) previous: Option<&'a Leadership>,
     /// The previous leader and the line of its departure, if it logged that before it was replaced.
     pub(super) departed: Option<(NodeId, Position)>,
+    /// The line from which all logs cover the outage, if a server may have led unnoticed before that.
+    pub(super) gap_end: Option<Position>,
     pub(super) symptoms: Symptoms,
 }
 
@@ -84,8 +87,17 @@ impl<'a> Outage<'a> {
                 symptoms.add(context, event);
             }
         }
-        let mut outage =
-            Outage { from, since: from, is_cluster_wide: false, until, previous, departed, symptoms };
+        let gap_end = previous.and_then(|previous| coverage::gap_after(context, previous, next));
+        let mut outage = Outage {
+            from,
+            since: from,
+            is_cluster_wide: false,
+            until,
+            previous,
+            departed,
+            gap_end,
+            symptoms,
+        };
         if previous.is_some() {
             (outage.since, outage.is_cluster_wide) = outage.quorum_loss(context);
         }
@@ -94,6 +106,19 @@ impl<'a> Outage<'a> {
 
     pub(super) fn departed_leader(&self) -> Option<NodeId> {
         self.departed.map(|(leader, _)| leader)
+    }
+
+    /// Returns the onset of a state that the line `at` shows, moved to where the logs can vouch for it.
+    pub(super) fn onset(&self, context: &Context, at: Position, may_be_earlier: bool) -> Onset {
+        if let Some(gap_end) = self.gap_end.filter(|gap_end| *gap_end >= at) {
+            return context.onset(gap_end, true);
+        }
+
+        let is_departure = self.departed.is_some_and(|(_, departure)| departure == at);
+        let mut searches = self.symptoms.searches.iter();
+        let began_unseen =
+            searches.any(|(server, search)| coverage::begins_searching(context, *server, search));
+        context.onset(at, may_be_earlier || (began_unseen && !is_departure))
     }
 
     /// Returns the line at which the leader left or lost too many followers, and whether that is established.
@@ -145,7 +170,8 @@ impl<'a> Outage<'a> {
             let is_superseded =
                 named.is_some_and(|named| !context.observed.contains(&named) && named != previous.leader);
             let left_earlier = self.until.is_none() && previous.end.is_some() && self.departed.is_none();
-            !is_superseded && !left_earlier
+            let may_be_replaced = self.gap_end.is_some() && named != Some(previous.leader);
+            !is_superseded && !left_earlier && !may_be_replaced
         });
         let leader = previous.map(|previous| previous.leader).or(named)?;
         if let Some((at, how)) = previous.and_then(|previous| previous.end)
@@ -166,7 +192,10 @@ impl<'a> Outage<'a> {
                 let is_witness = search.first >= self.since && search.lost.is_none_or(|lost| lost == leader);
                 let elected = previous.map_or(self.from, |previous| previous.from);
                 let has_restarted = context.has_started(**server, elected, search.first);
-                **server != leader && is_witness && (search.lost.is_some() || !has_restarted)
+                **server != leader
+                    && is_witness
+                    && (search.lost.is_some() || !has_restarted)
+                    && !coverage::begins_searching(context, **server, search)
             })
         };
         // etcd also logs "lost leader" when it merely votes for someone else.

@@ -5,6 +5,7 @@
 //! which servers have no leader.
 
 use super::context::Context;
+use super::coverage::begins_searching;
 use super::events::EventKind;
 use super::leadership::Leadership;
 use super::outage::{LOG_LAG, MAX_DETECTION, Outage, SAME_OUTAGE};
@@ -28,7 +29,7 @@ pub(super) fn decide(context: &Context, last: Option<&Outage>, open: Option<&Out
         return match in_office.filter(|leadership| !context.down.contains(&leadership.leader)) {
             Some(leadership) => State::LeaderWithoutQuorum { leader: leadership.leader },
             None => match open.filter(|open| open.is_cluster_wide && context.has_all_logs()) {
-                Some(open) => State::NoLeader { since: context.onset(open.since, false) },
+                Some(open) => State::NoLeader { since: open.onset(context, open.since, false) },
                 None => {
                     // A leader's crash without a timestamp may have come before or after the other stops.
                     let departure = open.and_then(|open| open.departed).map(|(_, at)| at);
@@ -49,7 +50,7 @@ pub(super) fn decide(context: &Context, last: Option<&Outage>, open: Option<&Out
         Outcome::QuorumLost(at) => {
             let since = if open.is_cluster_wide { open.since } else { at.max(open.since) };
             let may_be_earlier = since != open.since || begins_mid_outage(context, open);
-            State::NoLeader { since: context.onset(since, may_be_earlier) }
+            State::NoLeader { since: open.onset(context, since, may_be_earlier) }
         }
         Outcome::CandidatesYielded => {
             State::WinnerUnknown { candidates: open.symptoms.searchers(), at: open.from }
@@ -157,7 +158,9 @@ fn without_leader(context: &Context, open: &Outage) -> State {
     if searches.iter().all(is_ongoing) {
         let may_be_earlier =
             begins_mid_outage(context, open) || context.between(earliest, latest) > MAX_DETECTION;
-        return State::NoLeaderOn { servers, since: context.onset(latest, may_be_earlier) };
+        let began_unseen = |(server, search): &(NodeId, &Search)| begins_searching(context, *server, search);
+        let since = context.onset(latest, may_be_earlier || searches.iter().any(began_unseen));
+        return State::NoLeaderOn { servers, since };
     }
     let to = searches.iter().map(|(_, search)| search.last).max().unwrap_or(latest);
     State::NoLeaderEarlier { servers, span: Span { from: latest, to } }

@@ -44,6 +44,12 @@ impl Search {
     pub(super) fn has_campaigned(&self) -> bool {
         self.elections + self.pre_votes > 0
     }
+
+    /// Returns true if its elections were only pre-votes. HashiCorp's Raft logs both alike, but a real election
+    /// raises the term.
+    pub(super) fn is_stuck_in_pre_vote(&self) -> bool {
+        self.terms.len() == 1 && self.elections > 2 && self.timeouts > 2
+    }
 }
 
 /// A connection that has failed, and isn't known to work again.
@@ -331,25 +337,25 @@ impl Symptoms {
         let mut evidence = Vec::new();
         for (&server, links) in &self.failed_links {
             let to: Servers = links.keys().copied().filter(|peer| is_selected(server, *peer)).collect();
-            for link in to.iter().map(|peer| &links[peer]) {
+            for (peer, link) in to.iter().map(|peer| (*peer, &links[peer])) {
                 let group = groups.entry(to.clone()).or_insert_with(|| BrokenLinks {
                     from: Servers::new(),
                     to: to.clone(),
-                    errors: BTreeSet::new(),
+                    errors: BTreeMap::new(),
                     is_from_running: true,
                     line: link.error_at,
                     last_seen: 0,
                 });
                 group.from.insert(server);
                 group.is_from_running &= context.is_running(server);
-                group.errors.extend(link.error.clone());
+                group.errors.entry(peer).or_default().extend(link.error.clone());
                 group.last_seen = group.last_seen.max(context.last_seen(link.last));
                 evidence.push(if context.is_recent(link.error_at) { link.error_at } else { link.last });
             }
         }
         let mut groups: Vec<BrokenLinks> = groups.into_values().collect();
         groups.sort_by_key(|group| group.from.first().copied());
-        for BrokenLinks { errors, .. } in &mut groups {
+        for errors in groups.iter_mut().flat_map(|group| group.errors.values_mut()) {
             if errors.first().is_some_and(|best| best.kind < LinkErrorKind::Unrecognised) {
                 errors.retain(|error| error.kind < LinkErrorKind::Unrecognised);
             }

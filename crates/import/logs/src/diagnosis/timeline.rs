@@ -80,7 +80,7 @@ fn search_step(server: NodeId, search: &Search) -> Step {
         return Step::Ineligible { server, reason };
     }
     let campaign = search.has_campaigned().then(|| Campaign {
-        is_pre_vote: search.elections == 0,
+        is_pre_vote: search.elections == 0 || search.is_stuck_in_pre_vote(),
         is_repeated: search.elections.max(search.pre_votes) > 1,
         terms: search.terms.first().copied().zip(search.terms.last().copied()),
     });

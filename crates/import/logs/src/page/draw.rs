@@ -94,13 +94,18 @@ fn node(observed: &Observed, id: NodeId, server: &Server, log: LogSpan) -> NodeF
     let note = match (server.vote, server.leader) {
         _ if server.is_down => String::new(),
         _ if !server.is_observed => "nothing logged yet".to_owned(),
+        _ if server.has_vanished => "its log has ended".to_owned(),
         _ if server.is_silent => "leader when last seen".to_owned(),
         (_, Some(leader)) if leader != id => format!("follows {}", observed.name(leader)),
         (Some(vote), None) if vote != id => format!("voted for {}", observed.name(vote)),
         _ => String::new(),
     };
-    let down = if server.is_sealed { "Sealed" } else { "Down" };
-    let up = !server.is_down;
+    let down = match server {
+        Server { is_down: false, .. } => "Silent",
+        Server { is_sealed: true, .. } => "Sealed",
+        _ => "Down",
+    };
+    let up = !server.is_down && !server.has_vanished;
     let role = server.role.filter(|_| !server.is_silent);
     NodeFrame {
         id: id.0,
@@ -111,6 +116,7 @@ fn node(observed: &Observed, id: NodeId, server: &Server, log: LogSpan) -> NodeF
         role: if up { role_words(role.map_or("Unknown", Role::name)) } else { down.into() },
         kind: role_kind(role.filter(|_| up)).0,
         sealed: server.is_down && server.is_sealed,
+        silent: server.has_vanished,
         voted_for: server.vote.map(|node| node.to_string()),
         note,
         cells: cells(server, log),

@@ -47,6 +47,9 @@ fn apply(cluster: &mut [Server], observed: &Observed, position: usize) -> Change
     {
         lost.is_silent = lost.role == Some(Role::Leader) && !lost.is_down;
     }
+    for (server, _) in observed.diagnosis.vanished.iter().filter(|(_, from)| **from == position) {
+        cluster[server.slot()].has_vanished = true;
+    }
     let line = &observed.lines[position];
     // A failed link is considered restored when its target starts, or when one end names the other as its
     // leader.

@@ -123,13 +123,13 @@ impl Axis<'_> {
     }
 }
 
-/// A server's term, kind of role, and whether it's down. It's `None` before the server's first line and while
-/// it's silent, because its state is unknown then.
+/// A server's term, kind of role, and whether it's down or has vanished. It's `None` before the server's first
+/// line and during a silence that ends, because its state is unknown then.
 type LaneState = Option<(u64, u64, bool)>;
 
 fn lane_state(server: &Server) -> LaneState {
-    (server.is_observed && !server.is_silent)
-        .then(|| (server.term.unwrap_or(0), role_kind(server.role).1, server.is_down))
+    (server.is_observed && (server.has_vanished || !server.is_silent))
+        .then(|| (server.term.unwrap_or(0), role_kind(server.role).1, server.is_down || server.has_vanished))
 }
 
 fn add_lane(window: &mut Window, lane: usize, (from, state): (u64, LaneState), to: u64) {

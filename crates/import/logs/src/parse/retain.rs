@@ -120,6 +120,10 @@ impl GroupLines {
             line.term = None;
         }
         self.last_problem = (line.symptom.is_some() && !line.is_ambiguous).then(|| line.clone());
+        if line.lifecycle == Some(Lifecycle::Started) {
+            // A new process has no failures left over from the old one's connections.
+            self.contacts.retain(|(own_file, source, _), _| (*own_file, *source) != (file, line.source));
+        }
         if self.is_repeated_complaint(&line, message) {
             return false;
         }

@@ -1,9 +1,10 @@
 //! Chooses the next step for the operator from the typed diagnosis. Commands and settings are only named for
 //! the program that was recognised, and no step destroys data.
 
-use super::Writer;
+use super::{Writer, agree};
 use crate::diagnosis::{
-    BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Finding, LossReason, Quote, Rejected, Servers, State,
+    BrokenLinks, CauseKind, Departure, Diagnosis, Doubt, Finding, LeaderLoss, LossReason, Quote, Rejected,
+    Servers, State,
 };
 use crate::line::{DiskFault, Ineligibility, LinkErrorKind, Rejection};
 use crate::program::Program;
@@ -93,12 +94,51 @@ impl Writer<'_> {
         }
         let findings = findings.iter().filter_map(|finding| self.for_finding(finding));
         let Some(cause) = cause.as_ref().map(|cause| self.for_cause(&cause.kind)) else {
-            return findings.min_by_key(|advice| advice.remedy).or_else(|| self.for_state());
+            // A server that is still missing matters more than a stall that has passed.
+            return match findings.min_by_key(|advice| advice.remedy) {
+                Some(stall) if stall.remedy == Remedy::Stall => self.for_missing_servers().or(Some(stall)),
+                best => best.or_else(|| self.for_state()).or_else(|| self.for_missing_servers()),
+            };
         };
         // Failed connections and elections may only be the effect of a peer that refuses to talk.
         let is_symptom = cause.remedy >= Remedy::Membership;
         let refusals = findings.filter(|advice| is_symptom && advice.remedy <= Remedy::Certificates);
         Some(refusals.min_by_key(|advice| advice.remedy).unwrap_or(cause))
+    }
+
+    /// Advises on the servers whose logs end early, because the cluster can survive fewer failures without them.
+    fn for_missing_servers(&self) -> Option<Advice> {
+        let Diagnosis { vanished, down, leader_loss, .. } = &self.logs.diagnosis;
+        let vanished: Servers = vanished.keys().copied().collect();
+        if !vanished.is_empty() {
+            let text = format!(
+                "{} {} logged nothing since the others lost contact with {}.",
+                self.check_running(&vanished),
+                agree(&vanished, "It has", "They have"),
+                agree(&vanished, "it", "them")
+            );
+            return Some(advice(Remedy::Network, text, QUORUM));
+        }
+
+        if let Some(LeaderLoss {
+            leader, reason: LossReason::Departed { how: Departure::Crashed, .. }, ..
+        }) = leader_loss
+            && down.contains(leader)
+        {
+            return Some(self.fix_crash(&[*leader].into()));
+        }
+
+        (!down.is_empty()).then(|| {
+            let they = agree(down, "it was", "they were");
+            let text = format!("{}, unless {they} stopped or removed on purpose.", self.start_again(down));
+            advice(Remedy::Start, text, QUORUM)
+        })
+    }
+
+    /// Returns "Start a and b again". Vault also has to be unsealed.
+    fn start_again(&self, servers: &Servers) -> String {
+        let unseal = if self.logs.program == Some(Program::Vault) { " and unseal" } else { "" };
+        format!("Start{unseal} {} again", self.all(servers))
     }
 
     /// Advises on logs that show neither a cause nor a problem.
@@ -144,10 +184,7 @@ impl Writer<'_> {
                 advice(Remedy::Network, self.check_addresses(), None)
             }
             CauseKind::Down { servers, crash: Some(_) } => self.fix_crash(servers),
-            CauseKind::Down { servers, .. } => {
-                let unseal = if self.logs.program == Some(Program::Vault) { " and unseal" } else { "" };
-                advice(Remedy::Start, format!("Start{unseal} {} again.", self.all(servers)), QUORUM)
-            }
+            CauseKind::Down { servers, .. } => advice(Remedy::Start, self.start_again(servers) + ".", QUORUM),
             CauseKind::PeersSilent(servers) => advice(
                 Remedy::Network,
                 format!("{} If so, look for a stall.", self.check_running(servers)),
@@ -260,7 +297,7 @@ impl Writer<'_> {
         Some(match kind {
             LinkErrorKind::Tls => advice(
                 Remedy::Certificates,
-                "Check the peer certificates, and the CA that each server trusts.",
+                "Check whether the certificates have expired, and whether they match the servers' names and the CA that each server trusts.",
                 None,
             ),
             LinkErrorKind::Authentication => {
@@ -273,7 +310,7 @@ impl Writer<'_> {
 
     /// Advises on the most specific of the connection errors.
     fn restore_links(&self, links: &[BrokenLinks], lesson: Option<Lesson>) -> Advice {
-        let kinds = links.iter().flat_map(|links| &links.errors).map(|error| error.kind);
+        let kinds = links.iter().flat_map(|links| links.errors.values().flatten()).map(|error| error.kind);
         let best = kinds.clone().min();
         if let Some(advice) = best.and_then(|kind| self.for_refusal(kind)) {
             return advice;
@@ -338,7 +375,7 @@ impl Writer<'_> {
     }
 
     fn check_running(&self, servers: &Servers) -> String {
-        format!("Check whether {} {} running.", self.all(servers), super::agree(servers, "is", "are"))
+        format!("Check whether {} {} running.", self.all(servers), agree(servers, "is", "are"))
     }
 
     fn check_addresses(&self) -> String {

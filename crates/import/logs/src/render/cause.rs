@@ -1,10 +1,11 @@
 //! Clauses that describe a cause, in the present tense while it lasts and in the past tense afterwards.
 
 use super::answer::parenthesised;
-use super::{Writer, agree};
+use super::{Writer, agree, list};
 use crate::diagnosis::{BrokenLinks, Cause, CauseKind, Quote, Rejected, Servers};
-use crate::line::{DiskFault, Ineligibility, Rejection};
+use crate::line::{DiskFault, Ineligibility, LinkError, Rejection};
 use crate::program::Program;
+use std::collections::BTreeSet;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Tense {
@@ -138,16 +139,28 @@ impl Writer<'_> {
         clauses.join("; ") + &quorum.unwrap_or_default()
     }
 
-    /// Returns "a and b can't reach c or d (connection refused)".
+    /// Returns "a and b can't reach c or d (connection refused)". If the peers' errors differ, each gets its own.
     pub(super) fn broken_links(&self, links: &BrokenLinks, tense: Tense) -> String {
-        let errors: Vec<&str> = links.errors.iter().map(|error| error.description.as_str()).collect();
-        let errors = if errors.is_empty() { String::new() } else { format!(" ({})", errors.join(", ")) };
-        format!(
-            "{} {} reach {}{errors}",
-            self.all(&links.from),
-            tense.pick("can't", "couldn't"),
-            self.any(&links.to)
-        )
+        let described = |errors: &BTreeSet<LinkError>| {
+            let errors: Vec<&str> = errors.iter().map(|error| error.description.as_str()).collect();
+            if errors.is_empty() { String::new() } else { format!(" ({})", errors.join(", ")) }
+        };
+
+        let distinct: BTreeSet<_> = links.errors.values().collect();
+        let peers = match Vec::from_iter(distinct)[..] {
+            [shared] => self.any(&links.to) + &described(shared),
+            _ => {
+                // The peers without an error come last, so that the last error doesn't seem to apply to them.
+                let mut peers = Vec::from_iter(&links.errors);
+                peers.sort_by_key(|(_, errors)| errors.is_empty());
+                let peers: Vec<String> = peers
+                    .iter()
+                    .map(|(peer, errors)| self.name(**peer).to_owned() + &described(errors))
+                    .collect();
+                list(peers.iter().map(String::as_str), "or")
+            }
+        };
+        format!("{} {} reach {peers}", self.all(&links.from), tense.pick("can't", "couldn't"))
     }
 
     pub(super) fn ineligible(&self, servers: &Servers, reason: Ineligibility, tense: Tense) -> String {

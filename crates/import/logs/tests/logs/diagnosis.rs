@@ -33,7 +33,7 @@ fn advice_depends_on_the_cause_and_not_on_words_in_the_error() {
 #[test]
 fn a_step_down_after_the_election_is_not_its_cause() {
     let paused = "08:00:01 a1 became leader at term 2\n08:01:09 a1 stepped down to follower since quorum is not active";
-    let successor = "08:01:00 a2 is starting a new election at term 2\n08:01:01 a2 became leader at term 3";
+    let successor = "08:00:01 a2 became follower at term 2\n08:01:00 a2 is starting a new election at term 2\n08:01:01 a2 became leader at term 3";
     assert_mentions(
         &diagnose(&[paused, successor]),
         &["loss lost-contact(a1 → a2)", "late-step-down(a1)"],

@@ -6,6 +6,7 @@ use crate::{brief, read};
 use logs::{Observed, Summary};
 use proptest::prelude::RngExt as _;
 use proptest::test_runner::{RngAlgorithm, TestRng};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A file's name and lines.
 type File = (String, Vec<String>);
@@ -162,12 +163,12 @@ fn rotated(files: &[File], rng: &mut TestRng) -> Option<Vec<File>> {
 }
 
 fn is_same(original: &Summary, found: &Summary) -> bool {
-    // A finding may list its servers in the order of their files.
+    // A cause or a finding may list its servers in the order of their files.
     let sorted = |summary: &Summary| {
         let mut summary = summary.clone();
-        for finding in &mut summary.findings {
-            finding.servers.sort();
-            finding.peers.sort();
+        for statement in summary.findings.iter_mut().chain(&mut summary.cause) {
+            statement.servers.sort();
+            statement.peers.sort();
         }
         brief(&summary)
     };
@@ -188,6 +189,51 @@ fn the_order_of_the_servers_files_does_not_change_the_diagnosis() {
         |files, _, rng| (files.len() > 1).then(|| shuffled(files.to_vec(), rng)),
         |original, found| names(original) == names(found),
     );
+}
+
+/// Cuts a random number of lines from the beginning of each log, as `tail` would. Every server keeps a line.
+fn tails(files: &[File], original: &Observed, rng: &mut TestRng) -> Option<Vec<File>> {
+    let tail = |(file, (name, lines)): (usize, &File)| {
+        let own = original.lines.iter().filter(|line| line.location.file == file);
+        let last_lines: BTreeMap<_, _> = own.map(|line| (line.server, line.location.line)).collect();
+        let cut = rng.random_range(0..*last_lines.values().min()?);
+        Some((name.clone(), lines[cut..].to_vec()))
+    };
+    let variant: Vec<File> = files.iter().enumerate().map(tail).collect::<Option<_>>()?;
+
+    // The lines that say who is who may be gone, and then the answers can't be compared.
+    let names = |observed: &Observed| -> BTreeSet<String> {
+        observed
+            .summary()
+            .servers
+            .into_iter()
+            .filter(|server| server.has_log)
+            .map(|server| server.name)
+            .collect()
+    };
+    (files.len() > 1 && names(&analyse(&variant).ok()?) == names(original)).then_some(variant)
+}
+
+/// Returns true if a diagnosis tells the same history as the original, or less of it.
+fn has_no_other_history(original: &Summary, found: &Summary) -> bool {
+    let lost = |summary: &Summary| summary.leader_loss.as_ref().map(|loss| loss.servers.clone());
+    let has_same_loss =
+        found.leader.is_none() || lost(found).is_none_or(|found| lost(original) == Some(found));
+
+    let onset = |summary: &Summary| {
+        let time = &summary.state.evidence.as_ref()?.time;
+        let is_exact = summary.state.text.contains(" since ") && !summary.state.text.contains("or earlier");
+        time_of_day(time).filter(|_| is_exact && summary.state.kind == original.state.kind)
+    };
+    let has_same_onset =
+        onset(original).zip(onset(found)).is_none_or(|((_, one), (_, other))| (one - other).abs() <= 2);
+
+    has_same_loss && has_same_onset && is_no_bolder(original, found)
+}
+
+#[test]
+fn cutting_the_beginning_of_each_log_never_invents_a_history() {
+    check(tails, has_no_other_history);
 }
 
 /// Adds a collector's prefix to each line, and sometimes joins the files into one.

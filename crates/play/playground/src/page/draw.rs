@@ -152,6 +152,7 @@ fn node(
         is_liar: config.liars().has(server.id()),
         twin_of: config.liar.filter(|_| config.twin() == Some(server.id())).map(|liar| liar.to_string()),
         sealed: false,
+        silent: false,
         voted_for: facts.running().voted_for().map(|node| node.to_string()),
         promised: promised.map(|term| term.to_string()),
         supporters: tally.map(|tally| tally.have.iter().map(NodeId::to_string).collect()),

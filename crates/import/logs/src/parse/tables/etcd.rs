@@ -2,7 +2,7 @@
 
 use super::{
     LEADER_ERROR, NO_CLUSTER, NO_LEADER_WITH_ERROR, PRE_VOTE_REPLY, REMOVED, STEPPED_DOWN_WITH_ERROR,
-    WAITING_WITH_ERROR, WRONG_CLUSTER,
+    WAITING_WITH_ERROR, WRONG_CERTIFICATE, WRONG_CLUSTER,
 };
 use crate::line::Ineligibility;
 use crate::parse::phrases::{Meaning, Rows};
@@ -22,12 +22,15 @@ pub(super) const UNMARKED: Rows = &[
     ("has received * MsgPreVoteResp votes and", AwaitingLeader),
     ("has received * MsgVoteResp votes and", AwaitingLeader),
     ("received MsgPreVoteResp rejection from $", VoteDenied(PRE_VOTE_REPLY, None)),
-    ("remote error: tls: bad certificate\", ServerName", Error),
+    ("remote error: tls: bad certificate\", ServerName", WRONG_CERTIFICATE),
     ("the member has been permanently removed from the cluster", Meaning::Both(&ShutDown, &Error)),
     // A server cancels its own requests when it shuts down.
     ("context canceled&peer became inactive", Ignored),
     ("context canceled&lost TCP streaming connection", Ignored),
     ("on stream * (context canceled)", Ignored),
+    // A client's certificate, or a probe that doesn't speak TLS, is no problem for the cluster.
+    ("tls: &rejected connection on client endpoint", Error),
+    ("tls: &certificate&rejected connection", WRONG_CERTIFICATE),
     ("tls: &rejected connection", Error),
     ("TLS handshake failed &ServerHandshake", Error),
     ("prober detected unhealthy status&remote-peer-id=$", Unreachable),

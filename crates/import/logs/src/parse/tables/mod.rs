@@ -42,8 +42,9 @@ const STEPPED_DOWN_WITH_ERROR: Meaning = Meaning::Both(&Meaning::SteppedDown, &M
 const WAITING_WITH_ERROR: Meaning = Meaning::Both(&Meaning::AwaitingLeader, &Meaning::Error);
 /// An election timeout, with the reason why the server doesn't campaign or doesn't win.
 const TIMEOUT_WITH_ERROR: Meaning = Meaning::Both(&Meaning::ElectionTimeout, &Meaning::Error);
-/// A connection between servers was refused because of their credentials, or of their cluster's identity.
+/// A connection between servers was refused because of their credentials, certificates or cluster identity.
 const WRONG_CREDENTIALS: Meaning = Meaning::Refused(LinkErrorKind::Authentication);
+const WRONG_CERTIFICATE: Meaning = Meaning::Refused(LinkErrorKind::Tls);
 const WRONG_CLUSTER: Meaning = Meaning::Refused(LinkErrorKind::Mismatch);
 /// It isn't a member, and says why.
 const REMOVED: Meaning = Meaning::Both(&Meaning::Ineligible(Ineligibility::NotVoter), &Meaning::Error);

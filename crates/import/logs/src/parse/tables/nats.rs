@@ -1,6 +1,6 @@
 //! The log phrases of NATS JetStream.
 
-use super::{STEPPED_DOWN_WITH_ERROR, VOTE_REPLY, WRONG_CLUSTER, WRONG_CREDENTIALS};
+use super::{STEPPED_DOWN_WITH_ERROR, VOTE_REPLY, WRONG_CERTIFICATE, WRONG_CLUSTER, WRONG_CREDENTIALS};
 use crate::line::Ineligibility;
 use crate::parse::phrases::{Meaning, Rows, Vocabulary};
 use crate::program::Program;
@@ -142,6 +142,7 @@ pub(super) const UNMARKED: Rows = &[
     ("Error listening on router port", Crashed(false)),
     ("Error connecting to explicit gateway", Error),
     ("TLS route handshake error&] $ - rid:&:6222 - rid:", Unreachable),
+    ("TLS route handshake error&certificate", WRONG_CERTIFICATE),
     ("TLS route handshake error", Error),
     ("Route Error 'Authorization Violation'", WRONG_CREDENTIALS),
     ("authentication error& - rid:", WRONG_CREDENTIALS),
