@@ -39,8 +39,9 @@ jobs:
     strategy:
       matrix:
         include:
-          - { os: ubuntu-24.04, target: x86_64-unknown-linux-gnu }
-          - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-gnu }
+          # musl is linked statically. With glibc, the CLI would need a version as new as the runner's.
+          - { os: ubuntu-24.04, target: x86_64-unknown-linux-musl }
+          - { os: ubuntu-24.04-arm, target: aarch64-unknown-linux-musl }
           - { os: macos-26, target: aarch64-apple-darwin }
           - { os: macos-26, target: x86_64-apple-darwin }
           - { os: windows-2025, target: x86_64-pc-windows-msvc, suffix: .exe }
@@ -56,6 +57,13 @@ jobs:
       - run: rustup toolchain install --no-self-update
       - run: rustup target add "$TRIPLE"
       - run: cargo build --locked --release --package cli --target "$TRIPLE"
+      - name: Check that the CLI runs on Alpine and on an old glibc
+        if: runner.os == 'Linux'
+        run: |
+          for image in alpine:3 debian:10-slim; do
+            docker run --rm --volume "$PWD:/repository" --workdir /repository "$image" \
+              "target/$TRIPLE/release/$BINARY" verify www/starts/raft.scenario
+          done
       - run: tar -czf "consensus-$TRIPLE.tar.gz" LICENSE-APACHE LICENSE-MIT -C "target/$TRIPLE/release" "$BINARY"
       - uses: actions/upload-artifact@v7
         with:

@@ -16,7 +16,7 @@ const folder = path.join(tmpdir(), "consensus-playground-from-git");
 const LESSON = "consensus 1\nprotocol raft\nservers 4\n\nuntil leader within 2s\nexpect leaders == 1\n";
 
 const CARGO_INSTALL = `cargo install --git "${address}" cli`;
-const NPM_INSTALL = `npm install "git+${address}"`;
+const NPM_INSTALL = `npm install --allow-git=root "git+${address}"`;
 
 /**
  * Creates a folder that contains only a lesson, and returns a function that runs commands in it.
