@@ -63,7 +63,7 @@ test("the page explains why a cluster has no leader, and quotes the evidence ver
     { name: "2.log", text: `${earlier}\n${first}: ${b} became leader at term 4` },
     { name: "3.log", text: seeks(c, a).join("\n") },
   ]);
-  const answer = "The cluster has had no leader since 02:00:10.000.";
+  const answer = "The cluster has had no leader since 02:00:10.000 or earlier.";
   await expect(caption(page)).toContainText(answer);
   await expect(caption(page)).toContainText(`${a} can't reach ${b} or ${c} (connection refused)`);
   await expect(page.locator('playground-stage [data-target="n1"]')).toContainText("a1a1a1a…");
@@ -86,6 +86,19 @@ test("a sealed Vault is not drawn as a crashed one", async ({ page }) => {
   await expect(page.locator('playground-stage [data-target="n1"]')).toContainText("sealed");
 });
 
+test("a server whose log has ended is drawn as silent, and the timeline uses the servers' names", async ({
+  page,
+}) => {
+  await page.goto("./?play=logs");
+  await press(page, "Show an example");
+
+  const server = (name) => page.locator("playground-stage [data-target^='n']", { hasText: name });
+  await expect(server("etcd-1")).toContainText("silent");
+  await expect(server("etcd-2")).not.toContainText(/silent|down/);
+  await expect(server("etcd-3")).toContainText("down");
+  await expect(page.getByRole("slider").locator(".name")).toHaveText(["etcd-1", "etcd-2", "etcd-3"]);
+});
+
 test("invalid input is reported, and the example is a cluster without a leader", async ({ page }) => {
   await page.goto("./?play=logs"); // this mode opens before the run has loaded
   const view = page.getByRole("main", { name: "A recorded cluster" });
@@ -96,7 +109,7 @@ test("invalid input is reported, and the example is a cluster without a leader",
   await expect(page.getByRole("alert")).toContainText("No Raft events were recognised");
   await press(page, "Show an example");
   await expect(caption(page)).toContainText("The cluster has had no leader since");
-  await expect(caption(page)).toContainText("etcd-2 can't reach etcd-1 or etcd-3 (connection refused)");
+  await expect(caption(page)).toContainText("etcd-2 can't reach etcd-3 (connection refused) or etcd-1");
   await expect(lines(page).locator(".errors")).toContainText("most recently in etcd-2.log");
 });
 

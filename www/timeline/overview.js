@@ -383,7 +383,10 @@ function renderMoments({ moments, bottom, left, right }, cursor, clock) {
   return moments.map(({ at, text, isFailure }, n) => {
     const x = left + placeOfMoment(n) * (right - left);
     const look = at > cursor ? "later" : isFailure ? "fault" : "";
-    const isSpaced = (moments.length - n) % 3 === 1;
+    // A narrow timeline only shows the last label, and the one three steps before it if that doesn't run into it.
+    const hasRoom =
+      textWidth(text, FONT) + NAME_GAP <= (placeOfMoment(3) - placeOfMoment(0)) * (right - left);
+    const isSpaced = n === moments.length - 1 || (n === moments.length - 4 && hasRoom);
     return svg`
       <g class="moment">
         <line x1=${x} x2=${x} y1="-4" y2=${bottom}></line>

@@ -37,7 +37,7 @@ fn end(name: &str) -> String {
     let tail: String = name.chars().skip(name.chars().count() - (MAX_LABEL - 1)).collect();
     // Half of a number would read like another IP address.
     let is_address = !name.contains(char::is_alphabetic);
-    format!("…{}", &tail[tail.find('.').filter(|_| is_address).unwrap_or(0)..])
+    format!("…{}", &tail[tail.find('.').filter(|_| is_address).map_or(0, |dot| dot + 1)..])
 }
 
 /// The name by which each server is mentioned.
@@ -136,8 +136,8 @@ mod tests {
             (["1", "2"], ["server 1", "server 2"]),
             (["db-0.db.svc:27017", "db-1.db.svc:27017"], ["db-0", "db-1"]),
             (["c95f1d27a08b64e3", "7a31c04be1d5f902"], ["c95f1d2…", "7a31c04…"]),
-            (["192.168.0.11:8300", "192.168.0.12:8300"], ["….0.11", "….0.12"]),
-            (["127.0.0.1:8301", "127.0.0.1:8302"], ["….1:8301", "….1:8302"]),
+            (["192.168.0.11:8300", "192.168.0.12:8300"], ["…0.11", "…0.12"]),
+            (["127.0.0.1:8301", "127.0.0.1:8302"], ["…1:8301", "…1:8302"]),
         ] {
             let identities = ids.map(|id| Identity { id: id.to_owned(), name: None, is_file_name: false });
             assert_eq!(ServerNames::new(&identities, 2).labels(), labels);
