@@ -96,7 +96,9 @@ test("a server whose log has ended is drawn as silent, and the timeline uses the
   await expect(server("etcd-1")).toContainText("silent");
   await expect(server("etcd-2")).not.toContainText(/silent|down/);
   await expect(server("etcd-3")).toContainText("down");
-  await expect(page.getByRole("slider").locator(".name")).toHaveText(["etcd-1", "etcd-2", "etcd-3"]);
+
+  await page.getByRole("button", { name: "Hide the diagram" }).click();
+  await expect(page.locator("playground-overview .name")).toHaveText(["etcd-1", "etcd-2", "etcd-3"]);
 });
 
 test("invalid input is reported, and the example is a cluster without a leader", async ({ page }) => {

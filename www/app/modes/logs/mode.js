@@ -3,9 +3,9 @@
 
 import "./lines.js";
 import { Viewport } from "../../../player/viewport.js";
-import { html } from "../../../ui/element.js";
+import { css, html, unsafeCSS } from "../../../ui/element.js";
 import { formatPosition } from "../../../ui/format.js";
-import { hasMouse } from "../../../ui/media-queries.js";
+import { hasMouse, PORTRAIT } from "../../../ui/media-queries.js";
 import { chooseFiles, dropStyles, renderDrop } from "../dropped.js";
 import { VisitingMode } from "../visiting-mode.js";
 import { readSample } from "./files.js";
@@ -20,10 +20,28 @@ const AROUND = 300;
 /** Placeholder servers, shown until there are logs. */
 const WAITING = html`<span class="waiting" aria-hidden="true"><i>n1</i><i>n2</i><i>n3</i></span>`;
 
+/** The servers' names leave the timeline no room between the buttons on a phone, so it gets a row of its own. */
+const portraitStyles = css`
+  playground-story:has(playground-observed) ~ .run:has(> playground-overview) {
+    & > playground-overview {
+      grid-area: 1 / 1 / auto / -1;
+      margin: 0 0 8px;
+    }
+    & > playground-transport {
+      grid-area: 2 / 1;
+    }
+    & > .more {
+      grid-area: 2 / 3;
+      align-self: center;
+    }
+  }
+`;
+const styles = css`${dropStyles} @media ${unsafeCSS(PORTRAIT)} { ${portraitStyles} }`;
+
 export class LogsMode extends VisitingMode {
   title = "A recorded cluster";
   wayBack = "";
-  styles = dropStyles;
+  styles = styles;
 
   /** True while the page is asking for logs. */
   isAsking = false;
