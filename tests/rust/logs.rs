@@ -135,7 +135,7 @@ fn a_silent_leader_is_no_longer_drawn_as_leader_once_the_others_miss_it() {
     let lost = "08:00:01 ab01 became leader at term 2\n08:01:00 cd02 became candidate at term 3\n";
     for (then, role) in [
         ("08:01:01 ef03 became candidate at term 4", "Unknown"),
-        ("08:01:01 cd02 became leader at term 3", "Unknown"),
+        ("08:01:01 cd02 became leader at term 3", "Silent"),
         // A partitioned leader stays in office, and its log shows that it's running.
         (
             "08:01:01 cd02 became leader at term 3\n08:01:02 lost TCP streaming connection with remote peer remote-peer-id=cd02 local-member-id=ab01",
@@ -149,8 +149,9 @@ fn a_silent_leader_is_no_longer_drawn_as_leader_once_the_others_miss_it() {
         recording.seek(3);
         assert_eq!(recording.frame().nodes[0].role, role, "{then}");
         let lanes = recording.window(0, end + 1, 800, Scale::Time).window.lanes;
-        let goes_on = lanes.chunks(8).any(|lane| lane[0] == 0 && lane[2] > end);
-        assert_eq!(goes_on, role == "Leader", "{then}");
+        let is_up = lanes.chunks(8).any(|lane| lane[0] == 0 && lane[2] > end && lane[5] == 0);
+        assert_eq!(recording.frame().nodes[0].up, role != "Silent", "{then}");
+        assert_eq!(is_up, role == "Leader", "{then}");
     }
 }
 

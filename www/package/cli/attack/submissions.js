@@ -91,7 +91,7 @@ function isProgram(file, text) {
 }
 
 /**
- * Reads a text with links. It's a class list if it has a header row, or links in several rows. Otherwise it's
+ * Reads a text file with links. It's a class list if it has a header row, or links in several rows. Otherwise it's
  * a message, whose other lines aren't students.
  * @param {string} file
  * @param {string} text

@@ -28,7 +28,7 @@ pub(super) const UNMARKED: Rows = &[
     ("context canceled&peer became inactive", Ignored),
     ("context canceled&lost TCP streaming connection", Ignored),
     ("on stream * (context canceled)", Ignored),
-    // A client's certificate, or a probe that doesn't speak TLS, is no problem for the cluster.
+    // A client's certificate, or a probe that doesn't speak TLS, doesn't affect the cluster.
     ("tls: &rejected connection on client endpoint", Error),
     ("tls: &certificate&rejected connection", WRONG_CERTIFICATE),
     ("tls: &rejected connection", Error),
