@@ -21,7 +21,7 @@ const anySize = css`
     z-index: 3;
   }
   :host([lesson]) main > playground-intervals {
-    height: calc(58px + var(--clients) * 30px);
+    height: min(32px + var(--clients) * 44px, 45dvh);
     overflow: hidden auto;
     scrollbar-width: thin;
   }
@@ -111,7 +111,7 @@ const portrait = css`
   .steps {
     gap: 8px;
     height: 36px;
-    padding: 0 8px;
+    padding: 0 12px 0 8px;
     border: 0;
   }
   .steps > :is(playground-steps, playground-track) {

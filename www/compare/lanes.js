@@ -6,6 +6,7 @@ import "../stage/stage.js";
 import "./lane-track.js";
 import { ENTRY_CSS, stateOfCopy, stateWords } from "../draw/entry.js";
 import { leadersOf } from "../engine/leaders.js";
+import { decidesOneValue } from "../engine/terms.js";
 import { neededWidth } from "../logs/reserve.js";
 import { sideOf } from "../logs/survey.js";
 import { answerNamed, openAnswers } from "../player/story/picture-answers.js";
@@ -188,7 +189,7 @@ export class Lanes extends BaseElement {
  */
 function renderLeader(frame, { protocol }) {
   const [leader] = leadersOf(frame);
-  if (!leader) return html`<p>${protocol.findsLeader ? "no leader" : ""}</p>`;
+  if (!leader) return html`<p>${decidesOneValue({ protocol }) ? "" : "no leader"}</p>`;
   return html`<p>${leader.name} ${protocol.leads} <b>${protocol.term} ${leader.term}</b></p>`;
 }
 

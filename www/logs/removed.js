@@ -52,7 +52,7 @@ export function removalOf({ node, isSeen }, { info, losses, size, isTerse, menti
   const [from, to] = [cells[0].index, cells[cells.length - 1].index];
   const range = from === to ? `${from}` : `${from}–${to}`;
   const text = listed.length > 0 ? list : `${cells.length} entries`;
-  const brief = named.length > 0 || cells.length === 1 ? list : range;
+  const brief = named.length > 0 || cells.length === 1 ? list : `${nameOf(cells[0])}…`;
   const how = !by ? "lost" : info.protocol.slots ? "overwritten" : "truncated";
 
   const wording = (/** @type {string} */ text, /** @type {string} */ where) => {

@@ -22,8 +22,8 @@ import { mentionsInLooks, mentionsInText, merged } from "./mentions.js";
  * @property {boolean} needsIntervals true if the story points at the clients' operations
  */
 
-/** How many of a log's latest commands the ring has room for at any size. */
-const BESIDE_A_SERVER = 1;
+/** The longest log whose last entry the ring can show at any size. Beyond that, it may only show terms. */
+const MAX_ON_RING = 3;
 /** Matches a mention of a client, which only the ring draws. */
 const CLIENT = /\b(clients?|c\d)\b/i;
 
@@ -74,7 +74,7 @@ export function surveyOf(info, frames, texts) {
   const comparesLogs =
     sides.some((side) => side.comparesLogs) ||
     (hasLogs && (namesIndex || frames.some(asksForEntry) || steps.some(hasConflict)));
-  const needsLogs = comparesLogs || (hasLogs && steps.some(namesEarlierEntry));
+  const needsLogs = comparesLogs || (hasLogs && steps.some(namesFoldedEntry));
   const isAboutRing =
     frames.some(showsRing) ||
     texts.some((text) => CLIENT.test(text)) ||
@@ -130,18 +130,15 @@ function hasConflict({ frame, losses }) {
 }
 
 /**
- * True if a step names a command that isn't at the end of any log.
+ * True if a step names an entry that the ring may not have room for: any but the last one of a short log.
  * @param {StepLogs} step
  */
-function namesEarlierEntry({ frame, mentions }) {
-  const logs = frame.nodes.map(({ cells }) => cells.filter(({ kind }) => kind !== "get"));
-  const last = Math.max(0, ...logs.map((cells) => cells.at(-BESIDE_A_SERVER)?.index ?? 0));
-  const copies = logs.flat();
-
-  return mentions.commands.some((command) => {
-    const indexes = copies.filter(({ chip }) => chip === command).map(({ index }) => index);
-    return indexes.length > 0 && Math.max(...indexes) < last;
-  });
+function namesFoldedEntry({ frame, mentions }) {
+  // The ring doesn't draw reads.
+  const entries = frame.nodes.flatMap(({ cells }) => cells).filter(({ kind }) => kind !== "get");
+  const last = Math.max(0, ...entries.map(({ index }) => index));
+  const named = entries.filter(({ chip }) => mentions.commands.includes(chip));
+  return named.some(({ index }) => index < last || index > MAX_ON_RING);
 }
 
 /**
