@@ -9,14 +9,16 @@ const DESCRIPTIONS = {
   text: "The scenario, as text.",
   src: "The URL of a scenario file.",
   theme: "light, dark or auto. The default, auto, matches the surrounding page.",
-  show: "The parts to show: any of stage caption transport rows actions story. Defaults to all of them.",
+  show: "The parts to show: any of stage servers logs caption transport rows actions story link.",
+  labels:
+    "plain for everyday message names, or protocol for the real ones. Only the built-in lessons default to plain.",
   autoplay: "Starts playback when the figure comes into view, unless the user prefers reduced motion.",
   sandbox: "Shows the whole sandbox, with its controls, log grid and tabs, instead of a figure.",
   width: "The maximum width in pixels. By default, the figure fills its container.",
   height: "The height in pixels. Defaults to 420, 480 when the figure is narrow, and 880 for the sandbox.",
 };
 /** The methods that only the element has. */
-const OWN = ["play", "halt", "fromText", "fromLink"];
+const OWN = ["play", "halt", "fromText", "fromLink", "next", "goToStep", "highlight"];
 const EVENTS = {
   open: "A scenario has been opened.",
   moment: "The figure has moved to another moment.",

@@ -10,16 +10,22 @@ export const GAP = 20;
 const HEADING = 56;
 /** The smallest ring that is worth drawing. */
 const MIN_RING = { width: 240, height: 200 };
+/** The smallest log grid that is legible. */
+const MIN_GRID = { width: 190, head: 18, row: 14 };
 
 /**
- * Arranges log grids, which are all visible at once because their entries are there to be compared.
+ * Arranges log grids, which are all visible at once because their entries are there to be compared. In a small
+ * figure they are folded to fit next to each other, or take turns if even that fails.
  * @param {number[]} widths the width that each grid needs
- * @param {{ width: number }} box
+ * @param {number} servers
+ * @param {{ width: number, height: number }} box
  * @returns {Arrangement}
  */
-export function arrangeLogs(widths, { width }) {
+export function arrangeLogs(widths, servers, { width, height }) {
   const needed = widths.reduce((total, one) => total + GAP + one, -GAP);
-  return needed <= width ? "columns" : "rows";
+  if (needed <= width) return "columns";
+  if (height / widths.length >= MIN_GRID.head + servers * MIN_GRID.row) return "rows";
+  return width / widths.length >= MIN_GRID.width ? "columns" : "turns";
 }
 
 /**

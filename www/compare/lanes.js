@@ -92,7 +92,9 @@ export class Lanes extends BaseElement {
     if (!frame?.sides || !info || !sides) return nothing;
 
     const { box, showsLogs, widths } = this;
-    const arrangement = showsLogs ? arrangeLogs(widths, box) : arrangeRings(sides.length, box);
+    const arrangement = showsLogs
+      ? arrangeLogs(widths, frame.nodes.length, box)
+      : arrangeRings(sides.length, box);
     const turn = Math.min(this.turn, sides.length - 1);
     const shown = arrangement === "turns" ? [turn] : sides.map((_, n) => n);
     const columns =

@@ -87,26 +87,36 @@ export async function readUpTo(response, maxBytes) {
   return new Blob(parts).arrayBuffer();
 }
 
-/** The valid values in the `show` attribute. */
-const PARTS = ["stage", "caption", "transport", "rows", "actions", "story"];
+/** The parts that a figure has unless its `show` attribute names others. */
+const USUAL_PARTS = ["stage", "caption", "transport", "rows", "actions", "story", "link"];
+/** The valid values in the `show` attribute. `stage` leaves the choice between the last two to the figure. */
+const PARTS = [...USUAL_PARTS, "servers", "logs"];
 
 /**
  * @typedef {object} Shown
  * @property {Set<string>} parts
+ * @property {boolean} isChosen true if the author has named the parts
  * @property {string[]} unknown the values that don't name a part
  */
 
 /**
- * @param {string | null} words the attribute's value; null or empty selects all parts
+ * @param {string | null} words the attribute's value; null or empty selects the usual parts
  * @returns {Shown}
  */
 export function partsOf(words) {
   const named = words?.split(/[\s,]+/).filter(Boolean) ?? [];
   return {
-    parts: new Set(named.length ? named.filter((word) => PARTS.includes(word)) : PARTS),
+    parts: new Set(named.length ? named.filter((word) => PARTS.includes(word)) : USUAL_PARTS),
+    isChosen: named.length > 0,
     unknown: named.filter((word) => !PARTS.includes(word)),
   };
 }
+
+/**
+ * Whether a figure's parts include a picture of the cluster.
+ * @param {Set<string>} parts
+ */
+export const hasPicture = (parts) => ["stage", "servers", "logs"].some((part) => parts.has(part));
 
 /**
  * Returns the error message for unknown parts, or an empty string if there are none.

@@ -19,7 +19,15 @@ test("a response is only read up to the scenario size limit", async () => {
 });
 
 test("unknown parts in `show` are reported", () => {
-  expect([...partsOf(null).parts]).toEqual(["stage", "caption", "transport", "rows", "actions", "story"]);
+  expect([...partsOf(null).parts]).toEqual([
+    "stage",
+    "caption",
+    "transport",
+    "rows",
+    "actions",
+    "story",
+    "link",
+  ]);
   expect([...partsOf(" stage, rows ").parts]).toEqual(["stage", "rows"]);
   expect(partsOf("stage  lanes").unknown).toEqual(["lanes"]);
   expect(unknownText(["lanes"])).toContain("“lanes”");

@@ -4,6 +4,7 @@
 import { changedRules } from "../player/captions.js";
 import { html, nothing } from "../ui/element.js";
 import { capital } from "../ui/format.js";
+import { hasPicture } from "./attributes.js";
 
 /** @import { Frame, Info } from "../engine/types" */
 /** @import { Figure } from "./figure.js" */
@@ -21,11 +22,13 @@ export function figureMarks(figure, parts, content) {
   const { isWithoutRule } = figure.player;
   const [broken] = isWithoutRule || content?.tone === "failure" ? [] : frame.checks.broken;
   const rules = isWithoutRule && frame.storyWaits ? [] : changedRules(frame);
-  const lines = [...(parts.has("stage") ? [] : highlightedEntries(frame, info)), ...rules];
-  if (!broken && lines.length === 0) return nothing;
+  const lines = [...(hasPicture(parts) ? [] : highlightedEntries(frame, info)), ...rules];
+  // A story that leads to a violation keeps a line free for it, so that the picture doesn't move.
+  const willBreak = figure.survey?.steps.some((step) => step.frame.checks.broken.length > 0);
+  if (!broken && !willBreak && lines.length === 0) return nothing;
   return html`
     <div class="marks">
-      ${broken ? html`<p class="broken" title=${broken.text}>✕ ${broken.name} is broken: ${broken.text}</p>` : nothing}
+      ${broken ? html`<p class="broken" title=${broken.text}>✕ ${broken.name} is broken: ${broken.text}</p>` : willBreak ? html`<p class="reserved"></p>` : nothing}
       ${lines.map((line) => html`<p>${line}</p>`)}
     </div>`;
 }

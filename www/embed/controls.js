@@ -19,33 +19,71 @@ const PAUSE = svg`<path d="M4.5 3h2.4v10H4.5zM9.1 3h2.4v10H9.1z"></path>`;
  */
 export function figureContent(figure) {
   const { player } = figure;
-  const { frame, info } = player;
-  const title = info?.title === FREE ? "" : (info?.title ?? "");
+  const title = player.info?.title === FREE ? "" : (player.info?.title ?? "");
   // While the next headline is on its way, the last one stays.
-  const headline =
-    frame && info && hasHeadline({ frame, info }) ? FeedSource.of(player).feed?.headline : null;
+  const feed = showsHeadline(figure) ? FeedSource.of(player).feed : null;
   const { ending } = lessonAfter(title);
   return figure.presenter.content({
     away: figure.cameFrom ? "Back to the story" : "",
     ending,
     title,
-    headline,
+    headline: feed?.headline,
+    keyEvent: feed?.events[0],
   });
+}
+
+/**
+ * True if the engine's headline describes the moment, because the run has no captions or the user has left them.
+ * @param {Figure} figure
+ */
+export function showsHeadline({ player, story, steps, cameFrom }) {
+  const { frame, info } = player;
+  if (!frame || !info) return false;
+  const isOwnRun = story.isFree && steps.isAway && !player.isWithoutRule && !cameFrom && !frame.attempt;
+  return hasHeadline({ frame, info: isOwnRun ? { ...info, story: [] } : info });
+}
+
+/**
+ * Adapts the content to the band, whose button steps through a free run instead of suggesting what to break next.
+ * @param {Figure} figure
+ * @param {Content} content
+ * @returns {Content}
+ */
+export function bandContent(figure, content) {
+  const { steps, story, player } = figure;
+  const isLeft = steps.hasStory && steps.isAway && story.now >= 0 && !player.frame?.attempt;
+  const links = content.links.map((link) =>
+    isLeft && link.kind === "return" ? { ...link, words: `Back to step ${story.now + 1}` } : link,
+  );
+  return { ...content, links, offer: steps.followsEvents ? offerOfEvents(figure) : content.offer };
+}
+
+/**
+ * @param {Figure} figure
+ * @returns {Content["offer"]}
+ */
+function offerOfEvents({ steps, player }) {
+  if (!steps.isAtEnd) return { kind: "event", words: "Next", lit: true };
+  if (steps.isScripted && !steps.isAway) return { kind: "rewind", words: "Watch again", lit: true };
+  return player.isPlaying
+    ? { kind: "halt", words: "Pause", lit: false }
+    : { kind: "play", words: "Let time run", lit: true };
 }
 
 /**
  * @param {Figure} figure
  * @param {Content | null} content
  * @param {Set<string>} parts the parts that the figure shows
- * @param {unknown} [tools] extra controls shown below the main button
+ * @param {unknown} [tools] extra controls shown with the main button
+ * @param {import("../player/story/band.js").Band | null} [band]
  */
-export function figureBar(figure, content, parts, tools = nothing) {
+export function figureBar(figure, content, parts, tools = nothing, band = null) {
   const { info } = figure.player;
   const has = (/** @type {string} */ part) => parts.has(part);
   if (!["caption", "transport", "story"].some(has)) return nothing;
   const detail = (/** @type {Event} */ event) => /** @type {CustomEvent} */ (event).detail;
   return html`
-    <playground-story .content=${content} .parts=${parts} .protocol=${info?.comparison ? SHARED : (info?.protocol.key ?? "")} @go=${(/** @type {Event} */ event) => figure.go(detail(event))} @back=${() => figure.back()}
+    <playground-story .band=${band} .content=${content} .parts=${parts} .protocol=${info?.comparison ? SHARED : (info?.protocol.key ?? "")} @go=${(/** @type {Event} */ event) => figure.go(detail(event))} @back=${() => figure.back()}
       @answer=${(/** @type {Event} */ event) => figure.answer(detail(event))} @step=${(/** @type {Event} */ event) => figure.toStep(detail(event))}
       @whatif=${(/** @type {Event} */ event) => figure.showWhatIf(detail(event))}>
       ${has("transport") ? playButton(figure) : nothing}

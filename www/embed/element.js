@@ -10,7 +10,7 @@ import { ATTRIBUTES, addProperties, takeUpProperties } from "./properties.js";
 /** @import { Figure } from "./figure.js" */
 /** @import { MethodKind } from "./methods.js" */
 
-/** Below this width in pixels, a figure is taller and its mini timeline moves above the buttons. */
+/** Below this width in pixels, a figure is taller. */
 const NARROW = 520;
 /** The default heights, in pixels. */
 const HEIGHT = { wide: 420, narrow: 480 };
@@ -160,6 +160,27 @@ export class ConsensusPlayground extends Base {
 
   async halt() {
     await (await this.load()).halt();
+  }
+
+  /** Plays to the next step. Resolves to false if there is none. */
+  async next() {
+    return (await this.load()).next();
+  }
+
+  /**
+   * Jumps to a step.
+   * @param {number} step starting at 1
+   */
+  async goToStep(step) {
+    await (await this.load()).goToStep(step);
+  }
+
+  /**
+   * Outlines part of the picture and dims the rest.
+   * @param {string | null} target
+   */
+  async highlight(target) {
+    await (await this.load()).highlight(target);
   }
 }
 

@@ -2,33 +2,35 @@
 // engine starts when the figure becomes visible or a method is called.
 
 import "../player/story/story-bar.js";
-import "../stage/stage.js";
 import "../timeline/overview.js";
 import { checkCall, checkedArguments } from "../engine/bindings/arguments.js";
 import { Superseded } from "../engine/errors.js";
 import { shareHost } from "../engine/shared-host.js";
-import { decidesOneValue } from "../engine/terms.js";
 import { surveyStory, withAnswers } from "../logs/survey.js";
 import { move, toFirstStep, toNamedStep, toStep } from "../player/controls.js";
 import { FeedSource } from "../player/feed-source.js";
-import { hasHeadline } from "../player/headline.js";
 import { answerKey, isTaken, keepKeys, moveOf } from "../player/keys.js";
 import { spokenOf } from "../player/story/content.js";
 import { isProgramLink } from "../program/address.js";
-import { presetFor } from "../stage/presets.js";
-import { renderIntervals } from "../timeline/intervals-slot.js";
+import { BoxWatcher } from "../ui/box-watcher.js";
 import { addStyles, define, html, nothing } from "../ui/element.js";
 import { errorMessage } from "../ui/failure.js";
 import { prefersReducedMotion } from "../ui/media-queries.js";
 import { track } from "../ui/pending.js";
 import { base, controls, printed } from "../ui/styles.js";
 import { noticeStyles, RunElement } from "../view/run-element.js";
-import { partsOf, runOf, sourceOf, unknownText } from "./attributes.js";
+import { hasPicture, partsOf, runOf, sourceOf, unknownText } from "./attributes.js";
 import { figureMarks, figureOrigin } from "./caption.js";
-import { figureBar, figureContent } from "./controls.js";
+import { bandContent, figureBar, figureContent, showsHeadline } from "./controls.js";
 import { EventReporter } from "./events.js";
+import { looksOf } from "./highlight.js";
 import { fragmentOf, inlineSource } from "./inline.js";
+import { FigurePicture } from "./picture.js";
+import { PlaygroundLink } from "./playground-link.js";
 import { preparePrint } from "./printing.js";
+import { followProse } from "./prose.js";
+import { samplesOf } from "./samples.js";
+import { FigureSteps } from "./steps.js";
 import { figureStyles } from "./styles.js";
 import { onPageColours, stylesFor, themeFor } from "./theme.js";
 
@@ -39,18 +41,11 @@ import { onPageColours, stylesFor, themeFor } from "./theme.js";
 /** @import { ConsensusPlayground } from "./element.js" */
 /** @import { FigureProgram } from "./figure-program.js" */
 
-/**
- * The order in which the parts first appear. Each gets its own animation frame, to avoid blocking the host
- * page.
- */
-const BUILT = { bar: 1, stage: 2, rows: 3 };
+/** The stage is first drawn in an animation frame of its own, so that the figure doesn't block the host page. */
+const STAGE_FRAME = 2;
 
-/** The height of a row of the log grid, of one with more than `MANY_SERVERS`, and of its head, in pixels. */
-const GRID_ROW = { usual: 22, tight: 18 };
-const GRID_HEAD = 20;
-const MANY_SERVERS = 5;
-/** The least height that the grid must leave for the stage: usually, and if the stage can hardly show any logs. */
-const MIN_STAGE_HEIGHT = { usual: 170, urgent: 64 };
+/** The inner height of a 520-pixel figure, from which it has a timeline by default. */
+const TIMELINE_HEIGHT = 518;
 
 /** The error message for a figure that has been removed. */
 const GONE = "This figure has been removed from the page.";
@@ -89,6 +84,12 @@ export class Figure extends RunElement {
    * @type {import("../logs/survey.js").Survey | null}
    */
   survey = null;
+  /** @type {import("../player/story/band.js").Sample[]} */
+  samples = [];
+  box = new BoxWatcher(() => this.requestUpdate());
+  steps = new FigureSteps(this);
+  picture = new FigurePicture(this);
+  playgroundLink = new PlaygroundLink(this);
   /** @param {ConsensusPlayground} host the element that contains the figure */
   constructor(host) {
     super();
@@ -96,7 +97,7 @@ export class Figure extends RunElement {
     this.reporter = new EventReporter(this);
     /** @type {Promise<void> | null} the most recent request to open a scenario */
     this.opening = null;
-    /** How many parts have been drawn so far. See `BUILT`. */
+    /** How many animation frames have been drawn, up to `STAGE_FRAME`. */
     this.built = 0;
     /** @type {import("../ui/colour.js").Theme} */
     this.colours = "light";
@@ -143,7 +144,7 @@ export class Figure extends RunElement {
     );
     for (const name of INTERNAL_EVENTS)
       this.renderRoot.addEventListener(name, (event) => event.stopPropagation());
-    keepKeys(this.renderRoot);
+    keepKeys(this.renderRoot, (event) => this.passesOn(event));
   }
 
   /** @param {boolean} alone */
@@ -155,6 +156,7 @@ export class Figure extends RunElement {
   connectedCallback() {
     super.connectedCallback();
     this.stopColours = onPageColours(() => themeFor(this.host) === this.colours || this.updateStyles());
+    this.stopProse = followProse(this.host, (doing) => this.reportErrors(doing));
     this.updateStyles();
     this.visibility.observe(this);
     this.edits.observe(this.host, { childList: true, characterData: true, subtree: true });
@@ -162,6 +164,7 @@ export class Figure extends RunElement {
 
   disconnectedCallback() {
     this.stopColours?.();
+    this.stopProse?.();
     this.visibility.disconnect();
     this.edits.disconnect();
     // A figure that was only moved has been reconnected by then.
@@ -288,8 +291,7 @@ export class Figure extends RunElement {
       this.notify(unknownText(this.shown.unknown));
       this.reporter = new EventReporter(this);
       await this.beginRun(async () => {
-        if (player.info?.comparison) await track(import("../compare/lanes.js"));
-        this.survey = await surveyStory(player);
+        await this.surveyRun();
         await this.loadSandbox();
         await toFirstStep(player);
       });
@@ -304,6 +306,7 @@ export class Figure extends RunElement {
       if (this.host.hasAttribute("autoplay")) this.followAutoplay();
       // The user has pressed Run, so don't make them press Play too if there's nothing to see yet.
       else if (wasRun && this.story.steps.length === 0 && !player.info?.openAt) player.clock.send("play");
+      await this.playgroundLink.refresh();
       preparePrint(this).catch(() => {}); // if this fails, the figure is printed as it appears on screen
     } catch (error) {
       this.isOpen = before && player.frame !== null;
@@ -313,6 +316,19 @@ export class Figure extends RunElement {
     } finally {
       this.queued -= 1;
     }
+  }
+
+  /** Makes the choices that hold for the whole of a run that is opening, and loads the views that it needs. */
+  async surveyRun() {
+    const { player } = this;
+    if (player.info?.comparison) await track(import("../compare/lanes.js"));
+    const survey = await surveyStory(player);
+    if (survey?.needsIntervals) await track(import("../timeline/intervals.js"));
+
+    this.survey = survey;
+    this.samples = player.info ? samplesOf(player.info, survey) : [];
+    this.picture.arrive();
+    await this.steps.arrive();
   }
 
   /** @param {unknown} error */
@@ -435,10 +451,46 @@ export class Figure extends RunElement {
     this.stopTime();
   }
 
+  /** Plays to the next step. Resolves to false if there is none. */
+  async next() {
+    await this.whenOpen();
+    this.story.autoplay = false;
+    return this.steps.next();
+  }
+
+  /**
+   * Jumps to a step.
+   * @param {number} step starting at 1
+   */
+  async goToStep(step) {
+    await this.whenOpen();
+    const { length } = this.steps.list;
+    if (length === 0) throw new Error("This run doesn't have any steps.");
+    if (!Number.isInteger(step) || step < 1 || step > length)
+      throw new Error(`There is no step ${String(step)}: pass a whole number from 1 to ${length}.`);
+
+    this.story.autoplay = false;
+    await this.steps.goTo(step - 1);
+  }
+
+  /**
+   * Outlines part of the picture and dims the rest, until the next call or the next run.
+   * @param {string | null} target
+   */
+  async highlight(target) {
+    await this.whenOpen();
+    const { frame } = this.player;
+    if (frame?.sides) throw new Error("A side-by-side comparison can't be highlighted.");
+
+    this.picture.looks = frame && looksOf(target, frame);
+    this.redraw();
+  }
+
   /** Stops the clock and the story. */
   stopTime() {
     this.story.autoplay = false;
     this.story.stopTimer();
+    this.player.endTarget(false);
     this.player.clock.send("leave");
   }
 
@@ -516,18 +568,23 @@ export class Figure extends RunElement {
 
   /** @param {number} now */
   advance(now) {
-    const { frame, info } = this.player;
+    const { frame } = this.player;
     if (!frame) return;
     this.followRun(frame, now);
     this.sandbox?.follow(frame, now);
-    if (info && hasHeadline({ frame, info })) this.refreshHeadline();
+    if (showsHeadline(this)) this.refreshHeadline();
   }
 
   /** False until the first headline has arrived, so that the story bar doesn't shift when it does. */
   get hasWords() {
-    const { frame, info } = this.player;
-    if (!frame || !info) return false;
-    return this.bar !== null || !hasHeadline({ frame, info }) || FeedSource.of(this.player).feed !== null;
+    if (!this.player.frame || this.isHeld) return this.bar !== null && this.player.frame !== null;
+    return this.bar !== null || !showsHeadline(this) || FeedSource.of(this.player).feed !== null;
+  }
+
+  /** @param {import("../engine/types").Frame} frame */
+  pictureOf(frame) {
+    const picture = super.pictureOf(frame);
+    return this.sandbox?.isOpen ? picture : this.picture.prepare(picture);
   }
 
   refreshHeadline() {
@@ -537,16 +594,16 @@ export class Figure extends RunElement {
   }
 
   drawAround() {
-    if (this.built < BUILT.rows) {
+    if (this.built < STAGE_FRAME) {
       this.built += 1;
       this.requestFrame();
     }
     this.stamp += 1;
-    return this.built >= BUILT.stage ? {} : null;
+    return this.built >= STAGE_FRAME ? {} : null;
   }
 
   get showsStage() {
-    return super.showsStage && this.built >= BUILT.stage;
+    return super.showsStage && this.built >= STAGE_FRAME;
   }
 
   /** @param {KeyboardEvent} event */
@@ -556,7 +613,7 @@ export class Figure extends RunElement {
       event.stopPropagation(); // the host page may also use Escape to close something
     }
     if (this.sandbox?.onKey(event)) return;
-    if (event.defaultPrevented || isTaken(event.key, event.composedPath()[0])) return;
+    if (event.defaultPrevented || this.passesOn(event) || isTaken(event.key, event.composedPath()[0])) return;
     const { story } = this;
     const answer = answerKey(event, story.onStory ? (story.pause?.answers.length ?? 0) : 0);
     const name = moveOf(event);
@@ -564,6 +621,18 @@ export class Figure extends RunElement {
     event.preventDefault();
     if (answer >= 0) this.bar?.answer(answer);
     else if (name && (name !== "go" || !event.repeat)) this.move(name);
+  }
+
+  /**
+   * True for a slide clicker's key once the figure has no step in that direction, so that the deck can move on.
+   * @param {KeyboardEvent} event
+   */
+  passesOn({ key }) {
+    const { steps, sandbox } = this;
+    if (sandbox?.isOpen) return false;
+    if (key === "PageUp")
+      return !steps.isAway && steps.list.length > 0 && steps.now <= (steps.hasStory ? 0 : -1);
+    return key === "PageDown" && steps.isAtEnd;
   }
 
   /** @param {Move} name */
@@ -582,13 +651,17 @@ export class Figure extends RunElement {
    */
   go(kind) {
     this.story.autoplay = false;
+    if (kind === "event") return this.reportErrors(this.steps.next());
+    if (kind === "rewind") return this.reportErrors(this.steps.goTo(0));
     return kind === "return" ? this.backToStory() : this.reportErrors(this.presenter.goOn(kind));
   }
 
   /** Goes back one step. */
   back() {
     this.story.autoplay = false;
-    return this.reportErrors(this.presenter.goBack());
+    const { steps, presenter, sandbox } = this;
+    const isAtEvents = steps.followsEvents && !steps.isAway && !sandbox?.isOpen;
+    return this.reportErrors(isAtEvents ? steps.back() : presenter.goBack());
   }
 
   /** Pauses or starts playback. Starting also makes a story advance automatically. */
@@ -599,12 +672,12 @@ export class Figure extends RunElement {
   }
 
   /**
-   * Jumps to the story step that the user selected.
-   * @param {number} line
+   * Jumps to the step that the user selected.
+   * @param {number} line the step's line or, in a run without a story, its index
    */
   toStep(line) {
     this.story.autoplay = false;
-    return this.reportErrors(toStep(this.player, line));
+    return this.reportErrors(this.steps.hasStory ? toStep(this.player, line) : this.steps.goTo(line));
   }
 
   /** Returns to the point where the user left the story. */
@@ -643,23 +716,24 @@ export class Figure extends RunElement {
       <div class="figure sandboxed" ?data-violated=${this.presenter.impact !== null} role="group" aria-label="Consensus sandbox" tabindex="-1" @keydown=${this.onKey}>${this.sandbox.render()}</div>`;
   }
 
+  /** True if the author has asked for the timeline, or has left the choice to a figure with room for it. */
+  get hasTimeline() {
+    const { parts, isChosen } = this.shown;
+    return parts.has("rows") && (isChosen || this.box.height >= TIMELINE_HEIGHT);
+  }
+
   renderFigure() {
     const { parts } = this.shown;
     const { player } = this;
-    const { comparison } = player.info ?? {};
-    const has = (/** @type {string} */ part) => parts.has(part);
     const content = figureContent(this);
-    const grid = has("stage") ? this.renderLogGrid(withAnswers(spokenOf(content), player.frame)) : nothing;
+    const hasRows = this.hasTimeline && !player.info?.comparison && this.hasWords;
     return html`
-      <div class="figure ${parts.has("stage") ? "staged" : "alone"}" ?data-violated=${this.presenter.impact !== null} role="group" aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1" @keydown=${this.onKey}>
+      <div class="figure ${hasPicture(parts) ? "staged" : "alone"}" ?data-violated=${this.presenter.impact !== null} role="group" aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1" @keydown=${this.onKey} ${this.box.target}>
         ${parts.has("caption") ? figureMarks(this, parts, content) : nothing}
-        ${has("stage") && !comparison ? html`<playground-stage .preset=${{ ...presetFor(player.info), logs: grid === nothing }} ?inert=${!has("actions")}></playground-stage>` : nothing}
-        ${grid}
-        ${has("stage") && has("caption") && grid === nothing ? renderIntervals(player) : nothing}
-        ${comparison && (has("stage") || has("rows")) ? html`<playground-lanes .survey=${this.survey} .caption=${withAnswers(spokenOf(content), player.frame)} .player=${player} .stamp=${this.stamp} @answer=${(/** @type {CustomEvent} */ { detail }) => this.answer(detail)}></playground-lanes>` : nothing}
+        ${this.hasWords ? this.renderPicture(parts, withAnswers(spokenOf(content), player.frame)) : nothing}
+        ${hasRows ? html`<playground-overview compact .player=${player} .stamp=${this.stamp}></playground-overview>` : nothing}
         ${player.frame || this.notice ? nothing : html`<playground-loading class="wait" role="status">Starting the engine…</playground-loading>`}
-        ${this.hasWords && this.built >= BUILT.bar ? figureBar(this, content, parts, this.renderTools(parts)) : nothing}
-        ${has("rows") && !comparison && this.built >= BUILT.rows ? html`<playground-overview compact .player=${player} .stamp=${this.stamp}></playground-overview>` : nothing}
+        ${content && this.hasWords ? this.renderBand(parts, content) : nothing}
         ${this.renderNotice()}
         ${this.menus?.render() ?? nothing}
         <p class="sr" aria-live="polite">${spokenOf(content)}</p>
@@ -667,35 +741,39 @@ export class Figure extends RunElement {
   }
 
   /**
-   * Renders the log grid if the stage can spare the room. A run without a story always has it, as in the sandbox,
-   * and a story has it for all its steps or for none.
+   * @param {Set<string>} parts
    * @param {string} caption the text on screen
    */
-  renderLogGrid(caption) {
-    const { player, stage, survey } = this;
-    const servers = player.frame?.nodes.length ?? 0;
-    const row = GRID_ROW[servers > MANY_SERVERS ? "tight" : "usual"];
-    const needed = MIN_STAGE_HEIGHT[servers > MANY_SERVERS ? "urgent" : "usual"];
-    const hasRoom = stage !== null && stage.size.height - servers * row - GRID_HEAD >= needed;
-    const isShown = stage?.preset.logs === false;
-    const hasLogs = player.info !== null && !player.info.comparison && !decidesOneValue(player.info);
-    if (!hasLogs || survey?.needsLogs === false || !(hasRoom || isShown)) return nothing;
+  renderPicture(parts, caption) {
+    const { player, survey, stamp } = this;
+    const { frame, info } = player;
+    if (info?.comparison && (hasPicture(parts) || parts.has("rows")))
+      return html`<playground-lanes ?trackless=${survey !== null && !this.hasTimeline} .survey=${survey} .caption=${caption} .player=${player} .stamp=${stamp} @answer=${(/** @type {CustomEvent} */ { detail }) => this.answer(detail)}></playground-lanes>`;
+    if (!hasPicture(parts)) return nothing;
 
-    track(import("../logs/grid.js"));
-    // Reserving its height keeps the figure from shifting while the grid loads.
-    const style = `--pitch: ${row}px; min-height: ${servers * row + GRID_HEAD}px`;
-    return html`<playground-log-grid .player=${player} .stamp=${this.stamp} .survey=${survey} .caption=${survey ? caption : ""} .style=${style} compact></playground-log-grid>`;
+    const hasIntervals =
+      survey?.needsIntervals && !survey.comparesLogs && parts.has("stage") && parts.has("caption");
+    return html`
+      ${this.picture.render(parts, caption)}
+      ${hasIntervals ? html`<playground-intervals .frame=${frame} .style=${`--clients:${frame?.clients.length}`}></playground-intervals>` : nothing}`;
   }
 
   /**
-   * Renders the note on the run's origin and the button that heals the network.
    * @param {Set<string>} parts
+   * @param {import("../player/story/story-bar.js").Content} content
    */
-  renderTools(parts) {
-    const isCut = parts.has("actions") && (this.player.frame?.cuts.length ?? 0) > 0;
-    return html`
+  renderBand(parts, content) {
+    const { steps, samples, player, story } = this;
+    // In a story or a recording, healing the partition would only derail what the figure is showing.
+    const isOwnRun = story.isFree && (steps.isAway || !steps.isScripted);
+    const canHeal = isOwnRun && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
+    const tools = html`
       ${figureOrigin(this)} ${this.program?.renderLink() ?? nothing}
-      ${isCut ? html`<button class="plain" slot="tools" @click=${() => this.act(["heal"])}>Heal the partition</button>` : nothing}`;
+      ${canHeal ? html`<button class="plain" slot="tools" aria-label="Heal the partition" @click=${() => this.act(["heal"])}>Heal</button>` : nothing}
+      ${parts.has("link") ? this.playgroundLink.render() : nothing}`;
+
+    const band = { samples, steps: steps.list, now: steps.now, isAway: steps.isAway };
+    return figureBar(this, bandContent(this, content), parts, tools, band);
   }
 
   /**

@@ -8,7 +8,7 @@ import "./element.js";
 /** @import { ConsensusPlayground } from "./element.js" */
 
 /** The options accepted in the URL, as in `embed.html?theme=dark#LINK`. */
-const OPTIONS = ["src", "theme", "show", "autoplay", "sandbox"];
+const OPTIONS = ["src", "theme", "show", "labels", "autoplay", "sandbox"];
 
 const figure = /** @type {ConsensusPlayground} */ (
   /** @type {Element | null} */ (document.querySelector("consensus-playground"))

@@ -49,6 +49,7 @@ const KINDS = {
   src: TEXT,
   theme: TEXT,
   show: TEXT,
+  labels: TEXT,
   autoplay: FLAG,
   sandbox: FLAG,
   width: NUMBER,

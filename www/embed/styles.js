@@ -17,11 +17,8 @@ export const figureStyles = css`
   .figure {
     box-sizing: border-box;
     height: 100%;
-    display: grid;
-    grid-template: "words marks" auto "words stage" minmax(0, 1fr) "words intervals" auto "words time" auto / 41% minmax(
-        0,
-        1fr
-      );
+    display: flex;
+    flex-direction: column;
     position: relative;
     overflow: hidden;
     border: 1px solid var(--line);
@@ -48,90 +45,112 @@ export const figureStyles = css`
     outline: 2.5px solid var(--ink);
     outline-offset: -3px;
   }
-  /* In portrait layouts, a question's answers replace the mini timeline so that the stage keeps its size. */
-  @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
-    .figure.staged {
-      --edge-room: 16px;
-      grid-template: "marks" auto "stage" minmax(0, 1fr) "intervals" auto "words" clamp(250px, 42%, 340px) / minmax(
-          0,
-          1fr
-        );
-    }
-    .figure.staged playground-story:not([asks]) {
-      padding-top: 58px;
-    }
-    .figure.staged playground-overview[compact] {
-      grid-area: words;
-      align-self: start;
-    }
-    .figure.staged playground-story[asks] ~ playground-overview[compact] {
-      display: none;
-    }
-    .figure.staged playground-lanes {
-      grid-area: stage;
-      padding: 8px 16px 0;
-    }
-  }
-  @container (width < 520px) and (height < 520px) {
-    /* too short for the mini timeline */
-    .figure.staged playground-story:not([asks]) {
-      padding-top: 8px;
-    }
-    playground-overview[compact] {
-      display: none;
-    }
-  }
   .figure.sandboxed {
     display: block;
     overflow: hidden auto;
   }
-  .figure.alone {
-    grid-template: "marks" auto "words" minmax(0, 1fr) "time" auto / minmax(0, 1fr);
+  .picture {
+    flex: 1 1 0;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
   }
-  playground-stage {
-    grid-area: stage;
+  .picture[data-arrangement="beside"] {
+    grid-template-columns: minmax(0, 1fr) calc(var(--logs-width) + 20px);
+  }
+  .picture[data-arrangement="stacked"] {
+    grid-template-rows: minmax(0, 1fr) auto;
+  }
+  .picture playground-stage {
     min-height: 0;
     margin: 6px 4px 2px;
     touch-action: pan-y;
   }
-  playground-log-grid {
-    grid-area: intervals;
+  .picture playground-log-grid {
+    margin: 8px 14px 6px;
+  }
+  [data-arrangement="beside"] playground-log-grid {
+    margin-left: 6px;
+  }
+  [data-arrangement="stacked"] playground-log-grid {
+    margin-top: 0;
+  }
+  .figure > playground-intervals {
+    flex: none;
     margin: 0 16px;
   }
-  playground-intervals {
-    grid-area: intervals;
-    margin: 0 16px;
-  }
-  @container (height < 440px) or ((height < 720px) and ((width < 520px) or (orientation: portrait))) {
-    /* the stage needs the room */
-    playground-intervals {
+  /* The stage needs the room. */
+  @container (height < 520px) or ((height < 720px) and ((width < 520px) or (orientation: portrait))) {
+    .figure > playground-intervals {
       display: none;
     }
   }
-  playground-lanes {
-    grid-area: stage-start / stage-start / time-end / time-end;
-    padding: 8px 16px 12px 0;
+  .figure > playground-lanes {
+    flex: 1 1 0;
+    min-height: 0;
+    padding: 8px 12px;
   }
-  playground-story {
-    grid-area: words;
-    --edge-room: 24px;
-    --text-height: 62%;
-  }
-  playground-overview[compact] {
-    grid-area: time;
+  .figure > playground-overview {
+    flex: none;
     padding: 10px 16px 12px;
   }
+  /* The timeline has labels. */
   @container (height >= 520px) and ((width >= 900px) or (orientation: landscape)) {
-    /* the timeline has labels */
-    playground-overview[compact] {
+    .figure > playground-overview {
       padding-bottom: 28px;
     }
   }
+  .figure > playground-story {
+    flex: none;
+    border-top: 1px solid var(--line);
+  }
+  /* Without a picture, the band fills the figure. */
+  .figure.alone > playground-story {
+    --most-words: calc(100cqh - 64px);
+    flex: 1;
+    align-content: center;
+    border-top: 0;
+  }
   .marks {
-    grid-area: marks;
-    padding: 6px 24px 0;
+    padding: 6px 18px 0;
     font-size: var(--s1);
     color: var(--dim);
+  }
+  .marks .reserved {
+    height: 1lh;
+  }
+  .out {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 5px;
+    height: 32px;
+    padding: 0 8px;
+    color: var(--dim);
+    text-decoration: none;
+  }
+  .out span {
+    text-decoration-line: underline;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--line);
+    text-underline-offset: 0.28em;
+  }
+  .out:hover {
+    color: var(--ink);
+  }
+  .out svg {
+    width: 12px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2;
+  }
+  @container (width < 600px) {
+    .out span {
+      display: none;
+    }
+  }
+  .figure:has(> playground-story > [slot="tools"]) .out span {
+    display: none;
   }
   .origin {
     color: var(--dim);
@@ -152,6 +171,7 @@ export const figureStyles = css`
     --ground: var(--red-ground);
   }
   .play {
+    flex: none;
     width: 24px;
     padding: 0;
     border: 0;

@@ -9,6 +9,12 @@ export type Asked = {
   /** Starts and stops playback. */
   play(): Promise<void>;
   halt(): Promise<void>;
+  /** Plays to the next step and resolves there. Resolves to false if there is none. */
+  next(): Promise<boolean>;
+  /** Jumps to a step. The first is 1. */
+  goToStep(step: number): Promise<void>;
+  /** Outlines a target such as `"n5"` or `"n5.log[2]"`, and dims the rest. Null clears the highlight. */
+  highlight(target: string | null): Promise<void>;
   /** Opens a scenario. */
   fromText(text: string): Promise<void>;
   /** Opens a link, or the lesson with this name. A program link only opens when the visitor presses Run. */
@@ -29,6 +35,8 @@ export interface FigureAttributes {
   set theme(theme: "light" | "dark" | "auto" | null);
   get show(): string;
   set show(parts: string | null);
+  get labels(): string;
+  set labels(labels: "plain" | "protocol" | null);
   get autoplay(): boolean;
   set autoplay(plays: boolean | null);
   get sandbox(): boolean;

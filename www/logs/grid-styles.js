@@ -55,6 +55,9 @@ const frame = css`
   .box:not(.explained) {
     --legend: 0px;
   }
+  [data-dimmed] :is(th, .value, .cell:not(.looked)) {
+    opacity: 0.35;
+  }
   /* The padding keeps outlines, markers and the commit bar at the edges from being clipped. */
   .logs {
     position: relative;

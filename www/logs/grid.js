@@ -61,6 +61,8 @@ export class LogGrid extends BaseElement {
     showsProgress: { attribute: false },
     source: { attribute: false },
     survey: { attribute: false },
+    looks: { attribute: false },
+    titleless: { type: Boolean },
     compact: { type: Boolean },
     servers: { type: Boolean },
   };
@@ -143,10 +145,18 @@ export class LogGrid extends BaseElement {
     this.survey = null;
     /** True to start each row with its server, because there is no ring. */
     this.servers = false;
+    /** True to leave out the title and the switch, but not the legend. */
+    this.titleless = false;
+    /**
+     * What to outline in place of the frame's own highlights. Everything else is dimmed.
+     * @type {Frame["looks"] | null}
+     */
+    this.looks = null;
   }
 
   get frame() {
-    return (this.source ?? this.player)?.frame ?? null;
+    const frame = (this.source ?? this.player)?.frame ?? null;
+    return frame && this.looks ? { ...frame, looks: this.looks } : frame;
   }
 
   /** The label of the switch for the leader's variables. It is empty until there is a leader that has any. */
@@ -168,7 +178,7 @@ export class LogGrid extends BaseElement {
     if (!frame || !info) return false;
 
     this.setRows(frame.nodes.length);
-    this.toggleAttribute("untitled", this.survey !== null);
+    this.toggleAttribute("untitled", this.survey !== null || this.titleless);
     if (this.width === 0) return false;
 
     if (info !== queries.info) Object.assign(this, { start: null, peerNames: [] });
@@ -186,7 +196,7 @@ export class LogGrid extends BaseElement {
     this.ring = this.servers && this.shown ? ringOf(input, this.shown.grid) : null;
 
     if (player && this.input && this.shown) this.requestMore(player, this.input, this.shown.grid);
-    const isRestyled = changed.has("compact") || changed.has("survey");
+    const isRestyled = ["compact", "survey", "looks"].some((name) => changed.has(name));
     return isRestyled || !isEqual(this.shown, shown) || !isEqual(this.ring, ring);
   }
 
@@ -327,7 +337,7 @@ export class LogGrid extends BaseElement {
     if (!shown) return nothing;
 
     const { grid, title, names, scroll } = shown;
-    const hasHeading = !compact && !this.survey;
+    const hasHeading = !compact && !this.survey && !this.titleless;
     const look = classes(
       hasHeading && "titled",
       !compact && "explained",
@@ -352,6 +362,24 @@ export class LogGrid extends BaseElement {
 
   updated() {
     this.commitLine.place();
+    this.dimRows();
+
+    // One side of a comparison in a small figure may have to scroll, which a keyboard must be able to do too.
+    const logs = this.source ? this.renderRoot.querySelector(".logs") : null;
+    if (logs && (logs.scrollWidth > logs.clientWidth || logs.scrollHeight > logs.clientHeight))
+      logs.setAttribute("tabindex", "0");
+    else logs?.removeAttribute("tabindex");
+  }
+
+  /** Dims the rows that `looks` doesn't point at as a whole. Their outlined entries stay bright. */
+  dimRows() {
+    const { looks, shown } = this;
+    const isPointedAt = (/** @type {string} */ name) => {
+      const own = looks?.filter((look) => "place" in look && look.place === name) ?? [];
+      return own.length > 0 && own.every(({ kind }) => kind === "place");
+    };
+    for (const [n, row] of this.renderRoot.querySelectorAll("tbody tr").entries())
+      row.toggleAttribute("data-dimmed", looks !== null && !isPointedAt(shown?.grid.rows[n]?.name ?? ""));
   }
 
   /**

@@ -10,6 +10,7 @@ interface FigureSettings {
   src?: string;
   theme?: "light" | "dark" | "auto";
   show?: string;
+  labels?: "plain" | "protocol";
   autoplay?: boolean;
   sandbox?: boolean;
   width?: number;

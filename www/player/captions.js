@@ -47,8 +47,6 @@ export const WITHOUT = "Here's the same run again, without that rule.";
 export const AHEAD = "The story continues from here, but with one rule switched off.";
 /** The caption of such a run from its first violation to its ending, which gets the only headline. */
 export const UNFOLDING = "A guarantee has just been broken. Watch what that leads to.";
-/** The caption while a story plays from one pause to its next step. */
-export const BETWEEN = "Watch what happens next.";
 
 export class Captions {
   /**

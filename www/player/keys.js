@@ -84,14 +84,15 @@ export function isTaken(key, target) {
  * Stops keys handled inside a shadow root from reaching the host page, which may have the same shortcuts. A
  * key pressed inside stays captured until it is released, even if it moved the focus.
  * @param {ShadowRoot} root
+ * @param {(event: KeyboardEvent) => boolean} passesOn true for a press that is left to the host page after all
  */
-export function keepKeys(root) {
+export function keepKeys(root, passesOn) {
   /** @type {Set<string>} */
   const captured = new Set();
   const note = (/** @type {KeyboardEvent} */ event) => {
     const target = event.composedPath()[0];
     const modified = event.ctrlKey || event.altKey || event.metaKey;
-    const leaves = event.key === "Tab" || event.key === "Escape";
+    const leaves = event.key === "Tab" || event.key === "Escape" || passesOn(event);
     const used = !modified && !leaves && (moveOf(event) !== null || isTaken(event.key, target));
     if (used) captured.add(event.code);
     else captured.delete(event.code);

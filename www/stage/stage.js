@@ -41,6 +41,16 @@ export class Stage extends BaseElement {
         overflow: hidden;
         contain: paint;
       }
+      /* A figure dims what its host page isn't pointing at, and hides idle clients until somebody may want one. */
+      :host([dims]) #shapes > :not(.looked, :has(.looked)) {
+        opacity: 0.35;
+      }
+      :host([dims]) #shapes .server.looked .halo {
+        stroke-dasharray: none;
+      }
+      :host([quiet]:not(:hover, :focus-within)) #shapes .client.unused:not(.looked) {
+        opacity: 0;
+      }
       /* Forced colours don't apply to shapes, so they keep the background that their colours were chosen for. */
       @media (forced-colors: active) {
         :host {

@@ -43,9 +43,10 @@ const notebook = (source) =>
 /**
  * Returns a reveal.js deck with two slides.
  * @param {string} first
+ * @param {string} [script] runs once the deck is set up
  */
-const slides = (first) =>
-  `<!doctype html><html><head><link rel="stylesheet" href="reveal.css"></head><body><div class="reveal"><div class="slides">${first}<section>The second slide</section></div></div><script src="reveal.js"></script><script>Reveal.initialize();</script></body></html>`;
+const slides = (first, script = "") =>
+  `<!doctype html><html><head><link rel="stylesheet" href="reveal.css"></head><body><div class="reveal"><div class="slides">${first}<section>The second slide</section></div></div><script src="reveal.js"></script><script>Reveal.initialize();${script}</script></body></html>`;
 
 /**
  * Returns the iframe recipe as HTML and as JSX.
@@ -147,14 +148,14 @@ export const TOOLS = {
   },
   "reveal.js": {
     npm: ["reveal.js@6.0.2"],
-    files: ([slide], frame) => {
+    files: ([slide, clicker], frame) => {
       const read = (name) =>
         readFileSync(path.join(folder, "node_modules", "reveal.js", "dist", name), "utf8");
       return {
         "reveal.css": read("reveal.css"),
         "reveal.js": read("reveal.js"),
         "crash.scenario": LESSON,
-        "index.html": slides(slide),
+        "index.html": slides(slide, clicker),
         "framed.html": slides(`<section>${frame}</section>`),
       };
     },
@@ -167,7 +168,6 @@ export const TOOLS = {
     files: ([source], frame) => ({
       "crash.ipynb": notebook(source),
       "framed.ipynb": notebook(`%%html\n${frame}`),
-      "crash.scenario": LESSON,
     }),
     build: [path.join(python, "jupyter-nbconvert"), "--to", "html", "crash.ipynb", "framed.ipynb"],
     out: ".",

@@ -43,3 +43,7 @@ export const ask = (page, method, ...args) =>
     .locator("consensus-playground")
     .first()
     .evaluate((figure, [method, args]) => figure[method](...args), [method, args]);
+
+/** Expects a figure's slider to be at a step. The first is 1. */
+export const expectStep = (scope, step) =>
+  expect(scope.getByRole("slider", { name: "Steps" })).toHaveAttribute("aria-valuenow", `${step}`);

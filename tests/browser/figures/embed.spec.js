@@ -11,6 +11,7 @@ import {
   ask,
   caption,
   expect,
+  expectStep,
   figureWith,
   goOn,
   html,
@@ -41,7 +42,7 @@ test("the documented element example plays and responds to its host page", { tag
     await crash.click();
     await expect(page.getByRole("button", { name: /^n\d .*down/ })).toHaveCount(down);
     await expect(page.locator("#moment")).toHaveText(/^n\d crashes/);
-    await expect(caption(page)).toHaveText(/n\d crashes/);
+    await expect(caption(page)).toHaveText(down === 1 ? /n\d crashes/ : /^The cluster has stalled/);
   }
   const { at: crashed } = await ask(page, "frame");
   await crash.click(); // there is no leader now
@@ -60,13 +61,15 @@ test("the documented iframe example plays and posts messages to its host page", 
   await page.goto(site.put("/article", html(at(frameExample, baseURL), listen)));
   const frame = page.frameLocator("iframe");
   await proceed(frame);
-  await playUntil(frame, caption(frame), /election|leads/);
+  await playUntil(frame, caption(frame), /is asking for votes/);
   const received = await page.evaluate(() => globalThis.received);
   expect(received[0]).toMatchObject({ type: "open", detail: { servers: 3 } });
   expect(received.at(-1).type).toBe("moment");
-  expect(received.every(({ source, origin }) => source === "consensus-playground" && origin === "null")).toBe(
-    true,
-  );
+  expect(
+    received.every(
+      ({ source, origin }) => source === "consensus-playground" && origin === new URL(baseURL).origin,
+    ),
+  ).toBe(true);
   const heard = () => page.evaluate(() => globalThis.received.map(({ detail }) => detail.text).join("\n"));
   await expect.poll(heard).toMatch(/election|leads/);
 });
@@ -100,9 +103,8 @@ test("a figure shows a story's steps and questions, and can return to the story"
 }) => {
   const split = read("www/lessons/choosing-a-leader/a-split-vote-elects-nobody.scenario");
   await page.goto(site.put("/article", html(figureWith(split), script(baseURL))));
-  const steps = page.getByLabel("Story step");
-  await expect(steps.locator("option:checked")).toHaveText("Step 1 of 8");
-  await steps.selectOption({ label: "Step 4 of 8" });
+  await expectStep(page, 1);
+  await page.getByTitle("Step 4").click();
   await expect(caption(page)).toHaveText(/Who will be the leader for term 1\?$/);
   await expect(page.locator("[aria-live=polite]"), "it is read aloud").toHaveText(
     /Who will be the leader for term 1\?$/,
@@ -115,12 +117,12 @@ test("a figure shows a story's steps and questions, and can return to the story"
   await whatIf.click();
   await expect(caption(page)).toContainText("“n1: it asked first” would be right without this rule: ");
   await accept(page, "Back to the story");
-  await expect(steps.locator("option:checked")).toHaveText("Step 4 of 8");
+  await expectStep(page, 4);
   await page.getByRole("button", { name: /^n4 / }).click();
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
-  await page.getByRole("button", { name: "Back to the story" }).click();
+  await page.getByRole("button", { name: "Back to step 4" }).click();
   await expect(page.getByRole("button", { name: /^n4 .*down/ })).toHaveCount(0);
-  await expect(steps.locator("option:checked")).toHaveText("Step 4 of 8");
+  await expectStep(page, 4);
   expect(await violations(page.mainFrame())).toEqual([]);
 });
 
@@ -128,7 +130,7 @@ test("a story's targets are highlighted, or described if the stage is hidden", a
   const looks =
     'consensus 1\nprotocol raft\noption no-op off\n\nfire n1 election\ndeliver all\nsubmit c1 -> n1 set x=1\ndeliver ClientRequest c1->n1\ndeliver AppendEntries n1->n2\ncaption "Look."\nlook n2\nlook entry 1\nstop\n';
   await show(figureWith(looks));
-  await page.getByLabel("Story step").selectOption({ label: "Step 1 of 1" });
+  await expectStep(page, 1);
   await expect(page.locator(".server.looked")).toHaveCount(1);
   await expect(page.locator(".entry.looked")).toHaveCount(2);
   await expect(page.locator(".marks")).toHaveCount(0);
@@ -136,9 +138,8 @@ test("a story's targets are highlighted, or described if the stage is hidden", a
   await expect(page.locator(".marks")).toContainText("x=1 (term 1) on n1 n2; nothing on n3.");
 });
 
-test("a small figure shows seven logs, and its stage doesn't move between steps", async ({ page }) => {
-  const stage = page.locator("playground-stage");
-  const steps = page.getByLabel("Story step");
+test("a small figure shows seven logs, which don't move between steps", async ({ page }) => {
+  const logs = page.locator("playground-log-grid");
   await page.setViewportSize({ width: 640, height: 420 });
   await page.goto("./embed.html#a-leader-makes-six-messy-logs-its-own/2");
   for (const [width, height] of [
@@ -148,10 +149,10 @@ test("a small figure shows seven logs, and its stage doesn't move between steps"
     await page.setViewportSize({ width, height });
     const places = [];
     for (const step of [2, 3, 4]) {
-      await steps.selectOption({ index: step - 1 });
-      await expect(steps.locator("option:checked")).toHaveText(new RegExp(`^Step ${step} `));
+      await ask(page, "goToStep", step);
+      await expectStep(page, step);
       await expect(page.locator("playground-log-grid tbody tr")).toHaveCount(7);
-      places.push(await stage.boundingBox());
+      places.push(await logs.boundingBox());
     }
     await expect(page.getByText("Synthetic start")).toBeVisible();
     expect(places, `${width} × ${height}`).toEqual(Array(3).fill(places[0]));
@@ -315,7 +316,7 @@ test("only the requested parts are shown, and a stage without actions is inert",
     .locator("consensus-playground")
     .evaluate((figure) => figure.setAttribute("show", "rows transport"));
   await expect(next(page)).toBeVisible();
-  await expect(page.getByRole("slider")).toBeVisible();
+  await expect(page.getByRole("slider", { name: /^Playhead/ })).toBeVisible();
   await expect(page.locator("playground-stage")).toHaveCount(0);
   await expect(caption(page)).toHaveCount(0);
 });
@@ -469,6 +470,7 @@ test("a small figure can compare protocols and play their story", async ({ page 
   }
   const at = async () => (await ask(page, "frame"))[0].at;
   await ask(page, "seekTime", 700_000);
+  await ask(page, "setAttribute", "show", "stage caption transport rows");
   await page.getByRole("slider", { name: "Playhead" }).focus();
   await settled(page);
   await page.keyboard.press("ArrowRight");

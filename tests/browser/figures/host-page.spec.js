@@ -99,7 +99,7 @@ test("a link inside a figure works as a fallback and as the figure's source", as
   await expect(page.getByRole("link", { name: "Four servers" })).toBeVisible();
   await page.goto(site.put("/with", html(body, script(baseURL))));
   await expect(page.getByRole("button", { name: /^n\d+ / })).toHaveCount(4);
-  await expect(page.getByRole("link")).toHaveCount(0);
+  await expect(page.getByRole("link", { name: "Four servers" })).toHaveCount(0);
 });
 
 test("a figure stays left-to-right on a right-to-left page", async ({ page, show }) => {
@@ -107,7 +107,9 @@ test("a figure stays left-to-right on a right-to-left page", async ({ page, show
   await show(hebrew);
   await expect(next(page)).toBeVisible();
   const left = async (place) => (await place.boundingBox()).x;
-  expect(await left(next(page))).toBeLessThan(await left(page.locator("playground-stage")));
+  expect(await left(page.locator("playground-stage"))).toBeLessThan(
+    await left(page.locator("playground-log-grid")),
+  );
   const word = page.locator("playground-stage text").first();
   expect(await word.evaluate((text) => getComputedStyle(text).direction)).toBe("ltr");
 });

@@ -50,9 +50,12 @@ test("scrolling past a figure leaves it unchanged, but a sideways swipe seeks", 
   const story = `${three}until leader within 2s\ncaption "It leads."\nstop\n`;
   // A shorter figure hides its history on a phone.
   await show(figureWith(story, 'height="600"') + words, width);
-  await expect(page.getByRole("slider")).toBeVisible();
+  await expect(page.getByRole("slider", { name: /^Playhead/ })).toBeVisible();
   const { position } = await ask(page, "frame");
-  for (const place of [page.getByRole("slider"), page.getByRole("group", { name: /^Servers/ })]) {
+  for (const place of [
+    page.getByRole("slider", { name: /^Playhead/ }),
+    page.getByRole("group", { name: /^Servers/ }),
+  ]) {
     const { x, y } = await middleOf(place);
     const before = await page.evaluate(() => scrollY);
     await swipe(page, [
@@ -63,8 +66,8 @@ test("scrolling past a figure leaves it unchanged, but a sideways swipe seeks", 
     expect((await ask(page, "frame")).position).toBe(position);
     await expect.poll(() => scrolledBack(page), "the page has stopped").toBe(0);
   }
-  const { x, y } = await middleOf(page.getByRole("slider"));
-  const { x: start } = await page.getByRole("slider").boundingBox();
+  const { x, y } = await middleOf(page.getByRole("slider", { name: /^Playhead/ }));
+  const { x: start } = await page.getByRole("slider", { name: /^Playhead/ }).boundingBox();
   await swipe(page, [
     { x, y },
     { x: start + 4, y: y + 4 },

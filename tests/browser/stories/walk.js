@@ -1,11 +1,11 @@
 // Walks through a story like a user who only presses the highlighted button, with the mouse or a single key.
 // `npm run verify:full` does this for every lesson, bug and puzzle at one of five screen sizes.
 
-import { BETWEEN, UNFOLDING } from "../../../www/player/captions.js";
+import { UNFOLDING } from "../../../www/player/captions.js";
 import { settled } from "../support/playback.js";
 
 /** These only fill the bar while the run plays, so nothing is lost if they vanish unread. */
-const PLACEHOLDERS = [BETWEEN, UNFOLDING];
+const PLACEHOLDERS = [UNFOLDING];
 /** How much screen time may pass without new text before the walk gives up, in milliseconds. */
 const MAX_SILENCE_MS = 60_000;
 /** The screen time between two looks at the story bar, in milliseconds. */
@@ -176,7 +176,7 @@ function lookOfStop() {
   const answers = [...root.querySelectorAll(".answers button")];
   // A link that shows the puzzle's solution.
   const shows = content.links.some(({ kind }) => kind === "proceed");
-  const lit = answers.length ? answers : [...root.querySelectorAll(shows ? ".link" : ".go.first")];
+  const lit = answers.length ? answers : [...root.querySelectorAll(shows ? ".link" : ".go:is(.first, .lit)")];
   const { x, y } = go.getBoundingClientRect();
   return {
     shows,

@@ -1,7 +1,7 @@
 // Plays lessons on a browserless screen and records every text that the story bar shows on the way.
 
 import { afterEach, expect, test, vi } from "vitest";
-import { BETWEEN, UNFOLDING, WITHOUT } from "../../../www/player/captions.js";
+import { UNFOLDING, WITHOUT } from "../../../www/player/captions.js";
 import { scenarios } from "../engines.js";
 import { Screen } from "../player/screen.js";
 
@@ -31,13 +31,13 @@ async function headlines(screen) {
   return shown;
 }
 
-test("a caption doesn't stay up while the next step plays", async () => {
+test("a caption is dimmed while the next step plays", async () => {
   const screen = await figure8(({ kind }) => kind === "stop");
   const [first, second] = screen.story.steps.map(({ text }) => text);
   const { position } = screen.player.frame;
   screen.press();
   while (screen.player.frame.position === position) await screen.pass(50);
-  expect(screen.content.text).toBe(BETWEEN);
+  expect(screen.content).toMatchObject({ text: first, isPast: true });
   await screen.wait(screen.player.go());
   expect(screen.content.text, "stopping between steps describes the event").not.toBe(first);
   expect((await headlines(screen)).at(-1)).toBe(second);

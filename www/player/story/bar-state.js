@@ -17,7 +17,7 @@
  * - `step`: the run is at one of the steps.
  * - `between-steps`: the run is playing from one step to the next.
  *
- * In a figure without a story:
+ * In a figure, wherever the author's captions don't apply:
  * - `headline`: the bar shows the same headline as the sandbox.
  *
  * In any run:
@@ -33,7 +33,7 @@
  */
 export function barStateOf(context) {
   const state = stateOfRun(context);
-  return context.headline && (state === "caption" || state === "latest-event") ? "headline" : state;
+  return context.headline && ["caption", "result", "latest-event"].includes(state) ? "headline" : state;
 }
 
 /**

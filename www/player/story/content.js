@@ -2,7 +2,7 @@
 // when it explains the first.
 
 import { counted } from "../../ui/format.js";
-import { AHEAD, BETWEEN, UNFOLDING, WITHOUT } from "../captions.js";
+import { AHEAD, UNFOLDING, WITHOUT } from "../captions.js";
 import { commandStates, partsOf, plainText } from "../commands.js";
 import { barStateOf, isUsersRun } from "./bar-state.js";
 
@@ -54,6 +54,7 @@ export const VIOLATION = "violation";
  * @property {string} [ending] the lesson's one-sentence takeaway
  * @property {string} [title] the title of a run without a story
  * @property {Headline | null} [headline] the headline of a run without a story
+ * @property {import("../../engine/types").KeyEvent} [keyEvent] the latest key event, which comes with the headline
  * @property {string} [away] the label of the back button, if the user came here from another run
  * @property {Pick<Reaction, "phase" | "text" | "about" | "stake" | "did" | "saidAt"> | null} [reaction]
  * @property {Impact | null} [impact]
@@ -65,7 +66,7 @@ export const VIOLATION = "violation";
 
 /**
  * The part of the content that depends on the bar's state.
- * @typedef {Partial<Pick<Content, "text" | "headline" | "tone" | "detail" | "about" | "isCommandLost">>} Wording
+ * @typedef {Partial<Pick<Content, "text" | "headline" | "tone" | "detail" | "about" | "isCommandLost" | "isPast">>} Wording
  */
 
 /** @type {Record<BarState, (context: Context) => Wording>} */
@@ -77,7 +78,7 @@ const WORDINGS = {
   violating: () => ({ text: UNFOLDING }),
   "before-story": () => ({}),
   step: stepWording,
-  "between-steps": () => ({ text: BETWEEN }),
+  "between-steps": ({ story }) => ({ text: story.words, isPast: true }),
   headline: headlineWording,
   violation: violationWording,
   caption: captionWording,
@@ -224,15 +225,17 @@ function stepWording({ story, frame, moving, ending, impact }) {
 }
 
 /**
- * Adds the latest event to the headline while playback is stopped on it, as it is after a step.
+ * Adds the latest event to the headline while playback is stopped on it, as it is after a step. The headline already
+ * describes a key event, but not the action that caused one.
  * @param {Context} context
  * @returns {Wording}
  */
-function headlineWording({ headline, frame, moving }) {
+function headlineWording({ headline, keyEvent, frame, moving }) {
   const { titleParts, body } = /** @type {Headline} */ (headline);
   const { told: latest, position, at } = frame;
   const isOnEvent = !moving && latest?.position === position && latest.at === at;
-  const event = isOnEvent ? partsOf(` ${latest.text}`, commandStates(frame)) : [];
+  const isTold = keyEvent?.position === position && keyEvent.kind !== "action";
+  const event = isOnEvent && !isTold ? partsOf(` ${latest.text}`, commandStates(frame)) : [];
   return { headline: titleParts, detail: [...body, ...event], about: "" };
 }
 

@@ -1,10 +1,8 @@
-// <playground-steps> shows a story's steps as one slider, with a segment for each. Choosing a step emits `step` with
-// its line.
+// <playground-steps> shows a story's steps as one slider, with a segment for each, or a dot if it has the `dots`
+// attribute. Choosing a step emits `step` with its line.
 
 import { BaseElement, css, define, html } from "../../ui/element.js";
 import { base } from "../../ui/styles.js";
-
-/** @import { Step } from "./story.js" */
 
 const styles = css`
   [role="slider"] {
@@ -35,6 +33,38 @@ const styles = css`
   span.now::before {
     border-top: 9px solid var(--ink);
   }
+
+  :host([dots]) span {
+    flex: 0 1 auto;
+    grid-template-columns: minmax(0, 1fr);
+    place-items: center;
+    width: 20px;
+    padding: 0;
+  }
+  :host([dots]) span::before {
+    box-sizing: border-box;
+    width: clamp(2px, 100% - 2px, 7px);
+    height: 7px;
+    border: 1px solid var(--edge);
+    border-radius: 6px;
+    forced-color-adjust: none;
+  }
+  :host([dots]) :is(.past, span:hover)::before {
+    background: var(--edge);
+  }
+  :host([dots]) span.now {
+    min-width: 13px;
+  }
+  :host([dots]) span.now::before {
+    width: 11px;
+    height: 11px;
+    border: 2px solid var(--ink);
+    background: var(--ink);
+  }
+  /* The user has left the story at this step. */
+  :host([dots][away]) span.now::before {
+    background: none;
+  }
 `;
 
 export class StepTrack extends BaseElement {
@@ -43,7 +73,7 @@ export class StepTrack extends BaseElement {
 
   constructor() {
     super();
-    /** @type {Step[]} */
+    /** @type {{ line: number }[]} */
     this.steps = [];
     /** The index of the current step, or −1 before the first. */
     this.now = -1;

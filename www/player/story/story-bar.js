@@ -1,15 +1,19 @@
-// The story bar, shown next to the picture: the current step, its caption, and below that either the main
-// button or the answers to a question. The same element is used for the whole story, so keyboard focus is
-// preserved.
+// The story bar: the current step, its caption, and either the main button or the answers to a question. It is a
+// column next to the picture on the site, and a band below it in a figure. The same element is used for the whole
+// story, so keyboard focus is preserved.
 
-import { BaseElement, define, html, nothing, svg } from "../../ui/element.js";
+import { addStyles, BaseElement, define, html, nothing, svg } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
 import { chosen } from "../../ui/lists.js";
 import { delay, noteActivity } from "../../ui/pending.js";
 import { base, controls } from "../../ui/styles.js";
-import { chip, withChips } from "../chips.js";
+import { chip, chipStyles, withChips } from "../chips.js";
 import { plainText } from "../commands.js";
-import { bandStyles } from "./band-styles.js";
+import { renderBand } from "./band.js";
+import { bandStyles } from "./band-layout.js";
+import { captionParts } from "./caption-parts.js";
+import { captionStyles } from "./caption-styles.js";
+import { slotStyles } from "./slot-styles.js";
 import { barStyles } from "./story-bar-styles.js";
 import { WordTip } from "./word-tip.js";
 
@@ -27,6 +31,7 @@ import { WordTip } from "./word-tip.js";
  * @property {string} lastAction the user's last action in a run they control
  * @property {Pick<Offer, "kind" | "words">[]} links secondary navigation links
  * @property {"" | "dare" | "solved" | "failure"} tone `dare` is a challenge to the user, which has no back button
+ * @property {boolean} [isPast] true if the text describes the step that the run has just left
  * @property {boolean} [isCommandLost] true if the headline names a command that a server has lost
  * @property {import("../commands.js").CommandStates} stateOfCommand colours the commands in plain text
  * @property {string} text
@@ -52,14 +57,6 @@ import { WordTip } from "./word-tip.js";
 const GUARD_MS = 300;
 /** The same delay for a button that would do damage. */
 const DESTRUCTIVE_GUARD_MS = 800;
-/**
- * If a text has more than `SHORT` characters, only its first sentence becomes the headline. A headline with
- * more than `TITLE` characters is set in smaller type.
- */
-const SHORT = 56;
-const TITLE = 90;
-/** Splits a text into its first sentence and the rest. */
-const SENTENCE = /^(.+?[.?!…][”"]?)\s+(.+)$/s;
 
 /** The maximum length of a step's text in the step list. */
 const MAX_STEP_LABEL = 64;
@@ -73,9 +70,10 @@ export class StoryBar extends BaseElement {
     content: { attribute: false },
     parts: { attribute: false },
     protocol: { attribute: false },
+    band: { attribute: false },
   };
 
-  static styles = [base, controls, barStyles, bandStyles];
+  static styles = [base, controls, barStyles, slotStyles];
 
   measured = this;
   tip = new WordTip(this);
@@ -101,6 +99,11 @@ export class StoryBar extends BaseElement {
     this.parts = ALL;
     /** The key of the protocol whose glossary is used, or an empty string if none is needed. */
     this.protocol = "";
+    /**
+     * Makes the bar a band. It must be set before the bar is first drawn.
+     * @type {import("./band.js").Band | null}
+     */
+    this.band = null;
   }
 
   connectedCallback() {
@@ -134,6 +137,11 @@ export class StoryBar extends BaseElement {
   }
 
   willUpdate() {
+    if (this.band && !this.hasUpdated) {
+      this.renderRoot.adoptedStyleSheets = [];
+      addStyles(this.renderRoot, base, controls, bandStyles, chipStyles, captionStyles);
+    }
+
     this.tip.learn(this.protocol);
     const { text = "", headline = "", answers = [] } = this.content ?? {};
     this.toggleAttribute("asks", answers.length > 0);
@@ -148,7 +156,7 @@ export class StoryBar extends BaseElement {
     if (this.hadFocus && !this.renderRoot.activeElement) this.focusButton();
     const { offer, now, headline } = content;
     // These offers mean the same at every step.
-    const isSame = ["return", "act", "ahead", "moment"].includes(offer.kind);
+    const isSame = ["return", "act", "ahead", "moment", "event"].includes(offer.kind);
     const what = isSame ? offer.words : `${offer.words} ${now} ${plainText(headline)}`;
     // The first label needs no delay, because it doesn't replace another.
     if (this.offered && what !== this.offered)
@@ -167,7 +175,7 @@ export class StoryBar extends BaseElement {
   /** Sets a new caption in smaller type if it would otherwise have to scroll. That depends on the user's fonts. */
   fitText() {
     const said = this.renderRoot.querySelector(".said");
-    if (!said || said.textContent === this.fitted) return;
+    if (this.band || !said || said.textContent === this.fitted) return;
     this.fitted = said.textContent;
     said.removeAttribute("data-tight");
     said.toggleAttribute("data-tight", said.scrollHeight > said.clientHeight + 1);
@@ -197,6 +205,8 @@ export class StoryBar extends BaseElement {
   render() {
     const { content, parts } = this;
     if (!content) return nothing;
+    if (this.band) return html`${renderBand(this, content, this.band)}${this.tip.render()}`;
+
     return html`
       <div class="said">
         <div class="lead">${parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing}${content.lastAction ? html`<span>${content.lastAction}</span>` : nothing}${this.renderVerdict(content)}</div>
@@ -210,7 +220,7 @@ export class StoryBar extends BaseElement {
    * Renders the headline, with any remaining text above or below it.
    * @param {Content} content
    */
-  renderText({ text, headline, detail, tone, violated, more, isCommandLost, stateOfCommand }) {
+  renderText({ text, headline, detail, tone, violated, more, isCommandLost, isPast, stateOfCommand }) {
     const known = new Set();
     const withTips = (/** @type {string} */ words) => this.tip.mark(words, known, violated);
     const marked = (/** @type {string | Part[]} */ words, stateOf = stateOfCommand) =>
@@ -218,13 +228,9 @@ export class StoryBar extends BaseElement {
         ? withTips(words).map((piece) => (typeof piece === "string" ? withChips(piece, stateOf) : piece))
         : words.map((part) => (part.kind === "entry" ? chip(part.text, part.state) : withTips(part.text)));
 
-    const [, first = text, rest = ""] = (!headline && text.length > SHORT && SENTENCE.exec(text)) || [];
-    const title = headline || first;
-    const { length } = plainText(title);
-    const heading = html`<b class=${length > TITLE ? "long" : length > SHORT ? "wide" : ""}>${marked(title, isCommandLost ? () => "discarded" : stateOfCommand)}</b>`;
-    const lines = headline ? text : rest;
-    const [above, below] = headline && !tone ? [lines, ""] : ["", lines];
-    return html`<p class="text" data-tone=${tone || nothing}>${above ? html`<span>${marked(above)}</span> ` : nothing}${heading}${below ? html` <span>${marked(below)}</span>` : nothing}${detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing}<slot></slot></p>${more ?? nothing}`;
+    const { above, title, below, size } = captionParts({ text, headline, tone });
+    const heading = html`<b class=${size}>${marked(title, isCommandLost ? () => "discarded" : stateOfCommand)}</b>`;
+    return html`<p class="text" data-tone=${tone || nothing} ?data-past=${isPast}>${above ? html`<span>${marked(above)}</span> ` : nothing}${heading}${below ? html` <span>${marked(below)}</span>` : nothing}${detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing}<slot></slot></p>${more ?? nothing}`;
   }
 
   /**
@@ -237,7 +243,7 @@ export class StoryBar extends BaseElement {
     return html`
       <div class="acts">
         ${answers.length ? this.renderAnswers(answers) : nothing}
-        <button class="go ${go}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace} @click=${() => this.press()}>${offer.words}${go === "plain" ? nothing : html`<svg viewBox="0 0 16 16" aria-hidden="true">${ON}</svg>`}</button>
+        ${this.renderButton(offer, go)}
         ${answers.length ? nothing : html`<hr>`}
         <div class="links">
         ${note ? html`<p class="note">${note}</p>` : nothing}
@@ -248,6 +254,15 @@ export class StoryBar extends BaseElement {
         </div>
         <slot name="under"></slot>
       </div>`;
+  }
+
+  /**
+   * Renders the main button.
+   * @param {Offer} offer
+   * @param {string} look its class
+   */
+  renderButton(offer, look) {
+    return html`<button class="go ${look}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace} @click=${() => this.press()}>${offer.words}${look === "plain" ? nothing : html`<svg viewBox="0 0 16 16" aria-hidden="true">${ON}</svg>`}</button>`;
   }
 
   /** @param {Content["answers"]} answers */

@@ -1,9 +1,9 @@
-// Arranges the story bar as a band, for a container that is only as high as a headline. The caption is on the left
+// Fits the story bar into the sandbox's slot for a headline. The caption is on the left
 // and scrolls if it must. The main button and the links are on the right.
 
 import { css } from "../../ui/element.js";
 
-export const bandStyles = css`
+export const slotStyles = css`
   @container (height < 120px) {
     :host,
     :host([asks]) {

@@ -1,0 +1,167 @@
+// Tests stepping through a figure, by its own controls, from a script, from the article's text and with a clicker.
+
+import { STALE_LEADER } from "../../../www/testing/stale-leader.js";
+import { playToStop, playUntil, settled } from "../support/playback.js";
+import { ask, caption, expect, expectStep, figureWith, goOn, test } from "./article.js";
+
+const STORY = `consensus 1
+protocol raft
+servers 5
+clients 2
+seed 16
+at 1400ms
+caption "n5 leads."
+stop
+at 1500ms partition n4 n5 c1 | n1 n2 n3 c2
+at 1600ms submit c1 -> n5 set x=1
+deliver ClientRequest c1->n5
+at 1608ms
+caption "n5 sends x=1 to every follower. It reaches only 2 of the 5 servers, which isn't a majority, so it can't commit."
+stop
+at 2600ms submit c2 set x=2
+at 2900ms
+caption "The other side has committed x=2."
+stop
+`;
+
+const boxes = (page) =>
+  Promise.all(
+    ["playground-stage", "playground-log-grid", "playground-story", "playground-story .go"].map((part) =>
+      page.locator(part).boundingBox(),
+    ),
+  );
+
+/** Calls `next()` and lets the time pass that it needs. */
+async function playNext(page) {
+  const call = await page.locator("consensus-playground").evaluateHandle((figure) => {
+    const call = {};
+    figure.next().then((result) => Object.assign(call, { result }));
+    return call;
+  });
+  await playUntil(page, () => call.evaluate((call) => "result" in call));
+  return call.evaluate(({ result }) => result);
+}
+
+for (const width of [640, 360])
+  test(`nothing moves in a ${width}-pixel story, which shows real message names and both values`, async ({
+    page,
+    show,
+  }) => {
+    await show(figureWith(STORY, `width="${width}"`));
+    await expectStep(page, 1);
+    await settled(page);
+    const first = await boxes(page);
+
+    await ask(page, "goToStep", 2);
+    await expect(page.locator("playground-stage")).toContainText("AppendEntries");
+    expect(await boxes(page)).toEqual(first);
+
+    await ask(page, "goToStep", 3);
+    for (const write of ["x=1", "x=2"])
+      await expect(page.locator("playground-log-grid .cell", { hasText: write }).first()).toBeInViewport({
+        ratio: 1,
+      });
+    expect(await boxes(page)).toEqual(first);
+  });
+
+test("`show` and `labels` choose the picture, which fills the room that other parts leave", async ({
+  page,
+  show,
+}) => {
+  await show(figureWith(STORY, 'width="640" show="logs"'));
+  await ask(page, "goToStep", 2);
+  await expect(page.locator("playground-stage, playground-story")).toHaveCount(0);
+  expect((await page.locator("playground-log-grid").boundingBox()).width).toBeGreaterThan(600);
+
+  await page
+    .locator("consensus-playground")
+    .evaluate((figure) => Object.assign(figure, { show: "servers", labels: "plain" }));
+  await expect(page.locator("playground-log-grid")).toHaveCount(0);
+  await expect(page.locator("playground-stage")).toContainText("n5");
+  await expect(page.locator("playground-stage")).not.toContainText("AppendEntries");
+  expect((await page.locator("playground-stage").boundingBox()).height).toBeGreaterThan(400);
+});
+
+test("next() plays to each step and reports the end, and goToStep() checks its argument", async ({
+  page,
+  show,
+}) => {
+  await show(figureWith(STORY));
+  for (const step of [2, 3]) {
+    expect(await playNext(page)).toBe(true);
+    await expectStep(page, step);
+  }
+  expect(await playNext(page)).toBe(false);
+
+  for (const step of [0, 4, 1.5, "2"])
+    await expect(ask(page, "goToStep", step)).rejects.toThrow("from 1 to 3");
+});
+
+test("a run without a story steps through its key events, and says what happened", async ({ page, show }) => {
+  await show(figureWith(STALE_LEADER));
+  await settled(page);
+  const said = [];
+  while ((await goOn(page).textContent()) === "Next") {
+    await goOn(page).click();
+    await settled(page);
+    await playToStop(page);
+    said.push(await caption(page).textContent());
+  }
+
+  expect(said.length).toBeLessThanOrEqual(8);
+  expect(said.join("\n")).toMatch(/Two leaders[\s\S]*x=3 survived/);
+  await expect(goOn(page)).toHaveText("Watch again");
+});
+
+test("once the user acts, the headline replaces the caption until they return to their step", async ({
+  page,
+  show,
+}) => {
+  await show(figureWith(STORY));
+  await page.getByRole("button", { name: /^n5 / }).click();
+  await page.getByRole("menuitem", { name: /^Crash/ }).click();
+  await playUntil(page, caption(page), /is the leader of term 2/);
+  await expect(goOn(page)).toHaveText("Next");
+
+  await page.getByRole("button", { name: "Back to step 1" }).click();
+  await expect(caption(page)).toHaveText("n5 leads.");
+});
+
+test("the article's text highlights a server and its entry, with the pointer or the focus", async ({
+  page,
+  show,
+}) => {
+  await show(
+    `<p><span data-figure="split" data-highlight="n5.log[2]">its entry</span></p>${figureWith(STORY, 'id="split"')}`,
+  );
+  await ask(page, "goToStep", 2);
+  const outlined = page.locator(".server.looked, .cell.looked");
+
+  await page.getByText("its entry").hover();
+  await expect(outlined).toContainText(["n5", "x=1"]);
+  await expect(page.locator("[data-target=n1].server")).toHaveCSS("opacity", "0.35");
+
+  await page.mouse.move(0, 0);
+  await expect(outlined).toHaveCount(0);
+
+  await page.keyboard.press("Tab");
+  await expect(outlined).toHaveCount(2);
+});
+
+test("a clicker's keys only reach the host page at the ends of the story", async ({ page, show }) => {
+  await show(
+    figureWith(STORY),
+    '<script>heard = []; addEventListener("keydown", ({ key }) => heard.push(key))</script>',
+  );
+  await expectStep(page, 1);
+  await goOn(page).focus();
+
+  for (const key of ["PageUp", "PageDown", "PageDown", "PageDown"]) {
+    await settled(page);
+    await page.keyboard.press(key);
+    await settled(page);
+    await playToStop(page);
+  }
+  await expectStep(page, 3);
+  expect(await page.evaluate(() => globalThis.heard)).toEqual(["PageUp", "PageDown"]);
+});

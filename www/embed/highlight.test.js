@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { looksOf } from "./highlight.js";
+
+const FRAME = { nodes: [{ name: "n1" }, { name: "n2" }], clients: [{ name: "c1" }] };
+
+test("a target is a server, a client, one server's entry or an index in every log", () => {
+  expect(looksOf("c1, n2.log[3] log[1]", FRAME)).toEqual([
+    { kind: "place", place: "c1" },
+    { kind: "place", place: "n2" },
+    { kind: "entry", index: 3, place: "n2" },
+    { kind: "entry", index: 1, place: null },
+  ]);
+});
+
+test.each([null, undefined, " "])("%j clears the highlight", (target) => {
+  expect(looksOf(target, FRAME)).toBeNull();
+});
+
+test.each([
+  ["n9", "This run doesn't have n9. It has n1, n2, c1."],
+  ["n1.log[0]", "“n1.log[0]” can't be highlighted."],
+  ["c1.log[1]", "“c1.log[1]” can't be highlighted."],
+  [5, "takes a string"],
+])("%j is rejected", (target, message) => {
+  expect(() => looksOf(target, FRAME)).toThrow(message);
+});

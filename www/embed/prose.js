@@ -1,0 +1,39 @@
+// Lets the host page's text point at a figure without a script. An element with `data-figure` (the figure's id) and
+// `data-highlight` highlights its target while it is under the pointer or has the focus, which a tap also gives it.
+
+/** @import { ConsensusPlayground } from "./element.js" */
+
+const MENTION = "[data-figure][data-highlight]";
+
+/**
+ * Starts following the text that points at a figure.
+ * @param {ConsensusPlayground} element
+ * @param {(doing: Promise<unknown>) => unknown} reportErrors
+ * @returns {() => void} a function that stops
+ */
+export function followProse(element, reportErrors) {
+  const root = /** @type {Document | ShadowRoot} */ (element.getRootNode());
+  const isOurs = (/** @type {Element} */ mention) =>
+    element.id !== "" && mention.getAttribute("data-figure") === element.id;
+  /** @type {{ pointed: Element | null, focused: Element | null }} */
+  const mentions = { pointed: null, focused: null };
+
+  /** @param {Event} event */
+  const follow = ({ type, target }) => {
+    const mention = target instanceof Element ? target.closest(MENTION) : null;
+    if (!mention || !isOurs(mention)) return;
+
+    mentions[type.startsWith("pointer") ? "pointed" : "focused"] = type.endsWith("out") ? null : mention;
+    const shown = mentions.pointed ?? mentions.focused;
+    reportErrors(element.highlight(shown?.getAttribute("data-highlight") ?? null));
+  };
+
+  // A plain span can't get the focus, so neither a keyboard nor a finger could use it.
+  for (const mention of root.querySelectorAll(`${MENTION}:not(a[href], button, [tabindex])`))
+    if (isOurs(mention)) mention.setAttribute("tabindex", "0");
+
+  const listening = new AbortController();
+  for (const type of ["pointerover", "pointerout", "focusin", "focusout"])
+    root.addEventListener(type, follow, { signal: listening.signal });
+  return () => listening.abort();
+}
