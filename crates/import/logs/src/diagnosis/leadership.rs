@@ -45,6 +45,10 @@ struct Collector {
 impl Collector {
     fn report(&mut self, event: &Event, leader: NodeId, term: Option<u64>, observed: &Servers) {
         let Event { position, server, .. } = *event;
+        let has_won_term = |other: &Leadership| {
+            term.is_some() && other.term == term && other.leader != leader && observed.contains(&other.leader)
+        };
+
         let index = match self.find(server, leader, term) {
             Some(index) => index,
             // Hearsay can be minutes late, as Consul's gossip is. The leader's own log is more reliable.
@@ -56,12 +60,7 @@ impl Collector {
                 return;
             }
             // A term only has one leader. After a vote, RabbitMQ names its old one with the new term.
-            None if leader != server
-                && term.is_some()
-                && self.leaderships.last().is_some_and(|last| last.term == term && last.leader != leader) =>
-            {
-                return;
-            }
+            None if leader != server && self.leaderships.last().is_some_and(has_won_term) => return,
             None => {
                 let followers = BTreeMap::new();
                 self.leaderships.push(Leadership { leader, term, from: position, followers, end: None });

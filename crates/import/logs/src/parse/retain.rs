@@ -115,8 +115,11 @@ impl GroupLines {
             while lines.pop_if(|last| last.source == line.source && last.role.is_some()).is_some() {}
             return false;
         }
-        // After a vote, RabbitMQ names its old leader once more, but with the new term.
-        if line.is_ambiguous && line.leader.is_some() && lines.last().and_then(Line::received).is_some() {
+        // After a vote, RabbitMQ names its old leader once more, but with the new term. Without the term, the
+        // line repeats an earlier one. If there isn't one, only the term can show that the line is out of date.
+        let follows_request = lines.last().and_then(Line::received).is_some();
+        if line.is_ambiguous && line.leader.is_some() && follows_request && self.names.state().has_seen_leader
+        {
             line.term = None;
         }
         self.last_problem = (line.symptom.is_some() && !line.is_ambiguous).then(|| line.clone());
