@@ -18,6 +18,10 @@ test("a text decoration's thickness, style and colour use their own properties, 
   expect(where((text) => /text-decoration:\s*[^\s;}]+ +[^\s;}!]/.test(text))).toEqual([]);
 });
 
-test.each(["user-select", "backdrop-filter"])("%s comes with its -webkit- form on the same line", (name) => {
-  expect(where((text) => text.includes(`${name}:`) && !text.includes(`-webkit-${name}:`))).toEqual([]);
+test.each(["user-select", "backdrop-filter"])("%s has its -webkit- form next to it", (name) => {
+  const isPrefixed = (line) => line?.text.includes(`-webkit-${name}:`);
+  const alone = lines.filter(
+    ({ text }, n) => text.includes(`${name}:`) && ![-1, 0, 1].some((offset) => isPrefixed(lines[n + offset])),
+  );
+  expect(alone.map(({ at }) => at)).toEqual([]);
 });

@@ -128,7 +128,10 @@ export const tabStyles = css`
   }
   .held summary b {
     font-weight: 600;
-    text-decoration: underline dotted var(--dim) 1px;
+    text-decoration-line: underline;
+    text-decoration-style: dotted;
+    text-decoration-color: var(--dim);
+    text-decoration-thickness: 1px;
     text-underline-offset: 4px;
   }
   .body .held button {
