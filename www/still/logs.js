@@ -37,10 +37,14 @@ const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke
 /**
  * @param {Pick<Moment, "frame" | "info" | "losses" | "headline">} moment
  * @param {number} width
+ * @param {{ pitch?: number, showsEmpty?: boolean }} [look] the distance between rows, and whether to draw logs that
+ *   have no entries yet
  * @returns {{ shapes: Shape[], height: number }}
  */
-export function logShapes({ frame, info, losses = new Map(), headline }, width) {
-  if (frame.nodes.every(({ cells }) => cells.length === 0)) return { shapes: [], height: 0 };
+export function logShapes({ frame, info, losses = new Map(), headline }, width, look = {}) {
+  const { pitch = ROW, showsEmpty = false } = look;
+  const isEmpty = frame.nodes.every(({ cells }) => cells.length === 0);
+  if (isEmpty && !showsEmpty) return { shapes: [], height: 0 };
 
   const caption = frame.caption?.authored ? frame.caption.text : "";
   const named = headline ? mentionsInHeadline(headline) : mentionsInText(caption);
@@ -60,9 +64,9 @@ export function logShapes({ frame, info, losses = new Map(), headline }, width) 
   ];
   let top = HEAD;
   for (const row of grid.rows) {
-    if (row.startsSide) shapes.push(divider(row.name, top - (ROW - CELL) / 2, width));
+    if (row.startsSide) shapes.push(divider(row.name, top - (pitch - CELL) / 2, width));
     shapes.push(group(row.name, movedTo(0, top), rowShapes(row, grid, edges, width)));
-    top += ROW;
+    top += pitch;
   }
   const hasBar = grid.rows.some(({ cells }) => cells.some(({ bar }) => bar));
   const legend = legendShapes(grid, hasBar ? commitName(info) : "", width);
