@@ -22,6 +22,7 @@ const SLOW = [
   "tests/unit/labels.test.js",
   "tests/unit/methods/any-calls.test.js",
   "tests/unit/quiz.test.js",
+  "tests/unit/story-draft.test.js",
   "www/app/modes/games/network/network.test.js",
   // This compiles the package's declarations several times.
   "tests/unit/package/published-types.test.js",

@@ -40,7 +40,11 @@ export function keySteps(events, actions) {
     ({ position }) => position > ends[0].position && position < ends[1].position,
   );
   /** @param {number} tier */
-  const inTier = (tier) => withoutRepeats(between.filter((event) => tierOf(event) === tier));
+  const inTier = (tier) =>
+    withoutRepeats(
+      between.filter((event) => tierOf(event) === tier),
+      ends[1],
+    );
 
   const chosen = new Set([...ends, ...spread(inTier(0), MAX_STEPS - ends.length)]);
   if (chosen.size + inTier(1).length <= MAX_STEPS) for (const event of inTier(1)) chosen.add(event);
@@ -95,9 +99,10 @@ function lastOf(events, tierOf) {
 /**
  * Keeps the last of several events of one kind in a row, such as each server's truncation. Every fault counts.
  * @param {KeyEvent[]} events
+ * @param {KeyEvent} [end] the step that follows them
  */
-function withoutRepeats(events) {
-  return events.filter(({ kind }, n) => kind === "action" || kind !== events[n + 1]?.kind);
+function withoutRepeats(events, end) {
+  return events.filter(({ kind }, n) => kind === "action" || kind !== (events[n + 1] ?? end)?.kind);
 }
 
 /**

@@ -1,0 +1,148 @@
+// The stories that Share proposes, tried on the real engine.
+
+import { expect, test } from "vitest";
+import { DirectEngine } from "../../www/engine/direct.js";
+import { plainText } from "../../www/player/commands.js";
+import { MAX_STEPS, MIN_STEPS } from "../../www/player/story/key-steps.js";
+import { freshCluster } from "../../www/sandbox/fresh-cluster.js";
+import { PROTOCOLS } from "../../www/scenarios/protocols.js";
+import { Draft } from "../../www/share/story/draft.js";
+import { withoutStory } from "../../www/share/story/script.js";
+import { storyMoments } from "../../www/still/story-moments.js";
+import { Run, scenarios, toScriptEnd } from "./engines.js";
+
+const isFull = process.env.CAMPAIGN === "full";
+const RUNS = isFull ? 200 : 12;
+
+const engine = new DirectEngine(Run);
+const captionsOf = ({ steps }) => steps.map(({ caption }) => caption);
+const propose = (run, earlier) => Draft.propose(engine, run.text(), run.frame(), earlier);
+
+/** Partitions the cluster and writes on both sides. */
+function splitRun() {
+  const run = Run.fromText(freshCluster("raft"));
+  run.run(1_000_000);
+  run.act("partition n4 n5 c1 | n1 n2 n3 c2");
+  run.act("submit c1 -> n5 set x=1");
+  run.run(2_400_000);
+  run.act("submit c2 -> n3 set x=2");
+  run.run(3_000_000);
+  return run;
+}
+
+/** Acts two to five times, at seeded moments. */
+function seededRun(seed) {
+  let state = seed * 7_919 + 1;
+  const below = (count) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state % count;
+  };
+
+  const run = Run.fromText(
+    freshCluster(PROTOCOLS[seed % PROTOCOLS.length].key).replace(/seed \d+/, `seed ${seed}`),
+  );
+  for (let n = 0, count = 2 + below(4); n < count; n += 1) {
+    run.run(run.frame().at + (300 + below(900)) * 1_000);
+    const { nodes, cuts } = run.frame();
+    const { name, up } = nodes[below(nodes.length)];
+    const write = `submit c${1 + below(2)} set x=${n + 1}`;
+    const fault = [`${up ? "crash" : "restart"} ${name}`, cuts.length > 0 ? "heal" : `partition ${name}`][
+      below(2)
+    ];
+    const isIdle = run.frame().clients.every(({ ops }) => ops.every(({ outcome }) => outcome !== "pending"));
+    run.act(isIdle && (n === 0 || below(2) === 0) ? write : fault);
+  }
+  return run;
+}
+
+test("the classic partition becomes a story about two leaders and the write that survived", async () => {
+  const run = splitRun();
+  run.act("heal");
+  const draft = await propose(run);
+
+  expect(draft.title).toBe("Raft: a partition, two leaders and a discarded write");
+  expect(captionsOf(draft)).toEqual([
+    "n5 is the leader of term 1. n5 won with 3 of 5 votes.",
+    expect.stringMatching(/^n4 and n5 were partitioned from the rest\./),
+    "n5 can't commit x=1: it reaches only 2 of 5.",
+    expect.stringMatching(/^Two leaders, but only n3 can commit\./),
+    "n3 committed x=2 at index 3, acknowledged by 3 of 5.",
+    expect.stringMatching(/^The partition healed\./),
+    "x=2 survived. x=1 was discarded.",
+  ]);
+});
+
+test.each(Array.from({ length: RUNS }, (_, n) => n + 1))(
+  "the story of run %i replays its events, in the engine's own words and without repeats",
+  async (seed) => {
+    const run = seededRun(seed);
+    const draft = await propose(run);
+    const moments = new Set(draft.events.map(({ position }) => position)).size;
+    expect(draft.steps.length).toBeLessThanOrEqual(MAX_STEPS);
+    if (moments >= MAX_STEPS) expect(draft.steps.length).toBeGreaterThanOrEqual(MIN_STEPS);
+    expect(new Set(captionsOf(draft)).size).toBe(draft.steps.length);
+
+    await engine.open({ text: await draft.text(engine) });
+    const steps = await storyMoments(engine);
+    expect(steps.map(({ moment }) => moment.frame.position)).toEqual(
+      draft.steps.map(({ position }) => position),
+    );
+
+    for (const { caption, moment } of steps) {
+      run.seek(moment.frame.position);
+      const { headline, events } = run.feed(0, 5);
+      const said = [headline.titleParts, headline.body, ...events.map(({ sentence }) => sentence)].map(
+        plainText,
+      );
+      for (const sentence of caption.split(/(?<=\.) /).filter((one) => !one.startsWith("The time is ")))
+        expect(said.join(" ")).toContain(sentence);
+    }
+    const end = steps.at(-1).moment.frame.position;
+    expect(engine.run.lines(0, end)).toEqual(run.lines(0, end));
+  },
+);
+
+test("an author's words stay text, and a shared story can be edited again", async () => {
+  const draft = await propose(splitRun());
+  const words = 'A "quote", a \\ and {leader}.\nstop $& # not a comment';
+  draft.rename(words);
+  draft.reword(1, words);
+  draft.remove(0);
+  await draft.add(engine, draft.events[0]);
+
+  const shared = Run.fromLink(Run.fromText(await draft.text(engine)).link(false));
+  const reopened = await Draft.reopen(engine, shared.text());
+  const oneLine = words.replace("\n", " ");
+  expect(reopened.title).toBe(oneLine);
+  expect(reopened.steps).toEqual(draft.steps.with(1, { ...draft.steps[1], caption: oneLine }));
+
+  reopened.reword(1, "Better.");
+  await engine.open({ text: await reopened.text(engine) });
+  expect(captionsOf({ steps: await storyMoments(engine) })).toEqual(captionsOf(draft).with(1, "Better."));
+});
+
+test("edits are kept when the run goes on, and steps are proposed for what is new", async () => {
+  const run = splitRun();
+  const first = await propose(run);
+  first.reword(0, "Mine.");
+  run.run(5_000_000);
+  run.act("heal");
+
+  const captions = captionsOf(await propose(run, first));
+  expect(captions.slice(0, first.steps.length)).toEqual(captionsOf(first));
+  expect(captions.at(-1)).toBe("x=2 survived. x=1 was discarded.");
+});
+
+test("a lesson has the same events without its story", () => {
+  const lessons = scenarios("www/lessons").filter(
+    ({ text }, n) => !/^compare /m.test(text) && (isFull || n % 12 === 0),
+  );
+  for (const { path, text } of lessons) {
+    const lesson = Run.fromText(text);
+    const bare = Run.fromText(withoutStory(lesson.text()));
+    const count = Math.min(toScriptEnd(lesson), toScriptEnd(bare));
+    expect(bare.info().story, path).toEqual([]);
+    expect(toScriptEnd(lesson) - count, path).toBeLessThanOrEqual(1);
+    expect(bare.lines(0, count), path).toEqual(lesson.lines(0, count));
+  }
+});

@@ -1,0 +1,32 @@
+// Gives a run in this thread the interface of `Engine`, so that the CLI can share code with the page.
+
+/** @import { Run, RunConstructor } from "./types" */
+/** @import { Call } from "./worker-host.js" */
+
+export class DirectEngine {
+  /**
+   * @param {RunConstructor} maker
+   * @param {Run | null} [run] a run that is already open
+   */
+  constructor(maker, run = null) {
+    this.maker = maker;
+    this.run = run;
+  }
+
+  /** @param {{ text: string }} source */
+  async open({ text }) {
+    const run = this.maker.fromText(text);
+    this.run?.free();
+    this.run = run;
+  }
+
+  /**
+   * @param {Call[]} calls
+   * @returns {Promise<unknown[]>}
+   */
+  async all(calls) {
+    const { run } = this;
+    if (!run) throw new Error("No run is open.");
+    return calls.map(([method, args = []]) => Reflect.get(run, method).apply(run, args));
+  }
+}
