@@ -1,7 +1,7 @@
 // `npm run picture -- RUN [FILE] [--at WHERE] [--colours light|dark|auto] [--width N]`: draws one moment of a
-// run as SVG or PNG.
+// run as SVG or PNG, or its story as a GIF.
 //
-// RUN is a scenario file, a link or a lesson name. FILE must end in .svg or .png; without it, the SVG goes to
+// RUN is a scenario file, a link or a lesson name. FILE must end in .svg, .png or .gif; without it, the SVG goes to
 // standard output. WHERE is a story step (`3`) or a time (`1.2s`). It defaults to the scenario's opening
 // moment if it has one, and otherwise to the end.
 //
@@ -16,10 +16,14 @@ await main(async (args) => {
   keepOutputClean();
   await installPackages();
   const { readPicture } = await import("../www/package/cli/picture.js");
-  const { here, momentOf, openRun, pngOf, sourceOf, svgOf } = await import("./picture/stills.mjs");
+  const { gifOf, here, momentOf, openRun, pngOf, sourceOf, svgOf } = await import("./picture/stills.mjs");
   const { run, file, where, look } = readPicture(args);
   await buildEngines(["engine"]);
-  const svg = svgOf(momentOf(await openRun(sourceOf(run)), where), look);
+
+  const opened = await openRun(sourceOf(run));
+  if (file.endsWith(".gif")) return writeFileSync(here(file), await gifOf(opened, look));
+
+  const svg = svgOf(momentOf(opened, where), look);
   if (!file) process.stdout.write(svg);
   else writeFileSync(here(file), file.endsWith(".png") ? await pngOf(svg) : svg);
 });

@@ -12,7 +12,7 @@ const PACKAGE = /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/;
  * Returns a package's heading and licence text, in the format of Vite's own notices.
  * @param {string} folder
  */
-function noticeOf(folder) {
+export function noticeOf(folder) {
   const read = (/** @type {string} */ file) => readFileSync(path.join(folder, file), "utf8").trim();
   const { name, version, license } = JSON.parse(read("package.json"));
   const texts = readdirSync(folder)

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { FACES, fileOf, pngWith } from "../../www/package/cli/picture.js";
+import { animationOf, FACES, fileOf, renderWith } from "../../www/package/cli/picture.js";
 import { loadEngine } from "../build/engine.mjs";
 import { at, UserError } from "../tools.mjs";
 
@@ -58,5 +58,15 @@ export async function openRun(source) {
  */
 export async function pngOf(svg, scale) {
   const { Resvg } = await import("@resvg/resvg-js");
-  return pngWith(Resvg, fontFiles, svg, scale);
+  return renderWith(Resvg, fontFiles, svg, scale).png();
+}
+
+/**
+ * Renders a run's story as a GIF.
+ * @param {import("../../www/engine/types").Run} run
+ * @param {import("../../www/still/story.js").Look} look
+ */
+export async function gifOf(run, look) {
+  const [{ Run }, { Resvg }] = await Promise.all([loadEngine(), import("@resvg/resvg-js")]);
+  return animationOf(Run, run, look, (svg) => renderWith(Resvg, fontFiles, svg).bitmap());
 }

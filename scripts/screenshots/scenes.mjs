@@ -1,8 +1,9 @@
 // Uses the page as a visitor would, and takes the documentation's pictures along the way. The script drives the
 // page's clock, as the browser tests do, so the pictures are the same on every run.
 
+import { PNG } from "pngjs";
 import { controlledContext, playFor, playUntil, settled } from "../../tests/browser/support/playback.js";
-import { gifOf } from "./gif.mjs";
+import { gifOf } from "../../www/share/gif.js";
 
 /** @import { Browser, Page } from "@playwright/test" */
 
@@ -81,7 +82,7 @@ async function partitionAndHeal(page) {
   const link = new URL(page.url()).hash;
   await press("Heal");
   await record(async () => (await doomedEntries.count()) === 0, DELAY_MS.ending);
-  return { gif: gifOf(frames), still, link };
+  return { gif: await gifOf(frames, ({ png }) => PNG.sync.read(png)), still, link };
 }
 
 /**

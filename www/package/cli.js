@@ -16,6 +16,8 @@ const USAGE = `usage:
   consensus-playground link FILE [--page ADDRESS]  print a scenario's link, optionally as a full URL
   consensus-playground picture FILE|LINK [FILE.svg|FILE.png] [--at STEP|TIME] [--colours light|dark|auto] [--width N]
                                                    draw one moment (default: where the scenario opens, or its end)
+  consensus-playground picture FILE|LINK FILE.gif [--colours light|dark] [--width N]
+                                                   animate the story, or the run's key events if it has none
   consensus-playground preview FILE|FOLDER...      preview scenarios in a browser as you edit them
   consensus-playground attack FILE|LINK... [--stage NAME] [--highest] [--csv FILE.csv] [--json] (more: attack --help)
                                                    search for a run that breaks each program; exit 1 if one is found`;
@@ -39,20 +41,29 @@ const RUST_COMMANDS = [
 const loadDrawing = () => import("./cli/picture.js");
 
 async function picture(args) {
-  const { momentOf, readPicture, svgOf } = await loadDrawing();
+  const { animationOf, momentOf, readPicture, svgOf } = await loadDrawing();
   const { run: what, file, where, look } = readPicture(args);
-  const run = /#|:\/\//.test(what) ? (await loadEngine()).Run.fromLink(what) : await open(what);
+  const { Run } = await loadEngine();
+  const run = /#|:\/\//.test(what) ? Run.fromLink(what) : await open(what);
+
+  if (file.endsWith(".gif")) {
+    const render = await loadRenderer();
+    writeFileSync(file, await animationOf(Run, run, look, (svg) => render(svg).bitmap()));
+    return 0;
+  }
+
   const svg = svgOf(momentOf(run, where), look);
-  if (file) writeFileSync(file, file.endsWith(".png") ? await pngOf(svg) : svg);
+  if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRenderer())(svg).png() : svg);
   else process.stdout.write(svg);
   return 0;
 }
 
-async function pngOf(svg) {
-  const { FACES, fileOf, pngWith } = await loadDrawing();
+/** Returns a function that renders an SVG with the package's fonts. */
+async function loadRenderer() {
+  const { FACES, fileOf, renderWith } = await loadDrawing();
   const { Resvg } = await loadResvg();
   const fonts = FACES.map((face) => fileURLToPath(new URL(`fonts/${fileOf(face)}`, import.meta.url)));
-  return pngWith(Resvg, fonts, svg);
+  return (svg) => renderWith(Resvg, fonts, svg);
 }
 
 /**
@@ -66,7 +77,7 @@ async function loadResvg() {
     return await import(/* @vite-ignore */ name).catch(() => fromHere(name));
   } catch {
     throw new Error(
-      `PNG output needs an extra package: run npm install ${name} in this folder, or write an SVG instead.`,
+      `PNG and GIF output needs an extra package: run npm install ${name} in this folder, or write an SVG instead.`,
     );
   }
 }

@@ -1,17 +1,20 @@
-// Parses the arguments of the `picture` command, finds the requested moment and draws it. The repository's
+// Parses the arguments of the `picture` command, and draws the requested moment or the whole story. The repository's
 // scripts use this module too, with their own engine and fonts, so it doesn't load either.
 
 import { parseArgs } from "node:util";
+import { DirectEngine } from "../../engine/direct.js";
 import { isManualText } from "../../engine/manual-mode.js";
 import { seatsFor } from "../../engine/seats.js";
 import { hasHeadline } from "../../player/headline.js";
 import { Losses, positionsToReplay, RECENT_EVENTS } from "../../player/losses.js";
 import { lineOfStep, stepsOf } from "../../player/story/story.js";
+import { storyGif } from "../../share/animation.js";
+import { Draft } from "../../share/story/draft.js";
 import { pictureFile } from "../../still/markup.js";
 import { still, stretchBefore } from "../../still/still.js";
 import { UserError } from "./user-error.js";
 
-/** @import { Run } from "../../engine/types" */
+/** @import { Run, RunConstructor } from "../../engine/types" */
 
 const UNITS = { us: 1, ms: 1_000, s: 1_000_000 };
 /** Stops the search for the end of a script that never finishes. */
@@ -22,7 +25,7 @@ const WIDTHS = [320, 1600];
 
 /** The arguments of the `picture` command, for usage messages. */
 export const PICTURE_USAGE =
-  "RUN [FILE.svg|FILE.png] [--at STEP|TIME] [--colours light|dark|auto] [--width N]";
+  "RUN [FILE.svg|FILE.png|FILE.gif] [--at STEP|TIME] [--colours light|dark|auto] [--width N]";
 
 /**
  * Parses and validates the arguments of the `picture` command.
@@ -34,8 +37,10 @@ export function readPicture(args) {
   const { colours = "auto", width = "640" } = values;
   const [run, file = ""] = positionals;
   if (!run || positionals.length > 2) throw new UserError(`expected ${PICTURE_USAGE}`);
-  if (file && !/\.(svg|png)$/.test(file))
-    throw new UserError(`${file}: the file name must end in .svg or .png`);
+  if (file && !/\.(svg|png|gif)$/.test(file))
+    throw new UserError(`${file}: the file name must end in .svg, .png or .gif`);
+  if (file.endsWith(".gif") && values.at !== undefined)
+    throw new UserError("--at chooses one moment, but a GIF shows the whole story");
   if (!COLOURS.includes(colours))
     throw new UserError(`--colours ${colours}: expected one of ${COLOURS.join(", ")}`);
   const [min, max] = WIDTHS;
@@ -117,6 +122,23 @@ export function svgOf(...args) {
   return pictureFile(still(...args));
 }
 
+/**
+ * Returns the animation of a run's story. A run without one gets the steps that the Share dialog would propose.
+ * @param {RunConstructor} maker
+ * @param {Run} run
+ * @param {import("../../still/story.js").Look} look
+ * @param {Parameters<typeof storyGif>[2]} rasterise
+ */
+export async function animationOf(maker, run, look, rasterise) {
+  const engine = new DirectEngine(maker, run);
+  if (stepsOf(run.info()).length === 0) {
+    goTo(run);
+    const draft = await Draft.propose(engine, run.text(), run.frame());
+    await engine.open({ text: await draft.text(engine) });
+  }
+  return storyGif(engine, look, rasterise);
+}
+
 /** A bundled font makes PNGs identical on every machine, including machines with no fonts installed. */
 const FONT = "Inter";
 export const FACES = ["400Regular", "600SemiBold", "700Bold"];
@@ -128,13 +150,15 @@ export const FACES = ["400Regular", "600SemiBold", "700Bold"];
 export const fileOf = (face) => `${FONT}_${face}.ttf`;
 
 /**
- * Renders an SVG as PNG.
+ * Renders an SVG as pixels.
  * @param {typeof import("@resvg/resvg-js").Resvg} Resvg
  * @param {string[]} fontFiles the paths of all the font faces
  * @param {string} svg
- * @param {number} [scale] PNG pixels per SVG pixel
+ * @param {number} [scale] pixels per SVG pixel
  */
-export function pngWith(Resvg, fontFiles, svg, scale = 2) {
+export function renderWith(Resvg, fontFiles, svg, scale = 2) {
   const font = { loadSystemFonts: false, fontFiles, defaultFontFamily: FONT };
-  return new Resvg(svg, { fitTo: { mode: "zoom", value: scale }, font }).render().asPng();
+  const image = new Resvg(svg, { fitTo: { mode: "zoom", value: scale }, font }).render();
+  const { width, height } = image;
+  return { png: () => image.asPng(), bitmap: () => ({ data: image.pixels, width, height }) };
 }
