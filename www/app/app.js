@@ -111,6 +111,11 @@ export class App extends RunElement {
     return this.page.modes.cover;
   }
 
+  /** The steps of the current story, for printing. */
+  get survey() {
+    return this.page.lessonScreen.survey;
+  }
+
   /** Opens the run or route in the URL, or the first scenario if there is none. */
   async begin() {
     const { fragment, route } = this.address;

@@ -1,18 +1,30 @@
-// Prints a run as a static image of the current moment. Browsers print synchronously, so everything needed
+// Prints a story as a strip of its steps, and any other run as a static image of the current moment.
+// Browsers print synchronously, so everything needed
 // must already be loaded, and the engine is never called.
 
 import { FeedSource } from "../player/feed-source.js";
 import { hasHeadline } from "../player/headline.js";
+import { stepsOf } from "../player/story/story.js";
 import { draw } from "../stage/svg.js";
 import { comparisonStill } from "./comparison.js";
 import { still } from "./still.js";
+import { cardsOf } from "./story.js";
+import { captionOf } from "./story-moments.js";
 
 /** @import { Player } from "../player/player.js" */
 
 /**
  * An element that shows a run.
- * @typedef {HTMLElement & { renderRoot: ShadowRoot, player: Player, cover?: unknown }} Shows if `cover`
- *   hides the run, the element is printed as it appears on screen
+ * @typedef {HTMLElement & Printable} Shows
+ */
+
+/**
+ * @typedef {object} Printable
+ * @property {ShadowRoot} renderRoot
+ * @property {Player} player
+ * @property {import("../logs/survey.js").Survey | null} survey the frames of its story's steps
+ * @property {import("../stage/stage.js").Stage | null} stage
+ * @property {unknown} [cover] if this hides the run, the element is printed as it appears on screen
  */
 
 /** @type {Set<Shows>} */
@@ -26,6 +38,28 @@ const shown = new Set();
 export function printAsPicture(element) {
   shown.add(element);
   return () => shown.delete(element);
+}
+
+/**
+ * Returns an image of each step of the element's story, or null if the user isn't following one. A puzzle's later
+ * steps would give away its solution.
+ * @param {Shows} element
+ */
+function stripOf({ player: { frame, info }, survey, stage, cover }) {
+  const steps = info ? stepsOf(info) : [];
+  if (cover || !info || !frame?.onStory || frame.sides || survey?.steps.length !== steps.length) return null;
+  if (steps.some(({ kind }) => kind === "goal")) return null;
+
+  const moments = survey.steps.map(({ frame, losses }, n) => ({
+    caption: captionOf(steps[n], frame),
+    moment: { frame, info, losses },
+    approach: [],
+  }));
+  try {
+    return cardsOf(moments, { colours: "light", preset: stage?.preset });
+  } catch {
+    return null;
+  }
 }
 
 /**
@@ -50,10 +84,12 @@ function pictureOf({ player, cover }) {
 function layOut() {
   for (const element of shown) {
     const picture = pictureOf(element);
+    const strip = stripOf(element);
     if (!picture) continue;
+
     const container = document.createElement("div");
-    container.className = "print";
-    draw(container, [picture]);
+    container.className = strip ? "print strip" : "print";
+    draw(container, strip?.map((card, n) => ({ ...card, key: `step ${n}` })) ?? [picture]);
     element.renderRoot.prepend(container);
   }
 }

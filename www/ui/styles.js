@@ -78,6 +78,11 @@ export const printed = css`
     .print {
       display: block;
     }
+    .print.strip {
+      display: grid;
+      grid-template-columns: 1fr 1fr;
+      gap: 8px;
+    }
     .print ~ * {
       display: none !important;
     }
@@ -85,6 +90,7 @@ export const printed = css`
       display: block;
       width: 100%;
       height: auto;
+      break-inside: avoid;
     }
   }
 `;

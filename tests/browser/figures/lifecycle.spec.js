@@ -208,19 +208,21 @@ test("a figure and its menus work in an early-2023 browser", async ({ page, watc
   await expect.poll(height).toBe(420);
 });
 
-test("printing includes every figure's current moment, even if it is off screen", async ({ page, show }) => {
-  const lesson = "a-majority-is-not-enough-for-an-entry-of-an-older-term";
-  const figures = [2, 3, 4, 5].map(
-    (step) => `<consensus-playground link="${lesson}/${step}"></consensus-playground>`,
-  );
-  await show(figures.join(""));
-  const titles = page.locator(".print title");
+test("printing shows each story as a strip of its steps, even if it is off screen", async ({
+  page,
+  show,
+}) => {
+  const lesson = '<consensus-playground link="a-split-vote-elects-nobody"></consensus-playground>';
+  await show(`${lesson.repeat(3)}<consensus-playground></consensus-playground>`);
+
   const print = async () => {
     await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
-    const printed = new Set(await titles.allTextContents());
+    const pictures = await page
+      .locator(".print")
+      .evaluateAll((all) => all.map(({ children }) => children.length));
     await page.evaluate(() => dispatchEvent(new Event("afterprint")));
-    return printed.size;
+    return pictures;
   };
-  await expect.poll(print).toBe(figures.length);
-  await expect(titles).toHaveCount(0);
+  await expect.poll(print).toEqual([8, 8, 8, 1]);
+  await expect(page.locator(".print")).toHaveCount(0);
 });
