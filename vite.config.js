@@ -9,6 +9,7 @@ import { FRAMED_PAGE, framedPolicy, metaPolicy } from "./scripts/build/csp.mjs";
 import { fontPlugin } from "./scripts/build/font.mjs";
 import { headersPlugin } from "./scripts/build/headers.mjs";
 import { landingPagesPlugin } from "./scripts/build/landing-pages.mjs";
+import { playerFilesPlugin } from "./scripts/build/player-files.mjs";
 import { posterPlugin } from "./scripts/build/poster.mjs";
 import { rawTextPlugin } from "./scripts/build/raw-text.mjs";
 import { sizesPlugin } from "./scripts/build/sizes.mjs";
@@ -62,6 +63,7 @@ export default defineConfig({
     landingPagesPlugin,
     fontPlugin(LICENCES),
     headersPlugin,
+    playerFilesPlugin,
     posterPlugin,
     rawTextPlugin,
     sizesPlugin,

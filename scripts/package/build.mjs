@@ -2,6 +2,7 @@
 // package is assembled in target/package, which is also where you run `npm publish`.
 
 import {
+  appendFileSync,
   copyFileSync,
   mkdirSync,
   readdirSync,
@@ -94,7 +95,10 @@ async function writeElement() {
   // These are imported late because the npm packages may not be installed when this module loads.
   const { build } = await import("vite");
   const { coursePagePlugin } = await import("../build/course-page.mjs");
+  const { playerFilesPlugin } = await import("../build/player-files.mjs");
   const { default: site } = await import("../../vite.config.js");
+  const forSiteOnly = [coursePagePlugin, playerFilesPlugin];
+
   // Keep annotation comments, because downstream bundlers rely on them.
   const output = { entryFileNames: "[name].js", comments: { annotation: true } };
   await build({
@@ -102,7 +106,10 @@ async function writeElement() {
     configFile: false,
     logLevel: "warn",
     define: { "import.meta.here": "import.meta.url", "import.meta.env.IS_PACKAGE": "true" },
-    plugins: [...site.plugins.filter((plugin) => plugin !== coursePagePlugin), substitutePlugin(substitutes)],
+    plugins: [
+      ...site.plugins.filter((plugin) => !forSiteOnly.includes(plugin)),
+      substitutePlugin(substitutes),
+    ],
     build: {
       ...site.build,
       outDir: path.join(folder, "element"),
@@ -166,6 +173,12 @@ async function writeCli() {
       },
     },
   });
+
+  // The element's notices cover the CLI's other packages.
+  const { noticeOf } = await import("../build/worker-licences.mjs");
+  const { heading, text } = noticeOf(at("node_modules", "gifenc"));
+  appendFileSync(path.join(folder, "licences.md"), `\n${heading}\n\n${text}\n`);
+
   mkdirSync(path.join(folder, "bin"));
   const wasmUrl = /(?<=new URL\(["`])(?:\.\.\/\.\.\/wasm\/)?([\w-]+)\.wasm(?=["`])/g;
   for (const { fileName, code } of output)

@@ -2,7 +2,7 @@
 // step to step.
 
 import { qrCode } from "../share/qr-code.js";
-import { siteAddress } from "../share/site-address.js";
+import { isLocal } from "../share/site-address.js";
 
 /** @import { QrCode } from "../share/qr-code.js" */
 /** @import { Page } from "./modes/types" */
@@ -35,8 +35,7 @@ export async function phoneLink(page) {
  */
 export function linkTo(page, fragment, says) {
   const address = page.address.withLink(fragment);
-  const isLocal = !siteAddress() || /^(localhost$|127\.|\[::1)/.test(new URL(address).hostname);
-  if (isLocal) return { code: null, address, says: LOCAL_ONLY };
+  if (isLocal()) return { code: null, address, says: LOCAL_ONLY };
   const code = qrCode(address);
   return { code, address, says: code ? says : TOO_LONG };
 }

@@ -1,11 +1,15 @@
-// Opens the dialogs that share a run as a link, an image, a transcript or an embedded figure. A view without a
-// run to share, such as a game or the planner, shares its address.
+// Opens the Share dialog, and tells it what can be shared of the current run. A view without a run to share, such as a
+// game or the planner, shares its address.
 
 import { detailsOf } from "../player/headline.js";
 import { spokenOf } from "../player/story/content.js";
-import { START_TITLE } from "../scenarios/scenarios.js";
-import { allowsCrossOrigin, hasSite, isFile, siteAddress } from "../share/site-address.js";
+import { isBuiltIn, START_TITLE } from "../scenarios/scenarios.js";
+import { FREE } from "../scenarios/titles.js";
+import { Draft } from "../share/story/draft.js";
+import { isPlainStory } from "../share/story/script.js";
+import { titleOf } from "../share/story/wording.js";
 import { FORMS, transcript } from "../share/transcript/transcript.js";
+import { SANDBOX, STORY } from "../stage/presets.js";
 import { pictureFile } from "../still/markup.js";
 import { still, stretchBefore } from "../still/still.js";
 import { html } from "../ui/element.js";
@@ -13,32 +17,111 @@ import { track } from "../ui/pending.js";
 import { courseAt, playgroundAt } from "../ui/urls.js";
 import { linkTo, phoneLink, SAME } from "./phone-link.js";
 
-/** @import { Caption, Headline } from "../engine/types" */
-/** @import { SharedRun, Use } from "../share/link-dialog.js" */
+/** @import { Caption, Frame, Headline, Info } from "../engine/types" */
+/** @import { Shareable, SharedRun } from "../share/sharing.js" */
+/** @import { StorySource } from "../share/story/shared-story.js" */
+/** @import { Use } from "../share/uses.js" */
 /** @import { App } from "./app.js" */
 /** @import { Page } from "./modes/types" */
+
+/** The number of latest key events from which a run gets its title. */
+const TITLE_EVENTS = 200;
+
+/**
+ * The last story that was drafted and the scenario that it came from, so that edits survive closing the dialog.
+ * @type {{ draft: Draft, text: string } | null}
+ */
+let last = null;
 
 /** @param {Page} page */
 export async function share(page) {
   await /** @type {App} */ (page.root.host).opened; // otherwise we'd capture the previous run
-  await track(import("../share/link-dialog.js"));
+  const uses = teachingUses(page);
+
   const address = viewAddress(page);
-  if (address)
-    return page.show(
-      html`<playground-share .heading=${"Share this page"} .address=${address} .uses=${teachingUses(page)}></playground-share>`,
-    );
-  await Promise.all([track(import("../share/picture-box.js")), track(import("../share/transcript-box.js"))]);
-  const run = await sharedRun(page);
-  const { title } = page.lesson;
-  const name = title === START_TITLE ? "" : title;
-  const reword = page.player.info?.comparison
-    ? null
-    : (/** @type {string} */ title, /** @type {string} */ sentence) => reworded(page, title, sentence);
-  const open = () => embed(page).catch((error) => page.fail("Couldn't embed this run", error));
-  const uses = [...(hasSite() ? [{ name: "Embed…", open }] : []), ...teachingUses(page)];
-  page.show(
-    html`<playground-share .run=${run} .name=${name} .reword=${reword} .uses=${uses}></playground-share>`,
+  if (address) {
+    await track(import("../share/page-dialog.js"));
+    return page.show(html`<playground-share-page .address=${address} .uses=${uses}></playground-share-page>`);
+  }
+
+  const [{ ShareDialog }, shareable] = await track(
+    Promise.all([import("../share/dialog.js"), shareableOf(page), import("../embed/element.js")]),
   );
+  page.show(html`${new ShareDialog(shareable, uses)}`);
+}
+
+/**
+ * @param {Page} page
+ * @returns {Promise<Shareable>}
+ */
+async function shareableOf(page) {
+  const { frame, info, window } = page.player;
+  if (!frame || !info) throw new Error("There is no run to share.");
+
+  const title = await defaultTitle(page, info, frame);
+  const moment = await reworded(page, title, "");
+  const story = await storyOf(page, info, frame);
+  const hasActed = window?.actions.some(({ position }) => position <= frame.position) === true;
+  // A puzzle is handed in as the moment at which it's solved.
+  const prefersSteps = story !== null && "draft" in story && !frame.attempt && (hasActed || isOnStory(page));
+
+  return {
+    title: title === START_TITLE ? "" : title,
+    moment,
+    reword: info.comparison ? null : (title, sentence) => reworded(page, title, sentence),
+    story,
+    prefersSteps,
+    locate: (fragment) => ({ here: page.address.withLink(fragment), phone: linkTo(page, fragment, SAME) }),
+  };
+}
+
+/**
+ * True if the run has a story, and the user is still following it.
+ * @param {Page} page
+ */
+function isOnStory({ story, lesson }) {
+  return story.steps.length > 0 && story.onStory && !lesson.isOwn;
+}
+
+/**
+ * Returns the run's title. A run that has none yet is named after what has happened in it.
+ * @param {Page} page
+ * @param {Info} info
+ * @param {Frame} frame
+ */
+async function defaultTitle(page, info, { at }) {
+  const { lesson, engine, player } = page;
+  if (player.isFixed || isOnStory(page) || !["", FREE].includes(lesson.title)) return lesson.title;
+
+  const { events } = await engine.do("feed", 0, TITLE_EVENTS);
+  return titleOf(info, events, await engine.do("window", 0, at, 1, "time"));
+}
+
+/**
+ * Returns the story that the run tells: a draft about the user's own run, an earlier draft to edit again, or a finished
+ * story such as a lesson.
+ * @param {Page} page
+ * @param {Info} info
+ * @param {Frame} frame
+ * @returns {Promise<StorySource | null>}
+ */
+async function storyOf(page, info, { at, position }) {
+  if (page.player.isFixed || info.rival) return null;
+  const text = await page.engine.do("text");
+
+  /** @type {(make: (engine: import("../share/story/script.js").Scratch) => Promise<Draft>) => StorySource} */
+  const drafted = (make) => ({
+    async draft(engine) {
+      last = { draft: await make(engine), text };
+      return last.draft;
+    },
+  });
+
+  if (!isOnStory(page))
+    return drafted((engine) => Draft.propose(engine, text, { at, position }, last?.draft));
+  if (isBuiltIn(info.title)) return { text, preset: STORY };
+  if (!isPlainStory(info.story, text)) return { text, preset: SANDBOX };
+  return drafted(async (engine) => (last?.text === text ? last.draft : Draft.reopen(engine, text)));
 }
 
 /**
@@ -79,7 +162,9 @@ async function sharedRun(page) {
         String(whole),
       )
     : await singleRun(page, addresses.here, String(whole), page.lesson.title);
-  return { ...addresses, text: String(text), phone: await phoneLink(page), ...shown };
+  // A story is embedded from its beginning.
+  const fragment = isOnStory(page) ? whole : here;
+  return { ...addresses, fragment, text: String(text), phone: await phoneLink(page), ...shown };
 }
 
 /**
@@ -146,22 +231,11 @@ async function reworded(page, title, sentence) {
   return {
     here: link,
     whole: page.address.withLink(whole),
+    fragment: isOnStory(page) && !sentence.trim() ? whole : here,
     text,
     phone: linkTo(page, here, SAME),
     ...(await singleRun(page, link, whole, title, sentence)),
   };
-}
-
-/** @param {Page} page */
-async function embed(page) {
-  await track(import("../share/embed-dialog.js"));
-  const [here, whole] = await page.lesson.links();
-  const name = page.lesson.title || "Consensus Playground";
-  const root = siteAddress();
-  const loads = isFile() || (await allowsCrossOrigin(root));
-  page.show(
-    html`<playground-embed .here=${String(here)} .whole=${String(whole)} .name=${name} .root=${root} .loads=${loads}></playground-embed>`,
-  );
 }
 
 /**

@@ -2,7 +2,7 @@
 // site's lesson pages. The dialogs are the live page's own, loaded on demand, and none of them needs the
 // engine.
 
-import { allowsCrossOrigin, hasSite, isFile, siteAddress } from "../share/site-address.js";
+import { hasSite, isFile, siteAddress } from "../share/site-address.js";
 import { track } from "../ui/pending.js";
 import { SITE_NAME } from "../ui/sections.js";
 import { onTheme, switchTheme, theme } from "../ui/theme.js";
@@ -34,43 +34,25 @@ async function help() {
 }
 
 async function share() {
-  await track(import("../share/link-dialog.js"));
+  await track(import("../share/page-dialog.js"));
   const href = (/** @type {string} */ relative) => new URL(relative, home).href;
-  const open = editor ? embedProgram : embedLesson;
   const uses = [
-    ...(hasSite() ? [{ name: lesson || editor ? "Embed…" : "Embed a lesson…", open }] : []),
     { name: "Present", href: href(playgroundAt(`?present${lesson && `#${lesson}`}`)) },
     { name: "Plan a lecture", href: href(courseAt("plan")) },
   ];
-  show("playground-share", { heading: "Share this page", address: location.href, uses });
+
+  const load = async () => ({ root: isFile() ? siteAddress() : home, ...(await embedded()) });
+  const embeddable = hasSite() ? { name: lesson || editor ? "Embed…" : "Embed a lesson…", load } : null;
+  show("playground-share-page", { address: location.href, uses, embeddable });
 }
 
-/** Offers the program in the editor for embedding, with the run on screen. */
-async function embedProgram() {
-  try {
-    await embed((await editor?.link()) ?? "", editor?.workbench.draft?.name ?? SITE_NAME);
-  } catch (error) {
-    editor?.fail("This program can't be embedded", error);
-  }
-}
+/** Returns what this page offers for embedding: the program in the editor, its lesson, or else the first lesson. */
+async function embedded() {
+  if (editor) return { link: await editor.link(), title: editor.workbench.draft?.name ?? SITE_NAME };
+  if (lesson) return { link: lesson, title: document.querySelector("h1")?.textContent ?? SITE_NAME };
 
-/** Offers this page's lesson for embedding, or the first lesson if the page has none. */
-async function embedLesson() {
-  if (lesson) return embed(lesson, document.querySelector("h1")?.textContent ?? SITE_NAME);
-  const { hour } = await track(import("virtual:course"));
-  return embed(hour[0].key, hour[0].name);
-}
-
-/**
- * Opens the Embed dialog.
- * @param {string} link
- * @param {string} name the figure's title
- */
-async function embed(link, name) {
-  await track(import("../share/embed-dialog.js"));
-  const root = isFile() ? siteAddress() : home;
-  const loads = isFile() || (await allowsCrossOrigin(root));
-  show("playground-embed", { here: link, whole: link, name, root, loads });
+  const { hour } = await import("virtual:course");
+  return { link: hour[0].key, title: hour[0].name };
 }
 
 /** By default a figure follows the system's theme, not the one chosen for this site. */

@@ -1,14 +1,10 @@
-// Shows an image of the current moment, with buttons to copy or save it.
+// Shows an image, with buttons to copy or save it.
 
 import { pngOf } from "../draw/png.js";
 import { BaseElement, css, define, html } from "../ui/element.js";
 import { errorMessage } from "../ui/failure.js";
 import { base, controls } from "../ui/styles.js";
-
-/**
- * Draws the moment as an SVG file, with an optional title and caption.
- * @typedef {(title: string, sentence: string) => Promise<string>} Draw
- */
+import { download } from "./download.js";
 
 export class PictureBox extends BaseElement {
   static properties = {
@@ -24,8 +20,8 @@ export class PictureBox extends BaseElement {
       img {
         display: block;
         width: 100%;
-        height: 152px;
-        object-fit: cover;
+        height: var(--picture-height, 152px);
+        object-fit: var(--picture-fit, cover);
         object-position: top;
         border: 1px solid var(--line);
         border-radius: 8px;
@@ -44,6 +40,7 @@ export class PictureBox extends BaseElement {
    * @type {() => Promise<string>}
    */
   latest = async () => this.svg;
+  alt = "A picture of this moment";
   /** The object URL of the displayed image. */
   address = "";
 
@@ -72,7 +69,7 @@ export class PictureBox extends BaseElement {
   render() {
     if (!this.svg) return html`<p class="said">This moment can't be drawn as a picture.</p>`;
     return html`
-      <img src=${this.address} alt="A picture of this moment">
+      <img src=${this.address} alt=${this.alt}>
       <div class="row">
         <button @click=${this.copy}>Copy picture</button>
         <button aria-label="Save the picture as PNG" @click=${this.savePng}>PNG</button>
@@ -92,29 +89,14 @@ export class PictureBox extends BaseElement {
 
   async savePng() {
     try {
-      this.save(await pngOf(await this.latest()), "png");
+      download(await pngOf(await this.latest()), this.name, "png");
     } catch (error) {
       this.said = errorMessage(error);
     }
   }
 
   async saveSvg() {
-    this.save(new Blob([await this.latest()], { type: "image/svg+xml" }), "svg");
-  }
-
-  /**
-   * @param {Blob} file
-   * @param {string} kind
-   */
-  save(file, kind) {
-    const href = URL.createObjectURL(file);
-    const name =
-      this.name
-        .toLowerCase()
-        .match(/[\p{L}\d]+/gu)
-        ?.join("-") ?? "consensus";
-    Object.assign(document.createElement("a"), { href, download: `${name.slice(0, 80)}.${kind}` }).click();
-    setTimeout(() => URL.revokeObjectURL(href), 10_000); // give the browser time to read it
+    download(new Blob([await this.latest()], { type: "image/svg+xml" }), this.name, "svg");
   }
 }
 

@@ -14,6 +14,14 @@ export function hasSite() {
   return !isFile() || siteAddress() !== "";
 }
 
+/**
+ * Returns true if nobody but the user can open this page's links.
+ * @param {string} [site]
+ */
+export function isLocal(site = siteAddress()) {
+  return !site || /^((.*\.)?localhost$|127\.|0\.0\.0\.0$|\[::1\])/.test(new URL(site).hostname);
+}
+
 /** Returns the URL of the site's folder, or an empty string for a file with no site. */
 export function siteAddress() {
   if (!isFile()) return new URL("./", location.href).href;

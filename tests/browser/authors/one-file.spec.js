@@ -83,11 +83,12 @@ test("the single file can run a search and switch protocols", { tag: "@full" }, 
 test("Share warns that the file's links only work locally", async ({ browser, browserName }) => {
   const { page, problems } = await openFile(browser, browserName, `#${LESSON}`);
   await page.getByRole("button", { name: "Share" }).click();
-  const share = page.getByRole("dialog", { name: "Share this run" });
+  const share = page.getByRole("dialog", { name: "Share", exact: true });
   await expect(share).toContainText("its links only work on this computer");
+  await share.getByRole("button", { name: "More" }).click();
   await expect(share).toContainText("a phone can't open it from a QR code");
   await expect(share.getByRole("button", { name: "Present" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "Embed" })).toHaveCount(0);
+  await expect(page.getByRole("button", { name: "Copy embed code" })).toHaveCount(0);
   expect(problems).toEqual([]);
   await page.context().close();
 });

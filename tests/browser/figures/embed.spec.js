@@ -3,7 +3,7 @@
 
 import { walk } from "../stories/walk.js";
 import { violations, violationsInAnyLight } from "../support/axe.js";
-import { lead, open as openPage, playToOffer, proceed } from "../support/cluster.js";
+import { lead, open as openPage, playToOffer, proceed, share } from "../support/cluster.js";
 import { knowThePage } from "../support/kept-page.js";
 import { playFor, playUntil, settled } from "../support/playback.js";
 import {
@@ -371,7 +371,7 @@ test("an invariant violation fires an event and appears above the stage", async 
   await expect(page.locator(".marks .broken")).toContainText(violation.name);
 });
 
-test("at the Embed dialog's sizes, the first story's ring of servers doesn't move when x=1 is lost", async ({
+test("at the Share dialog's sizes, the first story's ring of servers doesn't move when x=1 is lost", async ({
   page,
   show,
 }) => {
@@ -422,17 +422,16 @@ test("the Embed dialog's snippets show the same run on another page", async ({ p
   await knowThePage(kept);
   await openPage(page);
   await lead(page);
-  await page.getByRole("button", { name: "Share" }).click();
-  await page.getByRole("button", { name: "Embed…" }).click();
+  const dialog = await share(page);
   const mine = await page.evaluate(async () => {
     const { engine } = document.querySelector("consensus-app");
     const { position } = await engine.do("frame");
     return `${position} ${await engine.do("fingerprint")}`;
   });
-  const dialog = page.getByRole("dialog", { name: "Embed this run" });
-  await dialog.getByRole("button", { name: "At this moment" }).click();
-  await dialog.getByRole("button", { name: "360 × 480" }).click();
-  await dialog.getByRole("button", { name: "Dark" }).click();
+  await dialog.getByLabel("Size").selectOption("360 × 480");
+  await dialog.getByLabel("Colours").selectOption("Dark");
+  await dialog.getByRole("button", { name: "Copy embed code" }).click();
+  await dialog.getByText("Snippets that only work on this computer").click();
   expect(await violations(page.mainFrame())).toEqual([]);
   const frame = await dialog.getByLabel("As an iframe").inputValue();
   const element = await dialog.getByLabel("As a custom element").inputValue();

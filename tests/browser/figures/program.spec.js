@@ -1,7 +1,7 @@
 // Tests a user's program in a figure on a third-party page.
 
 import { decodeProgramLink, encodeProgramLink } from "../../../www/program/link.js";
-import { frameSnippet } from "../../../www/share/embed-dialog.js";
+import { frameSnippet } from "../../../www/share/snippets.js";
 import { ask, expect, html, read, servers, test, three } from "./article.js";
 
 const source = `// <b>Not markup</b>\n${read("www/program/examples/raft.js")}`;

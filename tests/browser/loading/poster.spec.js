@@ -81,7 +81,7 @@ test("a click on the poster's Share button opens the dialog later", async ({ pag
   await page.goto(site.address, { waitUntil: "domcontentloaded" });
   await page.getByRole("button", { name: "Share" }).click();
   site.release();
-  await expect(page.getByRole("dialog", { name: "Share this run" })).toBeVisible();
+  await expect(page.getByRole("dialog", { name: "Share", exact: true })).toBeVisible();
 });
 
 // This is the one test that lets animation frames drive the clock. The story ends at its pause, so it can't be missed.

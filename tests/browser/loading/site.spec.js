@@ -5,6 +5,7 @@ import { pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
 import { course, moved } from "../../../scripts/build/course.mjs";
 import { beginSite, makeSite } from "../../../scripts/site/make.mjs";
+import { share } from "../support/cluster.js";
 import { loadedFonts } from "../support/fonts.js";
 import { freshTest as test } from "../support/kept-page.js";
 import { countingServer } from "../support/static-server.js";
@@ -136,7 +137,7 @@ test("Share links to the lesson's own page, which opens at the same step", async
   await page.getByRole("button", { name: /^n1 / }).click();
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   await expect(page.getByRole("button", { name: /^n1 .*down/ })).toBeVisible();
-  await page.getByRole("button", { name: "Share" }).click(); // the run now differs from the lesson
+  await share(page, "This moment"); // the run now differs from the lesson
   await expect(page.getByLabel("Opens at this moment", { exact: true })).toHaveValue(/path\/#[\w.-]{40,}$/);
 });
 

@@ -1,5 +1,5 @@
 import { violations } from "../support/axe.js";
-import { chooseCluster, chooseOption, halt, instant, item, open, server } from "../support/cluster.js";
+import { chooseCluster, chooseOption, halt, instant, item, open, server, share } from "../support/cluster.js";
 import { playFor, playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -68,7 +68,7 @@ test("a caption added in Share is shown at the link's moment, and then the headl
   page,
 }) => {
   await writeOnBothSides(page);
-  await button(page, "Share").click();
+  await share(page, "This moment");
   await page.getByRole("textbox", { name: /^Caption/ }).fill("Which leader can commit?");
   await settled(page);
   const link = await page.getByRole("textbox", { name: "Opens at this moment" }).inputValue();

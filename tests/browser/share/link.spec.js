@@ -14,6 +14,7 @@ import {
   servers,
   setProtocol,
   setServers,
+  share,
   step,
 } from "../support/cluster.js";
 import { controlledContext, playUntil, settled } from "../support/playback.js";
@@ -67,7 +68,7 @@ test("a link opens the same moment in another browser profile", { tag: "@everyda
   await key(page, /^Next/).click();
   await key(page, /^Next/).click();
   const mine = await frameText(page);
-  await page.getByRole("button", { name: "Share" }).click();
+  await share(page, "This moment");
   const link = await page.getByLabel("Opens at this moment", { exact: true }).inputValue();
   expect(link.split("#")[1]).toMatch(/^[A-Za-z0-9_.-]*[A-Za-z0-9]$/);
 
@@ -79,14 +80,14 @@ test("a link opens the same moment in another browser profile", { tag: "@everyda
   await context.close();
 });
 
-test("after leaving a story, the shared run no longer has the story's title", async ({ page }) => {
+test("after leaving a story, the shared run is named after what happens in it", async ({ page }) => {
   await open(page, "#a-split-vote-elects-nobody/8");
   await pick(page, server(page, "n1"), /^Crash/);
   await expect(server(page, "n1")).toHaveAccessibleName(/down|crashed/);
-  await page.getByRole("button", { name: "Share" }).click();
-  await expect(page.getByRole("textbox", { name: "Title" })).toHaveValue("Free play");
-  await expect(page.getByRole("textbox", { name: "Opens at this moment" })).not.toHaveValue(/split/);
-  expect(await page.getByLabel("Scenario text").inputValue()).toContain('title "Free play"');
+  const dialog = await share(page, "This moment", "More");
+  await expect(page.getByRole("textbox", { name: "Title" })).toHaveValue(/^Raft: a crash/);
+  await expect(page.getByRole("textbox", { name: "Opens at this moment" })).not.toHaveValue(/nobody/);
+  expect(await dialog.getByLabel("Scenario text").inputValue()).toContain('title "Raft: a crash');
 });
 
 /** Actions that open a different run. */

@@ -74,7 +74,7 @@ test("Share warns when a link is too long for email", async ({ page }) => {
   await playText(page, lesson());
   await expect.poll(() => title(page)).toBe("A long lesson");
   await page.getByRole("button", { name: "Share" }).click();
-  const dialog = page.getByRole("dialog", { name: "Share this run" });
+  const dialog = page.getByRole("dialog", { name: "Share", exact: true });
   await expect(dialog).toContainText("Email and chat apps may truncate a link this long.");
   const link = await page.getByLabel("Opens at the beginning", { exact: true }).inputValue();
   await page.goto("about:blank");

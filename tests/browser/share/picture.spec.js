@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { open } from "../support/cluster.js";
+import { open, share } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 const LESSON = "#a-majority-is-not-enough-for-an-entry-of-an-older-term/5";
@@ -9,6 +9,7 @@ test("Share exports the current moment as a picture with a custom caption", asyn
   await open(page, LESSON);
   await page.getByRole("button", { name: "Share" }).click();
   await page.getByLabel("Caption").fill("Three of five have it. Is it safe?");
+  await page.getByRole("button", { name: "Save picture" }).click();
   const picture = page.getByRole("img", { name: "A picture of this moment" });
   await expect(picture).toBeVisible();
   await page.getByRole("button", { name: "Copy picture" }).click();
@@ -41,12 +42,13 @@ test("Share still offers the link if the picture can't be drawn", async ({ page 
   await expect(page.getByLabel("Opens at this moment", { exact: true })).toHaveValue(
     new RegExp(`${LESSON}$`),
   );
+  await page.getByRole("button", { name: "Save picture" }).click();
   await expect(page.getByText("This moment can't be drawn as a picture.")).toBeVisible();
 });
 
 test("Share exports a transcript as Markdown or JSON Lines", async ({ page }) => {
   await open(page, LESSON);
-  await page.getByRole("button", { name: "Share" }).click();
+  const dialog = await share(page, "More");
   await page.getByText("Transcript").click();
   const written = page.getByRole("textbox", { name: "Transcript text" });
   await expect(written).toHaveValue(
@@ -54,6 +56,8 @@ test("Share exports a transcript as Markdown or JSON Lines", async ({ page }) =>
   );
   await expect(written).toHaveValue(new RegExp(`\\[Open this run\\]\\(<http[^>]+${LESSON}>\\)`));
   await page.getByLabel("Caption").fill("Is it safe?");
+  await dialog.getByRole("button", { name: "More" }).click();
+  await page.getByText("Transcript").click();
   await expect(written).toHaveValue(/^\*\*Is it safe\?\*\*/);
   await page.getByLabel("Transcript format").selectOption("jsonl");
   await expect(written).toHaveValue(/^\{"format":"consensus-playground events"/);
@@ -62,13 +66,14 @@ test("Share exports a transcript as Markdown or JSON Lines", async ({ page }) =>
 test("Share exports a comparison as one picture and a transcript for each protocol", async ({ page }) => {
   await page.goto("./#same-failure-three-protocols-the-entry-dies/4");
   await expect(page.locator("playground-story .text")).toContainText("x=2");
-  await page.getByRole("button", { name: "Share" }).click();
+  const dialog = await share(page, "Save picture");
   await expect(page.getByRole("img", { name: "A picture of this moment" })).toBeVisible();
   const saving = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save the picture as SVG" }).click();
   const svg = await readFile(await (await saving).path(), "utf8");
   for (const name of ["Raft", "Multi-Paxos", "ZAB"]) expect(svg).toContain(`>${name}</text>`);
   expect(svg).not.toMatch(/var\(|undefined|NaN/);
+  await dialog.getByRole("button", { name: "More" }).click();
   await page.getByText("Transcript").click();
   const written = page.getByRole("textbox", { name: "Transcript text" });
   await expect(written).toHaveValue(/### ZAB\n.*consensus compare '/s);

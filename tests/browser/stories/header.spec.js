@@ -69,6 +69,7 @@ test("Write your own is in the header, and its Share dialog embeds the program",
   await expect(current(page)).toHaveText("Write your own");
   await settled(page);
   await (await openShare(page)).getByRole("button", { name: "Embed…" }).click();
+  await page.getByText("Snippets that only work on this computer").click();
   await expect(page.getByRole("textbox", { name: /iframe/ })).toHaveValue(/embed\.html#program1=/);
   await expect(page.getByRole("textbox", { name: /element/ })).toHaveValue(/write\.html#program1=/);
 });
@@ -91,7 +92,7 @@ test("Help, the theme and Share work on the landing pages, without the engine", 
   const share = await openShare(page);
   await expect(share.getByRole("textbox")).toHaveValue(/play\.html$/);
   await share.getByRole("button", { name: /^Embed/ }).click();
-  await expect(page.getByRole("textbox", { name: /iframe/ })).toHaveValue(/embed\.html#[a-z]/);
+  await expect(page.getByRole("textbox", { name: /Paste this/ })).toHaveValue(/link="#[a-z]/);
   expect(asked.filter((url) => url.endsWith(".wasm"))).toEqual([]);
 });
 

@@ -193,8 +193,15 @@ export async function chooseInMenu(page, name) {
 
 /** Starts presenting, from the Share dialog. */
 export async function present(page) {
+  await (await share(page, "More")).getByRole("button", { name: "Present" }).click();
+}
+
+/** Opens the Share dialog, presses some of its buttons in turn, and returns it. */
+export async function share(page, ...buttons) {
   await page.getByRole("button", { name: "Share" }).click();
-  await page.getByRole("dialog").getByRole("button", { name: "Present" }).click();
+  const dialog = page.getByRole("dialog", { name: "Share", exact: true });
+  for (const name of buttons) await dialog.getByRole("button", { name, exact: true }).click();
+  return dialog;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { escaped } from "../ui/escape.js";
-import { elementSnippet, frameSnippet } from "./embed-dialog.js";
+import { elementSnippet, frameSnippet, ownSiteSnippet } from "./snippets.js";
 
 test("the title is escaped in both snippets", () => {
   const title = '"><script>alert(1)</script>&';
@@ -14,7 +14,7 @@ test("the title is escaped in both snippets", () => {
     autoplay: true,
   };
   expect(escaped(title)).toBe("&quot;&gt;&lt;script&gt;alert(1)&lt;/script&gt;&amp;");
-  for (const snippet of [frameSnippet(embedding), elementSnippet(embedding)]) {
+  for (const snippet of [frameSnippet(embedding), elementSnippet(embedding), ownSiteSnippet(embedding)]) {
     expect(snippet).not.toContain("<script>");
     expect(snippet).toContain(escaped(title));
   }
@@ -26,5 +26,5 @@ test("the title is escaped in both snippets", () => {
 
 test("the iframe keeps the playground's origin, so that figures share one download of the engine", () => {
   const embedding = { root: "https://a.example/", link: "1", title: "", width: 1, height: 1, theme: "auto" };
-  expect(frameSnippet(embedding)).toContain('sandbox="allow-scripts allow-same-origin"');
+  expect(frameSnippet(embedding)).toContain('sandbox="allow-scripts allow-same-origin ');
 });

@@ -1,0 +1,130 @@
+// The path from a run to a figure on the author's own site.
+
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { unzipSync } from "fflate";
+import { foreignSite } from "../figures/third-party-site.js";
+import { violations } from "../support/axe.js";
+import { open, share } from "../support/cluster.js";
+import { settled } from "../support/playback.js";
+import { expect, test } from "../support/playground.js";
+
+test.use({ asksOthers: true });
+
+const PARTITION = `consensus 1
+protocol raft
+servers 5
+clients 2
+seed 16
+option election-timeout-max 1200ms
+auto-retry off
+open at 3s
+at 1s partition n4 n5 c1 | n1 n2 n3 c2
+submit c1 -> n5 set x=1
+at 2400ms submit c2 -> n3 set x=2
+at 2900ms heal
+`;
+const TYPES = { ".js": "text/javascript", ".wasm": "application/wasm" };
+
+const steps = (dialog) => dialog.getByRole("list", { name: "Steps" }).locator(".step");
+
+async function sharePartition(page) {
+  await open(page, `#text=${encodeURIComponent(PARTITION)}`);
+  const dialog = await share(page);
+  await expect(steps(dialog)).toHaveCount(7);
+  return dialog;
+}
+
+async function reword(dialog, step, caption) {
+  await steps(dialog)
+    .nth(step - 1)
+    .getByTitle("Show and reword this step")
+    .click();
+  await dialog.getByLabel(`Caption of step ${step}`).fill(caption);
+}
+
+/** Presses a button that saves a file, and returns the file's name and contents. */
+async function save(page, name) {
+  const saving = page.waitForEvent("download");
+  await page.getByRole("button", { name }).click();
+  const file = await saving;
+  return { name: file.suggestedFilename(), bytes: await readFile(await file.path()) };
+}
+
+test("a run becomes a captioned figure on a static site that hosts the player itself", async ({ page }) => {
+  const dialog = await sharePartition(page);
+  await reword(dialog, 4, "Now there are two leaders.");
+  await settled(page);
+  await expect(dialog.locator("consensus-playground playground-story")).toContainText(
+    "Now there are two leaders.",
+  );
+  expect(await violations(page)).toEqual([]);
+
+  await dialog.getByRole("button", { name: "Copy embed code" }).click();
+  const snippet = await dialog.getByLabel("Paste this into your page").inputValue();
+  const { bytes } = await save(page, "Download the player");
+  console.log(`the player is ${Math.round(bytes.length / 1000)} kB`);
+
+  const site = await foreignSite();
+  for (const [name, file] of Object.entries(unzipSync(bytes)))
+    site.put(`/${name}`, Buffer.from(file), { "Content-Type": TYPES[path.extname(name)] ?? "text/plain" });
+  const requests = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await page.goto(site.put("/posts/raft.html", `<!doctype html><title>Raft</title>${snippet}`));
+
+  const figure = page.locator("consensus-playground");
+  for (const [step, caption] of [
+    [4, "Now there are two leaders."],
+    [7, "x=2 survived."],
+  ]) {
+    await figure.evaluate((element, step) => element.goToStep(step), step);
+    await expect(figure.locator("playground-story")).toContainText(caption);
+  }
+  await expect(figure.getByRole("link")).toHaveCount(0);
+  expect(requests.filter((url) => !url.startsWith(site.origin))).toEqual([]);
+  await page.goto("about:blank");
+  await site.close();
+});
+
+test("edits survive closing the dialog, and a shared story can be edited again", async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  const dialog = await sharePartition(page);
+  await reword(dialog, 2, "The network splits.");
+  await dialog.getByRole("button", { name: "Remove step 1" }).click();
+  await dialog.getByRole("button", { name: "more event" }).last().click();
+  await dialog.getByRole("button", { name: /^n5 stepped down/ }).click();
+  await expect(dialog.getByLabel("Caption of step 6")).toHaveValue(/^n5 stepped down\./);
+  await dialog.getByRole("button", { name: "Close" }).click();
+
+  await share(page, "Copy link");
+  await expect(dialog.getByRole("status").first()).toContainText("only work on this computer");
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await page.goto("about:blank");
+  await open(page, new URL(link).hash);
+  await expect(page.locator("playground-story")).toContainText("The network splits.");
+
+  await share(page);
+  await expect(steps(dialog)).toHaveCount(7);
+  await expect(steps(dialog).first()).toContainText("The network splits.");
+});
+
+test("the story is saved as a strip and as a GIF, which can be cancelled", async ({ page }) => {
+  const dialog = await sharePartition(page);
+  await dialog.getByLabel("Title").fill("Split brain");
+  for (const name of ["Save picture", "All steps"]) await dialog.getByRole("button", { name }).click();
+  await expect(dialog.getByRole("img", { name: "A picture of all steps" })).toBeVisible();
+  const strip = await save(page, "Save the picture as SVG");
+  expect(String(strip.bytes)).toMatch(/Split brain.*Two leaders.*7 of 7/s);
+
+  await dialog.getByRole("button", { name: "Save animation" }).click();
+  await dialog.getByRole("button", { name: "Cancel" }).click();
+  await expect(dialog.getByRole("progressbar")).toBeHidden();
+
+  for (let left = 7; left > 2; left -= 1) await dialog.getByRole("button", { name: "Remove step 1" }).click();
+  const gif = await save(page, "Save animation");
+  expect(gif.name).toBe("split-brain.gif");
+  expect([gif.bytes.toString("latin1", 0, 6), gif.bytes.readUInt16LE(6)]).toEqual(["GIF89a", 1280]);
+});

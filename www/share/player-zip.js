@@ -1,0 +1,45 @@
+// Packs the element's files, for an author who hosts figures on their own site. They are this site's own files, so the
+// zip always matches the links that the page makes.
+
+import { zipSync } from "fflate";
+import { PLAYER_FOLDER } from "./snippets.js";
+
+/**
+ * The list that the build writes (see scripts/build/player-files.mjs). Only a user's program needs `forPrograms`.
+ * @typedef {{ files: string[], forPrograms: string[] }} PlayerFiles
+ */
+
+const LIST = "player-files.json";
+
+/**
+ * @param {string} root the URL of the playground's folder
+ * @param {boolean} playsPrograms
+ * @returns {Promise<Blob>}
+ */
+export async function playerZip(root, playsPrograms) {
+  if (import.meta.env.DEV)
+    throw new Error("The development server has no bundled player. Use npm start instead.");
+
+  /** @type {PlayerFiles} */
+  const { files, forPrograms } = await (await fetchFile(root, LIST)).json();
+  const names = playsPrograms ? [...files, ...forPrograms] : files;
+
+  const entries = await Promise.all(
+    names.map(async (name) => {
+      const bytes = await (await fetchFile(root, name)).arrayBuffer();
+      return [`${PLAYER_FOLDER}/${name}`, new Uint8Array(bytes)];
+    }),
+  );
+  return new Blob([new Uint8Array(zipSync(Object.fromEntries(entries)))], { type: "application/zip" });
+}
+
+/**
+ * @param {string} root
+ * @param {string} name
+ */
+async function fetchFile(root, name) {
+  const response = await fetch(new URL(name, root));
+  if (!response.ok)
+    throw new Error(`The player's file ${name} couldn't be fetched (status ${response.status}).`);
+  return response;
+}
