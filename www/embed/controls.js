@@ -83,7 +83,7 @@ export function figureBar(figure, content, parts, tools = nothing, band = null) 
   if (!["caption", "transport", "story"].some(has)) return nothing;
   const detail = (/** @type {Event} */ event) => /** @type {CustomEvent} */ (event).detail;
   return html`
-    <playground-story .band=${band} .content=${content} .parts=${parts} .protocol=${info?.comparison ? SHARED : (info?.protocol.key ?? "")} @go=${(/** @type {Event} */ event) => figure.go(detail(event))} @back=${() => figure.back()}
+    <playground-story role="group" .band=${band} .content=${content} .parts=${parts} .protocol=${info?.comparison ? SHARED : (info?.protocol.key ?? "")} @go=${(/** @type {Event} */ event) => figure.go(detail(event))} @back=${() => figure.back()}
       @answer=${(/** @type {Event} */ event) => figure.answer(detail(event))} @step=${(/** @type {Event} */ event) => figure.toStep(detail(event))}
       @whatif=${(/** @type {Event} */ event) => figure.showWhatIf(detail(event))}>
       ${has("transport") ? playButton(figure) : nothing}

@@ -81,13 +81,15 @@ fn only_the_clock_owners_control_playback() {
 
 /// A self-contained example front end, which doesn't use the shared styles.
 const SMALLEST: &str = "www/smallest.html";
+/// The example article's styles, which stand for those of somebody else's site.
+const ARTICLE: &str = "www/article.css";
 
 #[test]
 fn text_has_one_of_four_sizes() {
     let size = pattern(r"font(-size)?\s*:[^;:]*\d(px|r?em|pt|%|vw)");
     let known = pattern(r"var\(--s[1-4][^)]*\)"); // includes the fallback value used before scripts run
     let mut findings = Vec::new();
-    for source in sources(|path| is_page(path) && path != SMALLEST) {
+    for source in sources(|path| is_page(path) && path != SMALLEST && path != ARTICLE) {
         let hits = source.lines().filter(|(_, line)| size.is_match(&known.replace_all(line, "")));
         findings.extend(hits.map(|(n, line)| source.at(n, format!("`{}`", line.trim()))));
     }

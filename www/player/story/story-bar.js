@@ -108,7 +108,7 @@ export class StoryBar extends BaseElement {
 
   connectedCallback() {
     super.connectedCallback();
-    this.setAttribute("role", "region");
+    if (!this.hasAttribute("role")) this.setAttribute("role", "region");
     this.setAttribute("aria-label", "Story");
     // An ignored press must not move the focus either.
     this.addEventListener("mousedown", (event) => this.isFresh && event.preventDefault());
