@@ -26,7 +26,7 @@ test("a user crashes the leader, sees another server take over and restarts the 
   const leader = await lead(page);
   await choose(page, server(page, leader), /^Crash/);
   await expect(server(page, leader)).toHaveAccessibleName(/down/);
-  const message = `${leader} is down`;
+  const message = `The last leader, ${leader}, is down`;
   await expect(caption(page)).toHaveText(new RegExp(message));
   await expect(page).toHaveTitle(new RegExp(`^${message}.* · Consensus Playground$`));
   await goOnTo(page, page.getByRole("button", { name: new RegExp(`^n[^${leader[1]}] (.*, )?leader[,.]`) }));

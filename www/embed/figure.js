@@ -572,7 +572,7 @@ export class Figure extends RunElement {
     if (!frame) return;
     this.followRun(frame, now);
     this.sandbox?.follow(frame, now);
-    if (showsHeadline(this)) this.refreshHeadline();
+    if (showsHeadline(this)) this.presenter.refreshHeadline();
   }
 
   /** False until the first headline has arrived, so that the story bar doesn't shift when it does. */
@@ -585,12 +585,6 @@ export class Figure extends RunElement {
   pictureOf(frame) {
     const picture = super.pictureOf(frame);
     return this.sandbox?.isOpen ? picture : this.picture.prepare(picture);
-  }
-
-  refreshHeadline() {
-    const fetching = FeedSource.of(this.player).refresh();
-    // The player uses the same engine and reports its failures.
-    if (fetching) track(fetching.then(() => this.redraw()).catch(() => {}));
   }
 
   drawAround() {

@@ -242,6 +242,13 @@ export type DiskView = {
 /** The state of the writes that an event made or completed. */
 export type DiskWrite = "saved" | "pending";
 
+/** A message that was delivered or lost. */
+export type EndedMessage = {
+  /** The message's ID. */ id: number,
+  /** The message's term, if it has one. */ term: Term | null,
+  /** Why it was lost, or `None` if it was delivered. */ loss: "chance" | "cut" | "closed" | "down" | "dropped" | null,
+};
+
 /** Version information for the engine. */
 export type EngineInfo = {
   /** The engine version. */ version: number,
@@ -781,12 +788,12 @@ export type OptionView = {
 /** The consequences of the user's actions so far, and a suggestion for what to try next. */
 export type Outcomes = {
   /** The last action, addressed to the user: `you crashed n1`. */ did: string,
-  /** What to watch for right after the action. */ watch: string,
+  /** The headline's title, or the rule that the action switched. */ watch: string,
   /** The last reply that a client received. */ answer: Consequence | null,
   /** The leader that can reach a majority. */ leader: Consequence | null,
   /** The agreement reached by servers that the action reconnected. */ agreement: Consequence | null,
   /** What to say once the action has no further effects. */ rest: Consequence,
-  /** The remaining risk; empty if there is none. */ stake: string,
+  /** The headline's details while there are two leaders or no quorum; otherwise empty. */ stake: string,
   /** What to try next. */ next: NextAct | null,
   /** True while the action may still have further effects. */ stirs: boolean,
   /** True if the last action switched off a rule, and nothing has gone wrong yet. */ seeksHarm: boolean,
@@ -905,6 +912,20 @@ export type RuleView = {
   /** Whether `toFiring` can jump to an earlier firing. */ before: boolean,
   /** Whether `toFiring` can jump to a later firing, within the search limit. */ after: boolean,
 };
+
+/** One event of a run. */
+export type RunEvent = {
+  /** The position after the event. */ position: number,
+  /** The event's time, in microseconds. */ at: number,
+  /** The server or client at which it happened, if there is a single one. */ place: string | null,
+  /** What set it off. */ kind: RunEventKind,
+  /** The action that was performed or refused, as a scenario line. */ action: string | null,
+  /** True if it changed a server's role or term, or whether it is running. */ changesServer: boolean,
+  /** The messages that it delivered or lost. */ ended: Array<EndedMessage>,
+};
+
+/** What sets off an event. */
+export type RunEventKind = "action" | "refusal" | "message" | "timer" | "other";
 
 /** A caption's text at the time it was shown. */
 export type SaidView = {

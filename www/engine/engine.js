@@ -43,6 +43,7 @@ export const QUERIES = /** @type {const} */ ([
   "explain",
   "stepCard",
   "lines",
+  "events",
   "why",
   "moments",
   "feed",

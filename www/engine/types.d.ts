@@ -5,7 +5,7 @@
 import type * as Answers from "./answers.js";
 import type {
   ActionView, BranchView, Causes, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Feed, Heard, HistoryPicture, HistoryView, Inside, LinkView, Moment, NamedBranch, OfferView,
-  OptionView, Remark, RuleView, SearchView, Shared, StepCard, Why,
+  OptionView, Remark, RuleView, RunEvent, SearchView, Shared, StepCard, Why,
 } from "./answers.js";
 
 export type * from "./answers.js";
@@ -155,6 +155,8 @@ export interface Run {
   frameDelta(all: boolean): string;
   /** Returns up to `most` trace lines, one per event, starting at a position. */
   lines(from: Position, most: Amount): string[];
+  /** Returns up to `most` computed events as data, starting at a position. */
+  events(from: Position, most: Amount): RunEvent[];
   inside(node: Server): Inside;
   /** The clients, with up to 500 operations each. */
   clients(): ClientFrame[];

@@ -53,6 +53,11 @@ export class FeedSource {
     return this.isStale ? null : (this.feed?.headline ?? null);
   }
 
+  /** The last feed that has arrived, unless the run has been changed since. It may be a few events behind. */
+  get latest() {
+    return this.request.run === this.player.engine.source ? this.feed : null;
+  }
+
   /** Brings `feed` up to date. Concurrent callers share one request. */
   refresh() {
     if (this.player.isFixed) this.feed = null;

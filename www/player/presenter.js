@@ -2,13 +2,15 @@
 // handles the story's buttons.
 //
 // After an action, playback continues until there is a result (see reaction.js): a new leader, a reply to a
-// client, a violated invariant, or a cluster in which nothing more can happen. The bar reports it in one
-// line. The cluster then keeps running, and pauses after 20 seconds without another action. Playback never
+// client, a violated invariant, or a cluster in which nothing more can happen. The bar shows the headline
+// throughout. The cluster then keeps running, and pauses after 20 seconds without another action. Playback never
 // starts by itself after the user pauses it or after a host page calls a method.
 
 import { isManual } from "../engine/manual-mode.js";
+import { track } from "../ui/pending.js";
 import { Captions } from "./captions.js";
 import { goBack, goOn, proceed } from "./controls.js";
+import { FeedSource } from "./feed-source.js";
 import { Reaction } from "./reaction.js";
 import { contentOf } from "./story/content.js";
 import { offerOf } from "./story/offer.js";
@@ -101,6 +103,23 @@ export class Presenter {
     if (!isFree || player.target) this.reaction.forget();
     else if (!player.clock.holds.includes("answer") && (this.reaction.phase || !player.isWithoutRule))
       this.reaction.follow(frame, now);
+    if (this.isNarrating) this.refreshHeadline();
+  }
+
+  /** True if the headline describes the user's own run. A puzzle, a switched rule and a violation have their own text. */
+  get isNarrating() {
+    const { player, story, reaction } = this;
+    const { frame } = player;
+    if (!frame || frame.attempt || frame.harm || player.isFixed) return false;
+    return story.isFree && reaction.text !== "" && !reaction.seeksHarm;
+  }
+
+  /** Fetches the headline if it is out of date, and then redraws. */
+  refreshHeadline() {
+    const { player } = this;
+    const fetching = FeedSource.of(player).refresh();
+    // The player uses the same engine and reports its failures.
+    if (fetching) track(fetching.then(() => player.changed()).catch(() => {}));
   }
 
   /**
@@ -149,7 +168,10 @@ export class Presenter {
     const { frame, info, isPlaying: moving, scale } = player;
     if (!frame || !info) return null;
     const paused = player.clock.state === "paused";
+    const feed = this.isNarrating && !context.offer ? FeedSource.of(player).latest : null;
     const here = {
+      headline: feed?.headline,
+      keyEvent: feed?.events[0],
       ...context,
       story,
       frame,
@@ -167,7 +189,7 @@ export class Presenter {
     const { reaction } = this;
     if (reaction.isHere) return reaction;
     const { phase, next, did, seeksHarm } = reaction;
-    return { phase, next, did, seeksHarm, text: "", about: "", stake: "", saidAt: 0 };
+    return { phase, next, did, seeksHarm, text: "", about: "", saidAt: 0 };
   }
 
   /** The server changed by the event that solved the puzzle. */

@@ -1,5 +1,5 @@
 // Shows how the cluster reacts to the user's actions. After each action, playback continues until there is a
-// result, and a caption describes that result for long enough to be read. The cluster then keeps running, and
+// result, and waits there for long enough to read the headline. The cluster then keeps running, and
 // pauses if the user is idle for a while.
 
 import { isManual } from "../engine/manual-mode.js";
@@ -47,10 +47,9 @@ export class Reaction {
      * @type {Frame | null}
      */
     this.from = null;
-    /** The caption for the result, the subject for the *why?* link, and the remaining risk. */
+    /** The caption for the result, and the subject for the *why?* link. */
     this.text = "";
     this.about = "";
-    this.stake = "";
     /** Screen time since this phase began, and the timestamp of the last frame, in milliseconds. */
     this.passed = 0;
     this.last = 0;
@@ -129,10 +128,9 @@ export class Reaction {
   /**
    * @param {{ text: string, about: string }} said
    * @param {Phase} phase
-   * @param {string} [stake]
    */
-  say({ text, about }, phase, stake = "") {
-    Object.assign(this, { text, about, phase, stake, passed: 0 });
+  say({ text, about }, phase) {
+    Object.assign(this, { text, about, phase, passed: 0 });
   }
 
   /**
@@ -186,7 +184,7 @@ export class Reaction {
     const said = firstResult(from, outcome) ?? (isOver ? outcome.rest : NOTHING);
     if (!said.text && !isBroken) return false;
     this.from = frame;
-    this.say(said, "tells", outcome.stake);
+    this.say(said, "tells");
     this.player.toRead = readingTime(said.text);
     if (frame.attempt || isBroken) this.player.clock.send("rest"); // give the user time to think
     this.player.changed();

@@ -120,7 +120,7 @@ test("after an action, the run plays until there is a result, and Undo reverts i
   const words = await caption(page).textContent();
   await choose(page, server(page, "n1"), /^Crash/);
   await expect(bar(page)).toContainText("you crashed n1");
-  await playUntil(page, caption(page), /n\d leads now/);
+  await playUntil(page, caption(page), /n\d is the leader of term/);
   await expect(goOn(page)).toHaveText(/^Crash n\d too$/);
   await page.getByRole("button", { name: "Undo" }).click();
   await expect(caption(page)).toHaveText(words);

@@ -29,6 +29,7 @@ const VALID_ARGS = {
     repairLink: ["<#build-paxos-3%3D2.>"],
     frameDelta: [true],
     lines: [0, 10],
+    events: [0, 10],
     inside: ["n1"],
     logs: [1, 5],
     nextMoment: [false],

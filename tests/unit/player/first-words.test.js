@@ -1,7 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { readingTime } from "../../../www/player/captions.js";
+import { plainText } from "../../../www/player/commands.js";
 import { toFirstStep } from "../../../www/player/controls.js";
-import { firstStory, freePlay } from "../../../www/scenarios/scenarios.js";
+import { firstStory } from "../../../www/scenarios/scenarios.js";
 import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());
@@ -26,15 +27,21 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
   },
 );
 
-test.each(["raft", "paxos", "multi-paxos", "zab"])(
-  "%s: in free play, the caption doesn't change until events produce a result",
-  async (protocol) => {
-    const screen = await Screen.open(await freePlay(protocol));
-    screen.player.clock.send("play");
-    await screen.pass(16);
-    const { headline } = screen.content;
-    expect(headline).toMatch(/^3 servers start\. (There's no leader|Nothing has been proposed)/);
-    await passWhile(screen, () => screen.content.headline === headline);
-    expect(screen.content.headline).toMatch(/^(n\d leads now\.|The client was told: x=1 is saved\.)$/);
-  },
-);
+test("after the first story, the headline follows the user's crash to a new leader that still has x=1", async () => {
+  const screen = await Screen.open(await firstStory("raft"));
+  const { player, presenter, story } = screen;
+  story.endsFree = true;
+  await screen.wait(player.jump(["seekLine", [player.info.story.at(-1).line]]));
+  await screen.pass(16);
+  await screen.wait(presenter.act(["crash", ["leader"]]));
+
+  const titles = new Set();
+  await passWhile(screen, () => {
+    titles.add(plainText(screen.content.headline));
+    return !plainText(screen.content.detail).includes("x=1 is still there.");
+  });
+  expect([...titles].join(" ")).toMatch(
+    /The last leader, n\d, is down\..* is asking for votes\. n\d is the leader of term \d\.$/,
+  );
+  expect(plainText(screen.content.detail)).toContain("x=1 is still there.");
+});

@@ -98,6 +98,6 @@ test("skipping ahead reaches the action's result, and pausing interrupts the ski
   expect(reaction.phase).toBe("awaits");
   expect(player.isPlaying).toBe(false);
   await reaction.skip();
-  expect(reaction.text).toMatch(/^n\d leads now, and x=1 is still there\.$/);
+  expect(reaction.text).toMatch(/^n\d was elected leader of term 2/);
   expect(player.isPlaying).toBe(true);
 });

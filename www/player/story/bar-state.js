@@ -3,7 +3,7 @@
 /** @import { Context } from "./content.js" */
 
 /**
- * When the user controls the run:
+ * When the user controls the run, and the headline doesn't apply:
  * - `solved`: they have reached a puzzle's goal.
  * - `result`: the bar reports what their last action led to.
  * - `latest-event`: there is no result to report, or they have stepped past it.
@@ -17,7 +17,7 @@
  * - `step`: the run is at one of the steps.
  * - `between-steps`: the run is playing from one step to the next.
  *
- * In a figure, wherever the author's captions don't apply:
+ * When the user controls the run, unless it is a puzzle or they have switched a rule, and in a figure without a story:
  * - `headline`: the bar shows the same headline as the sandbox.
  *
  * In any run:

@@ -53,10 +53,10 @@ export const VIOLATION = "violation";
  * @property {Offer} offer
  * @property {string} [ending] the lesson's one-sentence takeaway
  * @property {string} [title] the title of a run without a story
- * @property {Headline | null} [headline] the headline of a run without a story
+ * @property {Headline | null} [headline] the headline, wherever no caption applies
  * @property {import("../../engine/types").KeyEvent} [keyEvent] the latest key event, which comes with the headline
  * @property {string} [away] the label of the back button, if the user came here from another run
- * @property {Pick<Reaction, "phase" | "text" | "about" | "stake" | "did" | "saidAt"> | null} [reaction]
+ * @property {Pick<Reaction, "phase" | "text" | "about" | "did" | "saidAt"> | null} [reaction]
  * @property {Impact | null} [impact]
  * @property {boolean} [searches] true if a search for violations is available
  * @property {boolean} [showsViolation] true to describe the violation instead of showing the run's caption
@@ -157,18 +157,17 @@ function solvedWording({ frame: { attempt, told: latest } }) {
 }
 
 /**
- * Reports what followed the user's action. In a puzzle, the goal stays the headline.
+ * Reports what followed a move in a puzzle, whose goal stays the title, or a rule that the user has switched.
  * @param {string | undefined} report
  * @param {string | undefined} about
  * @param {Context} context
  * @returns {Wording}
  */
-function actionWording(report, about, { frame: { attempt }, reaction }) {
+function actionWording(report, about, { frame: { attempt } }) {
   const text = report ?? "";
   return {
     ...(attempt ? { text, headline: attemptText(attempt) } : { headline: text }),
     about: about ?? "",
-    detail: reaction?.phase === "tells" ? reaction.stake : "",
   };
 }
 
@@ -230,13 +229,19 @@ function stepWording({ story, frame, moving, ending, impact }) {
  * @param {Context} context
  * @returns {Wording}
  */
-function headlineWording({ headline, keyEvent, frame, moving }) {
+function headlineWording({ headline, keyEvent, frame, moving, reaction, isStepped }) {
   const { titleParts, body } = /** @type {Headline} */ (headline);
   const { told: latest, position, at } = frame;
-  const isOnEvent = !moving && latest?.position === position && latest.at === at;
-  const isTold = keyEvent?.position === position && keyEvent.kind !== "action";
+  // Playback that stops by itself at a result has done so for what the headline says.
+  const isOnEvent =
+    !moving && (isStepped || !reaction?.text) && latest?.position === position && latest.at === at;
+  const isTold = keyEvent && keyEvent.position === position && keyEvent.kind !== "action";
   const event = isOnEvent && !isTold ? partsOf(` ${latest.text}`, commandStates(frame)) : [];
-  return { headline: titleParts, detail: [...body, ...event], about: "" };
+  return {
+    headline: titleParts,
+    detail: [...body, ...event],
+    about: isOnEvent ? aboutOf(latest) : (reaction?.about ?? ""),
+  };
 }
 
 /**

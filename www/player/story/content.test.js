@@ -78,20 +78,25 @@ test("a run that continues from the story with a rule off also ends with the eng
   );
 });
 
-test("a user-controlled run shows the results of their actions, and a solved puzzle says so first", () => {
+test("a user-controlled run shows the headline, and a solved puzzle says so first", () => {
   const place = ended({ off: [], told: { text: "n2 leads term 2, because …" } });
   const reaction = /** @type {any} */ ({
     phase: "tells",
-    text: "n2 leads now.",
-    stake: "One more.",
+    text: "n2 was elected.",
+    about: "n2.role",
     did: "you crashed n1",
   });
-  expect(contentOf({ ...place, reaction })).toMatchObject({
+  const headline = /** @type {any} */ ({
+    titleParts: [{ kind: "plain", text: "n2 is the leader of term 2." }],
+    body: [{ kind: "entry", text: "x=1", state: "committed" }],
+  });
+  expect(contentOf({ ...place, reaction, headline })).toMatchObject({
     heading: "Your own run",
     lastAction: "you crashed n1",
     links: [{ kind: "return", words: "Back to the story" }],
-    headline: "n2 leads now.",
-    detail: "One more.",
+    headline: headline.titleParts,
+    detail: headline.body,
+    about: "n2.role",
   });
   const attempt = { text: "Make n2 lead.", moves: 1, of: 3, reached: true };
   const solved = ended({ off: [], attempt, told: { text: "n2 leads." } });

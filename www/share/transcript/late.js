@@ -1,17 +1,8 @@
-// Works out a message's term and whether it arrived late. This matters because most consensus bug reports
+// Works out whether a message arrived late. This matters because most consensus bug reports
 // involve a message that was overtaken.
 
 /** @import { LinkView } from "../../engine/types" */
 /** @import { Message } from "./record.js" */
-
-/**
- * Returns the first term mentioned in a message, or an empty string.
- * @param {string} fields such as `{term 2, candidate_id n1}`
- * @param {string} word the protocol's word for a term
- */
-export function termIn(fields, word) {
-  return new RegExp(`(?:^|[{ ])(\\w*${word} [^ ,}]+)`).exec(fields)?.[1] ?? "";
-}
 
 /**
  * Returns a note on when a late message was sent, or an empty string if it wasn't late.

@@ -1,11 +1,11 @@
-// Collects a run's events and messages up to the current position from the engine's trace.
+// Collects a run's events and messages up to the current position.
 
 import { isManualText } from "../../engine/manual-mode.js";
 import { CLIENT_KINDS, MESSAGE, WIDTHS } from "../../engine/window-format.js";
 import { counted, formatTime } from "../../ui/format.js";
-import { sentWhen, termIn } from "./late.js";
+import { sentWhen } from "./late.js";
 
-/** @import { Frame, Info, LinkView, Moment, TimelineWindow } from "../../engine/types" */
+/** @import { Frame, Info, LinkView, Moment, RunEvent, TimelineWindow } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 
 /**
@@ -14,14 +14,7 @@ import { sentWhen, termIn } from "./late.js";
  */
 /**
  * An event. `line` is its trace line, and `text` describes it if it's worth mentioning.
- * @typedef {{
- *   position: number,
- *   at: number,
- *   place: string | null,
- *   line: string,
- *   text: string,
- *   isTurning: boolean,
- * }} Event
+ * @typedef {RunEvent & { line: string, text: string, isTurning: boolean }} Event
  */
 /**
  * A message. `endedIn` is the event in which it arrived or was lost, or null while it's in flight. `term` is
@@ -60,7 +53,16 @@ const SLICE = 400;
 const PIXELS = 10_000;
 /** The placeholder for a loss whose cause is unknown. */
 export const LOST = "lost";
-const UNITS = /** @type {Record<string, number>} */ ({ ms: 1_000, s: 1_000_000 });
+/** The causes of a loss, as a transcript words them. */
+const LOSSES = {
+  chance: "by chance",
+  cut: "the link is cut",
+  closed: "the channel has closed",
+  down: "the receiver is down",
+  dropped: "dropped",
+};
+/** Matches the position, time and place at the start of a trace line, which a transcript has fields for. */
+const COLUMNS = /^ *(\S+ +){3}/;
 
 /**
  * @param {Ask} ask
@@ -79,15 +81,17 @@ export async function record(ask, maxEvents) {
   const messages = new Map();
   for (let from = first; from < frame.position; from += SLICE) {
     const to = Math.min(frame.position, from + SLICE);
-    const [lines, moments, window] = /** @type {[string[], Moment[], TimelineWindow]} */ (
-      await ask([
-        ["lines", [from, to - from]],
-        ["moments", [from, to]],
-        ["window", [from, to, PIXELS, "steps"]],
-      ])
-    );
+    const [happened, lines, moments, window] =
+      /** @type {[RunEvent[], string[], Moment[], TimelineWindow]} */ (
+        await ask([
+          ["events", [from, to - from]],
+          ["lines", [from, to - from]],
+          ["moments", [from, to]],
+          ["window", [from, to, PIXELS, "steps"]],
+        ])
+      );
     const described = new Map(moments.map((moment) => [moment.position, moment]));
-    events.push(...lines.map((line) => eventOf(line, described)));
+    events.push(...happened.map((event, n) => eventOf(event, lines[n], described)));
     for (const message of messagesOf(window, info, frame.position)) messages.set(message.id, message);
   }
   const described = captions.filter(({ position }) => position >= first);
@@ -98,19 +102,20 @@ export async function record(ask, maxEvents) {
 }
 
 /**
- * Adds details from the trace to each message: why it was lost, or else its term and whether it was late.
+ * Adds details to each message: why it was lost, or else its term and whether it was late.
  * @param {Recorded} recorded
  * @param {LinkView[]} links
  */
 function complete({ info, frame, events, messages }, links) {
   const lines = new Map(events.map((event) => [event.position, event]));
-  const inFlight = new Map(frame.messages.map(({ id, says }) => [id, says]));
+  const ended = new Map(events.flatMap((event) => event.ended).map((end) => [end.id, end]));
+  const inFlight = new Map(frame.messages.filter(({ hue }) => hue > 0).map(({ id, term }) => [id, term]));
   for (const message of messages) {
-    const line = lines.get(message.endedIn ?? 0)?.line ?? "";
-    if (message.lost) message.lost = reasonIn(line);
-    else if (isOfServers(message))
-      message.term = termIn(inFlight.get(message.id) ?? line, info.protocol.term);
+    const { loss, term = inFlight.get(message.id) } = ended.get(message.id) ?? {};
+    if (loss) message.lost = LOSSES[loss];
+    else if (term && isOfServers(message)) message.term = `${info.protocol.term} ${term}`;
   }
+
   for (const message of messages.filter(({ isRoutine, lost }) => !isRoutine && !lost)) {
     const left = lines.get(message.sentIn);
     if (!left) continue; // sent before the first collected event
@@ -128,20 +133,16 @@ function isOfServers({ from, to }) {
 }
 
 /**
- * @param {string} line
+ * @param {RunEvent} event
+ * @param {string} line its line in the trace
  * @param {Map<number, Moment>} described
  * @returns {Event}
  */
-function eventOf(line, described) {
-  const [, number = "0", time = "0", unit = "ms", place = "-", what = ""] =
-    /^ *(\d+) +([\d.]+)(ms|s) (\S+) +(.*)$/.exec(line) ?? [];
-  const position = Number(number);
-  const moment = described.get(position);
+function eventOf(event, line, described) {
+  const moment = described.get(event.position);
   return {
-    position,
-    at: Math.round(Number(time) * UNITS[unit]),
-    place: place === "-" ? null : place,
-    line: what,
+    ...event,
+    line: line.replace(COLUMNS, ""),
     text: moment?.text ?? "",
     isTurning: moment?.grade === "turning",
   };
@@ -193,15 +194,4 @@ export function grouped(all, when) {
     else groups.set(one[when], [one]);
   }
   return groups;
-}
-
-/**
- * Returns the cause of a message's loss, as given in the trace.
- * @param {string} line
- */
-function reasonIn(line) {
-  return (
-    /\((by chance|the link is cut|the channel has closed|the receiver is down|dropped)\)/.exec(line)?.[1] ??
-    LOST
-  );
 }

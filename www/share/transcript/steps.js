@@ -21,11 +21,19 @@ import { grouped, LOST } from "./record.js";
 
 /** The maximum number of steps. A longer diagram would be unreadable. */
 const MAX_STEPS = 50;
-/** Matches the actions that only hold or release the run without changing it. */
-const QUIET = /^do (hold|release|run) /;
-const ACTION = /^(do|refused|timer) /;
-/** Matches a timer that only triggers routine messages. */
-const HEARTBEAT = /^timer \S+( -> send [^;]*)?$/;
+/** Matches the scenario lines that only hold or release the run without changing it. */
+const QUIET = /^(hold|release|run) /;
+
+/**
+ * Returns the positions of the timers that only make their server send something again.
+ * @param {Event[]} events
+ * @param {Message[]} messages
+ */
+function heartbeatsIn(events, messages) {
+  const sending = new Set(messages.map(({ sentIn }) => sentIn));
+  const timers = events.filter(({ kind, changesServer }) => kind === "timer" && !changesServer);
+  return new Set(timers.map(({ position }) => position).filter((position) => sending.has(position)));
+}
 
 /**
  * Returns the last steps up to the current position or the violation, and how many earlier ones were omitted.
@@ -34,13 +42,14 @@ const HEARTBEAT = /^timer \S+( -> send [^;]*)?$/;
 export function stepsOf({ events, messages, frame, captions }) {
   const [broken] = frame.checks.broken;
   const end = broken?.position ?? frame.position;
-  const ended = grouped(withoutEchoes(messages, events), "endedIn");
+  const heartbeats = heartbeatsIn(events, messages);
+  const ended = grouped(withoutEchoes(messages, heartbeats), "endedIn");
   const captionsAt = grouped(captions, "position");
   /** @type {Step[]} */
   const steps = events
     .filter(({ position }) => position <= end)
     .flatMap((event) => [
-      ...stepsIn(event, ended.get(event.position) ?? []),
+      ...stepsIn(event, ended.get(event.position) ?? [], heartbeats.has(event.position)),
       ...(captionsAt.get(event.position) ?? []).map(captionStep),
     ]);
   const inFlight = broken ? [] : (ended.get(null) ?? []);
@@ -60,12 +69,9 @@ function captionStep({ position, at, text }) {
 /**
  * Filters out the messages that a server keeps resending over a link that keeps losing them.
  * @param {Message[]} messages
- * @param {Event[]} events
+ * @param {Set<number>} heartbeats the positions of the heartbeat timers
  */
-function withoutEchoes(messages, events) {
-  const heartbeats = new Set(
-    events.filter(({ line }) => HEARTBEAT.test(line)).map(({ position }) => position),
-  );
+function withoutEchoes(messages, heartbeats) {
   /**
    * The reason why each link lost its last message.
    * @type {Map<string, string>}
@@ -99,11 +105,14 @@ export function isShown({ isRoutine }) {
 /**
  * @param {Event} event
  * @param {Message[]} ended
+ * @param {boolean} isHeartbeat
  * @returns {Step[]}
  */
-function stepsIn({ position, at, place, line, text, isTurning }, ended) {
+function stepsIn(event, ended, isHeartbeat) {
+  const { position, at, place, kind, action, text, isTurning } = event;
   const arrows = ended.filter(isShown).map((message) => ({ ...arrowOf(message), position, at }));
-  const isDone = ACTION.test(line) && !QUIET.test(line) && !HEARTBEAT.test(line) && ended.length === 0;
+  const isAction = kind === "refusal" || (kind === "action" && !QUIET.test(action ?? ""));
+  const isDone = (isAction || (kind === "timer" && !isHeartbeat)) && ended.length === 0;
   return text && (isTurning || isDone) ? [...arrows, { kind: "note", place, text, position, at }] : arrows;
 }
 

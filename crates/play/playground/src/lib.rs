@@ -63,6 +63,7 @@ pub use info::{
     rule_infos,
 };
 pub use open::{Opened, Playable, Protocols};
+pub use page::events::{EndedMessage, RunEventKind, RunEventView};
 pub use page::inside::Inside;
 pub use page::json::LastSent;
 pub use page::links::LinkView;

@@ -8,6 +8,7 @@ use crate::explain::rules::RuleView;
 use crate::explain::why::WhyView;
 use crate::frame::{Caption, ClientFrame, Frame, FrameLimits, OpView, ViolationView};
 use crate::page::draw;
+use crate::page::events::RunEventView;
 use crate::page::inside::Inside;
 use crate::page::links::LinkView;
 use crate::page::logs::ServerLog;
@@ -211,6 +212,10 @@ pub trait Run: Playback {
     fn fingerprint(&self, position: u32) -> u64;
     /// Returns the trace lines of up to `most` computed events, starting at `from`.
     fn lines(&mut self, from: u32, most: u32) -> Vec<String>;
+    /// Returns up to `most` computed events, starting at `from`, as data.
+    fn events(&self, _from: u32, _most: u32) -> Vec<RunEventView> {
+        Vec::new()
+    }
     /// Returns the failed expectations so far, each as its line index, time and actual result.
     fn failures(&self) -> Vec<(usize, String, String)>;
     /// Returns the violations so far, each as the invariant's key, the time and a description.
@@ -591,6 +596,10 @@ impl Run for Session {
 
     fn lines(&mut self, from: u32, most: u32) -> Vec<String> {
         self.lines_from(from, most)
+    }
+
+    fn events(&self, from: u32, most: u32) -> Vec<RunEventView> {
+        crate::page::events::events(self, from, most)
     }
 
     fn failures(&self) -> Vec<(usize, String, String)> {

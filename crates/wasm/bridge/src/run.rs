@@ -235,6 +235,10 @@ macro_rules! bind_run {
             pub fn lines(&mut self, from: u32, count: u32) -> Vec<String> {
                 self.run.lines(from, count)
             }
+
+            pub fn events(&self, from: u32, count: u32) -> Fallible<JsValue> {
+                to_js(&self.run.events(from, count))
+            }
         }
 
         $crate::bind_playback!($class);

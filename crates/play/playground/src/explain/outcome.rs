@@ -1,35 +1,31 @@
-//! Describes the result of the user's last action, and suggests what to try next.
+//! Reports whether the user's last action has had a result yet, and suggests what to try next.
 //!
-//! The page requests this for every frame and shows whatever is new since the action: an answer to a client, a new
-//! leader, or servers that are back in agreement. If none of those happens, it describes the settled cluster.
+//! A result is an answer to a client, a new leader, or servers that are back in agreement. The sentences about the
+//! run come from the headline and the feed, so they can't contradict them.
 
 mod health;
 mod next;
 
-use crate::explain::event::LEADING;
-use crate::explain::words::answer_text;
+use crate::explain::feed::{HeadlineKind, HeadlineView, SentencePart, current_headline, event_text};
 use crate::frame::{Consequence, Frame, NodeFrame, OutcomeView};
-use crate::play::journal::{Count, Happening};
+use crate::play::journal::{Happening, KeyEvent};
 use crate::play::session::Session;
-use crate::text::listed;
 use health::ClusterHealth;
-use protocol::{Op, RoleKind};
 use scenario::Line;
-use sim::{Action, LaneRow, Place, Target};
+use sim::{Action, Place, Target};
+
+/// How many key events are searched for the one that answered a client.
+const MAX_EVENTS: usize = 100;
 
 /// Returns the outcome at the cursor.
 pub(crate) fn outcome(session: &Session, frame: &Frame) -> OutcomeView {
     let journal = session.journal();
     let story = Outcome {
         session,
-        frame,
-        health: ClusterHealth {
-            frame,
-            journal: &journal,
-            members: session.cursor.checker.members(),
-            clients: session.cluster().clients(),
-        },
+        headline: current_headline(session, frame.harm.as_ref()),
+        health: ClusterHealth { frame, journal: &journal, clients: session.cluster().clients() },
     };
+
     let switched = session.switched.is_some();
     let awaits_failure = switched && !frame.off.is_empty() && frame.checks.broken.is_empty();
     OutcomeView {
@@ -52,7 +48,7 @@ pub(crate) fn outcome(session: &Session, frame: &Frame) -> OutcomeView {
 
 struct Outcome<'a> {
     session: &'a Session,
-    frame: &'a Frame,
+    headline: HeadlineView,
     health: ClusterHealth<'a>,
 }
 
@@ -62,11 +58,6 @@ fn remark(text: &str, about: &str) -> Consequence {
 }
 
 impl Outcome<'_> {
-    /// Returns the word for a large enough group.
-    fn quorum(&self) -> &'static str {
-        self.health.journal.quorums.noun()
-    }
-
     /// Returns the user's actions up to the cursor, most recent first.
     fn acts(&self) -> impl Iterator<Item = &Action> {
         acts(self.session).rev()
@@ -94,117 +85,42 @@ impl Outcome<'_> {
         }
     }
 
-    /// Describes what the user should watch for after the last action.
+    /// Returns the rule that the user has just switched, or else the headline.
     fn watch(&self) -> String {
-        let event = || self.frame.told.as_ref().map(|caption| caption.text.clone()).unwrap_or_default();
-        if let Some((rule, is_on)) = self.session.switched {
-            let words = self.session.spec().rule(rule).words;
-            return format!("Switched {}: {words}", if is_on { "on" } else { "off" });
-        }
-        let node = |target: &Target| {
-            let id = self.session.cluster().node(*target).ok()?;
-            self.frame.nodes.iter().find(|node| node.id == id.0)
-        };
-        match self.acts().find(|action| is_user_action(action)) {
-            Some(Action::Crash(target) | Action::Wipe(target)) => {
-                node(target).map_or_else(event, |node| self.crashed(node))
-            }
-            Some(Action::Restart(target)) => node(target)
-                .map_or_else(event, |node| format!("{} is back, with only the data on its disk.", node.name)),
-            Some(Action::Cut { .. } | Action::Partition(_)) => self.cut(&event()),
-            Some(Action::Heal | Action::Mend { .. }) if self.frame.cuts.is_empty() => self.healed(),
-            Some(Action::Submit { op: Op::Set { key, value }, .. }) => {
-                let Count { need, of, members, .. } = self.health.committers();
-                if self.frame.meter.connected && members.is_joint() {
-                    format!("{key}={value} is on its way. It needs {}.", self.health.committers().needed())
-                } else if self.frame.meter.connected {
-                    format!("{key}={value} is on its way. {need} of the {of} servers must store it.")
-                } else {
-                    format!(
-                        "{key}={value} is on its way, but there's no {} available to store it.",
-                        self.quorum()
-                    )
-                }
-            }
-            _ => event(),
-        }
+        let Some((rule, is_on)) = self.session.switched else { return self.headline.title.clone() };
+        format!("Switched {}: {}", if is_on { "on" } else { "off" }, self.session.spec().rule(rule).words)
     }
 
-    fn crashed(&self, node: &NodeFrame) -> String {
-        let ClusterHealth { journal, members, .. } = self.health;
-        let name = &node.name;
-        let quorum = self.quorum();
-        let has_leader = !journal.with_role(RoleKind::Leading).is_empty();
-        let left = if has_leader { self.health.committers() } else { journal.running(members) };
-        if !left.is_quorum() {
-            let too = if left.have + 1 < left.of { " too" } else { "" };
-            return format!("{name} is down{too}. That leaves {left}, which isn't a {quorum}.");
-        }
-        if !self.frame.meter.connected {
-            return format!("{name} is down. That leaves {left}, but too few of them can reach each other.");
-        }
-        let rows = self.session.trace.lanes.iter().take_while(|row| row.position < self.frame.position);
-        let before = rows.filter(|row| row.lane + 1 == node.id && row.flags & LaneRow::DOWN == 0).last();
-        let led = self.session.spec().has_leader && before.is_some_and(|row| row.role == LEADING);
-        if led && self.health.leader().is_none() {
-            format!("{name} is down. Who will take over?")
-        } else {
-            format!("{name} is down. That leaves {left}, which is still a {quorum}.")
-        }
+    /// Returns a key event's sentence, or the headline if there is no such event.
+    fn text_of(&self, event: Option<&KeyEvent>) -> String {
+        event.map_or_else(|| self.headline.title.clone(), |event| event_text(self.session, event))
     }
 
-    fn cut(&self, event: &str) -> String {
-        let quorum = self.quorum();
-        let is_alone = |node: &&NodeFrame| is_running(node) && !self.health.has_quorum(node);
-        let alone: Vec<&NodeFrame> = self.frame.nodes.iter().filter(is_alone).collect();
-        if alone.is_empty() {
-            return format!("{event} Every running server can still reach a {quorum}.");
-        }
-        let names: Vec<String> = alone.iter().map(|node| node.name.clone()).collect();
-        let what = format!("{} can't reach a {quorum}.", listed(&names));
-        let leader = alone.iter().find(|node| node.kind == "leading" && self.session.spec().has_leader);
-        match leader {
-            Some(leader) => {
-                format!(
-                    "{what} {} thinks it's still the leader.",
-                    if names.len() == 1 { "It" } else { &leader.name }
-                )
-            }
-            None => what,
-        }
-    }
-
-    fn healed(&self) -> String {
-        let out: Vec<String> =
-            self.frame.nodes.iter().filter(|node| !is_running(node)).map(|node| node.name.clone()).collect();
-        if out.is_empty() {
-            return "All servers can reach each other again.".to_owned();
-        }
-        let is_not = if out.len() > 1 { "aren't" } else { "isn't" };
-        format!("The network has healed, but {} still {is_not} running.", listed(&out))
-    }
-
-    /// Describes the most recent answer to a client.
+    /// Reports the most recent answer to a client.
     fn answer(&self) -> Option<Consequence> {
         let clients = self.session.cluster().clients().iter();
         let ended =
             clients.flat_map(|client| client.operations.iter().rev().find(|one| one.ended_in.is_some()));
         let last = ended.max_by_key(|operation| operation.ended_in)?;
-        let text = format!("The client was told: {}.", answer_text(last.command.op(), &last.outcome));
+
+        let event =
+            self.health.journal.events.iter().rev().take(MAX_EVENTS).find(|event| match &event.what {
+                Happening::Answered { command, .. } => *command == last.command,
+                Happening::Committed { entry, .. } => entry.is_for(&last.command),
+                _ => false,
+            });
         let about = format!("{}.op[{}].outcome", last.command.client(), last.command.seq());
-        Some(Consequence { text, about, since: last.ended_in? + 1 })
+        Some(Consequence { text: self.text_of(event), about, since: last.ended_in? + 1 })
     }
 
-    /// Describes the leader that can reach a majority. `since` is the position at which it won its term.
+    /// Reports the leader that can reach a majority. `since` is the position at which it won its term.
     fn leader(&self) -> Option<Consequence> {
         let leader = self.health.leader()?;
         let mut events = self.health.journal.events.iter().rev();
         let election =
             events.find(|event| matches!(event.what, Happening::Elected { node, .. } if node.0 == leader.id));
         let since = election.map_or(0, |event| event.moment.position);
-        let text =
-            format!("{} {} now{}", leader.name, self.session.spec().leads, self.health.writes_clause(leader));
-        Some(Consequence { text, about: format!("{}.role", leader.name), since })
+        Some(Consequence { text: self.text_of(election), about: format!("{}.role", leader.name), since })
     }
 
     /// Reports that the leader and the servers it reaches agree, if the last action brought servers back together.
@@ -213,67 +129,33 @@ impl Outcome<'_> {
             matches!(action, Action::Restart(_) | Action::Resume(_) | Action::Heal | Action::Mend { .. })
         };
         self.acts().find(|action| is_user_action(action)).filter(|action| reconnects(action))?;
-        let leader = self.health.leader().filter(|leader| self.health.agrees_with(leader))?;
-        let all = self.health.state(leader).reached().voters().listed();
-        let leads = self.session.spec().leads;
-        Some(remark(&format!("{all} agree again, and {} {leads}.", leader.name), ""))
+        self.health.leader().filter(|leader| self.health.agrees_with(leader))?;
+        Some(remark(&self.headline.title, ""))
     }
 
-    /// Describes a settled cluster, for when the action has had no visible result and isn't going to.
+    /// Returns the headline of a settled cluster, with the subject that best explains why nothing more happens.
     fn rest(&self) -> Consequence {
-        let leads = self.session.spec().leads;
-        let is_connected = self.frame.meter.connected;
-        let mut waiting = self.session.cluster().clients().iter().rev();
-        let waiting = waiting.find_map(|client| client.busy_with());
-        let about = waiting.map(|one| format!("{}.op[{}].outcome", one.command.client(), one.command.seq()));
-        if !self.session.spec().has_leader {
-            return match about {
-                Some(about) if is_connected => remark("The client is still waiting.", &about),
-                Some(about) => remark(
-                    &format!("The client is still waiting, because there's no {}.", self.quorum()),
-                    &about,
-                ),
-                None => remark("Nothing happens until a client sends a request.", ""),
-            };
-        }
-        match (self.health.leader(), about) {
-            (Some(leader), Some(about)) => {
-                return remark(&format!("{} {leads}, but the client is still waiting.", leader.name), &about);
-            }
-            (Some(leader), None) => {
-                let text = format!("{} still {leads}{}", leader.name, self.health.writes_clause(leader));
-                return remark(&text, &format!("{}.role", leader.name));
-            }
-            (None, _) if is_connected => {
-                return remark("There's no leader yet. The servers keep trying.", "leader");
-            }
-            (None, _) => {}
-        }
-        let copies = self.health.copies_left();
-        match self.frame.nodes.iter().find(|node| is_running(node) && node.kind == "leading") {
-            Some(alone) => {
-                let text = format!(
-                    "{} thinks it's still the leader, but can't reach a {}.{copies}",
-                    alone.name,
-                    self.quorum()
-                );
-                remark(&text, &format!("{}.role", alone.name))
-            }
-            None if self.health.journal.quorums.is_flexible() => {
-                remark(&format!("No server can reach a quorum for both phases.{copies}"), "leader")
-            }
-            None => remark(&format!("No server can become the leader.{copies}"), "leader"),
-        }
+        let ClusterHealth { frame, clients, .. } = self.health;
+        let waiting = clients.iter().rev().find_map(|client| client.busy_with());
+        let request =
+            waiting.map(|one| format!("{}.op[{}].outcome", one.command.client(), one.command.seq()));
+        let role = |node: &NodeFrame| format!("{}.role", node.name);
+        let stranded = frame.nodes.iter().find(|node| is_running(node) && node.kind == "leading");
+
+        let about = match self.health.leader() {
+            _ if !self.session.spec().has_leader => request.unwrap_or_default(),
+            Some(leader) => request.unwrap_or_else(|| role(leader)),
+            None => stranded.filter(|_| !frame.meter.connected).map_or_else(|| "leader".to_owned(), role),
+        };
+        remark(&self.headline.title, &about)
     }
 
-    /// Returns a warning if one more failure would cost the cluster its majority.
+    /// Returns the headline's details if they describe a risk to the cluster.
     fn stake(&self) -> String {
-        let reached = self.health.leader().map(|leader| self.health.state(leader).reached());
-        if reached.is_some_and(|reached| reached.have == reached.need) {
-            format!("If one more server fails, there won't be a {}.", self.quorum())
-        } else {
-            String::new()
+        if !matches!(self.headline.kind, HeadlineKind::TwoLeaders | HeadlineKind::NoQuorum) {
+            return String::new();
         }
+        self.headline.body.iter().map(SentencePart::text).collect()
     }
 }
 

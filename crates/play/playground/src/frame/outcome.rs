@@ -9,7 +9,7 @@ use serde::Serialize;
 pub struct OutcomeView {
     /// The last action, addressed to the user: `you crashed n1`.
     pub did: String,
-    /// What to watch for right after the action.
+    /// The headline's title, or the rule that the action switched.
     pub watch: String,
     /// The last reply that a client received.
     pub answer: Option<Consequence>,
@@ -19,7 +19,7 @@ pub struct OutcomeView {
     pub agreement: Option<Consequence>,
     /// What to say once the action has no further effects.
     pub rest: Consequence,
-    /// The remaining risk; empty if there is none.
+    /// The headline's details while there are two leaders or no quorum; otherwise empty.
     pub stake: String,
     /// What to try next.
     pub next: Option<NextAct>,

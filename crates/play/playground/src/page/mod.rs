@@ -2,6 +2,7 @@
 
 pub(crate) mod disk;
 pub(crate) mod draw;
+pub(crate) mod events;
 pub(crate) mod inside;
 pub(crate) mod json;
 pub(crate) mod links;

@@ -753,6 +753,7 @@ impl<'a> Draft<'a> {
                 _ => self
                     .detail("{0} won with {1}.", &[&leader.id, &votes.support(self.narrator.spec.support)]),
             }
+            self.add_inherited_write(leader);
         } else if let Some(rival) = self.candidate().filter(|rival| rival.term() > leader.term()) {
             self.detail(
                 "{0} is in {1} and wants to take over.",
@@ -763,6 +764,24 @@ impl<'a> Draft<'a> {
                 "{0} {1} {2}, so it can {3}.",
                 &[&leader.id, &leader.contact().verb(), &leader.reached().share(), &self.narrator.commit()],
             );
+        }
+    }
+
+    /// Says that a new leader has the last write that an earlier one committed.
+    fn add_inherited_write(&mut self, leader: &ServerState) {
+        let narrator = self.narrator;
+        let last_write = self.latest.iter().find_map(|event| match &event.what {
+            Happening::Committed { entry, .. } if entry.write().is_some() => Some(entry),
+            _ => None,
+        });
+        // A leader that had to recover entries has already said so.
+        let has_recovered = self.newest(|what| matches!(what, Happening::Recovered { .. })).is_some();
+
+        if let Some(entry) = last_write.filter(|_| !has_recovered)
+            && entry.term < leader.term()
+            && narrator.journal.holders(entry).has(leader.id)
+        {
+            self.detail("{0} is still there.", &[&narrator.chip(entry)]);
         }
     }
 

@@ -122,6 +122,16 @@ pub(crate) fn feed(session: &mut Session, until: u32, limit: usize, impact: Opti
     }
 }
 
+/// Returns the headline at the cursor. The session must have started its journal.
+pub(super) fn current_headline(session: &Session, impact: Option<&ImpactView>) -> HeadlineView {
+    headline::headline(Narrator::new(session, &session.cursor), impact)
+}
+
+/// Returns a key event's sentence in the feed, as plain text. The session must have started its journal.
+pub(super) fn event_text(session: &Session, event: &KeyEvent) -> String {
+    sentence::text_of(&Narrator::new(session, &session.cursor).sentence(event))
+}
+
 /// Leaves out the events that a newer one repeats. `events` must be ordered newest first.
 fn newest_of_each_series<'a>(
     events: impl Iterator<Item = &'a KeyEvent>,
