@@ -1,5 +1,6 @@
 // Lists what each step of a figure's story needs room for in the band below the picture.
 
+import { offerAt } from "../player/story/offer.js";
 import { Story } from "../player/story/story.js";
 import { lessonAfter } from "../scenarios/scenarios.js";
 
@@ -40,7 +41,7 @@ export function samplesOf(info, survey) {
         steps[n - 1]?.kind === "ask" ? survey.steps[n - 1].frame.pause?.answers : undefined,
       ),
       answers: pause?.answers.map((answer) => answer.text) ?? [],
-      button: pause?.kind === "invite" ? pause.text : pause?.kind === "ask" ? "Just show me" : "",
+      button: pause ? offerAt(pause).words : "",
     };
   });
   return [EMPTY, ...samples];

@@ -59,7 +59,7 @@ export function offerOf(context) {
  * @param {NonNullable<Frame["pause"]>} pause
  * @returns {Offer}
  */
-function offerAt({ kind, text }) {
+export function offerAt({ kind, text }) {
   if (kind === "ask") return offer("proceed", "Just show me", false);
   if (kind === "goal") return offer("play", "Let time run", false);
   return offer("proceed", kind === "invite" ? text : "Next", true);
