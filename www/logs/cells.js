@@ -20,6 +20,7 @@ import { slotsOf } from "./rows.js";
  * @property {"entry" | "fold" | "snapshot" | "promise" | "empty" | "unknown"} kind
  * @property {string} text
  * @property {string} label the description for screen readers and the tooltip
+ * @property {number} [index] the first index that it covers, which identifies it when the columns shift
  * @property {EntryState} [state]
  * @property {string[]} [flags] further classes, such as `plain` for anything but a client's command
  * @property {string} [mark] the term, unless it is clear from the cell on the left
@@ -164,7 +165,7 @@ function summaryCell(slot, column, context) {
 }
 
 /**
- * Adds the commit bar and the leader's pointers to a cell, if they are in it.
+ * Adds a cell's index, and the commit bar and the leader's pointers if they are in it.
  * @param {GridCell} cell
  * @param {Column} column
  * @param {Row} row
@@ -173,6 +174,7 @@ function summaryCell(slot, column, context) {
 function addMarks(cell, column, { node, isSeen }, { pointers }) {
   const from = cell.kind === "snapshot" ? 1 : column.from;
   const isHere = (/** @type {number} */ index) => index >= from && index <= column.to;
+  cell.index = from;
 
   const here = pointers.filter((pointer) => pointer.node === node.id && isHere(pointer.index));
   if (here.length > 0) cell.pointers = here.map(({ kind }) => kind);

@@ -14,6 +14,8 @@ const sizes = css`
 
 const frame = css`
   :host {
+    --row: 0px;
+    --cell: 0px;
     --head: 20px;
     --title: 26px;
     --legend: calc(1.2em + 10px);
@@ -34,14 +36,21 @@ const frame = css`
     --title: 0px;
   }
   .box {
-    --taken: calc(var(--head) + var(--title) + var(--legend));
-    /* The text of a lower row would be illegible, so the grid scrolls instead. */
-    --row: clamp(1em + 1px, (100cqh - var(--taken)) / var(--rows), var(--pitch, 32px));
-    --cell: min(var(--row) * 0.88, var(--max-cell, 28px));
+    position: relative;
     align-self: center;
     display: flex;
     flex-direction: column;
     max-height: 100%;
+  }
+  /* The ruler is as high as a row and as wide as a cell is high. The grid copies those sizes to --row and --cell. */
+  .ruler {
+    --taken: calc(var(--head) + var(--title) + var(--legend));
+    /* The text of a lower row would be illegible, so the grid scrolls instead. */
+    --height: clamp(1em + 1px, (100cqh - var(--taken)) / var(--rows), var(--pitch, 32px));
+    position: absolute;
+    width: min(var(--height) * 0.88, var(--max-cell, 28px));
+    height: var(--height);
+    visibility: hidden;
   }
   /* A narrow legend may need a second line, which is reserved so that the rows don't move. */
   @container logs (width < 520px) and (height >= 240px) {

@@ -7,6 +7,7 @@ import { leadersOf } from "../engine/leaders.js";
 import { decidesOneValue } from "../engine/terms.js";
 import { FeedSource } from "../player/feed-source.js";
 import { targetOfAnswer } from "../player/story/picture-answers.js";
+import { BoxWatcher } from "../ui/box-watcher.js";
 import { BaseElement, define, html, keepKey, nothing } from "../ui/element.js";
 import { base } from "../ui/styles.js";
 import { CommitLine, commitLineStyles } from "./commit-line.js";
@@ -107,6 +108,12 @@ export class LogGrid extends BaseElement {
   /** What the caption and the card name. */
   named = merged();
   queries = new LogQueries(() => this.requestUpdate());
+  /** Turns the formulas for the rows' height into pixels, because evaluating them for every cell slows down drawing. */
+  ruler = new BoxWatcher(() => {
+    const { style } = /** @type {HTMLElement} */ (this.renderRoot.querySelector(".logs"));
+    style.setProperty("--row", `${this.ruler.height}px`);
+    style.setProperty("--cell", `${this.ruler.width}px`);
+  });
   commitLine = new CommitLine(this);
   /** @type {import("./table.js").Actions} */
   actions = {
@@ -350,6 +357,7 @@ export class LogGrid extends BaseElement {
 
     return html`
       <div class="box ${look}" .style=${ring ? `--margin:${ring.margin}px;--indent:${ring.hasDetails ? names : 0}px` : ""}>
+        <i class="ruler" ${this.ruler.target}></i>
         ${hasHeading ? this.renderHeading(shown) : nothing}
         <div class="logs">
           ${renderTable({ grid, title, names, renderName, lastHead }, this.actions)}
@@ -517,8 +525,8 @@ function ringOf({ frame, info, width, seenAs = "" }, { rows }) {
  */
 function reuseUnchanged(rows, before) {
   for (const [n, old] of before.slice(0, rows.length).entries()) {
-    rows[n].cells = rows[n].cells.map((cell, column) =>
-      isEqual(cell, old.cells[column]) ? old.cells[column] : cell,
+    rows[n].cells = rows[n].cells.map(
+      (cell) => old.cells.find((one) => one.index === cell.index && isEqual(one, cell)) ?? cell,
     );
     if (isEqual(rows[n], old)) rows[n] = old;
   }

@@ -50,7 +50,7 @@ export function mentionsInHeadline({ titleParts, body }) {
 }
 
 /**
- * Returns the entries that a step changed, and the positions in its message and its changed variables.
+ * Returns the entries that a step delivered or changed, and the positions in its message and its changed variables.
  * @param {Pick<StepCard, "fields" | "changes">} card
  * @returns {Mentions}
  */
@@ -58,10 +58,11 @@ export function mentionsInCard({ fields, changes }) {
   const values = [...fields, ...changes.map(({ name, after }) => ({ name, value: after ?? "" }))];
   const positions = values.filter(({ name, value }) => POSITION_NAME.test(name) && /^\d+$/.test(value));
   const changed = changes.flatMap(({ name }) => indexesIn(ENTRY_NAME.exec(name)?.[1] ?? ""));
+  const carried = fields.flatMap(({ entries = [] }) => entries.flatMap(({ index }) => index ?? []));
 
   return {
     commands: [],
-    indexes: [...changed, ...positions.map(({ value }) => Number(value))],
+    indexes: [...changed, ...carried, ...positions.map(({ value }) => Number(value))],
     variables: changes.flatMap(({ name }) => name.match(VARIABLE) ?? []),
   };
 }

@@ -155,8 +155,9 @@ function logGrid(rows, pins, input) {
   );
   const state = valueColumn("state", rows.map(stateOf), input);
 
-  // A leader may point just past the end of its log.
-  const last = Math.max(frame.log.last, ...pointers.map(({ index }) => index));
+  // A leader may point just past the end of its log. A card's markers only last for a step, so they don't get a column.
+  const lasting = input.showsProgress === false && !input.repeatsTerms ? [] : pointers;
+  const last = Math.max(frame.log.last, ...lasting.map(({ index }) => index));
   const layOut = (/** @type {boolean} */ isTerse) => {
     const context = { ...input, isTerse, pins, pointers };
     const removals = rows.map((row) => removalOf(row, context));

@@ -41,43 +41,43 @@ export async function surveyStory(player) {
 
   const frames = await player.preview(steps.map(({ line }) => lineOfStep(info.story, line)));
   // A question appears together with the caption that leads up to it.
-  const texts = steps.map(({ text }, n) =>
+  const captions = steps.map(({ text }, n) =>
     steps[n - 1]?.waits === false ? `${steps[n - 1].text} ${text}` : text,
   );
-  return surveyOf(info, frames, texts);
+  return surveyOf(info, frames, captions);
 }
 
 /**
  * @param {Info} info
  * @param {Frame[]} frames the frame at each step
- * @param {string[]} texts the text of each step
+ * @param {string[]} captions the text of each step
  * @returns {Survey}
  */
-export function surveyOf(info, frames, texts) {
+export function surveyOf(info, frames, captions) {
   const sides = (info.sides ?? []).map((side, n) =>
     surveyOf(
       side,
       frames.map((frame) => sideOf(frame, n)),
-      texts,
+      captions,
     ),
   );
 
   const losses = new Losses();
   const steps = frames.map((frame, n) => {
     losses.follow(frame, info.protocol.slots);
-    const mentions = merged(mentionsInText(withAnswers(texts[n], frame)), mentionsInLooks(frame));
+    const mentions = merged(mentionsInText(withAnswers(captions[n], frame)), mentionsInLooks(frame));
     return { frame, mentions, losses: losses.recent(frame) };
   });
 
   const hasLogs = !decidesOneValue(info);
-  const namesIndex = texts.some((text) => mentionsInText(text).indexes.length > 0);
+  const namesIndex = captions.some((text) => mentionsInText(text).indexes.length > 0);
   const comparesLogs =
     sides.some((side) => side.comparesLogs) ||
     (hasLogs && (namesIndex || frames.some(asksForEntry) || steps.some(hasConflict)));
   const needsLogs = comparesLogs || (hasLogs && steps.some(namesFoldedEntry));
   const isAboutRing =
     frames.some(showsRing) ||
-    texts.some((text) => CLIENT.test(text)) ||
+    captions.some((text) => CLIENT.test(text)) ||
     info.story.some(({ kind }) => kind === "goal");
 
   return {

@@ -1,6 +1,7 @@
 // Renders the log grid's model as a table.
 
 import { guard } from "lit/directives/guard.js";
+import { repeat } from "lit/directives/repeat.js";
 import { html, nothing } from "../ui/element.js";
 import { NOTE_GAP } from "./removed.js";
 import { CELL_GAP, sum } from "./widths.js";
@@ -85,7 +86,11 @@ function renderRow(row, name, actions) {
   return html`
     <tr class=${classes(badge, startsSide && "apart")}>
       <th scope="row" title=${description}>${name}${removed ? renderRemoved(removed) : nothing}</th>
-      ${cells.map((cell) => guard([cell], () => renderCell(cell, actions)))}
+      ${repeat(
+        cells,
+        (cell, n) => cell.index ?? n,
+        (cell) => guard([cell], () => renderCell(cell, actions)),
+      )}
       ${values.map((value) => html`<td class=${classes("value", removed?.coversValues && "covered")} title=${value}>${value}</td>`)}
     </tr>`;
 }
@@ -112,7 +117,7 @@ function renderCell(cell, { press }) {
 
   return html`<td colspan=${span ?? nothing} class=${classes(bar && `bar ${bar}`, cell.joinsLeft && "joins-left", cell.joinsRight && "joins-right")}>
     <div class="cell ${look}" ?data-pinned=${cell.isPinned} title=${label || nothing} aria-hidden="true" @click=${() => press(cell)}>${mark ? html`<small class=${tab ?? ""}>${mark}</small>` : nothing}${text ? html`<span>${text}</span>` : nothing}</div>
-    <span class="sr">${label}</span>
+    ${label ? html`<span class="sr">${label}</span>` : nothing}
     ${pointers ? html`<span class="pointers">${pointers.map((pointer) => html`<u class=${pointer}></u>`)}</span>` : nothing}
   </td>`;
 }

@@ -1,4 +1,4 @@
-import { STALE_LEADER } from "../../../www/testing/stale-leader.js";
+import { STALE_LEADER, TWO_LEADERS } from "../../../www/testing/stale-leader.js";
 import { open } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
@@ -13,4 +13,22 @@ test("a shared link strikes out the entries that were truncated before its momen
   await open(page, `#${link}`);
   await expect(page.locator("playground-log-grid s")).toHaveText(["x=2", "x=2"]);
   await expect(page.getByRole("slider", { name: /^Playhead/ })).toHaveAttribute("aria-valuenow", "3600000");
+});
+
+test("the commit bar, the partition line and the switch survive forced colours", async ({ page }) => {
+  await page.emulateMedia({ forcedColors: "active" });
+  await open(page, `#text=${encodeURIComponent(STALE_LEADER)}`);
+  await page.locator("consensus-app").evaluate(({ player }, at) => player.scrub(at), TWO_LEADERS);
+  await expect(page.getByRole("switch", { name: "nextIndex and matchIndex" })).toBeVisible();
+
+  const { ink, marks } = await page.locator("playground-log-grid").evaluate((grid) => {
+    const styleOf = (selector, part) => getComputedStyle(grid.renderRoot.querySelector(selector), part);
+    const marks = [
+      styleOf(".bar", "::after").backgroundColor,
+      styleOf(".apart th", "::before").borderTopColor,
+      styleOf("[role=switch] i", "::before").backgroundColor,
+    ];
+    return { ink: getComputedStyle(grid).color, marks };
+  });
+  expect(marks).toEqual([ink, ink, ink]);
 });
