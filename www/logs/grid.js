@@ -182,10 +182,11 @@ export class LogGrid extends BaseElement {
     const { player, queries, frame } = this;
     const info = (this.source ?? player)?.info;
     if (changed.has("caption") || changed.has("card")) this.followText();
+    if (changed.has("survey") || changed.has("titleless"))
+      this.toggleAttribute("untitled", this.survey !== null || this.titleless);
     if (!frame || !info) return false;
 
     this.setRows(frame.nodes.length);
-    this.toggleAttribute("untitled", this.survey !== null || this.titleless);
     if (this.width === 0) return false;
 
     if (info !== queries.info) Object.assign(this, { start: null, peerNames: [] });
@@ -368,9 +369,10 @@ export class LogGrid extends BaseElement {
       </div>`;
   }
 
-  updated() {
-    this.commitLine.place();
-    this.dimRows();
+  /** @param {import("lit").PropertyValues} changed */
+  updated(changed) {
+    if (this.shown?.isAsked) this.commitLine.place();
+    if (this.looks !== null || changed.has("looks")) this.dimRows();
 
     // One side of a comparison in a small figure may have to scroll, which a keyboard must be able to do too.
     const logs = this.source ? this.renderRoot.querySelector(".logs") : null;
@@ -525,9 +527,10 @@ function ringOf({ frame, info, width, seenAs = "" }, { rows }) {
  */
 function reuseUnchanged(rows, before) {
   for (const [n, old] of before.slice(0, rows.length).entries()) {
-    rows[n].cells = rows[n].cells.map(
-      (cell) => old.cells.find((one) => one.index === cell.index && isEqual(one, cell)) ?? cell,
-    );
+    rows[n].cells = rows[n].cells.map((cell, column) => {
+      const same = cell.index ? old.cells.find(({ index }) => index === cell.index) : old.cells[column];
+      return same && isEqual(same, cell) ? same : cell;
+    });
     if (isEqual(rows[n], old)) rows[n] = old;
   }
 }
