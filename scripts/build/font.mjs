@@ -25,7 +25,10 @@ export function fontPlugin(licences) {
     name: "font",
     transformIndexHtml: {
       order: "post",
-      handler(html, { bundle = {} }) {
+      handler(html, { path, bundle = {} }) {
+        // The front page's poster shares a slow connection with the engine, and a preload would make it paint later.
+        if (path === "/index.html") return html;
+
         const font = Object.keys(bundle).find((file) => BUILT_FONT.test(file));
         return font ? html.replace('<link rel="stylesheet"', `${fontPreload(`./${font}`)}\n    $&`) : html;
       },
