@@ -159,7 +159,7 @@ function posterStyles() {
     `[data-theme="dark"] .poster { ${colourRules("dark")} }`,
     pageSizeRules(),
     scoped("poster-story", base, controls, barStyles),
-    scoped(".poster", base, controls, appStyles),
+    scoped(".poster", base, controls, ...appStyles),
     ...choices,
   ].join("\n");
 }
