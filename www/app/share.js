@@ -44,9 +44,11 @@ export async function share(page) {
     return page.show(html`<playground-share-page .address=${address} .uses=${uses}></playground-share-page>`);
   }
 
-  const [{ ShareDialog }, shareable] = await track(
-    Promise.all([import("../share/dialog.js"), shareableOf(page), import("../embed/element.js")]),
-  );
+  const [{ ShareDialog }, shareable] = await Promise.all([
+    track(import("../share/dialog.js")),
+    shareableOf(page),
+    track(import("../embed/element.js")),
+  ]);
   page.show(html`${new ShareDialog(shareable, uses)}`);
 }
 

@@ -51,7 +51,7 @@ async function embedded() {
   if (editor) return { link: await editor.link(), title: editor.workbench.draft?.name ?? SITE_NAME };
   if (lesson) return { link: lesson, title: document.querySelector("h1")?.textContent ?? SITE_NAME };
 
-  const { hour } = await import("virtual:course");
+  const { hour } = await track(import("virtual:course"));
   return { link: hour[0].key, title: hour[0].name };
 }
 

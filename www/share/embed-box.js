@@ -113,8 +113,8 @@ export class EmbedBox extends BaseElement {
   async downloadPlayer({ root, link }) {
     this.said = "Packing the player…";
     try {
-      const packing = import("./player-zip.js").then(({ playerZip }) => playerZip(root, isProgramLink(link)));
-      download(await track(packing), "consensus player", "zip");
+      const { playerZip } = await track(import("./player-zip.js"));
+      download(await track(playerZip(root, isProgramLink(link))), "consensus player", "zip");
       this.said = "";
     } catch (error) {
       this.said = errorMessage(error);

@@ -108,7 +108,7 @@ export class SharedStory {
    */
   animation(look, watch) {
     return this.withStory(async () => {
-      const { storyGif } = await import("../animation.js");
+      const { storyGif } = await track(import("../animation.js"));
       return new Blob([await storyGif(this.engine, this.withPreset(look), pixelsOf, watch)], {
         type: "image/gif",
       });

@@ -97,7 +97,7 @@ export function titleOf(info, events, window) {
  * Returns what came of a run, the most remarkable first.
  * @param {KeyEvent[]} events
  * @param {TimelineWindow} window
- * @param {boolean} isSingleValue true if the protocol decides one value, and so has proposers instead of leaders
+ * @param {boolean} isSingleValue true if the protocol decides one value, and so has no leader
  */
 function outcomesOf(events, window, isSingleValue) {
   /** @param {KeyEvent["kind"]} kind */
@@ -108,7 +108,7 @@ function outcomesOf(events, window, isSingleValue) {
   /** @type {[happened: boolean, topic: string][]} */
   const topics = [
     [all("violation").length > 0, "a violated invariant"],
-    [isSingleValue && all("outbid").length > 0, "competing proposers"],
+    [isSingleValue && all("outbid").length > 0, "a race"],
     [hasTwoLeaders, "two leaders"],
     [all("truncated").some(isWrite), "a discarded write"],
     [all("split-vote").length > 0, "a split vote"],
