@@ -67,7 +67,7 @@ impl<P: Protocol> Twice<P> {
         let mut outputs = Vec::new();
         let mut writes = machine.issued();
         let mut nobody = ();
-        let mut fx = Effects::<P, _>::new(to, self.setup.off, &mut outputs, &mut writes, &mut nobody);
+        let mut fx = Effects::<P>::new(to, self.setup.off, &mut outputs, &mut writes, &mut nobody);
         let mut after = before.clone();
         after.step(now, Input::Message { from: *from, message: message.clone() }, &mut fx);
 

@@ -5,8 +5,8 @@
 //! and reports facts to an [`Observer`].
 
 use crate::{
-    Answer, Check, ClientId, Command, Fact, Firing, Index, MemberChange, NodeId, Protocol, RuleId, RuleSet,
-    Share, Span, Trust, Verdict,
+    Answer, Check, ClientId, Command, Fact, Firing, Index, MemberChange, NodeId, Observer, Protocol, RuleId,
+    RuleSet, Share, Span, Trust, Verdict,
 };
 
 /// An index into [`crate::ProtocolSpec::timers`].
@@ -135,74 +135,26 @@ fn push<T>(outputs: &mut Vec<T>, output: impl FnOnce() -> T) {
     outputs.extend(std::iter::once_with(output));
 }
 
-/// Receives the rule firings and facts that nodes report. `()` ignores them at no runtime cost.
-pub trait Observer {
-    /// Whether this observer wants rule firings. If not, they are never constructed.
-    const RULES: bool;
-    /// Whether this observer wants facts. If not, they are never constructed.
-    const FACTS: bool;
-    /// Called when a node evaluates a rule.
+/// An [`Observer`] without its constants, so that it can be a trait object and a protocol is only compiled once.
+trait DynObserver {
     fn rule(&mut self, node: NodeId, firing: Firing);
-    /// Called when a node reports a fact.
     fn fact(&mut self, node: NodeId, fact: Fact);
-    /// Called before a restarted node reapplies its log up to `index`. Returning true means that the observer
-    /// has already seen those entries applied, so the node needn't report them again.
-    fn knows(&mut self, _node: NodeId, _index: Index) -> bool {
-        false
-    }
-    /// Whether this observer wants checks. If not, they are never constructed.
-    #[inline(always)]
-    fn wants_checks(&self) -> bool {
-        false
-    }
-    /// Called when a node evaluates a condition from its paper.
-    fn check(&mut self, _node: NodeId, _check: Check) {}
+    fn knows(&mut self, node: NodeId, index: Index) -> bool;
+    fn check(&mut self, node: NodeId, check: Check);
 }
 
-impl Observer for () {
-    const RULES: bool = false;
-    const FACTS: bool = false;
-    fn rule(&mut self, _: NodeId, _: Firing) {}
-    fn fact(&mut self, _: NodeId, _: Fact) {}
-}
-
-/// Forwards every report to both observers.
-impl<A: Observer, B: Observer> Observer for (A, B) {
-    const RULES: bool = A::RULES || B::RULES;
-    const FACTS: bool = A::FACTS || B::FACTS;
+impl<O: Observer> DynObserver for O {
     fn rule(&mut self, node: NodeId, firing: Firing) {
-        self.0.rule(node, firing);
-        self.1.rule(node, firing);
+        Observer::rule(self, node, firing);
     }
     fn fact(&mut self, node: NodeId, fact: Fact) {
-        self.0.fact(node, fact);
-        self.1.fact(node, fact);
+        Observer::fact(self, node, fact);
     }
-    fn wants_checks(&self) -> bool {
-        self.0.wants_checks() || self.1.wants_checks()
-    }
-    fn check(&mut self, node: NodeId, check: Check) {
-        self.0.check(node, check.clone());
-        self.1.check(node, check);
-    }
-}
-
-/// Forwards every report to the borrowed observer.
-impl<A: Observer> Observer for &mut A {
-    const RULES: bool = A::RULES;
-    const FACTS: bool = A::FACTS;
-    fn rule(&mut self, node: NodeId, firing: Firing) {
-        (**self).rule(node, firing);
-    }
-    fn fact(&mut self, node: NodeId, fact: Fact) {
-        (**self).fact(node, fact);
-    }
-    #[inline(always)]
-    fn wants_checks(&self) -> bool {
-        (**self).wants_checks()
+    fn knows(&mut self, node: NodeId, index: Index) -> bool {
+        Observer::knows(self, node, index)
     }
     fn check(&mut self, node: NodeId, check: Check) {
-        (**self).check(node, check);
+        Observer::check(self, node, check);
     }
 }
 
@@ -218,24 +170,37 @@ const CLIENT_INVARIANTS: [&str; 5] =
     ["linearizability", "exactly-once", "no-stale-reads", "session-consistency", "single-system-image"];
 
 /// A node's interface to the outside world during one step.
-pub struct Effects<'a, P: Protocol, O> {
+pub struct Effects<'a, P: Protocol> {
     node: NodeId,
     off: RuleSet,
     outlet: &'a mut dyn Outlet<P::Message, DeltaOf<P>>,
     last_write: &'a mut WriteId,
-    observer: &'a mut O,
+    observer: &'a mut dyn DynObserver,
+    wants_rules: bool,
+    wants_facts: bool,
+    wants_checks: bool,
 }
 
-impl<'a, P: Protocol, O: Observer> Effects<'a, P, O> {
+impl<'a, P: Protocol> Effects<'a, P> {
     /// Creates the effects for one step of `node`. `last_write` counts the node's writes since it booted.
-    pub fn new(
+    pub fn new<O: Observer>(
         node: NodeId,
         off: RuleSet,
         outlet: &'a mut dyn Outlet<P::Message, DeltaOf<P>>,
         last_write: &'a mut WriteId,
         observer: &'a mut O,
     ) -> Self {
-        Effects { node, off, outlet, last_write, observer }
+        let wants_checks = O::RULES && observer.wants_checks();
+        Effects {
+            node,
+            off,
+            outlet,
+            last_write,
+            observer,
+            wants_rules: O::RULES,
+            wants_facts: O::FACTS,
+            wants_checks,
+        }
     }
 
     /// Sends a message immediately.
@@ -359,7 +324,7 @@ impl<'a, P: Protocol, O: Observer> Effects<'a, P, O> {
     /// Whether the observer wants rule firings. Use this to skip work that only a rule's sentence needs.
     #[inline]
     pub fn is_observed(&self) -> bool {
-        O::RULES
+        self.wants_rules
     }
 
     /// Whether a restarted node may reuse its cached state at `index` instead of replaying its log. That
@@ -371,7 +336,7 @@ impl<'a, P: Protocol, O: Observer> Effects<'a, P, O> {
     /// Reports a fact. The closure only runs if the observer wants facts.
     #[inline]
     pub fn fact(&mut self, fact: impl FnOnce() -> Fact) {
-        if O::FACTS {
+        if self.wants_facts {
             self.observer.fact(self.node, fact());
         }
     }
@@ -380,14 +345,14 @@ impl<'a, P: Protocol, O: Observer> Effects<'a, P, O> {
     /// to be explained, so it may be slow.
     #[inline(always)]
     pub fn check(&mut self, check: impl FnOnce() -> Check) {
-        if self.observer.wants_checks() {
+        if self.wants_checks {
             self.observer.check(self.node, check());
         }
     }
 
     #[inline]
     fn report(&mut self, rule: RuleId, verdict: Verdict, values: [i32; 4]) {
-        if O::RULES {
+        if self.wants_rules {
             self.observer.rule(self.node, Firing { rule, verdict, values });
         }
     }

@@ -40,6 +40,7 @@ mod members;
 mod memo;
 mod node_set;
 mod notation;
+mod observer;
 mod preset;
 mod quorum;
 mod rename;
@@ -56,7 +57,7 @@ pub use check::{Check, CheckOutcome, Clause, compared};
 pub use claim::{Claim, Deed, PastAction, Share, Trust};
 pub use command::{Answer, Command, Content, Entry, Op, Reply};
 pub use digest::Digest;
-pub use effects::{DeltaOf, Effects, Input, Observer, Outlet, Output, OutputOf, TimerId, WriteId};
+pub use effects::{DeltaOf, Effects, Input, Outlet, Output, OutputOf, TimerId, WriteId};
 pub use exception::Exception;
 pub use fact::{Fact, Requirement};
 pub use ids::{ClientId, Index, NodeId, Term};
@@ -65,6 +66,7 @@ pub use members::{MemberChange, Members};
 pub use memo::{Memo, Repeats};
 pub use node_set::NodeSet;
 pub use notation::Notation;
+pub use observer::Observer;
 pub use preset::{JudgePresets, Misfit, Preset, PresetPart, preset_logs};
 pub use quorum::{Quorums, is_majority, majority, reached_by};
 pub use rename::{Names, Renaming};
@@ -259,29 +261,23 @@ pub trait Protocol: Clone + Debug + Hash {
 
     /// Handles a torn write, which had only partly reached the disk when the node crashed. Called just before
     /// the node boots. Returns true if the node mistook the write for a complete one and added it to `disk`.
-    fn recover<O: Observer>(
+    fn recover(
         _disk: &mut Self::Durable,
         _torn: <Self::Durable as Durable>::Delta,
-        _fx: &mut Effects<'_, Self, O>,
+        _fx: &mut Effects<Self>,
     ) -> bool {
         false
     }
 
     /// Boots a node from its disk. The node starts with fresh volatile state and sets its first timers.
-    fn start<O: Observer>(
-        id: NodeId,
-        setup: &Setup,
-        durable: &Self::Durable,
-        now: Time,
-        fx: &mut Effects<'_, Self, O>,
-    ) -> Self;
+    fn start(id: NodeId, setup: &Setup, durable: &Self::Durable, now: Time, fx: &mut Effects<Self>) -> Self;
 
     /// Called when the node crashes. It may cache state in `disk` that it would otherwise recompute after a
     /// restart. This must only affect speed, never behaviour.
     fn leave(&self, _disk: &mut Self::Durable) {}
 
     /// Handles one input, issuing any resulting outputs through `fx` in order.
-    fn step<O: Observer>(&mut self, now: Time, input: Input<Self::Message>, fx: &mut Effects<'_, Self, O>);
+    fn step(&mut self, now: Time, input: Input<Self::Message>, fx: &mut Effects<Self>);
 
     /// Returns what the disk will contain once all pending writes complete. Used for restarts and in tests.
     fn durable(&self) -> Self::Durable;

@@ -10,14 +10,14 @@ use crate::message::Message;
 use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value, owner, two_ballots};
 use crate::{rules, with};
-use protocol::{Fact, NodeId, NodeSet, Observer, values};
+use protocol::{Fact, NodeId, NodeSet, values};
 
 impl Paxos {
     /// Phase 1b: promises the ballot, unless we have already promised a higher one.
     ///
     /// A repeated request for the same ballot gets another promise. It can only come from the same proposer,
     /// since messages may be duplicated or delayed.
-    pub(crate) fn on_prepare<O: Observer>(&mut self, from: NodeId, ballot: Ballot, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_prepare(&mut self, from: NodeId, ballot: Ballot, fx: &mut Fx) {
         let promised = self.acceptor.promised;
         fx.check(|| checks::prepare(rules::PROMISE_HIGHER_ONLY, ballot, promised));
         // The explanation of a promise names the proposer; that of a refusal names the higher ballot.
@@ -44,13 +44,7 @@ impl Paxos {
     }
 
     /// Phase 2b: accepts the proposal, unless we have promised a higher ballot.
-    pub(crate) fn on_accept<O: Observer>(
-        &mut self,
-        from: NodeId,
-        ballot: Ballot,
-        value: Value,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_accept(&mut self, from: NodeId, ballot: Ballot, value: Value, fx: &mut Fx) {
         let promised = self.acceptor.promised;
         fx.check(|| checks::accept(rules::REFUSE_BELOW_PROMISE, ballot, promised));
         if !fx.allows(rules::REFUSE_BELOW_PROMISE, ballot >= promised, two_ballots(ballot, promised)) {
@@ -72,7 +66,7 @@ impl Paxos {
     /// The paper only mentions promises for *prepare* requests. Taken literally, that violates agreement when
     /// a proposer sends *accept* requests to acceptors that never promised its ballot, because they could go
     /// on to accept a lower one.
-    fn accept<O: Observer>(&mut self, proposal: Proposal, fx: &mut Fx<'_, O>) {
+    fn accept(&mut self, proposal: Proposal, fx: &mut Fx) {
         let ballot = proposal.ballot;
         let content = proposal.value.hash();
         let values = values![ballot, owner(ballot)];
@@ -85,14 +79,14 @@ impl Paxos {
         fx.fact(|| Fact::Appended { index: DECREE, term: ballot, hash: content, content });
     }
 
-    fn promise<O: Observer>(&mut self, ballot: Ballot, fx: &mut Fx<'_, O>) {
+    fn promise(&mut self, ballot: Ballot, fx: &mut Fx) {
         self.acceptor.promised = ballot;
         fx.fact(|| Fact::TermAdopted { term: ballot });
     }
 
     /// Tells a proposer which ballot it has to beat. Staying silent would be just as safe, but the proposer
     /// would have to guess.
-    fn refuse<O: Observer>(&mut self, from: NodeId, ballot: Ballot, fx: &mut Fx<'_, O>) {
+    fn refuse(&mut self, from: NodeId, ballot: Ballot, fx: &mut Fx) {
         let promised = self.acceptor.promised;
         if fx.applies(rules::NACK_TELLS_HIGHER_BALLOT, values![from, promised, owner(promised)]) {
             self.outbox.send(from, Message::Nack { ballot, promised }, fx);
@@ -100,7 +94,7 @@ impl Paxos {
     }
 
     /// Sends a reply once the state it describes is on disk (§2.5).
-    fn reply<O: Observer>(&mut self, to: NodeSet, message: &Message, fx: &mut Fx<'_, O>) {
+    fn reply(&mut self, to: NodeSet, message: &Message, fx: &mut Fx) {
         let ballot = message.ballot();
         let waits = fx.applies(rules::WRITE_BEFORE_ANSWER, values![ballot, owner(ballot)]);
         self.outbox.send_all(to, message, waits, fx);

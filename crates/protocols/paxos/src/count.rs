@@ -4,7 +4,7 @@
 use crate::proposal::{Ballot, Proposal};
 use crate::rules::Shared;
 use crate::without;
-use protocol::{Effects, NodeId, Observer, values};
+use protocol::{Effects, NodeId, values};
 
 /// The acceptors known to have accepted a proposal. This is a list and not a set, so that duplicates can
 /// count when `count-acceptors-once` is off.
@@ -15,11 +15,11 @@ pub(crate) struct Count {
 }
 
 /// Adds an acceptor to the count for its ballot and returns that count, or `None` if it was already counted.
-pub(crate) fn add<P: Shared, O: Observer>(
+pub(crate) fn add<P: Shared>(
     counts: &mut Vec<Count>,
     from: NodeId,
     proposal: Proposal,
-    fx: &mut Effects<'_, P, O>,
+    fx: &mut Effects<P>,
 ) -> Option<Count> {
     let ballot = proposal.ballot;
     let position = counts.iter().position(|count| count.proposal.ballot == ballot).unwrap_or_else(|| {

@@ -4,7 +4,7 @@ use crate::node::Fx;
 use crate::proposal::{Ballot, DECREE, Proposal, owner};
 use crate::with::ServerHistory;
 use crate::{rules, without};
-use protocol::{Digest, Index, Observer, Requirement, values};
+use protocol::{Digest, Index, Requirement, values};
 
 /// An acceptor's two variables, the only state that Paxos persists.
 ///
@@ -48,7 +48,7 @@ impl Durable {
     /// Handles a write that was torn by a crash. The acceptance was never reported, so it can be dropped. (A
     /// promise is too small to be torn.) Returns true if it was kept instead, which only happens with the
     /// rule off.
-    pub(crate) fn drop_torn_proposal<O: Observer>(&mut self, torn: Delta, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn drop_torn_proposal(&mut self, torn: Delta, fx: &mut Fx) -> bool {
         let Delta::Accepted { promised, proposal } = torn else { return false };
         let drops = fx.applies(rules::DROP_TORN_PROPOSALS, values![proposal.ballot, owner(proposal.ballot)]);
         if !drops {

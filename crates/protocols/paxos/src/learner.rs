@@ -13,7 +13,7 @@ use crate::proposal::{Ballot, DECREE, Proposal, Value, owner};
 use crate::proposer::Role;
 use crate::quorum::{Quorum, bits};
 use crate::{rules, with};
-use protocol::{Answer, Command, Fact, NodeId, Observer, values};
+use protocol::{Answer, Command, Fact, NodeId, values};
 
 /// What a server knows about the outcome. This is lost in a crash, and the server relearns it by running a
 /// ballot of its own.
@@ -37,13 +37,7 @@ impl Paxos {
     ///
     /// Every ballot counts, not just the current one. A value accepted by a majority is chosen even if its
     /// proposer has given up.
-    pub(crate) fn on_accepted<O: Observer>(
-        &mut self,
-        from: NodeId,
-        ballot: Ballot,
-        value: Value,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_accepted(&mut self, from: NodeId, ballot: Ballot, value: Value, fx: &mut Fx) {
         if self.learner.decided.is_some() {
             return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
         }
@@ -73,7 +67,7 @@ impl Paxos {
     }
 
     /// Handles a `Decide` from a server that has counted a majority.
-    pub(crate) fn on_decide<O: Observer>(&mut self, ballot: Ballot, value: Value, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_decide(&mut self, ballot: Ballot, value: Value, fx: &mut Fx) {
         if self.learner.decided.is_some() {
             return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
         }
@@ -82,7 +76,7 @@ impl Paxos {
     }
 
     /// Records the decision, executes the command, answers all waiting clients and stops proposing.
-    fn decide<O: Observer>(&mut self, proposal: Proposal, counted: bool, fx: &mut Fx<'_, O>) {
+    fn decide(&mut self, proposal: Proposal, counted: bool, fx: &mut Fx) {
         let value = proposal.value.clone();
         self.learner.decided = Some(proposal);
         self.role = Role::Acceptor;
@@ -95,7 +89,7 @@ impl Paxos {
     }
 
     /// Applies the value to the state machine, at most once.
-    pub(crate) fn execute<O: Observer>(&mut self, value: &Value, fx: &mut Fx<'_, O>) {
+    pub(crate) fn execute(&mut self, value: &Value, fx: &mut Fx) {
         if !self.executed {
             self.executed = true;
             self.machine.apply(value);
@@ -105,7 +99,7 @@ impl Paxos {
 
     /// Answers a client after the decision. There is only one decree, so any other command has definitely
     /// failed.
-    pub(crate) fn answer<O: Observer>(&mut self, command: &Command, fx: &mut Fx<'_, O>) {
+    pub(crate) fn answer(&mut self, command: &Command, fx: &mut Fx) {
         let chosen = self.learner.decided.as_ref().and_then(|decided| decided.value.command());
         let is_chosen = chosen == Some(command);
         let answer = if is_chosen { self.machine.answer(command) } else { None };

@@ -14,11 +14,11 @@ use crate::proposer::Role;
 use crate::{rules, with, without};
 use protocol::{
     Cell, Claim, Command, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView,
-    Observer, Protocol, ProtocolSpec, Setup, StateMachine, Status, Time,
+    Protocol, ProtocolSpec, Setup, StateMachine, Status, Time,
 };
 
 /// Collects the effects of one step: messages, disk writes, timer changes and the rules that applied.
-pub(crate) type Fx<'a, O> = Effects<'a, Paxos, O>;
+pub(crate) type Fx<'a> = Effects<'a, Paxos>;
 
 /// A single-decree Paxos server, which acts as proposer, acceptor and learner.
 #[derive(Clone, Debug, Hash)]
@@ -51,17 +51,11 @@ impl Protocol for Paxos {
     type Durable = Durable;
     const SPEC: &'static ProtocolSpec = &SPEC;
 
-    fn recover<O: Observer>(disk: &mut Durable, torn: Delta, fx: &mut Fx<'_, O>) -> bool {
+    fn recover(disk: &mut Durable, torn: Delta, fx: &mut Fx) -> bool {
         disk.drop_torn_proposal(torn, fx)
     }
 
-    fn start<O: Observer>(
-        id: NodeId,
-        setup: &Setup,
-        durable: &Durable,
-        _: Time,
-        fx: &mut Fx<'_, O>,
-    ) -> Paxos {
+    fn start(id: NodeId, setup: &Setup, durable: &Durable, _: Time, fx: &mut Fx) -> Paxos {
         let mut memory = durable.as_read();
         without::promise_survives_crash(&mut memory.promised, fx);
         without::accepted_survives_crash(&mut memory, fx);
@@ -82,7 +76,7 @@ impl Protocol for Paxos {
         paxos
     }
 
-    fn step<O: Observer>(&mut self, _: Time, input: Input<Message>, fx: &mut Fx<'_, O>) {
+    fn step(&mut self, _: Time, input: Input<Message>, fx: &mut Fx) {
         if with::never_return(self, fx) {
             return;
         }
@@ -142,7 +136,7 @@ impl Protocol for Paxos {
 }
 
 impl Paxos {
-    fn on_message<O: Observer>(&mut self, from: NodeId, message: Message, fx: &mut Fx<'_, O>) {
+    fn on_message(&mut self, from: NodeId, message: Message, fx: &mut Fx) {
         match message {
             Message::Prepare { ballot } => self.on_prepare(from, ballot, fx),
             Message::Promise { ballot, accepted } => self.on_promise(from, ballot, accepted, fx),

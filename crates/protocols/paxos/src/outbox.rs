@@ -3,7 +3,7 @@
 //! A proposer treats its own acceptor like any other, so the messages that a server sends to itself also have
 //! to wait for the disk.
 
-use protocol::{Durable, Effects, NodeId, NodeSet, Observer, Protocol, WriteId};
+use protocol::{Durable, Effects, NodeId, NodeSet, Protocol, WriteId};
 
 /// Sends messages and starts writes for a server, and holds its messages to itself until they can be
 /// delivered.
@@ -21,23 +21,18 @@ impl<M: Clone> Outbox<M> {
     }
 
     /// Sends a message immediately.
-    pub(crate) fn send<P: Protocol<Message = M>, O: Observer>(
-        &mut self,
-        to: NodeId,
-        message: M,
-        fx: &mut Effects<'_, P, O>,
-    ) {
+    pub(crate) fn send<P: Protocol<Message = M>>(&mut self, to: NodeId, message: M, fx: &mut Effects<P>) {
         if to == self.me { self.to_itself.push((WriteId::default(), message)) } else { fx.send(to, message) }
     }
 
     /// Sends a message to each server in `to`. If `waits` is true, it is held until all pending writes are on
     /// disk.
-    pub(crate) fn send_all<P: Protocol<Message = M>, O: Observer>(
+    pub(crate) fn send_all<P: Protocol<Message = M>>(
         &mut self,
         to: NodeSet,
         message: &M,
         waits: bool,
-        fx: &mut Effects<'_, P, O>,
+        fx: &mut Effects<P>,
     ) {
         for node in to.iter() {
             match (waits, node == self.me) {
@@ -49,11 +44,7 @@ impl<M: Clone> Outbox<M> {
     }
 
     /// Starts a disk write.
-    pub(crate) fn write<P: Protocol, O: Observer>(
-        &mut self,
-        delta: <P::Durable as Durable>::Delta,
-        fx: &mut Effects<'_, P, O>,
-    ) {
+    pub(crate) fn write<P: Protocol>(&mut self, delta: <P::Durable as Durable>::Delta, fx: &mut Effects<P>) {
         self.last_write = fx.persist(delta);
     }
 

@@ -3,8 +3,8 @@
 use crate::rules::Shared;
 use crate::without;
 use protocol::{
-    Claim, Content, Digest, Effects, Firing, Index, NodeId, Observer, PastAction, RuleInfo, Share, Term,
-    Trust, Value as _, values,
+    Claim, Content, Digest, Effects, Firing, Index, NodeId, PastAction, RuleInfo, Share, Term, Trust,
+    Value as _, values,
 };
 
 /// A ballot number, made of a round and an owner and ordered by round first. Round 0 means "no ballot yet".
@@ -34,11 +34,7 @@ impl Proposal {
 }
 
 /// Returns a ballot that is higher than `highest` and owned by `me` (Paxos Made Simple §2.5).
-pub(crate) fn next_ballot<P: Shared, O: Observer>(
-    me: NodeId,
-    highest: Ballot,
-    fx: &mut Effects<'_, P, O>,
-) -> Ballot {
+pub(crate) fn next_ballot<P: Shared>(me: NodeId, highest: Ballot, fx: &mut Effects<P>) -> Ballot {
     let round = without::fresh_ballot(highest.number, fx).unwrap_or(highest.number + 1);
     let ballot = Ballot::owned(round, me);
     without::ballots_are_owned(ballot, fx).unwrap_or(ballot)

@@ -11,7 +11,7 @@ use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value, next_ballot, owner, two_ballots};
 use crate::quorum::{Quorum, bits};
 use crate::{rules, with, without};
-use protocol::{Command, Fact, NodeId, Observer, Span, values};
+use protocol::{Command, Fact, NodeId, Span, values};
 
 /// The phase that the proposer is in.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -39,7 +39,7 @@ pub(crate) enum Role {
 impl Paxos {
     /// Handles a client's command by starting a ballot. If the decree is already decided, the client is
     /// answered immediately. If a ballot is in progress, the command waits for the outcome.
-    pub(crate) fn on_request<O: Observer>(&mut self, command: Command, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_request(&mut self, command: Command, fx: &mut Fx) {
         if self.learner.decided.is_some() {
             return self.answer(&command, fx);
         }
@@ -56,7 +56,7 @@ impl Paxos {
 
     /// Starts a higher ballot when the current one has timed out or the back-off is over. This is also how
     /// the proposer recovers from any lost message.
-    pub(crate) fn on_retry<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_retry(&mut self, fx: &mut Fx) {
         if self.learner.decided.is_none() && !self.waiting.is_empty() {
             self.start_ballot(fx);
         }
@@ -66,7 +66,7 @@ impl Paxos {
     ///
     /// The request isn't sent until our own promise is on disk. Otherwise we could forget the ballot in a
     /// crash and reuse it for a different value.
-    fn start_ballot<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    fn start_ballot(&mut self, fx: &mut Fx) {
         let Some(command) = self.waiting.first() else { return };
         let own = Value::Command(command.clone());
         if with::one_attempt(self, fx) {
@@ -86,12 +86,12 @@ impl Paxos {
     }
 
     /// Handles a phase 1b message, and moves on to phase 2 once a quorum has promised.
-    pub(crate) fn on_promise<O: Observer>(
+    pub(crate) fn on_promise(
         &mut self,
         from: NodeId,
         promised: Ballot,
         accepted: Option<Proposal>,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         let servers = self.servers.len();
         let Role::Preparing { ballot, own, promises } = &mut self.role else {
@@ -130,7 +130,7 @@ impl Paxos {
     }
 
     /// Phase 2a: sends the proposal to every acceptor, not just those that promised.
-    fn propose<O: Observer>(&mut self, ballot: Ballot, value: Value, fx: &mut Fx<'_, O>) {
+    fn propose(&mut self, ballot: Ballot, value: Value, fx: &mut Fx) {
         if with::propose_once(self, ballot, fx) {
             return;
         }
@@ -140,7 +140,7 @@ impl Paxos {
         without::answer_after_decision(self, &value, fx);
     }
 
-    pub(crate) fn send_accepts<O: Observer>(&mut self, ballot: Ballot, value: &Value, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_accepts(&mut self, ballot: Ballot, value: &Value, fx: &mut Fx) {
         fx.fact(|| Fact::Proposed { term: ballot, index: DECREE, content: value.hash() });
         self.outbox.send_all(self.others(), &Message::Accept { ballot, value: value.clone() }, false, fx);
         self.on_accept(self.id, ballot, value.clone(), fx);
@@ -148,7 +148,7 @@ impl Paxos {
 
     /// Handles a refusal. The proposer abandons its ballot (§2.2, at the end) and backs off for a random
     /// time, so that the higher ballot has a chance to finish (§2.4).
-    pub(crate) fn on_nack<O: Observer>(&mut self, refused: Ballot, promised: Ballot, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_nack(&mut self, refused: Ballot, promised: Ballot, fx: &mut Fx) {
         self.highest_seen = self.highest_seen.max(promised);
         if self.ballot() != Some(refused) {
             return;
@@ -170,7 +170,7 @@ impl Paxos {
         }
     }
 
-    fn set_retry_timer<O: Observer>(&self, fx: &mut Fx<'_, O>) {
+    fn set_retry_timer(&self, fx: &mut Fx) {
         let min = self.options.retry_timeout;
         fx.set_timer(RETRY, min, Span(min.0 * 2));
     }
@@ -182,13 +182,7 @@ impl Paxos {
 /// Why the highest? If a lower ballot chose a value, a majority accepted it, and at least one of them is
 /// among these promises. By this same rule, every ballot since then has proposed that value, so the highest
 /// report must contain it.
-fn safe_value<O: Observer>(
-    ballot: Ballot,
-    own: &Value,
-    reports: &[&Proposal],
-    servers: usize,
-    fx: &mut Fx<'_, O>,
-) -> Value {
+fn safe_value(ballot: Ballot, own: &Value, reports: &[&Proposal], servers: usize, fx: &mut Fx) -> Value {
     let highest = reports.iter().copied().max_by_key(|proposal| proposal.ballot);
     fx.check(|| checks::reported(rules::ADOPT_REPORTED_VALUE, "", highest));
     let Some(highest) = highest else {

@@ -6,7 +6,7 @@
 //! a run can show what goes wrong.
 
 use crate::rules::Shared;
-use protocol::{Effects, NodeId, Observer, OptionInfo, OptionKind, Quorums, is_majority, majority, values};
+use protocol::{Effects, NodeId, OptionInfo, OptionKind, Quorums, is_majority, majority, values};
 
 /// The option that sets the size of a phase 1 quorum.
 pub(crate) const PHASE_1_QUORUM: OptionInfo = OptionInfo {
@@ -63,7 +63,7 @@ impl Quorum {
     /// stops them from contradicting each other (Paxos Made Simple §2.2).
     ///
     /// A rule is only checked once the count reaches the threshold that applies with the rule off.
-    pub(crate) fn is_reached<P: Shared, O: Observer>(self, have: usize, fx: &mut Effects<'_, P, O>) -> bool {
+    pub(crate) fn is_reached<P: Shared>(self, have: usize, fx: &mut Effects<P>) -> bool {
         let values = values![have, self.servers, self.size];
         let is_enough = have >= self.size;
         if self.exceeds_majority {
@@ -76,7 +76,7 @@ impl Quorum {
     }
 
     /// Returns the number of acceptors that [`Quorum::is_reached`] requires.
-    pub(crate) fn needed<P: Shared, O: Observer>(self, fx: &Effects<'_, P, O>) -> usize {
+    pub(crate) fn needed<P: Shared>(self, fx: &Effects<P>) -> usize {
         if self.settles_for_majority(fx) {
             majority(self.servers)
         } else if self.is_flexible || fx.is_on(P::MAJORITY) {
@@ -87,11 +87,11 @@ impl Quorum {
     }
 
     /// Returns the value of a firing that selects the wording for a majority or for a flexible quorum.
-    pub(crate) fn wording<P: Shared, O: Observer>(self, fx: &Effects<'_, P, O>) -> i32 {
+    pub(crate) fn wording<P: Shared>(self, fx: &Effects<P>) -> i32 {
         if self.is_flexible && !self.settles_for_majority(fx) { FLEXIBLE } else { 0 }
     }
 
-    fn settles_for_majority<P: Shared, O: Observer>(self, fx: &Effects<'_, P, O>) -> bool {
+    fn settles_for_majority<P: Shared>(self, fx: &Effects<P>) -> bool {
         self.exceeds_majority && !fx.is_on(P::WHOLE_PROMISE_QUORUM)
     }
 }

@@ -6,7 +6,7 @@ use crate::variables::{Entry, Fields, Variables, mix};
 use crate::{display, loaded, wire};
 use protocol::{
     Cell, Content, Digest, Durable, Effects, Exception, FactView, Index, Input, InvariantInfo, Message,
-    NodeId, NodeView, Observer, Protocol, ProtocolSpec, Requirement, Setup, Status, Term, Time,
+    NodeId, NodeView, Protocol, ProtocolSpec, Requirement, Setup, Status, Term, Time,
 };
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -122,7 +122,7 @@ impl Program {
     }
 
     /// Performs the effects of the last step.
-    fn perform<O: Observer>(&self, fx: &mut Effects<'_, Self, O>) {
+    fn perform(&self, fx: &mut Effects<Self>) {
         let Step { before, after, facts, outputs, .. } = &*self.last;
         facts.iter().for_each(|fact| fx.fact(|| *fact));
         if before.disk.json.hash != after.disk.json.hash {
@@ -171,13 +171,7 @@ impl Protocol for Program {
         Some((self.events, loaded::request(self.id, self.servers, &self.last.before, &self.last.event)))
     }
 
-    fn start<O: Observer>(
-        id: NodeId,
-        setup: &Setup,
-        disk: &Disk,
-        _: Time,
-        fx: &mut Effects<'_, Self, O>,
-    ) -> Self {
+    fn start(id: NodeId, setup: &Setup, disk: &Disk, _: Time, fx: &mut Effects<Self>) -> Self {
         let servers = setup.servers.len();
         let state = State { disk: disk.0.clone(), ..State::default() };
         let last = loaded::step(id, servers, &state, 0, || wire::START.to_owned());
@@ -186,7 +180,7 @@ impl Protocol for Program {
         program
     }
 
-    fn step<O: Observer>(&mut self, _: Time, input: Input<ProgramMessage>, fx: &mut Effects<'_, Self, O>) {
+    fn step(&mut self, _: Time, input: Input<ProgramMessage>, fx: &mut Effects<Self>) {
         let id = self.id;
         let servers = self.servers;
         let state = self.state();

@@ -12,18 +12,12 @@ use crate::options::with;
 use crate::rules;
 use crate::state::{Leader, Raft, Role};
 use crate::without;
-use protocol::{Answer, Command, Content, Fact, Index, NodeId, Observer, Repeats, Term, Time, values};
+use protocol::{Answer, Command, Content, Fact, Index, NodeId, Repeats, Term, Time, values};
 
 impl Raft {
     /// *If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower*
     /// (§5.1). The term is checked first, and then the message goes to its handler.
-    pub(crate) fn on_message<O: Observer>(
-        &mut self,
-        now: Time,
-        from: NodeId,
-        message: &mut Message,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_message(&mut self, now: Time, from: NodeId, message: &mut Message, fx: &mut Fx) {
         if !self.servers.has(from) || !self.processes(from, message, fx) || self.ignores(now, message, fx) {
             return;
         }
@@ -58,13 +52,13 @@ impl Raft {
 
     /// *Servers process incoming RPC requests without consulting their current configurations* (dissertation
     /// §4.1), because the receiver may be the last to learn of a membership change.
-    fn processes<O: Observer>(&self, from: NodeId, message: &Message, fx: &mut Fx<'_, O>) -> bool {
+    fn processes(&self, from: NodeId, message: &Message, fx: &mut Fx) -> bool {
         self.members.counted().has(from)
             || !message.is_request()
             || fx.applies(rules::ANSWER_STRANGERS, values![from])
     }
 
-    fn adopt_term<O: Observer>(&mut self, term: Term, fx: &mut Fx<'_, O>) {
+    fn adopt_term(&mut self, term: Term, fx: &mut Fx) {
         self.current_term = term;
         // We haven't voted in the new term, and don't know its leader.
         self.voted_for = None;
@@ -73,7 +67,7 @@ impl Raft {
     }
 
     /// *Convert to follower*, after adopting the newer term that `from` sent.
-    fn step_down<O: Observer>(&mut self, term: Term, from: NodeId, fx: &mut Fx<'_, O>) {
+    fn step_down(&mut self, term: Term, from: NodeId, fx: &mut Fx) {
         if matches!(self.role, Role::Follower) {
             return;
         }
@@ -86,7 +80,7 @@ impl Raft {
 
     /// Becomes a follower. `voted_for` is left alone, because a vote is binding for the whole term even if
     /// the server's role changes.
-    pub(crate) fn become_follower<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn become_follower(&mut self, fx: &mut Fx) {
         if let Role::Leader(leader) = std::mem::replace(&mut self.role, Role::Follower) {
             fx.cancel_timer(HEARTBEAT);
             self.restart_election_timer(fx);
@@ -96,7 +90,7 @@ impl Raft {
     }
 
     /// Applies newly committed entries, and takes a snapshot if enough of them have built up.
-    pub(crate) fn apply_committed<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn apply_committed(&mut self, fx: &mut Fx) {
         self.apply_up_to_commit_index(fx);
         // Normally a configuration takes effect when it is appended. With the rule off, it does so here, when
         // it is committed.
@@ -108,7 +102,7 @@ impl Raft {
 
     /// *If commitIndex > lastApplied: increment lastApplied, apply log\[lastApplied\] to state machine*
     /// (§5.3).
-    pub(crate) fn apply_up_to_commit_index<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn apply_up_to_commit_index(&mut self, fx: &mut Fx) {
         if self.commit_index > self.last_applied {
             fx.check(|| checks::unapplied(self.commit_index, self.last_applied));
         }
@@ -146,7 +140,7 @@ impl Raft {
     /// A shortcut for replaying the log after a restart. The replay would arrive at the state the server had
     /// before it crashed, so we reuse that cached state and only report the rules that would have applied
     /// along the way.
-    fn replay_from_cache<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    fn replay_from_cache(&mut self, fx: &mut Fx) {
         let commit = self.commit_index;
         let Some((last, state_machine)) = self.log.led_to(commit) else { return };
         let is_awaited = |leader: &Leader| leader.pending.front().is_some_and(|first| first.index <= last);
@@ -173,7 +167,7 @@ impl Raft {
 
     /// Applies one entry to the state machine, which skips duplicate commands (§8). Returns the reply for the
     /// client, if there is one.
-    fn apply<O: Observer>(&mut self, index: Index, fx: &mut Fx<'_, O>) -> Option<Answer> {
+    fn apply(&mut self, index: Index, fx: &mut Fx) -> Option<Answer> {
         let entry = self.log.entry(index)?;
         if let Content::Register(client) = entry.content {
             return Some(self.begin_session(index, client, fx));
@@ -182,11 +176,9 @@ impl Raft {
             if !fx.is_on(rules::RUN_EACH_COMMAND_ONCE) {
                 return without::run_each_command_once(self, index, &command.clone(), fx);
             }
-            if O::RULES || O::FACTS {
-                match self.state_machine.repeated(command) {
-                    Some(repeated) => _ = fx.applies(rules::RUN_EACH_COMMAND_ONCE, repeated.values(command)),
-                    None => fx.fact(|| ran(index, command)),
-                }
+            match self.state_machine.repeated(command) {
+                Some(repeated) => _ = fx.applies(rules::RUN_EACH_COMMAND_ONCE, repeated.values(command)),
+                None => fx.fact(|| ran(index, command)),
             }
         }
         self.state_machine.apply(&entry.content)

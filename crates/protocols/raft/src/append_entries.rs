@@ -12,17 +12,12 @@ use crate::options::with;
 use crate::rules;
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Entries, Fact, Index, NodeId, Observer, Term, Time, values};
+use protocol::{Entries, Fact, Index, NodeId, Term, Time, values};
 use std::mem::take;
 
 impl Raft {
     /// Handles an AppendEntries request. The numbered steps are the paper's *receiver implementation*.
-    pub(crate) fn on_append_entries<O: Observer>(
-        &mut self,
-        now: Time,
-        request: &mut AppendEntries,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_append_entries(&mut self, now: Time, request: &mut AppendEntries, fx: &mut Fx) {
         let leader = request.leader_id;
         let prev = request.prev_log_index;
         let round = request.round;
@@ -73,13 +68,13 @@ impl Raft {
         );
     }
 
-    fn reply_to_append_entries<O: Observer>(
+    fn reply_to_append_entries(
         &self,
         leader: NodeId,
         prev_log_index: Index,
         round: u32,
         outcome: Outcome,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         let reply = AppendEntriesReply { term: self.current_term, prev_log_index, outcome, round };
         self.send_from_disk(leader, Message::AppendEntriesReply(reply), fx);
@@ -88,13 +83,7 @@ impl Raft {
     /// Accepts the sender as the leader. A candidate converts to follower (§5.2), and a follower restarts its
     /// election timer. Returns false if the rest of the message should be ignored.
     #[inline(always)]
-    pub(crate) fn accept_leader<O: Observer>(
-        &mut self,
-        now: Time,
-        leader: NodeId,
-        term: Term,
-        fx: &mut Fx<'_, O>,
-    ) -> bool {
+    pub(crate) fn accept_leader(&mut self, now: Time, leader: NodeId, term: Term, fx: &mut Fx) -> bool {
         match self.role {
             Role::Follower => {}
             // This can only happen with a rule switched off. Election Safety rules out a second leader in our
@@ -126,7 +115,7 @@ impl Raft {
 
     /// The consistency check. Comparing one entry is enough: by induction, two logs that share an entry also
     /// share every entry before it.
-    fn has_prev_entry<O: Observer>(&self, request: &AppendEntries, fx: &mut Fx<'_, O>) -> bool {
+    fn has_prev_entry(&self, request: &AppendEntries, fx: &mut Fx) -> bool {
         let prev = request.prev_log_index;
         let leader = request.leader_id;
         // Everything in our snapshot is committed, so it must match the leader's log.
@@ -147,7 +136,7 @@ impl Raft {
     }
 
     /// Steps 3 and 4: stores the entries that follow index `prev`.
-    fn store_entries<O: Observer>(&mut self, mut prev: Index, entries: &mut Entries, fx: &mut Fx<'_, O>) {
+    fn store_entries(&mut self, mut prev: Index, entries: &mut Entries, fx: &mut Fx) {
         // Skip any entries that our snapshot already covers.
         let compacted = self.log.compacted().index;
         while prev < compacted && !entries.is_empty() {
@@ -198,13 +187,7 @@ impl Raft {
     }
 
     /// 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
-    fn update_commit_index<O: Observer>(
-        &mut self,
-        leader: NodeId,
-        leader_commit: Index,
-        last_new: Index,
-        fx: &mut Fx<'_, O>,
-    ) {
+    fn update_commit_index(&mut self, leader: NodeId, leader_commit: Index, last_new: Index, fx: &mut Fx) {
         fx.check(|| checks::leader_commit(leader_commit, self.commit_index, last_new));
         // The request only proves that our log matches up to its last entry. Anything after that may be
         // stale, so we can't commit it yet.

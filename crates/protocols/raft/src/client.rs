@@ -10,7 +10,7 @@ use crate::reads::Reads;
 use crate::rules;
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Answer, ClientId, Command, Content, Entry, Index, Observer, Op, Repeated, Time, values};
+use protocol::{Answer, ClientId, Command, Content, Entry, Index, Op, Repeated, Time, values};
 use std::collections::VecDeque;
 
 /// A client waiting for the entry at `index` to be applied.
@@ -24,7 +24,7 @@ pub(crate) struct Pending {
 impl Raft {
     /// *Rules for leaders*: if command received from client, append entry to local log, respond after entry
     /// applied to state machine.
-    pub(crate) fn on_request<O: Observer>(&mut self, now: Time, command: &Command, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_request(&mut self, now: Time, command: &Command, fx: &mut Fx) {
         let client = command.client();
         let seq = command.seq();
         if self.redirects(client, seq, fx) {
@@ -47,7 +47,7 @@ impl Raft {
     }
 
     /// Redirects the client unless this server is the leader. Returns true if it did.
-    pub(crate) fn redirects<O: Observer>(&self, client: ClientId, seq: u32, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn redirects(&self, client: ClientId, seq: u32, fx: &mut Fx) -> bool {
         fx.check(|| checks::command(self.is_leader()));
         if self.is_leader() {
             return false;
@@ -64,7 +64,7 @@ impl Raft {
     /// A copy left by an earlier leader doesn't count. We append the command again, because it takes an entry
     /// from the current term to commit the old one (§5.4.2). The state machine still executes it only once
     /// (§8).
-    fn answer_retry<O: Observer>(&mut self, command: &Command, fx: &mut Fx<'_, O>) -> bool {
+    fn answer_retry(&mut self, command: &Command, fx: &mut Fx) -> bool {
         let client = command.client();
         let seq = command.seq();
         if let (Some(repeated), Some(answer)) =
@@ -98,13 +98,7 @@ impl Raft {
 
     /// Replies to the client waiting for the entry at `index`, which has just been applied. `repeats` is true
     /// if the entry was skipped as a duplicate.
-    pub(crate) fn respond<O: Observer>(
-        &mut self,
-        index: Index,
-        repeats: bool,
-        answer: Option<Answer>,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn respond(&mut self, index: Index, repeats: bool, answer: Option<Answer>, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         let (Some(answer), Some(Pending { client, seq, .. })) =
             (answer, leader.pending.pop_front_if(|pending| pending.index == index))
@@ -120,7 +114,7 @@ impl Raft {
 
     /// Tells waiting clients that the outcome is unknown, when a leader steps down. It can't report failure,
     /// because the next leader may still commit their entries.
-    pub(crate) fn answer_unknown<O: Observer>(&mut self, pending: VecDeque<Pending>, fx: &mut Fx<'_, O>) {
+    pub(crate) fn answer_unknown(&mut self, pending: VecDeque<Pending>, fx: &mut Fx) {
         for Pending { index, client, seq } in pending {
             let mut answer = Answer::Unknown;
             if !fx.applies(rules::UNKNOWN_IS_NOT_FAILED, values![client, seq, index]) {

@@ -7,7 +7,7 @@ use crate::node::Fx;
 use crate::rules;
 use crate::state::{Peer, Raft, Role};
 use crate::without;
-use protocol::{Index, Log, Members, NodeSet, Observer, values};
+use protocol::{Index, Log, Members, NodeSet, values};
 
 /// The configurations that a server knows about, each with its log index.
 #[derive(Clone, Debug, Hash)]
@@ -78,7 +78,7 @@ impl Configurations {
 impl Raft {
     /// *A server always uses the latest configuration in its log, regardless of whether the entry is
     /// committed* (Raft §6).
-    pub(crate) fn use_latest_configuration<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn use_latest_configuration(&mut self, fx: &mut Fx) {
         let (index, mut members) = self.configurations.latest();
         if members == self.members {
             return;

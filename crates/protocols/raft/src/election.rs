@@ -12,7 +12,7 @@ use crate::options::with;
 use crate::rules::{self, Count, Counted};
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Fact, NodeId, NodeSet, Observer, Span, Time, WriteId, is_majority, values};
+use protocol::{Fact, NodeId, NodeSet, Span, Time, WriteId, is_majority, values};
 
 impl Raft {
     /// *Followers*: if election timeout elapses without receiving AppendEntries RPC from current leader or
@@ -20,7 +20,7 @@ impl Raft {
     /// election.
     ///
     /// A leader only runs this timer when the `check-quorum` option is on.
-    pub(crate) fn on_election_timeout<O: Observer>(&mut self, now: Time, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_election_timeout(&mut self, now: Time, fx: &mut Fx) {
         if self.is_leader() {
             return self.on_silent_majority(fx);
         }
@@ -47,7 +47,7 @@ impl Raft {
 
     /// With `election-timer runs-on`, messages don't restart the timer, so we check when it fires. Returns
     /// true if we recently heard from a leader or granted a vote, and should keep waiting.
-    fn heard_recently<O: Observer>(&self, now: Time, fx: &mut Fx<'_, O>) -> bool {
+    fn heard_recently(&self, now: Time, fx: &mut Fx) -> bool {
         let last_heard_from = self.leader.or(self.voted_for).filter(|_| matches!(self.role, Role::Follower));
         self.options.timer_runs_on
             && self.is_leader_recent(now)
@@ -56,14 +56,14 @@ impl Raft {
     }
 
     /// Returns true if a stalled or damaged disk prevents this server from starting an election.
-    pub(crate) fn disk_prevents_election<O: Observer>(&self, now: Time, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn disk_prevents_election(&self, now: Time, fx: &mut Fx) -> bool {
         self.waits_for_disk(now, fx)
             || self.lacks_lost_entries(self.id, (self.log.last_term(), self.log.last_index()), false, fx)
     }
 
     /// *On conversion to candidate, start election*: increment currentTerm, vote for self, reset election
     /// timer, send RequestVote RPCs to all other servers.
-    pub(crate) fn start_election<O: Observer>(&mut self, campaign: Campaign, fx: &mut Fx<'_, O>) {
+    pub(crate) fn start_election(&mut self, campaign: Campaign, fx: &mut Fx) {
         let old = self.current_term;
         let transferred_by =
             self.leader.filter(|_| campaign == Campaign::Transfer).map_or(0, |node| node.0.into());
@@ -91,7 +91,7 @@ impl Raft {
     }
 
     /// Counts the candidate's own vote once it is durable. Every write up to `write` has reached the disk.
-    pub(crate) fn count_own_vote<O: Observer>(&mut self, write: WriteId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn count_own_vote(&mut self, write: WriteId, fx: &mut Fx) {
         if let Role::Candidate { votes_granted, own_vote } = &self.role
             && *own_vote <= write
             && !votes_granted.has(self.id)
@@ -101,12 +101,7 @@ impl Raft {
     }
 
     /// Handles a reply to our RequestVote. Only votes granted for the current term count.
-    pub(crate) fn on_request_vote_reply<O: Observer>(
-        &mut self,
-        from: NodeId,
-        reply: &RequestVoteReply,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_request_vote_reply(&mut self, from: NodeId, reply: &RequestVoteReply, fx: &mut Fx) {
         fx.check(|| checks::vote_reply(self, reply.term, reply.vote_granted));
         if !reply.vote_granted || !matches!(self.role, Role::Candidate { .. }) {
             return;
@@ -120,7 +115,7 @@ impl Raft {
 
     /// *If votes received from majority of servers: become leader.* A pre-candidate that reaches a majority
     /// starts the real election instead.
-    pub(crate) fn count_vote<O: Observer>(&mut self, from: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn count_vote(&mut self, from: NodeId, fx: &mut Fx) {
         let (what, votes_granted) = match &mut self.role {
             Role::PreCandidate { votes_granted } => {
                 (Counted::PreVotes(self.current_term.next()), votes_granted)
@@ -162,7 +157,7 @@ impl Raft {
     /// Restarts the election timer. Figure 2 does this in only three cases: on hearing from the current
     /// leader, on granting a vote and on starting an election. A server that isn't eligible for election has
     /// no timer.
-    pub(crate) fn restart_election_timer<O: Observer>(&self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn restart_election_timer(&self, fx: &mut Fx) {
         if !self.is_electable() {
             return fx.cancel_timer(ELECTION);
         }

@@ -10,7 +10,7 @@ use crate::rules;
 use crate::snapshot::Snapshot;
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Entries, Index, Names, NodeId, Observer, Prefix, StateMachine, Time, values};
+use protocol::{Entries, Index, Names, NodeId, Prefix, StateMachine, Time, values};
 use std::sync::Arc;
 
 /// A snapshot that a follower has partly received. It is lost in a crash, and the leader then starts again.
@@ -37,12 +37,7 @@ pub(crate) struct Outgoing {
 /// The follower's side.
 impl Raft {
     /// Handles an InstallSnapshot request. The numbered steps are the paper's *receiver implementation*.
-    pub(crate) fn on_install_snapshot<O: Observer>(
-        &mut self,
-        now: Time,
-        request: InstallSnapshot,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_install_snapshot(&mut self, now: Time, request: InstallSnapshot, fx: &mut Fx) {
         let leader = request.leader_id;
         let index = request.last_included.index;
         // 1. Reply immediately if term < currentTerm.
@@ -76,11 +71,7 @@ impl Raft {
     ///
     /// Returns the snapshot once it is complete. A chunk at any other offset than the next is delayed or
     /// duplicated, and is ignored.
-    fn receive_part<O: Observer>(
-        &mut self,
-        request: InstallSnapshot,
-        fx: &mut Fx<'_, O>,
-    ) -> Option<Snapshot> {
+    fn receive_part(&mut self, request: InstallSnapshot, fx: &mut Fx) -> Option<Snapshot> {
         let InstallSnapshot { leader_id, last_included, offset, data, done, members, .. } = request;
         let is_older = |known: &Incoming| known.last_included.index > last_included.index;
         if self.incoming.as_deref().is_some_and(is_older) {
@@ -104,7 +95,7 @@ impl Raft {
         None
     }
 
-    fn install<O: Observer>(&mut self, leader: NodeId, snapshot: Snapshot, fx: &mut Fx<'_, O>) {
+    fn install(&mut self, leader: NodeId, snapshot: Snapshot, fx: &mut Fx) {
         let Prefix { index, term, .. } = snapshot.last_included;
         let last = self.log.last_index();
         // 6. If existing log entry has same index and term as snapshot's last included entry, retain log
@@ -132,19 +123,19 @@ impl Raft {
     }
 
     /// Tells the leader that we have at least everything the snapshot covers.
-    fn confirm_snapshot<O: Observer>(&self, leader: NodeId, index: Index, fx: &mut Fx<'_, O>) {
+    fn confirm_snapshot(&self, leader: NodeId, index: Index, fx: &mut Fx) {
         let match_index = index.max(self.log.compacted().index);
         let match_hash = self.log.hash_at(match_index).unwrap_or_default();
         let outcome = SnapshotOutcome::Installed { match_index, match_hash };
         self.reply_to_install_snapshot(leader, index, outcome, fx);
     }
 
-    fn reply_to_install_snapshot<O: Observer>(
+    fn reply_to_install_snapshot(
         &self,
         leader: NodeId,
         last_included_index: Index,
         outcome: SnapshotOutcome,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         let reply = InstallSnapshotReply { term: self.current_term, last_included_index, outcome };
         self.send_from_disk(leader, Message::InstallSnapshotReply(reply), fx);
@@ -156,7 +147,7 @@ impl Raft {
     /// Starts or resumes sending a snapshot to a follower that needs a compacted entry: *the leader must
     /// occasionally send snapshots to followers that lag behind* (§7). Each rejected heartbeat leads here,
     /// which is how lost chunks get resent.
-    pub(crate) fn send_snapshot<O: Observer>(&mut self, to: NodeId, needed: Index, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_snapshot(&mut self, to: NodeId, needed: Index, fx: &mut Fx) {
         let (Role::Leader(leader), Some(snapshot)) = (&mut self.role, &self.snapshot) else { return };
         match leader.outgoing.iter().find(|outgoing| outgoing.to == to) {
             Some(outgoing) if outgoing.is_fresh => return,
@@ -171,7 +162,7 @@ impl Raft {
     }
 
     /// Sends the next chunk that the follower needs.
-    fn send_part<O: Observer>(&mut self, to: NodeId, needed: Index, fx: &mut Fx<'_, O>) {
+    fn send_part(&mut self, to: NodeId, needed: Index, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(outgoing) = leader.outgoing.iter_mut().find(|outgoing| outgoing.to == to) else { return };
         let (Snapshot { last_included, state_machine, members }, offset) =
@@ -195,11 +186,11 @@ impl Raft {
     }
 
     /// Handles a follower's reply to a chunk.
-    pub(crate) fn on_install_snapshot_reply<O: Observer>(
+    pub(crate) fn on_install_snapshot_reply(
         &mut self,
         from: NodeId,
         reply: &InstallSnapshotReply,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         if !self.accepts_reply(from, reply.term, fx) {
             return;

@@ -16,14 +16,14 @@ use crate::rules::{self, Count, Counted};
 use crate::state::{Doubt, Leader, Peer, Raft, Role};
 use crate::without;
 use protocol::{
-    Content, Entries, Entry, Fact, Index, NodeId, NodeSet, Observer, Term, Time, majority, reached_by, values,
+    Content, Entries, Entry, Fact, Index, NodeId, NodeSet, Term, Time, majority, reached_by, values,
 };
 use std::collections::VecDeque;
 
 impl Raft {
     /// *Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server* (§5.2). If the
     /// leader starts its term with a no-op entry (§8), that entry takes the place of the first heartbeat.
-    pub(crate) fn become_leader<O: Observer>(&mut self, voters: NodeSet, fx: &mut Fx<'_, O>) {
+    pub(crate) fn become_leader(&mut self, voters: NodeSet, fx: &mut Fx) {
         let last = self.log.last_index();
         self.role = Role::Leader(Box::new(Leader {
             peers: vec![Peer::at(last + 1); self.servers.highest()],
@@ -55,7 +55,7 @@ impl Raft {
     }
 
     /// *Repeat during idle periods to prevent election timeouts* (§5.2).
-    pub(crate) fn on_heartbeat_timeout<O: Observer>(&mut self, now: Time, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_heartbeat_timeout(&mut self, now: Time, fx: &mut Fx) {
         if self.is_leader() {
             self.give_up_transfer(now, fx);
             if self.step_down_if_stalled(now, fx) {
@@ -68,12 +68,12 @@ impl Raft {
         }
     }
 
-    fn restart_heartbeat_timer<O: Observer>(&self, fx: &mut Fx<'_, O>) {
+    fn restart_heartbeat_timer(&self, fx: &mut Fx) {
         let interval = self.options.heartbeat_interval;
         fx.set_timer(HEARTBEAT, interval, interval);
     }
 
-    pub(crate) fn send_heartbeats<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_heartbeats(&mut self, fx: &mut Fx) {
         self.expect_snapshots();
         for to in self.others() {
             if let Some(peer) = self.peer_mut(to) {
@@ -93,7 +93,7 @@ impl Raft {
     ///
     /// This is the only way a leader changes its log. It never overwrites or deletes an entry, which is the
     /// *Leader Append-Only* property (Fig. 3).
-    pub(crate) fn propose<O: Observer>(&mut self, content: Content, fx: &mut Fx<'_, O>) -> Index {
+    pub(crate) fn propose(&mut self, content: Content, fx: &mut Fx) -> Index {
         let index = self.log.last_index() + 1;
         let term = self.current_term;
         fx.fact(|| Fact::Proposed { term, index, content: content.hash() });
@@ -112,7 +112,7 @@ impl Raft {
 
     /// *If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at
     /// nextIndex* (§5.3).
-    fn replicate<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    fn replicate(&mut self, fx: &mut Fx) {
         let limit = self.options.max_entries_per_append as Index;
         for to in self.others() {
             let Some(peer) = self.peer(to).filter(|_| !self.waits_for_snapshot(to)) else { continue };
@@ -125,14 +125,14 @@ impl Raft {
         }
     }
 
-    pub(crate) fn send_entries<O: Observer>(&mut self, to: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_entries(&mut self, to: NodeId, fx: &mut Fx) {
         let Some(peer) = self.peer(to) else { return };
         self.send_entries_after(peer.next_index - 1, to, fx);
         self.pipeline(to, fx);
     }
 
     /// Sends the entries after `prev`, up to the limit for one message.
-    pub(crate) fn send_entries_after<O: Observer>(&mut self, prev: Index, to: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_entries_after(&mut self, prev: Index, to: NodeId, fx: &mut Fx) {
         let Some(peer) = self.peer(to) else { return };
         let ready = usize::try_from(self.last_to_send().saturating_sub(prev)).unwrap_or(usize::MAX);
         let entries = self.log.slice(prev + 1, self.options.max_entries_per_append.min(ready));
@@ -151,13 +151,7 @@ impl Raft {
     }
 
     #[inline(always)]
-    fn send_append_entries<O: Observer>(
-        &self,
-        to: NodeId,
-        prev_log_index: Index,
-        entries: Entries,
-        fx: &mut Fx<'_, O>,
-    ) {
+    fn send_append_entries(&self, to: NodeId, prev_log_index: Index, entries: Entries, fx: &mut Fx) {
         let request = AppendEntries {
             term: self.current_term,
             leader_id: self.id,
@@ -174,12 +168,12 @@ impl Raft {
 
     /// Handles a follower's reply to AppendEntries.
     #[inline(always)]
-    pub(crate) fn on_append_entries_reply<O: Observer>(
+    pub(crate) fn on_append_entries_reply(
         &mut self,
         now: Time,
         from: NodeId,
         reply: &AppendEntriesReply,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         if !self.accepts_reply(from, reply.term, fx) {
             return;
@@ -203,7 +197,7 @@ impl Raft {
     /// server is ignored too, or we would send it the entry that removes it and everything after
     /// (dissertation §4.2.3).
     #[inline(always)]
-    pub(crate) fn accepts_reply<O: Observer>(&self, from: NodeId, term: Term, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn accepts_reply(&self, from: NodeId, term: Term, fx: &mut Fx) -> bool {
         let terms = values![from, term, self.current_term];
         let is_served = self.members.all().has(from) || self.options.earlier.serves_removed;
         if !self.is_leader() || term < self.current_term {
@@ -216,12 +210,7 @@ impl Raft {
 
     /// *If successful: update nextIndex and matchIndex for follower* (§5.3).
     #[inline(always)]
-    pub(crate) fn on_success<O: Observer>(
-        &mut self,
-        from: NodeId,
-        mut match_index: Index,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_success(&mut self, from: NodeId, mut match_index: Index, fx: &mut Fx) {
         let last = self.log.last_index();
         let Some(before) = self.peer_mut(from).copied() else { return };
         // The reply only covers the entries in its request, and our log may have grown since. Replies can
@@ -263,13 +252,13 @@ impl Raft {
     }
 
     /// *If AppendEntries fails because of log inconsistency: decrement nextIndex and retry* (§5.3).
-    fn on_mismatch<O: Observer>(
+    fn on_mismatch(
         &mut self,
         from: NodeId,
         prev_log_index: Index,
         conflict_index: Index,
         conflict_term: Term,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         let Some(peer) = self.peer(from) else { return };
         let before_hint = conflict_index.saturating_sub(1);
@@ -302,13 +291,7 @@ impl Raft {
     /// Handles a follower that refuses the entry at `prev`, which it has already acknowledged. The first
     /// refusal may just be late. If it also refuses after the next heartbeat, its disk has presumably been
     /// wiped, so the leader forgets the acknowledgement and searches for the match again, starting at `hint`.
-    fn on_acknowledged_refused<O: Observer>(
-        &mut self,
-        from: NodeId,
-        prev: Index,
-        hint: Index,
-        fx: &mut Fx<'_, O>,
-    ) {
+    fn on_acknowledged_refused(&mut self, from: NodeId, prev: Index, hint: Index, fx: &mut Fx) {
         let may_refill = prev > 0 && !self.options.earlier.leaves_wiped_empty;
         let Some(peer) = self.peer_mut(from) else { return };
         if peer.doubt != Doubt::AskedAgain {
@@ -322,7 +305,7 @@ impl Raft {
     }
 
     /// Handles a follower that reports that its disk has lost the entries after `last`.
-    fn on_lost<O: Observer>(&mut self, from: NodeId, prev: Index, last: Index, fx: &mut Fx<'_, O>) {
+    fn on_lost(&mut self, from: NodeId, prev: Index, last: Index, fx: &mut Fx) {
         let Some(peer) = self.peer(from) else { return };
         // Ignore a delayed or duplicated reply: `next_index` has moved since the request was sent.
         if prev + 1 != peer.next_index || !fx.applies(rules::SEND_LOST_ENTRIES_AGAIN, values![from, last + 1])
@@ -334,13 +317,7 @@ impl Raft {
 
     /// Sends a follower the entries that it has lost, starting at `needed`, or the snapshot if that entry has
     /// been compacted. This is the one case in which `match_index` moves backwards.
-    fn resend_from<O: Observer>(
-        &mut self,
-        to: NodeId,
-        needed: Index,
-        match_index: Index,
-        fx: &mut Fx<'_, O>,
-    ) {
+    fn resend_from(&mut self, to: NodeId, needed: Index, match_index: Index, fx: &mut Fx) {
         let first = self.log.compacted().index + 1;
         if let Some(peer) = self.peer_mut(to) {
             *peer = Peer { match_index, ..Peer::at(first.max(needed)) };
@@ -359,7 +336,7 @@ impl Raft {
     /// be stored on a majority and still be overwritten, if a candidate with a later last term wins an
     /// election. Once an entry from the leader's own term is on a majority, that candidate can't win, so the
     /// entry and everything before it are committed.
-    pub(crate) fn advance_commit_index<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn advance_commit_index(&mut self, fx: &mut Fx) {
         if !self.is_leader() {
             return;
         }
@@ -411,7 +388,7 @@ impl Raft {
 
     /// Called when more of the leader's log has reached its disk. This may complete a majority, and always
     /// does in a single-server cluster.
-    pub(crate) fn count_own_entries<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn count_own_entries(&mut self, fx: &mut Fx) {
         if self.is_leader() {
             let durable = self.flushing.durable_index;
             let last = self.log.last_index();
@@ -443,7 +420,7 @@ impl Raft {
     }
 
     /// Describes the servers known to have an entry, for use in a rule's explanation.
-    fn count_copies<O: Observer>(&self, index: Index, holders: NodeSet, fx: &Fx<'_, O>) -> Count {
+    fn count_copies(&self, index: Index, holders: NodeSet, fx: &Fx) -> Count {
         Count::of(Counted::Copies(index), holders, self.members, fx)
     }
 

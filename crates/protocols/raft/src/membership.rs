@@ -10,7 +10,7 @@ use crate::node::Fx;
 use crate::options::Options;
 use crate::rules::{self, Joining};
 use crate::state::{Leader, Raft, Role};
-use protocol::{Content, Index, MemberChange, Members, NodeId, NodeSet, Observer, Time, values};
+use protocol::{Content, Index, MemberChange, Members, NodeId, NodeSet, Time, values};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -126,12 +126,7 @@ impl Changes {
 
 impl Raft {
     /// Handles a request for a membership change: `AddServer` or `RemoveServer` in dissertation Fig. 4.1.
-    pub(crate) fn on_change_members<O: Observer>(
-        &mut self,
-        now: Time,
-        change: MemberChange,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_change_members(&mut self, now: Time, change: MemberChange, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         if !leader.changes.queue.contains(&change) {
             leader.changes.queue.push_back(change);
@@ -147,13 +142,13 @@ impl Raft {
     }
 
     /// Advances the pending changes as far as possible. Called after each of the leader's steps.
-    pub(crate) fn change_members<O: Observer>(&mut self, now: Time, is_asked: bool, fx: &mut Fx<'_, O>) {
+    pub(crate) fn change_members(&mut self, now: Time, is_asked: bool, fx: &mut Fx) {
         while self.advance_change(now, is_asked, fx) && !self.options.earlier.changes_one_a_step {}
     }
 
     /// Advances the first pending change. Returns true if it was resolved without appending an entry, so the
     /// next one can start.
-    fn advance_change<O: Observer>(&mut self, now: Time, is_asked: bool, fx: &mut Fx<'_, O>) -> bool {
+    fn advance_change(&mut self, now: Time, is_asked: bool, fx: &mut Fx) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
         // Each change applies to the latest configuration.
         let (index, latest) = self.configurations.latest();
@@ -214,13 +209,13 @@ impl Raft {
 
     /// Appends the new configuration, which takes effect immediately (steps 3 and 4 of `AddServer`, 2 and 3
     /// of `RemoveServer`).
-    fn propose_members<O: Observer>(&mut self, members: Members, fx: &mut Fx<'_, O>) {
+    fn propose_members(&mut self, members: Members, fx: &mut Fx) {
         self.propose(Content::Members(Arc::new(members)), fx);
     }
 
     /// Returns true if another configuration can be appended now. The reason for a delay is reported only
     /// once, when the change is requested.
-    fn may_change<O: Observer>(&self, is_asked: bool, fx: &mut Fx<'_, O>) -> bool {
+    fn may_change(&self, is_asked: bool, fx: &mut Fx) -> bool {
         let (last, _) = self.configurations.latest();
         let commit = self.commit_index;
         let mut allows = |rule, holds, values| {
@@ -234,7 +229,7 @@ impl Raft {
 
     /// Checks whether `learners` have caught up (dissertation Fig. 4.1, step 2 of `AddServer`). Later changes
     /// wait in the meantime.
-    fn catch_up<O: Observer>(&mut self, now: Time, learners: NodeSet, fx: &mut Fx<'_, O>) -> CatchingUp {
+    fn catch_up(&mut self, now: Time, learners: NodeSet, fx: &mut Fx) -> CatchingUp {
         let last = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return CatchingUp::Behind };
         if !fx.is_on(rules::CATCH_UP_BEFORE_VOTING) {
@@ -266,7 +261,7 @@ impl Raft {
     }
     /// *When C_new is committed, a leader that is not in it steps down* (dissertation §4.2.2). `before` is
     /// the previous commit index.
-    pub(crate) fn leave_if_removed<O: Observer>(&mut self, before: Index, fx: &mut Fx<'_, O>) {
+    pub(crate) fn leave_if_removed(&mut self, before: Index, fx: &mut Fx) {
         let (index, members) = self.configurations.latest();
         if before < index
             && index <= self.commit_index

@@ -18,7 +18,7 @@ use crate::simulation::renaming::RENAMING;
 use crate::state::{Raft, Role};
 use protocol::{
     Cell, Claim, Content, Effects, FactView, Firing, Index, Input, Members, NodeId, NodeSet, NodeView,
-    Observer, Protocol, ProtocolSpec, Renaming, Setup, StateMachine, Status, Time, TimerId,
+    Protocol, ProtocolSpec, Renaming, Setup, StateMachine, Status, Time, TimerId,
 };
 
 /// Starts an election when a follower or candidate hasn't heard from a leader for too long.
@@ -27,7 +27,7 @@ pub(crate) const ELECTION: TimerId = TimerId(0);
 pub(crate) const HEARTBEAT: TimerId = TimerId(1);
 
 /// Collects the effects of one step: messages, disk writes, timer changes and the rules that applied.
-pub(crate) type Fx<'a, O> = Effects<'a, Raft, O>;
+pub(crate) type Fx<'a> = Effects<'a, Raft>;
 
 impl Protocol for Raft {
     type Message = Message;
@@ -35,18 +35,12 @@ impl Protocol for Raft {
     const SPEC: &'static ProtocolSpec = &RAFT;
     const RENAMING: Option<Renaming<Raft>> = Some(RENAMING);
 
-    fn recover<O: Observer>(disk: &mut Durable, torn: Delta, fx: &mut Effects<'_, Self, O>) -> bool {
+    fn recover(disk: &mut Durable, torn: Delta, fx: &mut Fx) -> bool {
         disk.drop_torn_entries(torn, fx)
     }
 
     /// Boots a server as a follower (Raft §5.2). Only the state on its disk survives a restart.
-    fn start<O: Observer>(
-        id: NodeId,
-        setup: &Setup,
-        durable: &Durable,
-        now: Time,
-        fx: &mut Effects<'_, Self, O>,
-    ) -> Raft {
+    fn start(id: NodeId, setup: &Setup, durable: &Durable, now: Time, fx: &mut Fx) -> Raft {
         let mut raft = Raft {
             id,
             servers: NodeSet::of(setup.servers.iter().copied()),
@@ -91,7 +85,7 @@ impl Protocol for Raft {
 
     /// Handles one input.
     #[inline(never)] // lets the input be read in place instead of copied
-    fn step<O: Observer>(&mut self, now: Time, mut input: Input<Message>, fx: &mut Effects<'_, Self, O>) {
+    fn step(&mut self, now: Time, mut input: Input<Message>, fx: &mut Fx) {
         if with::never_return(self, fx) {
             return;
         }

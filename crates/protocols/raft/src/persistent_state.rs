@@ -12,8 +12,7 @@ use crate::snapshot::Snapshot;
 use crate::state::Raft;
 use crate::without;
 use protocol::{
-    Digest, Entries, Entry, Fact, Index, Log, NodeId, Observer, Prefix, Preset, Requirement, Term, WriteId,
-    values,
+    Digest, Entries, Entry, Fact, Index, Log, NodeId, Prefix, Preset, Requirement, Term, WriteId, values,
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -172,7 +171,7 @@ impl Durable {
     ///
     /// Only appends can be torn: the term and vote are too small, and a snapshot only takes effect once it is
     /// fully written.
-    pub(crate) fn drop_torn_entries<O: Observer>(&mut self, torn: Delta, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn drop_torn_entries(&mut self, torn: Delta, fx: &mut Fx) -> bool {
         let Delta::Append { from, entries } = torn else { return false };
         let last = from + entries.len() as Index - 1;
         let drops = fx.applies(rules::DROP_TORN_ENTRIES, values![from, last]);
@@ -225,7 +224,7 @@ impl Flushing {
 impl Raft {
     /// Saves the term and the vote, which must be "updated on stable storage before responding to RPCs" (Fig.
     /// 2).
-    pub(crate) fn save_term_and_vote<O: Observer>(&mut self, fx: &mut Fx<'_, O>) -> WriteId {
+    pub(crate) fn save_term_and_vote(&mut self, fx: &mut Fx) -> WriteId {
         let mut term = self.current_term;
         if !fx.applies(rules::TERM_SURVIVES_CRASH, values![term, self.booted_term]) {
             term = without::term_survives_crash(self);
@@ -235,12 +234,7 @@ impl Raft {
     }
 
     /// Votes for `candidate` in `term`, and returns the write that saves the vote.
-    pub(crate) fn vote_for<O: Observer>(
-        &mut self,
-        candidate: NodeId,
-        term: Term,
-        fx: &mut Fx<'_, O>,
-    ) -> WriteId {
+    pub(crate) fn vote_for(&mut self, candidate: NodeId, term: Term, fx: &mut Fx) -> WriteId {
         self.voted_for = Some(candidate);
         fx.fact(|| Fact::Supported { term, node: candidate });
         fx.applies(rules::DISK_BEFORE_SEND, values![]);
@@ -248,7 +242,7 @@ impl Raft {
     }
 
     /// Appends entries to the log and starts writing them to disk.
-    pub(crate) fn append<O: Observer>(&mut self, entries: Entries, fx: &mut Fx<'_, O>) {
+    pub(crate) fn append(&mut self, entries: Entries, fx: &mut Fx) {
         let from = self.log.last_index() + 1;
         for entry in &entries {
             self.push(entry.clone(), fx);
@@ -258,7 +252,7 @@ impl Raft {
         self.flushing.pending.push_back((write, self.log.last_index()));
     }
 
-    fn push<O: Observer>(&mut self, entry: Entry, fx: &mut Fx<'_, O>) {
+    fn push(&mut self, entry: Entry, fx: &mut Fx) {
         let term = entry.term;
         let members = entry.content.members();
         let index = self.log.push(entry);
@@ -279,7 +273,7 @@ impl Raft {
     }
 
     /// Saves a snapshot and discards the entries it covers.
-    pub(crate) fn save_snapshot<O: Observer>(&mut self, snapshot: Snapshot, fx: &mut Fx<'_, O>) {
+    pub(crate) fn save_snapshot(&mut self, snapshot: Snapshot, fx: &mut Fx) {
         self.log.compact(snapshot.last_included);
         clear_lost_if_caught_up(&mut self.lost, &self.log);
         let snapshot = Arc::new(snapshot);
@@ -289,14 +283,14 @@ impl Raft {
     }
 
     /// Deletes the entry at `from` and all later ones, both in memory and on disk.
-    pub(crate) fn delete_from<O: Observer>(&mut self, from: Index, fx: &mut Fx<'_, O>) {
+    pub(crate) fn delete_from(&mut self, from: Index, fx: &mut Fx) {
         self.forget_from(from, fx);
         fx.persist(Delta::Truncate { from });
     }
 
     /// Deletes the entry at `from` and all later ones in memory only. They stay on disk until an append
     /// overwrites them.
-    pub(crate) fn forget_from<O: Observer>(&mut self, from: Index, fx: &mut Fx<'_, O>) {
+    pub(crate) fn forget_from(&mut self, from: Index, fx: &mut Fx) {
         let from = from.max(self.log.compacted().index + 1);
         self.log.truncate_from(from);
         fx.fact(|| Fact::Truncated { from });
@@ -308,7 +302,7 @@ impl Raft {
     /// Truncates the log at the first entry with a bad checksum, on boot. The rest has to be fetched from a
     /// leader again. This server may have been part of the majority that committed those entries, so it
     /// remembers where its log used to end.
-    pub(crate) fn drop_damaged_entries<O: Observer>(&mut self, damaged: &[Index], fx: &mut Fx<'_, O>) {
+    pub(crate) fn drop_damaged_entries(&mut self, damaged: &[Index], fx: &mut Fx) {
         let Some(from) = damaged.iter().min().copied() else { return };
         let last = self.log.last_index();
         let hash = self.log.hash_at(last).unwrap_or_default();
@@ -321,12 +315,12 @@ impl Raft {
 
     /// Returns true if a log whose last term and index are `end` is behind the log that this server had
     /// before its disk was damaged.
-    pub(crate) fn lacks_lost_entries<O: Observer>(
+    pub(crate) fn lacks_lost_entries(
         &self,
         candidate: NodeId,
         end: (Term, Index),
         is_pre_vote: bool,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) -> bool {
         let lost = self.lost.filter(|lost| (lost.term, lost.index) > end);
         let values = |lost: Prefix| values![candidate, lost.index, i32::from(is_pre_vote)];
@@ -336,7 +330,7 @@ impl Raft {
     /// Sends a message once all pending writes are on disk. The caller reports the rule, because only it
     /// knows whether there is anything new to wait for.
     #[inline(always)]
-    pub(crate) fn send_from_disk<O: Observer>(&self, to: NodeId, message: Message, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_from_disk(&self, to: NodeId, message: Message, fx: &mut Fx) {
         if fx.is_on(rules::DISK_BEFORE_SEND) {
             fx.send_when_durable(to, message);
         } else {
@@ -346,7 +340,7 @@ impl Raft {
 
     /// Handles a completed write. A server's own entries and vote only count towards a majority once they are
     /// durable, just like anyone else's.
-    pub(crate) fn on_persisted<O: Observer>(&mut self, write: WriteId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_persisted(&mut self, write: WriteId, fx: &mut Fx) {
         let before = self.flushing.durable_index;
         self.flushing.finish(write);
         self.writes.finish(write);

@@ -9,7 +9,7 @@ use crate::options::lease::Lease;
 use crate::rules;
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Answer, Command, Index, NodeId, NodeSet, Observer, Time, majority, reached_by, values};
+use protocol::{Answer, Command, Index, NodeId, NodeSet, Time, majority, reached_by, values};
 use std::collections::VecDeque;
 
 /// The `reads` option: how a leader answers reads.
@@ -64,7 +64,7 @@ impl LeaderReads {
 
 impl Raft {
     /// Handles a client's read on the leader (dissertation §6.4, steps 1 to 5).
-    pub(crate) fn on_read<O: Observer>(&mut self, now: Time, command: &Command, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_read(&mut self, now: Time, command: &Command, fx: &mut Fx) {
         if self.options.reads == Reads::Local {
             return self.answer_read(command, fx);
         }
@@ -84,7 +84,7 @@ impl Raft {
     /// Steps 1 and 2: returns the index that must be applied before the read is answered, normally the commit
     /// index. A new leader has every committed entry, but doesn't know which ones they are until it commits
     /// an entry from its own term.
-    fn read_index<O: Observer>(&self, command: &Command, fx: &mut Fx<'_, O>) -> Index {
+    fn read_index(&self, command: &Command, fx: &mut Fx) -> Index {
         let is_own = |index: &Index| self.log.term_at(*index) == Some(self.current_term);
         if is_own(&self.commit_index) {
             return self.commit_index;
@@ -97,7 +97,7 @@ impl Raft {
 
     /// Step 3: returns the heartbeat round that a majority must acknowledge before the read is answered, or 0
     /// if no confirmation is needed.
-    fn round_for_read<O: Observer>(&mut self, now: Time, command: &Command, fx: &mut Fx<'_, O>) -> u32 {
+    fn round_for_read(&mut self, now: Time, command: &Command, fx: &mut Fx) -> u32 {
         let client = command.client();
         if self.has_lease(now) {
             fx.allows(rules::CONFIRM_LEADERSHIP_BEFORE_READS, true, values![client, 1]);
@@ -133,13 +133,7 @@ impl Raft {
     /// Records that a follower acknowledged `round`, which proves that it still followed this leader at the
     /// time.
     #[inline(always)]
-    pub(crate) fn note_round<O: Observer>(
-        &mut self,
-        now: Time,
-        from: NodeId,
-        round: u32,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn note_round(&mut self, now: Time, from: NodeId, round: u32, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(answered) = leader.reads.answered.get_mut(from.slot()).filter(|last| **last < round) else {
             return;
@@ -161,7 +155,7 @@ impl Raft {
     }
 
     /// Steps 4 and 5: answers every waiting read that is ready.
-    pub(crate) fn answer_reads<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn answer_reads(&mut self, fx: &mut Fx) {
         if !matches!(&self.role, Role::Leader(leader) if leader.reads.waiting() > 0) {
             return;
         }
@@ -176,14 +170,14 @@ impl Raft {
     }
 
     /// Answers a read from the state machine without changing it.
-    fn answer_read<O: Observer>(&self, command: &Command, fx: &mut Fx<'_, O>) {
+    fn answer_read(&self, command: &Command, fx: &mut Fx) {
         let (reply, _) = command.op().run(self.state_machine.value(command.op().key()));
         fx.answer(command.client(), command.seq(), Answer::Done(reply));
     }
 
     /// Rejects the waiting reads when a leader steps down. Reads have no side effects, so clients can safely
     /// retry them elsewhere.
-    pub(crate) fn reject_reads<O: Observer>(&self, reads: LeaderReads, fx: &mut Fx<'_, O>) {
+    pub(crate) fn reject_reads(&self, reads: LeaderReads, fx: &mut Fx) {
         for Read { command, .. } in reads.waiting {
             fx.answer(command.client(), command.seq(), Answer::NotLeader { hint: None });
         }

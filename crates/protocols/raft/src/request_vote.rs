@@ -11,19 +11,19 @@ use crate::options::with;
 use crate::rules::{self, LogComparison};
 use crate::state::Raft;
 use crate::without;
-use protocol::{Index, NodeId, Observer, Term, Time, values};
+use protocol::{Index, NodeId, Term, Time, values};
 
 impl Raft {
     /// Grants or refuses a vote, and replies once the decision is on disk.
     ///
     /// `is_term_unsaved` means that this request raised our term and the new term hasn't been written yet. It
     /// is then saved in the same write as the vote, or on its own if we refuse.
-    pub(crate) fn on_request_vote<O: Observer>(
+    pub(crate) fn on_request_vote(
         &mut self,
         now: Time,
         request: &RequestVote,
         is_term_unsaved: bool,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         let candidate = request.candidate_id;
         let vote_granted = self.grants_vote(request, fx);
@@ -47,7 +47,7 @@ impl Raft {
     }
 
     /// Decides whether to vote, following the two steps of the paper's *receiver implementation*.
-    fn grants_vote<O: Observer>(&self, request: &RequestVote, fx: &mut Fx<'_, O>) -> bool {
+    fn grants_vote(&self, request: &RequestVote, fx: &mut Fx) -> bool {
         let candidate = request.candidate_id;
         // 1. Reply false if term < currentTerm (§5.1).
         fx.check(|| checks::candidate_term(request.term, self.current_term));
@@ -69,7 +69,7 @@ impl Raft {
     /// The paper doesn't check whether the term already has a leader, so a follower that knows the leader but
     /// hasn't voted can still grant its vote. That is harmless: the majority that elected the leader can't
     /// vote again.
-    pub(crate) fn has_vote_for<O: Observer>(&self, candidate: NodeId, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn has_vote_for(&self, candidate: NodeId, fx: &mut Fx) -> bool {
         fx.check(|| checks::vote(self.voted_for, candidate));
         let voted_for = self.voted_for.unwrap_or(candidate);
         let values = values![candidate, voted_for, self.current_term];
@@ -83,12 +83,12 @@ impl Raft {
     /// This check protects committed entries. A committed entry is stored on a majority and a candidate needs
     /// votes from a majority, so at least one of its voters has the entry and will refuse a candidate without
     /// it.
-    pub(crate) fn is_up_to_date<O: Observer>(
+    pub(crate) fn is_up_to_date(
         &self,
         candidate: NodeId,
         theirs: (Term, Index),
         is_pre_vote: bool,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) -> bool {
         let mine = (self.log.last_term(), self.log.last_index());
         fx.check(|| checks::candidate_log(theirs, mine));

@@ -7,7 +7,7 @@ use crate::node::Fx;
 use crate::rules;
 use crate::state::Raft;
 use crate::without;
-use protocol::{Fact, Members, Observer, Prefix, StateMachine, values};
+use protocol::{Fact, Members, Prefix, StateMachine, values};
 
 /// A copy of the state machine as of some log entry.
 #[derive(Clone, Debug, PartialEq, Hash)]
@@ -23,7 +23,7 @@ pub struct Snapshot {
 
 impl Raft {
     /// Takes a snapshot if `snapshot-after` entries have been applied since the last one.
-    pub(crate) fn take_snapshot_if_due<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn take_snapshot_if_due(&mut self, fx: &mut Fx) {
         let after = self.options.snapshot_after;
         let last_included = self.log.compacted().index;
         if after > 0 && self.last_applied.saturating_sub(last_included) >= after {
@@ -33,7 +33,7 @@ impl Raft {
 
     /// *Each server takes snapshots independently, covering just the committed entries in its log* (§7). The
     /// snapshot covers the applied entries, which are then discarded.
-    pub(crate) fn take_snapshot<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn take_snapshot(&mut self, fx: &mut Fx) {
         let applied = self.last_applied;
         let last = self.log.last_index();
         if applied <= self.log.compacted().index {
@@ -62,7 +62,7 @@ impl Raft {
 
     /// Restores the state machine from the snapshot, after a boot or an InstallSnapshot. Everything that the
     /// snapshot covers is committed and applied.
-    pub(crate) fn restore_snapshot<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn restore_snapshot(&mut self, fx: &mut Fx) {
         let Some(snapshot) = &self.snapshot else { return };
         let Prefix { index, hash, .. } = snapshot.last_included;
         self.state_machine = snapshot.state_machine.clone();

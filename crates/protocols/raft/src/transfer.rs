@@ -8,7 +8,7 @@ use crate::message::{Campaign, Message, TimeoutNow};
 use crate::node::Fx;
 use crate::rules;
 use crate::state::{Raft, Role};
-use protocol::{Answer, ClientId, NodeId, Observer, Time, values};
+use protocol::{Answer, ClientId, NodeId, Time, values};
 
 /// A transfer in progress.
 #[derive(Clone, Copy, Debug, Hash)]
@@ -35,7 +35,7 @@ impl Raft {
     }
 
     /// Starts a transfer to `to`. The leader stops accepting commands so that the target can catch up.
-    pub(crate) fn on_transfer<O: Observer>(&mut self, now: Time, to: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_transfer(&mut self, now: Time, to: NodeId, fx: &mut Fx) {
         let last = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return };
         if to == self.id || !self.members.counted().has(to) {
@@ -50,7 +50,7 @@ impl Raft {
     }
 
     /// Tells the target to start an election, once it has acknowledged the whole log.
-    pub(crate) fn send_timeout_now<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_timeout_now(&mut self, fx: &mut Fx) {
         let last = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.is_sent) else { return };
@@ -66,7 +66,7 @@ impl Raft {
     }
 
     /// Abandons the transfer after an election timeout, since the target may be down or unreachable.
-    pub(crate) fn give_up_transfer<O: Observer>(&mut self, now: Time, fx: &mut Fx<'_, O>) {
+    pub(crate) fn give_up_transfer(&mut self, now: Time, fx: &mut Fx) {
         let timeout = self.options.election_timeout_min;
         if let Role::Leader(leader) = &mut self.role
             && let Some(transfer) = leader.transfer
@@ -79,12 +79,7 @@ impl Raft {
 
     /// Rejects a command during a transfer, and returns true if it did. The reply has no leader hint, because
     /// the target hasn't been elected yet.
-    pub(crate) fn rejects_during_transfer<O: Observer>(
-        &self,
-        client: ClientId,
-        seq: u32,
-        fx: &mut Fx<'_, O>,
-    ) -> bool {
+    pub(crate) fn rejects_during_transfer(&self, client: ClientId, seq: u32, fx: &mut Fx) -> bool {
         let Some(to) = self.successor() else { return false };
         if fx.allows(rules::NO_COMMANDS_DURING_TRANSFER, false, values![client, to]) {
             return false;
@@ -95,12 +90,7 @@ impl Raft {
 
     /// Handles *TimeoutNow* by starting an election immediately. Pre-vote is skipped, because the leader has
     /// asked for this.
-    pub(crate) fn on_timeout_now<O: Observer>(
-        &mut self,
-        now: Time,
-        request: &TimeoutNow,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_timeout_now(&mut self, now: Time, request: &TimeoutNow, fx: &mut Fx) {
         // Ignore a delayed request: its term is over, or we have already won it.
         if request.term == self.current_term && !self.is_leader() && !self.disk_prevents_election(now, fx) {
             self.start_election(Campaign::Transfer, fx);

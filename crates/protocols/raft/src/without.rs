@@ -13,8 +13,8 @@ use crate::persistent_state::{Delta, Durable};
 use crate::rules::{self, Count, Counted};
 use crate::state::Raft;
 use protocol::{
-    Answer, Command, Content, Durable as _, Entries, Entry, Fact, Index, Members, NodeId, NodeSet, Observer,
-    Span, StateMachine, Term, is_majority, majority, values,
+    Answer, Command, Content, Durable as _, Entries, Entry, Fact, Index, Members, NodeId, NodeSet, Span,
+    StateMachine, Term, is_majority, majority, values,
 };
 
 /// [`rules::TERM_SURVIVES_CRASH`]: the disk keeps the term that the server booted with.
@@ -23,12 +23,7 @@ pub(crate) fn term_survives_crash(server: &Raft) -> Term {
 }
 
 /// [`rules::DROP_TORN_ENTRIES`]: a partly written entry is treated as complete.
-pub(crate) fn drop_torn_entries<O: Observer>(
-    disk: &mut Durable,
-    from: Index,
-    mut entries: Entries,
-    fx: &mut Fx<'_, O>,
-) {
+pub(crate) fn drop_torn_entries(disk: &mut Durable, from: Index, mut entries: Entries, fx: &mut Fx) {
     if let Some(last) = entries.last_mut() {
         last.content = last.content.torn();
     }
@@ -49,7 +44,7 @@ pub(crate) fn apply_in_order(server: &Raft) -> Index {
 }
 
 /// [`rules::STEP_DOWN`]: a leader carries on in a term that it wasn't elected for.
-pub(crate) fn step_down<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) {
+pub(crate) fn step_down(server: &mut Raft, fx: &mut Fx) {
     if server.is_leader() {
         server.leader = Some(server.id);
         fx.fact(|| Fact::Led { term: server.current_term });
@@ -62,18 +57,18 @@ pub(crate) fn random_timeout(server: &Raft) -> Span {
 }
 
 /// [`rules::KEEP_VOTE_ON_STEP_DOWN`]: the server forgets its vote and can vote again in the same term.
-pub(crate) fn keep_vote_on_step_down<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) {
+pub(crate) fn keep_vote_on_step_down(server: &mut Raft, fx: &mut Fx) {
     server.voted_for = None;
     server.save_term_and_vote(fx);
 }
 
 /// [`rules::COMPARE_TERM_FIRST`]: the longer log wins, and the last term only breaks ties.
-pub(crate) fn compare_term_first<O: Observer>(
+pub(crate) fn compare_term_first(
     up_to_date: bool,
     candidate: NodeId,
     theirs: (Term, Index),
     mine: (Term, Index),
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> bool {
     let is_longer = (theirs.1, theirs.0) >= (mine.1, mine.0);
     let values = values![candidate, theirs.0, mine.0];
@@ -87,12 +82,7 @@ pub(crate) fn votes_are_a_set(server: &mut Raft) {
 }
 
 /// [`rules::MORE_THAN_HALF`]: an entry is committed once half of the servers have it.
-pub(crate) fn more_than_half<O: Observer>(
-    server: &Raft,
-    index: Index,
-    own: Index,
-    fx: &mut Fx<'_, O>,
-) -> Index {
+pub(crate) fn more_than_half(server: &Raft, index: Index, own: Index, fx: &mut Fx) -> Index {
     let voters = server.members.voters;
     let of = server.members.voters.len();
     if !of.is_multiple_of(2) || server.members.is_joint() {
@@ -107,19 +97,19 @@ pub(crate) fn more_than_half<O: Observer>(
 }
 
 /// [`rules::REFUSE_STALE_LEADERS`]: even a leader lets a deposed leader change its log.
-pub(crate) fn refuse_stale_leaders<O: Observer>(server: &Raft, fx: &Fx<'_, O>) -> bool {
+pub(crate) fn refuse_stale_leaders(server: &Raft, fx: &Fx) -> bool {
     !fx.is_on(rules::REFUSE_STALE_LEADERS) && !server.options.earlier.leaders_refuse_stale
 }
 
 /// [`rules::PREV_ENTRY_EXISTS`]: entries that would leave a gap are appended at the end of the log instead.
-pub(crate) fn prev_entry_exists<O: Observer>(server: &mut Raft, entries: Entries, fx: &mut Fx<'_, O>) {
+pub(crate) fn prev_entry_exists(server: &mut Raft, entries: Entries, fx: &mut Fx) {
     if !entries.is_empty() {
         server.append(entries, fx);
     }
 }
 
 /// [`rules::KEEP_WHAT_MATCHES`]: the log is truncated after the last entry in the request.
-pub(crate) fn keep_what_matches<O: Observer>(server: &mut Raft, last_new: Index, fx: &mut Fx<'_, O>) {
+pub(crate) fn keep_what_matches(server: &mut Raft, last_new: Index, fx: &mut Fx) {
     if !fx.forbids(rules::NEVER_DELETE, true, values![last_new + 1, server.leader.unwrap_or(server.id)]) {
         server.delete_from(last_new + 1, fx);
     }
@@ -132,12 +122,12 @@ pub(crate) fn delete_all_that_follows(server: &Raft, last_new: Index, entries: &
 
 /// [`rules::COMMIT_ONLY_WHAT_WAS_CHECKED`]: a follower commits up to the end of its own log, including
 /// entries that the request didn't check.
-pub(crate) fn commit_only_what_was_checked<O: Observer>(
+pub(crate) fn commit_only_what_was_checked(
     server: &Raft,
     checked: Index,
     leader: NodeId,
     leader_commit: Index,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> Index {
     let stored = leader_commit.min(server.log.last_index());
     let values = values![leader, checked, stored, leader_commit];
@@ -166,12 +156,7 @@ pub(crate) fn count_after_confirmation(server: &mut Raft, to: NodeId, last_sent:
 }
 
 /// [`rules::REFUSAL_CONFIRMS_NOTHING`]: the entries before a rejection's hint count as stored.
-pub(crate) fn refusal_confirms_nothing<O: Observer>(
-    server: &mut Raft,
-    from: NodeId,
-    before_hint: Index,
-    fx: &mut Fx<'_, O>,
-) {
+pub(crate) fn refusal_confirms_nothing(server: &mut Raft, from: NodeId, before_hint: Index, fx: &mut Fx) {
     if let Some(peer) = server.peer_mut(from) {
         peer.match_index = before_hint;
     }
@@ -179,11 +164,7 @@ pub(crate) fn refusal_confirms_nothing<O: Observer>(
 }
 
 /// [`rules::COUNT_ITSELF_WHEN_DURABLE`]: a leader counts its own copy of entries that it is still writing.
-pub(crate) fn count_itself_when_durable<O: Observer>(
-    server: &Raft,
-    durable: Index,
-    fx: &mut Fx<'_, O>,
-) -> Index {
+pub(crate) fn count_itself_when_durable(server: &Raft, durable: Index, fx: &mut Fx) -> Index {
     let last = server.log.last_index();
     let values = values![durable, last];
     let is_off = durable < last && fx.allows(rules::COUNT_ITSELF_WHEN_DURABLE, false, values);
@@ -192,7 +173,7 @@ pub(crate) fn count_itself_when_durable<O: Observer>(
 
 /// [`rules::RESPOND_AFTER_APPLYING`]: the leader replies immediately, with the result that the command would
 /// have if its whole log were committed.
-pub(crate) fn respond_after_applying<O: Observer>(server: &mut Raft, command: &Command, fx: &mut Fx<'_, O>) {
+pub(crate) fn respond_after_applying(server: &mut Raft, command: &Command, fx: &mut Fx) {
     let client = command.client();
     let seq = command.seq();
     let index = server.propose(Content::Command(command.clone()), fx);
@@ -223,11 +204,11 @@ pub(crate) fn unknown_is_not_failed() -> Answer {
 }
 
 /// [`rules::RUN_EACH_COMMAND_ONCE`]: the state machine executes every entry, including duplicates.
-pub(crate) fn run_each_command_once<O: Observer>(
+pub(crate) fn run_each_command_once(
     server: &mut Raft,
     index: Index,
     command: &Command,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> Option<Answer> {
     let is_same = |entry: &Entry| entry.content.command() == Some(command);
     if (1..index).any(|index| server.log.entry(index).is_some_and(is_same)) {
@@ -246,7 +227,7 @@ pub(crate) fn expire_by_the_log() -> Answer {
 }
 
 /// [`rules::SNAPSHOT_ONLY_APPLIED`]: the whole log is treated as committed and goes into the snapshot.
-pub(crate) fn snapshot_only_applied<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) {
+pub(crate) fn snapshot_only_applied(server: &mut Raft, fx: &mut Fx) {
     let index = server.log.last_index();
     server.commit_index = index;
     fx.fact(|| Fact::Committed { index, leading: false });
@@ -271,11 +252,7 @@ pub(crate) fn use_latest_configuration(server: &Raft) -> Members {
 
 /// [`rules::MAJORITY_OF_EACH`]: a majority of the old and new members combined is enough. Returns how many of
 /// `servers` count, and the size of the group they are counted in.
-pub(crate) fn majority_of_each<O: Observer>(
-    server: &Raft,
-    servers: NodeSet,
-    fx: &mut Fx<'_, O>,
-) -> (usize, usize) {
+pub(crate) fn majority_of_each(server: &Raft, servers: NodeSet, fx: &mut Fx) -> (usize, usize) {
     let each = server.members.count(servers);
     let all = server.members.counted();
     let have = servers.common(all).len();
@@ -289,23 +266,13 @@ pub(crate) fn majority_of_each<O: Observer>(
 /// [`rules::REMOVED_LEADER_DOES_NOT_COUNT`], [`rules::LEARNERS_DO_NOT_COUNT`] and
 /// [`rules::MAJORITY_OF_EACH`]: an entry is committed once enough servers have it, whether or not they should
 /// count. Returns the index to commit and the servers that were counted.
-pub(crate) fn count_members_only<O: Observer>(
-    server: &Raft,
-    index: Index,
-    own: Index,
-    fx: &mut Fx<'_, O>,
-) -> (Index, NodeSet) {
+pub(crate) fn count_members_only(server: &Raft, index: Index, own: Index, fx: &mut Fx) -> (Index, NodeSet) {
     let Members { voters, learners, old_voters } = server.members;
     let all_count = learners.is_empty() && old_voters.is_empty() && voters.has(server.id);
     if all_count { (index, voters) } else { count_anyone(server, index, own, fx) }
 }
 
-fn count_anyone<O: Observer>(
-    server: &Raft,
-    index: Index,
-    own: Index,
-    fx: &mut Fx<'_, O>,
-) -> (Index, NodeSet) {
+fn count_anyone(server: &Raft, index: Index, own: Index, fx: &mut Fx) -> (Index, NodeSet) {
     let Members { voters, learners, .. } = server.members;
     let mut best = (index, server.members.counted());
     let mut count = |rule, group: NodeSet, of: usize, who: NodeId| {

@@ -8,11 +8,11 @@ use crate::leader::{Leading, Stage};
 use crate::message::Packet;
 use crate::node::{Fx, Role, Zab};
 use crate::{checks, rules, without};
-use protocol::{Content, Fact, Index, NodeId, NodeSet, Observer, Term, Trust, is_majority, values};
+use protocol::{Content, Fact, Index, NodeId, NodeSet, Term, Trust, is_majority, values};
 
 impl Zab {
     /// Assigns a write the next zxid, logs it and sends it to the followers.
-    pub(crate) fn propose<O: Observer>(&mut self, content: Content, fx: &mut Fx<'_, O>) {
+    pub(crate) fn propose(&mut self, content: Content, fx: &mut Fx) {
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch.filter(|_| leading.serves()) else { return };
         leading.counter += 1;
@@ -28,7 +28,7 @@ impl Zab {
 
     /// Sends a proposal to a follower that has been sent NEWLEADER, since its initial history won't include
     /// it.
-    pub(crate) fn send_proposal<O: Observer>(&self, node: NodeId, epoch: Term, txn: Txn, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_proposal(&self, node: NodeId, epoch: Term, txn: Txn, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let ready = leading.learners.get(node.slot()).is_some_and(|one| one.stage == Stage::Synchronized);
         let values = values![node, txn.zxid.epoch, txn.zxid.counter];
@@ -38,13 +38,7 @@ impl Zab {
     }
 
     /// Handles PROPOSAL on a follower: logs the transaction and acknowledges it once it is on disk.
-    pub(crate) fn on_proposal<O: Observer>(
-        &mut self,
-        leader: NodeId,
-        epoch: Term,
-        txn: Txn,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_proposal(&mut self, leader: NodeId, epoch: Term, txn: Txn, fx: &mut Fx) {
         let zxid = txn.zxid;
         let last = self.history.last_zxid();
         fx.check(|| checks::proposal(zxid, last));
@@ -66,7 +60,7 @@ impl Zab {
     }
 
     /// Handles ACK on the leader: the follower has logged everything up to `zxid`.
-    pub(crate) fn on_ack<O: Observer>(&mut self, from: NodeId, zxid: Zxid, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_ack(&mut self, from: NodeId, zxid: Zxid, fx: &mut Fx) {
         let Some(index) = self.history.index_of(zxid) else { return };
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(learner) = leading.learner(from) else { return };
@@ -79,7 +73,7 @@ impl Zab {
 
     /// Commits everything that a quorum has logged. Acknowledgements arrive in order, so each one covers all
     /// earlier proposals.
-    pub(crate) fn advance_commit<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn advance_commit(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let (Some(epoch), true) = (leading.epoch, leading.serves()) else { return };
         // The leader's own copy only counts once it is on disk.
@@ -96,7 +90,7 @@ impl Zab {
     }
 
     /// Commits everything up to `index` and notifies the followers.
-    fn commit<O: Observer>(&mut self, epoch: Term, index: Index, fx: &mut Fx<'_, O>) {
+    fn commit(&mut self, epoch: Term, index: Index, fx: &mut Fx) {
         let acks = self.acks(index);
         // Committing without a majority means that a rule is off, which has already been reported.
         if is_majority(acks.len(), self.servers.len()) {
@@ -141,7 +135,7 @@ impl Zab {
     }
 
     /// Handles COMMIT on a follower.
-    pub(crate) fn on_commit<O: Observer>(&mut self, leader: NodeId, zxid: Zxid, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_commit(&mut self, leader: NodeId, zxid: Zxid, fx: &mut Fx) {
         fx.check(|| checks::commit(zxid, self.history.zxid_at(self.last_committed)));
         let index = self.history.floor(zxid);
         // The transaction has the same index on the leader, unless a rule is off.
@@ -151,7 +145,7 @@ impl Zab {
     }
 
     /// Advances a follower's commit index and delivers the newly committed transactions.
-    pub(crate) fn commit_to<O: Observer>(&mut self, index: Index, fx: &mut Fx<'_, O>) {
+    pub(crate) fn commit_to(&mut self, index: Index, fx: &mut Fx) {
         if index > self.last_committed {
             self.last_committed = index;
             fx.fact(|| Fact::Committed { index, leading: false });
@@ -160,7 +154,7 @@ impl Zab {
     }
 
     /// Delivers committed transactions to the state machine in zxid order.
-    pub(crate) fn deliver<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn deliver(&mut self, fx: &mut Fx) {
         if self.last_delivered == 0 && self.waiting.is_empty() {
             self.deliver_again(fx);
         }
@@ -183,7 +177,7 @@ impl Zab {
 
     /// Skips the replay after a restart by reusing the state cached at the crash. The rules still fire as if
     /// each transaction were delivered.
-    fn deliver_again<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    fn deliver_again(&mut self, fx: &mut Fx) {
         let Some((last, state_machine)) = self.history.led_to(self.last_committed) else { return };
         if fx.is_known(last) {
             for next in 1..=last {

@@ -9,7 +9,7 @@ use crate::history::Zxid;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::{rules, without};
-use protocol::{Answer, ClientId, Command, Content, NodeId, Observer, Op, values};
+use protocol::{Answer, ClientId, Command, Content, NodeId, Op, values};
 
 /// A client waiting for its write to be delivered on this server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -29,7 +29,7 @@ pub(crate) enum SyncRequest {
 
 impl Zab {
     /// Handles a client request. A server only serves clients in the broadcast phase.
-    pub(crate) fn on_request<O: Observer>(&mut self, command: Command, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_request(&mut self, command: Command, fx: &mut Fx) {
         let client = command.client();
         let seq = command.seq();
         if self.phase() != Some(Phase::Broadcast) {
@@ -67,7 +67,7 @@ impl Zab {
     /// Whether this server has delivered everything that the client has seen. ZooKeeper makes the same check
     /// on every connection (`lastZxidSeen` in `ZooKeeperServer.processConnectRequest`). A server can't fall
     /// behind a client that stays connected, so checking every request refuses the same clients.
-    fn admits<O: Observer>(&self, command: &Command, fx: &mut Fx<'_, O>) -> bool {
+    fn admits(&self, command: &Command, fx: &mut Fx) -> bool {
         let seen = Zxid::from_bits(command.last_seen());
         if seen == Zxid::default() || without::admits_before_uptodate(self, seen) {
             return true;
@@ -81,14 +81,14 @@ impl Zab {
     }
 
     /// Sends a client its result along with this server's last delivered zxid.
-    fn reply<O: Observer>(&self, client: ClientId, seq: u32, answer: Answer, fx: &mut Fx<'_, O>) {
+    fn reply(&self, client: ClientId, seq: u32, answer: Answer, fx: &mut Fx) {
         let delivered = self.history.zxid_at(self.last_delivered);
         let version = if self.options.replies_carry_zxid { delivered.to_bits() } else { 0 };
         fx.answer_at(version, client, seq, answer);
     }
 
     /// Proposes a write on the leader, unless it is a retry of one that has already been proposed.
-    pub(crate) fn on_write<O: Observer>(&mut self, command: Command, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_write(&mut self, command: Command, fx: &mut Fx) {
         let content = Content::Command(command.clone());
         let mut outstanding = (self.last_delivered + 1..=self.history.last_index()).rev();
         if self.state_machine.repeated(&command).is_none()
@@ -100,7 +100,7 @@ impl Zab {
 
     /// Answers a read from this server's delivered state, which may be stale. With `sync-before-read`, the
     /// server syncs with its leader first.
-    fn read<O: Observer>(&mut self, command: Command, fx: &mut Fx<'_, O>) {
+    fn read(&mut self, command: Command, fx: &mut Fx) {
         let client = command.client();
         if !self.options.sync_before_read || !fx.applies(rules::SYNC_BEFORE_READ, values![client]) {
             return self.answer_locally(&command, fx);
@@ -110,7 +110,7 @@ impl Zab {
 
     /// Handles a sync. The leader's reply follows its earlier commits on the FIFO channel, so the client's
     /// next read sees everything that was committed before the sync.
-    fn sync<O: Observer>(&mut self, command: Command, fx: &mut Fx<'_, O>) {
+    fn sync(&mut self, command: Command, fx: &mut Fx) {
         if let Role::Following(Following { leader, .. }) = self.role
             && !fx.applies(rules::SYNC_ASKS_THE_LEADER, values![command.client(), leader])
         {
@@ -120,7 +120,7 @@ impl Zab {
     }
 
     /// Defers the reply until this server has delivered everything that its leader has proposed so far.
-    fn sync_with_leader<O: Observer>(&mut self, command: Command, fx: &mut Fx<'_, O>) {
+    fn sync_with_leader(&mut self, command: Command, fx: &mut Fx) {
         match &mut self.role {
             Role::Following(following) => {
                 let leader = following.leader;
@@ -138,13 +138,13 @@ impl Zab {
     }
 
     /// Answers a read or sync from the local state machine.
-    fn answer_locally<O: Observer>(&self, command: &Command, fx: &mut Fx<'_, O>) {
+    fn answer_locally(&self, command: &Command, fx: &mut Fx) {
         let (reply, _) = command.op().run(self.state_machine.value(command.op().key()));
         self.reply(command.client(), command.seq(), Answer::Done(reply), fx);
     }
 
     /// Handles SYNC on the leader. The reply is sent once all current proposals have been committed.
-    pub(crate) fn on_sync<O: Observer>(&mut self, from: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_sync(&mut self, from: NodeId, fx: &mut Fx) {
         let last = self.history.last_index();
         if let Role::Leading(leading) = &mut self.role {
             leading.syncs.push_back((last, SyncRequest::Learner(from)));
@@ -152,7 +152,7 @@ impl Zab {
         self.answer_syncs(fx);
     }
 
-    pub(crate) fn answer_syncs<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn answer_syncs(&mut self, fx: &mut Fx) {
         let committed = self.last_committed;
         while let Role::Leading(leading) = &mut self.role
             && let Some(epoch) = leading.epoch
@@ -167,7 +167,7 @@ impl Zab {
 
     /// Handles the leader's SYNC reply on a follower, which has now delivered everything proposed before its
     /// request.
-    pub(crate) fn on_synced<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_synced(&mut self, fx: &mut Fx) {
         if let Role::Following(following) = &mut self.role
             && let Some(command) = following.unsynced.pop_front()
         {
@@ -176,12 +176,7 @@ impl Zab {
     }
 
     /// Replies to the client of a delivered write, if it is waiting on this server.
-    pub(crate) fn answer_delivered<O: Observer>(
-        &mut self,
-        content: &Content,
-        answer: Option<Answer>,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn answer_delivered(&mut self, content: &Content, answer: Option<Answer>, fx: &mut Fx) {
         let (Some(command), Some(answer)) = (content.command(), answer) else { return };
         let waiting = Waiting { client: command.client(), seq: command.seq() };
         if let Some(index) = self.waiting.iter().position(|other| *other == waiting) {
@@ -192,7 +187,7 @@ impl Zab {
 
     /// Ends all pending requests when the server returns to election. The outcome of a write is unknown,
     /// while reads and syncs had no effect.
-    pub(crate) fn disconnect_clients<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn disconnect_clients(&mut self, fx: &mut Fx) {
         for Waiting { client, seq } in std::mem::take(&mut self.waiting) {
             fx.answer(client, seq, Answer::Unknown);
         }

@@ -11,18 +11,18 @@ use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::snapshot::Snapshot;
 use crate::{checks, rules, without};
-use protocol::{Fact, NodeId, Observer, Term, Time, values};
+use protocol::{Fact, NodeId, Term, Time, values};
 use std::cmp::Ordering;
 use std::sync::Arc;
 
 impl Zab {
     /// Handles FOLLOWERINFO from a server that wants to follow this one.
-    pub(crate) fn on_follower_info<O: Observer>(
+    pub(crate) fn on_follower_info(
         &mut self,
         now: Time,
         from: NodeId,
         introduction: Introduction,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         match &mut self.role {
             // The sender finished the election first, so remember it until this server finishes too.
@@ -51,7 +51,7 @@ impl Zab {
 
     /// Picks the new epoch once a quorum, including the leader, has sent FOLLOWERINFO. It is one more than
     /// the highest epoch that any of them has accepted.
-    pub(crate) fn propose_epoch<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn propose_epoch(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let connected = leading.at_least(Stage::Connected);
         if leading.epoch.is_some() {
@@ -76,7 +76,7 @@ impl Zab {
     ///
     /// The follower accepts a new epoch. If it has already accepted the same epoch, possibly from another
     /// leader, it replies but isn't counted. An earlier epoch means that the leader is out of date.
-    pub(crate) fn on_leader_info<O: Observer>(&mut self, leader: NodeId, epoch: Term, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_leader_info(&mut self, leader: NodeId, epoch: Term, fx: &mut Fx) {
         fx.check(|| checks::new_epoch(epoch, self.accepted_epoch));
         let values = values![leader, epoch, self.accepted_epoch];
         let counts = match epoch.cmp(&self.accepted_epoch) {
@@ -113,14 +113,14 @@ impl Zab {
     /// If the follower has a more recent history, the leader steps down so that a better one can be elected.
     /// An oracle would just pick the same server again, so in that mode the leader adopts the follower's
     /// history instead (DSN'11, phase 1).
-    pub(crate) fn on_ack_epoch<O: Observer>(
+    pub(crate) fn on_ack_epoch(
         &mut self,
         from: NodeId,
         current_epoch: Option<Term>,
         last_zxid: Zxid,
         snapshot: Option<Arc<Snapshot>>,
         txns: Vec<Txn>,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         let stage = if current_epoch.is_some() { Stage::EpochAcked } else { Stage::Repeated };
         if let Role::Leading(leading) = &mut self.role
@@ -153,7 +153,7 @@ impl Zab {
 
     /// Ends discovery once a quorum has sent ACKEPOCH. The epoch now belongs to this leader, and its log
     /// becomes the epoch's initial history.
-    pub(crate) fn count_epoch_acks<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn count_epoch_acks(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let (Phase::Discovery, Some(epoch)) = (leading.phase, leading.epoch) else { return };
         let mut acked = leading.at_least(Stage::EpochAcked);

@@ -8,7 +8,7 @@ use crate::history::{History, Txn};
 use crate::node::{Fx, Zab};
 use crate::snapshot::Snapshot;
 use crate::{rules, without};
-use protocol::{Digest, Fact, Index, Observer, Requirement, Term, WriteId, values};
+use protocol::{Digest, Fact, Index, Requirement, Term, WriteId, values};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -53,7 +53,7 @@ impl Durable {
     ///
     /// No other write can be torn: an epoch is too small, and a synchronization only takes effect once it is
     /// complete.
-    pub(crate) fn drop_torn_txn<O: Observer>(&mut self, torn: Delta, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn drop_torn_txn(&mut self, torn: Delta, fx: &mut Fx) -> bool {
         let Delta::Log(txn) = torn else { return false };
         let values = values![txn.zxid.epoch, txn.zxid.counter];
         let drops = fx.applies(rules::DROP_TORN_TRANSACTIONS, values);
@@ -152,7 +152,7 @@ impl Flushing {
 
 impl Zab {
     /// Advances `acceptedEpoch`, which commits this server to rejecting all earlier leaders.
-    pub(crate) fn accept_epoch<O: Observer>(&mut self, epoch: Term, fx: &mut Fx<'_, O>) -> WriteId {
+    pub(crate) fn accept_epoch(&mut self, epoch: Term, fx: &mut Fx) -> WriteId {
         self.accepted_epoch = epoch;
         fx.fact(|| Fact::TermAdopted { term: epoch });
         fx.persist(Delta::AcceptedEpoch(epoch))
@@ -160,13 +160,13 @@ impl Zab {
 
     /// Advances `currentEpoch`, which records that this server has adopted the history of that epoch's
     /// leader.
-    pub(crate) fn enter_epoch<O: Observer>(&mut self, epoch: Term, fx: &mut Fx<'_, O>) -> WriteId {
+    pub(crate) fn enter_epoch(&mut self, epoch: Term, fx: &mut Fx) -> WriteId {
         self.current_epoch = epoch;
         fx.persist(Delta::CurrentEpoch(epoch))
     }
 
     /// Appends a transaction to the history and writes it to disk.
-    pub(crate) fn log_txn<O: Observer>(&mut self, txn: Txn, fx: &mut Fx<'_, O>) -> Index {
+    pub(crate) fn log_txn(&mut self, txn: Txn, fx: &mut Fx) -> Index {
         let index = self.push(txn.clone(), fx);
         let write = fx.persist(Delta::Log(txn));
         self.flushing.pending.push_back((write, index));
@@ -174,7 +174,7 @@ impl Zab {
     }
 
     /// Applies a synchronization plan to the history and writes the result to disk.
-    pub(crate) fn synchronize<O: Observer>(&mut self, plan: Plan, fx: &mut Fx<'_, O>) {
+    pub(crate) fn synchronize(&mut self, plan: Plan, fx: &mut Fx) {
         if !plan.changes(&self.history) {
             return;
         }
@@ -193,7 +193,7 @@ impl Zab {
         self.flushing.pending.push_back((write, self.history.last_index()));
     }
 
-    fn push<O: Observer>(&mut self, txn: Txn, fx: &mut Fx<'_, O>) -> Index {
+    fn push(&mut self, txn: Txn, fx: &mut Fx) -> Index {
         let term = Term::new(txn.zxid.epoch);
         let content = txn.content.hash();
         let index = self.history.push(txn);
@@ -207,7 +207,7 @@ impl Zab {
     }
 
     /// Handles a completed write. Like any other server, a leader only counts once its copy is on disk.
-    pub(crate) fn on_persisted<O: Observer>(&mut self, write: WriteId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_persisted(&mut self, write: WriteId, fx: &mut Fx) {
         let before = self.flushing.durable_index;
         self.flushing.finish(write);
         self.count_itself(self.flushing.durable_index > before, fx);

@@ -12,7 +12,7 @@ use crate::leader::Introduction;
 use crate::message::{Message, Packet, ServerState, Vote};
 use crate::node::{Fx, Role, Zab};
 use crate::{checks, rules, without};
-use protocol::{NodeId, NodeSet, Observer, Term, Time, is_majority, values};
+use protocol::{NodeId, NodeSet, Term, Time, is_majority, values};
 use std::cmp::Ordering;
 
 /// The state of a LOOKING server.
@@ -46,12 +46,12 @@ pub(crate) struct StateSummary {
 
 impl StateSummary {
     /// Whether the history of server `whose` is more recent than that of server `than` (`isMoreRecentThan`).
-    pub(crate) fn is_more_recent_than<O: Observer>(
+    pub(crate) fn is_more_recent_than(
         self,
         whose: NodeId,
         other: StateSummary,
         than: NodeId,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) -> bool {
         without::epoch_before_zxid(whose, self, other, than, fx).unwrap_or(self > other)
     }
@@ -92,7 +92,7 @@ fn put<T>(rows: &mut Vec<(NodeId, T)>, node: NodeId, value: T) {
 
 impl Zab {
     /// Starts a new election round, in which this server votes for itself.
-    pub(crate) fn look_for_leader<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn look_for_leader(&mut self, fx: &mut Fx) {
         self.disconnect_clients(fx);
         fx.cancel_timer(LIMIT);
         fx.cancel_timer(PING);
@@ -107,20 +107,20 @@ impl Zab {
     }
 
     /// Returns this server's vote for itself.
-    fn initial_vote<O: Observer>(&self, fx: &mut Fx<'_, O>) -> Vote {
+    fn initial_vote(&self, fx: &mut Fx) -> Vote {
         Vote { leader: self.id, peer_epoch: self.current_epoch, zxid: self.last_logged_zxid(fx) }
     }
 
     /// Returns the zxid of the last transaction that this server has *logged*, whether or not it is
     /// committed.
-    pub(crate) fn last_logged_zxid<O: Observer>(&self, fx: &mut Fx<'_, O>) -> Zxid {
+    pub(crate) fn last_logged_zxid(&self, fx: &mut Fx) -> Zxid {
         let last = self.history.last_zxid();
         let zxid = without::report_what_is_logged(self, fx).unwrap_or(last);
         without::snapshot_counts_as_history(self, fx).unwrap_or(zxid)
     }
 
     /// Broadcasts this server's current vote and recounts the votes.
-    fn send_notifications<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    fn send_notifications(&mut self, fx: &mut Fx) {
         self.others().for_each(|node| self.send_notification(node, fx));
         fx.set_timer(NOTIFICATION, self.options.notification_interval, self.options.notification_interval);
         let me = self.id;
@@ -131,7 +131,7 @@ impl Zab {
         self.count_votes(fx);
     }
 
-    pub(crate) fn send_notification<O: Observer>(&self, node: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_notification(&self, node: NodeId, fx: &mut Fx) {
         if self.channels.has(node) {
             let vote = self.vote;
             let round = self.logical_clock;
@@ -141,20 +141,20 @@ impl Zab {
     }
 
     /// Resends the vote if the election still hasn't ended.
-    pub(crate) fn on_notification_timeout<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_notification_timeout(&mut self, fx: &mut Fx) {
         if matches!(self.role, Role::Looking(_)) {
             self.send_notifications(fx);
         }
     }
 
-    pub(crate) fn on_notification<O: Observer>(
+    pub(crate) fn on_notification(
         &mut self,
         now: Time,
         from: NodeId,
         vote: Vote,
         round: u32,
         state: ServerState,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         match (&mut self.role, state) {
             (Role::Looking(looking), ServerState::Looking) => {
@@ -175,7 +175,7 @@ impl Zab {
 
     /// Handles a vote from a LOOKING server when this one already has a leader. The sender has left any
     /// connection it had with this server, and is told who the leader is.
-    fn on_looking<O: Observer>(&mut self, from: NodeId, fx: &mut Fx<'_, O>) {
+    fn on_looking(&mut self, from: NodeId, fx: &mut Fx) {
         match &self.role {
             // Before LEADERINFO, this may just be a vote that the leader sent before it was elected.
             Role::Following(following) if following.leader == from && following.epoch.is_some() => {
@@ -188,7 +188,7 @@ impl Zab {
     }
 
     /// Handles a vote from another LOOKING server.
-    fn on_vote<O: Observer>(&mut self, from: NodeId, vote: Vote, round: u32, fx: &mut Fx<'_, O>) {
+    fn on_vote(&mut self, from: NodeId, vote: Vote, round: u32, fx: &mut Fx) {
         let values = values![from, round, self.logical_clock];
         fx.check(|| checks::round(round, self.logical_clock));
         match round.cmp(&self.logical_clock) {
@@ -222,7 +222,7 @@ impl Zab {
         self.count_votes(fx);
     }
 
-    fn adopt_if_better<O: Observer>(&mut self, vote: Vote, fx: &mut Fx<'_, O>) -> bool {
+    fn adopt_if_better(&mut self, vote: Vote, fx: &mut Fx) -> bool {
         fx.check(|| checks::vote(vote, self.vote));
         let adopts =
             self.is_better(vote, fx) && fx.applies(rules::ADOPT_A_BETTER_VOTE, self.why_better(vote, fx));
@@ -234,7 +234,7 @@ impl Zab {
 
     /// Whether a vote beats this server's own (`totalOrderPredicate`): its candidate has a more recent
     /// history, or an equally recent one and a larger id.
-    fn is_better<O: Observer>(&self, vote: Vote, fx: &mut Fx<'_, O>) -> bool {
+    fn is_better(&self, vote: Vote, fx: &mut Fx) -> bool {
         let own = self.vote;
         if vote.summary() != own.summary() {
             return vote.summary().is_more_recent_than(vote.leader, own.summary(), own.leader, fx);
@@ -247,7 +247,7 @@ impl Zab {
     }
 
     /// Returns the sentence values that say why a better vote wins: by its epoch, its zxid or its id.
-    fn why_better<O: Observer>(&self, vote: Vote, fx: &Fx<'_, O>) -> [i32; 4] {
+    fn why_better(&self, vote: Vote, fx: &Fx) -> [i32; 4] {
         let own = self.vote;
         if vote.summary() == own.summary() {
             values![vote.leader, own.leader, 0, rules::BY_ID]
@@ -260,7 +260,7 @@ impl Zab {
 
     /// Counts the votes that match this server's. With a quorum, it waits briefly for a better vote and then
     /// ends the election.
-    fn count_votes<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    fn count_votes(&mut self, fx: &mut Fx) {
         let servers = self.servers.len();
         let vote = self.vote;
         let Role::Looking(looking) = &mut self.role else { return };
@@ -286,7 +286,7 @@ impl Zab {
     }
 
     /// Ends the election, since no better vote has arrived.
-    pub(crate) fn on_finalize<O: Observer>(&mut self, now: Time, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_finalize(&mut self, now: Time, fx: &mut Fx) {
         let Role::Looking(looking) = &self.role else { return };
         if self.options.oracle {
             let reachable = self.channels.with(self.id).iter().last();
@@ -301,14 +301,7 @@ impl Zab {
 
     /// Handles the vote of a server that has finished its election. This server joins that leader if a quorum
     /// supports it and the leader confirms that it is leading.
-    fn on_decided<O: Observer>(
-        &mut self,
-        now: Time,
-        from: NodeId,
-        decided: Decided,
-        vote: Vote,
-        fx: &mut Fx<'_, O>,
-    ) {
+    fn on_decided(&mut self, now: Time, from: NodeId, decided: Decided, vote: Vote, fx: &mut Fx) {
         let Decided { leader, round, .. } = decided;
         let servers = self.servers.len();
         let is_this_round = round == self.logical_clock;
@@ -330,7 +323,7 @@ impl Zab {
     }
 
     /// Acts on the final vote by either leading or following.
-    fn end_election<O: Observer>(&mut self, now: Time, fx: &mut Fx<'_, O>) {
+    fn end_election(&mut self, now: Time, fx: &mut Fx) {
         let Role::Looking(looking) = &mut self.role else { return };
         let early = std::mem::take(&mut looking.early);
         fx.cancel_timer(NOTIFICATION);

@@ -9,7 +9,7 @@ use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::snapshot::Snapshot;
 use crate::{checks, rules};
-use protocol::{Command, Index, NodeId, Observer, Prefix, RuleId, Term, values};
+use protocol::{Command, Index, NodeId, Prefix, RuleId, Term, values};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -54,7 +54,7 @@ impl Plan {
 
 impl Zab {
     /// Starts following the winner of an election, beginning with discovery.
-    pub(crate) fn follow<O: Observer>(&mut self, leader: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn follow(&mut self, leader: NodeId, fx: &mut Fx) {
         let plan = Plan { keep: self.history.last_index(), ..Plan::default() };
         self.connections += 1;
         self.role = Role::Following(Following {
@@ -70,7 +70,7 @@ impl Zab {
     }
 
     /// Sends FOLLOWERINFO to the leader if the channel to it is open.
-    pub(crate) fn send_follower_info<O: Observer>(&self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn send_follower_info(&self, fx: &mut Fx) {
         if let Role::Following(Following { leader, .. }) = self.role
             && self.channels.has(leader)
         {
@@ -80,12 +80,7 @@ impl Zab {
     }
 
     /// Handles a packet from this follower's leader.
-    pub(crate) fn on_leaders_packet<O: Observer>(
-        &mut self,
-        leader: NodeId,
-        packet: Packet,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_leaders_packet(&mut self, leader: NodeId, packet: Packet, fx: &mut Fx) {
         let Role::Following(following) = &self.role else { return };
         let epoch = following.epoch;
         let synchronized = following.synchronized;
@@ -147,28 +142,21 @@ impl Zab {
     }
 
     /// Restarts the timeout after hearing from the leader.
-    fn restart_limit<O: Observer>(&self, fx: &mut Fx<'_, O>) {
+    fn restart_limit(&self, fx: &mut Fx) {
         let serves = self.phase() == Some(Phase::Broadcast);
         let limit = if serves { self.options.sync_limit } else { self.options.init_limit };
         fx.set_timer(LIMIT, limit, limit);
     }
 
     /// Returns to election after losing the leader. `cause` selects the explanation.
-    pub(crate) fn lose_leader<O: Observer>(&mut self, leader: NodeId, cause: i32, fx: &mut Fx<'_, O>) {
+    pub(crate) fn lose_leader(&mut self, leader: NodeId, cause: i32, fx: &mut Fx) {
         if fx.applies(rules::NO_LEADER_NO_FOLLOWER, values![leader, self.accepted_epoch, 0, cause]) {
             self.look_for_leader(fx);
         }
     }
 
     /// Sends an ACK once everything logged so far is on disk, as `rule` requires.
-    pub(crate) fn acknowledge<O: Observer>(
-        &self,
-        leader: NodeId,
-        epoch: Term,
-        zxid: Zxid,
-        rule: RuleId,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn acknowledge(&self, leader: NodeId, epoch: Term, zxid: Zxid, rule: RuleId, fx: &mut Fx) {
         let last = self.history.last_index();
         let held = (last, self.history.hash_at(last).unwrap_or_default());
         let ack = self.to(leader, Packet::Ack { zxid, epoch, leader, held });

@@ -9,7 +9,7 @@ use crate::history::Zxid;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::rules;
-use protocol::{Index, NodeId, NodeSet, Observer, Term, Time, WriteId, is_majority, values};
+use protocol::{Index, NodeId, NodeSet, Term, Time, WriteId, is_majority, values};
 use std::collections::VecDeque;
 
 /// A leader's state.
@@ -90,12 +90,7 @@ impl Leading {
 
 impl Zab {
     /// Starts leading after winning an election, by waiting for a quorum to connect.
-    pub(crate) fn lead<O: Observer>(
-        &mut self,
-        now: Time,
-        early: Vec<(NodeId, Introduction)>,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn lead(&mut self, now: Time, early: Vec<(NodeId, Introduction)>, fx: &mut Fx) {
         let highest = self.servers.iter().last().map_or(0, NodeId::slot);
         self.role = Role::Leading(Leading {
             phase: Phase::Discovery,
@@ -114,13 +109,7 @@ impl Zab {
     }
 
     /// Handles a packet from a follower.
-    pub(crate) fn on_learners_packet<O: Observer>(
-        &mut self,
-        now: Time,
-        from: NodeId,
-        packet: Packet,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_learners_packet(&mut self, now: Time, from: NodeId, packet: Packet, fx: &mut Fx) {
         let Role::Leading(leading) = &mut self.role else { return };
         let epoch = leading.epoch;
         let Some(learner) = leading.learner(from) else { return };
@@ -143,7 +132,7 @@ impl Zab {
     }
 
     /// Removes a follower that has disconnected or timed out.
-    pub(crate) fn lose_learner<O: Observer>(&mut self, node: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn lose_learner(&mut self, node: NodeId, fx: &mut Fx) {
         if let Role::Leading(leading) = &mut self.role
             && let Some(learner) = leading.learner(node)
             && learner.stage != Stage::Absent
@@ -155,7 +144,7 @@ impl Zab {
     }
 
     /// Steps down if an established leader and its followers no longer form a quorum.
-    fn check_quorum<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    fn check_quorum(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let have = leading.at_least(Stage::Synchronized).len() + 1;
         if leading.serves() && !is_majority(have, self.servers.len()) {
@@ -164,14 +153,14 @@ impl Zab {
     }
 
     /// Steps down after losing the quorum or failing to gather one in time. `cause` selects the explanation.
-    pub(crate) fn step_down<O: Observer>(&mut self, cause: i32, fx: &mut Fx<'_, O>) {
+    pub(crate) fn step_down(&mut self, cause: i32, fx: &mut Fx) {
         if fx.applies(rules::NO_QUORUM_NO_LEADER, values![self.accepted_epoch, 0, 0, cause]) {
             self.look_for_leader(fx);
         }
     }
 
     /// Pings the followers and drops those that have been silent for too long.
-    pub(crate) fn on_ping_timeout<O: Observer>(&mut self, now: Time, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_ping_timeout(&mut self, now: Time, fx: &mut Fx) {
         let Role::Leading(Leading { epoch: Some(epoch), .. }) = self.role else { return };
         self.start_pinging(fx);
         for node in self.others() {
@@ -193,12 +182,12 @@ impl Zab {
         }
     }
 
-    pub(crate) fn start_pinging<O: Observer>(&self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn start_pinging(&self, fx: &mut Fx) {
         fx.set_timer(PING, self.options.ping_interval, self.options.ping_interval);
     }
 
     /// Recounts the acknowledgements for the current phase after one of the leader's own writes completes.
-    pub(crate) fn count_itself<O: Observer>(&mut self, logged: bool, fx: &mut Fx<'_, O>) {
+    pub(crate) fn count_itself(&mut self, logged: bool, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         match leading.phase {
             Phase::Discovery => self.count_epoch_acks(fx),

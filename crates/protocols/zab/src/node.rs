@@ -14,13 +14,13 @@ use crate::options::Options;
 use crate::snapshot::Snapshot;
 use crate::{rules, without};
 use protocol::{
-    Cell, Claim, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Observer,
-    Protocol, ProtocolSpec, Setup, StateMachine, Status, Term, Time, is_majority, majority,
+    Cell, Claim, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
+    ProtocolSpec, Setup, StateMachine, Status, Term, Time, is_majority, majority,
 };
 use std::sync::Arc;
 
 /// The effects of one step of a server.
-pub(crate) type Fx<'a, O> = Effects<'a, Zab, O>;
+pub(crate) type Fx<'a> = Effects<'a, Zab>;
 
 /// A ZAB server.
 #[derive(Clone, Debug, Hash)]
@@ -79,18 +79,12 @@ impl Protocol for Zab {
     type Durable = Durable;
     const SPEC: &'static ProtocolSpec = &ZAB;
 
-    fn recover<O: Observer>(disk: &mut Durable, torn: Delta, fx: &mut Effects<'_, Self, O>) -> bool {
+    fn recover(disk: &mut Durable, torn: Delta, fx: &mut Fx) -> bool {
         disk.drop_torn_txn(torn, fx)
     }
 
     /// Boots a server from its disk in the LOOKING state.
-    fn start<O: Observer>(
-        id: NodeId,
-        setup: &Setup,
-        durable: &Durable,
-        _: Time,
-        fx: &mut Effects<'_, Self, O>,
-    ) -> Zab {
+    fn start(id: NodeId, setup: &Setup, durable: &Durable, _: Time, fx: &mut Fx) -> Zab {
         let mut memory = durable.clone();
         without::accepted_epoch_survives_crash(&mut memory, fx);
         without::current_epoch_survives_crash(&mut memory, fx);
@@ -126,7 +120,7 @@ impl Protocol for Zab {
         disk.history.remember(&self.history, self.last_delivered, &self.state_machine);
     }
 
-    fn step<O: Observer>(&mut self, now: Time, input: Input<Message>, fx: &mut Effects<'_, Self, O>) {
+    fn step(&mut self, now: Time, input: Input<Message>, fx: &mut Fx) {
         match input {
             Input::Message { from, message } => self.on_message(now, from, message, fx),
             Input::Timer(NOTIFICATION) => self.on_notification_timeout(fx),
@@ -206,7 +200,7 @@ impl Protocol for Zab {
 }
 
 impl Zab {
-    fn on_message<O: Observer>(&mut self, now: Time, from: NodeId, message: Message, fx: &mut Fx<'_, O>) {
+    fn on_message(&mut self, now: Time, from: NodeId, message: Message, fx: &mut Fx) {
         if !self.servers.has(from) {
             return;
         }
@@ -244,7 +238,7 @@ impl Zab {
         Message { connection: self.connection_to(node), packet }
     }
 
-    fn on_channel_opened<O: Observer>(&mut self, node: NodeId, fx: &mut Fx<'_, O>) {
+    fn on_channel_opened(&mut self, node: NodeId, fx: &mut Fx) {
         self.channels = self.channels.with(node);
         match &self.role {
             Role::Looking(_) => self.send_notification(node, fx),
@@ -253,7 +247,7 @@ impl Zab {
         }
     }
 
-    fn on_channel_closed<O: Observer>(&mut self, node: NodeId, fx: &mut Fx<'_, O>) {
+    fn on_channel_closed(&mut self, node: NodeId, fx: &mut Fx) {
         self.channels = self.channels.without(node);
         match &mut self.role {
             Role::Looking(looking) => looking.forget(node),
@@ -266,7 +260,7 @@ impl Zab {
     }
 
     /// Handles a follower timing out on its leader, or a leader timing out while waiting for a quorum.
-    fn on_limit<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    fn on_limit(&mut self, fx: &mut Fx) {
         match &self.role {
             Role::Looking(_) => {}
             Role::Following(following) => self.lose_leader(following.leader, rules::TIMED_OUT, fx),
@@ -284,7 +278,7 @@ impl Zab {
     }
 
     /// Whether `have` servers form a quorum.
-    pub(crate) fn is_quorum<O: Observer>(&self, have: usize, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn is_quorum(&self, have: usize, fx: &mut Fx) -> bool {
         let servers = self.servers.len();
         is_majority(have, servers) || without::quorum_is_a_majority(have, servers, fx)
     }

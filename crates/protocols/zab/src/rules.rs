@@ -15,8 +15,7 @@ mod synchronization;
 
 use crate::node::Fx;
 use protocol::{
-    Claim, Firing, Index, NodeId, NodeSet, Observer, PastAction, RuleId, RuleInfo, Share, Trust, Value as _,
-    Verdict,
+    Claim, Firing, Index, NodeId, NodeSet, PastAction, RuleId, RuleInfo, Share, Trust, Value as _, Verdict,
 };
 
 protocol::rules! {
@@ -128,7 +127,7 @@ pub(crate) const LEADER_IS_LOOKING: i32 = 2;
 
 /// Reports that a rule held, if it is on. A rule that is off is reported at the point where it makes a
 /// difference.
-pub(crate) fn held<O: Observer>(rule: RuleId, values: [i32; 4], fx: &mut Fx<'_, O>) {
+pub(crate) fn held(rule: RuleId, values: [i32; 4], fx: &mut Fx) {
     if fx.is_on(rule) {
         fx.applies(rule, values);
     }

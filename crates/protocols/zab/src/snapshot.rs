@@ -7,7 +7,7 @@
 use crate::history::Zxid;
 use crate::node::{Fx, Zab};
 use crate::{durable::Delta, rules, without};
-use protocol::{Digest, Fact, Index, Observer, Prefix, StateMachine, values};
+use protocol::{Digest, Fact, Index, Prefix, StateMachine, values};
 use std::sync::Arc;
 
 /// The state machine as it was after a given transaction.
@@ -36,7 +36,7 @@ impl Zab {
     }
 
     /// Takes a snapshot if `snapshot_after` transactions have been delivered since the last one.
-    pub(crate) fn take_snapshot_if_due<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn take_snapshot_if_due(&mut self, fx: &mut Fx) {
         let after = self.options.snapshot_after;
         if after > 0 && self.last_delivered >= self.dropped() + after {
             self.take_snapshot(fx);
@@ -44,7 +44,7 @@ impl Zab {
     }
 
     /// Saves the delivered state as a snapshot and discards the transactions that it covers.
-    pub(crate) fn take_snapshot<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn take_snapshot(&mut self, fx: &mut Fx) {
         let delivered = self.last_delivered;
         let last = self.history.last_index();
         if delivered <= self.dropped() {
@@ -74,7 +74,7 @@ impl Zab {
 
     /// Installs a leader's snapshot. It only covers committed transactions, so it overrides this server's
     /// history.
-    pub(crate) fn install_snapshot<O: Observer>(&mut self, snapshot: Arc<Snapshot>, fx: &mut Fx<'_, O>) {
+    pub(crate) fn install_snapshot(&mut self, snapshot: Arc<Snapshot>, fx: &mut Fx) {
         let known = self.last_committed.min(snapshot.last.index);
         if self.history.last_index() > known {
             fx.fact(|| Fact::Truncated { from: known + 1 });
@@ -87,7 +87,7 @@ impl Zab {
 
     /// Loads the snapshot after a boot or an install. Everything that it covers counts as committed and
     /// delivered.
-    pub(crate) fn restore_snapshot<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn restore_snapshot(&mut self, fx: &mut Fx) {
         let Some(snapshot) = &self.snapshot else { return };
         let Prefix { index, hash, .. } = snapshot.last;
         self.state_machine = snapshot.state_machine.clone();

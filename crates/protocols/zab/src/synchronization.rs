@@ -9,12 +9,12 @@ use crate::leader::Stage;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::{checks, rules, without};
-use protocol::{Fact, Index, NodeId, Observer, Term, values};
+use protocol::{Fact, Index, NodeId, Term, values};
 
 impl Zab {
     /// Sends a follower the changes that make its history match the leader's, then NEWLEADER, then any
     /// uncommitted proposals.
-    pub(crate) fn sync_follower<O: Observer>(&mut self, node: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn sync_follower(&mut self, node: NodeId, fx: &mut Fx) {
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch else { return };
         let last = leading.initial.max(self.last_committed);
@@ -32,13 +32,13 @@ impl Zab {
 
     /// Returns the packet that turns a follower's history, which ends at `theirs`, into the leader's history
     /// up to `last`.
-    fn diff_trunc_or_snap<O: Observer>(
+    fn diff_trunc_or_snap(
         &self,
         node: NodeId,
         epoch: Term,
         theirs: Zxid,
         last: Index,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) -> Packet {
         let shared = self.history.floor(theirs).min(last);
         let oldest = last.saturating_sub(self.options.commit_log_count);
@@ -67,7 +67,7 @@ impl Zab {
     }
 
     /// Handles NEWLEADER on a follower: writes the new history, then the epoch, and then acknowledges.
-    pub(crate) fn on_new_leader<O: Observer>(&mut self, leader: NodeId, epoch: Term, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_new_leader(&mut self, leader: NodeId, epoch: Term, fx: &mut Fx) {
         let Role::Following(following) = &mut self.role else { return };
         following.synchronized = true;
         let plan = std::mem::take(&mut following.plan);
@@ -93,7 +93,7 @@ impl Zab {
     }
 
     /// Handles a follower's acknowledgement of NEWLEADER.
-    pub(crate) fn on_new_leader_acked<O: Observer>(&mut self, from: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_new_leader_acked(&mut self, from: NodeId, fx: &mut Fx) {
         let Role::Leading(leading) = &mut self.role else { return };
         let serves = leading.phase == Phase::Broadcast;
         let Some(learner) = leading.learner(from) else { return };
@@ -106,7 +106,7 @@ impl Zab {
     }
 
     /// Commits the initial history and starts serving once a quorum has acknowledged NEWLEADER.
-    pub(crate) fn count_new_leader_acks<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn count_new_leader_acks(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let mut acked = leading.at_least(Stage::Synchronized);
         if leading.leader_write <= self.flushing.done {
@@ -124,7 +124,7 @@ impl Zab {
         self.start_broadcast(fx);
     }
 
-    pub(crate) fn start_broadcast<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn start_broadcast(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &mut self.role else { return };
         leading.phase = Phase::Broadcast;
         let initial = leading.initial;
@@ -140,7 +140,7 @@ impl Zab {
     }
 
     /// Tells a follower that it may serve clients, and what has been committed so far.
-    fn send_up_to_date<O: Observer>(&mut self, node: NodeId, fx: &mut Fx<'_, O>) {
+    fn send_up_to_date(&mut self, node: NodeId, fx: &mut Fx) {
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch else { return };
         let synchronized_to = leading.learner(node).map_or(0, |learner| learner.synchronized_to);
@@ -150,7 +150,7 @@ impl Zab {
     }
 
     /// Handles UPTODATE on a follower: delivers the committed transactions and starts serving.
-    pub(crate) fn on_up_to_date<O: Observer>(&mut self, leader: NodeId, zxid: Zxid, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_up_to_date(&mut self, leader: NodeId, zxid: Zxid, fx: &mut Fx) {
         rules::held(rules::SERVE_AFTER_UPTODATE, values![leader], fx);
         self.serve(false);
         self.commit_to(self.history.floor(zxid), fx);

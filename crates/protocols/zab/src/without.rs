@@ -14,22 +14,22 @@ use crate::history::{Txn, Zxid};
 use crate::leader::Leading;
 use crate::node::{Fx, Role, Zab};
 use crate::rules;
-use protocol::{Fact, Index, NodeId, Observer, RuleId, Span, Term, values};
+use protocol::{Fact, Index, NodeId, RuleId, Span, Term, values};
 
 /// Whether a rule is off and would have made a difference. A rule that is on is always reported as held.
-fn is_missed<O: Observer>(rule: RuleId, matters: bool, values: [i32; 4], fx: &mut Fx<'_, O>) -> bool {
+fn is_missed(rule: RuleId, matters: bool, values: [i32; 4], fx: &mut Fx) -> bool {
     (matters || fx.is_on(rule)) && !fx.applies(rule, values)
 }
 
 // All phases.
 
 /// Treats exactly half of the servers as a quorum.
-pub(crate) fn quorum_is_a_majority<O: Observer>(have: usize, servers: usize, fx: &mut Fx<'_, O>) -> bool {
+pub(crate) fn quorum_is_a_majority(have: usize, servers: usize, fx: &mut Fx) -> bool {
     2 * have == servers && fx.allows(rules::QUORUM_IS_A_MAJORITY, false, values![have, servers])
 }
 
 /// Uses `currentEpoch` as the accepted epoch after a restart.
-pub(crate) fn accepted_epoch_survives_crash<O: Observer>(memory: &mut Durable, fx: &mut Fx<'_, O>) {
+pub(crate) fn accepted_epoch_survives_crash(memory: &mut Durable, fx: &mut Fx) {
     let accepted = memory.accepted_epoch;
     let current = memory.current_epoch;
     if accepted > Term::default()
@@ -40,7 +40,7 @@ pub(crate) fn accepted_epoch_survives_crash<O: Observer>(memory: &mut Durable, f
 }
 
 /// Uses the epoch of the last transaction as `currentEpoch` after a restart.
-pub(crate) fn current_epoch_survives_crash<O: Observer>(memory: &mut Durable, fx: &mut Fx<'_, O>) {
+pub(crate) fn current_epoch_survives_crash(memory: &mut Durable, fx: &mut Fx) {
     let current = memory.current_epoch;
     let logged = Term::new(memory.history.last_zxid().epoch);
     if current > Term::default() && !fx.applies(rules::CURRENT_EPOCH_SURVIVES_CRASH, values![current, logged])
@@ -50,7 +50,7 @@ pub(crate) fn current_epoch_survives_crash<O: Observer>(memory: &mut Durable, fx
 }
 
 /// Treats a partly written transaction as complete.
-pub(crate) fn drop_torn_transactions<O: Observer>(disk: &mut Durable, torn: &Txn, fx: &mut Fx<'_, O>) {
+pub(crate) fn drop_torn_transactions(disk: &mut Durable, torn: &Txn, fx: &mut Fx) {
     let txn = Txn { zxid: torn.zxid, content: torn.content.torn() };
     let term = Term::new(txn.zxid.epoch);
     let content = txn.content.hash();
@@ -62,12 +62,12 @@ pub(crate) fn drop_torn_transactions<O: Observer>(disk: &mut Durable, torn: &Txn
 // Phase 0: election.
 
 /// Compares histories by zxid alone, ignoring their epochs.
-pub(crate) fn epoch_before_zxid<O: Observer>(
+pub(crate) fn epoch_before_zxid(
     whose: NodeId,
     one: StateSummary,
     other: StateSummary,
     than: NodeId,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> Option<bool> {
     let has_greater_zxid = one.last_zxid > other.last_zxid;
     let differs = one.current_epoch != other.current_epoch && (one > other) != has_greater_zxid;
@@ -76,7 +76,7 @@ pub(crate) fn epoch_before_zxid<O: Observer>(
 }
 
 /// Reports the last *processed* transaction, which is the last one known to be committed or on disk at boot.
-pub(crate) fn report_what_is_logged<O: Observer>(zab: &Zab, fx: &mut Fx<'_, O>) -> Option<Zxid> {
+pub(crate) fn report_what_is_logged(zab: &Zab, fx: &mut Fx) -> Option<Zxid> {
     let last = zab.history.last_index();
     let processed = zab.last_committed.max(zab.loaded).min(last);
     let logged = zab.history.last_zxid();
@@ -86,14 +86,14 @@ pub(crate) fn report_what_is_logged<O: Observer>(zab: &Zab, fx: &mut Fx<'_, O>) 
 }
 
 /// Ends the election immediately.
-pub(crate) fn wait_for_better_votes<O: Observer>(fx: &mut Fx<'_, O>) {
+pub(crate) fn wait_for_better_votes(fx: &mut Fx) {
     fx.set_timer(FINALIZE, Span(1), Span(1));
 }
 
 // Phase 1: discovery.
 
 /// Picks an epoch above the leader's own `acceptedEpoch`, which may not be above the followers'.
-pub(crate) fn epoch_above_all<O: Observer>(own: Term, highest: Term, fx: &mut Fx<'_, O>) -> Option<Term> {
+pub(crate) fn epoch_above_all(own: Term, highest: Term, fx: &mut Fx) -> Option<Term> {
     let values = values![highest, own, highest.next()];
     is_missed(rules::EPOCH_ABOVE_ALL, highest > own, values, fx).then(|| own.next())
 }
@@ -101,7 +101,7 @@ pub(crate) fn epoch_above_all<O: Observer>(own: Term, highest: Term, fx: &mut Fx
 // Phase 2: synchronization.
 
 /// Starts serving clients as soon as discovery is over.
-pub(crate) fn newleader_quorum_first<O: Observer>(zab: &mut Zab, fx: &mut Fx<'_, O>) {
+pub(crate) fn newleader_quorum_first(zab: &mut Zab, fx: &mut Fx) {
     // NEWLEADER has only just been sent, so no follower has acknowledged it.
     let values = values![fx.share(0, zab.servers.len(), &[]), 0, zab.accepted_epoch];
     if fx.allows(rules::NEWLEADER_QUORUM_FIRST, false, values) {
@@ -110,17 +110,17 @@ pub(crate) fn newleader_quorum_first<O: Observer>(zab: &mut Zab, fx: &mut Fx<'_,
 }
 
 /// Writes the new epoch before the synchronized history.
-pub(crate) fn history_before_epoch<O: Observer>(zab: &mut Zab, epoch: Term, plan: Plan, fx: &mut Fx<'_, O>) {
+pub(crate) fn history_before_epoch(zab: &mut Zab, epoch: Term, plan: Plan, fx: &mut Fx) {
     zab.enter_epoch(epoch, fx);
     zab.synchronize(plan, fx);
 }
 
 /// Tells a follower only that its initial history is committed, omitting later commits.
-pub(crate) fn uptodate_tells_all_committed<O: Observer>(
+pub(crate) fn uptodate_tells_all_committed(
     zab: &Zab,
     node: NodeId,
     synchronized_to: Index,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> Option<Zxid> {
     let committed = zab.history.zxid_at(zab.last_committed);
     let values = values![node, committed.epoch, committed.counter, zab.last_committed];
@@ -130,7 +130,7 @@ pub(crate) fn uptodate_tells_all_committed<O: Observer>(
 }
 
 /// Lets a follower serve clients as soon as it has its leader's history.
-pub(crate) fn serve_after_uptodate<O: Observer>(zab: &mut Zab, leader: NodeId, fx: &mut Fx<'_, O>) {
+pub(crate) fn serve_after_uptodate(zab: &mut Zab, leader: NodeId, fx: &mut Fx) {
     if !fx.is_on(rules::SERVE_AFTER_UPTODATE) {
         fx.applies(rules::SERVE_AFTER_UPTODATE, values![leader]);
         zab.serve(true);
@@ -147,7 +147,7 @@ pub(crate) fn admits_before_uptodate(zab: &Zab, seen: Zxid) -> bool {
 // Phase 3: broadcast.
 
 /// Counts the leader's own copy of transactions that aren't on its disk yet.
-pub(crate) fn leader_counts_itself_when_logged<O: Observer>(zab: &Zab, fx: &mut Fx<'_, O>) -> Option<Index> {
+pub(crate) fn leader_counts_itself_when_logged(zab: &Zab, fx: &mut Fx) -> Option<Index> {
     let last = zab.history.last_index();
     let zxid = zab.history.last_zxid();
     let values = values![zxid.epoch, zxid.counter];
@@ -157,12 +157,12 @@ pub(crate) fn leader_counts_itself_when_logged<O: Observer>(zab: &Zab, fx: &mut 
 
 /// Commits everything that the leader has proposed. Without `quorum-is-a-majority`, commits what half of the
 /// servers have logged.
-pub(crate) fn commit_on_a_quorum<O: Observer>(
+pub(crate) fn commit_on_a_quorum(
     zab: &Zab,
     leading: &Leading,
     own: Index,
     on_a_quorum: Index,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> Option<Index> {
     let servers = zab.servers.len();
     let mut index = on_a_quorum;
@@ -186,12 +186,7 @@ pub(crate) fn commit_on_a_quorum<O: Observer>(
 }
 
 /// Delivers a proposal on a follower as soon as it is logged.
-pub(crate) fn deliver_after_commit<O: Observer>(
-    zab: &mut Zab,
-    leader: NodeId,
-    index: Index,
-    fx: &mut Fx<'_, O>,
-) {
+pub(crate) fn deliver_after_commit(zab: &mut Zab, leader: NodeId, index: Index, fx: &mut Fx) {
     if !fx.is_on(rules::DELIVER_AFTER_COMMIT) {
         let zxid = zab.history.zxid_at(index);
         fx.applies(rules::DELIVER_AFTER_COMMIT, values![leader, zxid.epoch, zxid.counter]);
@@ -200,7 +195,7 @@ pub(crate) fn deliver_after_commit<O: Observer>(
 }
 
 /// Skips to the last committed transaction. This makes no difference if there is only one to deliver.
-pub(crate) fn deliver_in_order<O: Observer>(zab: &Zab, next: Index, fx: &mut Fx<'_, O>) -> Option<Index> {
+pub(crate) fn deliver_in_order(zab: &Zab, next: Index, fx: &mut Fx) -> Option<Index> {
     let zxid = zab.history.zxid_at(next);
     let last = zab.history.zxid_at(zab.last_committed);
     let values = values![zxid.epoch, zxid.counter, last.epoch, last.counter];
@@ -210,12 +205,12 @@ pub(crate) fn deliver_in_order<O: Observer>(zab: &Zab, next: Index, fx: &mut Fx<
 // Snapshots.
 
 /// Commits and delivers the whole log so that the snapshot covers it.
-pub(crate) fn snapshot_only_delivered<O: Observer>(zab: &mut Zab, fx: &mut Fx<'_, O>) {
+pub(crate) fn snapshot_only_delivered(zab: &mut Zab, fx: &mut Fx) {
     zab.commit_to(zab.history.last_index(), fx);
 }
 
 /// Reports an empty history if the server has a snapshot but an empty log.
-pub(crate) fn snapshot_counts_as_history<O: Observer>(zab: &Zab, fx: &mut Fx<'_, O>) -> Option<Zxid> {
+pub(crate) fn snapshot_counts_as_history(zab: &Zab, fx: &mut Fx) -> Option<Zxid> {
     let last = zab.history.last_index();
     let zxid = zab.history.last_zxid();
     let matters = last > 0 && last == zab.dropped();

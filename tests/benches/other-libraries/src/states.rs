@@ -95,7 +95,7 @@ impl Cluster {
         let mut outputs = Vec::new();
         let mut last = WriteId(0);
         let mut quiet = ();
-        let mut fx: Effects<'_, Raft, ()> =
+        let mut fx: Effects<Raft> =
             Effects::new(id, self.setup.off, &mut outputs, &mut last, &mut quiet);
         let core = Raft::start(id, &self.setup, &disk, Time(0), &mut fx);
         let mut server = Server { id, core, disk, timers: 0 };

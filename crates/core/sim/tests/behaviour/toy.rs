@@ -5,8 +5,8 @@
 
 use protocol::{
     Answer, Cell, Channel, Content, Digest, Durable, Effects, FactView, Family, Index, Input, KindInfo,
-    Message, NodeId, NodeView, Observer, OptionInfo, OptionKind, Protocol, ProtocolSpec, Reply, Requirement,
-    RoleInfo, RoleKind, Setup, Span, Status, Term, Time, TimerId, TimerInfo,
+    Message, NodeId, NodeView, OptionInfo, OptionKind, Protocol, ProtocolSpec, Reply, Requirement, RoleInfo,
+    RoleKind, Setup, Span, Status, Term, Time, TimerId, TimerInfo,
 };
 
 /// A repeating timer that pings all other servers.
@@ -117,19 +117,19 @@ pub(crate) struct Toy<const IN_ORDER: bool> {
     pub(crate) diary: Vec<String>,
 }
 
-type Fx<'a, O, const IN_ORDER: bool> = Effects<'a, Toy<IN_ORDER>, O>;
+type Fx<'a, const IN_ORDER: bool> = Effects<'a, Toy<IN_ORDER>>;
 
 impl<const IN_ORDER: bool> Toy<IN_ORDER> {
     fn option(&self, place: usize) -> i64 {
         self.setup.options[place]
     }
 
-    fn set_tick<O: Observer>(&self, fx: &mut Fx<'_, O, IN_ORDER>) {
+    fn set_tick(&self, fx: &mut Fx<IN_ORDER>) {
         let [least, most] = [MIN_TICK, MAX_TICK].map(|place| Span(self.option(place).unsigned_abs()));
         fx.set_timer(TICK, least, most);
     }
 
-    fn on_tick<O: Observer>(&mut self, fx: &mut Fx<'_, O, IN_ORDER>) {
+    fn on_tick(&mut self, fx: &mut Fx<IN_ORDER>) {
         self.ticks += 1;
         for node in self.setup.servers.iter().filter(|node| **node != self.id) {
             fx.send(*node, Word::Ping(self.ticks));
@@ -137,7 +137,7 @@ impl<const IN_ORDER: bool> Toy<IN_ORDER> {
         self.set_tick(fx);
     }
 
-    fn on_ping<O: Observer>(&mut self, from: NodeId, n: u32, fx: &mut Fx<'_, O, IN_ORDER>) {
+    fn on_ping(&mut self, from: NodeId, n: u32, fx: &mut Fx<IN_ORDER>) {
         self.count += 1;
         fx.persist(self.count);
         if self.option(HASTY) == 0 {
@@ -167,20 +167,14 @@ impl<const IN_ORDER: bool> Protocol for Toy<IN_ORDER> {
     type Durable = Count;
     const SPEC: &'static ProtocolSpec = if IN_ORDER { &FIFO } else { &REORDERABLE };
 
-    fn start<O: Observer>(
-        id: NodeId,
-        setup: &Setup,
-        durable: &Count,
-        now: Time,
-        fx: &mut Effects<'_, Self, O>,
-    ) -> Self {
+    fn start(id: NodeId, setup: &Setup, durable: &Count, now: Time, fx: &mut Effects<Self>) -> Self {
         let diary = vec![format!("{now} boots with {}", durable.0)];
         let toy = Toy { id, setup: setup.clone(), ticks: 0, count: durable.0, diary };
         toy.set_tick(fx);
         toy
     }
 
-    fn step<O: Observer>(&mut self, now: Time, input: Input<Word>, fx: &mut Effects<'_, Self, O>) {
+    fn step(&mut self, now: Time, input: Input<Word>, fx: &mut Effects<Self>) {
         let line = match &input {
             Input::Message { from, message } => format!("{} from {from}", message.label()),
             Input::Timer(timer) => Self::SPEC.timers[usize::from(timer.0)].key.to_owned(),

@@ -10,17 +10,11 @@ use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::rules;
 use crate::multi::slots::Slot;
 use crate::proposal::{Ballot, owner, two_ballots};
-use protocol::{Fact, NodeId, NodeSet, Observer, values};
+use protocol::{Fact, NodeId, NodeSet, values};
 
 impl MultiPaxos {
     /// Phase 1b: promises the ballot for all slots, unless we have already promised a higher one.
-    pub(crate) fn on_prepare<O: Observer>(
-        &mut self,
-        from: NodeId,
-        ballot: Ballot,
-        from_slot: Slot,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_prepare(&mut self, from: NodeId, ballot: Ballot, from_slot: Slot, fx: &mut Fx) {
         let promised = self.acceptor.promised;
         fx.check(|| checks::prepare(rules::PROMISE_HIGHER_ONLY, ballot, promised));
         // The explanation of a promise names the sender; that of a refusal names the higher ballot.
@@ -52,7 +46,7 @@ impl MultiPaxos {
     }
 
     /// Phase 2b: accepts the proposal, unless we have promised a higher ballot.
-    pub(crate) fn on_accept<O: Observer>(&mut self, from: NodeId, pvalue: PValue, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_accept(&mut self, from: NodeId, pvalue: PValue, fx: &mut Fx) {
         let ballot = pvalue.proposal.ballot;
         let promised = self.acceptor.promised;
         fx.check(|| checks::accept(rules::REFUSE_BELOW_PROMISE, ballot, promised));
@@ -76,7 +70,7 @@ impl MultiPaxos {
 
     /// With a Raft-style log, returns true if every earlier slot is filled. If not, the server doesn't reply.
     /// It will catch up because the leader resends unaccepted proposals and supplies decisions on request.
-    fn is_next_in_log<O: Observer>(&self, slot: Slot, fx: &mut Fx<'_, O>) -> bool {
+    fn is_next_in_log(&self, slot: Slot, fx: &mut Fx) -> bool {
         if !self.options.raft_style_log {
             return true;
         }
@@ -88,7 +82,7 @@ impl MultiPaxos {
 
     /// Records the proposal as accepted in its slot. If we hadn't promised its ballot, we promise it now for
     /// every slot, so that we never accept a lower one afterwards.
-    fn accept<O: Observer>(&mut self, pvalue: PValue, fx: &mut Fx<'_, O>) {
+    fn accept(&mut self, pvalue: PValue, fx: &mut Fx) {
         self.promise_by_accepting(&pvalue, fx);
         let PValue { slot, proposal } = pvalue;
         let ballot = proposal.ballot;
@@ -100,7 +94,7 @@ impl MultiPaxos {
 
     /// Handles a proposal for a slot that our snapshot covers. It can only be the value that was decided
     /// there, so there is nothing to store. Returns true if we should acknowledge it.
-    fn accept_decided<O: Observer>(&mut self, from: NodeId, pvalue: &PValue, fx: &mut Fx<'_, O>) -> bool {
+    fn accept_decided(&mut self, from: NodeId, pvalue: &PValue, fx: &mut Fx) -> bool {
         let values = values![from, pvalue.slot, self.acceptor.compacted()];
         let accepts = fx.applies(rules::ACCEPT_INSIDE_SNAPSHOT, values);
         if accepts && self.promise_by_accepting(pvalue, fx) {
@@ -110,7 +104,7 @@ impl MultiPaxos {
     }
 
     /// Raises our promise to the proposal's ballot. Returns true if the promise changed.
-    fn promise_by_accepting<O: Observer>(&mut self, pvalue: &PValue, fx: &mut Fx<'_, O>) -> bool {
+    fn promise_by_accepting(&mut self, pvalue: &PValue, fx: &mut Fx) -> bool {
         let ballot = pvalue.proposal.ballot;
         let values = values![ballot, owner(ballot), pvalue.slot];
         let is_new = ballot > self.acceptor.promised && fx.applies(rules::ACCEPTING_IS_PROMISING, values);
@@ -120,14 +114,14 @@ impl MultiPaxos {
         is_new
     }
 
-    fn promise<O: Observer>(&mut self, ballot: Ballot, fx: &mut Fx<'_, O>) {
+    fn promise(&mut self, ballot: Ballot, fx: &mut Fx) {
         self.acceptor.promised = ballot;
         fx.fact(|| Fact::TermAdopted { term: ballot });
     }
 
     /// Tells a leader which ballot it has to beat. Staying silent would be just as safe, but the leader would
     /// have to guess.
-    pub(crate) fn refuse<O: Observer>(&mut self, from: NodeId, ballot: Ballot, fx: &mut Fx<'_, O>) {
+    pub(crate) fn refuse(&mut self, from: NodeId, ballot: Ballot, fx: &mut Fx) {
         let promised = self.acceptor.promised;
         if fx.applies(rules::NACK_TELLS_HIGHER_BALLOT, values![from, promised, owner(promised)]) {
             self.outbox.send(from, Message::Nack { ballot, promised }, fx);
@@ -135,7 +129,7 @@ impl MultiPaxos {
     }
 
     /// Sends a reply once the state it describes is on disk (Paxos Made Simple §2.5).
-    fn reply<O: Observer>(&mut self, to: NodeSet, message: &Message, fx: &mut Fx<'_, O>) {
+    fn reply(&mut self, to: NodeSet, message: &Message, fx: &mut Fx) {
         let ballot = message.ballot();
         let waits = fx.applies(rules::WRITE_BEFORE_ANSWER, values![ballot, owner(ballot)]);
         self.outbox.send_all(to, message, waits, fx);

@@ -12,7 +12,7 @@ use crate::multi::rules;
 use crate::multi::slots::Slot;
 use crate::proposal::{Ballot, Proposal, Value, owner};
 use crate::quorum::{Quorum, bits};
-use protocol::{Fact, NodeId, Observer, values};
+use protocol::{Fact, NodeId, values};
 
 /// A leader's proposal that isn't yet known to be decided.
 #[derive(Clone, Debug, Hash)]
@@ -36,7 +36,7 @@ impl Commander {
 
 impl MultiPaxos {
     /// Phase 2a: proposes a value for a slot to every acceptor.
-    pub(crate) fn propose<O: Observer>(&mut self, slot: Slot, value: Value, fx: &mut Fx<'_, O>) {
+    pub(crate) fn propose(&mut self, slot: Slot, value: Value, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         let ballot = leader.ballot;
         leader.commanders.push(Commander { slot, value: value.clone(), is_old: false });
@@ -47,7 +47,7 @@ impl MultiPaxos {
     }
 
     /// Resends a proposal to the servers that aren't known to have accepted it.
-    pub(crate) fn repeat<O: Observer>(&mut self, pvalue: &PValue, fx: &mut Fx<'_, O>) {
+    pub(crate) fn repeat(&mut self, pvalue: &PValue, fx: &mut Fx) {
         let accepted = self.acceptors(pvalue.slot, pvalue.proposal.ballot).to_vec();
         for node in self.others().iter().filter(|node| !accepted.contains(node)) {
             if fx.applies(rules::REPEAT_UNTIL_ACCEPTED, values![node, pvalue.slot]) {
@@ -60,7 +60,7 @@ impl MultiPaxos {
     ///
     /// Every ballot counts, not just our own. A value accepted by a majority is chosen even if its leader has
     /// given up.
-    pub(crate) fn on_accepted<O: Observer>(&mut self, from: NodeId, pvalue: PValue, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_accepted(&mut self, from: NodeId, pvalue: PValue, fx: &mut Fx) {
         let PValue { slot, proposal } = pvalue;
         if self.is_decided(slot) {
             return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
@@ -81,13 +81,7 @@ impl MultiPaxos {
 
     /// Records a decision that we reached by counting, and tells the other servers unless they count for
     /// themselves.
-    fn decide_counted<O: Observer>(
-        &mut self,
-        slot: Slot,
-        proposal: Proposal,
-        acceptors: &[NodeId],
-        fx: &mut Fx<'_, O>,
-    ) {
+    fn decide_counted(&mut self, slot: Slot, proposal: Proposal, acceptors: &[NodeId], fx: &mut Fx) {
         if !self.options.accepted_to_all {
             self.outbox.send_all(
                 self.others(),

@@ -7,7 +7,7 @@ use crate::multi::slots::{Slot, Slots, share};
 use crate::multi::snapshot::Snapshot;
 use crate::multi::{rules, without};
 use crate::proposal::{Ballot, Proposal, owner};
-use protocol::{Digest, Index, Memo, Observer, Requirement, values};
+use protocol::{Digest, Index, Memo, Requirement, values};
 use std::sync::Arc;
 
 /// An acceptor's two variables, plus a snapshot. One promise covers every slot, and each slot after the
@@ -129,7 +129,7 @@ impl Durable {
     ///
     /// Only acceptances can be torn: a promise is too small, and a snapshot only takes effect once it is
     /// fully written.
-    pub(crate) fn drop_torn_proposal<O: Observer>(&mut self, torn: Delta, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn drop_torn_proposal(&mut self, torn: Delta, fx: &mut Fx) -> bool {
         let Delta::Accepted { promised, slot, proposal } = torn else { return false };
         let values = values![proposal.ballot, owner(proposal.ballot), slot];
         let drops = fx.applies(rules::DROP_TORN_PROPOSALS, values);

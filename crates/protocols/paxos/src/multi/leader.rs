@@ -14,7 +14,7 @@ use crate::multi::scout::Scout;
 use crate::multi::slots::Slot;
 use crate::multi::{rules, without};
 use crate::proposal::{Ballot, Proposal, Value, owner, two_ballots};
-use protocol::{Command, Fact, NodeId, Observer, values};
+use protocol::{Command, Fact, NodeId, values};
 use std::collections::VecDeque;
 
 /// Whether a server is leading. Its acceptor, learner and replica are always active.
@@ -45,7 +45,7 @@ pub(crate) struct Leader {
 impl MultiPaxos {
     /// Starts a new ballot when we haven't heard from a leader for too long, or our last ballot didn't get
     /// enough promises.
-    pub(crate) fn on_election_timeout<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_election_timeout(&mut self, fx: &mut Fx) {
         if !matches!(self.role, Role::Leader(_)) {
             self.start_ballot(fx);
         }
@@ -53,7 +53,7 @@ impl MultiPaxos {
 
     /// Becomes the leader once a majority has promised our ballot. Re-proposes the reported values and fills
     /// any holes between them.
-    pub(crate) fn adopted<O: Observer>(&mut self, scout: &Scout, fx: &mut Fx<'_, O>) {
+    pub(crate) fn adopted(&mut self, scout: &Scout, fx: &mut Fx) {
         let ballot = scout.ballot;
         fx.fact(|| Fact::Led { term: ballot });
         let promisers = scout.promises.iter().fold(0, |bits, (node, _)| bits | 1 << node.slot());
@@ -93,7 +93,7 @@ impl MultiPaxos {
     }
 
     /// Proposes queued commands until the window is full.
-    pub(crate) fn propose_waiting<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn propose_waiting(&mut self, fx: &mut Fx) {
         while let Some((slot, command)) = self.next_to_propose(fx) {
             let client = command.client();
             let seq = command.seq();
@@ -105,7 +105,7 @@ impl MultiPaxos {
         }
     }
 
-    fn next_to_propose<O: Observer>(&mut self, fx: &mut Fx<'_, O>) -> Option<(Slot, Command)> {
+    fn next_to_propose(&mut self, fx: &mut Fx) -> Option<(Slot, Command)> {
         let slot_out = self.slot_out;
         let window = self.options.window;
         let compacted = self.acceptor.compacted();
@@ -129,7 +129,7 @@ impl MultiPaxos {
     }
 
     /// Sends heartbeats, and resends any proposals that may have been lost.
-    pub(crate) fn on_heartbeat_timeout<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_heartbeat_timeout(&mut self, fx: &mut Fx) {
         let decided = self.decided_up_to;
         let Role::Leader(leader) = &mut self.role else { return };
         let ballot = leader.ballot;
@@ -147,7 +147,7 @@ impl MultiPaxos {
     ///
     /// If we carried on, every acceptor that has promised the higher ballot would refuse us. Worse, our
     /// heartbeats could pass off its decisions as our own ballot's.
-    pub(crate) fn preempted<O: Observer>(&mut self, by: Ballot, fx: &mut Fx<'_, O>) {
+    pub(crate) fn preempted(&mut self, by: Ballot, fx: &mut Fx) {
         self.highest_seen = self.highest_seen.max(by);
         let Some(mine) = self.ballot().filter(|mine| *mine < by) else { return };
         fx.check(|| checks::preempted(rules::YIELD_TO_HIGHER_BALLOT, mine, by));
@@ -168,7 +168,7 @@ impl MultiPaxos {
     }
 
     /// Records a message from a leader whose ballot isn't below our promise.
-    pub(crate) fn heard_leader<O: Observer>(&mut self, leader: NodeId, ballot: Ballot, fx: &mut Fx<'_, O>) {
+    pub(crate) fn heard_leader(&mut self, leader: NodeId, ballot: Ballot, fx: &mut Fx) {
         // A ballot below that of a leader we have already heard from means that the message was delayed.
         if leader == self.id || !matches!(self.role, Role::Follower) || ballot < self.heard_ballot {
             return;
@@ -191,7 +191,7 @@ impl MultiPaxos {
         }
     }
 
-    pub(crate) fn restart_election_timer<O: Observer>(&self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn restart_election_timer(&self, fx: &mut Fx) {
         fx.set_timer(ELECTION, self.options.election_timeout_min, self.options.election_timeout_max);
     }
 }

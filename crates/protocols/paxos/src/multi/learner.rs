@@ -11,7 +11,7 @@ use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::rules;
 use crate::multi::slots::{self, Slot};
 use crate::proposal::{Ballot, Proposal, owner};
-use protocol::{Fact, NodeId, Observer, values};
+use protocol::{Fact, NodeId, values};
 
 /// The maximum number of decisions in one message.
 const BATCH: usize = 64;
@@ -22,13 +22,7 @@ impl MultiPaxos {
     /// It doesn't say which values were chosen. We can only assume that our accepted value is the decided one
     /// if it came from this leader's ballot, because a leader proposes one value per slot and steps down if
     /// it learns of a decision from a higher ballot.
-    pub(crate) fn on_heartbeat<O: Observer>(
-        &mut self,
-        from: NodeId,
-        ballot: Ballot,
-        decided: Slot,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_heartbeat(&mut self, from: NodeId, ballot: Ballot, decided: Slot, fx: &mut Fx) {
         fx.check(|| checks::heartbeat(ballot, self.acceptor.promised));
         if ballot < self.acceptor.promised {
             return self.refuse(from, ballot, fx);
@@ -54,13 +48,7 @@ impl MultiPaxos {
     }
 
     /// Sends the decisions that a server has missed, or our snapshot if we have discarded them.
-    pub(crate) fn on_catch_up<O: Observer>(
-        &mut self,
-        from: NodeId,
-        ballot: Ballot,
-        from_slot: Slot,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_catch_up(&mut self, from: NodeId, ballot: Ballot, from_slot: Slot, fx: &mut Fx) {
         if from_slot <= self.acceptor.compacted() {
             return self.send_snapshot(from, ballot, from_slot, fx);
         }
@@ -70,13 +58,7 @@ impl MultiPaxos {
     }
 
     /// Records a decision, and executes any slots that are now ready.
-    pub(crate) fn decide<O: Observer>(
-        &mut self,
-        slot: Slot,
-        proposal: Proposal,
-        counted: bool,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn decide(&mut self, slot: Slot, proposal: Proposal, counted: bool, fx: &mut Fx) {
         if self.is_decided(slot) {
             return;
         }
@@ -97,7 +79,7 @@ impl MultiPaxos {
 
     /// Advances past all consecutive decided slots and executes them, which may make room in a leader's
     /// window.
-    pub(crate) fn run_decided<O: Observer>(&mut self, counted: bool, fx: &mut Fx<'_, O>) {
+    pub(crate) fn run_decided(&mut self, counted: bool, fx: &mut Fx) {
         let before = self.decided_up_to;
         while self.is_decided(self.decided_up_to + 1) {
             self.decided_up_to += 1;

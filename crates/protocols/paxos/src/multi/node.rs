@@ -16,12 +16,12 @@ use crate::multi::without;
 use crate::outbox::Outbox;
 use crate::proposal::{Ballot, Proposal};
 use protocol::{
-    Cell, Claim, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Observer,
-    Protocol, ProtocolSpec, Setup, StateMachine, Status, Time,
+    Cell, Claim, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
+    ProtocolSpec, Setup, StateMachine, Status, Time,
 };
 
 /// Collects the effects of one step: messages, disk writes, timer changes and the rules that applied.
-pub(crate) type Fx<'a, O> = Effects<'a, MultiPaxos, O>;
+pub(crate) type Fx<'a> = Effects<'a, MultiPaxos>;
 
 /// A Multi-Paxos server, which acts as leader, acceptor, learner and replica.
 #[derive(Clone, Debug, Hash)]
@@ -63,17 +63,11 @@ impl Protocol for MultiPaxos {
     type Durable = Durable;
     const SPEC: &'static ProtocolSpec = &SPEC;
 
-    fn recover<O: Observer>(disk: &mut Durable, torn: Delta, fx: &mut Fx<'_, O>) -> bool {
+    fn recover(disk: &mut Durable, torn: Delta, fx: &mut Fx) -> bool {
         disk.drop_torn_proposal(torn, fx)
     }
 
-    fn start<O: Observer>(
-        id: NodeId,
-        setup: &Setup,
-        durable: &Durable,
-        _: Time,
-        fx: &mut Fx<'_, O>,
-    ) -> MultiPaxos {
+    fn start(id: NodeId, setup: &Setup, durable: &Durable, _: Time, fx: &mut Fx) -> MultiPaxos {
         let mut memory = durable.as_read();
         crate::without::promise_survives_crash(&mut memory.promised, fx);
         without::accepted_survives_crash(&mut memory, fx);
@@ -103,7 +97,7 @@ impl Protocol for MultiPaxos {
         self.cache_decisions(disk);
     }
 
-    fn step<O: Observer>(&mut self, _: Time, input: Input<Message>, fx: &mut Fx<'_, O>) {
+    fn step(&mut self, _: Time, input: Input<Message>, fx: &mut Fx) {
         match input {
             Input::Message { from, message } => self.on_message(from, message, fx),
             Input::Timer(ELECTION) => self.on_election_timeout(fx),
@@ -163,7 +157,7 @@ impl Protocol for MultiPaxos {
 
 impl MultiPaxos {
     /// Dispatches a message, after first checking whether its ballot preempts ours.
-    fn on_message<O: Observer>(&mut self, from: NodeId, message: Message, fx: &mut Fx<'_, O>) {
+    fn on_message(&mut self, from: NodeId, message: Message, fx: &mut Fx) {
         if let Some(ballot) = message.ballot_of_leader() {
             self.preempted(ballot, fx);
         }

@@ -9,7 +9,7 @@ use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::rules;
 use crate::multi::slots::{Slot, Slots};
 use crate::proposal::{Ballot, Proposal, owner};
-use protocol::{Fact, Memo, NodeId, Observer, Repeats, StateMachine, values};
+use protocol::{Fact, Memo, NodeId, Repeats, StateMachine, values};
 
 /// Shorter sequences are cheap enough to replay, and aren't cached.
 const MIN_CACHED_SLOTS: Slot = 64;
@@ -54,13 +54,7 @@ impl MultiPaxos {
 
     /// Restores the cached decisions, if they apply, when the first heartbeat after a restart reports what is
     /// decided.
-    pub(crate) fn replay_from_cache<O: Observer>(
-        &mut self,
-        from: NodeId,
-        ballot: Ballot,
-        decided: Slot,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn replay_from_cache(&mut self, from: NodeId, ballot: Ballot, decided: Slot, fx: &mut Fx) {
         let memo = self.acceptor.decided.clone();
         let Some(known) = memo.get().filter(|known| known.ballot == ballot && known.last <= decided) else {
             return;

@@ -8,7 +8,7 @@ use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::slots::Slot;
 use crate::multi::{rules, without};
 use crate::proposal::Value;
-use protocol::{Answer, ClientId, Command, Fact, NodeId, Observer, Repeated, values};
+use protocol::{Answer, ClientId, Command, Fact, NodeId, Repeated, values};
 
 /// A client waiting for its command to be decided and executed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -20,7 +20,7 @@ pub(crate) struct Pending {
 
 impl MultiPaxos {
     /// Handles a client's command. The leader queues it, and any other server redirects the client.
-    pub(crate) fn on_request<O: Observer>(&mut self, command: Command, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_request(&mut self, command: Command, fx: &mut Fx) {
         let client = command.client();
         let seq = command.seq();
         if !matches!(self.role, Role::Leader(_)) {
@@ -57,7 +57,7 @@ impl MultiPaxos {
             .or_else(|| decided.find(|(_, decision)| is_it(&decision.value)).map(|(slot, _)| slot))
     }
 
-    fn redirect<O: Observer>(&self, command: &Command, fx: &mut Fx<'_, O>) {
+    fn redirect(&self, command: &Command, fx: &mut Fx) {
         let client = command.client();
         let seq = command.seq();
         let is_hinted = |leader: &NodeId| fx.applies(rules::REDIRECT_WITH_HINT, values![client, *leader]);
@@ -76,7 +76,7 @@ impl MultiPaxos {
     }
 
     /// Executes decided slots in order, stopping at the first undecided one.
-    pub(crate) fn execute<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn execute(&mut self, fx: &mut Fx) {
         while let Some((slot, content)) = self.next_to_run(fx) {
             self.slot_out = slot + 1;
             fx.fact(|| Fact::Applied { index: slot, content: content.hash() });
@@ -89,7 +89,7 @@ impl MultiPaxos {
     }
 
     /// Returns the value decided for `slot_out`, if any.
-    fn next_to_run<O: Observer>(&self, fx: &mut Fx<'_, O>) -> Option<(Slot, Value)> {
+    fn next_to_run(&self, fx: &mut Fx) -> Option<(Slot, Value)> {
         let slot = if self.decisions.get(self.slot_out).is_some() {
             self.slot_out
         } else {
@@ -100,7 +100,7 @@ impl MultiPaxos {
 
     /// Applies a command to the state machine and returns the reply for the client. A retried command can be
     /// decided in two slots, so the state machine skips duplicates.
-    fn run<O: Observer>(&mut self, slot: Slot, command: &Command, fx: &mut Fx<'_, O>) -> Option<Answer> {
+    fn run(&mut self, slot: Slot, command: &Command, fx: &mut Fx) -> Option<Answer> {
         if !fx.is_on(rules::RUN_EACH_COMMAND_ONCE) {
             return without::run_each_command_once(self, slot, command, fx);
         }
@@ -114,7 +114,7 @@ impl MultiPaxos {
     }
 
     /// Replies to the client waiting for a command that has just been executed.
-    fn respond<O: Observer>(&mut self, command: &Command, answer: Option<Answer>, fx: &mut Fx<'_, O>) {
+    fn respond(&mut self, command: &Command, answer: Option<Answer>, fx: &mut Fx) {
         let client = command.client();
         let seq = command.seq();
         let Role::Leader(leader) = &mut self.role else { return };
@@ -129,7 +129,7 @@ impl MultiPaxos {
     /// Answers the waiting clients when a leader is preempted. A proposed command may still be chosen in a
     /// later ballot, so its outcome is unknown. A command that was only queued can safely be retried
     /// elsewhere.
-    pub(crate) fn dismiss_clients<O: Observer>(&self, leader: Leader, fx: &mut Fx<'_, O>) {
+    pub(crate) fn dismiss_clients(&self, leader: Leader, fx: &mut Fx) {
         for Pending { slot, client, seq } in leader.pending {
             let unknown = fx.applies(rules::UNKNOWN_IS_NOT_FAILED, values![client, seq, slot]);
             fx.answer(client, seq, if unknown { Answer::Unknown } else { Answer::Failed });

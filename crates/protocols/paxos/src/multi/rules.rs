@@ -17,9 +17,7 @@ mod snapshot;
 use crate::multi::node::Fx;
 use crate::proposal;
 use crate::quorum::FLEXIBLE;
-use protocol::{
-    Claim, Firing, Index, NodeId, NodeSet, Observer, PastAction, Repeated, RuleId, RuleInfo, Trust,
-};
+use protocol::{Claim, Firing, Index, NodeId, NodeSet, PastAction, Repeated, RuleId, RuleInfo, Trust};
 
 protocol::rules! {
     [pub(crate)]
@@ -140,6 +138,6 @@ pub(crate) fn claims(firing: &Firing) -> Vec<Claim> {
 
 /// Returns true and reports the rule if it is on. If it is off, it gets reported later, at the point where
 /// its absence matters.
-pub(crate) fn holds<O: Observer>(rule: RuleId, values: [i32; 4], fx: &mut Fx<'_, O>) -> bool {
+pub(crate) fn holds(rule: RuleId, values: [i32; 4], fx: &mut Fx) -> bool {
     fx.is_on(rule) && fx.applies(rule, values)
 }

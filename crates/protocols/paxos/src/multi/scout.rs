@@ -14,7 +14,7 @@ use crate::multi::snapshot::Snapshot;
 use crate::proposal::{Ballot, Proposal, next_ballot, owner, two_ballots};
 use crate::quorum::Quorum;
 use crate::without;
-use protocol::{NodeId, Observer, values};
+use protocol::{NodeId, values};
 use std::sync::Arc;
 
 /// The state of phase 1.
@@ -48,7 +48,7 @@ impl Scout {
     /// Why the highest? If a lower ballot chose a value, a majority accepted it, and at least one of them is
     /// among these promises. By this same rule, every ballot since then has proposed that value, so the
     /// highest report must contain it.
-    pub(crate) fn pmax<O: Observer>(&self, slot: Slot, fx: &mut Fx<'_, O>) -> Option<&Proposal> {
+    pub(crate) fn pmax(&self, slot: Slot, fx: &mut Fx) -> Option<&Proposal> {
         let highest = self.reports(slot).max_by_key(|proposal| proposal.ballot);
         fx.check(|| checks::reported(rules::ADOPT_REPORTED_VALUE, &format!(" for slot {slot}"), highest));
         let highest = highest?;
@@ -62,7 +62,7 @@ impl MultiPaxos {
     ///
     /// The request isn't sent until our own promise is on disk. Otherwise we could forget the ballot in a
     /// crash and reuse it for different values.
-    pub(crate) fn start_ballot<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn start_ballot(&mut self, fx: &mut Fx) {
         let highest = self.highest_seen.max(self.acceptor.highest_ballot());
         let ballot = next_ballot(self.id, highest, fx);
         fx.check(|| checks::new_ballot(rules::FRESH_BALLOT, ballot, highest));
@@ -75,13 +75,13 @@ impl MultiPaxos {
     }
 
     /// Handles a phase 1b message. The ballot is adopted once a quorum has promised it.
-    pub(crate) fn on_promise<O: Observer>(
+    pub(crate) fn on_promise(
         &mut self,
         from: NodeId,
         promised: Ballot,
         accepted: Arc<[PValue]>,
         snapshot: Option<Arc<Snapshot>>,
-        fx: &mut Fx<'_, O>,
+        fx: &mut Fx,
     ) {
         let servers = self.servers.len();
         let Role::Preparing(scout) = &mut self.role else {

@@ -11,7 +11,7 @@ use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::slots::{self, Slot};
 use crate::multi::{rules, without};
 use crate::proposal::{Ballot, owner};
-use protocol::{Fact, NodeId, Observer, StateMachine, values};
+use protocol::{Fact, NodeId, StateMachine, values};
 use std::sync::Arc;
 
 /// A copy of the state machine as of some slot.
@@ -28,7 +28,7 @@ pub struct Snapshot {
 
 impl MultiPaxos {
     /// Takes a snapshot if `snapshot_after` slots have been executed since the last one.
-    pub(crate) fn take_snapshot_if_due<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn take_snapshot_if_due(&mut self, fx: &mut Fx) {
         let after = self.options.snapshot_after;
         if after > 0 && self.slot_out > self.acceptor.compacted() + after {
             self.take_snapshot(fx);
@@ -36,7 +36,7 @@ impl MultiPaxos {
     }
 
     /// Saves the result of the executed slots and discards them.
-    pub(crate) fn take_snapshot<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn take_snapshot(&mut self, fx: &mut Fx) {
         let has_run = self.slot_out - 1;
         let last = self.last_slot();
         if has_run <= self.acceptor.compacted() {
@@ -57,12 +57,7 @@ impl MultiPaxos {
     }
 
     /// Installs another server's snapshot, which may cover decisions that we missed.
-    pub(crate) fn on_snapshot<O: Observer>(
-        &mut self,
-        from: NodeId,
-        snapshot: Arc<Snapshot>,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_snapshot(&mut self, from: NodeId, snapshot: Arc<Snapshot>, fx: &mut Fx) {
         // A leader doesn't need it: it learns the outcome of each undecided slot by proposing for it.
         if matches!(self.role, Role::Leader(_)) {
             return;
@@ -87,7 +82,7 @@ impl MultiPaxos {
 
     /// Stores a snapshot and discards the slots it covers. The promise is kept, because it also covers future
     /// slots.
-    fn save_snapshot<O: Observer>(&mut self, snapshot: Arc<Snapshot>, keeps_later: bool, fx: &mut Fx<'_, O>) {
+    fn save_snapshot(&mut self, snapshot: Arc<Snapshot>, keeps_later: bool, fx: &mut Fx) {
         let last_slot = snapshot.last_slot;
         let hash = &mut self.decisions_hash;
         self.decisions.clear_up_to(last_slot, |slot, decision| {
@@ -104,7 +99,7 @@ impl MultiPaxos {
 
     /// Restores the state machine from the snapshot, after a boot or after receiving it. Every slot it covers
     /// counts as executed.
-    pub(crate) fn restore_snapshot<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn restore_snapshot(&mut self, fx: &mut Fx) {
         let Some(snapshot) = self.acceptor.snapshot() else { return };
         let index = snapshot.last_slot;
         let hash = snapshot.state_machine.hash();
@@ -116,25 +111,14 @@ impl MultiPaxos {
     }
 
     /// Returns the snapshot to include in a promise, or `None` if it covers none of the requested slots.
-    pub(crate) fn snapshot_for<O: Observer>(
-        &self,
-        leader: NodeId,
-        from_slot: Slot,
-        fx: &mut Fx<'_, O>,
-    ) -> Option<Arc<Snapshot>> {
+    pub(crate) fn snapshot_for(&self, leader: NodeId, from_slot: Slot, fx: &mut Fx) -> Option<Arc<Snapshot>> {
         let snapshot = self.acceptor.snapshot().filter(|snapshot| from_slot <= snapshot.last_slot)?;
         let values = values![leader, snapshot.last_slot, from_slot];
         fx.applies(rules::REPORT_SNAPSHOT, values).then(|| snapshot.clone())
     }
 
     /// Sends our snapshot to a server that has asked for discarded decisions.
-    pub(crate) fn send_snapshot<O: Observer>(
-        &mut self,
-        to: NodeId,
-        ballot: Ballot,
-        from_slot: Slot,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn send_snapshot(&mut self, to: NodeId, ballot: Ballot, from_slot: Slot, fx: &mut Fx) {
         let Some(snapshot) = self.acceptor.snapshot().cloned() else { return };
         if fx.applies(rules::SEND_SNAPSHOT, values![to, from_slot, snapshot.last_slot]) {
             self.outbox.send(to, Message::Snapshot { ballot, snapshot }, fx);

@@ -10,17 +10,17 @@ use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::rules;
 use crate::multi::slots::Slot;
 use crate::proposal::{Ballot, Proposal, Value, owner};
-use protocol::{Answer, Command, Durable as _, Fact, Observer, Span, StateMachine, is_majority, values};
+use protocol::{Answer, Command, Durable as _, Fact, Span, StateMachine, is_majority, values};
 
 // Phase 1: becoming the leader.
 
 /// A proposal reported by only a minority is assumed not to have been chosen.
-pub(crate) fn minority_report_counts<'a, O: Observer>(
+pub(crate) fn minority_report_counts<'a>(
     slot: Slot,
     ballot: Ballot,
     reports: impl Iterator<Item = &'a Proposal>,
     servers: usize,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> bool {
     let reporters = reports.filter(|report| report.ballot == ballot).count();
     let values = values![reporters, slot, ballot, owner(ballot)];
@@ -30,21 +30,21 @@ pub(crate) fn minority_report_counts<'a, O: Observer>(
 // Phase 2: leading.
 
 /// A leader proposes the next command in the same slot as the previous one.
-pub(crate) fn one_value_a_slot<O: Observer>(leader: &Leader, fx: &mut Fx<'_, O>) -> Option<Slot> {
+pub(crate) fn one_value_a_slot(leader: &Leader, fx: &mut Fx) -> Option<Slot> {
     let last = leader.commanders.last()?.slot;
     let values = values![last, leader.ballot, owner(leader.ballot), leader.slot_in];
     (!fx.applies(rules::ONE_VALUE_A_SLOT, values)).then_some(last)
 }
 
 /// A preempted server retries after a fixed, very short delay.
-pub(crate) fn back_off<O: Observer>(fx: &mut Fx<'_, O>) {
+pub(crate) fn back_off(fx: &mut Fx) {
     fx.set_timer(ELECTION, Span::ms(1), Span::ms(1));
 }
 
 // The acceptor.
 
 /// A restarted acceptor forgets everything it accepted.
-pub(crate) fn accepted_survives_crash<O: Observer>(memory: &mut Durable, fx: &mut Fx<'_, O>) {
+pub(crate) fn accepted_survives_crash(memory: &mut Durable, fx: &mut Fx) {
     let last = memory.accepted().last();
     if last > 0 && !fx.applies(rules::ACCEPTED_SURVIVES_CRASH, values![last]) {
         memory.forget_accepted();
@@ -52,12 +52,12 @@ pub(crate) fn accepted_survives_crash<O: Observer>(memory: &mut Durable, fx: &mu
 }
 
 /// A partly written proposal is treated as complete.
-pub(crate) fn drop_torn_proposals<O: Observer>(
+pub(crate) fn drop_torn_proposals(
     disk: &mut Durable,
     promised: Ballot,
     slot: Slot,
     torn: &Proposal,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) {
     let proposal = Proposal { ballot: torn.ballot, value: torn.value.torn() };
     let term = proposal.ballot;
@@ -69,17 +69,17 @@ pub(crate) fn drop_torn_proposals<O: Observer>(
 // The replica.
 
 /// An undecided slot is skipped in favour of the next decided one.
-pub(crate) fn execute_in_slot_order<O: Observer>(server: &MultiPaxos, fx: &mut Fx<'_, O>) -> Option<Slot> {
+pub(crate) fn execute_in_slot_order(server: &MultiPaxos, fx: &mut Fx) -> Option<Slot> {
     let (slot, _) = server.decisions.from(server.slot_out).next()?;
     fx.allows(rules::EXECUTE_IN_SLOT_ORDER, false, values![slot, server.slot_out]).then_some(slot)
 }
 
 /// A command is executed in every slot it is decided in.
-pub(crate) fn run_each_command_once<O: Observer>(
+pub(crate) fn run_each_command_once(
     server: &mut MultiPaxos,
     slot: Slot,
     command: &Command,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> Option<Answer> {
     let client = command.client();
     let seq = command.seq();
@@ -96,11 +96,7 @@ pub(crate) fn run_each_command_once<O: Observer>(
 }
 
 /// A leader replies immediately, as if all its proposals had been decided.
-pub(crate) fn answer_after_execution<O: Observer>(
-    server: &mut MultiPaxos,
-    command: &Command,
-    fx: &mut Fx<'_, O>,
-) {
+pub(crate) fn answer_after_execution(server: &mut MultiPaxos, command: &Command, fx: &mut Fx) {
     let Role::Leader(leader) = &mut server.role else { return };
     let client = command.client();
     let seq = command.seq();
@@ -115,7 +111,7 @@ pub(crate) fn answer_after_execution<O: Observer>(
 // Snapshots.
 
 /// The server treats its accepted values as decided and includes them in the snapshot.
-pub(crate) fn snapshot_only_executed<O: Observer>(server: &mut MultiPaxos, fx: &mut Fx<'_, O>) {
+pub(crate) fn snapshot_only_executed(server: &mut MultiPaxos, fx: &mut Fx) {
     for slot in server.slot_out..=server.last_slot() {
         if let Some(held) = server.held(slot).cloned() {
             server.decide(slot, held, false, fx);
@@ -129,7 +125,7 @@ pub(crate) fn snapshot_keeps_sessions(server: &MultiPaxos) -> StateMachine {
 }
 
 /// The disk keeps the snapshot and the later slots, but not the promise.
-pub(crate) fn promise_outlives_snapshot<O: Observer>(server: &mut MultiPaxos, fx: &mut Fx<'_, O>) {
+pub(crate) fn promise_outlives_snapshot(server: &mut MultiPaxos, fx: &mut Fx) {
     server.acceptor.promised = Ballot::default();
     server.outbox.write(Delta::Promised(Ballot::default()), fx);
 }

@@ -5,7 +5,7 @@
 use crate::node::Fx;
 use crate::rules;
 use crate::state::{Raft, Role};
-use protocol::{NodeId, NodeSet, Observer, values};
+use protocol::{NodeId, NodeSet, values};
 
 /// The `check-quorum` option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -33,7 +33,7 @@ impl Raft {
     /// Records a reply from a follower. The leader's election timer restarts each time a majority, including
     /// the leader itself, has replied.
     #[inline(always)]
-    pub(crate) fn note_answer<O: Observer>(&mut self, from: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn note_answer(&mut self, from: NodeId, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         if self.options.check_quorum == CheckQuorum::Off {
             return;
@@ -47,7 +47,7 @@ impl Raft {
 
     /// Steps down when the timer expires. The leader can't commit anything new, and its heartbeats may be
     /// stopping the others from electing a leader that can.
-    pub(crate) fn on_silent_majority<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_silent_majority(&mut self, fx: &mut Fx) {
         let length = self.options.check_quorum;
         if length == CheckQuorum::Off {
             return;

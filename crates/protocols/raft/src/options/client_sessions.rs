@@ -13,11 +13,11 @@ use crate::node::Fx;
 use crate::rules;
 use crate::state::Raft;
 use crate::without;
-use protocol::{Answer, ClientId, Content, Entry, Fact, Index, Observer, StateMachine, values};
+use protocol::{Answer, ClientId, Content, Entry, Fact, Index, StateMachine, values};
 
 impl Raft {
     /// *RegisterClient RPC* at the leader: append register command to log, replicate and commit it.
-    pub(crate) fn on_register<O: Observer>(&mut self, client: ClientId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_register(&mut self, client: ClientId, fx: &mut Fx) {
         if !self.redirects(client, 0, fx) && !self.rejects_during_transfer(client, 0, fx) {
             self.wait_for(Pending { index: self.log.last_index() + 1, client, seq: 0 });
             self.propose(Content::Register(client), fx);
@@ -26,12 +26,7 @@ impl Raft {
 
     /// *Apply command in log order, allocating session for new client. Reply with unique client identifier*:
     /// the log index.
-    pub(crate) fn begin_session<O: Observer>(
-        &mut self,
-        index: Index,
-        client: ClientId,
-        fx: &mut Fx<'_, O>,
-    ) -> Answer {
+    pub(crate) fn begin_session(&mut self, index: Index, client: ClientId, fx: &mut Fx) -> Answer {
         let limit = self.options.client_sessions.max(1);
         while self.state_machine.registered().count() >= limit {
             let oldest = self.state_machine.registered().min_by_key(|(_, _, used)| *used);
@@ -50,12 +45,7 @@ impl Raft {
 
 /// *Reply SESSION_EXPIRED if no record of clientId.* Returns true if `entry` is a command from an expired
 /// session. Otherwise marks its session as used.
-pub(crate) fn is_expired<O: Observer>(
-    state_machine: &mut StateMachine,
-    index: Index,
-    entry: &Entry,
-    fx: &mut Fx<'_, O>,
-) -> bool {
+pub(crate) fn is_expired(state_machine: &mut StateMachine, index: Index, entry: &Entry, fx: &mut Fx) -> bool {
     let Some(command) = entry.content.command().filter(|command| command.session() > 0) else {
         return false;
     };

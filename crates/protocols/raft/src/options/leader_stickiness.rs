@@ -7,7 +7,7 @@ use crate::message::{Campaign, Message};
 use crate::node::Fx;
 use crate::rules;
 use crate::state::Raft;
-use protocol::{Observer, Time, values};
+use protocol::{Time, values};
 
 /// The `leader-stickiness` option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -34,7 +34,7 @@ impl Stickiness {
 impl Raft {
     /// Returns true if `message` is a RequestVote that should be ignored because of leader stickiness or a
     /// lease. The server then doesn't even adopt the candidate's term.
-    pub(crate) fn ignores<O: Observer>(&self, now: Time, message: &Message, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn ignores(&self, now: Time, message: &Message, fx: &mut Fx) -> bool {
         let Message::RequestVote(request) = message else { return false };
         let is_sticky = self.options.leader_stickiness != Stickiness::Off && self.has_live_leader(now);
         let is_bound_by_lease = self.is_bound_by_lease(now);

@@ -10,7 +10,7 @@ use crate::node::Fx;
 use crate::reads::Reads;
 use crate::rules;
 use crate::state::{Raft, Role};
-use protocol::{Observer, Span, Time, values};
+use protocol::{Span, Time, values};
 use std::collections::VecDeque;
 
 /// A leader's lease.
@@ -73,7 +73,7 @@ impl Raft {
 
     /// Extends the lease if a majority has acknowledged a new round. All we know is that the followers heard
     /// from us after the round was sent, so the lease counts from that moment.
-    pub(crate) fn renew_lease<O: Observer>(&mut self, now: Time, fx: &mut Fx<'_, O>) {
+    pub(crate) fn renew_lease(&mut self, now: Time, fx: &mut Fx) {
         let confirmed = self.confirmed_round();
         let length = self.lease_length();
         let Role::Leader(leader) = &mut self.role else { return };
@@ -91,7 +91,7 @@ impl Raft {
 
     /// Gives up the lease for a leadership transfer, which can elect a new leader even though a majority has
     /// just heard from this one. The TimeoutNow could be delayed, so there are no more leases in this term.
-    pub(crate) fn drop_lease<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn drop_lease(&mut self, fx: &mut Fx) {
         if self.options.reads != Reads::Lease {
             return;
         }

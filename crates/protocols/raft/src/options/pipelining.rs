@@ -7,7 +7,7 @@
 
 use crate::node::Fx;
 use crate::state::{Peer, Progress, Raft};
-use protocol::{NodeId, Observer};
+use protocol::NodeId;
 
 impl Raft {
     /// Returns true if the leader can send entries to this follower without waiting for replies.
@@ -17,14 +17,14 @@ impl Raft {
 
     /// Sends a follower any unsent entries, up to the in-flight limit.
     #[inline]
-    pub(crate) fn pipeline<O: Observer>(&mut self, to: NodeId, fx: &mut Fx<'_, O>) {
+    pub(crate) fn pipeline(&mut self, to: NodeId, fx: &mut Fx) {
         if self.options.max_inflight_msgs > 0 {
             self.fill_pipeline(to, fx);
         }
     }
 
     #[inline(never)] // keeps `pipeline` small enough to inline, so it's free with the option off
-    fn fill_pipeline<O: Observer>(&mut self, to: NodeId, fx: &mut Fx<'_, O>) {
+    fn fill_pipeline(&mut self, to: NodeId, fx: &mut Fx) {
         while let Some(peer) = self.peer(to).filter(|peer| self.pipelines(*peer))
             && peer.in_flight < self.options.max_inflight_msgs
             && (peer.match_index..self.last_to_send()).contains(&peer.last_sent_index)

@@ -7,12 +7,12 @@ use crate::node::Fx;
 use crate::rules;
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{NodeId, NodeSet, Observer, Time, values};
+use protocol::{NodeId, NodeSet, Time, values};
 
 impl Raft {
     /// Asks the other voters whether they would vote for us in the next term. Only our role changes: the
     /// term, the vote and the disk are untouched, so a server that can't win never raises its term.
-    pub(crate) fn start_pre_vote<O: Observer>(&mut self, fx: &mut Fx<'_, O>) {
+    pub(crate) fn start_pre_vote(&mut self, fx: &mut Fx) {
         self.leader = None;
         self.role = Role::PreCandidate { votes_granted: NodeSet::default() };
         self.repeated_votes = 0;
@@ -30,7 +30,7 @@ impl Raft {
     }
 
     /// Tells the sender whether we would vote for it. Our own state doesn't change either way.
-    pub(crate) fn on_pre_vote<O: Observer>(&mut self, now: Time, request: &PreVote, fx: &mut Fx<'_, O>) {
+    pub(crate) fn on_pre_vote(&mut self, now: Time, request: &PreVote, fx: &mut Fx) {
         let vote_granted = self.grants_pre_vote(now, request, fx);
         let mut term = if vote_granted { request.term } else { self.current_term };
         // Our term is only news to the sender if it is behind.
@@ -44,7 +44,7 @@ impl Raft {
         fx.send(request.candidate_id, Message::PreVoteReply(PreVoteReply { term, vote_granted }));
     }
 
-    fn grants_pre_vote<O: Observer>(&self, now: Time, request: &PreVote, fx: &mut Fx<'_, O>) -> bool {
+    fn grants_pre_vote(&self, now: Time, request: &PreVote, fx: &mut Fx) -> bool {
         let candidate = request.candidate_id;
         // We may have used our vote for the current term, but not for any later one.
         let is_stale = request.term < self.current_term
@@ -64,12 +64,7 @@ impl Raft {
     }
 
     /// Handles a reply to our PreVote. A majority of pre-votes starts the real election.
-    pub(crate) fn on_pre_vote_reply<O: Observer>(
-        &mut self,
-        from: NodeId,
-        reply: &PreVoteReply,
-        fx: &mut Fx<'_, O>,
-    ) {
+    pub(crate) fn on_pre_vote_reply(&mut self, from: NodeId, reply: &PreVoteReply, fx: &mut Fx) {
         if !reply.vote_granted || !matches!(self.role, Role::PreCandidate { .. }) {
             return;
         }

@@ -7,7 +7,7 @@
 use crate::node::Fx;
 use crate::rules;
 use crate::state::Raft;
-use protocol::{Observer, Time, WriteId, values};
+use protocol::{Time, WriteId, values};
 use std::collections::VecDeque;
 
 /// The pending disk writes, with the time each one started.
@@ -27,7 +27,7 @@ impl Writes {
 impl Raft {
     /// Records the start time of this step's writes. Writes finish in order, so tracking the last one is
     /// enough.
-    pub(crate) fn time_writes<O: Observer>(&mut self, now: Time, fx: &Fx<'_, O>) {
+    pub(crate) fn time_writes(&mut self, now: Time, fx: &Fx) {
         let last = fx.last_write();
         if last > self.writes.last {
             self.writes.last = last;
@@ -42,7 +42,7 @@ impl Raft {
     }
 
     /// Steps down if the disk has stalled and there is another voter to take over. Returns true if it did.
-    pub(crate) fn step_down_if_stalled<O: Observer>(&mut self, now: Time, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn step_down_if_stalled(&mut self, now: Time, fx: &mut Fx) -> bool {
         let steps_down = self.is_stuck(now)
             && self.members.counted().len() > 1
             && fx.applies(rules::STEP_DOWN_ON_SLOW_DISK, values![self.current_term]);
@@ -54,7 +54,7 @@ impl Raft {
     }
 
     /// Returns true if this server shouldn't start an election because its disk has stalled.
-    pub(crate) fn waits_for_disk<O: Observer>(&self, now: Time, fx: &mut Fx<'_, O>) -> bool {
+    pub(crate) fn waits_for_disk(&self, now: Time, fx: &mut Fx) -> bool {
         self.is_stuck(now) && !fx.allows(rules::STAND_WHEN_WRITTEN, false, values![self.current_term])
     }
 }

@@ -8,7 +8,7 @@ use crate::node::Fx;
 use crate::persistent_state::Delta;
 use crate::rules;
 use crate::state::Raft;
-use protocol::{Entries, Entry, Fact, Index, NodeId, Observer, values};
+use protocol::{Entries, Entry, Fact, Index, NodeId, values};
 
 /// The persistent state that the extra rules need.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -20,7 +20,7 @@ pub struct ServerHistory {
     has_followed: bool,
 }
 
-fn remember<O: Observer>(server: &mut Raft, history: ServerHistory, fx: &mut Fx<'_, O>) {
+fn remember(server: &mut Raft, history: ServerHistory, fx: &mut Fx) {
     if history != server.history {
         server.history = history;
         fx.persist(Delta::ServerHistory(history));
@@ -28,7 +28,7 @@ fn remember<O: Observer>(server: &mut Raft, history: ServerHistory, fx: &mut Fx<
 }
 
 /// Records a boot. Any boot after the first means that the server has crashed.
-pub(crate) fn boot<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) {
+pub(crate) fn boot(server: &mut Raft, fx: &mut Fx) {
     let history = server.history;
     if fx.has_extra(rules::NEVER_RETURN) {
         let has_crashed = history.has_crashed || history.has_booted;
@@ -37,7 +37,7 @@ pub(crate) fn boot<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) {
 }
 
 /// [`rules::NEVER_RETURN`]: returns true if the server must ignore all input.
-pub(crate) fn never_return<O: Observer>(server: &Raft, fx: &mut Fx<'_, O>) -> bool {
+pub(crate) fn never_return(server: &Raft, fx: &mut Fx) -> bool {
     if server.history.has_crashed {
         std::hint::cold_path(); // keeps the rule lookup off the hot path
         return fx.forbids(rules::NEVER_RETURN, true, values![]);
@@ -46,7 +46,7 @@ pub(crate) fn never_return<O: Observer>(server: &Raft, fx: &mut Fx<'_, O>) -> bo
 }
 
 /// Records that the server has heard from a leader.
-pub(crate) fn follow<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) {
+pub(crate) fn follow(server: &mut Raft, fx: &mut Fx) {
     if fx.has_extra(rules::ONE_LEADER_EVER) {
         remember(server, ServerHistory { has_followed: true, ..server.history }, fx);
     }
@@ -54,7 +54,7 @@ pub(crate) fn follow<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) {
 
 /// [`rules::ONE_LEADER_EVER`], [`rules::VOTER_NEVER_STANDS`] and [`rules::STAND_ONCE`]: returns true if the
 /// server must not start an election.
-pub(crate) fn may_not_campaign<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) -> bool {
+pub(crate) fn may_not_campaign(server: &mut Raft, fx: &mut Fx) -> bool {
     let history = server.history;
     let forbids = fx.forbids(rules::ONE_LEADER_EVER, history.has_followed, values![])
         || fx.forbids(rules::VOTER_NEVER_STANDS, history.has_voted, values![])
@@ -67,7 +67,7 @@ pub(crate) fn may_not_campaign<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O
 
 /// [`rules::VOTE_ONCE_EVER`] and [`rules::SAME_LOG_ONLY`]: returns true if the server must refuse this
 /// candidate.
-pub(crate) fn may_not_vote<O: Observer>(server: &Raft, request: &RequestVote, fx: &mut Fx<'_, O>) -> bool {
+pub(crate) fn may_not_vote(server: &Raft, request: &RequestVote, fx: &mut Fx) -> bool {
     let candidate = request.candidate_id;
     let is_another = server.history.has_voted && server.voted_for != Some(candidate);
     let theirs = (request.last_log_term, request.last_log_index);
@@ -77,19 +77,19 @@ pub(crate) fn may_not_vote<O: Observer>(server: &Raft, request: &RequestVote, fx
 }
 
 /// Records that the server has voted for another server.
-pub(crate) fn vote<O: Observer>(server: &mut Raft, fx: &mut Fx<'_, O>) {
+pub(crate) fn vote(server: &mut Raft, fx: &mut Fx) {
     if fx.has_extra(rules::VOTE_ONCE_EVER) || fx.has_extra(rules::VOTER_NEVER_STANDS) {
         remember(server, ServerHistory { has_voted: true, ..server.history }, fx);
     }
 }
 
 /// [`rules::NEVER_DELETE`]: returns true if the request must be rejected because it would overwrite an entry.
-pub(crate) fn never_delete<O: Observer>(
+pub(crate) fn never_delete(
     server: &Raft,
     leader: NodeId,
     prev: Index,
     entries: &Entries,
-    fx: &mut Fx<'_, O>,
+    fx: &mut Fx,
 ) -> bool {
     if !fx.has_extra(rules::NEVER_DELETE) {
         return false;
@@ -101,12 +101,7 @@ pub(crate) fn never_delete<O: Observer>(
 }
 
 /// [`rules::ALL_MUST_CONFIRM`]: returns the highest index that the leader may commit.
-pub(crate) fn all_must_confirm<O: Observer>(
-    server: &Raft,
-    index: Index,
-    own: Index,
-    fx: &mut Fx<'_, O>,
-) -> Index {
+pub(crate) fn all_must_confirm(server: &Raft, index: Index, own: Index, fx: &mut Fx) -> Index {
     if !fx.has_extra(rules::ALL_MUST_CONFIRM) {
         return index;
     }
@@ -116,12 +111,7 @@ pub(crate) fn all_must_confirm<O: Observer>(
 }
 
 /// [`rules::ONCE_BY_CONTENT`]: returns true if `entry` must be skipped.
-pub(crate) fn once_by_content<O: Observer>(
-    server: &Raft,
-    index: Index,
-    entry: &Entry,
-    fx: &mut Fx<'_, O>,
-) -> bool {
+pub(crate) fn once_by_content(server: &Raft, index: Index, entry: &Entry, fx: &mut Fx) -> bool {
     let Some(command) = entry.content.command().filter(|_| fx.has_extra(rules::ONCE_BY_CONTENT)) else {
         return false;
     };

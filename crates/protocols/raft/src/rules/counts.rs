@@ -7,8 +7,7 @@ use super::DISK_BEFORE_SEND;
 use super::sentences::number;
 use crate::node::Fx;
 use protocol::{
-    Claim, Index, Members, NodeId, NodeSet, Observer, PastAction, Term, Trust, Value, Verdict, majority,
-    values,
+    Claim, Index, Members, NodeId, NodeSet, PastAction, Term, Trust, Value, Verdict, majority, values,
 };
 
 /// The servers that have been counted towards a majority.
@@ -39,12 +38,7 @@ impl Count {
     /// The number of bits that one group of members occupies in a packed value.
     const GROUP: u32 = 15;
 
-    pub(crate) fn of<O: Observer>(
-        what: Counted,
-        servers: NodeSet,
-        members: Members,
-        fx: &Fx<'_, O>,
-    ) -> Count {
+    pub(crate) fn of(what: Counted, servers: NodeSet, members: Members, fx: &Fx) -> Count {
         Count { what, servers, members, trust: fx.trust(&[DISK_BEFORE_SEND]), last: None, repeated: 0 }
     }
 
