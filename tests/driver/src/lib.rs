@@ -404,7 +404,7 @@ impl<P: Protocol> Cluster<P> {
 
     /// Returns the sentences that a rule has produced on a server, oldest first.
     pub fn sentences(&self, node: u8, rule: RuleId) -> Vec<String> {
-        self.firings(node, rule).map(|firing| P::sentence(NodeId(node), firing)).collect()
+        self.firings(node, rule).map(|firing| firing.sentence(NodeId(node))).collect()
     }
 
     /// Returns true if a rule has ever had this verdict on a server.

@@ -11,9 +11,7 @@ mod truth;
 
 use paxos::Paxos;
 use paxos::multi::MultiPaxos;
-use protocol::{
-    ClientId, Digest, Firing, MemberChange, NodeId, NodeSet, Op, OptionKind, Protocol, RuleId, Span, Verdict,
-};
+use protocol::{ClientId, Digest, MemberChange, NodeId, NodeSet, Op, OptionKind, Protocol, RuleId, Span};
 use raft::Raft;
 use sim::{Action, Config, Disk, Link, Place, Sim, Target};
 use std::collections::{BTreeMap, BTreeSet};
@@ -129,19 +127,14 @@ const CLAIMS: [&str; 12] = [
 const MODEST: [&str; 7] =
     [" whether ", " does not ", " until ", " said ", " knows that it", " it has committed ", " it counts "];
 
-/// Returns the sentences that make a claim about other servers without declaring it in `Protocol::claims`.
+/// Returns the sentences that make a claim about other servers without declaring it in `Rule::claims`.
 fn not_claimed<P: Protocol>() -> Vec<String> {
     let mut found = BTreeSet::new();
-    for (rule, info) in (0u8..).map(RuleId).zip(P::SPEC.rules) {
-        for verdict in [Verdict::Held, Verdict::Refused, Verdict::Overridden] {
-            for values in [[1, 2, 3, 1], [1, 2, 3, 2], [1, 2, 3, 34], [2, 3, 1, 1]] {
-                let firing = Firing { rule, verdict, values };
-                let text = P::sentence(NodeId(9), &firing).replace("n't", " not");
-                let says = |words: &[&str]| words.iter().any(|words| text.contains(words));
-                if says(&CLAIMS) && !says(&MODEST) && P::claims(NodeId(9), &firing).is_empty() {
-                    found.insert(format!("{}: {text}", info.key));
-                }
-            }
+    for firing in P::sample_firings() {
+        let text = firing.sentence(NodeId(9)).replace("n't", " not");
+        let says = |words: &[&str]| words.iter().any(|words| text.contains(words));
+        if says(&CLAIMS) && !says(&MODEST) && firing.claims(NodeId(9)).is_empty() {
+            found.insert(format!("{}: {text}", P::SPEC.rule(firing.rule).key));
         }
     }
     found.into_iter().collect()
@@ -154,7 +147,7 @@ fn every_claim_about_other_servers_is_declared() {
     assert_eq!(
         all.concat(),
         [""; 0],
-        "declare the claim in `Protocol::claims`, or limit the sentence to what the server knows"
+        "declare the claim in `Rule::claims`, or limit the sentence to what the server knows"
     );
 }
 
@@ -162,22 +155,10 @@ fn every_claim_about_other_servers_is_declared() {
 fn overreaching<P: Protocol>() -> Vec<String> {
     let me = NodeId(9);
     let mut found = BTreeSet::new();
-    for (rule, info) in (0u8..).map(RuleId).zip(P::SPEC.rules) {
-        for verdict in [Verdict::Held, Verdict::Refused, Verdict::Overridden] {
-            for values in [
-                [1, 2, 3, 0],
-                [1, 2, 3, 1],
-                [1, 2, 3, 2],
-                [1, 2, 3, 3],
-                [1, 0, 0, 0],
-                [2, 3, 0, 0],
-                [2, 4, 7, 3],
-            ] {
-                let text = P::sentence(me, &Firing { rule, verdict, values });
-                found
-                    .extend(overreach(me, &text).map(|words| format!("{}: “{words}” in “{text}”", info.key)));
-            }
-        }
+    for firing in P::sample_firings() {
+        let key = P::SPEC.rule(firing.rule).key;
+        let text = firing.sentence(me);
+        found.extend(overreach(me, &text).map(|words| format!("{key}: “{words}” in “{text}”")));
     }
     found.into_iter().collect()
 }

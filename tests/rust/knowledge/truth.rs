@@ -197,10 +197,10 @@ impl<P: Protocol> Watch<P> for Truth {
                 server.committed.max(machine.core.as_deref().map_or(0, |core| core.status().commit));
         }
         for (speaker, firing) in std::mem::take(&mut self.firings) {
-            for claim in P::claims(speaker, &firing) {
+            for claim in firing.claims(speaker) {
                 self.checked += 1;
                 if !self.is_true(speaker, claim, sim) {
-                    let text = P::sentence(speaker, &firing);
+                    let text = firing.sentence(speaker);
                     self.false_claims.push(format!("event {}: “{text}” {claim:?}", event.position));
                 }
             }

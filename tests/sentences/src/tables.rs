@@ -1,7 +1,9 @@
 //! Checks that every protocol's tables of rules, options and invariants are well formed.
 
 use paxos::{Paxos, multi::MultiPaxos};
-use protocol::{Firing, NodeId, OptionKind, Protocol, ProtocolSpec, RuleId, RuleKind, RuleSet, Verdict};
+use protocol::{
+    Index, NodeId, OptionKind, Protocol, ProtocolSpec, RuleId, RuleKind, RuleSet, Topic, Verdict,
+};
 use raft::Raft;
 use std::collections::BTreeSet;
 use zab::Zab;
@@ -18,7 +20,8 @@ fn the_tables_are_well_formed() {
 fn check<P: Protocol>(stops: bool) {
     keys_are_unique(P::SPEC);
     rows_are_complete(P::SPEC);
-    placeholders_are_filled::<P>(stops);
+    sentences_are_complete::<P>(stops);
+    topics_have_their_fields::<P>();
     defaults_are_allowed(P::SPEC);
 }
 
@@ -46,12 +49,6 @@ fn rows_are_complete(spec: &ProtocolSpec) {
             rule.needs.ends_with('.'),
             "{key}: `needs` must be a full sentence or a lower-case phrase"
         );
-        assert!(!(rule.held.is_empty() && rule.refused.is_empty()), "{key}");
-        assert_eq!(
-            rule.overridden.is_empty(),
-            rule.is_extra(),
-            "{key}: every rule except an extra one needs an `overridden` template"
-        );
         let invariant_exists = spec.promises.iter().any(|invariant| invariant.key == rule.promise);
         assert_eq!(
             invariant_exists,
@@ -61,20 +58,38 @@ fn rows_are_complete(spec: &ProtocolSpec) {
     }
 }
 
-fn placeholders_are_filled<P: Protocol>(stops: bool) {
-    for (position, rule) in (0..).zip(P::SPEC.rules) {
-        let sentences = [
-            (Verdict::Held, rule.held),
-            (Verdict::Refused, rule.refused),
-            (Verdict::Overridden, rule.overridden),
-        ];
-        for (verdict, template) in sentences {
-            let firing = Firing { rule: RuleId(position), verdict, values: [61, 62, 63, 64] };
-            let text = P::sentence(NodeId(60), &firing);
-            assert!(!text.contains(['{', '}']), "{}: {text}", rule.key);
-            assert!(text.is_empty() || text.ends_with('.') == stops, "{}: {text}", rule.key);
-            assert_eq!(template.contains('{'), text != template, "{}: {text}", rule.key);
+fn sentences_are_complete<P: Protocol>(stops: bool) {
+    let samples = P::sample_firings();
+    for (id, rule) in (0..).map(RuleId).zip(P::SPEC.rules) {
+        let key = rule.key;
+        let (mut is_explained, mut has_override) = (false, false);
+        for firing in samples.iter().filter(|firing| firing.rule == id) {
+            let text = firing.sentence(NodeId(2));
+            assert!(!text.contains(['{', '}']), "{key}: {text}");
+            assert!(text.is_empty() || text.ends_with('.') == stops, "{key}: {text}");
+            is_explained |= !text.is_empty() && firing.verdict != Verdict::Overridden;
+            has_override |= !text.is_empty() && firing.verdict == Verdict::Overridden;
         }
+
+        assert!(is_explained, "{key}");
+        assert_eq!(
+            has_override,
+            !rule.is_extra(),
+            "{key}: every rule except an extra one needs an `overridden` sentence"
+        );
+    }
+}
+
+/// The narration doesn't know any protocol's rules, and finds these fields by their names.
+fn topics_have_their_fields<P: Protocol>() {
+    for firing in P::sample_firings() {
+        let rule = P::SPEC.rule(firing.rule);
+        let is_about = |topic| P::SPEC.is_about(firing.rule, topic);
+        let has_server = |name| firing.field::<NodeId>(name).is_some();
+
+        assert!(!is_about(Topic::BetterVote) || has_server("candidate"), "{}", rule.key);
+        assert!(!is_about(Topic::Repair) || has_server("follower"), "{}", rule.key);
+        assert!(!rule.keeps_from_committing || firing.field::<Index>("index").is_some(), "{}", rule.key);
     }
 }
 

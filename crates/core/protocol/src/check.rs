@@ -1,8 +1,8 @@
 //! The conditions that a node evaluates, with their values, so that a user can follow a step in the paper.
 //!
-//! A [`crate::Firing`] is recorded for every event, so it only holds four integers and is often left out when
-//! nothing notable happens. A [`Check`] is complete and already formatted, and is only built when a single
-//! event is replayed to be explained. See [`crate::Effects::check`].
+//! A [`crate::Firing`] is recorded for every event, so it is small and is often left out when nothing notable
+//! happens. A [`Check`] is already formatted, and is only built when a single event is replayed to be explained.
+//! It usually comes from [`crate::Rule::check`].
 
 use crate::RuleId;
 use serde::Serialize;
@@ -55,6 +55,11 @@ impl Clause {
     /// Returns a check that forbids the step.
     pub fn failed(self, test: String, finding: &'static str) -> Check {
         Check { clause: self, test, finding, outcome: CheckOutcome::Failed }
+    }
+
+    /// Returns a check that passes with the first finding if `holds`, and otherwise fails with the second.
+    pub fn passed_if(self, holds: bool, test: String, [passed, failed]: [&'static str; 2]) -> Check {
+        if holds { self.passed(test, passed) } else { self.failed(test, failed) }
     }
 
     /// Returns a check that leaves nothing to do.

@@ -4,7 +4,7 @@
 //! Only a view of the whole cluster can show whether that is true. Each protocol therefore also states its
 //! claims as data, which tests compare with the actual state of every server.
 
-use crate::{Index, NodeSet, Term, Value};
+use crate::{Index, NodeId, NodeSet, Term};
 
 /// A claim that a minimum number of servers have done something.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,6 +51,11 @@ impl Claim {
         Claim { least: of.len(), of, deed: action }
     }
 
+    /// Claims that one server has done something.
+    pub fn by(node: NodeId, action: PastAction) -> Claim {
+        Claim::all(NodeSet::of([node]), action)
+    }
+
     /// Claims that at least `least` servers have done something, without saying which.
     pub fn some(least: usize, action: PastAction) -> Claim {
         Claim { least, of: NodeSet::ALL, deed: action }
@@ -70,38 +75,4 @@ pub enum Trust {
     Counted,
 }
 
-impl Trust {
-    /// Decodes a trust level from the two lowest bits.
-    pub const fn from_bits(bits: i32) -> Trust {
-        match bits & 3 {
-            0 => Trust::Done,
-            1 => Trust::Said,
-            _ => Trust::Counted,
-        }
-    }
-}
-
-/// A count such as "3 of 5" together with its reliability, packed into a single value of a firing.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Share {
-    /// The number of servers counted, at most 63.
-    pub have: usize,
-    /// The total number of servers, or the number required.
-    pub of: usize,
-    /// How reliable the count is.
-    pub trust: Trust,
-}
-
-impl Share {
-    /// Unpacks a share from a firing's value.
-    pub fn from_value(value: i32) -> Share {
-        let part = |shift: u32| usize::try_from(value >> shift & 63).unwrap_or_default();
-        Share { have: part(0), of: part(6), trust: Trust::from_bits(value >> 12) }
-    }
-}
-
-impl Value for Share {
-    fn value(self) -> i32 {
-        self.have.min(63).value() | self.of.min(63).value() << 6 | (self.trust as i32) << 12
-    }
-}
+crate::enum_field!(Trust: Done, Said, Counted);

@@ -5,8 +5,8 @@
 //! and reports facts to an [`Observer`].
 
 use crate::{
-    Answer, Check, ClientId, Command, Fact, Firing, Index, MemberChange, NodeId, Observer, Protocol, RuleId,
-    RuleSet, Share, Span, Trust, Verdict,
+    Answer, Check, ClientId, Command, Fact, Firing, HasRule, Index, MemberChange, NodeId, Observer, Protocol,
+    Rule, RuleId, RuleSet, Span, Trust, Verdict,
 };
 
 /// An index into [`crate::ProtocolSpec::timers`].
@@ -170,6 +170,15 @@ const CLIENT_INVARIANTS: [&str; 5] =
     ["linearizability", "exactly-once", "no-stale-reads", "session-consistency", "single-system-image"];
 
 /// A node's interface to the outside world during one step.
+///
+/// With every rule on, the four methods that take a [`Rule`] can be read as plain code:
+///
+/// | Call | Result |
+/// |---|---|
+/// | `fx.allows(condition, rule)` | `condition` |
+/// | `fx.refuses(condition, rule)` | `condition` |
+/// | `fx.obeys(rule)` | `true` |
+/// | `fx.note(rule)` | nothing |
 pub struct Effects<'a, P: Protocol> {
     node: NodeId,
     off: RuleSet,
@@ -204,19 +213,19 @@ impl<'a, P: Protocol> Effects<'a, P> {
     }
 
     /// Sends a message immediately.
-    #[inline(always)]
+    #[inline]
     pub fn send(&mut self, to: NodeId, message: P::Message) {
         self.outlet.send(to, message, WriteId(0));
     }
 
     /// Sends a message once everything written so far is on disk.
-    #[inline(always)]
+    #[inline]
     pub fn send_when_durable(&mut self, to: NodeId, message: P::Message) {
         self.outlet.send(to, message, *self.last_write);
     }
 
     /// Starts a disk write and returns its id.
-    #[inline(always)]
+    #[inline]
     pub fn persist(&mut self, delta: DeltaOf<P>) -> WriteId {
         self.last_write.0 += 1;
         let write = *self.last_write;
@@ -230,7 +239,7 @@ impl<'a, P: Protocol> Effects<'a, P> {
     }
 
     /// Starts or restarts a timer with a random duration between `least` and `most`.
-    #[inline(always)]
+    #[inline]
     pub fn set_timer(&mut self, timer: TimerId, least: Span, most: Span) {
         self.outlet.set_timer(timer, least, most);
     }
@@ -252,53 +261,81 @@ impl<'a, P: Protocol> Effects<'a, P> {
         self.outlet.answer(client, seq, answer, version, WriteId(0));
     }
 
-    /// Checks a rule that can forbid a step, and returns whether the step may proceed. `holds` is the rule's
-    /// condition. If the rule is off, the step always proceeds, and a false condition is reported as
-    /// overridden. `values` fill the placeholders in the rule's sentence.
+    /// Checks a rule that permits a step if `condition` is true. Returns the condition, or true if the rule is
+    /// off.
     #[inline]
-    pub fn allows(&mut self, rule: RuleId, holds: bool, values: [i32; 4]) -> bool {
-        let off = self.off.has(rule);
-        let verdict = if holds {
-            Verdict::Held
-        } else if off {
-            Verdict::Overridden
-        } else {
-            Verdict::Refused
-        };
-        self.report(rule, verdict, values);
-        holds || off
+    pub fn allows<R: Rule>(&mut self, condition: bool, rule: R) -> bool
+    where
+        P: HasRule<R>,
+    {
+        if self.wants_rules {
+            let verdict = match (condition, self.is_on::<R>()) {
+                (true, _) => (!rule.is_trivial()).then_some(Verdict::Held),
+                (false, true) => Some(Verdict::Refused),
+                // An extra rule isn't part of the protocol, so nothing is amiss when it is off.
+                (false, false) => (!P::IS_EXTRA).then_some(Verdict::Overridden),
+            };
+            self.report(rule, condition, verdict);
+        }
+        condition || self.is_off::<R>()
     }
 
-    /// Checks a rule that requires an action, and returns whether to perform it. Reports the rule as held if
-    /// it is on, and as overridden if it is off.
+    /// Checks a rule that forbids a step if `condition` is true. Returns the condition, or false if the rule is
+    /// off.
     #[inline]
-    pub fn applies(&mut self, rule: RuleId, values: [i32; 4]) -> bool {
-        let off = self.off.has(rule);
-        self.report(rule, if off { Verdict::Overridden } else { Verdict::Held }, values);
-        !off
+    pub fn refuses<R: Rule>(&mut self, condition: bool, rule: R) -> bool
+    where
+        P: HasRule<R>,
+    {
+        !self.allows(!condition, rule)
+    }
+
+    /// Checks a rule that requires an action. Returns true, unless the rule is off and that makes a difference.
+    #[inline]
+    pub fn obeys<R: Rule>(&mut self, rule: R) -> bool
+    where
+        P: HasRule<R>,
+    {
+        let is_on = self.is_on::<R>();
+        if self.wants_rules {
+            self.report(rule, true, rule.verdict(is_on));
+        }
+        is_on || rule.verdict(is_on) != Some(Verdict::Overridden)
+    }
+
+    /// Reports that a rule held, where there is nothing to decide.
+    #[inline]
+    pub fn note<R: Rule>(&mut self, rule: R)
+    where
+        P: HasRule<R>,
+    {
+        if self.wants_rules {
+            self.report(rule, true, Some(Verdict::Held));
+        }
     }
 
     /// Whether a rule is on. Reports nothing, so use it where the rule is reported by other code.
     #[inline]
-    pub fn is_on(&self, rule: RuleId) -> bool {
-        !self.off.has(rule)
+    pub fn is_on<R>(&self) -> bool
+    where
+        P: HasRule<R>,
+    {
+        self.off.has(P::ID) == P::IS_EXTRA
     }
 
-    /// Checks an extra rule, which isn't part of the real protocol, and returns whether it forbids the step.
-    /// `breaks` says whether the step would violate it. Only a refusal is reported.
+    /// The opposite of [`Effects::is_on`].
     #[inline]
-    pub fn forbids(&mut self, extra: RuleId, breaks: bool, values: [i32; 4]) -> bool {
-        let forbids = breaks && self.has_extra(extra);
-        if forbids {
-            self.report(extra, Verdict::Refused, values);
-        }
-        forbids
+    pub fn is_off<R>(&self) -> bool
+    where
+        P: HasRule<R>,
+    {
+        !self.is_on::<R>()
     }
 
-    /// Whether an extra rule is on.
+    /// Whether any of these rules has been switched: off if it is part of the protocol, or on if it is an extra.
     #[inline]
-    pub fn has_extra(&self, extra: RuleId) -> bool {
-        self.off.has(extra)
+    pub fn is_any_switched(&self, rules: RuleSet) -> bool {
+        self.off.overlaps(rules)
     }
 
     /// Returns how far other servers' acknowledgements can be trusted. If one of `rules` is off, they may
@@ -316,15 +353,16 @@ impl<'a, P: Protocol> Effects<'a, P> {
         }
     }
 
-    /// Builds the count "`have` of `of`" with the reliability given by [`Effects::trust`].
-    pub fn share(&self, have: usize, of: usize, rules: &[RuleId]) -> Share {
-        Share { have, of, trust: self.trust(rules) }
-    }
-
     /// Whether the observer wants rule firings. Use this to skip work that only a rule's sentence needs.
     #[inline]
     pub fn is_observed(&self) -> bool {
         self.wants_rules
+    }
+
+    /// Whether the observer wants facts, as the invariant checker does.
+    #[inline]
+    pub fn is_checked(&self) -> bool {
+        self.wants_facts
     }
 
     /// Whether a restarted node may reuse its cached state at `index` instead of replaying its log. That
@@ -341,19 +379,27 @@ impl<'a, P: Protocol> Effects<'a, P> {
         }
     }
 
-    /// Reports a condition that the node is evaluating. The closure only runs while an event is being replayed
-    /// to be explained, so it may be slow.
-    #[inline(always)]
+    /// Adds a row to the step's card that no rule's condition provides. The closure only runs while an event is
+    /// being replayed to be explained, so it may be slow.
+    #[inline]
     pub fn check(&mut self, check: impl FnOnce() -> Check) {
         if self.wants_checks {
             self.observer.check(self.node, check());
         }
     }
 
-    #[inline]
-    fn report(&mut self, rule: RuleId, verdict: Verdict, values: [i32; 4]) {
-        if self.wants_rules {
-            self.observer.rule(self.node, Firing { rule, verdict, values });
+    #[inline(never)] // keeps the handlers small when nobody is listening
+    fn report<R: Rule>(&mut self, rule: R, holds: bool, verdict: Option<Verdict>)
+    where
+        P: HasRule<R>,
+    {
+        if self.wants_checks
+            && let Some(check) = rule.check(P::ID, holds)
+        {
+            self.observer.check(self.node, check);
+        }
+        if let Some(verdict) = verdict {
+            self.observer.rule(self.node, Firing::of(P::ID, verdict, rule));
         }
     }
 }

@@ -9,9 +9,9 @@
 //! Three ideas appear throughout:
 //!
 //! * **Rules are values.** Each rule of a protocol has an id, a name, a citation and a switch ([`RuleInfo`],
-//!   [`RuleSet`]). A node calls [`Effects::allows`] before a step that a rule may forbid, and
-//!   [`Effects::applies`] before a step that a rule requires. Both report a [`Firing`]. A rule is evaluated
-//!   even when it is off, so a run can show what it would have prevented.
+//!   [`RuleSet`]). A node passes a [`Rule`] to [`Effects::allows`] or [`Effects::refuses`] before a step that the
+//!   rule may forbid, and to [`Effects::obeys`] before a step that it requires. That reports a [`Firing`]. A rule
+//!   is evaluated even when it is off, so a run can show what it would have prevented.
 //! * **Durable state is a separate type.** [`Durable`] holds exactly what is on disk. A node writes *deltas*,
 //!   learns from [`Input::Persisted`] when they are complete, and specifies which write each message must
 //!   wait for.
@@ -34,6 +34,8 @@ mod digest;
 mod effects;
 mod exception;
 mod fact;
+mod field;
+mod firing;
 mod ids;
 mod log;
 mod members;
@@ -50,16 +52,17 @@ mod state_machine;
 mod table;
 mod time;
 mod topic;
-mod values;
 mod view;
 
 pub use check::{Check, CheckOutcome, Clause, compared};
-pub use claim::{Claim, Deed, PastAction, Share, Trust};
+pub use claim::{Claim, Deed, PastAction, Trust};
 pub use command::{Answer, Command, Content, Entry, Op, Reply};
 pub use digest::Digest;
 pub use effects::{DeltaOf, Effects, Input, Outlet, Output, OutputOf, TimerId, WriteId};
 pub use exception::Exception;
 pub use fact::{Fact, Requirement};
+pub use field::{Field, FieldInfo, Fields, Packed, samples_of};
+pub use firing::{Firing, HasRule, Rule, Wording};
 pub use ids::{ClientId, Index, NodeId, Term};
 pub use log::{Entries, Log, Prefix};
 pub use members::{MemberChange, Members};
@@ -70,7 +73,7 @@ pub use observer::Observer;
 pub use preset::{JudgePresets, Misfit, Preset, PresetPart, preset_logs};
 pub use quorum::{Quorums, is_majority, majority, reached_by};
 pub use rename::{Names, Renaming};
-pub use rule::{Enabler, Firing, Grade, RuleId, RuleInfo, RuleKind, RuleSet, Shape, Verdict};
+pub use rule::{Enabler, Grade, RuleId, RuleInfo, RuleKind, RuleSet, Shape, Verdict};
 pub use spec::{
     Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, OptionInfo, OptionKind, Pace,
     PromiseInfo, ProtocolSpec, RoleInfo, RoleKind, TimerInfo,
@@ -79,7 +82,6 @@ pub use state_machine::{Repeated, StateMachine};
 pub use table::Table;
 pub use time::{Span, Time};
 pub use topic::{Denial, Topic};
-pub use values::{Value, four};
 pub use view::{Cell, FactView, Lease, NodeView, PeerView, SentEntry, Status, Tally};
 
 use std::fmt::Debug;
@@ -317,14 +319,9 @@ pub trait Protocol: Clone + Debug + Hash {
     /// Describes the log entries that this node has in the inclusive range `from..=to`.
     fn cells(&self, disk: &Self::Durable, from: Index, to: Index) -> Vec<Cell>;
 
-    /// Explains a rule firing at node `me`. The default fills in the rule's template. Override it when the
-    /// wording depends on the values.
-    fn sentence(me: NodeId, firing: &Firing) -> String {
-        Self::spec().rule(firing.rule).sentence(me, firing)
-    }
-
-    /// Returns what [`Protocol::sentence`] claims about the cluster. Only used by tests.
-    fn claims(_me: NodeId, _firing: &Firing) -> Vec<Claim> {
+    /// Returns firings of every rule with sample values, which between them have every sentence. Only used by
+    /// tests.
+    fn sample_firings() -> Vec<Firing> {
         Vec::new()
     }
 }

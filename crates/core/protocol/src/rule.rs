@@ -1,11 +1,10 @@
 //! Protocol rules as data.
 //!
 //! A paper states each rule in a sentence, such as "grant at most one vote per term". Here every rule is a
-//! named constant with a citation, a switch and sentence templates. That is how the playground can explain
-//! each decision and show what goes wrong when a rule is switched off.
+//! named constant with a citation and a switch, which is how the playground can show what goes wrong when a
+//! rule is switched off. A handler reports it with a [`crate::Rule`].
 
-use crate::{NodeId, ProtocolSpec};
-use std::fmt::Write;
+use crate::ProtocolSpec;
 
 /// A rule's index in its protocol's list, from 0 to 127.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -18,6 +17,14 @@ pub struct RuleSet([u64; 2]);
 impl RuleSet {
     /// The maximum number of rules in a protocol.
     pub const CAPACITY: u8 = 128;
+
+    /// Creates a set of these rules.
+    pub const fn of(rules: &[RuleId]) -> RuleSet {
+        match rules {
+            [] => RuleSet([0; 2]),
+            [first, rest @ ..] => RuleSet::of(rest).with(*first),
+        }
+    }
 
     /// Returns the set with `rule` added.
     #[must_use]
@@ -39,6 +46,12 @@ impl RuleSet {
     #[inline]
     pub const fn has(self, rule: RuleId) -> bool {
         self.0[rule.0 as usize / 64] >> (rule.0 % 64) & 1 == 1
+    }
+
+    /// Whether the two sets have a rule in common.
+    #[inline]
+    pub const fn overlaps(self, other: RuleSet) -> bool {
+        self.0[0] & other.0[0] | self.0[1] & other.0[1] != 0
     }
 
     /// Whether the set is empty.
@@ -101,17 +114,6 @@ pub enum Verdict {
     Refused,
     /// The rule is off, but would have forbidden or required something.
     Overridden,
-}
-
-/// One evaluation of a rule, with up to four values for its sentence.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Firing {
-    /// The rule.
-    pub rule: RuleId,
-    /// The result.
-    pub verdict: Verdict,
-    /// The values for the placeholders in the rule's templates.
-    pub values: [i32; 4],
 }
 
 /// The conditions under which a rule matters. The counterexample search generates runs that meet them and
@@ -216,8 +218,7 @@ impl Enabler {
     }
 }
 
-/// The description of a rule. In the templates, `{me}` is the node, `{0}` to `{3}` are the firing's values,
-/// and `{n0}` to `{n3}` are the same values formatted as nodes. See [`RuleInfo::sentence`].
+/// The description of a rule.
 #[derive(Clone, Copy, Debug)]
 pub struct RuleInfo {
     /// The rule's name in scenarios and on the command line, such as `current-term-commit`.
@@ -239,32 +240,39 @@ pub struct RuleInfo {
     /// The option values that the rule is used with. Unless one of them is set, the rule never applies. Empty if
     /// it doesn't depend on any option.
     pub enabled_by: &'static [Enabler],
-    /// The template for [`Verdict::Held`].
-    pub held: &'static str,
-    /// The template for [`Verdict::Refused`].
-    pub refused: &'static str,
-    /// The template for [`Verdict::Overridden`].
-    pub overridden: &'static str,
     /// The importance of an event in which the rule held.
     pub held_grade: Grade,
     /// The importance of an event in which the rule refused. An overridden rule is always a turning point.
     pub refused_grade: Grade,
     /// Whether a refusal stops a leader from committing an entry that a majority has. If so, the firing's
-    /// first value is the index that it could otherwise have committed.
+    /// field `index` is the index that it could otherwise have committed.
     pub keeps_from_committing: bool,
 }
 
 /// Defines a protocol's [`RuleId`] constants and its `RULES` table from one list, so the two can't get out of
-/// step. Each line names a [`RuleInfo`] constant as `module::NAME`. The visibility of the ids goes in
-/// brackets.
+/// step. The list starts with the visibility of the ids and the protocol's type. Each line then names a
+/// [`RuleInfo`] constant as `module::NAME`, followed by the [`crate::Rule`] types that report it.
 #[macro_export]
 macro_rules! rules {
-    ([$visible:vis] $($(#[$about:meta])* $part:ident::$NAME:ident;)*) => {
+    ([$visible:vis] $Protocol:ty; $($(#[$about:meta])* $part:ident::$NAME:ident: $($Type:ty),+;)*) => {
         #[allow(non_camel_case_types, clippy::upper_case_acronyms)]
         enum RuleIndex { $($NAME),* }
+
         $($(#[$about])* $visible const $NAME: $crate::RuleId = $crate::RuleId(RuleIndex::$NAME as u8);)*
+
         /// The description of every rule, indexed by id.
         pub(crate) static RULES: &[$crate::RuleInfo] = &[$($part::$NAME),*];
+
+        $($(impl $crate::HasRule<$Type> for $Protocol {
+            const ID: $crate::RuleId = $NAME;
+            const IS_EXTRA: bool = $part::$NAME.is_extra();
+        })+)*
+
+        /// See [`protocol::Protocol::sample_firings`].
+        #[inline] // so that only the tests that call it compile it
+        pub(crate) fn sample_firings() -> Vec<$crate::Firing> {
+            [$($($crate::Firing::samples::<$Type>($NAME)),+),*].concat()
+        }
     };
 }
 
@@ -280,9 +288,6 @@ impl RuleInfo {
         needs: "",
         shape: Shape::ANY,
         enabled_by: &[],
-        held: "",
-        refused: "",
-        overridden: "",
         held_grade: Grade::Routine,
         refused_grade: Grade::Notable,
         keeps_from_committing: false,
@@ -315,49 +320,11 @@ impl RuleInfo {
             Verdict::Overridden => Grade::Turning,
         }
     }
-
-    /// Formats the sentence for a firing at node `me`.
-    pub fn sentence(&self, me: NodeId, firing: &Firing) -> String {
-        let template = match firing.verdict {
-            Verdict::Held => self.held,
-            Verdict::Refused => self.refused,
-            Verdict::Overridden => self.overridden,
-        };
-        fill(template, me, &firing.values)
-    }
-}
-
-/// Fills in a template. Unknown placeholders are left as they are, and a test checks that no protocol has
-/// any.
-fn fill(template: &str, me: NodeId, values: &[i32; 4]) -> String {
-    let mut text = String::with_capacity(template.len() + 16);
-    let mut rest = template;
-    while let Some((before, after)) = rest.split_once('{') {
-        let Some((name, tail)) = after.split_once('}') else { break };
-        text.push_str(before);
-        let value = name.bytes().last().and_then(|digit| values.get(usize::from(digit.wrapping_sub(b'0'))));
-        // Writing into a String cannot fail.
-        let _ = match (name.len(), value) {
-            (2, _) if name == "me" => write!(text, "{me}"),
-            (1, Some(value)) => write!(text, "{value}"),
-            (2, Some(value)) if name.starts_with('n') => write!(text, "n{value}"),
-            _ => write!(text, "{{{name}}}"),
-        };
-        rest = tail;
-    }
-    text.push_str(rest);
-    text
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_template_is_filled_with_the_node_and_the_values() {
-        let text = fill("{me} refuses {n0}: term {1} is old, {2}{3} {x}", NodeId(2), &[1, 7, 8, 9]);
-        assert_eq!(text, "n2 refuses n1: term 7 is old, 89 {x}");
-    }
 
     #[test]
     fn a_set_contains_the_rules_added_to_it() {

@@ -4,7 +4,7 @@
 //! detects this by remembering each client's last command and its result (Raft §8, dissertation §6.3).
 
 use crate::table::Lookup;
-use crate::{Answer, ClientId, Command, Content, Digest, Index, Op, Reply, RuleInfo, Table, values};
+use crate::{Answer, ClientId, Command, Content, Digest, Index, Op, Reply, Table};
 use std::cmp::Ordering;
 use std::sync::Arc;
 
@@ -82,11 +82,6 @@ struct Session {
 pub enum Repeated {
     /// The command has already been executed.
     Ran,
-    /// The command is already in the log, waiting to be applied.
-    Waits {
-        /// The command's index in the log.
-        at: Index,
-    },
     /// A later command from the same client has been executed, so the client must have given up on this one.
     /// The session doesn't record whether this one was executed too.
     Overtaken {
@@ -103,23 +98,6 @@ impl Repeated {
             Ordering::Equal => Some(Repeated::Ran),
             Ordering::Greater => None,
         }
-    }
-
-    /// Returns the firing values: the client, the sequence number, a detail and a selector for
-    /// [`Repeated::row`].
-    pub fn values(self, command: &Command) -> [i32; 4] {
-        let client = command.client();
-        let seq = command.seq();
-        match self {
-            Repeated::Ran => values![client, seq, 0, 0],
-            Repeated::Waits { at } => values![client, seq, at, 1],
-            Repeated::Overtaken { by } => values![client, seq, by, 2],
-        }
-    }
-
-    /// Picks the sentence for `values` from `rows`, which are in the order `Ran`, `Waits`, `Overtaken`.
-    pub fn row(values: [i32; 4], rows: [&RuleInfo; 3]) -> &RuleInfo {
-        rows[usize::try_from(values[3]).unwrap_or_default().min(2)]
     }
 }
 

@@ -16,7 +16,7 @@ pub enum Topic {
     NewTerm,
     /// A follower gives up on its leader.
     LostLeader,
-    /// A server changes its vote to a better candidate, which is the first value of the firing.
+    /// A server changes its vote to a better candidate, which is the firing's field `candidate`.
     BetterVote,
     /// A server refuses to support a candidate.
     Denial(Denial),
@@ -44,7 +44,7 @@ pub enum Topic {
     Discard,
     /// A server that fell behind gets the entries that it missed.
     CatchUp,
-    /// A leader resends the entries that a follower has lost. The follower is the first value of the firing.
+    /// A leader resends the entries that a follower has lost. The firing has a field `follower`.
     Repair,
     /// A command that a client sends again only takes effect once.
     Retry,

@@ -85,7 +85,7 @@ pub(crate) fn write_down<P: Protocol>(
         });
         if fork.is_none() {
             let first = stage.observer.first_overridden;
-            fork = first.map(|(node, firing)| (steps.len() - 1, P::sentence(node, &firing)));
+            fork = first.map(|(node, firing)| (steps.len() - 1, firing.sentence(node)));
         }
     }
     let violation = stage.broken(Some(invariant))?.clone();

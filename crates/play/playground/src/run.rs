@@ -333,7 +333,7 @@ impl Playback for Session {
         };
         let firings = caption::last_words(self.trace.firings_of(event));
         let sentences = firings.into_iter().map(|(node, firing)| Sentence {
-            text: stopped(self.cluster().sentence(*node, firing)),
+            text: stopped(firing.sentence(*node)),
             verdict: crate::explain::rules::verdict_name(firing.verdict),
             rule: caption::cite(self.spec().rule(firing.rule)),
         });

@@ -1,7 +1,7 @@
 //! Describes the conditions of the two phases with their values, for the card that explains a step.
 //!
-//! Both protocols share these. Each handler reports a check where it evaluates the condition, and names its
-//! own protocol's rule. The protocols never read any of this.
+//! Both protocols share these. A rule provides the check for its own condition, and handlers report the others.
+//! The protocols never read any of this.
 
 use crate::proposal::{Ballot, Proposal, ballot_text};
 use protocol::{Check, Clause, NodeId, NodeSet, Notation, RuleId, compared};
@@ -31,21 +31,21 @@ pub(crate) fn against_promise(
     clause: Clause,
     ballot: Ballot,
     promised: Ballot,
+    holds: bool,
     finding: &'static str,
 ) -> Check {
     if promised == Ballot::default() {
         return clause.passed(format!("ballot {ballot}, and nothing promised yet"), finding);
     }
-    let test = compared("ballot", ballot, "promised", promised);
-    if ballot >= promised { clause.passed(test, finding) } else { clause.failed(test, "too low") }
+    clause.passed_if(holds, compared("ballot", ballot, "promised", promised), [finding, "too low"])
 }
 
-pub(crate) fn prepare(rule: RuleId, ballot: Ballot, promised: Ballot) -> Check {
-    against_promise(clause(PHASE_1B, rule), ballot, promised, "may promise")
+pub(crate) fn prepare(rule: RuleId, ballot: Ballot, promised: Ballot, holds: bool) -> Check {
+    against_promise(clause(PHASE_1B, rule), ballot, promised, holds, "may promise")
 }
 
-pub(crate) fn accept(rule: RuleId, ballot: Ballot, promised: Ballot) -> Check {
-    against_promise(clause(PHASE_2B, rule), ballot, promised, "may accept")
+pub(crate) fn accept(rule: RuleId, ballot: Ballot, promised: Ballot, holds: bool) -> Check {
+    against_promise(clause(PHASE_2B, rule), ballot, promised, holds, "may accept")
 }
 
 /// Describes a promise that arrives when the server isn't in phase 1.

@@ -2,9 +2,9 @@
 //! ballots are for different proposals and can't be added together.
 
 use crate::proposal::{Ballot, Proposal};
-use crate::rules::Shared;
+use crate::rules::{CountAcceptorsOnce, Shared};
 use crate::without;
-use protocol::{Effects, NodeId, values};
+use protocol::{Effects, NodeId};
 
 /// The acceptors known to have accepted a proposal. This is a list and not a set, so that duplicates can
 /// count when `count-acceptors-once` is off.
@@ -27,7 +27,7 @@ pub(crate) fn add<P: Shared>(
         counts.len() - 1
     });
     let acceptors = &mut counts[position].acceptors;
-    if !fx.allows(P::COUNT_ACCEPTORS_ONCE, !acceptors.contains(&from), values![from]) {
+    if !fx.allows(!acceptors.contains(&from), CountAcceptorsOnce { acceptor: from }) {
         return None;
     }
     acceptors.push(from);

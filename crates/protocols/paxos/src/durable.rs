@@ -1,10 +1,11 @@
 //! The acceptor's state, which is all that survives a crash (Paxos Made Simple §2.5).
 
 use crate::node::Fx;
-use crate::proposal::{Ballot, DECREE, Proposal, owner};
+use crate::proposal::{Ballot, DECREE, Proposal};
+use crate::rules::DropTornProposals;
 use crate::with::ServerHistory;
-use crate::{rules, without};
-use protocol::{Digest, Index, Requirement, values};
+use crate::without;
+use protocol::{Digest, Index, Requirement};
 
 /// An acceptor's two variables, the only state that Paxos persists.
 ///
@@ -50,7 +51,7 @@ impl Durable {
     /// rule off.
     pub(crate) fn drop_torn_proposal(&mut self, torn: Delta, fx: &mut Fx) -> bool {
         let Delta::Accepted { promised, proposal } = torn else { return false };
-        let drops = fx.applies(rules::DROP_TORN_PROPOSALS, values![proposal.ballot, owner(proposal.ballot)]);
+        let drops = fx.obeys(DropTornProposals { ballot: proposal.ballot });
         if !drops {
             without::drop_torn_proposals(self, promised, &proposal, fx);
         }

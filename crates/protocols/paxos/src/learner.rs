@@ -4,16 +4,16 @@
 //! that decision, and for a while none may know about it. A server *learns* the value by counting acceptances
 //! (Paxos Made Simple §2.3).
 
-use crate::checks;
 use crate::count::{self, Count};
 use crate::display::spec::RETRY;
 use crate::message::Message;
 use crate::node::{Fx, Paxos};
-use crate::proposal::{Ballot, DECREE, Proposal, Value, owner};
+use crate::proposal::{Ballot, DECREE, Proposal, Value};
 use crate::proposer::Role;
 use crate::quorum::{Quorum, bits};
-use crate::{rules, with};
-use protocol::{Answer, Command, Fact, NodeId, values};
+use crate::rules::{self, DecideOnMajority};
+use crate::{checks, with};
+use protocol::{Answer, Command, Fact, NodeId};
 
 /// What a server knows about the outcome. This is lost in a crash, and the server relearns it by running a
 /// ballot of its own.
@@ -41,6 +41,7 @@ impl Paxos {
         if self.learner.decided.is_some() {
             return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
         }
+
         let counted = count::add(&mut self.learner.counts, from, Proposal { ballot, value }, fx);
         let Some(Count { proposal, acceptors }) = counted else { return };
         let have = acceptors.len();
@@ -49,13 +50,17 @@ impl Paxos {
         fx.check(|| {
             checks::acceptances(rules::DECIDE_ON_MAJORITY, proposal.ballot, &acceptors, quorum.size())
         });
+
         let is_enough = quorum.is_reached(have, fx);
-        let share = fx.share(have, quorum.needed(fx), &[rules::WRITE_BEFORE_ANSWER]);
-        let values = values![share, 0, proposal.ballot, owner(proposal.ballot)];
+        let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
         if with::all_must_accept(have, servers, proposal.ballot, fx) {
             return;
         }
-        if fx.allows(rules::DECIDE_ON_MAJORITY, is_enough, values) {
+
+        if fx.allows(
+            is_enough,
+            DecideOnMajority { have, needed: quorum.needed(fx), ballot: proposal.ballot, trust },
+        ) {
             if !self.options.accepted_to_all {
                 let Proposal { ballot, value } = proposal.clone();
                 self.outbox.send_all(self.others(), &Message::Decide { ballot, value }, false, fx);
@@ -81,6 +86,7 @@ impl Paxos {
         self.learner.decided = Some(proposal);
         self.role = Role::Acceptor;
         fx.cancel_timer(RETRY);
+
         fx.fact(|| Fact::Committed { index: DECREE, leading: counted });
         self.execute(&value, fx);
         for command in std::mem::take(&mut self.waiting) {

@@ -77,9 +77,10 @@
 //! | `display` | terminology and server state for the user interface |
 //! | `multi` | Multi-Paxos, which has a similar layout |
 //!
-//! The code checks each rule by name at the point where it matters (`fx.allows(rules::REFUSE_BELOW_PROMISE,
-//! …)`), so that the rule can be explained, counted and switched off. Calls to `without::` and `with::` only
-//! matter when the rules have been changed. Skip them, and what remains is plain Paxos.
+//! The code checks each rule by name at the point where it matters, so that the rule can be explained, counted
+//! and switched off. With every rule on, `fx.allows(condition, …)` and `fx.refuses(condition, …)` return their
+//! condition, and `fx.obeys(…)` returns true. Calls to `without::` and `with::` only matter when the rules have
+//! been changed. Skip them, and what remains is plain Paxos.
 //!
 //! The decree is stored at index 1 of a log that never grows. A server becomes a proposer when it receives a
 //! client's command. Once the decree is decided, the client whose command was chosen gets the state machine's

@@ -9,12 +9,13 @@ use crate::learner::Learner;
 use crate::message::Message;
 use crate::options::Options;
 use crate::outbox::Outbox;
-use crate::proposal::{self, Ballot};
+use crate::proposal::{self, Ballot, Proposal};
 use crate::proposer::Role;
-use crate::{rules, with, without};
+use crate::rules::{self, AcceptedSurvivesCrash, PromiseSurvivesCrash};
+use crate::{with, without};
 use protocol::{
-    Cell, Claim, Command, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView,
-    Protocol, ProtocolSpec, Setup, StateMachine, Status, Time,
+    Cell, Command, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
+    ProtocolSpec, Setup, StateMachine, Status, Time,
 };
 
 /// Collects the effects of one step: messages, disk writes, timer changes and the rules that applied.
@@ -57,8 +58,15 @@ impl Protocol for Paxos {
 
     fn start(id: NodeId, setup: &Setup, durable: &Durable, _: Time, fx: &mut Fx) -> Paxos {
         let mut memory = durable.as_read();
-        without::promise_survives_crash(&mut memory.promised, fx);
-        without::accepted_survives_crash(&mut memory, fx);
+        if !fx.obeys(PromiseSurvivesCrash { promised: memory.promised }) {
+            without::promise_survives_crash(&mut memory.promised);
+        }
+        if let Some(Proposal { ballot, .. }) = memory.accepted
+            && !fx.obeys(AcceptedSurvivesCrash { ballot })
+        {
+            without::accepted_survives_crash(&mut memory);
+        }
+
         let mut paxos = Paxos {
             id,
             servers: NodeSet::of(setup.servers.iter().copied()),
@@ -80,6 +88,7 @@ impl Protocol for Paxos {
         if with::never_return(self, fx) {
             return;
         }
+
         match input {
             Input::Message { from, message } => self.on_message(from, message, fx),
             Input::Timer(RETRY) => self.on_retry(fx),
@@ -93,6 +102,7 @@ impl Protocol for Paxos {
             | Input::ChannelOpened(_)
             | Input::ChannelClosed(_) => {}
         }
+
         while let Some(message) = self.outbox.next() {
             self.on_message(self.id, message, fx);
         }
@@ -126,12 +136,9 @@ impl Protocol for Paxos {
         self.slot_cells(disk, from, to)
     }
 
-    fn sentence(me: NodeId, firing: &Firing) -> String {
-        rules::sentence(me, firing)
-    }
-
-    fn claims(_: NodeId, firing: &Firing) -> Vec<Claim> {
-        rules::claims(firing)
+    #[inline]
+    fn sample_firings() -> Vec<Firing> {
+        rules::sample_firings()
     }
 }
 

@@ -4,14 +4,16 @@
 //! and their reports reveal any value that a lower ballot may already have chosen. Phase 2 then proposes the
 //! value that those reports require (*P2c*, Paxos Made Simple §2.2).
 
-use crate::checks;
 use crate::display::spec::RETRY;
 use crate::message::Message;
 use crate::node::{Fx, Paxos};
-use crate::proposal::{Ballot, DECREE, Proposal, Value, next_ballot, owner, two_ballots};
+use crate::proposal::{Ballot, DECREE, Proposal, Value, next_ballot};
 use crate::quorum::{Quorum, bits};
-use crate::{rules, with, without};
-use protocol::{Command, Fact, NodeId, Span, values};
+use crate::rules::{
+    self, AdoptReportedValue, BackOff, CountAcceptorsOnce, PromiseForThisBallot, PromisesBeforeAccept,
+};
+use crate::{checks, with, without};
+use protocol::{Command, Fact, NodeId, Span};
 
 /// The phase that the proposer is in.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -46,6 +48,7 @@ impl Paxos {
         if self.waiting.contains(&command) {
             return;
         }
+
         self.waiting.push(command.clone());
         match self.role {
             Role::Acceptor if self.waiting.len() == 1 => self.start_ballot(fx),
@@ -72,12 +75,15 @@ impl Paxos {
         if with::one_attempt(self, fx) {
             return;
         }
+
         let highest = self.highest_seen.max(self.acceptor.highest_ballot());
         let ballot = next_ballot(self.id, highest, fx);
         fx.check(|| checks::new_ballot(rules::FRESH_BALLOT, ballot, highest));
+
         self.role = Role::Preparing { ballot, own, promises: Vec::new() };
         self.set_retry_timer(fx);
         self.on_prepare(self.id, ballot, fx);
+
         // If our own acceptor refused the ballot, abandon it without contacting the others.
         if self.acceptor.promised != ballot && !self.options.asks_for_refused {
             return;
@@ -97,32 +103,45 @@ impl Paxos {
         let Role::Preparing { ballot, own, promises } = &mut self.role else {
             return fx.check(|| checks::late_promise(rules::PROMISES_BEFORE_ACCEPT));
         };
+
         let ballot = *ballot;
-        if !fx.allows(rules::PROMISE_FOR_THIS_BALLOT, promised == ballot, two_ballots(promised, ballot)) {
+        if !fx.allows(promised == ballot, PromiseForThisBallot { promised, ballot }) {
             return;
         }
         let is_new = promises.iter().all(|(node, _)| *node != from);
-        if !fx.allows(rules::COUNT_ACCEPTORS_ONCE, is_new, values![from]) {
+        if !fx.allows(is_new, CountAcceptorsOnce { acceptor: from }) {
             return;
         }
+
         promises.push((from, accepted));
         let have = promises.len();
         let quorum = Quorum::phase_1(self.options.quorums, servers);
         fx.check(|| checks::promises(rules::PROMISES_BEFORE_ACCEPT, ballot, promises, quorum.size()));
+
         let is_enough = quorum.is_reached(have, fx);
-        let share = fx.share(have, quorum.needed(fx), &[rules::WRITE_BEFORE_ANSWER]);
-        let values = values![share, quorum.wording(fx), ballot, owner(ballot)];
+        let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
         if with::all_must_promise(have, servers, ballot, fx) {
             return;
         }
-        if !fx.allows(rules::PROMISES_BEFORE_ACCEPT, is_enough, values) {
+        if !fx.allows(
+            is_enough,
+            PromisesBeforeAccept {
+                have,
+                needed: quorum.needed(fx),
+                ballot,
+                trust,
+                is_flexible: quorum.is_flexible(fx),
+            },
+        ) {
             return;
         }
+
         let reports: Vec<&Proposal> = promises.iter().filter_map(|(_, report)| report.as_ref()).collect();
         if with::give_up(ballot, &reports, fx) {
             self.role = Role::Acceptor;
             return;
         }
+
         let value = safe_value(ballot, own, &reports, servers, fx);
         let promised = bits(promises.iter().map(|(node, _)| node));
         fx.fact(|| Fact::Counted { index: 0, servers: promised });
@@ -153,9 +172,9 @@ impl Paxos {
         if self.ballot() != Some(refused) {
             return;
         }
-        fx.check(|| checks::preempted(rules::BACK_OFF, refused, promised));
+
         self.role = Role::Acceptor;
-        if fx.applies(rules::BACK_OFF, two_ballots(refused, promised)) {
+        if fx.obeys(BackOff { ballot: refused, higher: promised }) {
             self.set_retry_timer(fx);
         } else {
             without::back_off(fx);
@@ -191,11 +210,12 @@ fn safe_value(ballot: Ballot, own: &Value, reports: &[&Proposal], servers: usize
     if with::own_on_conflict(reports, fx) {
         return own.clone();
     }
+
     let reported = without::highest_ballot_wins(highest, reports.iter().copied(), fx).unwrap_or(highest);
     if reported.value == *own || without::minority_report_counts(reported, reports, servers, fx) {
         return own.clone();
     }
-    if fx.applies(rules::ADOPT_REPORTED_VALUE, two_ballots(reported.ballot, ballot)) {
+    if fx.obeys(AdoptReportedValue { reported: reported.ballot, ballot }) {
         reported.value.clone()
     } else {
         own.clone()

@@ -5,8 +5,8 @@
 //! Spiegelman, *Flexible Paxos: Quorum Intersection Revisited*, 2016). Smaller sizes are allowed too, so that
 //! a run can show what goes wrong.
 
-use crate::rules::Shared;
-use protocol::{Effects, NodeId, OptionInfo, OptionKind, Quorums, is_majority, majority, values};
+use crate::rules::{Majority, Shared, WholePromiseQuorum};
+use protocol::{Effects, NodeId, OptionInfo, OptionKind, Quorums, is_majority, majority};
 
 /// The option that sets the size of a phase 1 quorum.
 pub(crate) const PHASE_1_QUORUM: OptionInfo = OptionInfo {
@@ -64,14 +64,16 @@ impl Quorum {
     ///
     /// A rule is only checked once the count reaches the threshold that applies with the rule off.
     pub(crate) fn is_reached<P: Shared>(self, have: usize, fx: &mut Effects<P>) -> bool {
-        let values = values![have, self.servers, self.size];
-        let is_enough = have >= self.size;
+        let Quorum { servers, size: needed, .. } = self;
+        let is_enough = have >= needed;
+
         if self.exceeds_majority {
-            is_majority(have, self.servers) && fx.allows(P::WHOLE_PROMISE_QUORUM, is_enough, values)
+            is_majority(have, self.servers)
+                && fx.allows(is_enough, WholePromiseQuorum { have, servers, needed })
         } else if self.is_flexible {
             is_enough
         } else {
-            have >= half(self.servers) && fx.allows(P::MAJORITY, is_enough, values)
+            have >= half(self.servers) && fx.allows(is_enough, Majority { have, servers, needed })
         }
     }
 
@@ -79,25 +81,22 @@ impl Quorum {
     pub(crate) fn needed<P: Shared>(self, fx: &Effects<P>) -> usize {
         if self.settles_for_majority(fx) {
             majority(self.servers)
-        } else if self.is_flexible || fx.is_on(P::MAJORITY) {
+        } else if self.is_flexible || fx.is_on::<Majority>() {
             self.size
         } else {
             half(self.servers)
         }
     }
 
-    /// Returns the value of a firing that selects the wording for a majority or for a flexible quorum.
-    pub(crate) fn wording<P: Shared>(self, fx: &Effects<P>) -> i32 {
-        if self.is_flexible && !self.settles_for_majority(fx) { FLEXIBLE } else { 0 }
+    /// Returns true if sentences should speak of a quorum rather than a majority.
+    pub(crate) fn is_flexible<P: Shared>(self, fx: &Effects<P>) -> bool {
+        self.is_flexible && !self.settles_for_majority(fx)
     }
 
     fn settles_for_majority<P: Shared>(self, fx: &Effects<P>) -> bool {
-        self.exceeds_majority && !fx.is_on(P::WHOLE_PROMISE_QUORUM)
+        self.exceeds_majority && fx.is_off::<WholePromiseQuorum>()
     }
 }
-
-/// What [`Quorum::wording`] returns for a flexible quorum.
-pub(crate) const FLEXIBLE: i32 = 1;
 
 /// Returns half of the servers, rounded up. That is a majority of an odd number, but one short for an even
 /// number.

@@ -10,22 +10,23 @@ use crate::count::Count;
 use crate::display::spec::RETRY;
 use crate::durable::{Delta, Durable};
 use crate::node::{Fx, Paxos};
-use crate::proposal::{Ballot, DECREE, Proposal, Value, owner, two_ballots};
-use crate::rules::Shared;
-use crate::{rules, with};
-use protocol::{Command, Durable as _, Effects, Fact, NodeId, Span, is_majority, majority, values};
+use crate::proposal::{Ballot, DECREE, Proposal, Value};
+use crate::rules::{
+    AnswerAfterDecision, CountPerBallot, HighestBallotWins, MinorityReportCounts, OneProposalABallot, Shared,
+};
+use crate::with;
+use protocol::{Command, Durable as _, Effects, Fact, NodeId, Span, is_majority};
 
 // The proposer.
 
 /// A proposer reuses the highest round it has seen.
-pub(crate) fn fresh_ballot<P: Shared>(highest_round: u32, fx: &mut Effects<P>) -> Option<u32> {
-    (highest_round > 0 && !fx.applies(P::FRESH_BALLOT, values![highest_round])).then_some(highest_round)
+pub(crate) fn fresh_ballot(highest: Ballot) -> u32 {
+    highest.number
 }
 
 /// A ballot is just a round number, with no owner.
-pub(crate) fn ballots_are_owned<P: Shared>(ballot: Ballot, fx: &mut Effects<P>) -> Option<Ballot> {
-    let values = values![ballot, owner(ballot)];
-    (!fx.applies(P::BALLOTS_ARE_OWNED, values)).then_some(Ballot::new(ballot.number))
+pub(crate) fn ballots_are_owned(round: u32) -> Ballot {
+    Ballot::new(round)
 }
 
 /// The reported proposal with the lowest ballot wins.
@@ -35,8 +36,7 @@ pub(crate) fn highest_ballot_wins<'a, P: Shared>(
     fx: &mut Effects<P>,
 ) -> Option<&'a Proposal> {
     let lowest = reports.min_by_key(|proposal| proposal.ballot)?;
-    let values = two_ballots(highest.ballot, lowest.ballot);
-    (lowest.ballot != highest.ballot && !fx.applies(P::HIGHEST_BALLOT_WINS, values)).then_some(lowest)
+    (!fx.obeys(HighestBallotWins { highest: highest.ballot, lowest: lowest.ballot })).then_some(lowest)
 }
 
 /// A proposal reported by only a minority is assumed not to have been chosen.
@@ -48,14 +48,14 @@ pub(crate) fn minority_report_counts(
 ) -> bool {
     let ballot = reported.ballot;
     let reporters = reports.iter().filter(|report| report.ballot == ballot).count();
-    let values = values![reporters, majority(servers), ballot, owner(ballot)];
-    !is_majority(reporters, servers) && !fx.applies(rules::MINORITY_REPORT_COUNTS, values)
+    !is_majority(reporters, servers) && !fx.obeys(MinorityReportCounts { reporters, ballot })
 }
 
 /// A proposer proposes the next client's command in the same ballot.
 pub(crate) fn one_proposal_a_ballot(paxos: &mut Paxos, ballot: Ballot, command: Command, fx: &mut Fx) {
-    let values = values![ballot, owner(ballot), command.client()];
-    if !fx.applies(rules::ONE_PROPOSAL_A_BALLOT, values) && !with::propose_once(paxos, ballot, fx) {
+    if !fx.obeys(OneProposalABallot { ballot, client: command.client() })
+        && !with::propose_once(paxos, ballot, fx)
+    {
         paxos.send_accepts(ballot, &Value::Command(command), fx);
     }
 }
@@ -64,7 +64,7 @@ pub(crate) fn one_proposal_a_ballot(paxos: &mut Paxos, ballot: Ballot, command: 
 pub(crate) fn answer_after_decision(paxos: &mut Paxos, value: &Value, fx: &mut Fx) {
     let Some(command) = value.command().filter(|command| paxos.waiting.contains(command)) else { return };
     let client = command.client();
-    if fx.applies(rules::ANSWER_AFTER_DECISION, values![client]) {
+    if fx.obeys(AnswerAfterDecision { client }) {
         return;
     }
     paxos.execute(value, fx);
@@ -82,20 +82,13 @@ pub(crate) fn back_off(fx: &mut Fx) {
 // The acceptor.
 
 /// A restarted acceptor forgets its promise.
-pub(crate) fn promise_survives_crash<P: Shared>(promised: &mut Ballot, fx: &mut Effects<P>) {
-    let values = values![*promised, owner(*promised)];
-    if *promised != Ballot::default() && !fx.applies(P::PROMISE_SURVIVES_CRASH, values) {
-        *promised = Ballot::default();
-    }
+pub(crate) fn promise_survives_crash(promised: &mut Ballot) {
+    *promised = Ballot::default();
 }
 
 /// A restarted acceptor forgets the proposal it accepted.
-pub(crate) fn accepted_survives_crash(memory: &mut Durable, fx: &mut Fx) {
-    if let Some(Proposal { ballot, .. }) = memory.accepted
-        && !fx.applies(rules::ACCEPTED_SURVIVES_CRASH, values![ballot, owner(ballot)])
-    {
-        memory.accepted = None;
-    }
+pub(crate) fn accepted_survives_crash(memory: &mut Durable) {
+    memory.accepted = None;
 }
 
 /// A partly written proposal is treated as complete.
@@ -116,7 +109,7 @@ pub(crate) fn count_per_ballot<P: Shared>(
     fx: &mut Effects<P>,
 ) -> Option<Count> {
     let other = counts.iter().find(|count| count.proposal.ballot != ballot)?;
-    if fx.applies(P::COUNT_PER_BALLOT, two_ballots(ballot, other.proposal.ballot)) {
+    if fx.obeys(CountPerBallot { ballot, other: other.proposal.ballot }) {
         return None;
     }
     let mut acceptors: Vec<NodeId> = counts.iter().flat_map(|count| count.acceptors.clone()).collect();

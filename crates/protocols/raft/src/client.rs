@@ -4,13 +4,17 @@
 //! been committed and applied. A client that gets no reply sends its command again, so the leader also has to
 //! recognise retries and make sure that each command takes effect only once.
 
-use crate::checks;
 use crate::node::Fx;
+use crate::options::client_sessions::is_expired;
+use crate::options::with;
 use crate::reads::Reads;
-use crate::rules;
+use crate::rules::{
+    AlreadyInTheLog, OnceByContent, RedirectWithHint, RespondAfterApplying, RunEachCommandOnce,
+    UnknownIsNotFailed,
+};
 use crate::state::{Raft, Role};
-use crate::without;
-use protocol::{Answer, ClientId, Command, Content, Entry, Index, Op, Repeated, Time, values};
+use crate::{narrate, without};
+use protocol::{Answer, ClientId, Command, Content, Entry, Fact, Index, Op, Time};
 use std::collections::VecDeque;
 
 /// A client waiting for the entry at `index` to be applied.
@@ -30,16 +34,19 @@ impl Raft {
         if self.redirects(client, seq, fx) {
             return;
         }
+
         if self.options.reads != Reads::Log && matches!(command.op(), Op::Get { .. }) {
             return self.on_read(now, command, fx);
         }
-        if fx.is_on(rules::RUN_EACH_COMMAND_ONCE) && self.answer_retry(command, fx) {
+
+        if fx.is_on::<RunEachCommandOnce>() && self.answer_retry(command, fx) {
             return;
         }
         if self.rejects_during_transfer(client, seq, fx) {
             return;
         }
-        if !fx.is_on(rules::RESPOND_AFTER_APPLYING) {
+
+        if fx.is_off::<RespondAfterApplying>() {
             return without::respond_after_applying(self, command, fx);
         }
         self.wait_for(Pending { index: self.log.last_index() + 1, client, seq });
@@ -48,11 +55,12 @@ impl Raft {
 
     /// Redirects the client unless this server is the leader. Returns true if it did.
     pub(crate) fn redirects(&self, client: ClientId, seq: u32, fx: &mut Fx) -> bool {
-        fx.check(|| checks::command(self.is_leader()));
+        narrate::request(self, fx);
         if self.is_leader() {
             return false;
         }
-        let hint = self.leader.filter(|node| fx.applies(rules::REDIRECT_WITH_HINT, values![client, *node]));
+
+        let hint = self.leader.filter(|&leader| fx.obeys(RedirectWithHint { client, leader }));
         fx.answer(client, seq, Answer::NotLeader { hint });
         true
     }
@@ -70,10 +78,11 @@ impl Raft {
         if let (Some(repeated), Some(answer)) =
             (self.state_machine.repeated(command), self.state_machine.answer(command))
         {
-            fx.applies(rules::RUN_EACH_COMMAND_ONCE, repeated.values(command));
+            narrate::repeated(command, repeated, fx);
             fx.answer(client, seq, answer);
             return true;
         }
+
         let term = self.current_term;
         let any_term = self.options.earlier.keeps_old_copies;
         let is_appended =
@@ -82,7 +91,8 @@ impl Raft {
         let Some(index) = not_applied.find(|index| self.log.entry(*index).is_some_and(is_appended)) else {
             return false;
         };
-        fx.applies(rules::RUN_EACH_COMMAND_ONCE, Repeated::Waits { at: index }.values(command));
+
+        fx.note(AlreadyInTheLog { client, seq, index });
         self.wait_for(Pending { index, client, seq });
         true
     }
@@ -96,18 +106,45 @@ impl Raft {
         }
     }
 
-    /// Replies to the client waiting for the entry at `index`, which has just been applied. `repeats` is true
-    /// if the entry was skipped as a duplicate.
-    pub(crate) fn respond(&mut self, index: Index, repeats: bool, answer: Option<Answer>, fx: &mut Fx) {
+    /// Applies the committed entry at `index` to the state machine, and replies to the client if one is waiting.
+    pub(crate) fn apply(&mut self, index: Index, fx: &mut Fx) {
+        let Some(entry) = self.log.entry(index) else { return };
+        let is_expired = is_expired(&mut self.state_machine, index, entry, fx);
+        let is_skipped =
+            is_expired || fx.is_on::<OnceByContent>() && with::once_by_content(self, index, entry, fx);
+        fx.fact(|| Fact::Applied { index, content: entry.content.hash() });
+
+        // The state machine skips a command that it has already executed (§8).
+        let is_repeated = |command| self.state_machine.repeated(command).is_some();
+        let is_duplicate = fx.is_observed() && entry.content.command().is_some_and(is_repeated);
+        let answer = match &entry.content {
+            _ if is_skipped => is_expired.then_some(Answer::Expired),
+            Content::Register(client) => Some(self.begin_session(index, *client, fx)),
+            Content::Command(command) if fx.is_off::<RunEachCommandOnce>() => {
+                without::run_each_command_once(self, index, &command.clone(), fx)
+            }
+            content => {
+                narrate::execution(self, index, content, fx);
+                self.state_machine.apply(content)
+            }
+        };
+        fx.fact(|| Fact::Holds { index, data: self.state_machine.data() });
+
+        self.respond(index, is_duplicate, answer, fx);
+    }
+
+    /// Replies to the client waiting for the entry at `index`, which has just been applied.
+    fn respond(&mut self, index: Index, is_duplicate: bool, answer: Option<Answer>, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         let (Some(answer), Some(Pending { client, seq, .. })) =
             (answer, leader.pending.pop_front_if(|pending| pending.index == index))
         else {
             return;
         };
+
         // The command didn't take effect if a later one overtook it or its session has expired.
         if !matches!(answer, Answer::Unknown | Answer::Expired) {
-            fx.applies(rules::RESPOND_AFTER_APPLYING, values![client, seq, index, usize::from(repeats)]);
+            fx.obeys(RespondAfterApplying { client, index, is_duplicate });
         }
         fx.answer(client, seq, answer);
     }
@@ -117,7 +154,7 @@ impl Raft {
     pub(crate) fn answer_unknown(&mut self, pending: VecDeque<Pending>, fx: &mut Fx) {
         for Pending { index, client, seq } in pending {
             let mut answer = Answer::Unknown;
-            if !fx.applies(rules::UNKNOWN_IS_NOT_FAILED, values![client, seq, index]) {
+            if !fx.obeys(UnknownIsNotFailed { client, index }) {
                 answer = without::unknown_is_not_failed();
             }
             fx.answer(client, seq, answer);

@@ -3,11 +3,12 @@
 //! Configurations are stored as log entries. A server's configuration can therefore differ from its leader's,
 //! and it has to fall back to an earlier one if the end of its log is overwritten.
 
+use crate::message::Message;
 use crate::node::Fx;
-use crate::rules;
+use crate::rules::{AnswerStrangers, SendToMembersOnly, UseLatestConfiguration};
 use crate::state::{Peer, Raft, Role};
 use crate::without;
-use protocol::{Index, Log, Members, NodeSet, values};
+use protocol::{Index, Log, Members, NodeId, NodeSet};
 
 /// The configurations that a server knows about, each with its log index.
 #[derive(Clone, Debug, Hash)]
@@ -76,6 +77,20 @@ impl Configurations {
 }
 
 impl Raft {
+    /// *Servers process incoming RPC requests without consulting their current configurations* (dissertation
+    /// §4.1), because the receiver may be the last to learn of a membership change.
+    pub(crate) fn listens_to(&self, sender: NodeId, message: &Message, fx: &mut Fx) -> bool {
+        let is_stranger = !self.members.counted().has(sender) && message.is_request();
+        self.servers.has(sender) && (!is_stranger || fx.obeys(AnswerStrangers { sender }))
+    }
+
+    /// Returns false for a removed server. Acting on its reply would send it the entry that removes it and
+    /// everything after (dissertation §4.2.3).
+    pub(crate) fn replicates_to(&self, follower: NodeId, fx: &mut Fx) -> bool {
+        let is_served = self.members.all().has(follower) || self.options.earlier.serves_removed;
+        fx.allows(is_served, SendToMembersOnly { follower })
+    }
+
     /// *A server always uses the latest configuration in its log, regardless of whether the entry is
     /// committed* (Raft §6).
     pub(crate) fn use_latest_configuration(&mut self, fx: &mut Fx) {
@@ -83,11 +98,11 @@ impl Raft {
         if members == self.members {
             return;
         }
-        if index > self.commit_index
-            && !fx.applies(rules::USE_LATEST_CONFIGURATION, values![index, self.commit_index])
-        {
+
+        if index > self.commit_index && !fx.obeys(UseLatestConfiguration { index }) {
             members = without::use_latest_configuration(self);
         }
+
         let was_electable = self.is_electable();
         let before = std::mem::replace(&mut self.members, members);
         self.reset_peers(members.all().less(before.all()));
@@ -107,6 +122,7 @@ impl Raft {
             leader.peers[node.slot()] = Peer::at(last);
         }
         leader.outgoing.retain(|outgoing| all.has(outgoing.to));
+
         // Cancel a leadership transfer to a server that is leaving.
         if !self.options.earlier.serves_removed {
             leader.transfer.take_if(|transfer| !counted.has(transfer.to));

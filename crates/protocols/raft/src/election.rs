@@ -4,80 +4,123 @@
 //! next term, votes for itself and asks the others for their votes. If a majority agrees, it becomes the
 //! leader. Timeouts are random, which makes split votes rare and quick to resolve.
 
-use crate::checks;
 use crate::message::{Campaign, Message, RequestVote, RequestVoteReply};
 use crate::node::{ELECTION, Fx};
-use crate::options::check_quorum::CheckQuorum;
 use crate::options::with;
-use crate::rules::{self, Count, Counted};
+use crate::rules::{
+    AskBeforeStanding, HeartbeatsRestartTimer, KeepVoteOnStepDown, NewTermPerElection, OneLeaderEver,
+    RandomTimeout, RefuseStaleLeaders, TimeoutStartsElection, VotesAreASet, VotesOfThisTermOnly,
+    VotingRestartsTimer, YieldToLeader,
+};
 use crate::state::{Raft, Role};
-use crate::without;
-use protocol::{Fact, NodeId, NodeSet, Span, Time, WriteId, is_majority, values};
+use crate::{narrate, without};
+use protocol::{NodeId, NodeSet, Term, Time, WriteId};
 
+/// *Followers*.
 impl Raft {
-    /// *Followers*: if election timeout elapses without receiving AppendEntries RPC from current leader or
-    /// granting vote to candidate, convert to candidate. *Candidates*: if election timeout elapses, start new
-    /// election.
-    ///
-    /// A leader only runs this timer when the `check-quorum` option is on.
+    /// *If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote to
+    /// candidate: convert to candidate.* A candidate that times out starts a new election in the same way.
     pub(crate) fn on_election_timeout(&mut self, now: Time, fx: &mut Fx) {
+        // A leader only runs this timer when the `check-quorum` option is on.
         if self.is_leader() {
             return self.on_silent_majority(fx);
         }
+
         // The server may have learned of its own removal since the timer was set.
-        if !self.is_electable() || with::may_not_campaign(self, fx) {
+        if !self.is_electable() {
             return;
         }
-        fx.check(|| checks::election_timeout(&self.role));
-        // A lease can only still be in force if the user fired the timer early.
-        let is_too_early = self.is_bound_by_lease(now)
-            && !fx.allows(rules::NO_ELECTION_DURING_LEASE, false, values![self.id, self.current_term]);
-        if is_too_early
-            || self.heard_recently(now, fx)
-            || self.disk_prevents_election(now, fx)
-            || !fx.applies(rules::TIMEOUT_STARTS_ELECTION, values![self.current_term])
-        {
+
+        if fx.is_any_switched(with::CAMPAIGN_RULES) && with::may_not_campaign(self, fx) {
+            return;
+        }
+
+        narrate::election_timeout(self, fx);
+        if self.postpones_election(now, fx) || !fx.obeys(TimeoutStartsElection { term: self.current_term }) {
             self.restart_election_timer(fx);
-        } else if self.options.pre_vote && fx.applies(rules::ASK_BEFORE_STANDING, values![]) {
+        } else if self.options.pre_vote && fx.obeys(AskBeforeStanding) {
             self.start_pre_vote(fx);
         } else {
             self.start_election(Campaign::Timeout, fx);
         }
     }
 
-    /// With `election-timer runs-on`, messages don't restart the timer, so we check when it fires. Returns
-    /// true if we recently heard from a leader or granted a vote, and should keep waiting.
-    fn heard_recently(&self, now: Time, fx: &mut Fx) -> bool {
-        let last_heard_from = self.leader.or(self.voted_for).filter(|_| matches!(self.role, Role::Follower));
-        self.options.timer_runs_on
-            && self.is_leader_recent(now)
-            && last_heard_from
-                .is_some_and(|node| !fx.allows(rules::LOOK_BACK_BEFORE_STANDING, false, values![node]))
-    }
-
-    /// Returns true if a stalled or damaged disk prevents this server from starting an election.
-    pub(crate) fn disk_prevents_election(&self, now: Time, fx: &mut Fx) -> bool {
-        self.waits_for_disk(now, fx)
-            || self.lacks_lost_entries(self.id, (self.log.last_term(), self.log.last_index()), false, fx)
-    }
-
-    /// *On conversion to candidate, start election*: increment currentTerm, vote for self, reset election
-    /// timer, send RequestVote RPCs to all other servers.
-    pub(crate) fn start_election(&mut self, campaign: Campaign, fx: &mut Fx) {
-        let old = self.current_term;
-        let transferred_by =
-            self.leader.filter(|_| campaign == Campaign::Transfer).map_or(0, |node| node.0.into());
-        if fx.applies(rules::NEW_TERM_PER_ELECTION, values![old.next(), old, transferred_by]) {
-            self.current_term = old.next();
-            fx.fact(|| Fact::TermAdopted { term: self.current_term });
+    /// Accepts the sender of a request as the leader, and restarts the election timer. Returns false if the
+    /// request must be ignored, which only happens when a rule is off.
+    #[inline(always)] // measured: runs for most messages
+    pub(crate) fn follow(&mut self, now: Time, leader: NodeId, term: Term, fx: &mut Fx) -> bool {
+        let follows = match self.role {
+            Role::Follower => true,
+            Role::PreCandidate { .. } | Role::Candidate { .. } => self.concede(leader, term, fx),
+            // Election Safety rules out a second leader in our term, and earlier terms have been rejected.
+            Role::Leader(_) => {
+                return fx.is_off::<RefuseStaleLeaders>() && without::refuse_stale_leaders(self);
+            }
+        };
+        if !follows {
+            return false;
         }
-        self.leader = None;
-        let own_vote = self.vote_for(self.id, self.current_term, fx);
+
+        self.leader = Some(leader);
+        if fx.is_on::<OneLeaderEver>() {
+            with::remember_leader(self, fx);
+        }
+
+        self.last_heartbeat_at = now;
+        self.promise_lease(now);
+        if !self.options.timer_runs_on && fx.obeys(HeartbeatsRestartTimer { leader }) {
+            self.restart_election_timer(fx);
+        }
+        true
+    }
+
+    /// Gives the candidate that we have just voted for an election timeout in which to win.
+    pub(crate) fn wait_for_candidate(&mut self, now: Time, candidate: NodeId, fx: &mut Fx) {
+        if self.options.timer_runs_on {
+            self.last_heartbeat_at = now;
+        } else if !self.is_leader() && fx.obeys(VotingRestartsTimer { candidate }) {
+            self.restart_election_timer(fx);
+        }
+    }
+
+    /// Restarts the election timer. Figure 2 does this in only three cases: on hearing from the current
+    /// leader, on granting a vote and on starting an election. A server that isn't eligible for election has
+    /// no timer.
+    pub(crate) fn restart_election_timer(&self, fx: &mut Fx) {
+        if !self.is_electable() {
+            return fx.cancel_timer(ELECTION);
+        }
+
+        // We only give the range. The simulator picks the random timeout.
+        let (min, mut max) = self.election_timeout();
+        if fx.is_off::<RandomTimeout>() {
+            max = without::random_timeout(min);
+        }
+        fx.set_timer(ELECTION, min, max);
+    }
+}
+
+/// *Candidates*.
+impl Raft {
+    /// *On conversion to candidate, start election.*
+    pub(crate) fn start_election(&mut self, campaign: Campaign, fx: &mut Fx) {
+        // Increment currentTerm.
+        let old_term = self.current_term;
+        let predecessor = self.leader.take().filter(|_| campaign == Campaign::Transfer);
+        if fx.obeys(NewTermPerElection { term: old_term.next(), old_term, predecessor }) {
+            self.enter_term(old_term.next(), fx);
+        }
+
+        // Vote for self. Like anyone else's vote, ours only counts once it is on disk.
+        let own_vote = self.vote_for_self(fx);
         self.role = Role::Candidate { votes_granted: NodeSet::default(), own_vote };
         self.repeated_votes = 0;
-        fx.applies(rules::RANDOM_TIMEOUT, values![]);
+
+        // Reset election timer. Its new random length makes a second split vote unlikely.
+        narrate::new_timeout(fx);
         self.restart_election_timer(fx);
 
+        // Send RequestVote RPCs to all other servers.
         let request = RequestVote {
             term: self.current_term,
             candidate_id: self.id,
@@ -86,7 +129,7 @@ impl Raft {
             campaign,
         };
         for to in self.voters() {
-            self.send_from_disk(to, Message::RequestVote(request), fx);
+            self.send_when_durable(to, Message::RequestVote(request), fx);
         }
     }
 
@@ -100,76 +143,61 @@ impl Raft {
         }
     }
 
-    /// Handles a reply to our RequestVote. Only votes granted for the current term count.
-    pub(crate) fn on_request_vote_reply(&mut self, from: NodeId, reply: &RequestVoteReply, fx: &mut Fx) {
-        fx.check(|| checks::vote_reply(self, reply.term, reply.vote_granted));
+    /// Handles a reply to our RequestVote.
+    pub(crate) fn on_request_vote_reply(&mut self, voter: NodeId, reply: &RequestVoteReply, fx: &mut Fx) {
         if !reply.vote_granted || !matches!(self.role, Role::Candidate { .. }) {
-            return;
+            return narrate::no_vote_to_count(self, fx);
         }
-        let current = self.current_term;
-        let values = values![from, reply.term, current];
-        if reply.term == current || fx.allows(rules::VOTES_OF_THIS_TERM_ONLY, false, values) {
-            self.count_vote(from, fx);
+
+        // A delayed vote may be from one of our earlier elections.
+        let (term, current_term) = (reply.term, self.current_term);
+        if fx.allows(term == current_term, VotesOfThisTermOnly { voter, term, current_term }) {
+            self.count_vote(voter, fx);
         }
     }
 
     /// *If votes received from majority of servers: become leader.* A pre-candidate that reaches a majority
     /// starts the real election instead.
-    pub(crate) fn count_vote(&mut self, from: NodeId, fx: &mut Fx) {
-        let (what, votes_granted) = match &mut self.role {
-            Role::PreCandidate { votes_granted } => {
-                (Counted::PreVotes(self.current_term.next()), votes_granted)
-            }
-            Role::Candidate { votes_granted, .. } => (Counted::Votes(self.current_term), votes_granted),
-            Role::Follower | Role::Leader(_) => return,
+    pub(crate) fn count_vote(&mut self, voter: NodeId, fx: &mut Fx) {
+        let (Role::PreCandidate { votes_granted } | Role::Candidate { votes_granted, .. }) = &mut self.role
+        else {
+            return;
         };
-        let is_new = !votes_granted.has(from);
-        *votes_granted = votes_granted.with(from);
+
+        let is_duplicate = votes_granted.has(voter);
+        if fx.refuses(is_duplicate, VotesAreASet { voter }) {
+            return;
+        }
+        *votes_granted = votes_granted.with(voter);
+
         let voters = *votes_granted;
-        if !is_new {
-            if !fx.allows(rules::VOTES_ARE_A_SET, false, values![from]) {
-                return;
-            }
-            without::votes_are_a_set(self);
-        }
-        fx.check(|| checks::votes(self, voters));
-        let (have, of) = without::majority_of_each(self, voters, fx);
-        let have = have + self.repeated_votes;
-        let has_majority = is_majority(have, of);
-        let count = Count::of(what, voters.common(self.members.counted()), self.members, fx)
-            .with_repeated(self.repeated_votes);
-        if !has_majority && 2 * have != of {
-            if is_new && from != self.id {
-                fx.allows(rules::VOTES_ARE_A_SET, true, count.after(from).values());
-            }
-            return;
-        }
-        if !fx.allows(rules::MORE_THAN_HALF, has_majority, count.values()) {
-            return;
-        }
-        if matches!(what, Counted::PreVotes(_)) {
-            self.start_election(Campaign::Timeout, fx);
+        let has_won = if fx.is_any_switched(without::VOTE_COUNTING_RULES) {
+            without::count_votes(self, voters, voter, is_duplicate, fx)
         } else {
-            self.become_leader(voters, fx);
+            narrate::votes(self, voters, voter, fx);
+            self.members.is_majority(voters)
+        };
+
+        match self.role {
+            Role::Candidate { .. } if has_won => self.become_leader(voters, fx),
+            Role::PreCandidate { .. } if has_won => self.start_election(Campaign::Timeout, fx),
+            _ => {}
         }
     }
 
-    /// Restarts the election timer. Figure 2 does this in only three cases: on hearing from the current
-    /// leader, on granting a vote and on starting an election. A server that isn't eligible for election has
-    /// no timer.
-    pub(crate) fn restart_election_timer(&self, fx: &mut Fx) {
-        if !self.is_electable() {
-            return fx.cancel_timer(ELECTION);
+    /// *If AppendEntries RPC received from new leader: convert to follower.* Returns true if we did.
+    fn concede(&mut self, leader: NodeId, term: Term, fx: &mut Fx) -> bool {
+        if !fx.obeys(YieldToLeader { leader, term }) {
+            return false;
         }
-        // We only give the range. The simulator picks the random timeout.
-        let mut max = self.options.election_timeout_max;
-        if !fx.is_on(rules::RANDOM_TIMEOUT) {
-            max = without::random_timeout(self);
+        self.become_follower(fx);
+
+        // The term hasn't changed, so our vote in it still stands.
+        if let Some(candidate) = self.voted_for
+            && !fx.obeys(KeepVoteOnStepDown { candidate, term: self.current_term })
+        {
+            without::keep_vote_on_step_down(self, fx);
         }
-        let mut min = self.options.election_timeout_min;
-        if self.is_leader() && self.options.check_quorum == CheckQuorum::Half {
-            (min, max) = (Span(min.0 / 2), Span(min.0 / 2));
-        }
-        fx.set_timer(ELECTION, min, max);
+        true
     }
 }

@@ -6,11 +6,14 @@
 
 use crate::message::{InstallSnapshot, InstallSnapshotReply, Message, SnapshotOutcome};
 use crate::node::Fx;
-use crate::rules;
+use crate::rules::{
+    DiscardConflictingLog, DiskBeforeSend, IgnoreOldSnapshots, KeepWhatFollows, RefuseStaleSnapshots,
+    SendSnapshot, WaitForAllParts,
+};
 use crate::snapshot::Snapshot;
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Entries, Index, Names, NodeId, Prefix, StateMachine, Time, values};
+use protocol::{Entries, Index, Names, NodeId, Prefix, StateMachine, Time};
 use std::sync::Arc;
 
 /// A snapshot that a follower has partly received. It is lost in a crash, and the leader then starts again.
@@ -40,29 +43,31 @@ impl Raft {
     pub(crate) fn on_install_snapshot(&mut self, now: Time, request: InstallSnapshot, fx: &mut Fx) {
         let leader = request.leader_id;
         let index = request.last_included.index;
+        let term = request.term;
+        let Raft { current_term, commit_index, .. } = *self;
+
         // 1. Reply immediately if term < currentTerm.
-        if request.term < self.current_term {
-            let values = values![leader, request.term, self.current_term];
-            if !fx.allows(rules::REFUSE_STALE_LEADERS, false, values) {
-                return self.reply_to_install_snapshot(leader, index, SnapshotOutcome::Stale, fx);
-            }
+        if fx.refuses(term < current_term, RefuseStaleSnapshots { leader, term, current_term }) {
+            return self.reply_to_install_snapshot(leader, index, SnapshotOutcome::Stale, fx);
         }
-        if !self.accept_leader(now, leader, request.term, fx) {
+        if !self.follow(now, leader, term, fx) {
             return;
         }
+
         // Ignore a snapshot that only covers entries we have already committed.
-        let commit = self.commit_index;
-        if index <= commit && !fx.allows(rules::IGNORE_OLD_SNAPSHOTS, false, values![leader, index, commit]) {
+        if fx.refuses(index <= commit_index, IgnoreOldSnapshots { leader, index, commit_index }) {
             return self.confirm_snapshot(leader, index, fx);
         }
+
         // Steps 2 to 4: collect the chunks.
         let Some(snapshot) = self.receive_part(request, fx) else {
             let next_offset = self.incoming.as_ref().map_or(0, |incoming| incoming.next_offset);
             return self.reply_to_install_snapshot(leader, index, SnapshotOutcome::Next { next_offset }, fx);
         };
+
         // Steps 5 to 8: install the complete snapshot.
         self.install(leader, snapshot, fx);
-        fx.applies(rules::DISK_BEFORE_SEND, values![]);
+        fx.obeys(DiskBeforeSend);
         self.confirm_snapshot(leader, index, fx);
     }
 
@@ -77,17 +82,18 @@ impl Raft {
         if self.incoming.as_deref().is_some_and(is_older) {
             return None;
         }
+
         let known = self.incoming.take().filter(|known| known.last_included == last_included);
         let nothing = || {
             let state_machine = self.state_machine.part(0, 0);
             Box::new(Incoming { last_included, state_machine, next_offset: 0 })
         };
         let mut incoming = known.unwrap_or_else(nothing);
+
         if offset == incoming.next_offset {
             incoming.next_offset += data.len();
             incoming.state_machine.add(&data);
-            let values = values![leader_id, last_included.index];
-            if done || fx.allows(rules::WAIT_FOR_ALL_PARTS, false, values) {
+            if fx.allows(done, WaitForAllParts { leader: leader_id }) {
                 return Some(Snapshot { last_included, state_machine: incoming.state_machine, members });
             }
         }
@@ -98,22 +104,26 @@ impl Raft {
     fn install(&mut self, leader: NodeId, snapshot: Snapshot, fx: &mut Fx) {
         let Prefix { index, term, .. } = snapshot.last_included;
         let last = self.log.last_index();
+
         // 6. If existing log entry has same index and term as snapshot's last included entry, retain log
         //    entries following it and reply.
         let is_here = self.log.term_at(index) == Some(term);
         let mut rest = Entries::new();
-        if is_here || last <= index {
-            fx.allows(rules::DISCARD_CONFLICTING_LOG, true, values![leader, index, i32::from(is_here)]);
-        } else if !fx.applies(rules::DISCARD_CONFLICTING_LOG, values![leader, index]) {
+        if is_here {
+            fx.note(KeepWhatFollows { leader, index });
+        } else if !fx.obeys(DiscardConflictingLog { leader, index, last_index: last }) {
             rest = without::discard_conflicting_log(self, index);
         }
+
         // 7. Discard the entire log. The entries we know to be committed are in the snapshot too.
         let known = index.min(self.commit_index);
         if !is_here && last > known {
             self.forget_from(known + 1, fx);
         }
+
         // 5. Save snapshot file, discard any existing or partial snapshot with a smaller index.
         self.save_snapshot(snapshot, fx);
+
         // 8. Reset state machine using snapshot contents.
         self.restore_snapshot(fx);
         self.use_latest_configuration(fx);
@@ -138,7 +148,7 @@ impl Raft {
         fx: &mut Fx,
     ) {
         let reply = InstallSnapshotReply { term: self.current_term, last_included_index, outcome };
-        self.send_from_disk(leader, Message::InstallSnapshotReply(reply), fx);
+        self.send_when_durable(leader, Message::InstallSnapshotReply(reply), fx);
     }
 }
 
@@ -167,9 +177,10 @@ impl Raft {
         let Some(outgoing) = leader.outgoing.iter_mut().find(|outgoing| outgoing.to == to) else { return };
         let (Snapshot { last_included, state_machine, members }, offset) =
             (&*outgoing.snapshot, outgoing.offset);
-        if !fx.applies(rules::SEND_SNAPSHOT, values![to, needed, last_included.index, offset]) {
+        if !fx.obeys(SendSnapshot { follower: to, needed, last_included: last_included.index, offset }) {
             return;
         }
+
         outgoing.is_fresh = true;
         let data = state_machine.part(offset, self.options.snapshot_chunk);
         let request = InstallSnapshot {
@@ -195,6 +206,7 @@ impl Raft {
         if !self.accepts_reply(from, reply.term, fx) {
             return;
         }
+
         match reply.outcome {
             SnapshotOutcome::Installed { match_index, .. } => self.on_success(from, match_index, fx),
             SnapshotOutcome::Next { next_offset } => {
@@ -232,6 +244,10 @@ impl Raft {
     /// sent.
     pub(crate) fn end_snapshot(&mut self, to: NodeId, match_index: Index) -> bool {
         let Role::Leader(leader) = &mut self.role else { return false };
+        if leader.outgoing.is_empty() {
+            return false;
+        }
+
         let before = leader.outgoing.len();
         let is_done =
             |outgoing: &Outgoing| outgoing.to == to && outgoing.snapshot.last_included.index <= match_index;

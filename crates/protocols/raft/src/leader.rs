@@ -5,50 +5,38 @@
 //! has acknowledged. A rejection moves `next_index` back until the logs match. An acknowledgement moves both
 //! forward, and an entry from the current term is committed once a majority has it.
 
-use crate::checks;
-use crate::membership::Changes;
 use crate::message::{AppendEntries, AppendEntriesReply, Message, Outcome};
-use crate::node::{ELECTION, Fx, HEARTBEAT};
-use crate::options::check_quorum::CheckQuorum;
-use crate::options::with;
-use crate::reads::LeaderReads;
-use crate::rules::{self, Count, Counted};
-use crate::state::{Doubt, Leader, Peer, Raft, Role};
-use crate::without;
-use protocol::{
-    Content, Entries, Entry, Fact, Index, NodeId, NodeSet, Term, Time, majority, reached_by, values,
+use crate::node::{Fx, HEARTBEAT};
+use crate::rules::{
+    BackUpAndRetry, CommitOwnTermOnly, ConfirmationsOfThisTermOnly, CountAfterConfirmation, CountWhatWasSent,
+    NoOpAtTermStart, RefusalConfirmsNothing, ResendUntilStored, SendHeartbeats, WriteBeforeSending,
 };
-use std::collections::VecDeque;
+use crate::state::{Leader, Peer, Raft, Role};
+use crate::{narrate, without};
+use protocol::{Content, Entries, Entry, Fact, Index, NodeId, NodeSet, Term, Time, majority, reached_by};
 
+/// Heartbeats.
 impl Raft {
-    /// *Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server* (§5.2). If the
-    /// leader starts its term with a no-op entry (§8), that entry takes the place of the first heartbeat.
+    /// *Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server* (§5.2).
     pub(crate) fn become_leader(&mut self, voters: NodeSet, fx: &mut Fx) {
-        let last = self.log.last_index();
-        self.role = Role::Leader(Box::new(Leader {
-            peers: vec![Peer::at(last + 1); self.servers.highest()],
-            pending: VecDeque::new(),
-            answered: NodeSet::default().with(self.id),
-            transfer: None,
-            outgoing: Vec::new(),
-            reads: LeaderReads::of(self.servers.highest()),
-            changes: Changes::default(),
-        }));
-        self.leader = Some(self.id);
-        fx.fact(|| Fact::Led { term: self.current_term });
-        fx.fact(|| Fact::Counted { index: 0, servers: voters.bits() });
-        if self.options.check_quorum != CheckQuorum::Off && self.members.counted().len() > 1 {
-            self.restart_election_timer(fx);
-        } else {
-            fx.cancel_timer(ELECTION);
-        }
+        let term = self.current_term;
+        let last_index = self.log.last_index();
 
-        if self.options.no_op && fx.applies(rules::NO_OP_AT_TERM_START, values![self.current_term]) {
+        self.role = Role::Leader(Box::new(Leader::new(self.id, self.servers, last_index)));
+        self.leader = Some(self.id);
+        self.stop_election_timer(fx);
+        fx.fact(|| Fact::Led { term });
+        fx.fact(|| Fact::Counted { index: 0, servers: voters.bits() });
+
+        // A leader can only commit entries from earlier terms along with one of its own, so it makes one (§8).
+        if self.options.no_op && fx.obeys(NoOpAtTermStart { term }) {
             self.propose(Content::Noop, fx);
         }
-        if fx.applies(rules::SEND_HEARTBEATS, values![self.current_term]) {
+
+        // If the no-op has been sent, it takes the place of the first heartbeat.
+        if fx.obeys(SendHeartbeats { term }) {
             self.restart_heartbeat_timer(fx);
-            if self.last_to_send() == last {
+            if self.last_to_send() == last_index {
                 self.send_heartbeats(fx);
             }
         }
@@ -56,16 +44,19 @@ impl Raft {
 
     /// *Repeat during idle periods to prevent election timeouts* (§5.2).
     pub(crate) fn on_heartbeat_timeout(&mut self, now: Time, fx: &mut Fx) {
-        if self.is_leader() {
-            self.give_up_transfer(now, fx);
-            if self.step_down_if_stalled(now, fx) {
-                return;
-            }
-            fx.check(checks::heartbeat_due);
-            self.restart_heartbeat_timer(fx);
-            self.ask_for_lease(now);
-            self.send_heartbeats(fx);
+        if !self.is_leader() {
+            return;
         }
+
+        self.give_up_transfer(now, fx);
+        if self.step_down_if_stalled(now, fx) {
+            return;
+        }
+
+        narrate::heartbeat_due(fx);
+        self.restart_heartbeat_timer(fx);
+        self.ask_for_lease(now);
+        self.send_heartbeats(fx);
     }
 
     fn restart_heartbeat_timer(&self, fx: &mut Fx) {
@@ -73,21 +64,20 @@ impl Raft {
         fx.set_timer(HEARTBEAT, interval, interval);
     }
 
+    /// There is no timer for retries. Instead, the reply to a heartbeat shows whether earlier entries arrived.
     pub(crate) fn send_heartbeats(&mut self, fx: &mut Fx) {
         self.expect_snapshots();
         for to in self.others() {
-            if let Some(peer) = self.peer_mut(to) {
-                // Forget what is in flight. The reply to this heartbeat will show whether it arrived.
-                let prev = peer.next_index - 1;
-                (peer.last_sent_index, peer.in_flight) = (prev, 0);
-                if peer.doubt == Doubt::Refused {
-                    peer.doubt = Doubt::AskedAgain;
-                }
-                self.send_append_entries(to, prev, Entries::new(), fx);
-            }
+            let Some(peer) = self.peer_mut(to) else { continue };
+            peer.forget_in_flight();
+            let prev_log_index = peer.next_index - 1;
+            self.send_append_entries(to, prev_log_index, Entries::new(), fx);
         }
     }
+}
 
+/// Replication.
+impl Raft {
     /// *If command received from client: append entry to local log* (§5.3), then replicate it. Returns its
     /// index.
     ///
@@ -98,7 +88,9 @@ impl Raft {
         let term = self.current_term;
         fx.fact(|| Fact::Proposed { term, index, content: content.hash() });
         self.append(Entries::from_buf([Entry { term, content }]), fx);
-        if !self.options.leader_writes_first || !fx.applies(rules::WRITE_BEFORE_SENDING, values![index]) {
+
+        let waits_for_disk = self.options.leader_writes_first && fx.obeys(WriteBeforeSending { index });
+        if !waits_for_disk {
             self.replicate(fx);
         }
         index
@@ -113,44 +105,43 @@ impl Raft {
     /// *If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at
     /// nextIndex* (§5.3).
     fn replicate(&mut self, fx: &mut Fx) {
-        let limit = self.options.max_entries_per_append as Index;
         for to in self.others() {
             let Some(peer) = self.peer(to).filter(|_| !self.waits_for_snapshot(to)) else { continue };
+
+            // Sending a full batch again would add nothing. Its reply triggers the next batch.
             if self.pipelines(peer) {
                 self.pipeline(to, fx);
-            } else if (peer.next_index - 1).saturating_add(limit) > peer.last_sent_index {
-                // We skip this while a full batch is in flight. Its reply triggers the next batch.
+            } else if !peer.has_full_batch_in_flight(self.options.max_entries_per_append) {
                 self.send_entries(to, fx);
             }
         }
     }
 
+    /// Sends a follower the entries starting at its `next_index`.
     pub(crate) fn send_entries(&mut self, to: NodeId, fx: &mut Fx) {
         let Some(peer) = self.peer(to) else { return };
         self.send_entries_after(peer.next_index - 1, to, fx);
         self.pipeline(to, fx);
     }
 
-    /// Sends the entries after `prev`, up to the limit for one message.
-    pub(crate) fn send_entries_after(&mut self, prev: Index, to: NodeId, fx: &mut Fx) {
-        let Some(peer) = self.peer(to) else { return };
-        let ready = usize::try_from(self.last_to_send().saturating_sub(prev)).unwrap_or(usize::MAX);
-        let entries = self.log.slice(prev + 1, self.options.max_entries_per_append.min(ready));
-        let last_sent = prev + entries.len() as Index;
-        self.send_append_entries(to, prev, entries, fx);
-        let counted = u32::from(self.options.max_inflight_msgs > 0);
-        if let Some(peer) = self.peer_mut(to) {
-            peer.last_sent_index = last_sent;
-            peer.in_flight += counted;
-        }
-        if last_sent > peer.match_index
-            && !fx.applies(rules::COUNT_AFTER_CONFIRMATION, values![to, last_sent])
-        {
-            without::count_after_confirmation(self, to, last_sent);
+    /// Sends the entries after `prev_log_index`, up to the limit for one message.
+    pub(crate) fn send_entries_after(&mut self, prev_log_index: Index, follower: NodeId, fx: &mut Fx) {
+        let ready = usize::try_from(self.last_to_send().saturating_sub(prev_log_index)).unwrap_or(usize::MAX);
+        let entries = self.log.slice(prev_log_index + 1, ready.min(self.options.max_entries_per_append));
+        let last_sent = prev_log_index + entries.len() as Index;
+        self.send_append_entries(follower, prev_log_index, entries, fx);
+
+        // The message may be lost, so `match_index` stays where it is until the follower replies.
+        let is_pipelining = self.options.max_inflight_msgs > 0;
+        let Some(peer) = self.peer_mut(follower) else { return };
+        peer.last_sent_index = last_sent;
+        peer.in_flight += u32::from(is_pipelining);
+        if !fx.obeys(CountAfterConfirmation { follower, last_sent, match_index: peer.match_index }) {
+            without::count_after_confirmation(peer);
         }
     }
 
-    #[inline(always)]
+    #[inline]
     fn send_append_entries(&self, to: NodeId, prev_log_index: Index, entries: Entries, fx: &mut Fx) {
         let request = AppendEntries {
             term: self.current_term,
@@ -161,13 +152,13 @@ impl Raft {
             leader_commit: self.commit_index,
             round: self.round(),
         };
+
         // There's no need to wait for our own disk, because we only count our own copy towards a majority
         // once it is durable (dissertation §10.2.1).
         fx.send(to, Message::AppendEntries(request));
     }
 
     /// Handles a follower's reply to AppendEntries.
-    #[inline(always)]
     pub(crate) fn on_append_entries_reply(
         &mut self,
         now: Time,
@@ -178,284 +169,185 @@ impl Raft {
         if !self.accepts_reply(from, reply.term, fx) {
             return;
         }
+
+        // Even a rejection shows that the follower still follows us, which CheckQuorum and reads rely on.
         self.note_answer(from, fx);
         self.note_round(now, from, reply.round, fx);
-        fx.check(|| checks::append_reply(self, from, reply.prev_log_index, reply.outcome));
+
+        narrate::append_reply(self, from, reply, fx);
         match reply.outcome {
             Outcome::Success { match_index, .. } => self.on_success(from, match_index, fx),
             Outcome::Mismatch { conflict_index, conflict_term } => {
                 self.on_mismatch(from, reply.prev_log_index, conflict_index, conflict_term, fx);
             }
-            Outcome::Stale => {}
             Outcome::Lost { last_index } => self.on_lost(from, reply.prev_log_index, last_index, fx),
+            Outcome::Stale => {}
         }
     }
 
     /// Returns true if we are the leader and should act on a follower's reply.
-    ///
-    /// A reply from an earlier term describes a log that may have changed since. A reply from a removed
-    /// server is ignored too, or we would send it the entry that removes it and everything after
-    /// (dissertation §4.2.3).
-    #[inline(always)]
-    pub(crate) fn accepts_reply(&self, from: NodeId, term: Term, fx: &mut Fx) -> bool {
-        let terms = values![from, term, self.current_term];
-        let is_served = self.members.all().has(from) || self.options.earlier.serves_removed;
-        if !self.is_leader() || term < self.current_term {
-            fx.check(|| checks::ignored_reply(self, term));
+    #[inline(always)] // measured: runs for most messages
+    pub(crate) fn accepts_reply(&self, follower: NodeId, term: Term, fx: &mut Fx) -> bool {
+        if !self.is_leader() {
+            narrate::no_longer_leader(fx);
+            return false;
         }
-        self.is_leader()
-            && (term >= self.current_term || fx.allows(rules::CONFIRMATIONS_OF_THIS_TERM_ONLY, false, terms))
-            && (is_served || fx.allows(rules::SEND_TO_MEMBERS_ONLY, false, values![from]))
+
+        // A reply from an earlier term describes a log that may have changed since.
+        let current_term = self.current_term;
+        !fx.refuses(term < current_term, ConfirmationsOfThisTermOnly { follower, term, current_term })
+            && self.replicates_to(follower, fx)
     }
 
     /// *If successful: update nextIndex and matchIndex for follower* (§5.3).
-    #[inline(always)]
-    pub(crate) fn on_success(&mut self, from: NodeId, mut match_index: Index, fx: &mut Fx) {
-        let last = self.log.last_index();
-        let Some(before) = self.peer_mut(from).copied() else { return };
-        // The reply only covers the entries in its request, and our log may have grown since. Replies can
-        // also arrive out of order, so never move `match_index` backwards.
-        let confirmed = before.match_index.max(match_index);
-        if confirmed < last && !fx.applies(rules::COUNT_WHAT_WAS_SENT, values![from, confirmed, last]) {
-            match_index = without::count_what_was_sent(self);
+    #[inline(always)] // measured: runs for most messages
+    pub(crate) fn on_success(&mut self, follower: NodeId, mut match_index: Index, fx: &mut Fx) {
+        let last_index = self.log.last_index();
+        let Some(peer) = self.peer_mut(follower) else { return };
+        let before = *peer;
+
+        // The reply only covers the entries in its request, although our log may have grown since.
+        let acknowledged = before.match_index.max(match_index);
+        if !fx.obeys(CountWhatWasSent { follower, acknowledged, last_index }) {
+            match_index = without::count_what_was_sent(last_index);
         }
-        let Some(peer) = self.peer_mut(from) else { return };
-        peer.match_index = before.match_index.max(match_index);
-        peer.next_index = before.next_index.max(match_index + 1);
-        peer.in_flight = peer.in_flight.saturating_sub(1);
-        if match_index >= before.match_index {
-            peer.doubt = Doubt::None;
-        }
-        let next = peer.next_index;
-        let last_sent = peer.last_sent_index;
-        let has_snapshot = self.waits_for_snapshot(from) && self.end_snapshot(from, match_index);
+        peer.acknowledge(match_index);
+        let Peer { next_index, last_sent_index, .. } = *peer;
+        let has_installed_snapshot = self.end_snapshot(follower, match_index);
 
         if match_index > before.match_index {
-            if fx.is_observed() && self.members.counted().has(from) {
-                let count = self.count_copies(match_index, self.replicated_on(match_index), fx);
-                fx.allows(rules::COUNT_AFTER_CONFIRMATION, true, count.after(from).values());
-            }
+            narrate::acknowledgement(self, follower, match_index, fx);
             self.advance_commit_index(fx);
             self.send_timeout_now(fx);
         }
-        // Send the next batch, or resend entries that were lost before the last heartbeat.
-        if next <= self.last_to_send()
-            && next > last_sent
-            && (has_snapshot
-                || next > before.next_index
-                || fx.applies(rules::RESEND_UNTIL_STORED, values![from, next, last]))
-        {
-            self.send_entries(from, fx);
+
+        // Send the next batch. If the reply shows no progress, the entries were lost before the last heartbeat.
+        let has_unsent = last_sent_index < next_index && next_index <= self.last_to_send();
+        let is_progress = next_index > before.next_index || has_installed_snapshot;
+        if has_unsent && (is_progress || fx.obeys(ResendUntilStored { follower, next_index })) {
+            self.send_entries(follower, fx);
         } else {
-            self.pipeline(from, fx);
+            self.pipeline(follower, fx);
         }
     }
 
     /// *If AppendEntries fails because of log inconsistency: decrement nextIndex and retry* (§5.3).
     fn on_mismatch(
         &mut self,
-        from: NodeId,
+        follower: NodeId,
         prev_log_index: Index,
         conflict_index: Index,
         conflict_term: Term,
         fx: &mut Fx,
     ) {
-        let Some(peer) = self.peer(from) else { return };
+        let Some(peer) = self.peer(follower) else { return };
+
+        // The hint says where to try next. It doesn't prove that the entries before it match.
         let before_hint = conflict_index.saturating_sub(1);
-        if before_hint > peer.match_index
-            && !fx.applies(rules::REFUSAL_CONFIRMS_NOTHING, values![from, before_hint])
-        {
-            without::refusal_confirms_nothing(self, from, before_hint, fx);
+        if !fx.obeys(RefusalConfirmsNothing { follower, before_hint, match_index: peer.match_index }) {
+            without::refusal_confirms_nothing(self, follower, before_hint, fx);
         }
+
         // Ignore a delayed or duplicated reply: `next_index` has moved since the request was sent.
         if prev_log_index + 1 != peer.next_index {
             return;
         }
+
+        // Go back by at least one entry, but not into what the follower has acknowledged.
         let hint = self.options.backtracking.next_index(&self.log, conflict_index, conflict_term);
-        let next = hint.min(prev_log_index).max(peer.match_index + 1);
-        if next <= self.log.compacted().index {
-            return self.send_snapshot(from, next, fx);
-        }
-        if next == peer.next_index {
-            return self.on_acknowledged_refused(from, prev_log_index, hint, fx);
-        }
-        if !fx.applies(rules::BACK_UP_AND_RETRY, values![from, prev_log_index, next]) {
-            return;
-        }
-        if let Some(peer) = self.peer_mut(from) {
-            peer.next_index = next;
-        }
-        self.send_entries(from, fx);
-    }
-
-    /// Handles a follower that refuses the entry at `prev`, which it has already acknowledged. The first
-    /// refusal may just be late. If it also refuses after the next heartbeat, its disk has presumably been
-    /// wiped, so the leader forgets the acknowledgement and searches for the match again, starting at `hint`.
-    fn on_acknowledged_refused(&mut self, from: NodeId, prev: Index, hint: Index, fx: &mut Fx) {
-        let may_refill = prev > 0 && !self.options.earlier.leaves_wiped_empty;
-        let Some(peer) = self.peer_mut(from) else { return };
-        if peer.doubt != Doubt::AskedAgain {
-            if may_refill {
-                peer.doubt = Doubt::Refused;
-            }
-            fx.allows(rules::BACK_UP_AND_RETRY, false, values![from, prev]);
-        } else if fx.applies(rules::SEND_LOST_ENTRIES_AGAIN, values![from, prev, i32::from(true)]) {
-            self.resend_from(from, hint.clamp(1, prev), 0, fx);
-        }
-    }
-
-    /// Handles a follower that reports that its disk has lost the entries after `last`.
-    fn on_lost(&mut self, from: NodeId, prev: Index, last: Index, fx: &mut Fx) {
-        let Some(peer) = self.peer(from) else { return };
-        // Ignore a delayed or duplicated reply: `next_index` has moved since the request was sent.
-        if prev + 1 != peer.next_index || !fx.applies(rules::SEND_LOST_ENTRIES_AGAIN, values![from, last + 1])
+        let next_index = hint.min(prev_log_index).max(peer.match_index + 1);
+        if next_index <= self.log.compacted().index {
+            self.send_snapshot(follower, next_index, fx);
+        } else if next_index == peer.next_index {
+            self.on_acknowledged_refused(follower, prev_log_index, hint, fx);
+        } else if fx.obeys(BackUpAndRetry { follower, prev_log_index, next_index })
+            && let Some(peer) = self.peer_mut(follower)
         {
-            return;
-        }
-        self.resend_from(from, last + 1, peer.match_index.min(last), fx);
-    }
-
-    /// Sends a follower the entries that it has lost, starting at `needed`, or the snapshot if that entry has
-    /// been compacted. This is the one case in which `match_index` moves backwards.
-    fn resend_from(&mut self, to: NodeId, needed: Index, match_index: Index, fx: &mut Fx) {
-        let first = self.log.compacted().index + 1;
-        if let Some(peer) = self.peer_mut(to) {
-            *peer = Peer { match_index, ..Peer::at(first.max(needed)) };
-        }
-        if needed < first {
-            self.send_snapshot(to, needed, fx);
-        } else {
-            self.send_entries(to, fx);
+            peer.next_index = next_index;
+            self.send_entries(follower, fx);
         }
     }
+}
 
+/// Commitment.
+impl Raft {
     /// *If there exists an N such that N > commitIndex, a majority of matchIndex\[i\] ≥ N, and log\[N\].term
     /// == currentTerm: set commitIndex = N* (§5.3, §5.4).
-    ///
-    /// The condition on the term is the subject of the paper's Figure 8. An entry from an *earlier* term can
-    /// be stored on a majority and still be overwritten, if a candidate with a later last term wins an
-    /// election. Once an entry from the leader's own term is on a majority, that candidate can't win, so the
-    /// entry and everything before it are committed.
     pub(crate) fn advance_commit_index(&mut self, fx: &mut Fx) {
-        if !self.is_leader() {
-            return;
-        }
-        // The leader's own match index only covers entries that are already on its disk (dissertation
-        // §10.2.1).
-        let own = without::count_itself_when_durable(self, self.flushing.durable_index, fx);
-        if !self.is_any_ahead(own) {
-            return;
-        }
-        let by_majority = |group: NodeSet| self.stored_by(group, majority(group.len()), own);
-        let index = self.members.groups().map(by_majority).min().unwrap_or(0);
-        let index = without::more_than_half(self, index, own, fx);
-        let (index, counted) = without::count_members_only(self, index, own, fx);
-        let index = with::all_must_confirm(self, index, own, fx);
+        // Terms never decrease along the log, so only the highest N on a majority needs to be tried.
+        let replicas = self.count_replicas(fx);
+        let index = replicas.index;
         if index <= self.commit_index {
-            let next = self.commit_index + 1;
-            return fx.check(|| checks::copies(self, next, self.holders(counted, next, own)));
+            return;
         }
+
+        // An entry from an earlier term can be on a majority and still be overwritten, if a candidate with a
+        // later last term wins an election (Figure 8). Once an entry from our own term is on a majority, no such
+        // candidate can win, so that entry and everything before it are safe.
         let term = self.log.term_at(index).unwrap_or_default();
-        let current = self.current_term;
-        // If the terms are equal, the explanation should give the number of copies instead of the terms.
-        let holders = self.holders(counted, index, own);
-        fx.check(|| checks::copies(self, index, holders));
-        fx.check(|| checks::entry_term(index, term, current));
-        let evidence = if term == current {
-            self.count_copies(index, holders, fx).values()
-        } else {
-            values![index, term, current]
-        };
-        let first = self.commit_index + 1;
-        let first_term = self.log.term_at(first).unwrap_or_default();
-        // Don't announce a commit that the next check is going to prevent.
-        let may_commit = term == current || !fx.is_on(rules::COMMIT_OWN_TERM_ONLY);
-        let stops_early = may_commit && first_term < current && !fx.is_on(rules::LOOK_PAST_OLD_TERMS);
-        if !stops_early && !fx.allows(rules::COMMIT_OWN_TERM_ONLY, term == current, evidence) {
+        let current_term = self.current_term;
+        if !fx.allows(term == current_term, CommitOwnTermOnly { index, term, current_term }) {
             return;
         }
-        let values = values![index, first, first_term, current];
-        if first_term < current && !fx.applies(rules::LOOK_PAST_OLD_TERMS, values) {
-            return;
-        }
-        let before = std::mem::replace(&mut self.commit_index, index);
-        fx.fact(|| Fact::Committed { index, leading: true });
-        fx.fact(|| Fact::Counted { index, servers: holders.bits() });
+
+        narrate::commit(self, replicas, fx);
+        let previous = std::mem::replace(&mut self.commit_index, index);
         self.apply_committed(fx);
         self.answer_reads(fx);
-        self.leave_if_removed(before, fx);
+        self.leave_if_removed(previous, fx);
+    }
+
+    /// Finds the highest N such that a majority of `matchIndex[i]` ≥ N.
+    fn count_replicas(&self, fx: &mut Fx) -> Replicas {
+        if fx.is_any_switched(without::COMMIT_RULES) {
+            return without::count_replicas(self, fx);
+        }
+
+        // Our own copy is a replica like any other, so it only counts once it is on disk (dissertation §10.2.1).
+        let own = self.flushing.durable_index;
+        let replicas = Replicas { index: self.stored_by_majority(own), counted: self.members.counted(), own };
+        narrate::replicas(self, replicas, fx);
+        replicas
+    }
+
+    /// Returns the highest uncommitted index that a majority has stored, or 0 if there is none. `own` is the
+    /// leader's match index. During a membership change, it takes a majority of both the old and new members.
+    pub(crate) fn stored_by_majority(&self, own: Index) -> Index {
+        let by_majority = |group: NodeSet| self.stored_by(group, majority(group.len()), own);
+        self.members.groups().map(by_majority).min().unwrap_or(0)
+    }
+
+    /// Returns the highest uncommitted index that at least `count` servers of `group` have stored, or 0.
+    pub(crate) fn stored_by(&self, group: NodeSet, count: usize, own: Index) -> Index {
+        let Role::Leader(leader) = &self.role else { return 0 };
+        let match_index =
+            |node: NodeId| if node == self.id { own } else { leader.peers[node.slot()].match_index };
+        let uncommitted = group.iter().map(match_index).filter(|index| *index > self.commit_index);
+        reached_by(count, uncommitted).unwrap_or(0)
     }
 
     /// Called when more of the leader's log has reached its disk. This may complete a majority, and always
     /// does in a single-server cluster.
     pub(crate) fn count_own_entries(&mut self, fx: &mut Fx) {
-        if self.is_leader() {
-            let durable = self.flushing.durable_index;
-            let last = self.log.last_index();
-            if durable == last {
-                fx.allows(rules::COUNT_ITSELF_WHEN_DURABLE, true, values![durable, last]);
-            }
-            if self.options.leader_writes_first {
-                self.replicate(fx);
-            }
-            self.advance_commit_index(fx);
+        if !self.is_leader() {
+            return;
         }
-    }
 
-    /// Returns true if any server has stored entries beyond the commit index. If not, there is nothing to
-    /// count. `own` is the leader's match index.
-    fn is_any_ahead(&self, own: Index) -> bool {
-        let Role::Leader(leader) = &self.role else { return false };
-        own > self.commit_index || leader.peers.iter().any(|peer| peer.match_index > self.commit_index)
-    }
-
-    /// Returns the highest uncommitted index that at least `servers` members of `group` have stored, or 0 if
-    /// there is none. `own` is the leader's match index, used if the leader is in the group.
-    pub(crate) fn stored_by(&self, group: NodeSet, servers: usize, own: Index) -> Index {
-        let Role::Leader(leader) = &self.role else { return 0 };
-        let match_index =
-            |node: NodeId| if node == self.id { own } else { leader.peers[node.slot()].match_index };
-        let new = group.iter().map(match_index).filter(|index| *index > self.commit_index);
-        reached_by(servers, new).unwrap_or(0)
-    }
-
-    /// Describes the servers known to have an entry, for use in a rule's explanation.
-    fn count_copies(&self, index: Index, holders: NodeSet, fx: &Fx) -> Count {
-        Count::of(Counted::Copies(index), holders, self.members, fx)
-    }
-
-    /// Returns the voting members known to have the log on disk up to `index`, including the leader itself.
-    pub(crate) fn replicated_on(&self, index: Index) -> NodeSet {
-        self.holders(self.members.counted(), index, self.flushing.durable_index)
-    }
-
-    /// Returns the servers in `group` known to have the log up to `index`. `own` is the leader's match index.
-    pub(crate) fn holders(&self, group: NodeSet, index: Index, own: Index) -> NodeSet {
-        let Role::Leader(leader) = &self.role else { return NodeSet::default() };
-        let has = |node: &NodeId| {
-            let match_index = if *node == self.id { own } else { leader.peers[node.slot()].match_index };
-            match_index >= index
-        };
-        NodeSet::of(group.iter().filter(has))
-    }
-
-    /// Moves each follower's `next_index` past the compacted entries, which can no longer be sent.
-    pub(crate) fn skip_compacted(&mut self) {
-        let compacted = self.log.compacted().index;
-        let Role::Leader(leader) = &mut self.role else { return };
-        for peer in &mut leader.peers {
-            peer.next_index = peer.next_index.max(compacted + 1);
-            peer.last_sent_index = peer.last_sent_index.max(compacted);
+        narrate::own_copy(self, fx);
+        if self.options.leader_writes_first {
+            self.replicate(fx);
         }
+        self.advance_commit_index(fx);
     }
+}
 
-    pub(crate) fn peer(&self, node: NodeId) -> Option<Peer> {
-        let Role::Leader(leader) = &self.role else { return None };
-        leader.peers.get(node.slot()).copied()
-    }
-
-    pub(crate) fn peer_mut(&mut self, node: NodeId) -> Option<&mut Peer> {
-        let Role::Leader(leader) = &mut self.role else { return None };
-        leader.peers.get_mut(node.slot())
-    }
+/// The result of counting replicas.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Replicas {
+    /// The highest index that enough servers have stored.
+    pub(crate) index: Index,
+    /// The servers whose copies count.
+    pub(crate) counted: NodeSet,
+    /// The leader's own match index.
+    pub(crate) own: Index,
 }

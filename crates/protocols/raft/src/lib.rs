@@ -211,15 +211,17 @@
 
 mod all_servers;
 mod append_entries;
-mod checks;
 mod client;
 mod configuration;
 mod display;
 mod election;
 mod install_snapshot;
 mod leader;
+mod lost_entries;
 mod membership;
 mod message;
+mod miscounts;
+mod narrate;
 mod node;
 mod options;
 mod persistent_state;

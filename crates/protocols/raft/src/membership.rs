@@ -8,9 +8,12 @@
 use crate::install_snapshot::Outgoing;
 use crate::node::Fx;
 use crate::options::Options;
-use crate::rules::{self, Joining};
+use crate::rules::{
+    CatchUpBeforeVoting, CaughtUp, CommitBeforeChange, GiveUpAdding, JointConsensus, OneChangeAtATime,
+    StepDownWhenRemoved,
+};
 use crate::state::{Leader, Raft, Role};
-use protocol::{Content, Index, MemberChange, Members, NodeId, NodeSet, Time, values};
+use protocol::{Content, HasRule, Index, MemberChange, Members, NodeId, NodeSet, Rule, Time};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -94,6 +97,7 @@ impl Round {
             self.progressed_at = now;
         }
         self.reached = reached;
+
         while reached.match_index >= self.up_to {
             if now - self.since < options.election_timeout_min {
                 // The change may still have to wait for something else. Don't count that time against the
@@ -106,6 +110,7 @@ impl Round {
                 return CatchingUp::Behind;
             }
         }
+
         let is_stuck = now - self.progressed_at >= options.election_timeout_max;
         if !waits_forever && (is_stuck || self.number > ROUNDS) {
             CatchingUp::GivenUp
@@ -150,6 +155,7 @@ impl Raft {
     /// next one can start.
     fn advance_change(&mut self, now: Time, is_asked: bool, fx: &mut Fx) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
+
         // Each change applies to the latest configuration.
         let (index, latest) = self.configurations.latest();
         let Members { voters, learners, .. } = latest;
@@ -160,11 +166,13 @@ impl Raft {
             }
             return false;
         }
+
         let Some(change) = leader.changes.queue.front().copied() else { return false };
         // Never remove the last member: an empty cluster could never be changed again.
         let wanted = Some(change.applied_to(voters)).filter(|wanted| !wanted.is_empty()).unwrap_or(voters);
         let joining = wanted.less(voters);
         let new = joining.less(learners);
+
         let catching_up = if new.is_empty() { self.catch_up(now, joining, fx) } else { CatchingUp::Done };
         if catching_up == CatchingUp::GivenUp {
             self.end_change(learners.less(joining));
@@ -173,14 +181,16 @@ impl Raft {
         if catching_up == CatchingUp::Behind || !self.may_change(is_asked, fx) {
             return false;
         }
-        if !new.is_empty() && fx.applies(rules::CATCH_UP_BEFORE_VOTING, Joining::first(new).values()) {
+
+        if !new.is_empty() && fx.obeys(CatchUpBeforeVoting { servers: new }) {
             self.propose_members(Members { learners: learners.and(new), ..Members::of(voters) }, fx);
             return false;
         }
         let caught_up = joining.common(learners);
-        if !caught_up.is_empty() && fx.is_on(rules::CATCH_UP_BEFORE_VOTING) {
-            fx.applies(rules::CATCH_UP_BEFORE_VOTING, Joining::caught_up(caught_up).values());
+        if !caught_up.is_empty() && fx.is_on::<CatchUpBeforeVoting>() {
+            fx.note(CaughtUp { servers: caught_up });
         }
+
         let mut next = Members { learners: learners.less(wanted), ..Members::of(wanted) };
         match change {
             MemberChange::Remove(node) => next.learners = next.learners.without(node),
@@ -189,9 +199,10 @@ impl Raft {
             _ => {}
         }
         let changed = joining.len() + voters.less(wanted).len();
-        if changed > 1 && fx.applies(rules::JOINT_CONSENSUS, values![changed]) {
+        if changed > 1 && fx.obeys(JointConsensus { changed }) {
             next.old_voters = voters;
         }
+
         self.end_change(next.learners);
         if next != latest {
             self.propose_members(next, fx);
@@ -213,18 +224,15 @@ impl Raft {
         self.propose(Content::Members(Arc::new(members)), fx);
     }
 
-    /// Returns true if another configuration can be appended now. The reason for a delay is reported only
-    /// once, when the change is requested.
+    /// Returns true if another configuration can be appended now.
     fn may_change(&self, is_asked: bool, fx: &mut Fx) -> bool {
         let (last, _) = self.configurations.latest();
         let commit = self.commit_index;
-        let mut allows = |rule, holds, values| {
-            let is_reported = holds || is_asked || !fx.is_on(rule);
-            is_reported && fx.allows(rule, holds, values)
-        };
-        let is_own = self.log.term_at(commit) == Some(self.current_term);
-        allows(rules::ONE_CHANGE_AT_A_TIME, last <= commit, values![last])
-            && allows(rules::COMMIT_BEFORE_CHANGE, is_own, values![self.current_term])
+        let term = self.current_term;
+        let has_own_commit = self.log.term_at(commit) == Some(term);
+
+        allows_change(last <= commit, OneChangeAtATime { previous: last }, is_asked, fx)
+            && allows_change(has_own_commit, CommitBeforeChange { term }, is_asked, fx)
     }
 
     /// Checks whether `learners` have caught up (dissertation Fig. 4.1, step 2 of `AddServer`). Later changes
@@ -232,9 +240,10 @@ impl Raft {
     fn catch_up(&mut self, now: Time, learners: NodeSet, fx: &mut Fx) -> CatchingUp {
         let last = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return CatchingUp::Behind };
-        if !fx.is_on(rules::CATCH_UP_BEFORE_VOTING) {
+        if fx.is_off::<CatchUpBeforeVoting>() {
             return CatchingUp::Done;
         }
+
         let mut all = CatchingUp::Done;
         for node in learners.iter() {
             let reached = Reached::by(node, leader);
@@ -249,7 +258,7 @@ impl Raft {
                 CatchingUp::Behind => all = CatchingUp::Behind,
                 CatchingUp::GivenUp => {
                     let rounds = if round.number > ROUNDS { ROUNDS } else { 0 };
-                    if fx.applies(rules::GIVE_UP_ADDING, values![node, rounds]) {
+                    if fx.obeys(GiveUpAdding { learner: node, rounds }) {
                         return CatchingUp::GivenUp;
                     }
                     *round = Round::first(node, last, now, reached);
@@ -259,6 +268,7 @@ impl Raft {
         }
         all
     }
+
     /// *When C_new is committed, a leader that is not in it steps down* (dissertation §4.2.2). `before` is
     /// the previous commit index.
     pub(crate) fn leave_if_removed(&mut self, before: Index, fx: &mut Fx) {
@@ -266,10 +276,18 @@ impl Raft {
         if before < index
             && index <= self.commit_index
             && !members.counted().has(self.id)
-            && fx.applies(rules::STEP_DOWN_WHEN_REMOVED, values![index])
+            && fx.obeys(StepDownWhenRemoved { index })
         {
             self.leader = None;
             self.become_follower(fx);
         }
     }
+}
+
+/// Checks a rule that can delay a change. The delay is reported only once, when the change is requested.
+fn allows_change<R: Rule>(condition: bool, rule: R, is_asked: bool, fx: &mut Fx) -> bool
+where
+    Raft: HasRule<R>,
+{
+    (condition || is_asked || fx.is_off::<R>()) && fx.allows(condition, rule)
 }

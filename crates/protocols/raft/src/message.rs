@@ -5,7 +5,9 @@
 
 use crate::display::spec::RAFT;
 use crate::display::view::{entry_text, range_text};
-use protocol::{Digest, Entries, Index, Members, NodeId, Prefix, Requirement, SentEntry, StateMachine, Term};
+use protocol::{
+    Digest, Entries, Index, Log, Members, NodeId, Prefix, Requirement, SentEntry, StateMachine, Term,
+};
 
 /// Why a server started an election. Pre-vote and leader stickiness treat the two cases differently.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -67,6 +69,27 @@ impl AppendEntries {
     /// Returns the last index that this request covers: the paper's "index of last new entry".
     pub(crate) fn last_new(&self) -> Index {
         self.prev_log_index + self.entries.len() as Index
+    }
+
+    /// Returns the index and term of each entry.
+    pub(crate) fn terms(&self) -> impl Iterator<Item = (Index, Term)> {
+        (self.prev_log_index + 1..).zip(self.entries.iter().map(|entry| entry.term))
+    }
+
+    /// Removes all the entries, and returns those from `index` onwards.
+    pub(crate) fn take_entries_from(&mut self, index: Index) -> Entries {
+        let skipped = usize::try_from(index - self.prev_log_index - 1).unwrap_or(usize::MAX);
+        if skipped > 0 {
+            self.entries.drain(..skipped);
+        }
+        std::mem::take(&mut self.entries)
+    }
+}
+
+impl Outcome {
+    /// Acknowledges `log` up to `match_index`.
+    pub(crate) fn success(log: &Log, match_index: Index) -> Outcome {
+        Outcome::Success { match_index, match_hash: log.hash_at(match_index).unwrap_or_default() }
     }
 }
 

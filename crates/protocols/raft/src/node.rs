@@ -8,17 +8,16 @@
 use crate::configuration::Configurations;
 use crate::display::spec::RAFT;
 use crate::message::Message;
-use crate::options::Options;
 use crate::options::slow_disk::Writes;
-use crate::options::with;
+use crate::options::{Options, with};
 use crate::persistent_state::{Delta, Durable, Flushing};
 use crate::reads::Reads;
-use crate::rules;
+use crate::rules::{self, NeverReturn};
 use crate::simulation::renaming::RENAMING;
 use crate::state::{Raft, Role};
 use protocol::{
-    Cell, Claim, Content, Effects, FactView, Firing, Index, Input, Members, NodeId, NodeSet, NodeView,
-    Protocol, ProtocolSpec, Renaming, Setup, StateMachine, Status, Time, TimerId,
+    Cell, Content, Effects, FactView, Firing, Index, Input, Members, NodeId, NodeSet, NodeView, Protocol,
+    ProtocolSpec, Renaming, Setup, StateMachine, Status, Time, TimerId,
 };
 
 /// Starts an election when a follower or candidate hasn't heard from a leader for too long.
@@ -68,7 +67,11 @@ impl Protocol for Raft {
             repeated_votes: 0,
             history: durable.history,
         };
-        with::boot(&mut raft, fx);
+
+        if fx.is_on::<NeverReturn>() {
+            with::boot(&mut raft, fx);
+        }
+
         raft.restore_snapshot(fx);
         raft.use_latest_configuration(fx);
         raft.drop_damaged_entries(&durable.damaged, fx);
@@ -86,9 +89,10 @@ impl Protocol for Raft {
     /// Handles one input.
     #[inline(never)] // lets the input be read in place instead of copied
     fn step(&mut self, now: Time, mut input: Input<Message>, fx: &mut Fx) {
-        if with::never_return(self, fx) {
+        if fx.is_on::<NeverReturn>() && with::never_return(self, fx) {
             return;
         }
+
         match input {
             Input::Message { from, ref mut message } => self.on_message(now, from, message, fx),
             Input::Timer(ELECTION) => self.on_election_timeout(now, fx),
@@ -103,6 +107,7 @@ impl Protocol for Raft {
             // Raft tolerates reordered messages, so it doesn't use ordered channels.
             Input::ChannelOpened(_) | Input::ChannelClosed(_) => {}
         }
+
         if self.has_changes() {
             self.change_members(now, false, fx);
         }
@@ -179,11 +184,8 @@ impl Protocol for Raft {
         self.log_cells(disk, from, to)
     }
 
-    fn sentence(me: NodeId, firing: &Firing) -> String {
-        rules::sentence(me, firing)
-    }
-
-    fn claims(me: NodeId, firing: &Firing) -> Vec<Claim> {
-        rules::claims(me, firing)
+    #[inline]
+    fn sample_firings() -> Vec<Firing> {
+        rules::sample_firings()
     }
 }

@@ -6,6 +6,7 @@ mod backtracking;
 pub(crate) mod check_quorum;
 pub(crate) mod client_sessions;
 mod earlier;
+mod election_timer;
 pub(crate) mod leader_stickiness;
 pub(crate) mod lease;
 mod pipelining;

@@ -6,13 +6,13 @@
 
 use crate::message::Message;
 use crate::node::Fx;
-use crate::options::with::ServerHistory;
-use crate::rules;
+use crate::options::with::{self, ServerHistory};
+use crate::rules::{DiskBeforeSend, DropTornEntries, TermSurvivesCrash, VoteSurvivesCrash};
 use crate::snapshot::Snapshot;
 use crate::state::Raft;
 use crate::without;
 use protocol::{
-    Digest, Entries, Entry, Fact, Index, Log, NodeId, Prefix, Preset, Requirement, Term, WriteId, values,
+    Digest, Entries, Entry, Fact, Index, Log, NodeId, Prefix, Preset, Requirement, Term, WriteId,
 };
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -174,7 +174,7 @@ impl Durable {
     pub(crate) fn drop_torn_entries(&mut self, torn: Delta, fx: &mut Fx) -> bool {
         let Delta::Append { from, entries } = torn else { return false };
         let last = from + entries.len() as Index - 1;
-        let drops = fx.applies(rules::DROP_TORN_ENTRIES, values![from, last]);
+        let drops = fx.obeys(DropTornEntries { first: from, last });
         if !drops {
             without::drop_torn_entries(self, from, entries, fx);
         }
@@ -226,18 +226,41 @@ impl Raft {
     /// 2).
     pub(crate) fn save_term_and_vote(&mut self, fx: &mut Fx) -> WriteId {
         let mut term = self.current_term;
-        if !fx.applies(rules::TERM_SURVIVES_CRASH, values![term, self.booted_term]) {
+        if !fx.obeys(TermSurvivesCrash { term, booted_term: self.booted_term }) {
             term = without::term_survives_crash(self);
         }
-        let vote = self.voted_for.filter(|node| fx.applies(rules::VOTE_SURVIVES_CRASH, values![*node, term]));
+
+        let vote = self.voted_for.filter(|&candidate| fx.obeys(VoteSurvivesCrash { candidate }));
         fx.persist(Delta::TermAndVote { term, vote })
     }
 
-    /// Votes for `candidate` in `term`, and returns the write that saves the vote.
-    pub(crate) fn vote_for(&mut self, candidate: NodeId, term: Term, fx: &mut Fx) -> WriteId {
+    /// Saves a term that `message` has just taught us. A vote may follow a RequestVote, and then one write does for
+    /// both, so in that case this only returns true.
+    pub(crate) fn save_term_unless_voting(&mut self, message: &Message, fx: &mut Fx) -> bool {
+        let may_vote = matches!(message, Message::RequestVote(_)) && !self.options.earlier.writes_twice;
+        if !may_vote {
+            self.save_term_and_vote(fx);
+        }
+        may_vote
+    }
+
+    /// Votes for another server in `term`, and starts saving the vote.
+    pub(crate) fn vote_for(&mut self, candidate: NodeId, term: Term, fx: &mut Fx) {
+        self.record_vote(candidate, term, fx);
+        if fx.is_any_switched(with::VOTE_MEMORY_RULES) {
+            with::remember_vote(self, fx);
+        }
+    }
+
+    /// Votes for this server in its current term, and returns the write that saves the vote.
+    pub(crate) fn vote_for_self(&mut self, fx: &mut Fx) -> WriteId {
+        self.record_vote(self.id, self.current_term, fx)
+    }
+
+    fn record_vote(&mut self, candidate: NodeId, term: Term, fx: &mut Fx) -> WriteId {
         self.voted_for = Some(candidate);
         fx.fact(|| Fact::Supported { term, node: candidate });
-        fx.applies(rules::DISK_BEFORE_SEND, values![]);
+        fx.obeys(DiskBeforeSend);
         self.save_term_and_vote(fx)
     }
 
@@ -248,6 +271,7 @@ impl Raft {
             self.push(entry.clone(), fx);
         }
         clear_lost_if_caught_up(&mut self.lost, &self.log);
+
         let write = fx.persist(Delta::Append { from, entries });
         self.flushing.pending.push_back((write, self.log.last_index()));
     }
@@ -256,6 +280,7 @@ impl Raft {
         let term = entry.term;
         let members = entry.content.members();
         let index = self.log.push(entry);
+
         let content = || self.log.entry(index).map_or(0, |entry| entry.content.hash());
         if let Some(members) = members {
             fx.fact(|| Fact::Configured { content: content(), members });
@@ -267,6 +292,7 @@ impl Raft {
             hash: self.log.hash_at(index).unwrap_or_default(),
             content: content(),
         });
+
         if members.is_some() {
             self.use_latest_configuration(fx);
         }
@@ -288,6 +314,16 @@ impl Raft {
         fx.persist(Delta::Truncate { from });
     }
 
+    /// Deletes the entry at `from` and all later ones, just before their replacements are appended. That append
+    /// overwrites them on disk, so no separate write is needed.
+    pub(crate) fn delete_before_append(&mut self, from: Index, fx: &mut Fx) {
+        if self.options.earlier.writes_twice {
+            self.delete_from(from, fx);
+        } else {
+            self.forget_from(from, fx);
+        }
+    }
+
     /// Deletes the entry at `from` and all later ones in memory only. They stay on disk until an append
     /// overwrites them.
     pub(crate) fn forget_from(&mut self, from: Index, fx: &mut Fx) {
@@ -299,39 +335,10 @@ impl Raft {
         self.use_latest_configuration(fx);
     }
 
-    /// Truncates the log at the first entry with a bad checksum, on boot. The rest has to be fetched from a
-    /// leader again. This server may have been part of the majority that committed those entries, so it
-    /// remembers where its log used to end.
-    pub(crate) fn drop_damaged_entries(&mut self, damaged: &[Index], fx: &mut Fx) {
-        let Some(from) = damaged.iter().min().copied() else { return };
-        let last = self.log.last_index();
-        let hash = self.log.hash_at(last).unwrap_or_default();
-        let end = Prefix { index: last, term: self.log.last_term(), hash };
-        let end = self.lost.filter(|lost| is_newer(lost, &end)).unwrap_or(end);
-        self.forget_from(from, fx);
-        self.lost = fx.applies(rules::REMEMBER_LOST_ENTRIES, values![from, end.index]).then_some(end);
-        fx.persist(Delta::Lose { from, end: self.lost });
-    }
-
-    /// Returns true if a log whose last term and index are `end` is behind the log that this server had
-    /// before its disk was damaged.
-    pub(crate) fn lacks_lost_entries(
-        &self,
-        candidate: NodeId,
-        end: (Term, Index),
-        is_pre_vote: bool,
-        fx: &mut Fx,
-    ) -> bool {
-        let lost = self.lost.filter(|lost| (lost.term, lost.index) > end);
-        let values = |lost: Prefix| values![candidate, lost.index, i32::from(is_pre_vote)];
-        lost.is_some_and(|lost| !fx.allows(rules::REMEMBER_LOST_ENTRIES, false, values(lost)))
-    }
-
     /// Sends a message once all pending writes are on disk. The caller reports the rule, because only it
     /// knows whether there is anything new to wait for.
-    #[inline(always)]
-    pub(crate) fn send_from_disk(&self, to: NodeId, message: Message, fx: &mut Fx) {
-        if fx.is_on(rules::DISK_BEFORE_SEND) {
+    pub(crate) fn send_when_durable(&self, to: NodeId, message: Message, fx: &mut Fx) {
+        if fx.is_on::<DiskBeforeSend>() {
             fx.send_when_durable(to, message);
         } else {
             fx.send(to, message);
@@ -344,16 +351,12 @@ impl Raft {
         let before = self.flushing.durable_index;
         self.flushing.finish(write);
         self.writes.finish(write);
+
         if self.flushing.durable_index > before {
             self.count_own_entries(fx);
         }
         self.count_own_vote(write, fx);
     }
-}
-
-/// Returns true if a log ending at `one` is more up to date than a log ending at `other` (§5.4.1).
-fn is_newer(one: &Prefix, other: &Prefix) -> bool {
-    (one.term, one.index) > (other.term, other.index)
 }
 
 #[cfg(test)]

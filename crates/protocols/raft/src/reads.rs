@@ -6,10 +6,10 @@
 
 use crate::node::Fx;
 use crate::options::lease::Lease;
-use crate::rules;
+use crate::rules::{CommitBeforeReads, ConfirmLeadershipBeforeReads, HeartbeatsAfterTheRead, ReadUnderLease};
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Answer, Command, Index, NodeId, NodeSet, Time, majority, reached_by, values};
+use protocol::{Answer, Command, Index, NodeId, NodeSet, Time, majority, reached_by};
 use std::collections::VecDeque;
 
 /// The `reads` option: how a leader answers reads.
@@ -68,11 +68,13 @@ impl Raft {
         if self.options.reads == Reads::Local {
             return self.answer_read(command, fx);
         }
+
         let Role::Leader(leader) = &self.role else { return };
         // Ignore a retry of a read that is already waiting.
         if leader.reads.waiting.iter().any(|read| read.command == *command) {
             return;
         }
+
         let read_index = self.read_index(command, fx);
         let round = self.round_for_read(now, command, fx);
         if let Role::Leader(leader) = &mut self.role {
@@ -89,10 +91,14 @@ impl Raft {
         if is_own(&self.commit_index) {
             return self.commit_index;
         }
+
         let last = self.log.last_index();
         let first_own = (self.commit_index + 1..=last).find(is_own).unwrap_or(last + 1);
-        let values = values![command.client(), first_own, self.current_term];
-        if fx.applies(rules::COMMIT_BEFORE_READS, values) { first_own } else { self.commit_index }
+        if fx.obeys(CommitBeforeReads { client: command.client(), term: self.current_term }) {
+            first_own
+        } else {
+            self.commit_index
+        }
     }
 
     /// Step 3: returns the heartbeat round that a majority must acknowledge before the read is answered, or 0
@@ -100,15 +106,16 @@ impl Raft {
     fn round_for_read(&mut self, now: Time, command: &Command, fx: &mut Fx) -> u32 {
         let client = command.client();
         if self.has_lease(now) {
-            fx.allows(rules::CONFIRM_LEADERSHIP_BEFORE_READS, true, values![client, 1]);
+            fx.note(ReadUnderLease { client });
             return 0;
         }
-        if !fx.applies(rules::CONFIRM_LEADERSHIP_BEFORE_READS, values![client]) {
+        if !fx.obeys(ConfirmLeadershipBeforeReads { client }) {
             return without::confirm_leadership_before_reads();
         }
+
         let before = self.begin_round(now);
         self.send_heartbeats(fx);
-        if before > 0 && !fx.applies(rules::HEARTBEATS_AFTER_THE_READ, values![client]) {
+        if before > 0 && !fx.obeys(HeartbeatsAfterTheRead { client }) {
             return without::heartbeats_after_the_read(before);
         }
         before + 1
@@ -132,12 +139,12 @@ impl Raft {
 
     /// Records that a follower acknowledged `round`, which proves that it still followed this leader at the
     /// time.
-    #[inline(always)]
     pub(crate) fn note_round(&mut self, now: Time, from: NodeId, round: u32, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(answered) = leader.reads.answered.get_mut(from.slot()).filter(|last| **last < round) else {
             return;
         };
+
         *answered = round;
         self.renew_lease(now, fx);
         self.answer_reads(fx);
@@ -159,6 +166,7 @@ impl Raft {
         if !matches!(&self.role, Role::Leader(leader) if leader.reads.waiting() > 0) {
             return;
         }
+
         let applied = self.last_applied;
         let confirmed = self.confirmed_round();
         let is_ready = |read: &mut Read| read.read_index <= applied && read.round <= confirmed;

@@ -4,20 +4,19 @@
 //! leader. And a server only votes for a candidate whose log is at least as up to date as its own, so the
 //! winner has every committed entry.
 
-use crate::checks;
 use crate::message::{Message, RequestVote, RequestVoteReply};
 use crate::node::Fx;
 use crate::options::with;
-use crate::rules::{self, LogComparison};
+use crate::rules::{CompareTermFirst, OneVotePerTerm, RefuseStaleCandidates, UpToDateLog};
 use crate::state::Raft;
 use crate::without;
-use protocol::{Index, NodeId, Term, Time, values};
+use protocol::{Index, NodeId, Term, Time};
 
 impl Raft {
     /// Grants or refuses a vote, and replies once the decision is on disk.
     ///
-    /// `is_term_unsaved` means that this request raised our term and the new term hasn't been written yet. It
-    /// is then saved in the same write as the vote, or on its own if we refuse.
+    /// `is_term_unsaved` means that this request has just raised our term. The new term is then saved in the same
+    /// write as the vote, or on its own if we refuse.
     pub(crate) fn on_request_vote(
         &mut self,
         now: Time,
@@ -27,41 +26,44 @@ impl Raft {
     ) {
         let candidate = request.candidate_id;
         let vote_granted = self.grants_vote(request, fx);
+
+        // A repeated request gets the same answer, but there's nothing new to save.
         if vote_granted && self.voted_for != Some(candidate) {
             self.vote_for(candidate, request.term, fx);
-            with::vote(self, fx);
         } else if is_term_unsaved {
             self.save_term_and_vote(fx);
         }
-        if vote_granted && self.options.timer_runs_on {
-            self.last_heartbeat_at = now;
-        } else if vote_granted
-            && !self.is_leader()
-            && fx.applies(rules::VOTING_RESTARTS_TIMER, values![candidate])
-        {
-            self.restart_election_timer(fx);
+
+        // Only a granted vote restarts the election timer. Otherwise a candidate that can't win could keep
+        // the servers that can from ever starting an election.
+        if vote_granted {
+            self.wait_for_candidate(now, candidate, fx);
         }
+
+        // A refusal carries our term, so that a stale candidate steps down.
         let term = if vote_granted { request.term } else { self.current_term };
         let reply = RequestVoteReply { term, candidate_id: candidate, vote_granted };
-        self.send_from_disk(candidate, Message::RequestVoteReply(reply), fx);
+        self.send_when_durable(candidate, Message::RequestVoteReply(reply), fx);
     }
 
-    /// Decides whether to vote, following the two steps of the paper's *receiver implementation*.
+    /// The paper's *receiver implementation*.
     fn grants_vote(&self, request: &RequestVote, fx: &mut Fx) -> bool {
-        let candidate = request.candidate_id;
+        let RequestVote { term, candidate_id: candidate, .. } = *request;
+        let current_term = self.current_term;
+
         // 1. Reply false if term < currentTerm (§5.1).
-        fx.check(|| checks::candidate_term(request.term, self.current_term));
-        if request.term < self.current_term {
-            let values = values![candidate, request.term, self.current_term];
-            if !fx.allows(rules::REFUSE_STALE_CANDIDATES, false, values) {
-                return false;
-            }
+        if fx.refuses(term < current_term, RefuseStaleCandidates { candidate, term, current_term }) {
+            return false;
         }
+
+        if fx.is_any_switched(with::VOTING_RULES) && with::may_not_vote(self, request, fx) {
+            return false;
+        }
+
         // 2. If votedFor is null or candidateId, and candidate's log is at least as up-to-date as receiver's
         //    log, grant vote (§5.2, §5.4).
-        !with::may_not_vote(self, request, fx)
-            && self.has_vote_for(candidate, fx)
-            && self.is_up_to_date(candidate, (request.last_log_term, request.last_log_index), false, fx)
+        let theirs = LogEnd { term: request.last_log_term, index: request.last_log_index };
+        self.may_vote_for(candidate, fx) && self.is_up_to_date(candidate, theirs, Poll::Vote, fx)
     }
 
     /// Returns true if we haven't voted in this term, or have already voted for this candidate.
@@ -69,32 +71,47 @@ impl Raft {
     /// The paper doesn't check whether the term already has a leader, so a follower that knows the leader but
     /// hasn't voted can still grant its vote. That is harmless: the majority that elected the leader can't
     /// vote again.
-    pub(crate) fn has_vote_for(&self, candidate: NodeId, fx: &mut Fx) -> bool {
-        fx.check(|| checks::vote(self.voted_for, candidate));
-        let voted_for = self.voted_for.unwrap_or(candidate);
-        let values = values![candidate, voted_for, self.current_term];
-        fx.allows(rules::ONE_VOTE_PER_TERM, voted_for == candidate, values)
+    pub(crate) fn may_vote_for(&self, candidate: NodeId, fx: &mut Fx) -> bool {
+        let Raft { voted_for, current_term: term, .. } = *self;
+        fx.allows(
+            voted_for.is_none_or(|node| node == candidate),
+            OneVotePerTerm { candidate, voted_for, term },
+        )
     }
 
-    /// Returns true if the candidate's log is at least as up to date as ours (§5.4.1). The log with the later
-    /// last term wins; if the last terms are equal, the longer log wins. `theirs` is the term and index of
-    /// the candidate's last entry.
+    /// Returns true if the candidate's log is at least as up to date as ours (§5.4.1).
     ///
     /// This check protects committed entries. A committed entry is stored on a majority and a candidate needs
     /// votes from a majority, so at least one of its voters has the entry and will refuse a candidate without
     /// it.
-    pub(crate) fn is_up_to_date(
-        &self,
-        candidate: NodeId,
-        theirs: (Term, Index),
-        is_pre_vote: bool,
-        fx: &mut Fx,
-    ) -> bool {
-        let mine = (self.log.last_term(), self.log.last_index());
-        fx.check(|| checks::candidate_log(theirs, mine));
-        let up_to_date = without::compare_term_first(theirs >= mine, candidate, theirs, mine, fx);
-        let comparison = LogComparison::of(candidate, theirs, mine, is_pre_vote);
-        fx.allows(rules::UP_TO_DATE_LOG, up_to_date, comparison.values())
-            && !self.lacks_lost_entries(candidate, theirs, is_pre_vote, fx)
+    pub(crate) fn is_up_to_date(&self, candidate: NodeId, theirs: LogEnd, poll: Poll, fx: &mut Fx) -> bool {
+        let ours = self.log_end();
+        let mut is_up_to_date = theirs >= ours;
+        if !fx.obeys(CompareTermFirst { candidate, theirs, ours }) {
+            is_up_to_date = without::compare_term_first(theirs, ours);
+        }
+
+        // Entries that a damaged disk has taken from our log still count as ours.
+        fx.allows(is_up_to_date, UpToDateLog { candidate, theirs, ours, poll })
+            && !self.is_behind_lost_entries(candidate, theirs, poll, fx)
     }
+
+    pub(crate) fn log_end(&self) -> LogEnd {
+        LogEnd { term: self.log.last_term(), index: self.log.last_index() }
+    }
+}
+
+/// The last entry of a log. The order of the fields makes the greater one more *up to date* (§5.4.1): the later
+/// term wins, and if the terms are equal, the longer log does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct LogEnd {
+    pub(crate) term: Term,
+    pub(crate) index: Index,
+}
+
+/// Whether a candidate is asking for a real vote, or only whether it would get one (dissertation §9.6).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Poll {
+    Vote,
+    PreVote,
 }

@@ -4,10 +4,10 @@
 //! growing forever. Each server decides for itself when to take one.
 
 use crate::node::Fx;
-use crate::rules;
-use crate::state::Raft;
+use crate::rules::{SnapshotKeepsMembers, SnapshotKeepsSessions, SnapshotOnlyApplied};
+use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Fact, Members, Prefix, StateMachine, values};
+use protocol::{Fact, Members, Prefix, StateMachine};
 
 /// A copy of the state machine as of some log entry.
 #[derive(Clone, Debug, PartialEq, Hash)]
@@ -39,25 +39,39 @@ impl Raft {
         if applied <= self.log.compacted().index {
             return;
         }
-        let values = values![applied, last];
-        if fx.allows(rules::SNAPSHOT_ONLY_APPLIED, applied == last, values) && applied < last {
+
+        if fx.allows(applied == last, SnapshotOnlyApplied { last_applied: applied, last_index: last })
+            && applied < last
+        {
             without::snapshot_only_applied(self, fx);
         }
+
         let index = self.last_applied;
         // The last applied entry is always in the log, unless a rule is off.
         let (Some(term), Some(hash)) = (self.log.term_at(index), self.log.hash_at(index)) else { return };
         let last_included = Prefix { index, term, hash };
+
         let mut state_machine = self.state_machine.clone();
-        if !fx.applies(rules::SNAPSHOT_KEEPS_SESSIONS, values![index]) {
+        if !fx.obeys(SnapshotKeepsSessions) {
             state_machine = without::snapshot_keeps_sessions(self);
         }
         let (changed, members) = self.configurations.at(index);
-        let members = Some(members)
-            .filter(|_| changed > 0 && fx.applies(rules::SNAPSHOT_KEEPS_MEMBERS, values![index]));
+        let members = Some(members).filter(|_| changed > 0 && fx.obeys(SnapshotKeepsMembers));
+
         fx.fact(|| Fact::Compacted { index });
         self.configurations.compact(index);
         self.save_snapshot(Snapshot { last_included, state_machine, members }, fx);
         self.skip_compacted();
+    }
+
+    /// Moves each follower's `next_index` past the compacted entries, which can no longer be sent.
+    fn skip_compacted(&mut self) {
+        let compacted = self.log.compacted().index;
+        let Role::Leader(leader) = &mut self.role else { return };
+        for peer in &mut leader.peers {
+            peer.next_index = peer.next_index.max(compacted + 1);
+            peer.last_sent_index = peer.last_sent_index.max(compacted);
+        }
     }
 
     /// Restores the state machine from the snapshot, after a boot or an InstallSnapshot. Everything that the

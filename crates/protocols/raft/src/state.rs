@@ -158,6 +158,22 @@ pub(crate) enum Progress {
     Snapshot,
 }
 
+impl Leader {
+    /// Returns the state of the newly elected leader `id`, whose log ends at `last_index`.
+    pub(crate) fn new(id: NodeId, servers: NodeSet, last_index: Index) -> Leader {
+        Leader {
+            // nextIndex is initialized to leader last log index + 1, and matchIndex to 0.
+            peers: vec![Peer::at(last_index + 1); servers.highest()],
+            pending: VecDeque::new(),
+            answered: NodeSet::default().with(id),
+            transfer: None,
+            outgoing: Vec::new(),
+            reads: LeaderReads::of(servers.highest()),
+            changes: Changes::default(),
+        }
+    }
+}
+
 impl Peer {
     /// A server whose log is unknown. The leader starts by sending it the entry at `next_index`.
     pub(crate) fn at(next_index: Index) -> Peer {
@@ -167,6 +183,30 @@ impl Peer {
     /// Returns true once the leader has found where the logs match, so `next_index` is no longer a guess.
     pub(crate) fn is_matched(self) -> bool {
         self.next_index == self.match_index + 1
+    }
+
+    /// Records a successful reply. Replies can arrive out of order, so neither index moves backwards.
+    pub(crate) fn acknowledge(&mut self, match_index: Index) {
+        if match_index >= self.match_index {
+            self.match_index = match_index;
+            self.doubt = Doubt::None;
+        }
+        self.next_index = self.next_index.max(match_index + 1);
+        self.in_flight = self.in_flight.saturating_sub(1);
+    }
+
+    /// Treats every unacknowledged entry as unsent, because a heartbeat is about to find out what has arrived.
+    pub(crate) fn forget_in_flight(&mut self) {
+        self.last_sent_index = self.next_index - 1;
+        self.in_flight = 0;
+        if self.doubt == Doubt::Refused {
+            self.doubt = Doubt::AskedAgain;
+        }
+    }
+
+    /// Returns true if `limit` entries from `next_index` onwards have been sent since the last heartbeat.
+    pub(crate) fn has_full_batch_in_flight(self, limit: usize) -> bool {
+        self.last_sent_index >= (self.next_index - 1).saturating_add(limit as Index)
     }
 }
 
@@ -184,6 +224,30 @@ impl Raft {
     /// Returns true if this server believes it is the leader.
     pub(crate) fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
+    }
+
+    /// Returns what this server knows about another's log, or `None` if it isn't the leader.
+    pub(crate) fn peer(&self, node: NodeId) -> Option<Peer> {
+        let Role::Leader(leader) = &self.role else { return None };
+        leader.peers.get(node.slot()).copied()
+    }
+
+    pub(crate) fn peer_mut(&mut self, node: NodeId) -> Option<&mut Peer> {
+        let Role::Leader(leader) = &mut self.role else { return None };
+        leader.peers.get_mut(node.slot())
+    }
+
+    /// Returns the voting members known to have the log on disk up to `index`, including the leader itself.
+    pub(crate) fn replicated_on(&self, index: Index) -> NodeSet {
+        self.holders(self.members.counted(), index, self.flushing.durable_index)
+    }
+
+    /// Returns the servers in `group` known to have the log up to `index`. `own` is the leader's match index.
+    pub(crate) fn holders(&self, group: NodeSet, index: Index, own: Index) -> NodeSet {
+        let Role::Leader(leader) = &self.role else { return NodeSet::default() };
+        let match_index =
+            |node: NodeId| if node == self.id { own } else { leader.peers[node.slot()].match_index };
+        NodeSet::of(group.iter().filter(|node| match_index(*node) >= index))
     }
 }
 

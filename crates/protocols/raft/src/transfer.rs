@@ -6,9 +6,9 @@
 
 use crate::message::{Campaign, Message, TimeoutNow};
 use crate::node::Fx;
-use crate::rules;
+use crate::rules::{CatchUpBeforeTransfer, GiveUpTransfer, NoCommandsDuringTransfer};
 use crate::state::{Raft, Role};
-use protocol::{Answer, ClientId, NodeId, Time, values};
+use protocol::{Answer, ClientId, NodeId, Time};
 
 /// A transfer in progress.
 #[derive(Clone, Copy, Debug, Hash)]
@@ -41,6 +41,7 @@ impl Raft {
         if to == self.id || !self.members.counted().has(to) {
             return;
         }
+
         leader.transfer = Some(Transfer { to, since: now, is_sent: false });
         let is_behind = leader.peers[to.slot()].match_index < last;
         self.send_timeout_now(fx);
@@ -54,10 +55,14 @@ impl Raft {
         let last = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.is_sent) else { return };
+
         let to = transfer.to;
         let has = leader.peers[transfer.to.slot()].match_index;
-        let trust = fx.trust(&[]) as usize;
-        if fx.allows(rules::CATCH_UP_BEFORE_TRANSFER, has == last, values![to, has, last, trust]) {
+        let trust = fx.trust(&[]);
+        if fx.allows(
+            has == last,
+            CatchUpBeforeTransfer { successor: to, match_index: has, last_index: last, trust },
+        ) {
             transfer.is_sent = true;
             self.drop_lease(fx);
             let request = TimeoutNow { term: self.current_term, leader_id: self.id };
@@ -71,7 +76,7 @@ impl Raft {
         if let Role::Leader(leader) = &mut self.role
             && let Some(transfer) = leader.transfer
             && now - transfer.since >= timeout
-            && fx.applies(rules::GIVE_UP_TRANSFER, values![transfer.to])
+            && fx.obeys(GiveUpTransfer { successor: transfer.to })
         {
             leader.transfer = None;
         }
@@ -81,7 +86,7 @@ impl Raft {
     /// the target hasn't been elected yet.
     pub(crate) fn rejects_during_transfer(&self, client: ClientId, seq: u32, fx: &mut Fx) -> bool {
         let Some(to) = self.successor() else { return false };
-        if fx.allows(rules::NO_COMMANDS_DURING_TRANSFER, false, values![client, to]) {
+        if fx.allows(false, NoCommandsDuringTransfer { client, successor: to }) {
             return false;
         }
         fx.answer(client, seq, Answer::NotLeader { hint: None });

@@ -4,17 +4,24 @@
 //! forbidden step or skips a required one. When the server has to do something different instead, the code is
 //! here, in a function named after the rule.
 //!
-//! Some of these functions take the correct result and return it unchanged while the rule is on. They check
-//! the rule themselves, because it should only be reported when it makes a difference.
+//! They are only called when that rule is off, so you can skip every call to `without` when reading the code as
+//! plain Raft.
 
-use crate::all_servers::ran;
+use crate::leader::Replicas;
+use crate::message::AppendEntries;
 use crate::node::Fx;
+use crate::options::with;
 use crate::persistent_state::{Delta, Durable};
-use crate::rules::{self, Count, Counted};
-use crate::state::Raft;
+use crate::request_vote::LogEnd;
+use crate::rules::{
+    self, AllMustConfirm, CommitOwnTermOnly, LookPastOldTerms, NeverDelete, RespondAfterApplying,
+    RunEachCommandOnce,
+};
+use crate::state::{Peer, Raft};
+use crate::{miscounts, narrate};
 use protocol::{
-    Answer, Command, Content, Durable as _, Entries, Entry, Fact, Index, Members, NodeId, NodeSet, Span,
-    StateMachine, Term, is_majority, majority, values,
+    Answer, Command, Content, Durable as _, Entries, Entry, Fact, Index, Members, NodeId, NodeSet, RuleSet,
+    Span, StateMachine, Term,
 };
 
 /// [`rules::TERM_SURVIVES_CRASH`]: the disk keeps the term that the server booted with.
@@ -52,8 +59,8 @@ pub(crate) fn step_down(server: &mut Raft, fx: &mut Fx) {
 }
 
 /// [`rules::RANDOM_TIMEOUT`]: every election timeout has the minimum length.
-pub(crate) fn random_timeout(server: &Raft) -> Span {
-    server.options.election_timeout_min
+pub(crate) fn random_timeout(min: Span) -> Span {
+    min
 }
 
 /// [`rules::KEEP_VOTE_ON_STEP_DOWN`]: the server forgets its vote and can vote again in the same term.
@@ -63,96 +70,105 @@ pub(crate) fn keep_vote_on_step_down(server: &mut Raft, fx: &mut Fx) {
 }
 
 /// [`rules::COMPARE_TERM_FIRST`]: the longer log wins, and the last term only breaks ties.
-pub(crate) fn compare_term_first(
-    up_to_date: bool,
-    candidate: NodeId,
-    theirs: (Term, Index),
-    mine: (Term, Index),
+pub(crate) fn compare_term_first(theirs: LogEnd, ours: LogEnd) -> bool {
+    theirs.is_as_long_as(ours)
+}
+
+/// The rules that [`count_votes`] may break.
+pub(crate) const VOTE_COUNTING_RULES: RuleSet =
+    RuleSet::of(&[rules::VOTES_ARE_A_SET, rules::MORE_THAN_HALF, rules::MAJORITY_OF_EACH]);
+
+/// Returns true if a candidate that miscounts its votes believes that it has won.
+pub(crate) fn count_votes(
+    server: &mut Raft,
+    voters: NodeSet,
+    voter: NodeId,
+    is_duplicate: bool,
     fx: &mut Fx,
 ) -> bool {
-    let is_longer = (theirs.1, theirs.0) >= (mine.1, mine.0);
-    let values = values![candidate, theirs.0, mine.0];
-    let is_off = is_longer != up_to_date && !fx.applies(rules::COMPARE_TERM_FIRST, values);
-    if is_off { is_longer } else { up_to_date }
+    server.repeated_votes += usize::from(is_duplicate);
+    miscounts::votes(server, voters, (!is_duplicate).then_some(voter), fx)
 }
 
-/// [`rules::VOTES_ARE_A_SET`]: a duplicated vote counts again.
-pub(crate) fn votes_are_a_set(server: &mut Raft) {
-    server.repeated_votes += 1;
-}
+/// The rules that [`count_replicas`] may break, and an extra rule that it may add.
+pub(crate) const COMMIT_RULES: RuleSet = RuleSet::of(&[
+    rules::COUNT_ITSELF_WHEN_DURABLE,
+    rules::MORE_THAN_HALF,
+    rules::MAJORITY_OF_EACH,
+    rules::REMOVED_LEADER_DOES_NOT_COUNT,
+    rules::LEARNERS_DO_NOT_COUNT,
+    rules::LOOK_PAST_OLD_TERMS,
+    rules::ALL_MUST_CONFIRM,
+]);
 
-/// [`rules::MORE_THAN_HALF`]: an entry is committed once half of the servers have it.
-pub(crate) fn more_than_half(server: &Raft, index: Index, own: Index, fx: &mut Fx) -> Index {
-    let voters = server.members.voters;
-    let of = server.members.voters.len();
-    if !of.is_multiple_of(2) || server.members.is_joint() {
-        return index;
+/// Returns what a leader that miscounts its replicas believes that it may commit.
+pub(crate) fn count_replicas(server: &Raft, fx: &mut Fx) -> Replicas {
+    let Some(own) = miscounts::own_match_index(server, fx) else { return Replicas::default() };
+    let (mut index, counted) = miscounts::replicas(server, server.stored_by_majority(own), own, fx);
+    if fx.is_on::<AllMustConfirm>() {
+        index = with::all_must_confirm(server, index, own, fx);
     }
-    let have = of / 2;
-    let stored = server.stored_by(voters, have, own);
-    let count = Count::of(Counted::Copies(stored), server.holders(voters, stored, own), server.members, fx);
-    let is_off =
-        stored > index.max(server.commit_index) && fx.allows(rules::MORE_THAN_HALF, false, count.values());
-    if is_off { stored } else { index }
-}
+    let replicas = Replicas { index, counted, own };
+    narrate::copies(server, replicas, fx);
 
-/// [`rules::REFUSE_STALE_LEADERS`]: even a leader lets a deposed leader change its log.
-pub(crate) fn refuse_stale_leaders(server: &Raft, fx: &Fx) -> bool {
-    !fx.is_on(rules::REFUSE_STALE_LEADERS) && !server.options.earlier.leaders_refuse_stale
-}
-
-/// [`rules::PREV_ENTRY_EXISTS`]: entries that would leave a gap are appended at the end of the log instead.
-pub(crate) fn prev_entry_exists(server: &mut Raft, entries: Entries, fx: &mut Fx) {
-    if !entries.is_empty() {
-        server.append(entries, fx);
+    if fx.is_off::<LookPastOldTerms>()
+        && index > server.commit_index
+        && look_past_old_terms(server, index, fx)
+    {
+        return Replicas::default();
     }
+    replicas
+}
+
+/// [`rules::LOOK_PAST_OLD_TERMS`]: returns true if the leader gets stuck at an entry from an older term, although
+/// it could otherwise commit up to `index`.
+fn look_past_old_terms(server: &Raft, index: Index, fx: &mut Fx) -> bool {
+    let term = server.log.term_at(index).unwrap_or_default();
+    let current_term = server.current_term;
+    let may_commit = term == current_term || fx.is_off::<CommitOwnTermOnly>();
+    let Some(rule) = narrate::old_entries_before(server, index).filter(|_| may_commit) else { return false };
+
+    fx.check(|| CommitOwnTermOnly { index, term, current_term }.term_check(term == current_term));
+    !fx.obeys(rule)
+}
+
+/// [`rules::REFUSE_STALE_LEADERS`]: returns true if even a leader lets a deposed leader change its log.
+pub(crate) fn refuse_stale_leaders(server: &Raft) -> bool {
+    !server.options.earlier.leaders_refuse_stale
+}
+
+/// [`rules::PREV_ENTRY_EXISTS`]: entries that would leave a gap are appended at the end of the log instead, so
+/// the log may end before the `index` that the leader's request says to commit.
+pub(crate) fn prev_entry_exists(server: &Raft, index: Index) -> Index {
+    index.min(server.log.last_index())
 }
 
 /// [`rules::KEEP_WHAT_MATCHES`]: the log is truncated after the last entry in the request.
 pub(crate) fn keep_what_matches(server: &mut Raft, last_new: Index, fx: &mut Fx) {
-    if !fx.forbids(rules::NEVER_DELETE, true, values![last_new + 1, server.leader.unwrap_or(server.id)]) {
+    if fx.allows(false, NeverDelete { index: last_new + 1, leader: server.leader.unwrap_or(server.id) }) {
         server.delete_from(last_new + 1, fx);
     }
 }
 
 /// [`rules::DELETE_ALL_THAT_FOLLOWS`]: old entries after the new ones are kept.
-pub(crate) fn delete_all_that_follows(server: &Raft, last_new: Index, entries: &mut Entries) {
-    entries.extend(server.log.slice(last_new + 1, usize::MAX));
+pub(crate) fn delete_all_that_follows(server: &Raft, request: &mut AppendEntries) {
+    request.entries.extend(server.log.slice(request.last_new() + 1, usize::MAX));
 }
 
 /// [`rules::COMMIT_ONLY_WHAT_WAS_CHECKED`]: a follower commits up to the end of its own log, including
 /// entries that the request didn't check.
-pub(crate) fn commit_only_what_was_checked(
-    server: &Raft,
-    checked: Index,
-    leader: NodeId,
-    leader_commit: Index,
-    fx: &mut Fx,
-) -> Index {
-    let stored = leader_commit.min(server.log.last_index());
-    let values = values![leader, checked, stored, leader_commit];
-    let is_more = stored > checked && stored > server.commit_index;
-    if is_more && fx.allows(rules::COMMIT_ONLY_WHAT_WAS_CHECKED, false, values) {
-        return stored;
-    }
-    // The request can only cover more than the log holds if a rule that prevents gaps is off.
-    let index = checked.min(stored);
-    if !is_more && index > server.commit_index {
-        fx.allows(rules::COMMIT_ONLY_WHAT_WAS_CHECKED, true, values);
-    }
-    index
+pub(crate) fn commit_only_what_was_checked(server: &Raft, leader_commit: Index) -> Index {
+    leader_commit.min(server.log.last_index())
 }
 
 /// [`rules::COUNT_WHAT_WAS_SENT`]: any acknowledgement counts for the leader's whole log.
-pub(crate) fn count_what_was_sent(server: &Raft) -> Index {
-    server.log.last_index()
+pub(crate) fn count_what_was_sent(last_index: Index) -> Index {
+    last_index
 }
 
 /// [`rules::COUNT_AFTER_CONFIRMATION`]: entries count as stored as soon as they are sent.
-pub(crate) fn count_after_confirmation(server: &mut Raft, to: NodeId, last_sent: Index) {
-    if let Some(peer) = server.peer_mut(to) {
-        peer.match_index = last_sent;
-    }
+pub(crate) fn count_after_confirmation(peer: &mut Peer) {
+    peer.match_index = peer.last_sent_index;
 }
 
 /// [`rules::REFUSAL_CONFIRMS_NOTHING`]: the entries before a rejection's hint count as stored.
@@ -163,21 +179,14 @@ pub(crate) fn refusal_confirms_nothing(server: &mut Raft, from: NodeId, before_h
     server.advance_commit_index(fx);
 }
 
-/// [`rules::COUNT_ITSELF_WHEN_DURABLE`]: a leader counts its own copy of entries that it is still writing.
-pub(crate) fn count_itself_when_durable(server: &Raft, durable: Index, fx: &mut Fx) -> Index {
-    let last = server.log.last_index();
-    let values = values![durable, last];
-    let is_off = durable < last && fx.allows(rules::COUNT_ITSELF_WHEN_DURABLE, false, values);
-    if is_off { last } else { durable }
-}
-
 /// [`rules::RESPOND_AFTER_APPLYING`]: the leader replies immediately, with the result that the command would
 /// have if its whole log were committed.
 pub(crate) fn respond_after_applying(server: &mut Raft, command: &Command, fx: &mut Fx) {
     let client = command.client();
     let seq = command.seq();
     let index = server.propose(Content::Command(command.clone()), fx);
-    fx.applies(rules::RESPOND_AFTER_APPLYING, values![client, seq, index]);
+    fx.obeys(RespondAfterApplying { client, index, is_duplicate: false });
+
     let mut guess = server.state_machine.clone();
     let not_applied = server.last_applied + 1..=server.log.last_index();
     let answer = not_applied
@@ -212,9 +221,10 @@ pub(crate) fn run_each_command_once(
 ) -> Option<Answer> {
     let is_same = |entry: &Entry| entry.content.command() == Some(command);
     if (1..index).any(|index| server.log.entry(index).is_some_and(is_same)) {
-        fx.applies(rules::RUN_EACH_COMMAND_ONCE, values![command.client(), command.seq(), index]);
+        fx.obeys(RunEachCommandOnce { client: command.client(), seq: command.seq() });
     }
-    fx.fact(|| ran(index, command));
+    narrate::executed(index, command, fx);
+
     // Use the entry's index as the sequence number, so that the session treats the command as new.
     let seq = u32::try_from(index).unwrap_or(u32::MAX);
     server.state_machine.apply(&Content::Command(Command::new(command.client(), seq, command.op().clone())))
@@ -250,54 +260,9 @@ pub(crate) fn use_latest_configuration(server: &Raft) -> Members {
     server.configurations.at(server.commit_index).1
 }
 
-/// [`rules::MAJORITY_OF_EACH`]: a majority of the old and new members combined is enough. Returns how many of
-/// `servers` count, and the size of the group they are counted in.
-pub(crate) fn majority_of_each(server: &Raft, servers: NodeSet, fx: &mut Fx) -> (usize, usize) {
-    let each = server.members.count(servers);
-    let all = server.members.counted();
-    let have = servers.common(all).len();
-    let of = all.len();
-    let is_off = is_majority(have, of)
-        && !is_majority(each.0, each.1)
-        && fx.allows(rules::MAJORITY_OF_EACH, false, values![have, of]);
-    if is_off { (have, of) } else { each }
-}
-
-/// [`rules::REMOVED_LEADER_DOES_NOT_COUNT`], [`rules::LEARNERS_DO_NOT_COUNT`] and
-/// [`rules::MAJORITY_OF_EACH`]: an entry is committed once enough servers have it, whether or not they should
-/// count. Returns the index to commit and the servers that were counted.
-pub(crate) fn count_members_only(server: &Raft, index: Index, own: Index, fx: &mut Fx) -> (Index, NodeSet) {
-    let Members { voters, learners, old_voters } = server.members;
-    let all_count = learners.is_empty() && old_voters.is_empty() && voters.has(server.id);
-    if all_count { (index, voters) } else { count_anyone(server, index, own, fx) }
-}
-
-fn count_anyone(server: &Raft, index: Index, own: Index, fx: &mut Fx) -> (Index, NodeSet) {
-    let Members { voters, learners, .. } = server.members;
-    let mut best = (index, server.members.counted());
-    let mut count = |rule, group: NodeSet, of: usize, who: NodeId| {
-        let stored = server.stored_by(group, majority(of), own);
-        let values = if server.members.is_joint() {
-            values![server.holders(group, stored, own).len(), of]
-        } else {
-            values![who, stored]
-        };
-        if stored > best.0.max(server.commit_index) && fx.allows(rule, false, values) {
-            best = (stored, group);
-        }
-    };
-    if server.members.is_joint() {
-        let all = server.members.counted();
-        count(rules::MAJORITY_OF_EACH, all, all.len(), server.id);
-        return best;
-    }
-    if !voters.has(server.id) {
-        count(rules::REMOVED_LEADER_DOES_NOT_COUNT, voters.with(server.id), voters.len(), server.id);
-    }
-    for learner in learners.iter() {
-        count(rules::LEARNERS_DO_NOT_COUNT, voters.with(learner), voters.len(), learner);
-    }
-    best
+/// [`rules::USE_LATEST_CONFIGURATION`]: a configuration takes effect when it is committed, not when it is appended.
+pub(crate) fn use_configuration_once_committed(server: &mut Raft, fx: &mut Fx) {
+    server.use_latest_configuration(fx);
 }
 
 /// [`rules::REFUSAL_CARRIES_TERM`]: the refusal carries a term that is too old to move the sender forward.

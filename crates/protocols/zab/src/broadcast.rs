@@ -7,8 +7,11 @@ use crate::history::{Txn, Zxid};
 use crate::leader::{Leading, Stage};
 use crate::message::Packet;
 use crate::node::{Fx, Role, Zab};
-use crate::{checks, rules, without};
-use protocol::{Content, Fact, Index, NodeId, NodeSet, Term, Trust, is_majority, values};
+use crate::rules::{
+    self, CommitOnAQuorum, DeliverAfterCommit, LogBeforeAck, NextZxidOnly, ProposeToAllThatSynchronize,
+};
+use crate::{checks, without};
+use protocol::{Content, Fact, Index, NodeId, NodeSet, Term, Trust, is_majority};
 
 impl Zab {
     /// Assigns a write the next zxid, logs it and sends it to the followers.
@@ -18,6 +21,7 @@ impl Zab {
         leading.counter += 1;
         let zxid = Zxid { epoch: epoch.number, counter: leading.counter };
         let hears = leading.at_least(Stage::Synchronizing);
+
         let hash = content.hash();
         let txn = Txn { zxid, content };
         let index = self.log_txn(txn.clone(), fx);
@@ -31,8 +35,7 @@ impl Zab {
     pub(crate) fn send_proposal(&self, node: NodeId, epoch: Term, txn: Txn, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let ready = leading.learners.get(node.slot()).is_some_and(|one| one.stage == Stage::Synchronized);
-        let values = values![node, txn.zxid.epoch, txn.zxid.counter];
-        if ready || fx.applies(rules::PROPOSE_TO_ALL_THAT_SYNCHRONIZE, values) {
+        if ready || fx.obeys(ProposeToAllThatSynchronize { follower: node, zxid: txn.zxid }) {
             fx.send(node, self.to(node, Packet::Proposal { epoch, txn }));
         }
     }
@@ -42,21 +45,30 @@ impl Zab {
         let zxid = txn.zxid;
         let last = self.history.last_zxid();
         fx.check(|| checks::proposal(zxid, last));
+
         // Don't log a transaction twice.
         let is_here = |position| self.history.txn(position).as_ref() == Some(&txn);
         if self.options.logs_once && self.history.index_of(zxid).is_some_and(is_here) {
-            return self.acknowledge(leader, epoch, zxid, rules::LOG_BEFORE_ACK, fx);
+            return self.acknowledge_proposal(leader, epoch, zxid, fx);
         }
+
         if self.options.next_zxid_check {
             let next = zxid == last.next() || zxid.epoch > last.epoch && zxid.counter == 1;
-            let values = values![zxid.epoch, zxid.counter, last.epoch, last.counter];
-            if !fx.allows(rules::NEXT_ZXID_ONLY, next, values) {
+            if !fx.allows(next, NextZxidOnly { zxid, last }) {
                 return self.look_for_leader(fx);
             }
         }
+
         let index = self.log_txn(txn, fx);
-        without::deliver_after_commit(self, leader, index, fx);
-        self.acknowledge(leader, epoch, zxid, rules::LOG_BEFORE_ACK, fx);
+        if fx.is_off::<DeliverAfterCommit>() {
+            without::deliver_after_commit(self, leader, index, fx);
+        }
+        self.acknowledge_proposal(leader, epoch, zxid, fx);
+    }
+
+    fn acknowledge_proposal(&self, leader: NodeId, epoch: Term, zxid: Zxid, fx: &mut Fx) {
+        let waits = fx.obeys(LogBeforeAck { leader, zxid });
+        self.acknowledge(leader, epoch, zxid, waits, fx);
     }
 
     /// Handles ACK on the leader: the follower has logged everything up to `zxid`.
@@ -76,10 +88,12 @@ impl Zab {
     pub(crate) fn advance_commit(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let (Some(epoch), true) = (leading.epoch, leading.serves()) else { return };
+
         // The leader's own copy only counts once it is on disk.
         let own = without::leader_counts_itself_when_logged(self, fx).unwrap_or(self.flushing.durable_index);
         let index = self.acked_by(self.majority(), leading, own);
         let index = without::commit_on_a_quorum(self, leading, own, index, fx).unwrap_or(index);
+
         let counted = index.max(self.last_committed + 1);
         if counted <= self.history.last_index() {
             fx.check(|| checks::acks(self.history.zxid_at(counted), self.acks(counted), self.servers.len()));
@@ -95,16 +109,17 @@ impl Zab {
         // Committing without a majority means that a rule is off, which has already been reported.
         if is_majority(acks.len(), self.servers.len()) {
             let zxid = self.history.zxid_at(index);
-            let share = fx.share(acks.len(), self.servers.len(), &rules::SAID);
-            let values = values![zxid.epoch, zxid.counter, share, index];
-            fx.allows(rules::COMMIT_ON_A_QUORUM, true, values);
+            let trust = fx.trust(&rules::SAID);
+            fx.note(CommitOnAQuorum { zxid, have: acks.len(), servers: self.servers.len(), index, trust });
         }
+
         let Role::Leading(leading) = &self.role else { return };
         let ready = leading.at_least(Stage::Synchronized);
         for position in self.last_committed + 1..=index {
             let zxid = self.history.zxid_at(position);
             ready.iter().for_each(|node| fx.send(node, self.to(node, Packet::Commit { epoch, zxid })));
         }
+
         self.last_committed = index;
         fx.fact(|| Fact::Committed { index, leading: true });
         fx.fact(|| Fact::Counted { index, servers: acks.bits() });
@@ -138,9 +153,12 @@ impl Zab {
     pub(crate) fn on_commit(&mut self, leader: NodeId, zxid: Zxid, fx: &mut Fx) {
         fx.check(|| checks::commit(zxid, self.history.zxid_at(self.last_committed)));
         let index = self.history.floor(zxid);
+
         // The transaction has the same index on the leader, unless a rule is off.
         let position = if fx.trust(&[]) == Trust::Done { index } else { 0 };
-        rules::held(rules::DELIVER_AFTER_COMMIT, values![leader, zxid.epoch, zxid.counter, position], fx);
+        if fx.is_on::<DeliverAfterCommit>() {
+            fx.note(DeliverAfterCommit { leader, zxid, index: position });
+        }
         self.commit_to(index, fx);
     }
 
@@ -158,6 +176,7 @@ impl Zab {
         if self.last_delivered == 0 && self.waiting.is_empty() {
             self.deliver_again(fx);
         }
+
         while self.last_delivered < self.last_committed {
             let next = self.last_delivered + 1;
             let index = without::deliver_in_order(self, next, fx).unwrap_or(next);

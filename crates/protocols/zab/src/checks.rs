@@ -1,6 +1,7 @@
 //! Describes the conditions of each phase with their values, for the card that explains a step.
 //!
-//! Each handler reports a check where it evaluates the condition. The protocol never reads any of this.
+//! A rule provides the check for its own condition, and handlers report the ones here. The protocol never reads
+//! any of this.
 
 use crate::election::StateSummary;
 use crate::history::Zxid;
@@ -13,11 +14,11 @@ use std::cmp::Ordering;
 pub(crate) const NOTATION: Notation =
     Notation { is_camel_case: true, log: Some("history"), omitted: &["phase"], per_peer: &["acked"] };
 
-const DISCOVERY: &str = "phase 1";
-const SYNCHRONIZATION: &str = "phase 2";
+pub(crate) const DISCOVERY: &str = "phase 1";
+pub(crate) const SYNCHRONIZATION: &str = "phase 2";
 const BROADCAST: &str = "phase 3";
 
-const fn zab(heading: &'static str, rule: RuleId) -> Clause {
+pub(crate) const fn zab(heading: &'static str, rule: RuleId) -> Clause {
     Clause { paper: "Zab 1.0", heading, rule }
 }
 
@@ -82,15 +83,6 @@ pub(crate) fn planned() -> Check {
         .idle("NEWLEADER hasn't arrived".into(), "nothing stored yet")
 }
 
-pub(crate) fn new_epoch(epoch: Term, accepted: Term) -> Check {
-    let test = compared("epoch", epoch, "acceptedEpoch", accepted);
-    match epoch.cmp(&accepted) {
-        Ordering::Greater => zab(DISCOVERY, rules::ACCEPT_NO_EARLIER_EPOCH).passed(test, "new epoch"),
-        Ordering::Equal => zab(DISCOVERY, rules::ACK_AN_EPOCH_ONCE).failed(test, "already accepted"),
-        Ordering::Less => zab(DISCOVERY, rules::ACCEPT_NO_EARLIER_EPOCH).failed(test, "stale"),
-    }
-}
-
 /// Compares a follower's history with the leader's own.
 pub(crate) fn follower_history(theirs: StateSummary, own: StateSummary) -> Check {
     let clause = zab(DISCOVERY, rules::LEADER_KNOWS_MOST);
@@ -120,13 +112,6 @@ pub(crate) fn last_zxid(theirs: Zxid, shared: Zxid) -> Check {
 
 pub(crate) fn new_leader_acks(acked: NodeSet, servers: usize) -> Check {
     quorum(zab(SYNCHRONIZATION, rules::NEWLEADER_QUORUM_FIRST), "history stored by", acked, servers)
-}
-
-pub(crate) fn new_history(transactions: usize, deletes: bool) -> Check {
-    let plural = if transactions == 1 { "" } else { "s" };
-    let deletion = if deletes { " after truncating" } else { "" };
-    let test = format!("{transactions} transaction{plural} to store{deletion}");
-    zab(SYNCHRONIZATION, rules::HISTORY_BEFORE_EPOCH).passed(test, "history first, then epoch")
 }
 
 pub(crate) fn proposal(zxid: Zxid, last: Zxid) -> Check {

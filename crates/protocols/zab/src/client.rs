@@ -8,8 +8,9 @@ use crate::follower::Following;
 use crate::history::Zxid;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
-use crate::{rules, without};
-use protocol::{Answer, ClientId, Command, Content, NodeId, Op, values};
+use crate::rules::{RefuseClientsAhead, SyncAsksTheLeader, SyncBeforeRead};
+use crate::without;
+use protocol::{Answer, ClientId, Command, Content, NodeId, Op};
 
 /// A client waiting for its write to be delivered on this server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -42,6 +43,7 @@ impl Zab {
         if !self.admits(&command, fx) {
             return fx.answer(client, seq, Answer::Behind);
         }
+
         match command.op() {
             Op::Get { .. } => return self.read(command, fx),
             Op::Sync { .. } => return self.sync(command, fx),
@@ -50,10 +52,12 @@ impl Zab {
         if let Some(answer) = self.state_machine.answer(&command) {
             return self.reply(client, seq, answer, fx);
         }
+
         let waiting = Waiting { client, seq };
         if !self.waiting.contains(&waiting) {
             self.waiting.push(waiting);
         }
+
         match &self.role {
             Role::Following(following) => {
                 if let Some(epoch) = following.epoch {
@@ -73,11 +77,7 @@ impl Zab {
             return true;
         }
         let is_caught_up = self.history.zxid_at(self.last_delivered) >= seen;
-        fx.allows(
-            rules::REFUSE_CLIENTS_AHEAD,
-            is_caught_up,
-            values![command.client(), seen.epoch, seen.counter],
-        )
+        fx.allows(is_caught_up, RefuseClientsAhead { client: command.client(), seen })
     }
 
     /// Sends a client its result along with this server's last delivered zxid.
@@ -102,7 +102,7 @@ impl Zab {
     /// server syncs with its leader first.
     fn read(&mut self, command: Command, fx: &mut Fx) {
         let client = command.client();
-        if !self.options.sync_before_read || !fx.applies(rules::SYNC_BEFORE_READ, values![client]) {
+        if !self.options.sync_before_read || !fx.obeys(SyncBeforeRead { client }) {
             return self.answer_locally(&command, fx);
         }
         self.sync_with_leader(command, fx);
@@ -112,7 +112,7 @@ impl Zab {
     /// next read sees everything that was committed before the sync.
     fn sync(&mut self, command: Command, fx: &mut Fx) {
         if let Role::Following(Following { leader, .. }) = self.role
-            && !fx.applies(rules::SYNC_ASKS_THE_LEADER, values![command.client(), leader])
+            && !fx.obeys(SyncAsksTheLeader { client: command.client(), leader })
         {
             return self.answer_locally(&command, fx);
         }

@@ -9,10 +9,10 @@ use crate::history::{Txn, Zxid};
 use crate::leader::{Introduction, Learner, Stage};
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
+use crate::rules::{AcceptNoEarlierEpoch, AckAnEpochOnce, EpochAboveAll, LeaderKnowsMost};
 use crate::snapshot::Snapshot;
-use crate::{checks, rules, without};
-use protocol::{Fact, NodeId, Term, Time, values};
-use std::cmp::Ordering;
+use crate::{checks, without};
+use protocol::{Fact, NodeId, Term, Time};
 use std::sync::Arc;
 
 impl Zab {
@@ -57,13 +57,20 @@ impl Zab {
         if leading.epoch.is_some() {
             return;
         }
+
         fx.check(|| checks::follower_infos(connected.with(self.id), self.servers.len()));
         if !self.is_quorum(connected.len() + 1, fx) {
             return;
         }
+
         let accepted = connected.iter().map(|node| leading.learners[node.slot()].accepted_epoch);
         let highest = accepted.fold(self.accepted_epoch, Term::max);
-        let epoch = without::epoch_above_all(self.accepted_epoch, highest, fx).unwrap_or(highest.next());
+        let own = self.accepted_epoch;
+        let mut epoch = highest.next();
+        if !fx.obeys(EpochAboveAll { highest, own, epoch }) {
+            epoch = without::epoch_above_all(own);
+        }
+
         let write = self.accept_epoch(epoch, fx);
         let Role::Leading(leading) = &mut self.role else { return };
         (leading.epoch, leading.epoch_write) = (Some(epoch), write);
@@ -77,27 +84,19 @@ impl Zab {
     /// The follower accepts a new epoch. If it has already accepted the same epoch, possibly from another
     /// leader, it replies but isn't counted. An earlier epoch means that the leader is out of date.
     pub(crate) fn on_leader_info(&mut self, leader: NodeId, epoch: Term, fx: &mut Fx) {
-        fx.check(|| checks::new_epoch(epoch, self.accepted_epoch));
-        let values = values![leader, epoch, self.accepted_epoch];
-        let counts = match epoch.cmp(&self.accepted_epoch) {
-            Ordering::Greater => {
-                fx.allows(rules::ACCEPT_NO_EARLIER_EPOCH, true, values)
-                    && fx.allows(rules::ACK_AN_EPOCH_ONCE, true, values)
-            }
-            Ordering::Equal => fx.allows(rules::ACK_AN_EPOCH_ONCE, false, values),
-            Ordering::Less => {
-                if !fx.allows(rules::ACCEPT_NO_EARLIER_EPOCH, false, values) {
-                    return self.look_for_leader(fx);
-                }
-                true
-            }
-        };
-        if epoch != self.accepted_epoch {
+        let accepted = self.accepted_epoch;
+        if fx.refuses(epoch < accepted, AcceptNoEarlierEpoch { leader, epoch, accepted }) {
+            return self.look_for_leader(fx);
+        }
+
+        let counts = fx.allows(epoch != accepted, AckAnEpochOnce { leader, epoch, accepted });
+        if epoch != accepted {
             self.accept_epoch(epoch, fx);
         }
         if let Role::Following(following) = &mut self.role {
             (following.epoch, following.phase) = (Some(epoch), Phase::Synchronization);
         }
+
         let current_epoch = counts.then_some(self.current_epoch);
         let last_zxid = self.last_logged_zxid(fx);
         let takes_over = self.options.leader_takes_over;
@@ -129,17 +128,18 @@ impl Zab {
             learner.stage = stage;
             learner.last_zxid = last_zxid;
         }
+
         if self.phase() != Some(Phase::Discovery) {
             return self.sync_follower(from, fx);
         }
+
         if let Some(current_epoch) = current_epoch {
             let own = StateSummary { current_epoch: self.current_epoch, last_zxid: self.history.last_zxid() };
             let theirs = StateSummary { current_epoch, last_zxid };
             fx.check(|| checks::follower_history(theirs, own));
             let knows_more = theirs.is_more_recent_than(from, own, self.id, fx);
             let takes_over = self.options.leader_takes_over;
-            let values = values![from, last_zxid.epoch, last_zxid.counter, usize::from(takes_over)];
-            if !fx.allows(rules::LEADER_KNOWS_MOST, !knows_more, values) {
+            if !fx.allows(!knows_more, LeaderKnowsMost { follower: from, last_zxid, takes_over }) {
                 if !takes_over {
                     return self.look_for_leader(fx);
                 }
@@ -166,12 +166,14 @@ impl Zab {
         if !acked.has(self.id) || !self.is_quorum(acked.len(), fx) {
             return;
         }
+
         let write = self.enter_epoch(epoch, fx);
         fx.fact(|| Fact::Led { term: epoch });
         fx.fact(|| Fact::Counted { index: 0, servers: acked.bits() });
         let Role::Leading(leading) = &mut self.role else { return };
         (leading.phase, leading.leader_write) = (Phase::Synchronization, write);
         leading.initial = self.history.last_index();
+
         let here = leading.at_least(Stage::Repeated);
         self.start_pinging(fx);
         here.iter().for_each(|node| self.sync_follower(node, fx));

@@ -6,9 +6,10 @@
 use crate::follower::Plan;
 use crate::history::{History, Txn};
 use crate::node::{Fx, Zab};
+use crate::rules::DropTornTransactions;
 use crate::snapshot::Snapshot;
-use crate::{rules, without};
-use protocol::{Digest, Fact, Index, Requirement, Term, WriteId, values};
+use crate::without;
+use protocol::{Digest, Fact, Index, Requirement, Term, WriteId};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -55,8 +56,7 @@ impl Durable {
     /// complete.
     pub(crate) fn drop_torn_txn(&mut self, torn: Delta, fx: &mut Fx) -> bool {
         let Delta::Log(txn) = torn else { return false };
-        let values = values![txn.zxid.epoch, txn.zxid.counter];
-        let drops = fx.applies(rules::DROP_TORN_TRANSACTIONS, values);
+        let drops = fx.obeys(DropTornTransactions { zxid: txn.zxid });
         if !drops {
             without::drop_torn_transactions(self, &txn, fx);
         }

@@ -11,8 +11,12 @@ use crate::history::Zxid;
 use crate::leader::Introduction;
 use crate::message::{Message, Packet, ServerState, Vote};
 use crate::node::{Fx, Role, Zab};
-use crate::{checks, rules, without};
-use protocol::{NodeId, NodeSet, Term, Time, is_majority, values};
+use crate::rules::{
+    AdoptABetterVote, AdoptALargerId, AdoptALargerZxid, AnswerEarlierRounds, Cause, EpochBeforeZxid,
+    JoinWhomAQuorumFollows, LargerIdBreaksTies, VotesOfThisRoundOnly, WaitForBetterVotes,
+};
+use crate::{checks, without};
+use protocol::{NodeId, NodeSet, Term, Time, is_majority};
 use std::cmp::Ordering;
 
 /// The state of a LOOKING server.
@@ -97,6 +101,7 @@ impl Zab {
         fx.cancel_timer(LIMIT);
         fx.cancel_timer(PING);
         fx.cancel_timer(FINALIZE);
+
         self.logical_clock += 1;
         self.role = Role::Looking(Looking::default());
         self.vote = self.initial_vote(fx);
@@ -179,7 +184,7 @@ impl Zab {
         match &self.role {
             // Before LEADERINFO, this may just be a vote that the leader sent before it was elected.
             Role::Following(following) if following.leader == from && following.epoch.is_some() => {
-                return self.lose_leader(from, rules::LEADER_IS_LOOKING, fx);
+                return self.lose_leader(from, Cause::LeaderIsLooking, fx);
             }
             Role::Leading(_) => self.lose_learner(from, fx),
             _ => {}
@@ -189,9 +194,10 @@ impl Zab {
 
     /// Handles a vote from another LOOKING server.
     fn on_vote(&mut self, from: NodeId, vote: Vote, round: u32, fx: &mut Fx) {
-        let values = values![from, round, self.logical_clock];
-        fx.check(|| checks::round(round, self.logical_clock));
-        match round.cmp(&self.logical_clock) {
+        let own_round = self.logical_clock;
+        fx.check(|| checks::round(round, own_round));
+
+        match round.cmp(&own_round) {
             Ordering::Greater => {
                 self.logical_clock = round;
                 if let Role::Looking(looking) = &mut self.role {
@@ -202,20 +208,21 @@ impl Zab {
                 self.send_notifications(fx);
             }
             Ordering::Less => {
-                if fx.applies(rules::ANSWER_EARLIER_ROUNDS, values) {
+                if fx.obeys(AnswerEarlierRounds { voter: from, round, own_round }) {
                     self.send_notification(from, fx);
                 }
-                if !fx.allows(rules::VOTES_OF_THIS_ROUND_ONLY, false, values) {
+                if !fx.allows(false, VotesOfThisRoundOnly { voter: from, round, own_round }) {
                     return;
                 }
             }
             Ordering::Equal => {
-                fx.allows(rules::VOTES_OF_THIS_ROUND_ONLY, true, values);
+                fx.note(VotesOfThisRoundOnly { voter: from, round, own_round });
                 if self.adopt_if_better(vote, fx) {
                     self.send_notifications(fx);
                 }
             }
         }
+
         if let Role::Looking(looking) = &mut self.role {
             put(&mut looking.received, from, vote);
         }
@@ -224,8 +231,7 @@ impl Zab {
 
     fn adopt_if_better(&mut self, vote: Vote, fx: &mut Fx) -> bool {
         fx.check(|| checks::vote(vote, self.vote));
-        let adopts =
-            self.is_better(vote, fx) && fx.applies(rules::ADOPT_A_BETTER_VOTE, self.why_better(vote, fx));
+        let adopts = self.is_better(vote, fx) && self.obeys_better_vote(vote, fx);
         if adopts {
             self.vote = vote;
         }
@@ -241,20 +247,19 @@ impl Zab {
         }
         let larger = vote.leader.max(own.leader);
         let smaller = vote.leader.min(own.leader);
-        larger != smaller
-            && fx.applies(rules::LARGER_ID_BREAKS_TIES, values![larger, smaller])
-            && vote.leader == larger
+        larger != smaller && fx.obeys(LargerIdBreaksTies { larger, smaller }) && vote.leader == larger
     }
 
-    /// Returns the sentence values that say why a better vote wins: by its epoch, its zxid or its id.
-    fn why_better(&self, vote: Vote, fx: &Fx) -> [i32; 4] {
+    /// Checks the rule for a better vote, and reports whether the vote wins by its id, its epoch or its zxid.
+    fn obeys_better_vote(&self, vote: Vote, fx: &mut Fx) -> bool {
         let own = self.vote;
+        let candidate = vote.leader;
         if vote.summary() == own.summary() {
-            values![vote.leader, own.leader, 0, rules::BY_ID]
-        } else if vote.peer_epoch > own.peer_epoch && fx.is_on(rules::EPOCH_BEFORE_ZXID) {
-            values![vote.leader, own.peer_epoch, vote.peer_epoch]
+            fx.obeys(AdoptALargerId { candidate, previous: own.leader })
+        } else if vote.peer_epoch > own.peer_epoch && fx.is_on::<EpochBeforeZxid>() {
+            fx.obeys(AdoptABetterVote { candidate, own_epoch: own.peer_epoch, epoch: vote.peer_epoch })
         } else {
-            values![vote.leader, vote.zxid.epoch, vote.zxid.counter, rules::BY_ZXID]
+            fx.obeys(AdoptALargerZxid { candidate, zxid: vote.zxid })
         }
     }
 
@@ -267,6 +272,7 @@ impl Zab {
         if self.options.oracle {
             return;
         }
+
         fx.check(|| checks::votes(vote, looking.supporters(vote), servers));
         let have = looking.supporters(vote).len();
         if !is_majority(have, servers) && !without::quorum_is_a_majority(have, servers, fx) {
@@ -275,10 +281,11 @@ impl Zab {
             }
             return;
         }
+
         if looking.finalizing.replace(vote) == Some(vote) {
             return;
         }
-        if fx.applies(rules::WAIT_FOR_BETTER_VOTES, values![vote.leader, have, servers]) {
+        if fx.obeys(WaitForBetterVotes { candidate: vote.leader }) {
             fx.set_timer(FINALIZE, self.options.finalize_wait, self.options.finalize_wait);
         } else {
             without::wait_for_better_votes(fx);
@@ -310,12 +317,17 @@ impl Zab {
         if is_this_round {
             put(&mut looking.received, from, vote);
         }
+
         let followers = looking.followers(leader, round, is_this_round).len();
         let says_so = |(node, other): &(NodeId, Decided)| *node == leader && other.leads;
         let leads =
             if leader == self.id { is_this_round } else { looking.out_of_election.iter().any(says_so) };
-        let values = values![leader, followers, servers];
-        if leads && fx.allows(rules::JOIN_WHOM_A_QUORUM_FOLLOWS, is_majority(followers, servers), values) {
+        if leads
+            && fx.allows(
+                is_majority(followers, servers),
+                JoinWhomAQuorumFollows { leader, followers, servers },
+            )
+        {
             self.logical_clock = round;
             self.vote = vote;
             self.end_election(now, fx);
@@ -329,6 +341,7 @@ impl Zab {
         fx.cancel_timer(NOTIFICATION);
         fx.cancel_timer(FINALIZE);
         fx.set_timer(LIMIT, self.options.init_limit, self.options.init_limit);
+
         if self.vote.leader == self.id {
             self.lead(now, early, fx);
         } else {

@@ -3,13 +3,14 @@
 //! A follower connects to the leader it elected and goes through discovery, synchronization and broadcast
 //! with it. If the connection closes or the leader goes quiet, it starts a new election.
 
+use crate::checks;
 use crate::display::spec::LIMIT;
 use crate::history::{History, Txn, Zxid};
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
+use crate::rules::{Cause, NoLeaderNoFollower};
 use crate::snapshot::Snapshot;
-use crate::{checks, rules};
-use protocol::{Command, Index, NodeId, Prefix, RuleId, Term, values};
+use protocol::{Command, Index, NodeId, Prefix, Term};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -93,10 +94,12 @@ impl Zab {
         if epoch.is_none() || epoch != Some(packet.epoch()) {
             return;
         }
+
         self.restart_limit(fx);
         if matches!(packet, Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. }) {
             fx.check(checks::planned);
         }
+
         match packet {
             Packet::Diff { txns, .. } => {
                 self.plan(Plan { keep: self.history.last_index(), txns, ..Plan::default() });
@@ -149,18 +152,18 @@ impl Zab {
     }
 
     /// Returns to election after losing the leader. `cause` selects the explanation.
-    pub(crate) fn lose_leader(&mut self, leader: NodeId, cause: i32, fx: &mut Fx) {
-        if fx.applies(rules::NO_LEADER_NO_FOLLOWER, values![leader, self.accepted_epoch, 0, cause]) {
+    pub(crate) fn lose_leader(&mut self, leader: NodeId, cause: Cause, fx: &mut Fx) {
+        if fx.obeys(NoLeaderNoFollower { leader, cause }) {
             self.look_for_leader(fx);
         }
     }
 
-    /// Sends an ACK once everything logged so far is on disk, as `rule` requires.
-    pub(crate) fn acknowledge(&self, leader: NodeId, epoch: Term, zxid: Zxid, rule: RuleId, fx: &mut Fx) {
+    /// Sends an ACK. If `waits` is true, it is held until everything logged so far is on disk.
+    pub(crate) fn acknowledge(&self, leader: NodeId, epoch: Term, zxid: Zxid, waits: bool, fx: &mut Fx) {
         let last = self.history.last_index();
         let held = (last, self.history.hash_at(last).unwrap_or_default());
         let ack = self.to(leader, Packet::Ack { zxid, epoch, leader, held });
-        if fx.applies(rule, values![leader, zxid.epoch, zxid.counter]) {
+        if waits {
             fx.send_when_durable(leader, ack);
         } else {
             fx.send(leader, ack);

@@ -8,8 +8,8 @@ use crate::display::spec::PING;
 use crate::history::Zxid;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
-use crate::rules;
-use protocol::{Index, NodeId, NodeSet, Term, Time, WriteId, is_majority, values};
+use crate::rules::{Cause, LeaderCountsItselfWhenLogged, NoQuorumNoLeader};
+use protocol::{Index, NodeId, NodeSet, Term, Time, WriteId, is_majority};
 use std::collections::VecDeque;
 
 /// A leader's state.
@@ -148,13 +148,13 @@ impl Zab {
         let Role::Leading(leading) = &self.role else { return };
         let have = leading.at_least(Stage::Synchronized).len() + 1;
         if leading.serves() && !is_majority(have, self.servers.len()) {
-            self.step_down(rules::DISCONNECTED, fx);
+            self.step_down(Cause::Disconnected, fx);
         }
     }
 
     /// Steps down after losing the quorum or failing to gather one in time. `cause` selects the explanation.
-    pub(crate) fn step_down(&mut self, cause: i32, fx: &mut Fx) {
-        if fx.applies(rules::NO_QUORUM_NO_LEADER, values![self.accepted_epoch, 0, 0, cause]) {
+    pub(crate) fn step_down(&mut self, cause: Cause, fx: &mut Fx) {
+        if fx.obeys(NoQuorumNoLeader { cause }) {
             self.look_for_leader(fx);
         }
     }
@@ -194,7 +194,7 @@ impl Zab {
             Phase::Synchronization => self.count_new_leader_acks(fx),
             Phase::Broadcast if logged => {
                 let zxid = self.history.zxid_at(self.flushing.durable_index);
-                fx.allows(rules::LEADER_COUNTS_ITSELF_WHEN_LOGGED, true, values![zxid.epoch, zxid.counter]);
+                fx.note(LeaderCountsItselfWhenLogged { zxid });
                 self.advance_commit(fx);
             }
             Phase::Broadcast => {}

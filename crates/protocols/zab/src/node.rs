@@ -11,10 +11,11 @@ use crate::history::{History, Zxid};
 use crate::leader::{Introduction, Leading};
 use crate::message::{Message, Packet, ServerState, Vote};
 use crate::options::Options;
+use crate::rules::{self, AcceptedEpochSurvivesCrash, Cause, CurrentEpochSurvivesCrash};
 use crate::snapshot::Snapshot;
-use crate::{rules, without};
+use crate::without;
 use protocol::{
-    Cell, Claim, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
+    Cell, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
     ProtocolSpec, Setup, StateMachine, Status, Term, Time, is_majority, majority,
 };
 use std::sync::Arc;
@@ -86,8 +87,15 @@ impl Protocol for Zab {
     /// Boots a server from its disk in the LOOKING state.
     fn start(id: NodeId, setup: &Setup, durable: &Durable, _: Time, fx: &mut Fx) -> Zab {
         let mut memory = durable.clone();
-        without::accepted_epoch_survives_crash(&mut memory, fx);
-        without::current_epoch_survives_crash(&mut memory, fx);
+        let (accepted, current) = (memory.accepted_epoch, memory.current_epoch);
+        if !fx.obeys(AcceptedEpochSurvivesCrash { accepted, current }) {
+            without::accepted_epoch_survives_crash(&mut memory);
+        }
+        let logged = Term::new(memory.history.last_zxid().epoch);
+        if !fx.obeys(CurrentEpochSurvivesCrash { current, logged }) {
+            without::current_epoch_survives_crash(&mut memory, logged);
+        }
+
         let Durable { accepted_epoch, current_epoch, history, snapshot } = memory;
         let last = history.last_index();
         let servers = NodeSet::of(setup.servers.iter().copied());
@@ -111,6 +119,7 @@ impl Protocol for Zab {
             state_machine: StateMachine::of(setup.engine),
             waiting: Vec::new(),
         };
+
         zab.restore_snapshot(fx);
         zab.look_for_leader(fx);
         zab
@@ -190,12 +199,9 @@ impl Protocol for Zab {
         self.log_cells(disk, from, to)
     }
 
-    fn sentence(me: NodeId, firing: &Firing) -> String {
-        rules::sentence(me, firing)
-    }
-
-    fn claims(me: NodeId, firing: &Firing) -> Vec<Claim> {
-        rules::claims(me, firing)
+    #[inline]
+    fn sample_firings() -> Vec<Firing> {
+        rules::sample_firings()
     }
 }
 
@@ -252,7 +258,7 @@ impl Zab {
         match &mut self.role {
             Role::Looking(looking) => looking.forget(node),
             Role::Following(following) if following.leader == node => {
-                self.lose_leader(node, rules::DISCONNECTED, fx)
+                self.lose_leader(node, Cause::Disconnected, fx)
             }
             Role::Following(_) => {}
             Role::Leading(_) => self.lose_learner(node, fx),
@@ -263,8 +269,8 @@ impl Zab {
     fn on_limit(&mut self, fx: &mut Fx) {
         match &self.role {
             Role::Looking(_) => {}
-            Role::Following(following) => self.lose_leader(following.leader, rules::TIMED_OUT, fx),
-            Role::Leading(_) => self.step_down(rules::TIMED_OUT, fx),
+            Role::Following(following) => self.lose_leader(following.leader, Cause::TimedOut, fx),
+            Role::Leading(_) => self.step_down(Cause::TimedOut, fx),
         }
     }
 

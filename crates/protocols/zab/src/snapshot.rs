@@ -4,10 +4,12 @@
 //! A leader can't send a DIFF that starts with transactions it has discarded. It sends a SNAP instead,
 //! containing its snapshot and all later transactions.
 
+use crate::durable::Delta;
 use crate::history::Zxid;
 use crate::node::{Fx, Zab};
-use crate::{durable::Delta, rules, without};
-use protocol::{Digest, Fact, Index, Prefix, StateMachine, values};
+use crate::rules::SnapshotOnlyDelivered;
+use crate::without;
+use protocol::{Digest, Fact, Index, Prefix, StateMachine};
 use std::sync::Arc;
 
 /// The state machine as it was after a given transaction.
@@ -50,12 +52,15 @@ impl Zab {
         if delivered <= self.dropped() {
             return;
         }
+
         let zxid = self.history.zxid_at(delivered);
         let newest = self.history.last_zxid();
-        let values = values![zxid.epoch, zxid.counter, newest.epoch, newest.counter];
-        if fx.allows(rules::SNAPSHOT_ONLY_DELIVERED, delivered == last, values) && delivered < last {
+        if fx.allows(delivered == last, SnapshotOnlyDelivered { delivered: zxid, last: newest })
+            && delivered < last
+        {
             without::snapshot_only_delivered(self, fx);
         }
+
         let index = self.last_delivered;
         // The delivered transactions are still in the history, unless a rule is off.
         let (Some(term), Some(hash)) = (self.history.epoch_at(index), self.history.hash_at(index)) else {
@@ -66,6 +71,7 @@ impl Zab {
             zxid: self.history.zxid_at(index),
             state_machine: self.state_machine.clone(),
         });
+
         fx.fact(|| Fact::Compacted { index });
         self.history.compact_to(&snapshot);
         self.snapshot = Some(snapshot.clone());

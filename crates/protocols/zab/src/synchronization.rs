@@ -8,8 +8,12 @@ use crate::history::Zxid;
 use crate::leader::Stage;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
-use crate::{checks, rules, without};
-use protocol::{Fact, Index, NodeId, Term, values};
+use crate::rules::{
+    self, AckNewleaderWhenDurable, HistoryBeforeEpoch, NewleaderQuorumFirst, ServeAfterUptodate,
+    SnapWhatIsGone, TruncateWhatTheLeaderLacks, UptodateTellsAllCommitted,
+};
+use crate::{checks, without};
+use protocol::{Fact, Index, NodeId, Term};
 
 impl Zab {
     /// Sends a follower the changes that make its history match the leader's, then NEWLEADER, then any
@@ -22,6 +26,7 @@ impl Zab {
         learner.stage = Stage::Synchronizing;
         learner.synchronized_to = last;
         let theirs = learner.last_zxid;
+
         let packet = self.diff_trunc_or_snap(node, epoch, theirs, last, fx);
         fx.send(node, self.to(node, packet));
         fx.send(node, self.to(node, Packet::NewLeader { epoch }));
@@ -43,23 +48,23 @@ impl Zab {
         let shared = self.history.floor(theirs).min(last);
         let oldest = last.saturating_sub(self.options.commit_log_count);
         let dropped = self.history.zxid_at(self.dropped());
-        let values = values![node, dropped.epoch, dropped.counter];
         let is_gone = shared < self.dropped();
-        if is_gone && fx.applies(rules::SNAP_WHAT_IS_GONE, values) || !is_gone && shared < oldest {
+        if is_gone && fx.obeys(SnapWhatIsGone { follower: node, dropped }) || !is_gone && shared < oldest {
             return Packet::Snap {
                 epoch,
                 snapshot: self.snapshot.clone(),
                 txns: self.history.between(0, last),
             };
         }
+
         let txns = self.history.between(shared, last);
         fx.check(|| checks::last_zxid(theirs, self.history.zxid_at(shared)));
         if self.history.zxid_at(shared) == theirs {
             return Packet::Diff { epoch, txns };
         }
+
         let proposes_it = self.history.index_of(theirs).is_some();
-        let values = values![node, theirs.epoch, theirs.counter, usize::from(proposes_it)];
-        if fx.applies(rules::TRUNCATE_WHAT_THE_LEADER_LACKS, values) {
+        if fx.obeys(TruncateWhatTheLeaderLacks { follower: node, theirs, is_proposed: proposes_it }) {
             Packet::Trunc { epoch, zxid: self.history.zxid_at(shared), txns }
         } else {
             Packet::Diff { epoch, txns }
@@ -72,16 +77,23 @@ impl Zab {
         following.synchronized = true;
         let plan = std::mem::take(&mut following.plan);
         let deletes = plan.snapshot.is_none() && plan.keep < self.history.last_index();
-        fx.check(|| checks::new_history(plan.news(), deletes));
-        let values = values![epoch, plan.news(), usize::from(deletes)];
-        if !plan.changes(&self.history) || fx.applies(rules::HISTORY_BEFORE_EPOCH, values) {
+        if fx.obeys(HistoryBeforeEpoch {
+            epoch,
+            new: plan.news(),
+            deletes,
+            changes: plan.changes(&self.history),
+        }) {
             self.synchronize(plan, fx);
             self.enter_epoch(epoch, fx);
         } else {
             without::history_before_epoch(self, epoch, plan, fx);
         }
-        self.acknowledge(leader, epoch, Zxid::of_epoch(epoch), rules::ACK_NEWLEADER_WHEN_DURABLE, fx);
-        without::serve_after_uptodate(self, leader, fx);
+
+        let waits = fx.obeys(AckNewleaderWhenDurable { leader, epoch });
+        self.acknowledge(leader, epoch, Zxid::of_epoch(epoch), waits, fx);
+        if fx.is_off::<ServeAfterUptodate>() {
+            without::serve_after_uptodate(self, leader, fx);
+        }
     }
 
     /// Lets this follower start serving clients.
@@ -118,9 +130,15 @@ impl Zab {
         if !acked.has(self.id) || !self.is_quorum(acked.len(), fx) {
             return;
         }
-        let share = fx.share(acked.len(), self.servers.len(), &rules::SAID);
-        let values = values![share, 0, self.accepted_epoch, leading.initial];
-        fx.allows(rules::NEWLEADER_QUORUM_FIRST, true, values);
+
+        let (have, servers, trust) = (acked.len(), self.servers.len(), fx.trust(&rules::SAID));
+        fx.note(NewleaderQuorumFirst {
+            have,
+            servers,
+            epoch: self.accepted_epoch,
+            initial: leading.initial,
+            trust,
+        });
         self.start_broadcast(fx);
     }
 
@@ -130,6 +148,7 @@ impl Zab {
         let initial = leading.initial;
         let ready = leading.at_least(Stage::Synchronized);
         fx.cancel_timer(LIMIT);
+
         if initial > self.last_committed {
             self.last_committed = initial;
             fx.fact(|| Fact::Committed { index: initial, leading: true });
@@ -144,14 +163,21 @@ impl Zab {
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch else { return };
         let synchronized_to = leading.learner(node).map_or(0, |learner| learner.synchronized_to);
-        let zxid = without::uptodate_tells_all_committed(self, node, synchronized_to, fx)
-            .unwrap_or(self.history.zxid_at(self.last_committed));
+
+        let last_committed = self.last_committed;
+        let mut zxid = self.history.zxid_at(last_committed);
+        if !fx.obeys(UptodateTellsAllCommitted { follower: node, zxid, last_committed, synchronized_to }) {
+            zxid = without::uptodate_tells_all_committed(self, synchronized_to);
+        }
         fx.send(node, self.to(node, Packet::UpToDate { epoch, zxid }));
     }
 
     /// Handles UPTODATE on a follower: delivers the committed transactions and starts serving.
     pub(crate) fn on_up_to_date(&mut self, leader: NodeId, zxid: Zxid, fx: &mut Fx) {
-        rules::held(rules::SERVE_AFTER_UPTODATE, values![leader], fx);
+        if fx.is_on::<ServeAfterUptodate>() {
+            fx.note(ServeAfterUptodate { leader });
+        }
+
         self.serve(false);
         self.commit_to(self.history.floor(zxid), fx);
         let limit = self.options.sync_limit;

@@ -13,40 +13,27 @@ use crate::follower::Plan;
 use crate::history::{Txn, Zxid};
 use crate::leader::Leading;
 use crate::node::{Fx, Role, Zab};
-use crate::rules;
-use protocol::{Fact, Index, NodeId, RuleId, Span, Term, values};
-
-/// Whether a rule is off and would have made a difference. A rule that is on is always reported as held.
-fn is_missed(rule: RuleId, matters: bool, values: [i32; 4], fx: &mut Fx) -> bool {
-    (matters || fx.is_on(rule)) && !fx.applies(rule, values)
-}
+use crate::rules::{
+    CommitOnAQuorum, DeliverAfterCommit, DeliverInOrder, EpochBeforeZxid, LeaderCountsItselfWhenLogged,
+    NewleaderQuorumFirst, QuorumIsAMajority, ReportWhatIsLogged, ServeAfterUptodate, SnapshotCountsAsHistory,
+};
+use protocol::{Fact, Index, NodeId, Span, Term};
 
 // All phases.
 
 /// Treats exactly half of the servers as a quorum.
 pub(crate) fn quorum_is_a_majority(have: usize, servers: usize, fx: &mut Fx) -> bool {
-    2 * have == servers && fx.allows(rules::QUORUM_IS_A_MAJORITY, false, values![have, servers])
+    2 * have == servers && fx.allows(false, QuorumIsAMajority { have, servers })
 }
 
 /// Uses `currentEpoch` as the accepted epoch after a restart.
-pub(crate) fn accepted_epoch_survives_crash(memory: &mut Durable, fx: &mut Fx) {
-    let accepted = memory.accepted_epoch;
-    let current = memory.current_epoch;
-    if accepted > Term::default()
-        && !fx.applies(rules::ACCEPTED_EPOCH_SURVIVES_CRASH, values![accepted, current])
-    {
-        memory.accepted_epoch = current;
-    }
+pub(crate) fn accepted_epoch_survives_crash(memory: &mut Durable) {
+    memory.accepted_epoch = memory.current_epoch;
 }
 
-/// Uses the epoch of the last transaction as `currentEpoch` after a restart.
-pub(crate) fn current_epoch_survives_crash(memory: &mut Durable, fx: &mut Fx) {
-    let current = memory.current_epoch;
-    let logged = Term::new(memory.history.last_zxid().epoch);
-    if current > Term::default() && !fx.applies(rules::CURRENT_EPOCH_SURVIVES_CRASH, values![current, logged])
-    {
-        memory.current_epoch = logged;
-    }
+/// Uses `logged`, the epoch of the last transaction, as `currentEpoch` after a restart.
+pub(crate) fn current_epoch_survives_crash(memory: &mut Durable, logged: Term) {
+    memory.current_epoch = logged;
 }
 
 /// Treats a partly written transaction as complete.
@@ -71,8 +58,14 @@ pub(crate) fn epoch_before_zxid(
 ) -> Option<bool> {
     let has_greater_zxid = one.last_zxid > other.last_zxid;
     let differs = one.current_epoch != other.current_epoch && (one > other) != has_greater_zxid;
-    let values = values![whose, one.current_epoch, other.current_epoch, than];
-    (differs && !fx.applies(rules::EPOCH_BEFORE_ZXID, values)).then_some(has_greater_zxid)
+    (differs
+        && !fx.obeys(EpochBeforeZxid {
+            one: whose,
+            epoch: one.current_epoch,
+            other_epoch: other.current_epoch,
+            other: than,
+        }))
+    .then_some(has_greater_zxid)
 }
 
 /// Reports the last *processed* transaction, which is the last one known to be committed or on disk at boot.
@@ -81,8 +74,7 @@ pub(crate) fn report_what_is_logged(zab: &Zab, fx: &mut Fx) -> Option<Zxid> {
     let processed = zab.last_committed.max(zab.loaded).min(last);
     let logged = zab.history.last_zxid();
     let known = zab.history.zxid_at(processed);
-    let values = values![logged.epoch, logged.counter, known.epoch, known.counter];
-    (processed < last && !fx.applies(rules::REPORT_WHAT_IS_LOGGED, values)).then_some(known)
+    (processed < last && !fx.obeys(ReportWhatIsLogged { logged, processed: known })).then_some(known)
 }
 
 /// Ends the election immediately.
@@ -93,9 +85,8 @@ pub(crate) fn wait_for_better_votes(fx: &mut Fx) {
 // Phase 1: discovery.
 
 /// Picks an epoch above the leader's own `acceptedEpoch`, which may not be above the followers'.
-pub(crate) fn epoch_above_all(own: Term, highest: Term, fx: &mut Fx) -> Option<Term> {
-    let values = values![highest, own, highest.next()];
-    is_missed(rules::EPOCH_ABOVE_ALL, highest > own, values, fx).then(|| own.next())
+pub(crate) fn epoch_above_all(own: Term) -> Term {
+    own.next()
 }
 
 // Phase 2: synchronization.
@@ -103,8 +94,16 @@ pub(crate) fn epoch_above_all(own: Term, highest: Term, fx: &mut Fx) -> Option<T
 /// Starts serving clients as soon as discovery is over.
 pub(crate) fn newleader_quorum_first(zab: &mut Zab, fx: &mut Fx) {
     // NEWLEADER has only just been sent, so no follower has acknowledged it.
-    let values = values![fx.share(0, zab.servers.len(), &[]), 0, zab.accepted_epoch];
-    if fx.allows(rules::NEWLEADER_QUORUM_FIRST, false, values) {
+    if fx.allows(
+        false,
+        NewleaderQuorumFirst {
+            have: 0,
+            servers: zab.servers.len(),
+            epoch: zab.accepted_epoch,
+            initial: 0,
+            trust: fx.trust(&[]),
+        },
+    ) {
         zab.start_broadcast(fx);
     }
 }
@@ -116,25 +115,14 @@ pub(crate) fn history_before_epoch(zab: &mut Zab, epoch: Term, plan: Plan, fx: &
 }
 
 /// Tells a follower only that its initial history is committed, omitting later commits.
-pub(crate) fn uptodate_tells_all_committed(
-    zab: &Zab,
-    node: NodeId,
-    synchronized_to: Index,
-    fx: &mut Fx,
-) -> Option<Zxid> {
-    let committed = zab.history.zxid_at(zab.last_committed);
-    let values = values![node, committed.epoch, committed.counter, zab.last_committed];
-    let matters = zab.last_committed > synchronized_to;
-    is_missed(rules::UPTODATE_TELLS_ALL_COMMITTED, matters, values, fx)
-        .then(|| zab.history.zxid_at(synchronized_to))
+pub(crate) fn uptodate_tells_all_committed(zab: &Zab, synchronized_to: Index) -> Zxid {
+    zab.history.zxid_at(synchronized_to)
 }
 
 /// Lets a follower serve clients as soon as it has its leader's history.
 pub(crate) fn serve_after_uptodate(zab: &mut Zab, leader: NodeId, fx: &mut Fx) {
-    if !fx.is_on(rules::SERVE_AFTER_UPTODATE) {
-        fx.applies(rules::SERVE_AFTER_UPTODATE, values![leader]);
-        zab.serve(true);
-    }
+    fx.obeys(ServeAfterUptodate { leader });
+    zab.serve(true);
 }
 
 /// Whether a follower that serves before UPTODATE admits a client that has seen `seen`. It takes itself to be up
@@ -150,9 +138,8 @@ pub(crate) fn admits_before_uptodate(zab: &Zab, seen: Zxid) -> bool {
 pub(crate) fn leader_counts_itself_when_logged(zab: &Zab, fx: &mut Fx) -> Option<Index> {
     let last = zab.history.last_index();
     let zxid = zab.history.last_zxid();
-    let values = values![zxid.epoch, zxid.counter];
     let is_pending = zab.flushing.durable_index < last;
-    (is_pending && fx.allows(rules::LEADER_COUNTS_ITSELF_WHEN_LOGGED, false, values)).then_some(last)
+    (is_pending && fx.allows(false, LeaderCountsItselfWhenLogged { zxid })).then_some(last)
 }
 
 /// Commits everything that the leader has proposed. Without `quorum-is-a-majority`, commits what half of the
@@ -177,8 +164,7 @@ pub(crate) fn commit_on_a_quorum(
     if next <= last {
         let zxid = zab.history.zxid_at(next);
         let have = zab.acks(next).len();
-        let values = values![zxid.epoch, zxid.counter, fx.share(have, servers, &[]), next];
-        if fx.allows(rules::COMMIT_ON_A_QUORUM, false, values) {
+        if fx.allows(false, CommitOnAQuorum { zxid, have, servers, index: next, trust: fx.trust(&[]) }) {
             index = last;
         }
     }
@@ -187,19 +173,15 @@ pub(crate) fn commit_on_a_quorum(
 
 /// Delivers a proposal on a follower as soon as it is logged.
 pub(crate) fn deliver_after_commit(zab: &mut Zab, leader: NodeId, index: Index, fx: &mut Fx) {
-    if !fx.is_on(rules::DELIVER_AFTER_COMMIT) {
-        let zxid = zab.history.zxid_at(index);
-        fx.applies(rules::DELIVER_AFTER_COMMIT, values![leader, zxid.epoch, zxid.counter]);
-        zab.commit_to(index, fx);
-    }
+    fx.obeys(DeliverAfterCommit { leader, zxid: zab.history.zxid_at(index), index: 0 });
+    zab.commit_to(index, fx);
 }
 
 /// Skips to the last committed transaction. This makes no difference if there is only one to deliver.
 pub(crate) fn deliver_in_order(zab: &Zab, next: Index, fx: &mut Fx) -> Option<Index> {
     let zxid = zab.history.zxid_at(next);
     let last = zab.history.zxid_at(zab.last_committed);
-    let values = values![zxid.epoch, zxid.counter, last.epoch, last.counter];
-    (next < zab.last_committed && !fx.applies(rules::DELIVER_IN_ORDER, values)).then_some(zab.last_committed)
+    (next < zab.last_committed && !fx.obeys(DeliverInOrder { zxid, last })).then_some(zab.last_committed)
 }
 
 // Snapshots.
@@ -214,6 +196,5 @@ pub(crate) fn snapshot_counts_as_history(zab: &Zab, fx: &mut Fx) -> Option<Zxid>
     let last = zab.history.last_index();
     let zxid = zab.history.last_zxid();
     let matters = last > 0 && last == zab.dropped();
-    (matters && !fx.applies(rules::SNAPSHOT_COUNTS_AS_HISTORY, values![zxid.epoch, zxid.counter]))
-        .then(Zxid::default)
+    (matters && !fx.obeys(SnapshotCountsAsHistory { zxid })).then(Zxid::default)
 }

@@ -459,5 +459,10 @@ const REPEAT_WINDOW: usize = 64;
 /// Whether the same server made an identical refusal recently, as it does on every heartbeat while its disk
 /// hangs.
 fn is_repeated(before: &[(NodeId, Firing)], one: &(NodeId, Firing)) -> bool {
-    one.1.verdict == Verdict::Refused && before.iter().rev().take(REPEAT_WINDOW).any(|earlier| earlier == one)
+    let (node, firing) = one;
+    let is_same = |(by, earlier): &(NodeId, Firing)| {
+        (by, earlier.rule, earlier.verdict) == (node, firing.rule, firing.verdict)
+            && earlier.subject() == firing.subject()
+    };
+    firing.verdict == Verdict::Refused && before.iter().rev().take(REPEAT_WINDOW).any(is_same)
 }

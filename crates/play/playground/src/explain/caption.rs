@@ -100,7 +100,7 @@ fn count_words(text: &str) -> usize {
 pub(crate) fn last_words(firings: &[Fired]) -> Vec<&Fired> {
     let mut later = BTreeSet::new();
     let is_final = |(node, firing): &&Fired| {
-        let is_last = later.insert((*node, firing.rule, firing.values[0], firing.values[1]));
+        let is_last = later.insert((*node, firing.subject()));
         is_last || firing.verdict != Verdict::Refused
     };
 
@@ -198,7 +198,7 @@ impl<'a> Draft<'a> {
     }
 
     fn text(&self, (node, firing): &Fired) -> String {
-        stopped(self.session.cluster().sentence(*node, firing))
+        stopped(firing.sentence(*node))
     }
 
     fn announces(&self, fired: &Fired, change: &RoleChange) -> bool {
@@ -296,13 +296,18 @@ impl<'a> Draft<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use protocol::RuleId;
+    use protocol::{Index, RuleId};
     use std::cell::Cell;
+
+    protocol::rule!(
+        struct FillSlot {
+            slot: Index,
+        }
+    );
 
     #[test]
     fn ranking_thousands_of_firings_formats_each_sentence_once() {
-        let about =
-            |slot| (NodeId(1), Firing { rule: RuleId(0), verdict: Verdict::Held, values: [slot, 0, 0, 0] });
+        let about = |slot| (NodeId(1), Firing::of(RuleId(0), Verdict::Held, FillSlot { slot }));
         let firings: Vec<Fired> = (0..5_000).map(about).collect();
         let weight = Weight { explains_wait: false, grade: Grade::Notable, is_overridden: false };
         let formatted = Cell::new(0);

@@ -163,7 +163,7 @@ fn departing(session: &Session, event: u32) -> Option<&(NodeId, Firing)> {
 /// Returns the server, rule and sentence of an event's first departure from the protocol.
 pub(crate) fn departure(session: &Session, event: u32) -> Option<(NodeId, &'static RuleInfo, String)> {
     let (node, firing) = departing(session, event)?;
-    Some((*node, session.spec().rule(firing.rule), stopped(session.cluster().sentence(*node, firing))))
+    Some((*node, session.spec().rule(firing.rule), stopped(firing.sentence(*node))))
 }
 
 /// Returns the events up to and including `last` that depart from the protocol, latest first.

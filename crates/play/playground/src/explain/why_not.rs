@@ -169,12 +169,12 @@ impl ClusterView<'_> {
         let end = end.map_or(trace.firings.len(), |record| record.firings_from as usize);
         let mut latest_first = trace.firings[..end].iter().rev();
         let (_, firing) = latest_first.find(|(by, firing)| {
-            let reaches = Index::try_from(firing.values[0]).is_ok_and(|up_to| up_to >= index);
-            let holds_back = self.spec().rule(firing.rule).keeps_from_committing && reaches;
+            let reaches = || firing.field::<Index>("index").is_some_and(|up_to| up_to >= index);
+            let holds_back = self.spec().rule(firing.rule).keeps_from_committing && reaches();
             *by == node && firing.verdict == Verdict::Refused && holds_back
         })?;
         let rule = self.spec().rule(firing.rule);
-        Some(format!("{} ({})", stopped(self.cluster.sentence(node, firing)), rule.source))
+        Some(format!("{} ({})", stopped(firing.sentence(node)), rule.source))
     }
 
     /// Describes what each server is doing while there is no leader.

@@ -6,8 +6,8 @@
 
 use crate::play::observers::Observers;
 use protocol::{
-    Answer, Cell, Content, Durable as _, FactView, Firing, Index, Members, NodeId, NodeView, Protocol,
-    ProtocolSpec, SentEntry, Status, Term, Time, WriteId,
+    Answer, Cell, Content, Durable as _, FactView, Index, Members, NodeId, NodeView, Protocol, ProtocolSpec,
+    SentEntry, Status, Term, Time, WriteId,
 };
 use sim::{
     Action, Addr, Body, Client, Config, Disk, Filter, Flight, Kind, Link, Machine, MessageRef, Refusal, Sim,
@@ -22,8 +22,6 @@ pub(crate) trait Cluster {
     fn fresh(&self, config: Config) -> Box<dyn Cluster>;
     /// Returns the protocol's spec.
     fn spec(&self) -> &'static ProtocolSpec;
-    /// Returns the sentence that explains why a rule applied.
-    fn sentence(&self, node: NodeId, firing: &Firing) -> String;
 
     fn step(&mut self, observers: &mut Observers<'_>) -> bool;
     fn act(&mut self, action: &Action, observers: &mut Observers<'_>) -> Result<(), Refusal>;
@@ -248,9 +246,6 @@ impl<P: Protocol + 'static> Cluster for Sim<P> {
     }
     fn spec(&self) -> &'static ProtocolSpec {
         P::spec()
-    }
-    fn sentence(&self, node: NodeId, firing: &Firing) -> String {
-        P::sentence(node, firing)
     }
 
     fn step(&mut self, observers: &mut Observers<'_>) -> bool {

@@ -3,41 +3,42 @@
 //! Its duties are the same as in single-decree Paxos (Paxos Made Simple §2.2). Because one promise covers
 //! every slot, a stable leader can skip phase 1 (§3).
 
-use crate::multi::checks;
 use crate::multi::durable::Delta;
 use crate::multi::message::{Message, PValue};
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules;
+use crate::multi::rules::{
+    AcceptInSlotOrder, AcceptInsideSnapshot, AcceptingIsPromising, NackTellsHigherBallot, PromiseHigherOnly,
+    RefuseBelowPromise, ReportWhatCanBeRead, WriteBeforeAnswer,
+};
 use crate::multi::slots::Slot;
-use crate::proposal::{Ballot, owner, two_ballots};
-use protocol::{Fact, NodeId, NodeSet, values};
+use crate::proposal::Ballot;
+use protocol::{Fact, NodeId, NodeSet};
 
 impl MultiPaxos {
     /// Phase 1b: promises the ballot for all slots, unless we have already promised a higher one.
     pub(crate) fn on_prepare(&mut self, from: NodeId, ballot: Ballot, from_slot: Slot, fx: &mut Fx) {
         let promised = self.acceptor.promised;
-        fx.check(|| checks::prepare(rules::PROMISE_HIGHER_ONLY, ballot, promised));
-        // The explanation of a promise names the sender; that of a refusal names the higher ballot.
-        let is_high_enough = ballot >= promised;
-        let values =
-            if is_high_enough { values![ballot, owner(ballot), from] } else { two_ballots(ballot, promised) };
-        if !fx.allows(rules::PROMISE_HIGHER_ONLY, is_high_enough, values) {
+        if fx.refuses(ballot < promised, PromiseHigherOnly { ballot, promised, proposer: from }) {
             return self.refuse(from, ballot, fx);
         }
+
         if ballot != promised {
             self.promise(ballot, fx);
             self.outbox.write(Delta::Promised(ballot), fx);
         }
+
         // If we have already heard from a leader in this ballot, the request is late or a duplicate.
         if from != self.id && ballot > self.heard_ballot {
             self.leader = None;
             self.restart_election_timer(fx);
         }
+
         if let Some(slot) = self.acceptor.unreadable_from(from_slot)
-            && !fx.allows(rules::REPORT_WHAT_CAN_BE_READ, false, values![slot])
+            && fx.refuses(true, ReportWhatCanBeRead { slot })
         {
             return;
         }
+
         fx.fact(|| Fact::Supported { term: ballot, node: from });
         let accepted = self.acceptor.accepted().from(from_slot);
         let accepted = accepted.map(|(slot, proposal)| PValue { slot, proposal: proposal.clone() }).collect();
@@ -49,14 +50,15 @@ impl MultiPaxos {
     pub(crate) fn on_accept(&mut self, from: NodeId, pvalue: PValue, fx: &mut Fx) {
         let ballot = pvalue.proposal.ballot;
         let promised = self.acceptor.promised;
-        fx.check(|| checks::accept(rules::REFUSE_BELOW_PROMISE, ballot, promised));
-        if !fx.allows(rules::REFUSE_BELOW_PROMISE, ballot >= promised, two_ballots(ballot, promised)) {
+        if fx.refuses(ballot < promised, RefuseBelowPromise { ballot, promised }) {
             return self.refuse(from, ballot, fx);
         }
+
         self.heard_leader(from, ballot, fx);
         if !self.is_next_in_log(pvalue.slot, fx) {
             return;
         }
+
         if pvalue.slot <= self.acceptor.compacted() {
             if !self.accept_decided(from, &pvalue, fx) {
                 return;
@@ -64,6 +66,7 @@ impl MultiPaxos {
         } else if self.acceptor.accepted().get(pvalue.slot) != Some(&pvalue.proposal) {
             self.accept(pvalue.clone(), fx);
         }
+
         let learners = if self.options.accepted_to_all { self.servers } else { NodeSet::of([from]) };
         self.reply(learners, &Message::Accepted(pvalue), fx);
     }
@@ -77,7 +80,7 @@ impl MultiPaxos {
         let is_held = |slot: &Slot| self.held(*slot).is_some();
         let end = (self.decided_up_to + 1..slot).take_while(is_held).last().unwrap_or(self.decided_up_to);
         let is_next = end + 1 >= slot;
-        fx.allows(rules::ACCEPT_IN_SLOT_ORDER, is_next, values![slot, end])
+        fx.allows(is_next, AcceptInSlotOrder { slot, end })
     }
 
     /// Records the proposal as accepted in its slot. If we hadn't promised its ballot, we promise it now for
@@ -95,8 +98,7 @@ impl MultiPaxos {
     /// Handles a proposal for a slot that our snapshot covers. It can only be the value that was decided
     /// there, so there is nothing to store. Returns true if we should acknowledge it.
     fn accept_decided(&mut self, from: NodeId, pvalue: &PValue, fx: &mut Fx) -> bool {
-        let values = values![from, pvalue.slot, self.acceptor.compacted()];
-        let accepts = fx.applies(rules::ACCEPT_INSIDE_SNAPSHOT, values);
+        let accepts = fx.obeys(AcceptInsideSnapshot { leader: from, slot: pvalue.slot });
         if accepts && self.promise_by_accepting(pvalue, fx) {
             self.outbox.write(Delta::Promised(pvalue.proposal.ballot), fx);
         }
@@ -106,8 +108,8 @@ impl MultiPaxos {
     /// Raises our promise to the proposal's ballot. Returns true if the promise changed.
     fn promise_by_accepting(&mut self, pvalue: &PValue, fx: &mut Fx) -> bool {
         let ballot = pvalue.proposal.ballot;
-        let values = values![ballot, owner(ballot), pvalue.slot];
-        let is_new = ballot > self.acceptor.promised && fx.applies(rules::ACCEPTING_IS_PROMISING, values);
+        let is_new =
+            ballot > self.acceptor.promised && fx.obeys(AcceptingIsPromising { ballot, slot: pvalue.slot });
         if is_new {
             self.promise(ballot, fx);
         }
@@ -123,7 +125,7 @@ impl MultiPaxos {
     /// have to guess.
     pub(crate) fn refuse(&mut self, from: NodeId, ballot: Ballot, fx: &mut Fx) {
         let promised = self.acceptor.promised;
-        if fx.applies(rules::NACK_TELLS_HIGHER_BALLOT, values![from, promised, owner(promised)]) {
+        if fx.obeys(NackTellsHigherBallot { proposer: from, promised }) {
             self.outbox.send(from, Message::Nack { ballot, promised }, fx);
         }
     }
@@ -131,7 +133,7 @@ impl MultiPaxos {
     /// Sends a reply once the state it describes is on disk (Paxos Made Simple §2.5).
     fn reply(&mut self, to: NodeSet, message: &Message, fx: &mut Fx) {
         let ballot = message.ballot();
-        let waits = fx.applies(rules::WRITE_BEFORE_ANSWER, values![ballot, owner(ballot)]);
+        let waits = fx.obeys(WriteBeforeAnswer { ballot });
         self.outbox.send_all(to, message, waits, fx);
     }
 }

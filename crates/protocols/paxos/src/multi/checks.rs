@@ -7,8 +7,7 @@ use crate::proposal::Ballot;
 use protocol::{Check, Notation, compared};
 
 pub(crate) use crate::checks::{
-    accept, acceptances, already_chosen, late_promise, new_ballot, preempted, prepare, promises, reported,
-    told,
+    acceptances, already_chosen, late_promise, new_ballot, preempted, prepare, promises, reported, told,
 };
 
 /// The names in *Paxos Made Moderately Complex*.
@@ -16,7 +15,13 @@ pub(crate) const NOTATION: Notation =
     Notation { log: Some("slot"), omitted: &["last_accepted", "waiting"], ..Notation::PLAIN };
 
 pub(crate) fn heartbeat(ballot: Ballot, promised: Ballot) -> Check {
-    against_promise(clause(STATE_MACHINE, rules::LEADER_RESTARTS_TIMER), ballot, promised, "not stale")
+    against_promise(
+        clause(STATE_MACHINE, rules::LEADER_RESTARTS_TIMER),
+        ballot,
+        promised,
+        ballot >= promised,
+        "not stale",
+    )
 }
 
 /// Compares the slots that the leader has decided with those that this server knows of.

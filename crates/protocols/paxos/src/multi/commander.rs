@@ -8,11 +8,11 @@ use crate::multi::checks;
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules;
+use crate::multi::rules::{self, DecideOnMajority, RepeatUntilAccepted};
 use crate::multi::slots::Slot;
-use crate::proposal::{Ballot, Proposal, Value, owner};
+use crate::proposal::{Ballot, Proposal, Value};
 use crate::quorum::{Quorum, bits};
-use protocol::{Fact, NodeId, values};
+use protocol::{Fact, NodeId};
 
 /// A leader's proposal that isn't yet known to be decided.
 #[derive(Clone, Debug, Hash)]
@@ -41,6 +41,7 @@ impl MultiPaxos {
         let ballot = leader.ballot;
         leader.commanders.push(Commander { slot, value: value.clone(), is_old: false });
         fx.fact(|| Fact::Proposed { term: ballot, index: slot, content: value.hash() });
+
         let pvalue = PValue { slot, proposal: Proposal { ballot, value } };
         self.outbox.send_all(self.others(), &Message::Accept(pvalue.clone()), false, fx);
         self.on_accept(self.id, pvalue, fx);
@@ -50,7 +51,7 @@ impl MultiPaxos {
     pub(crate) fn repeat(&mut self, pvalue: &PValue, fx: &mut Fx) {
         let accepted = self.acceptors(pvalue.slot, pvalue.proposal.ballot).to_vec();
         for node in self.others().iter().filter(|node| !accepted.contains(node)) {
-            if fx.applies(rules::REPEAT_UNTIL_ACCEPTED, values![node, pvalue.slot]) {
+            if fx.obeys(RepeatUntilAccepted { acceptor: node, slot: pvalue.slot }) {
                 self.outbox.send(node, Message::Accept(pvalue.clone()), fx);
             }
         }
@@ -65,16 +66,20 @@ impl MultiPaxos {
         if self.is_decided(slot) {
             return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
         }
+
         let Some(counts) = self.counts.at(slot) else { return };
         let Some(Count { proposal, acceptors }) = count::add(counts, from, proposal, fx) else { return };
         let quorum = Quorum::phase_2(self.options.quorums, self.servers.len());
         fx.check(|| {
             checks::acceptances(rules::DECIDE_ON_MAJORITY, proposal.ballot, &acceptors, quorum.size())
         });
+
         let is_enough = quorum.is_reached(acceptors.len(), fx);
-        let share = fx.share(acceptors.len(), 0, &[rules::WRITE_BEFORE_ANSWER]);
-        let values = values![share, slot, proposal.ballot, owner(proposal.ballot)];
-        if fx.allows(rules::DECIDE_ON_MAJORITY, is_enough, values) {
+        let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
+        if fx.allows(
+            is_enough,
+            DecideOnMajority { have: acceptors.len(), slot, ballot: proposal.ballot, trust },
+        ) {
             self.decide_counted(slot, proposal, &acceptors, fx);
         }
     }

@@ -3,11 +3,12 @@
 
 use crate::multi::node::Fx;
 use crate::multi::replay::Decided;
+use crate::multi::rules::DropTornProposals;
 use crate::multi::slots::{Slot, Slots, share};
 use crate::multi::snapshot::Snapshot;
-use crate::multi::{rules, without};
-use crate::proposal::{Ballot, Proposal, owner};
-use protocol::{Digest, Index, Memo, Requirement, values};
+use crate::multi::without;
+use crate::proposal::{Ballot, Proposal};
+use protocol::{Digest, Index, Memo, Requirement};
 use std::sync::Arc;
 
 /// An acceptor's two variables, plus a snapshot. One promise covers every slot, and each slot after the
@@ -131,8 +132,7 @@ impl Durable {
     /// fully written.
     pub(crate) fn drop_torn_proposal(&mut self, torn: Delta, fx: &mut Fx) -> bool {
         let Delta::Accepted { promised, slot, proposal } = torn else { return false };
-        let values = values![proposal.ballot, owner(proposal.ballot), slot];
-        let drops = fx.applies(rules::DROP_TORN_PROPOSALS, values);
+        let drops = fx.obeys(DropTornProposals { ballot: proposal.ballot, slot });
         if !drops {
             without::drop_torn_proposals(self, promised, slot, &proposal, fx);
         }

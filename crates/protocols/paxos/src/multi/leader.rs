@@ -4,17 +4,20 @@
 //! consecutive slots, until a higher ballot *preempts* it. It doesn't wait for one slot to be decided before
 //! proposing the next, but the *window* limits how far it can get ahead of execution.
 
-use crate::multi::checks;
 use crate::multi::commander::Commander;
 use crate::multi::display::spec::{ELECTION, HEARTBEAT};
 use crate::multi::message::{Message, PValue};
 use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::replica::Pending;
+use crate::multi::rules::{
+    AdoptReportedValue, AnswerAfterExecution, BackOff, FillHoles, LeaderRestartsTimer, Window,
+    YieldToHigherBallot,
+};
 use crate::multi::scout::Scout;
 use crate::multi::slots::Slot;
-use crate::multi::{rules, without};
-use crate::proposal::{Ballot, Proposal, Value, owner, two_ballots};
-use protocol::{Command, Fact, NodeId, values};
+use crate::multi::{checks, without};
+use crate::proposal::{Ballot, Proposal, Value};
+use protocol::{Command, Fact, NodeId};
 use std::collections::VecDeque;
 
 /// Whether a server is leading. Its acceptor, learner and replica are always active.
@@ -58,25 +61,26 @@ impl MultiPaxos {
         fx.fact(|| Fact::Led { term: ballot });
         let promisers = scout.promises.iter().fold(0, |bits, (node, _)| bits | 1 << node.slot());
         fx.fact(|| Fact::Counted { index: 0, servers: promisers });
+
         let last = scout.last_slot().max(self.decisions.last()).max(self.acceptor.compacted());
         let mut slot_in = last + 1;
         let mut proposals = Vec::new();
         for slot in (scout.from_slot..=last).filter(|slot| !self.is_decided(*slot)) {
             let Some(Proposal { ballot: theirs, value }) = scout.pmax(slot, fx) else {
-                if fx.applies(rules::FILL_HOLES, values![slot, last]) {
+                if fx.obeys(FillHoles { slot }) {
                     proposals.push((slot, Value::Noop));
                 }
                 continue;
             };
-            let values = values![slot, *theirs, owner(*theirs), owner(ballot)];
             if without::minority_report_counts(slot, *theirs, scout.reports(slot), self.servers.len(), fx) {
                 proposals.push((slot, Value::Noop));
-            } else if fx.applies(rules::ADOPT_REPORTED_VALUE, values) {
+            } else if fx.obeys(AdoptReportedValue { slot, reported: *theirs }) {
                 proposals.push((slot, value.clone()));
             } else {
                 slot_in = slot_in.min(slot);
             }
         }
+
         self.role = Role::Leader(Leader {
             ballot,
             slot_in,
@@ -86,6 +90,7 @@ impl MultiPaxos {
         });
         self.leader = Some(self.id);
         fx.cancel_timer(ELECTION);
+
         for (slot, value) in proposals {
             self.propose(slot, value, fx);
         }
@@ -96,10 +101,9 @@ impl MultiPaxos {
     pub(crate) fn propose_waiting(&mut self, fx: &mut Fx) {
         while let Some((slot, command)) = self.next_to_propose(fx) {
             let client = command.client();
-            let seq = command.seq();
             self.await_outcome(slot, &command);
             self.propose(slot, Value::Command(command.clone()), fx);
-            if !fx.applies(rules::ANSWER_AFTER_EXECUTION, values![client, slot, seq]) {
+            if !fx.obeys(AnswerAfterExecution { client, slot }) {
                 without::answer_after_execution(self, &command, fx);
             }
         }
@@ -111,6 +115,7 @@ impl MultiPaxos {
         let compacted = self.acceptor.compacted();
         let Role::Leader(leader) = &mut self.role else { return None };
         leader.queue.front()?;
+
         let is_taken = |slot: Slot, leader: &Leader| {
             slot <= compacted
                 || self.decisions.get(slot).is_some()
@@ -119,9 +124,10 @@ impl MultiPaxos {
         while is_taken(leader.slot_in, leader) {
             leader.slot_in += 1;
         }
+
         let slot = without::one_value_a_slot(leader, fx).unwrap_or(leader.slot_in);
         let is_in_window = slot < slot_out.saturating_add(window);
-        if !fx.allows(rules::WINDOW, is_in_window, values![slot, slot_out, window]) {
+        if !fx.allows(is_in_window, Window { slot, slot_out }) {
             return None;
         }
         fx.check(|| checks::free_slot(slot, leader.ballot));
@@ -139,6 +145,7 @@ impl MultiPaxos {
         for pvalue in unanswered {
             self.repeat(&pvalue, fx);
         }
+
         let interval = self.options.heartbeat_interval;
         fx.set_timer(HEARTBEAT, interval, interval);
     }
@@ -150,18 +157,19 @@ impl MultiPaxos {
     pub(crate) fn preempted(&mut self, by: Ballot, fx: &mut Fx) {
         self.highest_seen = self.highest_seen.max(by);
         let Some(mine) = self.ballot().filter(|mine| *mine < by) else { return };
-        fx.check(|| checks::preempted(rules::YIELD_TO_HIGHER_BALLOT, mine, by));
-        if !fx.applies(rules::YIELD_TO_HIGHER_BALLOT, two_ballots(mine, by)) {
+        if !fx.obeys(YieldToHigherBallot { ballot: mine, higher: by }) {
             return;
         }
+
         let was = std::mem::replace(&mut self.role, Role::Follower);
         self.leader = None;
         fx.cancel_timer(HEARTBEAT);
-        if fx.applies(rules::BACK_OFF, two_ballots(mine, by)) {
+        if fx.obeys(BackOff { higher: by }) {
             self.restart_election_timer(fx);
         } else {
             without::back_off(fx);
         }
+
         if let Role::Leader(leader) = was {
             self.dismiss_clients(leader, fx);
         }
@@ -173,11 +181,12 @@ impl MultiPaxos {
         if leader == self.id || !matches!(self.role, Role::Follower) || ballot < self.heard_ballot {
             return;
         }
+
         if !self.options.trusts_latest_sender {
             self.heard_ballot = ballot;
         }
         self.leader = Some(leader);
-        if fx.applies(rules::LEADER_RESTARTS_TIMER, values![leader]) {
+        if fx.obeys(LeaderRestartsTimer { leader }) {
             self.restart_election_timer(fx);
         }
     }

@@ -8,10 +8,10 @@ use crate::multi::checks;
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules;
+use crate::multi::rules::{CatchUp, DecidedInLeadersBallot};
 use crate::multi::slots::{self, Slot};
-use crate::proposal::{Ballot, Proposal, owner};
-use protocol::{Fact, NodeId, values};
+use crate::proposal::{Ballot, Proposal};
+use protocol::{Fact, NodeId};
 
 /// The maximum number of decisions in one message.
 const BATCH: usize = 64;
@@ -27,22 +27,27 @@ impl MultiPaxos {
         if ballot < self.acceptor.promised {
             return self.refuse(from, ballot, fx);
         }
+
         self.heard_leader(from, ballot, fx);
         fx.check(|| checks::leader_decided(decided, self.decided_up_to));
         if self.decided_up_to == 0 {
             self.replay_from_cache(from, ballot, decided, fx);
         }
+
         for slot in self.decided_up_to + 1..=decided {
             let accepted = self.acceptor.accepted().get(slot).cloned();
             let Some(accepted) = accepted.filter(|_| self.decisions.get(slot).is_none()) else { continue };
             let is_the_leaders = accepted.ballot == ballot;
-            let values = values![slot, accepted.ballot, owner(accepted.ballot), from];
-            if fx.allows(rules::DECIDED_IN_LEADERS_BALLOT, is_the_leaders, values) {
+            if fx.allows(
+                is_the_leaders,
+                DecidedInLeadersBallot { slot, accepted: accepted.ballot, leader: from },
+            ) {
                 self.decide(slot, accepted, false, fx);
             }
         }
+
         let from_slot = self.decided_up_to + 1;
-        if from_slot <= decided && fx.applies(rules::CATCH_UP, values![from_slot, decided, from]) {
+        if from_slot <= decided && fx.obeys(CatchUp { from_slot, leader: from }) {
             self.outbox.send(from, Message::CatchUp { ballot, from_slot }, fx);
         }
     }
@@ -62,6 +67,7 @@ impl MultiPaxos {
         if self.is_decided(slot) {
             return;
         }
+
         self.preempted(proposal.ballot, fx);
         self.decisions_hash ^= slots::share(slot, |digest| proposal.digest(digest));
         self.decisions.put(slot, proposal);
@@ -88,6 +94,7 @@ impl MultiPaxos {
         if index > before {
             fx.fact(|| Fact::Committed { index, leading: counted });
         }
+
         self.execute(fx);
         self.propose_waiting(fx);
     }

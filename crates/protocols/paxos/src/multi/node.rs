@@ -4,19 +4,18 @@
 //! any messages that the server has sent to itself.
 
 use crate::count::Count;
-use crate::multi::checks;
 use crate::multi::display::spec::{ELECTION, HEARTBEAT, SPEC};
 use crate::multi::durable::{Delta, Durable};
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
 use crate::multi::options::Options;
-use crate::multi::rules;
+use crate::multi::rules::{self, AcceptedSurvivesCrash, PromiseSurvivesCrash};
 use crate::multi::slots::{Slot, Slots};
-use crate::multi::without;
+use crate::multi::{checks, without};
 use crate::outbox::Outbox;
 use crate::proposal::{Ballot, Proposal};
 use protocol::{
-    Cell, Claim, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
+    Cell, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
     ProtocolSpec, Setup, StateMachine, Status, Time,
 };
 
@@ -69,8 +68,13 @@ impl Protocol for MultiPaxos {
 
     fn start(id: NodeId, setup: &Setup, durable: &Durable, _: Time, fx: &mut Fx) -> MultiPaxos {
         let mut memory = durable.as_read();
-        crate::without::promise_survives_crash(&mut memory.promised, fx);
-        without::accepted_survives_crash(&mut memory, fx);
+        if !fx.obeys(PromiseSurvivesCrash { promised: memory.promised }) {
+            crate::without::promise_survives_crash(&mut memory.promised);
+        }
+        if !fx.obeys(AcceptedSurvivesCrash { last: memory.accepted().last() }) {
+            without::accepted_survives_crash(&mut memory);
+        }
+
         let mut server = MultiPaxos {
             id,
             servers: NodeSet::of(setup.servers.iter().copied()),
@@ -112,6 +116,7 @@ impl Protocol for MultiPaxos {
             | Input::ChannelOpened(_)
             | Input::ChannelClosed(_) => {}
         }
+
         while let Some(message) = self.outbox.next() {
             self.on_message(self.id, message, fx);
         }
@@ -146,12 +151,9 @@ impl Protocol for MultiPaxos {
         self.slot_cells(disk, from, to)
     }
 
-    fn sentence(me: NodeId, firing: &Firing) -> String {
-        rules::sentence(me, firing)
-    }
-
-    fn claims(_: NodeId, firing: &Firing) -> Vec<Claim> {
-        rules::claims(firing)
+    #[inline]
+    fn sample_firings() -> Vec<Firing> {
+        rules::sample_firings()
     }
 }
 
@@ -161,6 +163,7 @@ impl MultiPaxos {
         if let Some(ballot) = message.ballot_of_leader() {
             self.preempted(ballot, fx);
         }
+
         match message {
             Message::Prepare { ballot, from_slot } => self.on_prepare(from, ballot, from_slot, fx),
             Message::Promise { ballot, accepted, snapshot } => {

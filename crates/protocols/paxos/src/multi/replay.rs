@@ -6,10 +6,11 @@
 
 use crate::multi::durable::Durable;
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules;
+use crate::multi::replica::note_repeated;
+use crate::multi::rules::DecidedInLeadersBallot;
 use crate::multi::slots::{Slot, Slots};
-use crate::proposal::{Ballot, Proposal, owner};
-use protocol::{Fact, Memo, NodeId, Repeats, StateMachine, values};
+use crate::proposal::{Ballot, Proposal};
+use protocol::{Fact, Memo, NodeId, Repeats, StateMachine};
 
 /// Shorter sequences are cheap enough to replay, and aren't cached.
 const MIN_CACHED_SLOTS: Slot = 64;
@@ -62,15 +63,17 @@ impl MultiPaxos {
         if self.decisions.last() > 0 || !fx.is_known(known.last) {
             return;
         }
+
         let mut repeats = Repeats::default();
         for (slot, proposal) in known.decisions.from(1) {
-            fx.allows(rules::DECIDED_IN_LEADERS_BALLOT, true, values![slot, ballot, owner(ballot), from]);
+            fx.note(DecidedInLeadersBallot { slot, accepted: ballot, leader: from });
             if let Some(command) = proposal.value.command()
                 && let Some(repeated) = repeats.next(command)
             {
-                fx.applies(rules::RUN_EACH_COMMAND_ONCE, repeated.values(command));
+                note_repeated(command, repeated, fx);
             }
         }
+
         fx.fact(|| Fact::Committed { index: known.last, leading: false });
         self.counts.clear_up_to(known.last, |_, _| {});
         (self.decisions, self.decisions_hash) = (known.decisions.clone(), known.hash);

@@ -5,10 +5,13 @@
 
 use crate::multi::leader::{Leader, Role};
 use crate::multi::node::{Fx, MultiPaxos};
+use crate::multi::rules::{
+    AlreadyProposed, ExecuteInSlotOrder, Overtaken, RedirectWithHint, RunEachCommandOnce, UnknownIsNotFailed,
+};
 use crate::multi::slots::Slot;
-use crate::multi::{rules, without};
+use crate::multi::without;
 use crate::proposal::Value;
-use protocol::{Answer, ClientId, Command, Fact, NodeId, Repeated, values};
+use protocol::{Answer, ClientId, Command, Fact, NodeId, Repeated};
 
 /// A client waiting for its command to be decided and executed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -26,19 +29,22 @@ impl MultiPaxos {
         if !matches!(self.role, Role::Leader(_)) {
             return self.redirect(&command, fx);
         }
+
+        let detects_retries = fx.is_on::<RunEachCommandOnce>();
         if let (Some(repeated), Some(answer)) =
             (self.state_machine.repeated(&command), self.state_machine.answer(&command))
-            && rules::holds(rules::RUN_EACH_COMMAND_ONCE, repeated.values(&command), fx)
+            && detects_retries
         {
+            note_repeated(&command, repeated, fx);
             return fx.answer(client, seq, answer);
         }
-        if let Some(slot) = self.slot_of(&command)
-            && rules::holds(rules::RUN_EACH_COMMAND_ONCE, Repeated::Waits { at: slot }.values(&command), fx)
-        {
+        if let Some(slot) = self.slot_of(&command).filter(|_| detects_retries) {
+            fx.note(AlreadyProposed { client, seq, slot });
             // We may have adopted this proposal from an earlier leader, in which case the client isn't
             // registered as waiting yet.
             return self.await_outcome(slot, &command);
         }
+
         let Role::Leader(leader) = &mut self.role else { return };
         if !leader.queue.contains(&command) {
             leader.queue.push_back(command);
@@ -60,7 +66,7 @@ impl MultiPaxos {
     fn redirect(&self, command: &Command, fx: &mut Fx) {
         let client = command.client();
         let seq = command.seq();
-        let is_hinted = |leader: &NodeId| fx.applies(rules::REDIRECT_WITH_HINT, values![client, *leader]);
+        let is_hinted = |leader: &NodeId| fx.obeys(RedirectWithHint { client, leader: *leader });
         let hint = self.leader.filter(is_hinted);
         fx.answer(client, seq, Answer::NotLeader { hint });
     }
@@ -90,24 +96,20 @@ impl MultiPaxos {
 
     /// Returns the value decided for `slot_out`, if any.
     fn next_to_run(&self, fx: &mut Fx) -> Option<(Slot, Value)> {
-        let slot = if self.decisions.get(self.slot_out).is_some() {
-            self.slot_out
-        } else {
-            without::execute_in_slot_order(self, fx)?
-        };
-        self.decisions.get(slot).map(|decision| (slot, decision.value.clone()))
+        let slot_out = self.slot_out;
+        let (slot, decision) = self.decisions.from(slot_out).next()?;
+        fx.allows(slot == slot_out, ExecuteInSlotOrder { slot, slot_out })
+            .then(|| (slot, decision.value.clone()))
     }
 
     /// Applies a command to the state machine and returns the reply for the client. A retried command can be
     /// decided in two slots, so the state machine skips duplicates.
     fn run(&mut self, slot: Slot, command: &Command, fx: &mut Fx) -> Option<Answer> {
-        if !fx.is_on(rules::RUN_EACH_COMMAND_ONCE) {
+        if fx.is_off::<RunEachCommandOnce>() {
             return without::run_each_command_once(self, slot, command, fx);
         }
         match self.state_machine.repeated(command) {
-            Some(repeated) => {
-                fx.applies(rules::RUN_EACH_COMMAND_ONCE, repeated.values(command));
-            }
+            Some(repeated) => note_repeated(command, repeated, fx),
             None => fx.fact(|| Fact::Ran { index: slot, client: command.client(), seq: command.seq() }),
         }
         self.state_machine.apply(&Value::Command(command.clone()))
@@ -131,11 +133,20 @@ impl MultiPaxos {
     /// elsewhere.
     pub(crate) fn dismiss_clients(&self, leader: Leader, fx: &mut Fx) {
         for Pending { slot, client, seq } in leader.pending {
-            let unknown = fx.applies(rules::UNKNOWN_IS_NOT_FAILED, values![client, seq, slot]);
+            let unknown = fx.obeys(UnknownIsNotFailed { client, slot });
             fx.answer(client, seq, if unknown { Answer::Unknown } else { Answer::Failed });
         }
         for command in leader.queue {
             fx.answer(command.client(), command.seq(), Answer::NotLeader { hint: None });
         }
+    }
+}
+
+/// Reports why the state machine doesn't execute a command.
+pub(crate) fn note_repeated(command: &Command, repeated: Repeated, fx: &mut Fx) {
+    let (client, seq) = (command.client(), command.seq());
+    match repeated {
+        Repeated::Ran => fx.note(RunEachCommandOnce { client, seq }),
+        Repeated::Overtaken { by } => fx.note(Overtaken { client, seq, later: by }),
     }
 }

@@ -8,13 +8,13 @@ use crate::multi::checks;
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules;
+use crate::multi::rules::{self, CountAcceptorsOnce, PromiseForThisBallot, PromisesBeforeAccept};
 use crate::multi::slots::Slot;
 use crate::multi::snapshot::Snapshot;
-use crate::proposal::{Ballot, Proposal, next_ballot, owner, two_ballots};
+use crate::proposal::{Ballot, Proposal, next_ballot};
 use crate::quorum::Quorum;
 use crate::without;
-use protocol::{NodeId, values};
+use protocol::NodeId;
 use std::sync::Arc;
 
 /// The state of phase 1.
@@ -66,10 +66,12 @@ impl MultiPaxos {
         let highest = self.highest_seen.max(self.acceptor.highest_ballot());
         let ballot = next_ballot(self.id, highest, fx);
         fx.check(|| checks::new_ballot(rules::FRESH_BALLOT, ballot, highest));
+
         let from_slot = self.decided_up_to + 1;
         self.leader = None;
         self.role = Role::Preparing(Scout { ballot, from_slot, promises: Vec::new() });
         self.restart_election_timer(fx);
+
         self.on_prepare(self.id, ballot, from_slot, fx);
         self.outbox.send_all(self.others(), &Message::Prepare { ballot, from_slot }, true, fx);
     }
@@ -87,14 +89,16 @@ impl MultiPaxos {
         let Role::Preparing(scout) = &mut self.role else {
             return fx.check(|| checks::late_promise(rules::PROMISES_BEFORE_ACCEPT));
         };
+
         let ballot = scout.ballot;
-        if !fx.allows(rules::PROMISE_FOR_THIS_BALLOT, promised == ballot, two_ballots(promised, ballot)) {
+        if !fx.allows(promised == ballot, PromiseForThisBallot { promised, ballot }) {
             return;
         }
         let is_new = scout.promises.iter().all(|(node, _)| *node != from);
-        if !fx.allows(rules::COUNT_ACCEPTORS_ONCE, is_new, values![from]) {
+        if !fx.allows(is_new, CountAcceptorsOnce { acceptor: from }) {
             return;
         }
+
         scout.promises.push((from, accepted));
         let have = scout.promises.len();
         let quorum = Quorum::phase_1(self.options.quorums, servers);
@@ -102,11 +106,19 @@ impl MultiPaxos {
         if let Some(snapshot) = snapshot {
             self.on_snapshot(from, snapshot, fx);
         }
+
         let is_enough = quorum.is_reached(have, fx);
-        let share = fx.share(have, quorum.needed(fx), &[rules::WRITE_BEFORE_ANSWER]);
-        let values = values![share, quorum.wording(fx), ballot, owner(ballot)];
-        if fx.allows(rules::PROMISES_BEFORE_ACCEPT, is_enough, values)
-            && let Role::Preparing(scout) = &self.role
+        let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
+        if fx.allows(
+            is_enough,
+            PromisesBeforeAccept {
+                have,
+                needed: quorum.needed(fx),
+                ballot,
+                trust,
+                is_flexible: quorum.is_flexible(fx),
+            },
+        ) && let Role::Preparing(scout) = &self.role
         {
             let scout = scout.clone();
             self.adopted(&scout, fx);

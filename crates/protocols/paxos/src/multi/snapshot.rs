@@ -8,10 +8,14 @@ use crate::multi::durable::Delta;
 use crate::multi::leader::Role;
 use crate::multi::message::Message;
 use crate::multi::node::{Fx, MultiPaxos};
+use crate::multi::rules::{
+    IgnoreOldSnapshots, KeepLaterSlots, PromiseOutlivesSnapshot, ReportSnapshot, SendSnapshot,
+    SnapshotKeepsSessions, SnapshotOnlyExecuted,
+};
 use crate::multi::slots::{self, Slot};
-use crate::multi::{rules, without};
-use crate::proposal::{Ballot, owner};
-use protocol::{Fact, NodeId, StateMachine, values};
+use crate::multi::without;
+use crate::proposal::Ballot;
+use protocol::{Fact, NodeId, StateMachine};
 use std::sync::Arc;
 
 /// A copy of the state machine as of some slot.
@@ -42,13 +46,14 @@ impl MultiPaxos {
         if has_run <= self.acceptor.compacted() {
             return;
         }
-        let values = values![has_run, last];
-        if fx.allows(rules::SNAPSHOT_ONLY_EXECUTED, has_run == last, values) && has_run < last {
+
+        if fx.allows(has_run == last, SnapshotOnlyExecuted { executed: has_run, last }) && has_run < last {
             without::snapshot_only_executed(self, fx);
         }
+
         let last_slot = self.slot_out - 1;
         let mut state_machine = self.state_machine.clone();
-        if !fx.applies(rules::SNAPSHOT_KEEPS_SESSIONS, values![last_slot]) {
+        if !fx.obeys(SnapshotKeepsSessions) {
             state_machine = without::snapshot_keeps_sessions(self);
         }
         let ballot = self.held(last_slot).map(|held| held.ballot).unwrap_or_default();
@@ -62,19 +67,16 @@ impl MultiPaxos {
         if matches!(self.role, Role::Leader(_)) {
             return;
         }
+
         let last_slot = snapshot.last_slot;
         let has_run = self.slot_out - 1;
-        let values = values![from, last_slot, has_run];
-        if last_slot <= has_run && !fx.allows(rules::IGNORE_OLD_SNAPSHOTS, false, values) {
+        if fx.refuses(last_slot <= has_run, IgnoreOldSnapshots { sender: from, last_slot, executed: has_run })
+        {
             return;
         }
+
         let accepted = self.acceptor.accepted().from(last_slot + 1).last().map_or(0, |(slot, _)| slot);
-        let values = values![from, last_slot, accepted];
-        let keeps_later = if accepted > 0 {
-            fx.applies(rules::KEEP_LATER_SLOTS, values)
-        } else {
-            fx.allows(rules::KEEP_LATER_SLOTS, true, values)
-        };
+        let keeps_later = fx.obeys(KeepLaterSlots { sender: from, last_slot, last_accepted: accepted });
         self.save_snapshot(snapshot, keeps_later, fx);
         self.restore_snapshot(fx);
         self.run_decided(false, fx);
@@ -91,8 +93,9 @@ impl MultiPaxos {
         self.counts.clear_up_to(last_slot, |_, _| {});
         self.acceptor.compact(snapshot.clone(), keeps_later);
         self.outbox.write(Delta::Snapshot { snapshot, keeps_later }, fx);
+
         let promised = self.acceptor.promised;
-        if !fx.applies(rules::PROMISE_OUTLIVES_SNAPSHOT, values![promised, owner(promised), last_slot]) {
+        if !fx.obeys(PromiseOutlivesSnapshot { promised, last_slot }) {
             without::promise_outlives_snapshot(self, fx);
         }
     }
@@ -113,14 +116,14 @@ impl MultiPaxos {
     /// Returns the snapshot to include in a promise, or `None` if it covers none of the requested slots.
     pub(crate) fn snapshot_for(&self, leader: NodeId, from_slot: Slot, fx: &mut Fx) -> Option<Arc<Snapshot>> {
         let snapshot = self.acceptor.snapshot().filter(|snapshot| from_slot <= snapshot.last_slot)?;
-        let values = values![leader, snapshot.last_slot, from_slot];
-        fx.applies(rules::REPORT_SNAPSHOT, values).then(|| snapshot.clone())
+        fx.obeys(ReportSnapshot { leader, last_slot: snapshot.last_slot, from_slot })
+            .then(|| snapshot.clone())
     }
 
     /// Sends our snapshot to a server that has asked for discarded decisions.
     pub(crate) fn send_snapshot(&mut self, to: NodeId, ballot: Ballot, from_slot: Slot, fx: &mut Fx) {
         let Some(snapshot) = self.acceptor.snapshot().cloned() else { return };
-        if fx.applies(rules::SEND_SNAPSHOT, values![to, from_slot, snapshot.last_slot]) {
+        if fx.obeys(SendSnapshot { learner: to, from_slot, last_slot: snapshot.last_slot }) {
             self.outbox.send(to, Message::Snapshot { ballot, snapshot }, fx);
         }
     }

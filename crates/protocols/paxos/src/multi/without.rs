@@ -7,10 +7,10 @@ use crate::multi::display::spec::ELECTION;
 use crate::multi::durable::{Delta, Durable};
 use crate::multi::leader::{Leader, Role};
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules;
+use crate::multi::rules::{MinorityReportCounts, OneValueASlot, RunEachCommandOnce};
 use crate::multi::slots::Slot;
-use crate::proposal::{Ballot, Proposal, Value, owner};
-use protocol::{Answer, Command, Durable as _, Fact, Span, StateMachine, is_majority, values};
+use crate::proposal::{Ballot, Proposal, Value};
+use protocol::{Answer, Command, Durable as _, Fact, Span, StateMachine, is_majority};
 
 // Phase 1: becoming the leader.
 
@@ -23,8 +23,7 @@ pub(crate) fn minority_report_counts<'a>(
     fx: &mut Fx,
 ) -> bool {
     let reporters = reports.filter(|report| report.ballot == ballot).count();
-    let values = values![reporters, slot, ballot, owner(ballot)];
-    !is_majority(reporters, servers) && !fx.applies(rules::MINORITY_REPORT_COUNTS, values)
+    !is_majority(reporters, servers) && !fx.obeys(MinorityReportCounts { slot, ballot })
 }
 
 // Phase 2: leading.
@@ -32,8 +31,7 @@ pub(crate) fn minority_report_counts<'a>(
 /// A leader proposes the next command in the same slot as the previous one.
 pub(crate) fn one_value_a_slot(leader: &Leader, fx: &mut Fx) -> Option<Slot> {
     let last = leader.commanders.last()?.slot;
-    let values = values![last, leader.ballot, owner(leader.ballot), leader.slot_in];
-    (!fx.applies(rules::ONE_VALUE_A_SLOT, values)).then_some(last)
+    (!fx.obeys(OneValueASlot { last, ballot: leader.ballot, next: leader.slot_in })).then_some(last)
 }
 
 /// A preempted server retries after a fixed, very short delay.
@@ -44,11 +42,8 @@ pub(crate) fn back_off(fx: &mut Fx) {
 // The acceptor.
 
 /// A restarted acceptor forgets everything it accepted.
-pub(crate) fn accepted_survives_crash(memory: &mut Durable, fx: &mut Fx) {
-    let last = memory.accepted().last();
-    if last > 0 && !fx.applies(rules::ACCEPTED_SURVIVES_CRASH, values![last]) {
-        memory.forget_accepted();
-    }
+pub(crate) fn accepted_survives_crash(memory: &mut Durable) {
+    memory.forget_accepted();
 }
 
 /// A partly written proposal is treated as complete.
@@ -68,12 +63,6 @@ pub(crate) fn drop_torn_proposals(
 
 // The replica.
 
-/// An undecided slot is skipped in favour of the next decided one.
-pub(crate) fn execute_in_slot_order(server: &MultiPaxos, fx: &mut Fx) -> Option<Slot> {
-    let (slot, _) = server.decisions.from(server.slot_out).next()?;
-    fx.allows(rules::EXECUTE_IN_SLOT_ORDER, false, values![slot, server.slot_out]).then_some(slot)
-}
-
 /// A command is executed in every slot it is decided in.
 pub(crate) fn run_each_command_once(
     server: &mut MultiPaxos,
@@ -87,7 +76,7 @@ pub(crate) fn run_each_command_once(
         server.decisions.get(earlier).is_some_and(|decision| decision.value.command() == Some(command))
     };
     if (1..slot).any(is_same) {
-        fx.applies(rules::RUN_EACH_COMMAND_ONCE, values![client, seq, slot]);
+        fx.obeys(RunEachCommandOnce { client, seq });
     }
     fx.fact(|| Fact::Ran { index: slot, client, seq });
     // Use the slot as the sequence number, so that the session treats the command as new.

@@ -1,7 +1,9 @@
 //! The acceptor's rules: phases 1b and 2b, and what must survive a crash.
 
 use super::{LIVENESS, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use crate::checks;
+use crate::proposal::Ballot;
+use protocol::{Check, Grade, NodeId, Rule, RuleId, RuleInfo, Shape, Wording, rule};
 
 pub(crate) const PROMISE_HIGHER_ONLY: RuleInfo = RuleInfo {
     key: "promise-higher-only",
@@ -9,16 +11,38 @@ pub(crate) const PROMISE_HIGHER_ONLY: RuleInfo = RuleInfo {
     source: "Paxos Made Simple §2.2, phase 1 (b)",
     promise: "promise-never-goes-back",
     when_off: "It promises any ballot, even a lower one than before.",
-    held: "{me} promises {n2} it will refuse ballots below {0}.{1}",
-    refused: "{me} refuses ballot {0}.{1} because it has already promised {2}.{3}",
-    overridden: "{me} promises ballot {0}.{1}, even though it has already promised the higher ballot {2}.{3}",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
+rule!(
+    struct PromiseHigherOnly {
+        ballot: Ballot,
+        promised: Ballot,
+        proposer: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} promises {proposer} it will refuse ballots below {ballot}",
+        refused: "{me} refuses ballot {ballot} because it has already promised {promised}",
+        overridden: "{me} promises ballot {ballot}, even though it has already promised the higher ballot \
+                     {promised}",
+    };
+
+    fn wording(self, me: NodeId) -> Wording {
+        if self.proposer == me { PROMISE_TO_ITSELF } else { Self::WORDING }
+    }
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        Some(checks::prepare(rule, self.ballot, self.promised, holds))
+    }
+);
+
 /// The wording of [`PROMISE_HIGHER_ONLY`] for a server's own ballot.
-pub(crate) const PROMISE_TO_ITSELF: RuleInfo =
-    RuleInfo { held: "{me} promises itself it will refuse ballots below {0}.{1}", ..PROMISE_HIGHER_ONLY };
+const PROMISE_TO_ITSELF: Wording = Wording {
+    held: "{me} promises itself it will refuse ballots below {ballot}",
+    ..PromiseHigherOnly::WORDING
+};
 
 pub(crate) const REFUSE_BELOW_PROMISE: RuleInfo = RuleInfo {
     key: "refuse-below-promise",
@@ -26,12 +50,26 @@ pub(crate) const REFUSE_BELOW_PROMISE: RuleInfo = RuleInfo {
     source: "Paxos Made Simple §2.2, P1a",
     when_off: "It accepts every proposal.",
     shape: Shape { late: &["Accept"], ..Shape::ANY },
-    held: "{me} can accept proposal {0}.{1} because it hasn't promised a higher ballot",
-    refused: "{me} refuses proposal {0}.{1} because it has promised ballot {2}.{3}",
-    overridden: "{me} accepts proposal {0}.{1}, even though it has promised ballot {2}.{3}",
     refused_grade: Grade::Turning,
     ..SAFETY
 };
+
+rule!(
+    struct RefuseBelowPromise {
+        ballot: Ballot,
+        promised: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} can accept proposal {ballot} because it hasn't promised a higher ballot",
+        refused: "{me} refuses proposal {ballot} because it has promised ballot {promised}",
+        overridden: "{me} accepts proposal {ballot}, even though it has promised ballot {promised}",
+    };
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        Some(checks::accept(rule, self.ballot, self.promised, holds))
+    }
+);
 
 pub(crate) const ACCEPTING_IS_PROMISING: RuleInfo = RuleInfo {
     key: "accepting-is-promising",
@@ -40,22 +78,44 @@ pub(crate) const ACCEPTING_IS_PROMISING: RuleInfo = RuleInfo {
     when_off: "Its promise doesn't change, so a lower proposal can replace the one it accepted.",
     needs: "an acceptor that's asked to accept before it's asked to promise",
     shape: Shape { servers: &[5], late: &["Accept"], ..Shape::ANY },
-    held: "{me} accepts ballot {0}.{1} without having promised it, so it will refuse lower ballots from now \
-           on",
-    overridden: "{me} accepts ballot {0}.{1} but doesn't promise it, so it may still accept a lower ballot",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct AcceptingIsPromising {
+        ballot: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} accepts ballot {ballot} without having promised it, so it will refuse lower ballots from \
+               now on",
+        overridden: "{me} accepts ballot {ballot} but doesn't promise it, so it may still accept a lower \
+                     ballot",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const NACK_TELLS_HIGHER_BALLOT: RuleInfo = RuleInfo {
     key: "nack-tells-higher-ballot",
     words: "An acceptor that refuses tells the proposer which ballot it has promised.",
     source: "Paxos Made Simple §2.2, end",
     when_off: "It stays silent, so the proposer has to wait and guess.",
-    held: "{me} tells {n0} that it has promised {1}.{2}",
-    overridden: "{me} doesn't tell {n0} that it has promised {1}.{2}",
     ..LIVENESS
 };
+
+rule!(
+    struct NackTellsHigherBallot {
+        proposer: NodeId,
+        promised: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} tells {proposer} that it has promised {promised}",
+        overridden: "{me} doesn't tell {proposer} that it has promised {promised}",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const WRITE_BEFORE_ANSWER: RuleInfo = RuleInfo {
     key: "write-before-answer",
@@ -65,10 +125,20 @@ pub(crate) const WRITE_BEFORE_ANSWER: RuleInfo = RuleInfo {
     when_off: "It answers immediately, while the write is still in progress.",
     needs: "a slow disk",
     shape: Shape { slow_disk: true, ..Shape::ANY },
-    held: "{me} saves its answer for ballot {0}.{1} to disk before sending it",
-    overridden: "{me} sends its answer for ballot {0}.{1} without waiting for its disk",
     ..SAFETY
 };
+
+rule!(
+    struct WriteBeforeAnswer {
+        ballot: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves its answer for ballot {ballot} to disk before sending it",
+        overridden: "{me} sends its answer for ballot {ballot} without waiting for its disk",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const PROMISE_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "promise-survives-crash",
@@ -78,11 +148,25 @@ pub(crate) const PROMISE_SURVIVES_CRASH: RuleInfo = RuleInfo {
     when_off: "It restarts as if it had never made a promise.",
     needs: "an acceptor that crashes and restarts",
     shape: Shape { crashes: true, ..Shape::ANY },
-    held: "{me} still remembers its promise for ballot {0}.{1}",
-    overridden: "{me} has forgotten its promise for ballot {0}.{1}",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct PromiseSurvivesCrash {
+        promised: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} still remembers its promise for ballot {promised}",
+        overridden: "{me} has forgotten its promise for ballot {promised}",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.promised == Ballot::default()
+    }
+);
 
 pub(crate) const ACCEPTED_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "accepted-survives-crash",
@@ -91,11 +175,21 @@ pub(crate) const ACCEPTED_SURVIVES_CRASH: RuleInfo = RuleInfo {
     when_off: "It restarts as if it had never accepted anything.",
     needs: "an acceptor that crashes and restarts",
     shape: Shape { crashes: true, ..Shape::ANY },
-    held: "{me} still remembers that it accepted {0}.{1}",
-    overridden: "{me} has forgotten that it accepted {0}.{1}",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct AcceptedSurvivesCrash {
+        ballot: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} still remembers that it accepted {ballot}",
+        overridden: "{me} has forgotten that it accepted {ballot}",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const DROP_TORN_PROPOSALS: RuleInfo = RuleInfo {
     key: "drop-torn-proposals",
@@ -105,11 +199,21 @@ pub(crate) const DROP_TORN_PROPOSALS: RuleInfo = RuleInfo {
     when_off: "It treats a half-written proposal as complete, and may report a value that nobody proposed.",
     needs: "an acceptor that crashes during a disk write",
     shape: Shape { slow_disk: true, torn_writes: true, crashes: true, ..Shape::ANY },
-    held: "{me} drops proposal {0}.{1} because it was only partly written to disk",
-    overridden: "{me} keeps proposal {0}.{1}, even though it was only partly written to disk",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct DropTornProposals {
+        ballot: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} drops proposal {ballot} because it was only partly written to disk",
+        overridden: "{me} keeps proposal {ballot}, even though it was only partly written to disk",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const REPORT_WHAT_CAN_BE_READ: RuleInfo = RuleInfo {
     key: "report-what-can-be-read",
@@ -119,7 +223,15 @@ pub(crate) const REPORT_WHAT_CAN_BE_READ: RuleInfo = RuleInfo {
     when_off: "It answers as if it had never accepted anything, so a second value may be chosen.",
     needs: "a damaged entry on a disk",
     shape: Shape { damage: true, crashes: true, ..Shape::ANY },
-    refused: "{me} doesn't answer the Prepare, because it can no longer read what it accepted",
-    overridden: "{me} can no longer read what it accepted, so it answers as if it had accepted nothing",
     ..SAFETY
 };
+
+rule!(
+    struct ReportWhatCanBeRead;
+
+    const WORDING: Wording = Wording {
+        refused: "{me} doesn't answer the Prepare, because it can no longer read what it accepted",
+        overridden: "{me} can no longer read what it accepted, so it answers as if it had accepted nothing",
+        ..Wording::NONE
+    };
+);

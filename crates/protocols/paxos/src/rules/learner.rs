@@ -1,7 +1,8 @@
 //! The learner's rules: when a value counts as chosen, and when a client is answered.
 
 use super::SAFETY;
-use protocol::{Grade, RuleInfo, Shape};
+use crate::proposal::{self, Ballot, DECREE};
+use protocol::{Claim, ClientId, Grade, NodeId, Rule, RuleInfo, Shape, Trust, Verdict, Wording, rule};
 
 pub(crate) const MAJORITY: RuleInfo = RuleInfo {
     key: "majority",
@@ -10,36 +11,73 @@ pub(crate) const MAJORITY: RuleInfo = RuleInfo {
     when_off: "Half of the servers is enough.",
     needs: "an even number of servers",
     shape: Shape { servers: &[4], ..Shape::ANY },
-    held: "{0} out of {1} servers is a majority",
-    refused: "{0} out of {1} servers is only half, and a majority needs {2}",
-    overridden: "{0} out of {1} servers is only half, but {me} treats it as a majority",
     ..SAFETY
 };
+
+rule!(
+    struct Majority {
+        have: usize,
+        servers: usize,
+        needed: usize,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{have} out of {servers} servers is a majority",
+        refused: "{have} out of {servers} servers is only half, and a majority needs {needed}",
+        overridden: "{have} out of {servers} servers is only half, but {me} treats it as a majority",
+    };
+);
 
 pub(crate) const DECIDE_ON_MAJORITY: RuleInfo = RuleInfo {
     key: "decide-on-majority",
     words: "A value is only chosen once a quorum, normally a majority, has accepted it in the same ballot.",
     source: "Paxos Made Simple §2.2 and §2.3",
     when_off: "One acceptor is enough.",
-    held: "{me} knows that the value in ballot {2}.{3} is chosen because {0} servers have accepted it",
-    refused: "{me} has counted {0} of the {1} acceptances that proposal {2}.{3} needs",
-    overridden: "{me} treats proposal {2}.{3} as chosen, even though it counts only {0} of the {1} \
-                 acceptances it needs",
     held_grade: Grade::Turning,
     refused_grade: Grade::Routine,
     ..SAFETY
 };
 
+rule!(
+    struct DecideOnMajority {
+        have: usize,
+        needed: usize,
+        ballot: Ballot,
+        trust: Trust,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} knows that the value in ballot {ballot} is chosen because {have} servers have accepted \
+               it",
+        refused: "{me} has counted {have} of the {needed} acceptances that proposal {ballot} needs",
+        overridden: "{me} treats proposal {ballot} as chosen, even though it counts only {have} of the \
+                     {needed} acceptances it needs",
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        match self.trust {
+            Trust::Done => Self::WORDING,
+            Trust::Said => DECIDE_ON_WHAT_IS_SAID,
+            Trust::Counted => DECIDE_ON_A_COUNT,
+        }
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        proposal::accepted(self.have, DECREE, self.ballot, self.trust)
+    }
+);
+
 /// The wording for acceptances that may not be on disk yet, because a rule is off.
-pub(crate) const DECIDE_ON_WHAT_IS_SAID: RuleInfo = RuleInfo {
-    held: "{me} treats the value in ballot {2}.{3} as chosen because {0} servers say they have accepted it",
-    ..DECIDE_ON_MAJORITY
+const DECIDE_ON_WHAT_IS_SAID: Wording = Wording {
+    held: "{me} treats the value in ballot {ballot} as chosen because {have} servers say they have accepted \
+           it",
+    ..DecideOnMajority::WORDING
 };
 
 /// The wording for a count that may be wrong, because a rule is off.
-pub(crate) const DECIDE_ON_A_COUNT: RuleInfo = RuleInfo {
-    held: "{me} treats the value in ballot {2}.{3} as chosen because it counts {0} acceptances",
-    ..DECIDE_ON_MAJORITY
+const DECIDE_ON_A_COUNT: Wording = Wording {
+    held: "{me} treats the value in ballot {ballot} as chosen because it counts {have} acceptances",
+    ..DecideOnMajority::WORDING
 };
 
 pub(crate) const COUNT_PER_BALLOT: RuleInfo = RuleInfo {
@@ -48,11 +86,22 @@ pub(crate) const COUNT_PER_BALLOT: RuleInfo = RuleInfo {
     source: "Paxos Made Simple §2.2 and §2.3",
     when_off: "Acceptances from every ballot count towards the first proposal that the learner heard about.",
     needs: "a learner that hears about two ballots, which is easiest with `accepted-to-all`",
-    held: "{me} counts the acceptances for ballots {0}.{1} and {2}.{3} separately",
-    overridden: "{me} adds up the acceptances for ballots {0}.{1} and {2}.{3}",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct CountPerBallot {
+        ballot: Ballot,
+        other: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} counts the acceptances for ballots {ballot} and {other} separately",
+        overridden: "{me} adds up the acceptances for ballots {ballot} and {other}",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const COUNT_ACCEPTORS_ONCE: RuleInfo = RuleInfo {
     key: "count-acceptors-once",
@@ -61,11 +110,20 @@ pub(crate) const COUNT_ACCEPTORS_ONCE: RuleInfo = RuleInfo {
     when_off: "A duplicated message counts twice.",
     needs: "at least five servers and a duplicated message",
     shape: Shape { servers: &[5], twice: &["Promise"], ..Shape::ANY },
-    held: "{me} counts {n0}",
-    refused: "{me} has already counted {n0}",
-    overridden: "{me} counts {n0} again",
     ..SAFETY
 };
+
+rule!(
+    struct CountAcceptorsOnce {
+        acceptor: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} counts {acceptor}",
+        refused: "{me} has already counted {acceptor}",
+        overridden: "{me} counts {acceptor} again",
+    };
+);
 
 pub(crate) const ANSWER_AFTER_DECISION: RuleInfo = RuleInfo {
     key: "answer-after-decision",
@@ -73,7 +131,19 @@ pub(crate) const ANSWER_AFTER_DECISION: RuleInfo = RuleInfo {
             chosen.",
     source: "Paxos Made Simple §2.1 and §3",
     when_off: "It executes the command and answers as soon as it has proposed it.",
-    held: "{me} has proposed c{0}'s command, but doesn't answer yet because another value may be chosen",
-    overridden: "{me} executes c{0}'s command and answers, even though the command has only been proposed",
     ..SAFETY
 };
+
+rule!(
+    struct AnswerAfterDecision {
+        client: ClientId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} has proposed {client}'s command, but doesn't answer yet because another value may be \
+               chosen",
+        overridden: "{me} executes {client}'s command and answers, even though the command has only been \
+                     proposed",
+        ..Wording::NONE
+    };
+);

@@ -1,8 +1,12 @@
 //! The proposer's rules: phases 1a and 2a.
 
 use super::{LIVENESS, SAFETY};
+use crate::checks;
+use crate::proposal::{self, Ballot};
 use crate::quorum::{PHASE_1_QUORUM, PHASE_2_QUORUM};
-use protocol::{Grade, RuleInfo, Shape};
+use protocol::{
+    Check, Claim, ClientId, Grade, NodeId, Rule, RuleId, RuleInfo, Shape, Trust, Verdict, Wording, rule,
+};
 
 pub(crate) const FRESH_BALLOT: RuleInfo = RuleInfo {
     key: "fresh-ballot",
@@ -12,10 +16,24 @@ pub(crate) const FRESH_BALLOT: RuleInfo = RuleInfo {
     when_off: "It reuses the highest round it has seen, which it may have used before.",
     needs: "a proposer that crashes and restarts",
     shape: Shape { crashes: true, ..Shape::ANY },
-    held: "{me} picks a round above {0}, the highest it has seen",
-    overridden: "{me} picks round {0}, even though that round has already been used",
     ..SAFETY
 };
+
+rule!(
+    struct FreshBallot {
+        highest_round: u32,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} picks a round above {highest_round}, the highest it has seen",
+        overridden: "{me} picks round {highest_round}, even though that round has already been used",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.highest_round == 0
+    }
+);
 
 pub(crate) const BALLOTS_ARE_OWNED: RuleInfo = RuleInfo {
     key: "ballots-are-owned",
@@ -23,11 +41,22 @@ pub(crate) const BALLOTS_ARE_OWNED: RuleInfo = RuleInfo {
     source: "Paxos Made Simple §2.5",
     promise: "one-value-a-ballot",
     when_off: "A ballot is just a round number, so two proposers may use the same one.",
-    held: "{me} picks ballot {0}.{1}, which ends in its own number so that no other server can use it",
-    overridden: "{me} picks ballot {0} without adding its own number, so another server may pick the same \
-                 one",
     ..SAFETY
 };
+
+rule!(
+    struct BallotsAreOwned {
+        ballot: Ballot,
+        round: u32,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} picks ballot {ballot}, which ends in its own number so that no other server can use it",
+        overridden: "{me} picks ballot {round} without adding its own number, so another server may pick the \
+                     same one",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const PROMISE_FOR_THIS_BALLOT: RuleInfo = RuleInfo {
     key: "promise-for-this-ballot",
@@ -35,31 +64,62 @@ pub(crate) const PROMISE_FOR_THIS_BALLOT: RuleInfo = RuleInfo {
     source: "Paxos Made Simple §2.2, phase 2 (a)",
     when_off: "It also counts late promises for its earlier ballots.",
     shape: Shape { late: &["Promise"], ..Shape::ANY },
-    held: "The promise is for {2}.{3}, {me}'s current ballot",
-    refused: "{me} doesn't count a promise for ballot {0}.{1}, because it has moved on to {2}.{3}",
-    overridden: "{me} counts a promise for ballot {0}.{1}, even though it has moved on to {2}.{3}",
     ..SAFETY
 };
+
+rule!(
+    struct PromiseForThisBallot {
+        promised: Ballot,
+        ballot: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "The promise is for {ballot}, {me}'s current ballot",
+        refused: "{me} doesn't count a promise for ballot {promised}, because it has moved on to {ballot}",
+        overridden: "{me} counts a promise for ballot {promised}, even though it has moved on to {ballot}",
+    };
+);
 
 pub(crate) const PROMISES_BEFORE_ACCEPT: RuleInfo = RuleInfo {
     key: "promises-before-accept",
     words: "A proposer doesn't propose anything until a quorum, normally a majority, has promised its ballot.",
     source: "Paxos Made Simple §2.2, phase 2 (a)",
     when_off: "It proposes after the first promise, which is its own.",
-    held: "{me} has {0} promises for ballot {2}.{3}, a majority, so it can now propose a value",
-    refused: "{me} can't propose anything yet, because it only has {0} of the {1} promises it needs for \
-              ballot {2}.{3}",
-    overridden: "{me} proposes a value in ballot {2}.{3}, even though it only has {0} of the {1} promises it \
-                 needs",
     held_grade: Grade::Notable,
     refused_grade: Grade::Routine,
     ..SAFETY
 };
 
+rule!(
+    struct PromisesBeforeAccept {
+        have: usize,
+        needed: usize,
+        ballot: Ballot,
+        trust: Trust,
+        is_flexible: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} has {have} promises for ballot {ballot}, a majority, so it can now propose a value",
+        refused: "{me} can't propose anything yet, because it only has {have} of the {needed} promises it \
+                  needs for ballot {ballot}",
+        overridden: "{me} proposes a value in ballot {ballot}, even though it only has {have} of the \
+                     {needed} promises it needs",
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.is_flexible { PROMISES_FROM_A_QUORUM } else { Self::WORDING }
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        proposal::promised(self.have, self.ballot, self.trust)
+    }
+);
+
 /// The wording for flexible quorums.
-pub(crate) const PROMISES_FROM_A_QUORUM: RuleInfo = RuleInfo {
-    held: "{me} has a phase 1 quorum of {1} for ballot {2}.{3}, so it can now propose a value",
-    ..PROMISES_BEFORE_ACCEPT
+const PROMISES_FROM_A_QUORUM: Wording = Wording {
+    held: "{me} has a phase 1 quorum of {needed} for ballot {ballot}, so it can now propose a value",
+    ..PromisesBeforeAccept::WORDING
 };
 
 pub(crate) const HIGHEST_BALLOT_WINS: RuleInfo = RuleInfo {
@@ -68,23 +128,49 @@ pub(crate) const HIGHEST_BALLOT_WINS: RuleInfo = RuleInfo {
     source: "Paxos Made Simple §2.2, P2c",
     when_off: "The proposal with the lowest ballot wins.",
     needs: "promises that report two different ballots",
-    held: "{me} takes the value from ballot {0}.{1}, which is higher than {2}.{3}",
-    overridden: "{me} takes the value from ballot {2}.{3}, even though {0}.{1} is higher",
     held_grade: Grade::Turning,
     ..SAFETY
 };
+
+rule!(
+    struct HighestBallotWins {
+        highest: Ballot,
+        lowest: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} takes the value from ballot {highest}, which is higher than {lowest}",
+        overridden: "{me} takes the value from ballot {lowest}, even though {highest} is higher",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.highest == self.lowest
+    }
+);
 
 pub(crate) const MINORITY_REPORT_COUNTS: RuleInfo = RuleInfo {
     key: "minority-report-counts",
     words: "A proposal counts even if only a minority reports it.",
     source: "Paxos Made Simple §2.2, P2c",
     when_off: "It assumes that a proposal reported by a minority wasn't chosen.",
-    held: "Proposal {2}.{3} counts, even though only a minority reported it",
-    overridden: "{me} assumes that proposal {2}.{3} wasn't chosen, because only {0} of the promises reported \
-                 it",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct MinorityReportCounts {
+        reporters: usize,
+        ballot: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "Proposal {ballot} counts, even though only a minority reported it",
+        overridden: "{me} assumes that proposal {ballot} wasn't chosen, because only {reporters} of the \
+                     promises reported it",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const ADOPT_REPORTED_VALUE: RuleInfo = RuleInfo {
     key: "adopt-reported-value",
@@ -92,12 +178,24 @@ pub(crate) const ADOPT_REPORTED_VALUE: RuleInfo = RuleInfo {
             don't report any.",
     source: "Paxos Made Simple §2.2, P2c",
     when_off: "It proposes its own value, whatever the promises report.",
-    held: "{me} proposes the value from ballot {0}.{1} again in {2}.{3} because it may have been chosen",
-    overridden: "{me} proposes its own value in ballot {2}.{3}, even though it has heard about the value \
-                 from {0}.{1}",
     held_grade: Grade::Turning,
     ..SAFETY
 };
+
+rule!(
+    struct AdoptReportedValue {
+        reported: Ballot,
+        ballot: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} proposes the value from ballot {reported} again in {ballot} because it may have been \
+               chosen",
+        overridden: "{me} proposes its own value in ballot {ballot}, even though it has heard about the \
+                     value from {reported}",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const ONE_PROPOSAL_A_BALLOT: RuleInfo = RuleInfo {
     key: "one-proposal-a-ballot",
@@ -106,11 +204,22 @@ pub(crate) const ONE_PROPOSAL_A_BALLOT: RuleInfo = RuleInfo {
     promise: "one-value-a-ballot",
     when_off: "It also proposes the next client's value in the same ballot.",
     needs: "two clients that contact the same server",
-    held: "c{2} has to wait because {me} has already proposed another value in ballot {0}.{1}",
-    overridden: "{me} proposes c{2}'s command as a second value in ballot {0}.{1}",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct OneProposalABallot {
+        ballot: Ballot,
+        client: ClientId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{client} has to wait because {me} has already proposed another value in ballot {ballot}",
+        overridden: "{me} proposes {client}'s command as a second value in ballot {ballot}",
+        ..Wording::NONE
+    };
+);
 
 pub(crate) const BACK_OFF: RuleInfo = RuleInfo {
     key: "back-off",
@@ -118,11 +227,27 @@ pub(crate) const BACK_OFF: RuleInfo = RuleInfo {
     source: "Common practice, as in Raft §5.2; Paxos Made Simple §2.4 asks for one distinguished proposer",
     when_off: "It tries again after a millisecond, so two proposers can keep blocking each other forever.",
     needs: "two proposers",
-    held: "{me}'s ballot {0}.{1} lost to {2}.{3}, so {me} waits a random time before trying again",
-    overridden: "{me}'s ballot {0}.{1} lost to {2}.{3}, but {me} immediately tries again with a higher one",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct BackOff {
+        ballot: Ballot,
+        higher: Ballot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s ballot {ballot} lost to {higher}, so {me} waits a random time before trying again",
+        overridden: "{me}'s ballot {ballot} lost to {higher}, but {me} immediately tries again with a higher \
+                     one",
+        ..Wording::NONE
+    };
+
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        Some(checks::preempted(rule, self.ballot, self.higher))
+    }
+);
 
 pub(crate) const WHOLE_PROMISE_QUORUM: RuleInfo = RuleInfo {
     key: "whole-promise-quorum",
@@ -136,8 +261,21 @@ pub(crate) const WHOLE_PROMISE_QUORUM: RuleInfo = RuleInfo {
         options: &[(PHASE_1_QUORUM.key, 3), (PHASE_2_QUORUM.key, 1)],
         ..Shape::ANY
     },
-    held: "{0} out of {1} servers is a phase 1 quorum",
-    refused: "{me} has promises from a majority, {0} out of {1} servers, but phase 1 needs {2}",
-    overridden: "{me} settles for promises from {0} out of {1} servers, even though phase 1 needs {2}",
     ..SAFETY
 };
+
+rule!(
+    struct WholePromiseQuorum {
+        have: usize,
+        servers: usize,
+        needed: usize,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{have} out of {servers} servers is a phase 1 quorum",
+        refused: "{me} has promises from a majority, {have} out of {servers} servers, but phase 1 needs \
+                  {needed}",
+        overridden: "{me} settles for promises from {have} out of {servers} servers, even though phase 1 \
+                     needs {needed}",
+    };
+);

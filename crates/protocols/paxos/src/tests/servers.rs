@@ -2,8 +2,8 @@
 
 use super::cluster::{Cluster, command};
 use crate::rules;
-use crate::{Ballot, Durable, Message, Paxos, Proposal, Value};
-use protocol::{Durable as _, Fact, Firing, Message as _, NodeId, Protocol, Requirement, Verdict};
+use crate::{Ballot, Durable, Message, Proposal, Value};
+use protocol::{Durable as _, Fact, Message as _, NodeId, Protocol, Requirement, Verdict};
 
 fn value(letter: char) -> Value {
     Value::Command(command(letter))
@@ -177,12 +177,4 @@ fn message_fields_use_the_names_from_the_paper() {
         Ballot::owned(4, NodeId(2)),
         "a refusal is drawn in the colour of the higher ballot"
     );
-}
-
-#[test]
-fn an_unowned_ballot_is_shown_as_a_bare_round() {
-    let rule = rules::REFUSE_BELOW_PROMISE;
-    let sentence = |values| Paxos::sentence(NodeId(2), &Firing { rule, verdict: Verdict::Refused, values });
-    assert_eq!(sentence([1, 1, 30, 2]), "n2 refuses proposal 1.1 because it has promised ballot 30.2");
-    assert_eq!(sentence([1, 0, 30, 0]), "n2 refuses proposal 1 because it has promised ballot 30");
 }

@@ -4,8 +4,8 @@ use super::topics::TOPICS;
 use crate::options::{OPTIONS, UNDRAWN};
 use crate::rules::RULES;
 use protocol::{
-    Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, Pace, ProtocolSpec, RoleInfo,
-    RoleKind, TimerInfo,
+    Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, Notation, Pace, ProtocolSpec,
+    RoleInfo, RoleKind, TimerInfo,
 };
 
 /// Raft's specification, using the paper's terminology.
@@ -26,7 +26,7 @@ pub(crate) static RAFT: ProtocolSpec = ProtocolSpec {
     no_damage: "",
     channel: Channel::Reorderable,
     slots: false,
-    notation: crate::checks::NOTATION,
+    notation: NOTATION,
     roles: &[
         RoleInfo { name: "Follower", kind: RoleKind::Idle },
         RoleInfo { name: "PreCandidate", kind: RoleKind::Seeking },
@@ -195,3 +195,11 @@ static DECLINES: &[Declined] = &[
               in time (Raft §5.6).",
     },
 ];
+
+/// The names in Figure 2's *State* box.
+const NOTATION: Notation = Notation {
+    is_camel_case: true,
+    log: Some("log"),
+    omitted: &["last_log_index", "last_log_term", "leader", "sessions"],
+    per_peer: &["next_index", "match_index"],
+};

@@ -3,7 +3,8 @@
 //! Figure 2 steps back one entry per round trip, which is slow when the logs differ a lot. The other
 //! strategies let the follower put a hint in its rejection.
 
-use crate::message::Outcome;
+use crate::message::{AppendEntries, Outcome};
+use crate::state::Raft;
 use protocol::{Index, Log, Term};
 
 /// The `backtracking` option.
@@ -20,9 +21,20 @@ pub(crate) enum Backtracking {
     Etcd,
 }
 
+impl Raft {
+    /// Builds the rejection of a request that fails the consistency check, with a hint of where to try next.
+    pub(crate) fn mismatch(&self, request: &AppendEntries) -> Outcome {
+        let last_index = self.log.last_index();
+        if self.lost.is_some() && request.prev_log_index > last_index {
+            return Outcome::Lost { last_index };
+        }
+        self.options.backtracking.refusal(&self.log, request.prev_log_index, request.prev_log_term)
+    }
+}
+
 impl Backtracking {
     /// Builds the rejection from a follower that has no entry at `prev` with term `prev_term`.
-    pub(crate) fn refusal(self, log: &Log, prev: Index, prev_term: Term) -> Outcome {
+    fn refusal(self, log: &Log, prev: Index, prev_term: Term) -> Outcome {
         let last = log.last_index();
         let (conflict_index, conflict_term) = match self {
             Backtracking::Decrement => (prev, Term::default()),

@@ -2,10 +2,10 @@
 //!
 //! Without it, a partitioned leader keeps accepting commands that it can never commit.
 
-use crate::node::Fx;
-use crate::rules;
+use crate::node::{ELECTION, Fx};
+use crate::rules::StepDownWithoutQuorum;
 use crate::state::{Raft, Role};
-use protocol::{NodeId, NodeSet, values};
+use protocol::{NodeId, NodeSet};
 
 /// The `check-quorum` option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -30,14 +30,23 @@ impl CheckQuorum {
 }
 
 impl Raft {
+    /// Stops a new leader's election timer, unless it is needed to check for a quorum.
+    pub(crate) fn stop_election_timer(&self, fx: &mut Fx) {
+        if self.options.check_quorum != CheckQuorum::Off && self.members.counted().len() > 1 {
+            self.restart_election_timer(fx);
+        } else {
+            fx.cancel_timer(ELECTION);
+        }
+    }
+
     /// Records a reply from a follower. The leader's election timer restarts each time a majority, including
     /// the leader itself, has replied.
-    #[inline(always)]
     pub(crate) fn note_answer(&mut self, from: NodeId, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         if self.options.check_quorum == CheckQuorum::Off {
             return;
         }
+
         leader.answered = leader.answered.with(from);
         if self.members.is_majority(leader.answered) {
             leader.answered = NodeSet::default().with(self.id);
@@ -52,8 +61,9 @@ impl Raft {
         if length == CheckQuorum::Off {
             return;
         }
-        let is_half = i32::from(length == CheckQuorum::Half);
-        if fx.applies(rules::STEP_DOWN_WITHOUT_QUORUM, values![self.current_term, 0, 0, is_half]) {
+
+        let is_half = length == CheckQuorum::Half;
+        if fx.obeys(StepDownWithoutQuorum { term: self.current_term, is_half }) {
             self.leader = None;
             self.become_follower(fx);
         } else {

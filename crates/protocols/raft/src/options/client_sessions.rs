@@ -10,10 +10,10 @@
 
 use crate::client::Pending;
 use crate::node::Fx;
-use crate::rules;
+use crate::rules::{ExpireByTheLog, RefuseExpiredSessions};
 use crate::state::Raft;
 use crate::without;
-use protocol::{Answer, ClientId, Content, Entry, Fact, Index, StateMachine, values};
+use protocol::{Answer, ClientId, Content, Entry, Fact, Index, StateMachine};
 
 impl Raft {
     /// *RegisterClient RPC* at the leader: append register command to log, replicate and commit it.
@@ -31,13 +31,14 @@ impl Raft {
         while self.state_machine.registered().count() >= limit {
             let oldest = self.state_machine.registered().min_by_key(|(_, _, used)| *used);
             let Some((owner, session, _)) = oldest else { break };
-            let values = values![owner, limit, client];
-            let is_reported = fx.is_on(rules::EXPIRE_BY_THE_LOG) || !self.is_leader();
-            if is_reported && !fx.applies(rules::EXPIRE_BY_THE_LOG, values) {
+
+            let is_reported = fx.is_on::<ExpireByTheLog>() || !self.is_leader();
+            if is_reported && !fx.obeys(ExpireByTheLog { oldest: owner, limit, client }) {
                 return without::expire_by_the_log();
             }
             self.state_machine.end_session(owner, session);
         }
+
         self.state_machine.use_session(client, index, index);
         Answer::Registered(index)
     }
@@ -49,13 +50,13 @@ pub(crate) fn is_expired(state_machine: &mut StateMachine, index: Index, entry: 
     let Some(command) = entry.content.command().filter(|command| command.session() > 0) else {
         return false;
     };
+
     let client = command.client();
-    if state_machine.is_expired(command)
-        && !fx.allows(rules::REFUSE_EXPIRED_SESSIONS, false, values![client, command.seq()])
-    {
+    if fx.refuses(state_machine.is_expired(command), RefuseExpiredSessions { client, seq: command.seq() }) {
         fx.fact(|| Fact::Skipped { index });
         return true;
     }
+
     state_machine.use_session(client, command.session(), index);
     false
 }

@@ -3,11 +3,11 @@
 //!
 //! This stops a removed or partly disconnected server from deposing a healthy leader with ever higher terms.
 
-use crate::message::{Campaign, Message};
+use crate::message::{Campaign, Message, RequestVote};
 use crate::node::Fx;
-use crate::rules;
+use crate::rules::{HearTheSuccessor, IgnoreCandidatesWhileLed, NoElectionDuringLease};
 use crate::state::Raft;
-use protocol::{Time, values};
+use protocol::Time;
 
 /// The `leader-stickiness` option.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -34,22 +34,27 @@ impl Stickiness {
 impl Raft {
     /// Returns true if `message` is a RequestVote that should be ignored because of leader stickiness or a
     /// lease. The server then doesn't even adopt the candidate's term.
-    pub(crate) fn ignores(&self, now: Time, message: &Message, fx: &mut Fx) -> bool {
+    pub(crate) fn ignores_candidate(&self, now: Time, message: &Message, fx: &mut Fx) -> bool {
         let Message::RequestVote(request) = message else { return false };
         let is_sticky = self.options.leader_stickiness != Stickiness::Off && self.has_live_leader(now);
         let is_bound_by_lease = self.is_bound_by_lease(now);
         if !is_sticky && !is_bound_by_lease {
             return false;
         }
-        let leader = self.leader.unwrap_or(self.id);
-        let values =
-            values![request.candidate_id, leader, request.term, i32::from(self.is_waiting_for_timer(now))];
+
         // "I have permission to disrupt the leader, it told me to" (dissertation §4.2.3).
-        if request.campaign == Campaign::Transfer && fx.applies(rules::HEAR_THE_SUCCESSOR, values) {
+        let RequestVote { candidate_id: candidate, term, campaign, .. } = *request;
+        if campaign == Campaign::Transfer && fx.obeys(HearTheSuccessor { candidate }) {
             return false;
         }
-        is_bound_by_lease && !fx.allows(rules::NO_ELECTION_DURING_LEASE, false, values)
-            || is_sticky && !fx.allows(rules::IGNORE_CANDIDATES_WHILE_LED, false, values)
+
+        let leader = self.leader.unwrap_or(self.id);
+        let is_waiting_for_timer = self.is_waiting_for_timer(now);
+        fx.refuses(is_bound_by_lease, NoElectionDuringLease { candidate })
+            || fx.refuses(
+                is_sticky,
+                IgnoreCandidatesWhileLed { candidate, leader, term, is_waiting_for_timer },
+            )
     }
 
     /// Returns true if this server is the leader, or has a leader that it still considers alive.

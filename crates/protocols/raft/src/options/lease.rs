@@ -8,9 +8,9 @@
 
 use crate::node::Fx;
 use crate::reads::Reads;
-use crate::rules;
+use crate::rules::{DropLeaseBeforeTransfer, LeaseFromSending};
 use crate::state::{Raft, Role};
-use protocol::{Span, Time, values};
+use protocol::{Span, Time};
 use std::collections::VecDeque;
 
 /// A leader's lease.
@@ -65,6 +65,7 @@ impl Raft {
         if self.options.reads != Reads::Lease || lease.is_over || lease.asked_at == Some(now) {
             return;
         }
+
         lease.asked_at = Some(now);
         // Forget rounds so old that their lease would already have expired.
         lease.sent.retain(|(_, sent_at)| *sent_at + length > now);
@@ -78,12 +79,14 @@ impl Raft {
         let length = self.lease_length();
         let Role::Leader(leader) = &mut self.role else { return };
         let lease = &mut leader.reads.lease;
+
         let mut from = None;
         while let Some((_, sent_at)) = lease.sent.pop_front_if(|(round, _)| *round <= confirmed) {
             from = Some(sent_at);
         }
         let Some(mut from) = from else { return };
-        if from < now && !fx.applies(rules::LEASE_FROM_SENDING, values![(now - from).0 / 1_000]) {
+
+        if from < now && !fx.obeys(LeaseFromSending { age_ms: (now - from).0 / 1_000 }) {
             from = now;
         }
         lease.until = lease.until.max(Some(from + length));
@@ -97,7 +100,7 @@ impl Raft {
         }
         let Role::Leader(leader) = &mut self.role else { return };
         if let Some(transfer) = leader.transfer
-            && fx.applies(rules::DROP_LEASE_BEFORE_TRANSFER, values![transfer.to])
+            && fx.obeys(DropLeaseBeforeTransfer { successor: transfer.to })
         {
             leader.reads.lease = Lease { is_over: true, ..Lease::default() };
         }

@@ -4,10 +4,11 @@
 
 use crate::message::{Message, PreVote, PreVoteReply};
 use crate::node::Fx;
-use crate::rules;
+use crate::request_vote::{LogEnd, Poll};
+use crate::rules::{NoPreVoteWhileLed, PreVotesOfNextTermOnly, RefusalCarriesTerm, RefuseStalePreCandidates};
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{NodeId, NodeSet, Time, values};
+use protocol::{NodeId, NodeSet, Time};
 
 impl Raft {
     /// Asks the other voters whether they would vote for us in the next term. Only our role changes: the
@@ -17,6 +18,7 @@ impl Raft {
         self.role = Role::PreCandidate { votes_granted: NodeSet::default() };
         self.repeated_votes = 0;
         self.restart_election_timer(fx);
+
         let request = PreVote {
             term: self.current_term.next(),
             candidate_id: self.id,
@@ -26,6 +28,7 @@ impl Raft {
         for to in self.voters() {
             fx.send(to, Message::PreVote(request));
         }
+
         self.count_vote(self.id, fx);
     }
 
@@ -33,34 +36,38 @@ impl Raft {
     pub(crate) fn on_pre_vote(&mut self, now: Time, request: &PreVote, fx: &mut Fx) {
         let vote_granted = self.grants_pre_vote(now, request, fx);
         let mut term = if vote_granted { request.term } else { self.current_term };
+
         // Our term is only news to the sender if it is behind.
-        let asker = request.candidate_id;
-        if !vote_granted
-            && term >= request.term
-            && !fx.applies(rules::REFUSAL_CARRIES_TERM, values![asker, term])
-        {
+        let candidate = request.candidate_id;
+        if !vote_granted && term >= request.term && !fx.obeys(RefusalCarriesTerm { candidate, term }) {
             term = without::refusal_carries_term(request.term);
         }
-        fx.send(request.candidate_id, Message::PreVoteReply(PreVoteReply { term, vote_granted }));
+        fx.send(candidate, Message::PreVoteReply(PreVoteReply { term, vote_granted }));
     }
 
     fn grants_pre_vote(&self, now: Time, request: &PreVote, fx: &mut Fx) -> bool {
-        let candidate = request.candidate_id;
+        let PreVote { term, candidate_id: candidate, .. } = *request;
+        let current_term = self.current_term;
+
         // We may have used our vote for the current term, but not for any later one.
-        let is_stale = request.term < self.current_term
-            || request.term == self.current_term && self.options.earlier.refuses_own_term;
-        let stale = values![candidate, request.term, self.current_term, 1];
-        if is_stale && !fx.allows(rules::REFUSE_STALE_CANDIDATES, false, stale) {
+        let is_stale = term < current_term || term == current_term && self.options.earlier.refuses_own_term;
+        if fx.refuses(is_stale, RefuseStalePreCandidates { candidate, term, current_term }) {
             return false;
         }
-        if request.term == self.current_term && !self.has_vote_for(candidate, fx) {
+        if term == current_term && !self.may_vote_for(candidate, fx) {
             return false;
         }
-        let led = self.has_live_leader(now);
+
         let leader = self.leader.unwrap_or(self.id);
-        let values = values![candidate, leader, 0, i32::from(self.is_waiting_for_timer(now))];
-        fx.allows(rules::NO_PRE_VOTE_WHILE_LED, !led, values)
-            && self.is_up_to_date(candidate, (request.last_log_term, request.last_log_index), true, fx)
+        let is_waiting_for_timer = self.is_waiting_for_timer(now);
+        if fx
+            .refuses(self.has_live_leader(now), NoPreVoteWhileLed { candidate, leader, is_waiting_for_timer })
+        {
+            return false;
+        }
+
+        let theirs = LogEnd { term: request.last_log_term, index: request.last_log_index };
+        self.is_up_to_date(candidate, theirs, Poll::PreVote, fx)
     }
 
     /// Handles a reply to our PreVote. A majority of pre-votes starts the real election.
@@ -68,9 +75,12 @@ impl Raft {
         if !reply.vote_granted || !matches!(self.role, Role::PreCandidate { .. }) {
             return;
         }
+
         let next_term = self.current_term.next();
-        let values = values![from, reply.term, next_term];
-        if reply.term == next_term || fx.allows(rules::VOTES_OF_THIS_TERM_ONLY, false, values) {
+        if fx.allows(
+            reply.term == next_term,
+            PreVotesOfNextTermOnly { voter: from, term: reply.term, next_term },
+        ) {
             self.count_vote(from, fx);
         }
     }

@@ -5,9 +5,9 @@
 //! over.
 
 use crate::node::Fx;
-use crate::rules;
+use crate::rules::{StandWhenWritten, StepDownOnSlowDisk};
 use crate::state::Raft;
-use protocol::{Time, WriteId, values};
+use protocol::{Time, WriteId};
 use std::collections::VecDeque;
 
 /// The pending disk writes, with the time each one started.
@@ -45,7 +45,7 @@ impl Raft {
     pub(crate) fn step_down_if_stalled(&mut self, now: Time, fx: &mut Fx) -> bool {
         let steps_down = self.is_stuck(now)
             && self.members.counted().len() > 1
-            && fx.applies(rules::STEP_DOWN_ON_SLOW_DISK, values![self.current_term]);
+            && fx.obeys(StepDownOnSlowDisk { term: self.current_term });
         if steps_down {
             self.leader = None;
             self.become_follower(fx);
@@ -55,6 +55,6 @@ impl Raft {
 
     /// Returns true if this server shouldn't start an election because its disk has stalled.
     pub(crate) fn waits_for_disk(&self, now: Time, fx: &mut Fx) -> bool {
-        self.is_stuck(now) && !fx.allows(rules::STAND_WHEN_WRITTEN, false, values![self.current_term])
+        fx.refuses(self.is_stuck(now), StandWhenWritten)
     }
 }

@@ -1,7 +1,10 @@
 //! Raft Fig. 2, *Persistent state* and *Rules for all servers*.
 
-use super::{LIVENESS, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use super::{ALL_SERVERS, LIVENESS, SAFETY, figure_2};
+use protocol::{
+    Check, Claim, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Verdict, Wording,
+    compared, rule,
+};
 
 pub(super) const TERM_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "term-survives-crash",
@@ -11,10 +14,21 @@ pub(super) const TERM_SURVIVES_CRASH: RuleInfo = RuleInfo {
     when_off: "It never saves the term. After a crash, it's back in an old term and may vote in it again.",
     needs: "a crash and a restart",
     shape: Shape { crashes: true, ..Shape::ANY },
-    held: "{me} saves term {0} to disk.",
-    overridden: "{me} doesn't save term {0}, so a crash would send it back to term {1}.",
     ..SAFETY
 };
+
+rule!(
+    struct TermSurvivesCrash {
+        term: Term,
+        booted_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves term {term} to disk.",
+        overridden: "{me} doesn't save term {term}, so a crash would send it back to term {booted_term}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const VOTE_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "vote-survives-crash",
@@ -24,16 +38,30 @@ pub(super) const VOTE_SURVIVES_CRASH: RuleInfo = RuleInfo {
     when_off: "It never saves its vote. After a crash, it may vote a second time in the same term.",
     needs: "a crash and a restart",
     shape: Shape { late: &["RequestVote"], crashes: true, ..Shape::ANY },
-    held: "{me} saves its vote for {n0} to disk.",
-    overridden: "{me} doesn't save its vote for {n0}, so it would forget the vote in a crash.",
     ..SAFETY
 };
 
+rule!(
+    struct VoteSurvivesCrash {
+        candidate: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves its vote for {candidate} to disk.",
+        overridden: "{me} doesn't save its vote for {candidate}, so it would forget the vote in a crash.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, me: NodeId) -> Wording {
+        if self.candidate == me { OWN_VOTE_SURVIVES_CRASH } else { Self::WORDING }
+    }
+);
+
 /// The wording of [`VOTE_SURVIVES_CRASH`] for a candidate's own vote.
-pub(super) const OWN_VOTE_SURVIVES_CRASH: RuleInfo = RuleInfo {
+const OWN_VOTE_SURVIVES_CRASH: Wording = Wording {
     held: "{me} saves its vote for itself to disk.",
     overridden: "{me} doesn't save its vote for itself, so it would forget the vote in a crash.",
-    ..VOTE_SURVIVES_CRASH
+    ..VoteSurvivesCrash::WORDING
 };
 
 pub(super) const DISK_BEFORE_SEND: RuleInfo = RuleInfo {
@@ -45,10 +73,18 @@ pub(super) const DISK_BEFORE_SEND: RuleInfo = RuleInfo {
                longer true.",
     needs: "a slow disk",
     shape: Shape { slow_disk: true, ..Shape::ANY },
-    held: "{me} waits for the disk write to finish before telling anyone.",
-    overridden: "{me} doesn't wait for its disk. If it crashed now, it would forget what it just said.",
     ..SAFETY
 };
+
+rule!(
+    struct DiskBeforeSend;
+
+    const WORDING: Wording = Wording {
+        held: "{me} waits for the disk write to finish before telling anyone.",
+        overridden: "{me} doesn't wait for its disk. If it crashed now, it would forget what it just said.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const DROP_TORN_ENTRIES: RuleInfo = RuleInfo {
     key: "drop-torn-entries",
@@ -58,11 +94,22 @@ pub(super) const DROP_TORN_ENTRIES: RuleInfo = RuleInfo {
     when_off: "It treats a half-written entry as complete, and may apply a command that nobody sent.",
     needs: "a crash during a disk write",
     shape: Shape { slow_disk: true, torn_writes: true, crashes: true, ..Shape::ANY },
-    held: "{me}'s last write was cut short, so it drops entry {0} and anything after it.",
-    overridden: "{me} keeps entry {1}, even though it was only partly written.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct DropTornEntries {
+        first: Index,
+        last: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s last write was cut short, so it drops entry {first} and anything after it.",
+        overridden: "{me} keeps entry {last}, even though it was only partly written.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const APPLY_IN_ORDER: RuleInfo = RuleInfo {
     key: "apply-in-order",
@@ -70,21 +117,59 @@ pub(super) const APPLY_IN_ORDER: RuleInfo = RuleInfo {
     source: "Raft Fig. 2 (all servers); §5.3",
     promise: "state-machine-safety",
     when_off: "When it learns of several committed entries at once, it applies only the last one.",
-    held: "{me} applies the committed entries up to {1} in order, starting with entry {0}.",
-    overridden: "{me} jumps from entry {0} to entry {1} and applies only the last one.",
     ..SAFETY
 };
+
+rule!(
+    struct ApplyInOrder {
+        index: Index,
+        commit_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} applies the committed entries up to {commit_index} in order, starting with entry \
+               {index}.",
+        overridden: "{me} jumps from entry {index} to entry {commit_index} and applies only the last one.",
+        ..Wording::NONE
+    };
+
+    /// The order can only go wrong when there is more than one entry to apply.
+    fn is_trivial(self) -> bool {
+        self.index >= self.commit_index
+    }
+
+    fn claims(self, me: NodeId, _: Verdict) -> Vec<Claim> {
+        vec![Claim::by(me, PastAction::Committed(self.commit_index))]
+    }
+);
 
 pub(super) const ADOPT_HIGHER_TERM: RuleInfo = RuleInfo {
     key: "adopt-higher-term",
     words: "A server that sees a newer term in a message moves to that term, unless it's only a pre-vote or the server is ignoring candidates.",
     source: "Raft Fig. 2 (all servers); §5.1",
     when_off: "It stays in its own term and ignores messages from newer terms.",
-    held: "{me} moves up to term {0} to match {n1}.",
-    overridden: "{me} stays in term {2} and ignores {n1}'s message from term {0}.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct AdoptHigherTerm {
+        term: Term,
+        sender: NodeId,
+        current_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} moves up to term {term} to match {sender}.",
+        overridden: "{me} stays in term {current_term} and ignores {sender}'s message from term {term}.",
+        ..Wording::NONE
+    };
+
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        let test = compared("term", self.term, "currentTerm", self.current_term);
+        Some(figure_2(ALL_SERVERS, rule).passed(test, "newer term"))
+    }
+);
 
 pub(super) const STEP_DOWN: RuleInfo = RuleInfo {
     key: "step-down",
@@ -93,8 +178,19 @@ pub(super) const STEP_DOWN: RuleInfo = RuleInfo {
     promise: "election-safety",
     when_off: "It moves to the newer term but keeps its role, so it can lead a term that it wasn't elected \
                for.",
-    held: "{me} becomes a follower because term {0} is newer.",
-    overridden: "{me} moves to term {0} after hearing from {n1}, but doesn't step down.",
     held_grade: Grade::Turning,
     ..SAFETY
 };
+
+rule!(
+    struct StepDown {
+        term: Term,
+        sender: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} becomes a follower because term {term} is newer.",
+        overridden: "{me} moves to term {term} after hearing from {sender}, but doesn't step down.",
+        ..Wording::NONE
+    };
+);

@@ -1,7 +1,10 @@
 //! Raft Fig. 2: the receiving side of *AppendEntries* (§5.3).
 
-use super::SAFETY;
-use protocol::{Grade, RuleInfo, Shape};
+use super::{SAFETY, figure_2, start_of_the_log};
+use protocol::{
+    Check, Claim, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Verdict, Wording,
+    compared, rule,
+};
 
 pub(super) const REFUSE_STALE_LEADERS: RuleInfo = RuleInfo {
     key: "refuse-stale-leaders",
@@ -10,10 +13,40 @@ pub(super) const REFUSE_STALE_LEADERS: RuleInfo = RuleInfo {
     promise: "leader-completeness",
     when_off: "It obeys the old leader, which may overwrite entries that the new leader has committed.",
     shape: Shape { late: &["AppendEntries"], ..Shape::ANY },
-    refused: "{me} refuses {n0}'s message from term {1}, because {me} is already in term {2}.",
-    overridden: "{me} obeys {n0}'s message from term {1}, even though {me} is already in term {2}.",
     ..SAFETY
 };
+
+rule!(
+    struct RefuseStaleLeaders {
+        leader: NodeId,
+        term: Term,
+        current_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} refuses {leader}'s message from term {term}, because {me} is already in term \
+                  {current_term}.",
+        overridden: "{me} obeys {leader}'s message from term {term}, even though {me} is already in term \
+                     {current_term}.",
+        ..Wording::NONE
+    };
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let test = compared("term", self.term, "currentTerm", self.current_term);
+        Some(figure_2("AppendEntries 1", rule).passed_if(holds, test, ["not stale", "stale"]))
+    }
+);
+
+rule!(
+    /// The same rule for InstallSnapshot, which isn't in Figure 2.
+    struct RefuseStaleSnapshots {
+        leader: NodeId,
+        term: Term,
+        current_term: Term,
+    }
+
+    const WORDING: Wording = RefuseStaleLeaders::WORDING;
+);
 
 pub(super) const PREV_ENTRY_EXISTS: RuleInfo = RuleInfo {
     key: "prev-entry-exists",
@@ -21,11 +54,29 @@ pub(super) const PREV_ENTRY_EXISTS: RuleInfo = RuleInfo {
     source: "Raft Fig. 2 (AppendEntries 2); §5.3",
     promise: "state-machine-safety",
     when_off: "It adds them to the end of its log, at the wrong indexes.",
-    refused: "{me} refuses {n0}'s message, which builds on entry {1}, because {me}'s log ends at entry {2}.",
-    overridden: "{me} accepts {n0}'s entries, even though they belong after entry {1} and {me}'s log ends at \
-                 entry {2}.",
     ..SAFETY
 };
+
+rule!(
+    struct PrevEntryExists {
+        leader: NodeId,
+        index: Index,
+        last_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} refuses {leader}'s message, which builds on entry {index}, because {me}'s log ends at \
+                  entry {last_index}.",
+        overridden: "{me} accepts {leader}'s entries, even though they belong after entry {index} and {me}'s \
+                     log ends at entry {last_index}.",
+        ..Wording::NONE
+    };
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let test = compared("prevLogIndex", self.index, "last index", self.last_index);
+        (!holds).then(|| figure_2("AppendEntries 2", rule).failed(test, "no such entry"))
+    }
+);
 
 pub(super) const PREV_TERM_MATCHES: RuleInfo = RuleInfo {
     key: "prev-term-matches",
@@ -34,13 +85,46 @@ pub(super) const PREV_TERM_MATCHES: RuleInfo = RuleInfo {
     source: "Raft Fig. 2 (AppendEntries 2); §5.3",
     promise: "state-machine-safety",
     when_off: "It adds them after an entry that the leader doesn't have.",
-    held: "{me}'s entry {1} is from term {2}, as {n0} expected, so the new entries can follow it.",
-    refused: "{me} refuses {n0}'s message, because {me}'s entry {1} is from term {2} and {n0} expected term \
-              {3}.",
-    overridden: "{me} accepts {n0}'s entries, even though {me}'s entry {1} is from term {2} and {n0} \
-                 expected term {3}.",
     ..SAFETY
 };
+
+rule!(
+    struct PrevTermMatches {
+        leader: NodeId,
+        index: Index,
+        ours: Term,
+        theirs: Term,
+        is_heartbeat: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s entry {index} is from term {ours}, as {leader} expected, so the new entries can follow \
+               it.",
+        refused: "{me} refuses {leader}'s message, because {me}'s entry {index} is from term {ours} and \
+                  {leader} expected term {theirs}.",
+        overridden: "{me} accepts {leader}'s entries, even though {me}'s entry {index} is from term {ours} \
+                     and {leader} expected term {theirs}.",
+    };
+
+    const SUBJECT: usize = 4;
+
+    fn is_trivial(self) -> bool {
+        self.index == 0 || self.is_heartbeat
+    }
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let PrevTermMatches { index, ours, theirs, .. } = self;
+        if index == 0 {
+            return Some(start_of_the_log());
+        }
+
+        let mut test = format!("prevLogIndex {index} has term {ours} here");
+        if !holds {
+            test += &format!(", not {theirs}");
+        }
+        Some(figure_2("AppendEntries 2", rule).passed_if(holds, test, ["match", "mismatch"]))
+    }
+);
 
 pub(super) const KEEP_WHAT_MATCHES: RuleInfo = RuleInfo {
     key: "keep-what-matches",
@@ -51,11 +135,27 @@ pub(super) const KEEP_WHAT_MATCHES: RuleInfo = RuleInfo {
     when_off: "It deletes everything after the last entry in the message, even entries that the leader has \
                counted as stored.",
     shape: Shape { late: &["AppendEntries"], ..Shape::ANY },
-    held: "{me} keeps everything after entry {2} because nothing in this message conflicts with it.",
-    overridden: "{me} deletes everything after entry {2}, even though nothing in this message conflicts with \
-                 it.",
     ..SAFETY
 };
+
+rule!(
+    struct KeepWhatMatches {
+        last_new: Index,
+        last_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} keeps everything after entry {last_new} because nothing in this message conflicts with \
+               it.",
+        overridden: "{me} deletes everything after entry {last_new}, even though nothing in this message \
+                     conflicts with it.",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.last_index <= self.last_new
+    }
+);
 
 pub(super) const DELETE_ALL_THAT_FOLLOWS: RuleInfo = RuleInfo {
     key: "delete-all-that-follows",
@@ -63,12 +163,29 @@ pub(super) const DELETE_ALL_THAT_FOLLOWS: RuleInfo = RuleInfo {
     source: "Raft Fig. 2 (AppendEntries 3); §5.3",
     promise: "log-terms-never-decrease",
     when_off: "It replaces the conflicting entries but keeps the old ones after them.",
-    held: "{me}'s entry {0} conflicts with the leader's, so {me} deletes it and everything after it.",
-    overridden: "{me} replaces entry {0}, which conflicts with the leader's, but keeps the old entries \
-                 after it.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct DeleteAllThatFollows {
+        index: Index,
+        ours: Term,
+        theirs: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s entry {index} conflicts with the leader's, so {me} deletes it and everything after it.",
+        overridden: "{me} replaces entry {index}, which conflicts with the leader's, but keeps the old \
+                     entries after it.",
+        ..Wording::NONE
+    };
+
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        let test = format!("entry {} has term {} here, not {}", self.index, self.ours, self.theirs);
+        Some(figure_2("AppendEntries 3", rule).passed(test, "conflict"))
+    }
+);
 
 pub(super) const COMMIT_ONLY_WHAT_WAS_CHECKED: RuleInfo = RuleInfo {
     key: "commit-only-what-was-checked",
@@ -78,19 +195,72 @@ pub(super) const COMMIT_ONLY_WHAT_WAS_CHECKED: RuleInfo = RuleInfo {
     promise: "state-machine-safety",
     when_off: "It commits as far as its own log goes, which may include old entries that the leader doesn't \
                have.",
-    held: "{n0} tells {me} that entries up to {1} are committed.",
-    refused: "{me} doesn't commit its entry {2} yet, because {n0}'s message doesn't show that it matches.",
-    overridden: "{me} commits its entry {2}, even though {n0}'s message doesn't show that it matches.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
+rule!(
+    struct CommitOnlyWhatWasChecked {
+        leader: NodeId,
+        leader_commit: Index,
+        last_new: Index,
+        last_index: Index,
+        commit_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{leader} tells {me} that entries up to {leader_commit} are committed.",
+        refused: "{me} doesn't commit its entry {last_index} yet, because {leader}'s message doesn't show \
+                  that it matches.",
+        overridden: "{me} commits its entry {last_index}, even though {leader}'s message doesn't show that \
+                     it matches.",
+    };
+
+    const SUBJECT: usize = 4;
+
+    /// The rule only holds something back if the log has more entries that the leader's commit index covers.
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        if self.leader_commit.min(self.last_index) > self.last_new.max(self.commit_index) {
+            return Some(if is_on { Verdict::Refused } else { Verdict::Overridden });
+        }
+        let checked = self.leader_commit.min(self.last_new).min(self.last_index);
+        (checked > self.commit_index).then_some(Verdict::Held)
+    }
+
+    fn sentence(self, me: NodeId, verdict: Verdict) -> String {
+        // The sentences only mention entries that both logs have, and that the leader has committed.
+        let last_index = self.last_index.min(self.leader_commit);
+        let wording = if self.leader_commit > self.last_new { COMMIT_PART } else { Self::WORDING };
+        wording.fill(me, verdict, Self { last_index, ..self })
+    }
+
+    fn claims(self, _: NodeId, verdict: Verdict) -> Vec<Claim> {
+        let claim = Claim::by(self.leader, PastAction::Committed(self.leader_commit));
+        Vec::from_iter((verdict == Verdict::Held).then_some(claim))
+    }
+
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        let Self { leader_commit, last_new, commit_index, .. } = self;
+        let mut test = compared("leaderCommit", leader_commit, "commitIndex", commit_index);
+        if leader_commit > commit_index.max(last_new) {
+            test += &format!(", but the request ends at entry {last_new}");
+        }
+
+        let clause = figure_2("AppendEntries 5", rule);
+        Some(if leader_commit.min(last_new) > commit_index {
+            clause.passed(test, "commit")
+        } else {
+            clause.idle(test, "nothing to commit")
+        })
+    }
+);
+
 /// The wording of [`COMMIT_ONLY_WHAT_WAS_CHECKED`] when the leader has committed more than its request
 /// covers.
-pub(super) const COMMIT_PART: RuleInfo = RuleInfo {
-    held: "{n0} has committed up to entry {3}, but its message stops at entry {1}, so {me} only commits \
-           that far.",
-    ..COMMIT_ONLY_WHAT_WAS_CHECKED
+const COMMIT_PART: Wording = Wording {
+    held: "{leader} has committed up to entry {leader_commit}, but its message stops at entry {last_new}, so \
+           {me} only commits that far.",
+    ..CommitOnlyWhatWasChecked::WORDING
 };
 
 pub(super) const KEEP_HIGHER_COMMIT: RuleInfo = RuleInfo {
@@ -99,9 +269,22 @@ pub(super) const KEEP_HIGHER_COMMIT: RuleInfo = RuleInfo {
     source: "Raft Fig. 2 (commitIndex)",
     promise: "commit-never-goes-back",
     when_off: "A follower copies the commit index from the message, even if it's lower than its own.",
-    refused: "{me} keeps its commit index at {2}, even though {n0}'s message only lets it commit up to {1}.",
-    overridden: "{me} lowers its commit index from {2} to {1} because {n0}'s message only lets it commit \
-                 that far.",
     refused_grade: Grade::Routine,
     ..SAFETY
 };
+
+rule!(
+    struct KeepHigherCommit {
+        leader: NodeId,
+        index: Index,
+        commit_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} keeps its commit index at {commit_index}, even though {leader}'s message only lets it \
+                  commit up to {index}.",
+        overridden: "{me} lowers its commit index from {commit_index} to {index} because {leader}'s message \
+                     only lets it commit that far.",
+        ..Wording::NONE
+    };
+);

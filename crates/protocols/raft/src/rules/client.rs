@@ -1,17 +1,30 @@
 //! Guarantees for clients (Raft §8; dissertation chapter 6).
 
 use super::{LIVENESS, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use protocol::{
+    Claim, ClientId, Grade, Index, NodeId, PastAction, Rule, RuleInfo, Shape, Verdict, Wording, rule,
+};
 
 pub(super) const REDIRECT_WITH_HINT: RuleInfo = RuleInfo {
     key: "redirect-with-hint",
     words: "A server that isn't the leader tells clients which server is.",
     source: "Raft (extended version) §8; dissertation §6.2",
     when_off: "It only says that it isn't the leader, so the client has to guess.",
-    held: "{me} redirects c{0} to {n1}, the last leader it heard from.",
-    overridden: "{me} doesn't redirect c{0} to {n1}, the last leader it heard from.",
     ..LIVENESS
 };
+
+rule!(
+    struct RedirectWithHint {
+        client: ClientId,
+        leader: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} redirects {client} to {leader}, the last leader it heard from.",
+        overridden: "{me} doesn't redirect {client} to {leader}, the last leader it heard from.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const RESPOND_AFTER_APPLYING: RuleInfo = RuleInfo {
     key: "respond-after-applying",
@@ -20,16 +33,37 @@ pub(super) const RESPOND_AFTER_APPLYING: RuleInfo = RuleInfo {
     promise: "linearizability",
     when_off: "It answers as soon as the entry is in its own log, where the next leader may still overwrite \
                it.",
-    held: "{me} has applied entry {2}, so it answers c{0}.",
-    overridden: "{me} answers c{0} immediately, even though the command (entry {2}) is only in its own log.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
+rule!(
+    struct RespondAfterApplying {
+        client: ClientId,
+        index: Index,
+        is_duplicate: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} has applied entry {index}, so it answers {client}.",
+        overridden: "{me} answers {client} immediately, even though the command (entry {index}) is only in \
+                     its own log.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.is_duplicate { RESPOND_WITH_FIRST_RESULT } else { Self::WORDING }
+    }
+
+    fn claims(self, me: NodeId, verdict: Verdict) -> Vec<Claim> {
+        Vec::from_iter((verdict == Verdict::Held).then(|| Claim::by(me, PastAction::Committed(self.index))))
+    }
+);
+
 /// The wording for an entry that duplicates an earlier command.
-pub(super) const RESPOND_WITH_FIRST_RESULT: RuleInfo = RuleInfo {
-    held: "Entry {2} is committed, so {me} answers c{0} with the original result.",
-    ..RESPOND_AFTER_APPLYING
+const RESPOND_WITH_FIRST_RESULT: Wording = Wording {
+    held: "Entry {index} is committed, so {me} answers {client} with the original result.",
+    ..RespondAfterApplying::WORDING
 };
 
 pub(super) const UNKNOWN_IS_NOT_FAILED: RuleInfo = RuleInfo {
@@ -39,12 +73,23 @@ pub(super) const UNKNOWN_IS_NOT_FAILED: RuleInfo = RuleInfo {
     source: "dissertation §6.3",
     promise: "linearizability",
     when_off: "It reports a failure, even though the next leader may still commit the entry.",
-    held: "{me} can't tell c{0} whether its command (entry {2}) will take effect.",
-    overridden: "{me} tells c{0} that its command failed, even though the next leader may still commit entry \
-                 {2}.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct UnknownIsNotFailed {
+        client: ClientId,
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} can't tell {client} whether its command (entry {index}) will take effect.",
+        overridden: "{me} tells {client} that its command failed, even though the next leader may still \
+                     commit entry {index}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const RUN_EACH_COMMAND_ONCE: RuleInfo = RuleInfo {
     key: "run-each-command-once",
@@ -54,20 +99,48 @@ pub(super) const RUN_EACH_COMMAND_ONCE: RuleInfo = RuleInfo {
     when_off: "It treats the retry as a new command, so the command takes effect twice.",
     needs: "a client that retries a command",
     shape: Shape { impatient_clients: true, ..Shape::ANY },
-    held: "{me} has already applied c{0}'s command {1}, so it doesn't apply it again.",
-    overridden: "{me} applies c{0}'s command {1} again, as if it were new.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
-/// The wording for a retry of a command that is still waiting in the leader's log.
-pub(super) const ONCE_IN_THE_LOG: RuleInfo = RuleInfo {
-    held: "{me} already has c{0}'s command {1} in its log as entry {2}, so it doesn't add it again.",
-    ..RUN_EACH_COMMAND_ONCE
-};
+rule!(
+    struct RunEachCommandOnce {
+        client: ClientId,
+        seq: u32,
+    }
 
-/// The wording for a command that arrives after a later one from the same client.
-pub(super) const OVERTAKEN: RuleInfo = RuleInfo {
-    held: "{me} skips c{0}'s command {1} because it has already applied the later command {2}.",
-    ..RUN_EACH_COMMAND_ONCE
-};
+    const WORDING: Wording = Wording {
+        held: "{me} has already applied {client}'s command {seq}, so it doesn't apply it again.",
+        overridden: "{me} applies {client}'s command {seq} again, as if it were new.",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A retry of a command that is still waiting in the leader's log.
+    struct AlreadyInTheLog {
+        client: ClientId,
+        seq: u32,
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} already has {client}'s command {seq} in its log as entry {index}, so it doesn't add it \
+               again.",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A command that arrives after a later one from the same client.
+    struct Overtaken {
+        client: ClientId,
+        seq: u32,
+        later: u32,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} skips {client}'s command {seq} because it has already applied the later command {later}.",
+        ..Wording::NONE
+    };
+);

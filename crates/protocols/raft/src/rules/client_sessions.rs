@@ -1,7 +1,7 @@
 //! Client sessions (dissertation §6.3).
 
 use super::SAFETY;
-use protocol::{Enabler, Grade, RuleInfo, Shape};
+use protocol::{ClientId, Enabler, Grade, RuleInfo, Shape, Wording, rule};
 
 pub(super) const REFUSE_EXPIRED_SESSIONS: RuleInfo = RuleInfo {
     key: "refuse-expired-sessions",
@@ -13,11 +13,22 @@ pub(super) const REFUSE_EXPIRED_SESSIONS: RuleInfo = RuleInfo {
     needs: "the `client-sessions` option and a client that retries a command",
     enabled_by: &[Enabler::on("client-sessions")],
     shape: Shape { options: &[("client-sessions", 1)], impatient_clients: true, ..Shape::ANY },
-    refused: "{me} doesn't apply c{0}'s command {1}, because c{0}'s session has expired.",
-    overridden: "{me} applies c{0}'s command {1}, even though the session has expired and the command may be \
-                 a duplicate.",
     ..SAFETY
 };
+
+rule!(
+    struct RefuseExpiredSessions {
+        client: ClientId,
+        seq: u32,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} doesn't apply {client}'s command {seq}, because {client}'s session has expired.",
+        overridden: "{me} applies {client}'s command {seq}, even though the session has expired and the \
+                     command may be a duplicate.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const EXPIRE_BY_THE_LOG: RuleInfo = RuleInfo {
     key: "expire-by-the-log",
@@ -29,8 +40,21 @@ pub(super) const EXPIRE_BY_THE_LOG: RuleInfo = RuleInfo {
     needs: "the `client-sessions` option and more clients than it allows",
     enabled_by: &[Enabler::on("client-sessions")],
     shape: Shape { options: &[("client-sessions", 1)], crashes: true, reads: true, ..Shape::ANY },
-    held: "{me} only has room for {1}, so it expires the least recently used session, which is c{0}'s.",
-    overridden: "{me} isn't the leader, so it keeps c{0}'s session and has no room for c{2}'s.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct ExpireByTheLog {
+        oldest: ClientId,
+        limit: usize,
+        client: ClientId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} only has room for {limit}, so it expires the least recently used session, which is \
+               {oldest}'s.",
+        overridden: "{me} isn't the leader, so it keeps {oldest}'s session and has no room for {client}'s.",
+        ..Wording::NONE
+    };
+);

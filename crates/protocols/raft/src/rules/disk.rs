@@ -1,7 +1,8 @@
 //! Rules for slow disks (dissertation §10.2.1) and for entries lost to disk damage.
 
 use super::{LIVENESS, OPTION, SAFETY};
-use protocol::{Enabler, Grade, RuleInfo, Shape};
+use crate::request_vote::Poll;
+use protocol::{Enabler, Grade, Index, NodeId, Rule, RuleInfo, Shape, Term, Wording, rule};
 
 pub(super) const WRITE_BEFORE_SENDING: RuleInfo = RuleInfo {
     key: "write-before-sending",
@@ -12,10 +13,20 @@ pub(super) const WRITE_BEFORE_SENDING: RuleInfo = RuleInfo {
     needs: "the `leader-writes-first` option",
     enabled_by: &[Enabler::on("leader-writes-first")],
     shape: Shape { options: &[("leader-writes-first", 1)], slow_disk: true, ..Shape::ANY },
-    held: "{me} saves entry {0} to its own disk before sending it.",
-    overridden: "{me} sends entry {0} without waiting for its own disk.",
     ..OPTION
 };
+
+rule!(
+    struct WriteBeforeSending {
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves entry {index} to its own disk before sending it.",
+        overridden: "{me} sends entry {index} without waiting for its own disk.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const STEP_DOWN_ON_SLOW_DISK: RuleInfo = RuleInfo {
     key: "step-down-on-slow-disk",
@@ -26,12 +37,23 @@ pub(super) const STEP_DOWN_ON_SLOW_DISK: RuleInfo = RuleInfo {
     needs: "the `step-down-on-slow-disk` option",
     enabled_by: &[Enabler::on("step-down-on-slow-disk")],
     shape: Shape { options: &[("step-down-on-slow-disk", 1)], slow_disk: true, ..Shape::ANY },
-    held: "{me}'s disk has been stuck for an election timeout, so {me} steps down as the leader for term \
-           {0}.",
-    overridden: "{me}'s disk has been stuck for an election timeout, but {me} stays the leader for term {0}.",
     held_grade: Grade::Turning,
     ..LIVENESS
 };
+
+rule!(
+    struct StepDownOnSlowDisk {
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s disk has been stuck for an election timeout, so {me} steps down as the leader for term \
+               {term}.",
+        overridden: "{me}'s disk has been stuck for an election timeout, but {me} stays the leader for term \
+                     {term}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const STAND_WHEN_WRITTEN: RuleInfo = RuleInfo {
     key: "stand-when-written",
@@ -41,11 +63,19 @@ pub(super) const STAND_WHEN_WRITTEN: RuleInfo = RuleInfo {
     needs: "the `step-down-on-slow-disk` option",
     enabled_by: &[Enabler::on("step-down-on-slow-disk")],
     shape: Shape { options: &[("step-down-on-slow-disk", 1)], slow_disk: true, ..Shape::ANY },
-    refused: "{me} doesn't start an election, because its disk has been stuck for an election timeout.",
-    overridden: "{me} starts an election, even though its disk has been stuck for an election timeout.",
     refused_grade: Grade::Routine,
     ..LIVENESS
 };
+
+rule!(
+    struct StandWhenWritten;
+
+    const WORDING: Wording = Wording {
+        refused: "{me} doesn't start an election, because its disk has been stuck for an election timeout.",
+        overridden: "{me} starts an election, even though its disk has been stuck for an election timeout.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const REMEMBER_LOST_ENTRIES: RuleInfo = RuleInfo {
     key: "remember-lost-entries",
@@ -57,26 +87,58 @@ pub(super) const REMEMBER_LOST_ENTRIES: RuleInfo = RuleInfo {
                become the leader.",
     needs: "a damaged entry on a disk",
     shape: Shape { damage: true, crashes: true, ..Shape::ANY },
-    held: "{me} drops damaged entry {0} and everything after it, but remembers that its log ended at entry \
-           {1}.",
-    refused: "{me} refuses to vote for {n0}, whose log was behind the one {me} had before its disk was \
-              damaged.",
-    overridden: "{me} drops damaged entry {0} and everything after it, and forgets that it ever had them.",
     held_grade: Grade::Turning,
     ..SAFETY
 };
 
+rule!(
+    struct RememberLostEntries {
+        first: Index,
+        last: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} drops damaged entry {first} and everything after it, but remembers that its log ended at \
+               entry {last}.",
+        overridden: "{me} drops damaged entry {first} and everything after it, and forgets that it ever had \
+                     them.",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A candidate whose log is behind the one that this server had before the damage.
+    struct BehindLostEntries {
+        candidate: NodeId,
+        poll: Poll,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} refuses to vote for {candidate}, whose log was behind the one {me} had before its \
+                  disk was damaged.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, me: NodeId) -> Wording {
+        match self.poll {
+            _ if self.candidate == me => NO_ELECTION_WITHOUT_LOST_ENTRIES,
+            Poll::PreVote => NO_PRE_VOTE_WITHOUT_LOST_ENTRIES,
+            Poll::Vote => Self::WORDING,
+        }
+    }
+);
+
 /// The wording of [`REMEMBER_LOST_ENTRIES`] when the candidate would be the server itself.
-pub(super) const NO_ELECTION_WITHOUT_LOST_ENTRIES: RuleInfo = RuleInfo {
+const NO_ELECTION_WITHOUT_LOST_ENTRIES: Wording = Wording {
     refused: "{me} doesn't start an election, because it's still missing the entries that its disk lost.",
-    ..REMEMBER_LOST_ENTRIES
+    ..BehindLostEntries::WORDING
 };
 
 /// The wording of [`REMEMBER_LOST_ENTRIES`] for a pre-vote.
-pub(super) const NO_PRE_VOTE_WITHOUT_LOST_ENTRIES: RuleInfo = RuleInfo {
-    refused: "{me} wouldn't vote for {n0}, whose log was behind the one {me} had before its disk was \
+const NO_PRE_VOTE_WITHOUT_LOST_ENTRIES: Wording = Wording {
+    refused: "{me} wouldn't vote for {candidate}, whose log was behind the one {me} had before its disk was \
               damaged.",
-    ..REMEMBER_LOST_ENTRIES
+    ..BehindLostEntries::WORDING
 };
 
 pub(super) const SEND_LOST_ENTRIES_AGAIN: RuleInfo = RuleInfo {
@@ -88,17 +150,36 @@ pub(super) const SEND_LOST_ENTRIES_AGAIN: RuleInfo = RuleInfo {
                changes.",
     needs: "a follower whose disk has been damaged or wiped",
     shape: Shape { damage: true, ..Shape::ANY },
-    held: "{n0} has lost its log from entry {1} onwards, so {me} sends those entries again.",
-    overridden: "{n0} has lost its log from entry {1} onwards, but {me} doesn't send those entries again.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
 
-/// The wording of [`SEND_LOST_ENTRIES_AGAIN`] for a follower that doesn't know that it has lost anything.
-pub(super) const REFILL_WIPED_FOLLOWER: RuleInfo = RuleInfo {
-    held: "{n0} has refused entry {1} again after acknowledging it, so {me} assumes that {n0} has lost entries and \
-           starts resending them.",
-    overridden: "{n0} has refused entry {1} again, but {me} trusts the old acknowledgement and doesn't resend \
-                 it.",
-    ..SEND_LOST_ENTRIES_AGAIN
-};
+rule!(
+    struct SendLostEntriesAgain {
+        follower: NodeId,
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{follower} has lost its log from entry {index} onwards, so {me} sends those entries again.",
+        overridden: "{follower} has lost its log from entry {index} onwards, but {me} doesn't send those \
+                     entries again.",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A follower that doesn't know that it has lost anything.
+    struct RefillWipedFollower {
+        follower: NodeId,
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{follower} has refused entry {index} again after acknowledging it, so {me} assumes that \
+               {follower} has lost entries and starts resending them.",
+        overridden: "{follower} has refused entry {index} again, but {me} trusts the old acknowledgement and \
+                     doesn't resend it.",
+        ..Wording::NONE
+    };
+);

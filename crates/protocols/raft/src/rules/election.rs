@@ -1,17 +1,29 @@
 //! Raft Fig. 2, *Rules for followers* and *Rules for candidates* (§5.2).
 
-use super::{LIVENESS, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use super::{CANDIDATES, LIVENESS, SAFETY, figure_2};
+use protocol::{
+    Check, Claim, Grade, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Verdict, Wording, rule,
+};
 
 pub(super) const TIMEOUT_STARTS_ELECTION: RuleInfo = RuleInfo {
     key: "timeout-starts-election",
     words: "A server starts an election if it hasn't heard from a leader for an election timeout.",
     source: "Raft Fig. 2 (followers, candidates); §5.2",
     when_off: "It keeps waiting, so a cluster with no leader never gets one.",
-    held: "{me}'s election timer has run out, so it stops waiting for a leader in term {0}.",
-    overridden: "{me}'s election timer has run out, but it keeps waiting in term {0}.",
     ..LIVENESS
 };
+
+rule!(
+    struct TimeoutStartsElection {
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s election timer has run out, so it stops waiting for a leader in term {term}.",
+        overridden: "{me}'s election timer has run out, but it keeps waiting in term {term}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const RANDOM_TIMEOUT: RuleInfo = RuleInfo {
     key: "random-timeout",
@@ -20,11 +32,19 @@ pub(super) const RANDOM_TIMEOUT: RuleInfo = RuleInfo {
     when_off: "Every server waits the same amount of time, so they tend to start elections together \
                and split the vote.",
     needs: "messages that all take the same time",
-    held: "{me} picks a new random timeout, so that candidates rarely clash.",
-    overridden: "{me} waits exactly as long as every other server, so candidates that clash once will clash \
-                 again.",
     ..LIVENESS
 };
+
+rule!(
+    struct RandomTimeout;
+
+    const WORDING: Wording = Wording {
+        held: "{me} picks a new random timeout, so that candidates rarely clash.",
+        overridden: "{me} waits exactly as long as every other server, so candidates that clash once will \
+                     clash again.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const NEW_TERM_PER_ELECTION: RuleInfo = RuleInfo {
     key: "new-term-per-election",
@@ -33,16 +53,34 @@ pub(super) const NEW_TERM_PER_ELECTION: RuleInfo = RuleInfo {
     promise: "election-safety",
     when_off: "It starts an election in its current term and takes back the vote it has already cast.",
     shape: Shape { late: &["RequestVote"], ..Shape::ANY },
-    held: "{me}'s election timer has run out, so it starts an election for term {0}.",
-    overridden: "{me} starts an election without leaving term {1}, ignoring any vote it has already cast.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
+rule!(
+    struct NewTermPerElection {
+        term: Term,
+        old_term: Term,
+        /// The leader that asked this server to take over, if any.
+        predecessor: Option<NodeId>,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s election timer has run out, so it starts an election for term {term}.",
+        overridden: "{me} starts an election without leaving term {old_term}, ignoring any vote it has \
+                     already cast.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.predecessor.is_some() { START_ON_TRANSFER } else { Self::WORDING }
+    }
+);
+
 /// The wording for an election that is part of a leadership transfer.
-pub(super) const START_ON_TRANSFER: RuleInfo = RuleInfo {
-    held: "{n2} has told {me} to take over, so {me} immediately starts an election for term {0}.",
-    ..NEW_TERM_PER_ELECTION
+const START_ON_TRANSFER: Wording = Wording {
+    held: "{predecessor} has told {me} to take over, so {me} immediately starts an election for term {term}.",
+    ..NewTermPerElection::WORDING
 };
 
 pub(super) const HEARTBEATS_RESTART_TIMER: RuleInfo = RuleInfo {
@@ -50,31 +88,71 @@ pub(super) const HEARTBEATS_RESTART_TIMER: RuleInfo = RuleInfo {
     words: "A message from the current leader restarts a follower's election timer.",
     source: "Raft Fig. 2 (followers); §5.2",
     when_off: "The timer keeps running, so followers replace a leader that's working fine.",
-    held: "{me} hears from its leader, {n0}, so it restarts its election timer.",
-    overridden: "{me} hears from its leader, {n0}, but its election timer keeps running.",
     ..LIVENESS
 };
+
+rule!(
+    struct HeartbeatsRestartTimer {
+        leader: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} hears from its leader, {leader}, so it restarts its election timer.",
+        overridden: "{me} hears from its leader, {leader}, but its election timer keeps running.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const VOTING_RESTARTS_TIMER: RuleInfo = RuleInfo {
     key: "voting-restarts-timer",
     words: "A server restarts its election timer when it votes, to give the candidate time to win.",
     source: "Raft Fig. 2 (followers); §5.2",
     when_off: "The timer keeps running, so a server may soon run against the candidate it just voted for.",
-    held: "{me} restarts its election timer to give {n0} time to win.",
-    overridden: "{me} voted for {n0}, but its election timer keeps running.",
     ..LIVENESS
 };
+
+rule!(
+    struct VotingRestartsTimer {
+        candidate: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} restarts its election timer to give {candidate} time to win.",
+        overridden: "{me} voted for {candidate}, but its election timer keeps running.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const YIELD_TO_LEADER: RuleInfo = RuleInfo {
     key: "yield-to-leader",
     words: "A candidate becomes a follower when it hears from the leader of its own term.",
     source: "Raft Fig. 2 (candidates); §5.2",
     when_off: "It ignores the leader, stays a candidate and forces another election.",
-    held: "{me} becomes a follower because {n0} has won term {1}.",
-    overridden: "{me} stays a candidate, even though {n0} has won term {1}.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct YieldToLeader {
+        leader: NodeId,
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} becomes a follower because {leader} has won term {term}.",
+        overridden: "{me} stays a candidate, even though {leader} has won term {term}.",
+        ..Wording::NONE
+    };
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        vec![Claim::by(self.leader, PastAction::Led(self.term))]
+    }
+
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        let test = format!("{} leads term {}", self.leader, self.term);
+        Some(figure_2(CANDIDATES, rule).passed(test, "election over"))
+    }
+);
 
 pub(super) const KEEP_VOTE_ON_STEP_DOWN: RuleInfo = RuleInfo {
     key: "keep-vote-on-step-down",
@@ -91,14 +169,29 @@ pub(super) const KEEP_VOTE_ON_STEP_DOWN: RuleInfo = RuleInfo {
         rivals: true,
         ..Shape::ANY
     },
-    held: "{me} remembers its vote for {n0} because the term is still {1}.",
-    overridden: "{me} forgets that it voted for {n0}, even though the term is still {1}.",
     ..SAFETY
 };
 
+rule!(
+    struct KeepVoteOnStepDown {
+        candidate: NodeId,
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} remembers its vote for {candidate} because the term is still {term}.",
+        overridden: "{me} forgets that it voted for {candidate}, even though the term is still {term}.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, me: NodeId) -> Wording {
+        if self.candidate == me { KEEP_OWN_VOTE } else { Self::WORDING }
+    }
+);
+
 /// The wording of [`KEEP_VOTE_ON_STEP_DOWN`] for a candidate's own vote.
-pub(super) const KEEP_OWN_VOTE: RuleInfo = RuleInfo {
-    held: "{me} remembers its vote for itself because the term is still {1}.",
-    overridden: "{me} forgets that it voted for itself, even though the term is still {1}.",
-    ..KEEP_VOTE_ON_STEP_DOWN
+const KEEP_OWN_VOTE: Wording = Wording {
+    held: "{me} remembers its vote for itself because the term is still {term}.",
+    overridden: "{me} forgets that it voted for itself, even though the term is still {term}.",
+    ..KeepVoteOnStepDown::WORDING
 };

@@ -1,7 +1,10 @@
 //! Raft Fig. 2, *Rules for leaders* (§5.3, §5.4.2).
 
-use super::{LIVENESS, OPTION, SAFETY};
-use protocol::{Enabler, Grade, RuleInfo, Shape};
+use super::{Count, Counted, LEADERS, LIVENESS, OPTION, SAFETY, figure_2};
+use protocol::{
+    Check, Claim, Enabler, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Verdict,
+    Wording, compared, rule,
+};
 
 pub(super) const SEND_HEARTBEATS: RuleInfo = RuleInfo {
     key: "send-heartbeats",
@@ -9,10 +12,20 @@ pub(super) const SEND_HEARTBEATS: RuleInfo = RuleInfo {
             that.",
     source: "Raft Fig. 2 (leaders); §5.2",
     when_off: "A leader with nothing to send goes quiet, so its followers elect a new one.",
-    held: "{me} tells the others that it's the leader for term {0}.",
-    overridden: "{me} is the leader for term {0}, but doesn't tell anyone.",
     ..LIVENESS
 };
+
+rule!(
+    struct SendHeartbeats {
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} tells the others that it's the leader for term {term}.",
+        overridden: "{me} is the leader for term {term}, but doesn't tell anyone.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const NO_OP_AT_TERM_START: RuleInfo = RuleInfo {
     key: "no-op-at-term-start",
@@ -24,24 +37,61 @@ pub(super) const NO_OP_AT_TERM_START: RuleInfo = RuleInfo {
     needs: "the `no-op` option",
     enabled_by: &[Enabler::on("no-op")],
     shape: Shape { options: &[("no-op", 1)], ..Shape::ANY },
-    held: "{me} starts term {0} with a no-op, an entry that changes nothing.",
-    overridden: "{me} starts term {0} without a no-op, so it can't commit anything until the next command \
-                 arrives.",
     ..OPTION
 };
+
+rule!(
+    struct NoOpAtTermStart {
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} starts term {term} with a no-op, an entry that changes nothing.",
+        overridden: "{me} starts term {term} without a no-op, so it can't commit anything until the next \
+                     command arrives.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const BACK_UP_AND_RETRY: RuleInfo = RuleInfo {
     key: "back-up-and-retry",
     words: "If a follower's log doesn't match, the leader tries again from an earlier entry.",
     source: "Raft Fig. 2 (leaders); §5.3",
     when_off: "It gives up on the follower, whose log stays behind for the rest of the term.",
-    held: "{n0}'s log didn't match at index {1}, so {me} tries again from entry {2}.",
-    refused: "{me} ignores {n0}'s refusal. {n0} has already acknowledged entry {1}, so either the refusal is \
-              late or {n0} has lost the entry.",
-    overridden: "{n0}'s log didn't match at index {1}, but {me} doesn't try an earlier entry.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct BackUpAndRetry {
+        follower: NodeId,
+        prev_log_index: Index,
+        next_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{follower}'s log didn't match at index {prev_log_index}, so {me} tries again from entry \
+               {next_index}.",
+        overridden: "{follower}'s log didn't match at index {prev_log_index}, but {me} doesn't try an \
+                     earlier entry.",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A follower that refuses an entry it has already acknowledged, which gives the leader nowhere to back up to.
+    struct AcknowledgedButRefused {
+        follower: NodeId,
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} ignores {follower}'s refusal. {follower} has already acknowledged entry {index}, so \
+                  either the refusal is late or {follower} has lost the entry.",
+        overridden: "{follower}'s log didn't match at index {index}, but {me} doesn't try an earlier entry.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const RESEND_UNTIL_STORED: RuleInfo = RuleInfo {
     key: "resend-until-stored",
@@ -49,11 +99,23 @@ pub(super) const RESEND_UNTIL_STORED: RuleInfo = RuleInfo {
     source: "Raft §5.3",
     when_off: "It only sends entries once, so a lost message isn't made up for until the next command.",
     needs: "a network that loses messages, or a crash",
-    held: "{me} resends its log from entry {1} because {n0} hasn't acknowledged it yet.",
-    overridden: "{me} doesn't resend its log from entry {1}, even though {n0} hasn't acknowledged it.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct ResendUntilStored {
+        follower: NodeId,
+        next_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} resends its log from entry {next_index} because {follower} hasn't acknowledged it yet.",
+        overridden: "{me} doesn't resend its log from entry {next_index}, even though {follower} hasn't \
+                     acknowledged it.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const CONFIRMATIONS_OF_THIS_TERM_ONLY: RuleInfo = RuleInfo {
     key: "confirmations-of-this-term-only",
@@ -71,12 +133,29 @@ pub(super) const CONFIRMATIONS_OF_THIS_TERM_ONLY: RuleInfo = RuleInfo {
         crashes: true,
         ..Shape::ANY
     },
-    refused: "{me} ignores {n0}'s acknowledgement from term {1} because {n0}'s log may have changed since \
-              then.",
-    overridden: "{me} counts {n0}'s acknowledgement from term {1}, even though {n0}'s log may have changed \
-                 since then.",
     ..SAFETY
 };
+
+rule!(
+    struct ConfirmationsOfThisTermOnly {
+        follower: NodeId,
+        term: Term,
+        current_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} ignores {follower}'s acknowledgement from term {term} because {follower}'s log may \
+                  have changed since then.",
+        overridden: "{me} counts {follower}'s acknowledgement from term {term}, even though {follower}'s log \
+                     may have changed since then.",
+        ..Wording::NONE
+    };
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let test = compared("term", self.term, "currentTerm", self.current_term);
+        (!holds).then(|| figure_2(LEADERS, rule).failed(test, "stale"))
+    }
+);
 
 pub(super) const COUNT_WHAT_WAS_SENT: RuleInfo = RuleInfo {
     key: "count-what-was-sent",
@@ -85,33 +164,88 @@ pub(super) const COUNT_WHAT_WAS_SENT: RuleInfo = RuleInfo {
     promise: "leader-completeness",
     when_off: "It counts for the leader's whole log, even for entries that were never sent.",
     shape: Shape { late: &["AppendEntriesReply"], ..Shape::ANY },
-    held: "{me} only counts {n0}'s acknowledgement up to entry {1}, although its own log now goes up to \
-           entry {2}.",
-    overridden: "{me} counts {n0}'s acknowledgement for its whole log, up to entry {2}, even though it only \
-                 covered up to entry {1}.",
     ..SAFETY
 };
 
+rule!(
+    struct CountWhatWasSent {
+        follower: NodeId,
+        acknowledged: Index,
+        last_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} only counts {follower}'s acknowledgement up to entry {acknowledged}, although its own \
+               log now goes up to entry {last_index}.",
+        overridden: "{me} counts {follower}'s acknowledgement for its whole log, up to entry {last_index}, \
+                     even though it only covered up to entry {acknowledged}.",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.acknowledged >= self.last_index
+    }
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.acknowledged == 0 { NOTHING_CONFIRMED } else { Self::WORDING }
+    }
+);
+
 /// The wording of [`COUNT_WHAT_WAS_SENT`] when the follower hasn't acknowledged any entries.
-pub(super) const NOTHING_CONFIRMED: RuleInfo = RuleInfo {
-    held: "{n0} hasn't acknowledged any entries yet, so {me} doesn't count it towards committing entry {2}.",
-    overridden: "{me} counts {n0}'s reply for its whole log, up to entry {2}, even though it didn't cover \
-                 any entries.",
-    ..COUNT_WHAT_WAS_SENT
+const NOTHING_CONFIRMED: Wording = Wording {
+    held: "{follower} hasn't acknowledged any entries yet, so {me} doesn't count it towards committing entry \
+           {last_index}.",
+    overridden: "{me} counts {follower}'s reply for its whole log, up to entry {last_index}, even though it \
+                 didn't cover any entries.",
+    ..CountWhatWasSent::WORDING
 };
 
-/// These templates cover sending entries. [`super::Count`] produces the sentence for an acknowledgement.
 pub(super) const COUNT_AFTER_CONFIRMATION: RuleInfo = RuleInfo {
     key: "count-after-confirmation",
     words: "A leader counts an entry as stored when the follower acknowledges it, not when it's sent.",
     source: "Raft Fig. 2 (matchIndex); §5.3",
     promise: "leader-completeness",
     when_off: "An entry counts as stored as soon as it's sent, even if the message is lost.",
-    held: "{me} sends {n0} its log up to entry {1} and waits for a reply.",
-    overridden: "{me} assumes that {n0} has everything up to entry {1}, even though it has only just sent \
-                 it.",
     ..SAFETY
 };
+
+rule!(
+    struct CountAfterConfirmation {
+        follower: NodeId,
+        last_sent: Index,
+        match_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} sends {follower} its log up to entry {last_sent} and waits for a reply.",
+        overridden: "{me} assumes that {follower} has everything up to entry {last_sent}, even though it has \
+                     only just sent it.",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.last_sent <= self.match_index
+    }
+);
+
+rule!(
+    /// An acknowledgement that has just been counted.
+    struct CopyCounted {
+        follower: NodeId,
+        index: Index,
+        count: Count,
+    }
+
+    fn sentence(self, me: NodeId, _: Verdict) -> String {
+        let total = self.count.total(me, Counted::Copies(self.index));
+        let link = if self.count.is_one() { ":" } else { ", including" };
+        format!("{total}{link} {}.", self.follower)
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        self.count.claims(Counted::Copies(self.index))
+    }
+);
 
 pub(super) const REFUSAL_CONFIRMS_NOTHING: RuleInfo = RuleInfo {
     key: "refusal-confirms-nothing",
@@ -121,11 +255,28 @@ pub(super) const REFUSAL_CONFIRMS_NOTHING: RuleInfo = RuleInfo {
     when_off: "It treats the hint in a refusal as proof that the follower has every entry before it.",
     needs: "the `backtracking length-hint` option, where the hint is the length of the follower's log",
     shape: Shape { options: &[("backtracking", 1)], ..Shape::ANY },
-    held: "{me} treats {n0}'s refusal as a hint about where to try next, not as proof that {n0} has entries \
-           up to {1}.",
-    overridden: "{me} treats {n0}'s refusal as proof that {n0} has every entry up to {1}.",
     ..SAFETY
 };
+
+rule!(
+    struct RefusalConfirmsNothing {
+        follower: NodeId,
+        before_hint: Index,
+        match_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} treats {follower}'s refusal as a hint about where to try next, not as proof that \
+               {follower} has entries up to {before_hint}.",
+        overridden: "{me} treats {follower}'s refusal as proof that {follower} has every entry up to \
+                     {before_hint}.",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.before_hint <= self.match_index
+    }
+);
 
 pub(super) const COUNT_ITSELF_WHEN_DURABLE: RuleInfo = RuleInfo {
     key: "count-itself-when-durable",
@@ -135,14 +286,36 @@ pub(super) const COUNT_ITSELF_WHEN_DURABLE: RuleInfo = RuleInfo {
     when_off: "It counts its own copy immediately, so a majority may really be one disk short.",
     needs: "a slow disk",
     shape: Shape { slow_disk: true, crashes: true, ..Shape::ANY },
-    held: "{me} has saved its log up to entry {0}, so its own copy now counts.",
-    refused: "{me} only counts its own copy up to entry {0} because it's still saving the entries up to {1}.",
-    overridden: "{me} counts its own copy up to entry {1} without waiting for its disk.",
     refused_grade: Grade::Routine,
     ..SAFETY
 };
 
-/// [`super::Count`] produces the sentence for an entry that is committed.
+rule!(
+    struct CountItselfWhenDurable {
+        durable_index: Index,
+        last_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} only counts its own copy up to entry {durable_index} because it's still saving the \
+                  entries up to {last_index}.",
+        overridden: "{me} counts its own copy up to entry {last_index} without waiting for its disk.",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A leader whose whole log has reached its disk.
+    struct OwnCopyCounts {
+        durable_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} has saved its log up to entry {durable_index}, so its own copy now counts.",
+        ..Wording::NONE
+    };
+);
+
 pub(super) const COMMIT_OWN_TERM_ONLY: RuleInfo = RuleInfo {
     key: "commit-own-term-only",
     words: "A leader only counts copies of entries from its own term. When one of those is committed, so is \
@@ -151,12 +324,58 @@ pub(super) const COMMIT_OWN_TERM_ONLY: RuleInfo = RuleInfo {
     promise: "leader-completeness",
     when_off: "It commits any entry that a majority has, even though a later leader may still overwrite it.",
     shape: Shape { options: &[("no-op", 0)], ..Shape::ANY },
-    refused: "{me} can't commit entry {0} by counting copies, because it's from an older term ({1}).",
-    overridden: "{me} commits entry {0} by counting copies, even though it's from an older term ({1}).",
     held_grade: Grade::Turning,
     keeps_from_committing: true,
     ..SAFETY
 };
+
+rule!(
+    struct CommitOwnTermOnly {
+        index: Index,
+        term: Term,
+        current_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} can't commit entry {index} by counting copies, because it's from an older term \
+                  ({term}).",
+        overridden: "{me} commits entry {index} by counting copies, even though it's from an older term \
+                     ({term}).",
+        ..Wording::NONE
+    };
+
+    fn check(self, _: RuleId, holds: bool) -> Option<Check> {
+        Some(self.term_check(holds))
+    }
+);
+
+impl CommitOwnTermOnly {
+    pub(crate) fn term_check(self, holds: bool) -> Check {
+        let test =
+            compared(&format!("log[{}].term", self.index), self.term, "currentTerm", self.current_term);
+        figure_2(LEADERS, super::COMMIT_OWN_TERM_ONLY).passed_if(
+            holds,
+            test,
+            ["commit", "from an older term"],
+        )
+    }
+}
+
+rule!(
+    /// An entry from the leader's own term that has just been committed.
+    struct OwnEntryCommitted {
+        index: Index,
+        count: Count,
+    }
+
+    fn sentence(self, me: NodeId, _: Verdict) -> String {
+        format!("{me} commits entry {} because {}.", self.index, self.count.reason_to_commit())
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        self.count.claims(Counted::Copies(self.index))
+    }
+);
 
 pub(super) const LOOK_PAST_OLD_TERMS: RuleInfo = RuleInfo {
     key: "look-past-old-terms",
@@ -164,8 +383,26 @@ pub(super) const LOOK_PAST_OLD_TERMS: RuleInfo = RuleInfo {
             it are committed.",
     source: "Raft Fig. 2 (leaders); §5.4.2",
     when_off: "It stops at the first entry from an older term and never commits anything again.",
-    held: "{me} now knows that all earlier entries are committed too.",
-    overridden: "{me} gets stuck at entry {1}, which is from term {2}, so it doesn't commit entry {0}.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct LookPastOldTerms {
+        index: Index,
+        /// The first uncommitted entry, which is from an older term.
+        first: Index,
+        first_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} now knows that all earlier entries are committed too.",
+        overridden: "{me} gets stuck at entry {first}, which is from term {first_term}, so it doesn't commit \
+                     entry {index}.",
+        ..Wording::NONE
+    };
+
+    fn claims(self, me: NodeId, verdict: Verdict) -> Vec<Claim> {
+        Vec::from_iter((verdict == Verdict::Held).then(|| Claim::by(me, PastAction::Committed(self.index))))
+    }
+);

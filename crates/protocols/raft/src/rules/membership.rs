@@ -1,7 +1,9 @@
 //! Membership changes (Raft §6; dissertation chapter 4).
 
 use super::{LIVENESS, OPTION, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use protocol::{
+    Claim, Grade, Index, NodeId, NodeSet, PastAction, Rule, RuleInfo, Shape, Term, Verdict, Wording, rule,
+};
 
 /// The precondition shared by most of these rules.
 const NEEDS: &str = "a server that joins or leaves";
@@ -18,10 +20,21 @@ pub(super) const USE_LATEST_CONFIGURATION: RuleInfo = RuleInfo {
                overlap.",
     needs: NEEDS,
     shape: GROWS,
-    held: "{me} uses the member list in entry {0} from now on.",
-    overridden: "{me} doesn't use the member list in entry {0} until it knows the entry is committed.",
     ..SAFETY
 };
+
+rule!(
+    struct UseLatestConfiguration {
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} uses the member list in entry {index} from now on.",
+        overridden: "{me} doesn't use the member list in entry {index} until it knows the entry is \
+                     committed.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const ONE_CHANGE_AT_A_TIME: RuleInfo = RuleInfo {
     key: "one-change-at-a-time",
@@ -31,12 +44,22 @@ pub(super) const ONE_CHANGE_AT_A_TIME: RuleInfo = RuleInfo {
     when_off: "Changes pile up, so the old and new members can form majorities that don't overlap.",
     needs: NEEDS,
     shape: Shape { servers: &[5], members: &[5], ..Shape::ANY },
-    held: "{me} can change the membership because it doesn't know of another change in progress.",
-    refused: "{me} delays this change until it knows that the previous one (entry {0}) is committed.",
-    overridden: "{me} changes the membership again without waiting until the previous change (entry {0}) is \
-                 committed.",
     ..SAFETY
 };
+
+rule!(
+    struct OneChangeAtATime {
+        previous: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} can change the membership because it doesn't know of another change in progress.",
+        refused: "{me} delays this change until it knows that the previous one (entry {previous}) is \
+                  committed.",
+        overridden: "{me} changes the membership again without waiting until the previous change (entry \
+                     {previous}) is committed.",
+    };
+);
 
 pub(super) const COMMIT_BEFORE_CHANGE: RuleInfo = RuleInfo {
     key: "commit-before-change",
@@ -46,12 +69,21 @@ pub(super) const COMMIT_BEFORE_CHANGE: RuleInfo = RuleInfo {
     when_off: "Its change and an earlier leader's change can produce two majorities that don't overlap.",
     needs: "a server that joins or leaves right after an election",
     shape: Shape { servers: &[4], members: &[4], options: &[("no-op", 0)], ..Shape::ANY },
-    held: "{me} can change the membership because it has committed an entry from term {0}.",
-    refused: "{me} delays this change until it has committed an entry from its own term ({0}).",
-    overridden: "{me} changes the membership, even though it hasn't committed an entry from its own term \
-                 ({0}).",
     ..SAFETY
 };
+
+rule!(
+    struct CommitBeforeChange {
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} can change the membership because it has committed an entry from term {term}.",
+        refused: "{me} delays this change until it has committed an entry from its own term ({term}).",
+        overridden: "{me} changes the membership, even though it hasn't committed an entry from its own term \
+                     ({term}).",
+    };
+);
 
 pub(super) const REMOVED_LEADER_DOES_NOT_COUNT: RuleInfo = RuleInfo {
     key: "removed-leader-does-not-count",
@@ -61,10 +93,20 @@ pub(super) const REMOVED_LEADER_DOES_NOT_COUNT: RuleInfo = RuleInfo {
     when_off: "It counts itself, so it may commit an entry that too few of the remaining servers have.",
     needs: "a leader that's being removed",
     shape: Shape { servers: &[4], members: &[4], ..Shape::ANY },
-    refused: "{me} doesn't count its own copy of entry {1}, because it's being removed.",
-    overridden: "{me} counts its own copy of entry {1}, even though it's being removed.",
     ..SAFETY
 };
+
+rule!(
+    struct RemovedLeaderDoesNotCount {
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} doesn't count its own copy of entry {index}, because it's being removed.",
+        overridden: "{me} counts its own copy of entry {index}, even though it's being removed.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const STEP_DOWN_WHEN_REMOVED: RuleInfo = RuleInfo {
     key: "step-down-when-removed",
@@ -73,11 +115,25 @@ pub(super) const STEP_DOWN_WHEN_REMOVED: RuleInfo = RuleInfo {
     source: "dissertation §4.2.2",
     when_off: "It keeps leading a cluster that it no longer belongs to.",
     needs: "a leader that's being removed",
-    held: "{me} steps down because entry {0}, which removes it from the cluster, is committed.",
-    overridden: "{me} stays the leader, even though it's no longer a member of the cluster.",
     held_grade: Grade::Turning,
     ..OPTION
 };
+
+rule!(
+    struct StepDownWhenRemoved {
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} steps down because entry {index}, which removes it from the cluster, is committed.",
+        overridden: "{me} stays the leader, even though it's no longer a member of the cluster.",
+        ..Wording::NONE
+    };
+
+    fn claims(self, me: NodeId, verdict: Verdict) -> Vec<Claim> {
+        Vec::from_iter((verdict == Verdict::Held).then(|| Claim::by(me, PastAction::Committed(self.index))))
+    }
+);
 
 pub(super) const ANSWER_STRANGERS: RuleInfo = RuleInfo {
     key: "answer-strangers",
@@ -85,10 +141,20 @@ pub(super) const ANSWER_STRANGERS: RuleInfo = RuleInfo {
     source: "dissertation §4.1",
     when_off: "It ignores them, so a server that missed a membership change may never find out about it.",
     needs: NEEDS,
-    held: "{me} doesn't have {n0} on its member list, but answers it anyway.",
-    overridden: "{me} ignores {n0} because it doesn't have {n0} on its member list.",
     ..LIVENESS
 };
+
+rule!(
+    struct AnswerStrangers {
+        sender: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} doesn't have {sender} on its member list, but answers it anyway.",
+        overridden: "{me} ignores {sender} because it doesn't have {sender} on its member list.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const SNAPSHOT_KEEPS_MEMBERS: RuleInfo = RuleInfo {
     key: "snapshot-keeps-members",
@@ -98,10 +164,18 @@ pub(super) const SNAPSHOT_KEEPS_MEMBERS: RuleInfo = RuleInfo {
     when_off: "A server that restores the snapshot goes back to the original member list.",
     needs: "a snapshot and a server that joins or leaves",
     shape: Shape { options: &[("snapshot-after", 1)], crashes: true, ..GROWS },
-    held: "{me}'s snapshot includes the list of cluster members.",
-    overridden: "{me}'s snapshot doesn't include the list of cluster members.",
     ..SAFETY
 };
+
+rule!(
+    struct SnapshotKeepsMembers;
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s snapshot includes the list of cluster members.",
+        overridden: "{me}'s snapshot doesn't include the list of cluster members.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const CATCH_UP_BEFORE_VOTING: RuleInfo = RuleInfo {
     key: "catch-up-before-voting",
@@ -111,29 +185,51 @@ pub(super) const CATCH_UP_BEFORE_VOTING: RuleInfo = RuleInfo {
     when_off: "It counts immediately. If other servers fail, commits may stall until the new server has \
                caught up.",
     needs: "a server that joins",
-    held: "{me} adds {n0} as a learner first.",
-    overridden: "{me} makes {n0} a full member immediately, without waiting for it to catch up.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
 
-/// The wording for a learner that has everything the leader had at the start of its last round.
-pub(super) const CAUGHT_UP: RuleInfo = RuleInfo {
-    held: "{n0} has caught up in time, so {me} makes it a full member.",
-    ..CATCH_UP_BEFORE_VOTING
+rule!(
+    struct CatchUpBeforeVoting {
+        servers: NodeSet,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} adds {servers} as a learner first.",
+        overridden: "{me} makes {servers} a full member immediately, without waiting for it to catch up.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.servers.len() > 1 { CATCH_UP_TOGETHER } else { Self::WORDING }
+    }
+);
+
+/// The wording for several new servers.
+const CATCH_UP_TOGETHER: Wording = Wording {
+    held: "{me} adds {servers} as learners first.",
+    overridden: "{me} makes {servers} full members immediately, without waiting for them to catch up.",
+    ..CatchUpBeforeVoting::WORDING
 };
 
-/// The wording for several new servers. `{all}` is replaced by their names.
-pub(super) const CATCH_UP_TOGETHER: RuleInfo = RuleInfo {
-    held: "{me} adds {all} as learners first.",
-    overridden: "{me} makes {all} full members immediately, without waiting for them to catch up.",
-    ..CATCH_UP_BEFORE_VOTING
-};
+rule!(
+    /// Learners that have everything the leader had at the start of their last round.
+    struct CaughtUp {
+        servers: NodeSet,
+    }
+
+    const WORDING: Wording =
+        Wording { held: "{servers} has caught up in time, so {me} makes it a full member.", ..Wording::NONE };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.servers.len() > 1 { CAUGHT_UP_TOGETHER } else { Self::WORDING }
+    }
+);
 
 /// The wording for several learners that have caught up.
-pub(super) const CAUGHT_UP_TOGETHER: RuleInfo = RuleInfo {
-    held: "{all} have caught up in time, so {me} makes them full members.",
-    ..CATCH_UP_BEFORE_VOTING
+const CAUGHT_UP_TOGETHER: Wording = Wording {
+    held: "{servers} have caught up in time, so {me} makes them full members.",
+    ..CaughtUp::WORDING
 };
 
 pub(super) const GIVE_UP_ADDING: RuleInfo = RuleInfo {
@@ -143,17 +239,35 @@ pub(super) const GIVE_UP_ADDING: RuleInfo = RuleInfo {
     source: "dissertation §4.2.1, Fig. 4.1",
     when_off: "It keeps waiting for that server, which blocks every later membership change.",
     needs: "a new server that's down, cut off or slow",
-    held: "{me} gives up on adding {n0} after an election timeout with no progress. {n0} stays a learner.",
-    overridden: "{me} has seen no progress from {n0} for an election timeout, but it keeps waiting.",
     held_grade: Grade::Turning,
     ..LIVENESS
 };
 
+rule!(
+    struct GiveUpAdding {
+        learner: NodeId,
+        /// The number of rounds that the learner has used up, or 0 if it has stopped making progress.
+        rounds: usize,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} gives up on adding {learner} after an election timeout with no progress. {learner} stays \
+               a learner.",
+        overridden: "{me} has seen no progress from {learner} for an election timeout, but it keeps waiting.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.rounds > 0 { TOO_SLOW_TO_ADD } else { Self::WORDING }
+    }
+);
+
 /// The wording for a learner that is making progress, but too slowly.
-pub(super) const TOO_SLOW_TO_ADD: RuleInfo = RuleInfo {
-    held: "{n0} hasn't caught up after {1} rounds, so {me} gives up on adding it. {n0} stays a learner.",
-    overridden: "{n0} hasn't caught up after {1} rounds, but {me} keeps waiting for it.",
-    ..GIVE_UP_ADDING
+const TOO_SLOW_TO_ADD: Wording = Wording {
+    held: "{learner} hasn't caught up after {rounds} rounds, so {me} gives up on adding it. {learner} stays \
+           a learner.",
+    overridden: "{learner} hasn't caught up after {rounds} rounds, but {me} keeps waiting for it.",
+    ..GiveUpAdding::WORDING
 };
 
 pub(super) const SEND_TO_MEMBERS_ONLY: RuleInfo = RuleInfo {
@@ -163,10 +277,21 @@ pub(super) const SEND_TO_MEMBERS_ONLY: RuleInfo = RuleInfo {
     when_off: "A late reply gets that server the rest of the log, so it can become the leader of a cluster \
                it has left.",
     needs: "a server that leaves while its reply is in flight",
-    refused: "{me} stops sending to {n0} because it no longer has {n0} on its member list.",
-    overridden: "{me} keeps sending to {n0}, even though it no longer has {n0} on its member list.",
     ..OPTION
 };
+
+rule!(
+    struct SendToMembersOnly {
+        follower: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} stops sending to {follower} because it no longer has {follower} on its member list.",
+        overridden: "{me} keeps sending to {follower}, even though it no longer has {follower} on its member \
+                     list.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const LEARNERS_DO_NOT_COUNT: RuleInfo = RuleInfo {
     key: "learners-do-not-count",
@@ -176,11 +301,23 @@ pub(super) const LEARNERS_DO_NOT_COUNT: RuleInfo = RuleInfo {
     when_off: "It counts, so the leader may commit an entry that too few full members have.",
     needs: "a server that joins",
     shape: Shape { servers: &[4], members: &[3], ..Shape::ANY },
-    refused: "{me} doesn't count {n0}'s copy of entry {1}, because learners don't count towards a majority.",
-    overridden: "{me} counts {n0}'s copy of entry {1}, even though learners shouldn't count towards a \
-                 majority.",
     ..SAFETY
 };
+
+rule!(
+    struct LearnersDoNotCount {
+        learner: NodeId,
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} doesn't count {learner}'s copy of entry {index}, because learners don't count towards \
+                  a majority.",
+        overridden: "{me} counts {learner}'s copy of entry {index}, even though learners shouldn't count \
+                     towards a majority.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const JOINT_CONSENSUS: RuleInfo = RuleInfo {
     key: "joint-consensus",
@@ -191,11 +328,22 @@ pub(super) const JOINT_CONSENSUS: RuleInfo = RuleInfo {
     when_off: "The change happens in one step, so the old and new members can each elect a leader.",
     needs: "several servers that join or leave at once",
     shape: GROWS,
-    held: "{0} servers are changing at once, so {me} has the old and new members decide together.",
-    overridden: "{0} servers are changing at once, but {me} switches to the new members in one step.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct JointConsensus {
+        changed: usize,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{changed} servers are changing at once, so {me} has the old and new members decide together.",
+        overridden: "{changed} servers are changing at once, but {me} switches to the new members in one \
+                     step.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const MAJORITY_OF_EACH: RuleInfo = RuleInfo {
     key: "majority-of-each",
@@ -206,9 +354,20 @@ pub(super) const MAJORITY_OF_EACH: RuleInfo = RuleInfo {
                it.",
     needs: "several servers that join or leave at once",
     shape: GROWS,
-    refused: "{0} of {1} servers aren't enough, because {me} needs a majority of both the old and the new \
-              members.",
-    overridden: "{me} settles for {0} of {1} servers, even though they aren't a majority of both the old and \
-                 the new members.",
     ..SAFETY
 };
+
+rule!(
+    struct MajorityOfEach {
+        have: usize,
+        of: usize,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{have} of {of} servers aren't enough, because {me} needs a majority of both the old and \
+                  the new members.",
+        overridden: "{me} settles for {have} of {of} servers, even though they aren't a majority of both the \
+                     old and the new members.",
+        ..Wording::NONE
+    };
+);

@@ -2,7 +2,7 @@
 //! (dissertation §6.2).
 
 use super::{LIVENESS, OPTION};
-use protocol::{Enabler, Grade, RuleInfo, Shape};
+use protocol::{Enabler, Grade, NodeId, Rule, RuleInfo, Shape, Term, Wording, rule};
 
 pub(super) const ASK_BEFORE_STANDING: RuleInfo = RuleInfo {
     key: "ask-before-standing",
@@ -12,11 +12,19 @@ pub(super) const ASK_BEFORE_STANDING: RuleInfo = RuleInfo {
     needs: "the `pre-vote` option",
     enabled_by: &[Enabler::on("pre-vote")],
     shape: Shape { options: &[("pre-vote", 1)], ..Shape::ANY },
-    held: "{me} first asks the others whether it would win, without changing its term.",
-    overridden: "{me} starts an election without asking whether it would win.",
     held_grade: Grade::Notable,
     ..OPTION
 };
+
+rule!(
+    struct AskBeforeStanding;
+
+    const WORDING: Wording = Wording {
+        held: "{me} first asks the others whether it would win, without changing its term.",
+        overridden: "{me} starts an election without asking whether it would win.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const NO_PRE_VOTE_WHILE_LED: RuleInfo = RuleInfo {
     key: "no-pre-vote-while-led",
@@ -26,25 +34,48 @@ pub(super) const NO_PRE_VOTE_WHILE_LED: RuleInfo = RuleInfo {
     needs: "the `pre-vote` option",
     enabled_by: &[Enabler::on("pre-vote")],
     shape: Shape { options: &[("pre-vote", 1)], ..Shape::ANY },
-    held: "{me} hasn't heard from a leader recently, so it would vote for {n0} if the logs allow it.",
-    refused: "{me} wouldn't vote for {n0}, because it has just heard from its leader, {n1}.",
-    overridden: "{me} would vote for {n0}, even though it has just heard from its leader, {n1}.",
     ..OPTION
 };
 
+rule!(
+    struct NoPreVoteWhileLed {
+        candidate: NodeId,
+        leader: NodeId,
+        is_waiting_for_timer: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} hasn't heard from a leader recently, so it would vote for {candidate} if the logs allow \
+               it.",
+        refused: "{me} wouldn't vote for {candidate}, because it has just heard from its leader, {leader}.",
+        overridden: "{me} would vote for {candidate}, even though it has just heard from its leader, \
+                     {leader}.",
+    };
+
+    fn wording(self, me: NodeId) -> Wording {
+        if self.is_waiting_for_timer {
+            NO_PRE_VOTE_BEFORE_TIMEOUT
+        } else if self.leader == me {
+            NO_PRE_VOTE_FROM_LEADER
+        } else {
+            Self::WORDING
+        }
+    }
+);
+
 /// The wording of [`NO_PRE_VOTE_WHILE_LED`] when the server hasn't heard from its leader recently.
-pub(super) const NO_PRE_VOTE_BEFORE_TIMEOUT: RuleInfo = RuleInfo {
-    refused: "{me} wouldn't vote for {n0}, because it treats {n1} as its leader until its own election timer \
-              runs out.",
-    overridden: "{me} would vote for {n0}, even though its own election timer hasn't run out.",
-    ..NO_PRE_VOTE_WHILE_LED
+const NO_PRE_VOTE_BEFORE_TIMEOUT: Wording = Wording {
+    refused: "{me} wouldn't vote for {candidate}, because it treats {leader} as its leader until its own \
+              election timer runs out.",
+    overridden: "{me} would vote for {candidate}, even though its own election timer hasn't run out.",
+    ..NoPreVoteWhileLed::WORDING
 };
 
 /// The wording of [`NO_PRE_VOTE_WHILE_LED`] when the server is the leader.
-pub(super) const NO_PRE_VOTE_FROM_LEADER: RuleInfo = RuleInfo {
-    refused: "{me} is the leader, so it wouldn't vote for {n0}.",
-    overridden: "{me} is the leader, but it would still vote for {n0}.",
-    ..NO_PRE_VOTE_WHILE_LED
+const NO_PRE_VOTE_FROM_LEADER: Wording = Wording {
+    refused: "{me} is the leader, so it wouldn't vote for {candidate}.",
+    overridden: "{me} is the leader, but it would still vote for {candidate}.",
+    ..NoPreVoteWhileLed::WORDING
 };
 
 pub(super) const REFUSAL_CARRIES_TERM: RuleInfo = RuleInfo {
@@ -55,10 +86,21 @@ pub(super) const REFUSAL_CARRIES_TERM: RuleInfo = RuleInfo {
     needs: "the `pre-vote` option",
     enabled_by: &[Enabler::on("pre-vote")],
     shape: Shape { options: &[("pre-vote", 1)], ..Shape::ANY },
-    held: "{me}'s refusal tells {n0} about term {1}.",
-    overridden: "{me}'s refusal doesn't tell {n0} about term {1}.",
     ..LIVENESS
 };
+
+rule!(
+    struct RefusalCarriesTerm {
+        candidate: NodeId,
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s refusal tells {candidate} about term {term}.",
+        overridden: "{me}'s refusal doesn't tell {candidate} about term {term}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const IGNORE_CANDIDATES_WHILE_LED: RuleInfo = RuleInfo {
     key: "ignore-candidates-while-led",
@@ -68,26 +110,50 @@ pub(super) const IGNORE_CANDIDATES_WHILE_LED: RuleInfo = RuleInfo {
     needs: "the `leader-stickiness` option",
     enabled_by: &[Enabler::on("leader-stickiness")],
     shape: Shape { options: &[("leader-stickiness", 1)], ..Shape::ANY },
-    refused: "{me} ignores {n0}'s vote request for term {2} because it has just heard from its leader, {n1}.",
-    overridden: "{me} considers {n0}'s vote request for term {2}, even though it has just heard from its \
-                 leader, {n1}.",
     ..OPTION
 };
 
+rule!(
+    struct IgnoreCandidatesWhileLed {
+        candidate: NodeId,
+        leader: NodeId,
+        term: Term,
+        is_waiting_for_timer: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} ignores {candidate}'s vote request for term {term} because it has just heard from its \
+                  leader, {leader}.",
+        overridden: "{me} considers {candidate}'s vote request for term {term}, even though it has just \
+                     heard from its leader, {leader}.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, me: NodeId) -> Wording {
+        if self.is_waiting_for_timer {
+            IGNORE_CANDIDATES_BEFORE_TIMEOUT
+        } else if self.leader == me {
+            LEADER_IGNORES_CANDIDATES
+        } else {
+            Self::WORDING
+        }
+    }
+);
+
 /// The wording of [`IGNORE_CANDIDATES_WHILE_LED`] when the server hasn't heard from its leader recently.
-pub(super) const IGNORE_CANDIDATES_BEFORE_TIMEOUT: RuleInfo = RuleInfo {
-    refused: "{me} ignores {n0}'s vote request for term {2} because it treats {n1} as its leader until its \
-              own election timer runs out.",
-    overridden: "{me} considers {n0}'s vote request for term {2}, even though its own election timer hasn't \
-                 run out.",
-    ..IGNORE_CANDIDATES_WHILE_LED
+const IGNORE_CANDIDATES_BEFORE_TIMEOUT: Wording = Wording {
+    refused: "{me} ignores {candidate}'s vote request for term {term} because it treats {leader} as its \
+              leader until its own election timer runs out.",
+    overridden: "{me} considers {candidate}'s vote request for term {term}, even though its own election \
+                 timer hasn't run out.",
+    ..IgnoreCandidatesWhileLed::WORDING
 };
 
 /// The wording of [`IGNORE_CANDIDATES_WHILE_LED`] when the server is the leader.
-pub(super) const LEADER_IGNORES_CANDIDATES: RuleInfo = RuleInfo {
-    refused: "{me} is the leader, so it ignores {n0}'s vote request for term {2}.",
-    overridden: "{me} is the leader, but it still considers {n0}'s vote request for term {2}.",
-    ..IGNORE_CANDIDATES_WHILE_LED
+const LEADER_IGNORES_CANDIDATES: Wording = Wording {
+    refused: "{me} is the leader, so it ignores {candidate}'s vote request for term {term}.",
+    overridden: "{me} is the leader, but it still considers {candidate}'s vote request for term {term}.",
+    ..IgnoreCandidatesWhileLed::WORDING
 };
 
 pub(super) const LOOK_BACK_BEFORE_STANDING: RuleInfo = RuleInfo {
@@ -99,12 +165,23 @@ pub(super) const LOOK_BACK_BEFORE_STANDING: RuleInfo = RuleInfo {
     needs: "the `election-timer runs-on` option",
     enabled_by: &[Enabler::on("election-timer")],
     shape: Shape { options: &[("election-timer", 1)], ..Shape::ANY },
-    refused: "{me}'s election timer has run out, but it has just heard from {n0}, so it keeps waiting.",
-    overridden: "{me}'s election timer has run out, so it starts an election even though it has just heard \
-                 from {n0}.",
     refused_grade: Grade::Routine,
     ..LIVENESS
 };
+
+rule!(
+    struct LookBackBeforeStanding {
+        heard_from: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me}'s election timer has run out, but it has just heard from {heard_from}, so it keeps \
+                  waiting.",
+        overridden: "{me}'s election timer has run out, so it starts an election even though it has just \
+                     heard from {heard_from}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const STEP_DOWN_WITHOUT_QUORUM: RuleInfo = RuleInfo {
     key: "step-down-without-quorum",
@@ -115,19 +192,34 @@ pub(super) const STEP_DOWN_WITHOUT_QUORUM: RuleInfo = RuleInfo {
     needs: "the `check-quorum` option",
     enabled_by: &[Enabler::on("check-quorum")],
     shape: Shape { options: &[("check-quorum", 1)], ..Shape::ANY },
-    held: "{me} hasn't heard from a majority for an election timeout, so it steps down as the leader for \
-           term {0}.",
-    overridden: "{me} hasn't heard from a majority for an election timeout, but it stays the leader for term \
-                 {0}.",
     held_grade: Grade::Turning,
     ..LIVENESS
 };
 
+rule!(
+    struct StepDownWithoutQuorum {
+        term: Term,
+        is_half: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} hasn't heard from a majority for an election timeout, so it steps down as the leader for \
+               term {term}.",
+        overridden: "{me} hasn't heard from a majority for an election timeout, but it stays the leader for \
+                     term {term}.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.is_half { STEP_DOWN_AFTER_HALF } else { Self::WORDING }
+    }
+);
+
 /// The wording of [`STEP_DOWN_WITHOUT_QUORUM`] with `check-quorum half`.
-pub(super) const STEP_DOWN_AFTER_HALF: RuleInfo = RuleInfo {
+const STEP_DOWN_AFTER_HALF: Wording = Wording {
     held: "{me} hasn't heard from a majority for half an election timeout, so it steps down as the leader \
-           for term {0}.",
+           for term {term}.",
     overridden: "{me} hasn't heard from a majority for half an election timeout, but it stays the leader for \
-                 term {0} anyway.",
-    ..STEP_DOWN_WITHOUT_QUORUM
+                 term {term} anyway.",
+    ..StepDownWithoutQuorum::WORDING
 };

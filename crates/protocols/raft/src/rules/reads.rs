@@ -1,7 +1,7 @@
 //! Reads that bypass the log (Raft §8; dissertation §6.4).
 
 use super::SAFETY;
-use protocol::{Enabler, Grade, RuleInfo, Shape};
+use protocol::{ClientId, Enabler, Grade, NodeId, Rule, RuleInfo, Shape, Term, Wording, rule};
 
 /// Runs with `reads read-index`.
 const READ_INDEX: Shape = Shape { options: &[("reads", 1)], reads: true, ..Shape::ANY };
@@ -22,17 +22,33 @@ pub(super) const CONFIRM_LEADERSHIP_BEFORE_READS: RuleInfo = RuleInfo {
     needs: "the `reads read-index` or `reads lease` option",
     enabled_by: &[WITH_READ_INDEX, WITH_LEASES],
     shape: READ_INDEX,
-    held: "{me} checks that it's still the leader before answering c{0}.",
-    overridden: "{me} answers c{0}'s read without checking that it's still the leader.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
-/// The wording for a read that arrives while the leader holds a lease.
-pub(super) const READ_UNDER_LEASE: RuleInfo = RuleInfo {
-    held: "{me} answers c{0}'s read immediately because, by its own clock, its lease hasn't expired.",
-    ..CONFIRM_LEADERSHIP_BEFORE_READS
-};
+rule!(
+    struct ConfirmLeadershipBeforeReads {
+        client: ClientId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} checks that it's still the leader before answering {client}.",
+        overridden: "{me} answers {client}'s read without checking that it's still the leader.",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A read that arrives while the leader holds a lease.
+    struct ReadUnderLease {
+        client: ClientId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} answers {client}'s read immediately because, by its own clock, its lease hasn't expired.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const COMMIT_BEFORE_READS: RuleInfo = RuleInfo {
     key: "commit-before-reads",
@@ -44,11 +60,23 @@ pub(super) const COMMIT_BEFORE_READS: RuleInfo = RuleInfo {
     needs: "the `reads read-index` or `reads lease` option",
     enabled_by: &[WITH_READ_INDEX, WITH_LEASES],
     shape: READ_INDEX,
-    held: "c{0}'s read must wait until {me} commits an entry from its own term.",
-    overridden: "{me} doesn't wait to commit an entry from term {2}, so c{0}'s read may miss some writes.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct CommitBeforeReads {
+        client: ClientId,
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{client}'s read must wait until {me} commits an entry from its own term.",
+        overridden: "{me} doesn't wait to commit an entry from term {term}, so {client}'s read may miss some \
+                     writes.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const HEARTBEATS_AFTER_THE_READ: RuleInfo = RuleInfo {
     key: "heartbeats-after-the-read",
@@ -61,11 +89,21 @@ pub(super) const HEARTBEATS_AFTER_THE_READ: RuleInfo = RuleInfo {
     needs: "the `reads read-index` option",
     enabled_by: &[WITH_READ_INDEX, WITH_LEASES],
     shape: READ_INDEX,
-    held: "{me} sends new heartbeats for c{0}'s read because older replies don't prove that it's still the \
-           leader.",
-    overridden: "{me} counts replies to heartbeats that it sent before c{0}'s read arrived.",
     ..SAFETY
 };
+
+rule!(
+    struct HeartbeatsAfterTheRead {
+        client: ClientId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} sends new heartbeats for {client}'s read because older replies don't prove that it's \
+               still the leader.",
+        overridden: "{me} counts replies to heartbeats that it sent before {client}'s read arrived.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const NO_ELECTION_DURING_LEASE: RuleInfo = RuleInfo {
     key: "no-election-during-lease",
@@ -78,16 +116,31 @@ pub(super) const NO_ELECTION_DURING_LEASE: RuleInfo = RuleInfo {
     needs: "the `reads lease` option",
     enabled_by: &[WITH_LEASES],
     shape: LEASE,
-    refused: "{me} refuses to vote for {n0} because a leader's lease may still be in force.",
-    overridden: "{me} considers voting for {n0}, even though a leader's lease may still be in force.",
     ..SAFETY
 };
 
+rule!(
+    struct NoElectionDuringLease {
+        candidate: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} refuses to vote for {candidate} because a leader's lease may still be in force.",
+        overridden: "{me} considers voting for {candidate}, even though a leader's lease may still be in \
+                     force.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, me: NodeId) -> Wording {
+        if self.candidate == me { NO_ELECTION_OF_ITSELF } else { Self::WORDING }
+    }
+);
+
 /// The wording of [`NO_ELECTION_DURING_LEASE`] when the server's own election timer has fired.
-pub(super) const NO_ELECTION_OF_ITSELF: RuleInfo = RuleInfo {
+const NO_ELECTION_OF_ITSELF: Wording = Wording {
     refused: "{me} doesn't start an election, because a leader's lease may still be in force.",
     overridden: "{me} starts an election, even though a leader's lease may still be in force.",
-    ..NO_ELECTION_DURING_LEASE
+    ..NoElectionDuringLease::WORDING
 };
 
 pub(super) const LEASE_FROM_SENDING: RuleInfo = RuleInfo {
@@ -100,10 +153,20 @@ pub(super) const LEASE_FROM_SENDING: RuleInfo = RuleInfo {
     needs: "the `reads lease` option, with time passing",
     enabled_by: &[WITH_LEASES],
     shape: Shape { servers: &[3], late: &["AppendEntriesReply"], time_passes: true, ..LEASE },
-    held: "{me}'s lease started {0} ms ago, when it sent the heartbeats.",
-    overridden: "{me} starts its lease now, even though it sent the heartbeats {0} ms ago.",
     ..SAFETY
 };
+
+rule!(
+    struct LeaseFromSending {
+        age_ms: u64,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s lease started {age_ms} ms ago, when it sent the heartbeats.",
+        overridden: "{me} starts its lease now, even though it sent the heartbeats {age_ms} ms ago.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const DROP_LEASE_BEFORE_TRANSFER: RuleInfo = RuleInfo {
     key: "drop-lease-before-transfer",
@@ -114,9 +177,19 @@ pub(super) const DROP_LEASE_BEFORE_TRANSFER: RuleInfo = RuleInfo {
     needs: "the `reads lease` option and a leadership transfer",
     enabled_by: &[WITH_LEASES],
     shape: Shape { transfers: true, ..LEASE },
-    held: "{me} gives up its lease because {n0} may take over soon. It will now check with the others before \
-           answering reads.",
-    overridden: "{me} keeps its lease, even though {n0} may take over soon.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct DropLeaseBeforeTransfer {
+        successor: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} gives up its lease because {successor} may take over soon. It will now check with the \
+               others before answering reads.",
+        overridden: "{me} keeps its lease, even though {successor} may take over soon.",
+        ..Wording::NONE
+    };
+);

@@ -1,7 +1,12 @@
 //! Raft Fig. 2, *RequestVote*: granting and counting votes (§5.2, §5.4.1).
 
-use super::SAFETY;
-use protocol::{Grade, RuleInfo, Shape};
+use super::log_ends::log_comparison;
+use super::{CANDIDATES, Count, Counted, SAFETY, figure_2};
+use crate::request_vote::{LogEnd, Poll};
+use protocol::{
+    Check, Claim, Grade, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Verdict, Wording, compared,
+    rule,
+};
 
 pub(super) const REFUSE_STALE_CANDIDATES: RuleInfo = RuleInfo {
     key: "refuse-stale-candidates",
@@ -17,16 +22,44 @@ pub(super) const REFUSE_STALE_CANDIDATES: RuleInfo = RuleInfo {
         rivals: true,
         ..Shape::ANY
     },
-    refused: "{me} refuses to vote for {n0} in term {1} because {me} is already in term {2}.",
-    overridden: "{me} considers voting for {n0} in term {1}, even though {me} is already in term {2}.",
     ..SAFETY
 };
 
-/// The wording of [`REFUSE_STALE_CANDIDATES`] for a pre-vote.
-pub(super) const REFUSE_STALE_PRE_CANDIDATES: RuleInfo = RuleInfo {
-    refused: "{me} wouldn't vote for {n0} in term {1}, because {me} is already in term {2}.",
-    ..REFUSE_STALE_CANDIDATES
-};
+rule!(
+    struct RefuseStaleCandidates {
+        candidate: NodeId,
+        term: Term,
+        current_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} refuses to vote for {candidate} in term {term} because {me} is already in term \
+                  {current_term}.",
+        overridden: "{me} considers voting for {candidate} in term {term}, even though {me} is already in \
+                     term {current_term}.",
+        ..Wording::NONE
+    };
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let test = compared("term", self.term, "currentTerm", self.current_term);
+        Some(figure_2("RequestVote 1", rule).passed_if(holds, test, ["not stale", "stale"]))
+    }
+);
+
+rule!(
+    /// The same rule for a pre-vote.
+    struct RefuseStalePreCandidates {
+        candidate: NodeId,
+        term: Term,
+        current_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} wouldn't vote for {candidate} in term {term}, because {me} is already in term \
+                  {current_term}.",
+        ..RefuseStaleCandidates::WORDING
+    };
+);
 
 pub(super) const ONE_VOTE_PER_TERM: RuleInfo = RuleInfo {
     key: "one-vote-per-term",
@@ -34,20 +67,48 @@ pub(super) const ONE_VOTE_PER_TERM: RuleInfo = RuleInfo {
     source: "Raft Fig. 2 (RequestVote 2); §5.2",
     promise: "election-safety",
     when_off: "It votes for every candidate that asks, so two candidates can win the same term.",
-    held: "{me} hasn't voted for anyone else in term {2}.",
-    refused: "{me} refuses to vote for {n0} because it has already voted for {n1} in term {2}.",
-    overridden: "{me} considers voting for {n0} in term {2}, even though it has already voted for {n1}.",
     ..SAFETY
 };
 
+rule!(
+    struct OneVotePerTerm {
+        candidate: NodeId,
+        voted_for: Option<NodeId>,
+        term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} hasn't voted for anyone else in term {term}.",
+        refused: "{me} refuses to vote for {candidate} because it has already voted for {voted_for} in term \
+                  {term}.",
+        overridden: "{me} considers voting for {candidate} in term {term}, even though it has already voted \
+                     for {voted_for}.",
+    };
+
+    fn wording(self, me: NodeId) -> Wording {
+        if self.voted_for == Some(me) { VOTED_FOR_ITSELF } else { Self::WORDING }
+    }
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let clause = figure_2("RequestVote 2", rule);
+        Some(match self.voted_for {
+            None => clause.passed("votedFor is none".into(), "free to vote"),
+            Some(node) if holds => clause.passed(format!("votedFor is {node}"), "same candidate"),
+            Some(node) => {
+                clause.failed(format!("votedFor is {node}, not {}", self.candidate), "already voted")
+            }
+        })
+    }
+);
+
 /// The wording of [`ONE_VOTE_PER_TERM`] when the server has voted for itself.
-pub(super) const VOTED_FOR_ITSELF: RuleInfo = RuleInfo {
-    refused: "{me} refuses to vote for {n0} because it has already voted for itself in term {2}.",
-    overridden: "{me} considers voting for {n0} in term {2}, even though it has already voted for itself.",
-    ..ONE_VOTE_PER_TERM
+const VOTED_FOR_ITSELF: Wording = Wording {
+    refused: "{me} refuses to vote for {candidate} because it has already voted for itself in term {term}.",
+    overridden: "{me} considers voting for {candidate} in term {term}, even though it has already voted for \
+                 itself.",
+    ..OneVotePerTerm::WORDING
 };
 
-/// [`super::LogComparison`] produces the sentences for this rule.
 pub(super) const UP_TO_DATE_LOG: RuleInfo = RuleInfo {
     key: "up-to-date-log",
     words: "A server only votes for a candidate whose log is at least as up to date as its own.",
@@ -55,14 +116,42 @@ pub(super) const UP_TO_DATE_LOG: RuleInfo = RuleInfo {
     promise: "leader-completeness",
     when_off: "It ignores the candidate's log, so a server that's missing committed entries can become the \
                leader.",
-    held: "{me} votes for {n0} because {n0}'s log ended in a newer term than {me}'s ({1} versus {2}).",
-    refused: "{me} refuses to vote for {n0} because {n0}'s log ended in an older term than {me}'s ({1} \
-              versus {2}).",
-    overridden: "{me} votes for {n0}, even though {n0}'s log ended in an older term than {me}'s ({1} versus \
-                 {2}).",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct UpToDateLog {
+        candidate: NodeId,
+        theirs: LogEnd,
+        ours: LogEnd,
+        poll: Poll,
+    }
+
+    fn is_trivial(self) -> bool {
+        false
+    }
+
+    fn sentence(self, me: NodeId, verdict: Verdict) -> String {
+        let (action, link) = match (verdict, self.poll) {
+            (Verdict::Held, Poll::Vote) => ("votes", " because"),
+            (Verdict::Held, Poll::PreVote) => ("would vote", " because"),
+            (Verdict::Refused, Poll::Vote) => ("refuses to vote", " because"),
+            (Verdict::Refused, Poll::PreVote) => ("wouldn't vote", ", because"),
+            (Verdict::Overridden, Poll::Vote) => ("votes", ", even though"),
+            (Verdict::Overridden, Poll::PreVote) => ("would vote", ", even though"),
+        };
+        let why = log_comparison(self.candidate, self.theirs, me, self.ours);
+        format!("{me} {action} for {}{link} {why}.", self.candidate)
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        let LogEnd { term, index } = self.theirs;
+        let action =
+            if term == self.ours.term { PastAction::HeldEntries(index) } else { PastAction::HeldTerm(term) };
+        vec![Claim::by(self.candidate, action)]
+    }
+);
 
 pub(super) const COMPARE_TERM_FIRST: RuleInfo = RuleInfo {
     key: "compare-term-first",
@@ -73,11 +162,45 @@ pub(super) const COMPARE_TERM_FIRST: RuleInfo = RuleInfo {
     when_off: "The longer log counts as more up to date, even if its extra entries are old and uncommitted.",
     needs: "at least five servers",
     shape: Shape { servers: &[5], ..Shape::ANY },
-    held: "{me} compares last terms before lengths: {n0}'s log ended in term {1} and {me}'s in term {2}.",
-    overridden: "{me} compares lengths first, even though {n0}'s log ended in term {1} and {me}'s in term \
-                 {2}.",
     ..SAFETY
 };
+
+rule!(
+    struct CompareTermFirst {
+        candidate: NodeId,
+        theirs: LogEnd,
+        ours: LogEnd,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} compares last terms before lengths: {candidate}'s log ended in term {theirs} and {me}'s \
+               in term {ours}.",
+        overridden: "{me} compares lengths first, even though {candidate}'s log ended in term {theirs} and \
+                     {me}'s in term {ours}.",
+        ..Wording::NONE
+    };
+
+    /// Comparing lengths first usually gives the same answer.
+    fn is_trivial(self) -> bool {
+        (self.theirs >= self.ours) == self.theirs.is_as_long_as(self.ours)
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        vec![Claim::by(self.candidate, PastAction::HeldTerm(self.theirs.term))]
+    }
+
+    /// The card shows the paper's comparison even when this rule is off, as part of the step that uses it.
+    fn check(self, _: RuleId, _: bool) -> Option<Check> {
+        let CompareTermFirst { theirs, ours, .. } = self;
+        let mut test = compared("lastLogTerm", theirs.term, "own", ours.term);
+        if theirs.term == ours.term {
+            test += &format!(", {}", compared("lastLogIndex", theirs.index, "own", ours.index));
+        }
+
+        let clause = figure_2("RequestVote 2", super::UP_TO_DATE_LOG);
+        Some(clause.passed_if(theirs >= ours, test, ["up to date", "behind"]))
+    }
+);
 
 pub(super) const VOTES_OF_THIS_TERM_ONLY: RuleInfo = RuleInfo {
     key: "votes-of-this-term-only",
@@ -86,13 +209,50 @@ pub(super) const VOTES_OF_THIS_TERM_ONLY: RuleInfo = RuleInfo {
     promise: "election-safety",
     when_off: "A late vote from an older term counts in the next election too.",
     shape: Shape { late: &["RequestVoteReply"], ..Shape::ANY },
-    refused: "{me} doesn't count {n0}'s vote, because it's for term {1} and {me} now needs votes for term \
-              {2}.",
-    overridden: "{me} counts {n0}'s vote for term {1}, even though it now needs votes for term {2}.",
     ..SAFETY
 };
 
-/// [`super::Count`] produces the sentence that gives the running total.
+rule!(
+    struct VotesOfThisTermOnly {
+        voter: NodeId,
+        term: Term,
+        current_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} doesn't count {voter}'s vote, because it's for term {term} and {me} now needs votes \
+                  for term {current_term}.",
+        overridden: "{me} counts {voter}'s vote for term {term}, even though it now needs votes for term \
+                     {current_term}.",
+        ..Wording::NONE
+    };
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let mut test = compared("term", self.term, "currentTerm", self.current_term);
+        if holds {
+            test = format!("voteGranted is true, {test}");
+        }
+        Some(figure_2(CANDIDATES, rule).passed_if(holds, test, ["a vote", "stale"]))
+    }
+);
+
+rule!(
+    /// The same rule for a pre-vote.
+    struct PreVotesOfNextTermOnly {
+        voter: NodeId,
+        term: Term,
+        next_term: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} doesn't count {voter}'s vote, because it's for term {term} and {me} now needs votes \
+                  for term {next_term}.",
+        overridden: "{me} counts {voter}'s vote for term {term}, even though it now needs votes for term \
+                     {next_term}.",
+        ..Wording::NONE
+    };
+);
+
 pub(super) const VOTES_ARE_A_SET: RuleInfo = RuleInfo {
     key: "votes-are-a-set",
     words: "A candidate counts servers, not messages, so a vote that arrives twice only counts once.",
@@ -101,13 +261,44 @@ pub(super) const VOTES_ARE_A_SET: RuleInfo = RuleInfo {
     when_off: "Every message counts, so a duplicated vote can make too few servers look like a majority.",
     needs: "at least four servers",
     shape: Shape { servers: &[4, 5], twice: &["RequestVoteReply"], ..Shape::ANY },
-    held: "{me} counts {n0}'s vote.",
-    refused: "{me} already has {n0}'s vote and doesn't count it again.",
-    overridden: "{me} counts {n0}'s vote a second time.",
     ..SAFETY
 };
 
-/// [`super::Count`] produces the sentences for this rule.
+rule!(
+    struct VotesAreASet {
+        voter: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} already has {voter}'s vote and doesn't count it again.",
+        overridden: "{me} counts {voter}'s vote a second time.",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A vote that has just been counted, and doesn't complete a majority.
+    struct VoteCounted {
+        voter: NodeId,
+        poll: Poll,
+        term: Term,
+        count: Count,
+    }
+
+    fn sentence(self, me: NodeId, _: Verdict) -> String {
+        let vote = if self.poll == Poll::PreVote { "pre-vote" } else { "vote" };
+        format!(
+            "{me} counts {}'s {vote}. It now has {}.",
+            self.voter,
+            self.count.progress(&format!("{vote}s"))
+        )
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        self.count.claims(Counted::votes(self.poll, self.term))
+    }
+);
+
 pub(super) const MORE_THAN_HALF: RuleInfo = RuleInfo {
     key: "more-than-half",
     words: "A majority is more than half of all the servers, including any that aren't responding.",
@@ -116,9 +307,35 @@ pub(super) const MORE_THAN_HALF: RuleInfo = RuleInfo {
     when_off: "Half of the servers is enough, so the two halves can make conflicting decisions.",
     needs: "an even number of servers",
     shape: Shape { servers: &[4], ..Shape::ANY },
-    held: "{me} has a majority.",
-    refused: "{me} has half: half is not enough.",
-    overridden: "{me} has only half, but treats that as a majority.",
     held_grade: Grade::Turning,
     ..SAFETY
 };
+
+rule!(
+    struct MoreThanHalf {
+        what: Counted,
+        count: Count,
+    }
+
+    fn is_trivial(self) -> bool {
+        false
+    }
+
+    fn sentence(self, me: NodeId, verdict: Verdict) -> String {
+        let total = self.count.total(me, self.what);
+        match (verdict, self.what) {
+            (Verdict::Held, Counted::Votes(term)) => {
+                format!("{me} becomes the leader for term {term} because {}.", self.count.reason_to_lead())
+            }
+            (Verdict::Held, _) => format!("{total}, which is a majority."),
+            (Verdict::Refused, _) => format!("{total}, but half isn't a majority."),
+            (Verdict::Overridden, _) => {
+                format!("{total}. That's only half, but {me} treats it as a majority.")
+            }
+        }
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        self.count.claims(self.what)
+    }
+);

@@ -1,7 +1,10 @@
 //! Log compaction (Raft §7, Fig. 13; dissertation §5.1).
 
-use super::{LIVENESS, SAFETY};
-use protocol::{Enabler, Grade, RuleInfo, Shape};
+use super::{LIVENESS, SAFETY, figure_2, start_of_the_log};
+use protocol::{
+    Check, Claim, Enabler, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Verdict, Wording,
+    rule,
+};
 
 /// Every server takes a snapshot after each entry.
 const OFTEN: (&str, i64) = ("snapshot-after", 1);
@@ -14,13 +17,24 @@ pub(super) const SNAPSHOT_ONLY_APPLIED: RuleInfo = RuleInfo {
     when_off: "It covers the whole log, even entries that another leader may still replace.",
     needs: "a snapshot",
     shape: Shape { options: &[OFTEN], ..Shape::ANY },
-    held: "{me} saves a snapshot up to entry {0} and drops those entries from its log.",
-    refused: "{me}'s snapshot stops at entry {0} because {me} hasn't applied the later entries yet.",
-    overridden: "{me} saves a snapshot up to entry {1}, even though the entries after {0} may not be \
-                 committed.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct SnapshotOnlyApplied {
+        last_applied: Index,
+        last_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves a snapshot up to entry {last_applied} and drops those entries from its log.",
+        refused: "{me}'s snapshot stops at entry {last_applied} because {me} hasn't applied the later \
+                  entries yet.",
+        overridden: "{me} saves a snapshot up to entry {last_index}, even though the entries after \
+                     {last_applied} may not be committed.",
+    };
+);
 
 pub(super) const SNAPSHOT_KEEPS_SESSIONS: RuleInfo = RuleInfo {
     key: "snapshot-keeps-sessions",
@@ -30,10 +44,18 @@ pub(super) const SNAPSHOT_KEEPS_SESSIONS: RuleInfo = RuleInfo {
     when_off: "A server that restores the snapshot applies a retried command a second time.",
     needs: "a snapshot and a client that retries a command",
     shape: Shape { options: &[OFTEN], impatient_clients: true, crashes: true, ..Shape::ANY },
-    held: "{me}'s snapshot records the last command applied for each client.",
-    overridden: "{me}'s snapshot doesn't record which commands have been applied.",
     ..SAFETY
 };
+
+rule!(
+    struct SnapshotKeepsSessions;
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s snapshot records the last command applied for each client.",
+        overridden: "{me}'s snapshot doesn't record which commands have been applied.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const SEND_SNAPSHOT: RuleInfo = RuleInfo {
     key: "send-snapshot",
@@ -43,17 +65,36 @@ pub(super) const SEND_SNAPSHOT: RuleInfo = RuleInfo {
                becomes the leader.",
     needs: "a snapshot and a lagging follower",
     shape: Shape { options: &[OFTEN], ..Shape::ANY },
-    held: "{me} no longer has entry {1}, which {n0} needs, so it sends its snapshot up to entry {2}.",
-    overridden: "{me} no longer has entry {1}, which {n0} needs, but it doesn't send its snapshot.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
 
+rule!(
+    struct SendSnapshot {
+        follower: NodeId,
+        needed: Index,
+        last_included: Index,
+        offset: usize,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} no longer has entry {needed}, which {follower} needs, so it sends its snapshot up to \
+               entry {last_included}.",
+        overridden: "{me} no longer has entry {needed}, which {follower} needs, but it doesn't send its \
+                     snapshot.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.offset > 0 { SEND_NEXT_PART } else { Self::WORDING }
+    }
+);
+
 /// The wording of [`SEND_SNAPSHOT`] for every chunk after the first.
-pub(super) const SEND_NEXT_PART: RuleInfo = RuleInfo {
-    held: "{me} sends {n0} the next part of its snapshot up to entry {2}.",
-    overridden: "{me} doesn't send {n0} the next part of its snapshot.",
-    ..SEND_SNAPSHOT
+const SEND_NEXT_PART: Wording = Wording {
+    held: "{me} sends {follower} the next part of its snapshot up to entry {last_included}.",
+    overridden: "{me} doesn't send {follower} the next part of its snapshot.",
+    ..SendSnapshot::WORDING
 };
 
 pub(super) const WAIT_FOR_ALL_PARTS: RuleInfo = RuleInfo {
@@ -65,10 +106,20 @@ pub(super) const WAIT_FOR_ALL_PARTS: RuleInfo = RuleInfo {
     needs: "a snapshot and the `snapshot-chunk` option",
     enabled_by: &[Enabler::on("snapshot-chunk")],
     shape: Shape { options: &[OFTEN, ("snapshot-chunk", 1)], reads: true, ..Shape::ANY },
-    refused: "{me} keeps this part of {n0}'s snapshot and waits for the next one.",
-    overridden: "{me} uses one part of {n0}'s snapshot, even though the rest is missing.",
     ..SAFETY
 };
+
+rule!(
+    struct WaitForAllParts {
+        leader: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} keeps this part of {leader}'s snapshot and waits for the next one.",
+        overridden: "{me} uses one part of {leader}'s snapshot, even though the rest is missing.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const DISCARD_CONFLICTING_LOG: RuleInfo = RuleInfo {
     key: "discard-conflicting-log",
@@ -79,18 +130,43 @@ pub(super) const DISCARD_CONFLICTING_LOG: RuleInfo = RuleInfo {
     when_off: "It keeps its old entries after the snapshot, even though they belong to a different history.",
     needs: "a snapshot and a follower with entries that were never committed",
     shape: Shape { servers: &[3], options: &[OFTEN], crashes: true, ..Shape::ANY },
-    held: "{me} replaces its whole log with {n0}'s snapshot, which ends with entry {1}.",
-    overridden: "{me} keeps its old entries after entry {1}, even though they don't follow on from {n0}'s \
-                 snapshot.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
-/// The wording of [`DISCARD_CONFLICTING_LOG`] when the follower does have the snapshot's last entry.
-pub(super) const KEEP_WHAT_FOLLOWS: RuleInfo = RuleInfo {
-    held: "{me} replaces its log up to entry {1} with {n0}'s snapshot and keeps any later entries.",
-    ..DISCARD_CONFLICTING_LOG
-};
+rule!(
+    struct DiscardConflictingLog {
+        leader: NodeId,
+        index: Index,
+        last_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} replaces its whole log with {leader}'s snapshot, which ends with entry {index}.",
+        overridden: "{me} keeps its old entries after entry {index}, even though they don't follow on from \
+                     {leader}'s snapshot.",
+        ..Wording::NONE
+    };
+
+    /// A log that ends inside the snapshot is replaced whether the rule is on or not.
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        Some(if is_on || self.last_index <= self.index { Verdict::Held } else { Verdict::Overridden })
+    }
+);
+
+rule!(
+    /// A follower that does have the snapshot's last entry.
+    struct KeepWhatFollows {
+        leader: NodeId,
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} replaces its log up to entry {index} with {leader}'s snapshot and keeps any later \
+               entries.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const IGNORE_OLD_SNAPSHOTS: RuleInfo = RuleInfo {
     key: "ignore-old-snapshots",
@@ -100,11 +176,28 @@ pub(super) const IGNORE_OLD_SNAPSHOTS: RuleInfo = RuleInfo {
     when_off: "It goes back to the snapshot's state and forgets everything committed since then.",
     needs: "a snapshot that arrives late",
     shape: Shape { options: &[OFTEN], late: &["InstallSnapshot"], ..Shape::ANY },
-    refused: "{me} ignores {n0}'s snapshot up to entry {1} because it has already committed up to entry {2}.",
-    overridden: "{me} goes back to {n0}'s snapshot up to entry {1}, even though it has already committed up \
-                 to entry {2}.",
     ..SAFETY
 };
+
+rule!(
+    struct IgnoreOldSnapshots {
+        leader: NodeId,
+        index: Index,
+        commit_index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} ignores {leader}'s snapshot up to entry {index} because it has already committed up \
+                  to entry {commit_index}.",
+        overridden: "{me} goes back to {leader}'s snapshot up to entry {index}, even though it has already \
+                     committed up to entry {commit_index}.",
+        ..Wording::NONE
+    };
+
+    fn claims(self, me: NodeId, _: Verdict) -> Vec<Claim> {
+        vec![Claim::by(me, PastAction::Committed(self.commit_index))]
+    }
+);
 
 pub(super) const MATCH_INSIDE_SNAPSHOT: RuleInfo = RuleInfo {
     key: "match-inside-snapshot",
@@ -114,9 +207,37 @@ pub(super) const MATCH_INSIDE_SNAPSHOT: RuleInfo = RuleInfo {
                to date.",
     needs: "a snapshot",
     shape: Shape { options: &[OFTEN], late: &["AppendEntries"], ..Shape::ANY },
-    held: "{me} doesn't need to check entry {1} against {n0}'s message, because it's in {me}'s snapshot and \
-           so is committed.",
-    overridden: "{me} refuses {n0}'s message because it builds on entry {1}, which {me} has replaced with a \
-                 snapshot.",
     ..LIVENESS
 };
+
+rule!(
+    struct MatchInsideSnapshot {
+        leader: NodeId,
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} doesn't need to check entry {index} against {leader}'s message, because it's in {me}'s \
+               snapshot and so is committed.",
+        overridden: "{me} refuses {leader}'s message because it builds on entry {index}, which {me} has \
+                     replaced with a snapshot.",
+        ..Wording::NONE
+    };
+
+    /// All logs match at index 0, so that case is only worth reporting if the request is refused.
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        if is_on { (self.index > 0).then_some(Verdict::Held) } else { Some(Verdict::Overridden) }
+    }
+
+    fn claims(self, _: NodeId, verdict: Verdict) -> Vec<Claim> {
+        Vec::from_iter((verdict == Verdict::Held).then(|| Claim::some(1, PastAction::Committed(self.index))))
+    }
+
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        if self.index == 0 {
+            return Some(start_of_the_log());
+        }
+        let test = format!("prevLogIndex {} is inside the snapshot", self.index);
+        Some(figure_2("AppendEntries 2", rule).passed(test, "match"))
+    }
+);

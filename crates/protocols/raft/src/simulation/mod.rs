@@ -2,3 +2,4 @@
 
 pub(crate) mod presets;
 pub(crate) mod renaming;
+mod replay;

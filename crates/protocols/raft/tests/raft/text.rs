@@ -1,28 +1,21 @@
 //! Tests for user-visible text: rule sentences, message labels and server views.
 
 use crate::cluster::Cluster;
-use protocol::{Digest, Firing, Message as _, NodeId, Protocol, Verdict};
-use raft::{Raft, rules};
+use protocol::{Digest, Message as _};
+use raft::rules;
 use std::collections::BTreeSet;
 
 #[test]
 fn a_server_refers_to_itself_as_itself() {
-    let sentence = |me, rule, verdict, values| Raft::sentence(NodeId(me), &Firing { rule, verdict, values });
+    let mut cluster = Cluster::new(3, &[], &[]);
+    cluster.timeout(1);
+    cluster.timeout(2);
+    cluster.deliver("RequestVote", 2, 1);
+
+    assert_eq!(cluster.sentences(1, rules::VOTE_SURVIVES_CRASH), ["n1 saves its vote for itself to disk."]);
     assert_eq!(
-        sentence(1, rules::VOTE_SURVIVES_CRASH, Verdict::Held, [1, 2, 0, 0]),
-        "n1 saves its vote for itself to disk."
-    );
-    assert_eq!(
-        sentence(1, rules::ONE_VOTE_PER_TERM, Verdict::Refused, [12, 1, 3, 0]),
-        "n1 refuses to vote for n12 because it has already voted for itself in term 3."
-    );
-    assert_eq!(
-        sentence(1, rules::ONE_VOTE_PER_TERM, Verdict::Overridden, [12, 1, 3, 0]),
-        "n1 considers voting for n12 in term 3, even though it has already voted for itself."
-    );
-    assert_eq!(
-        sentence(1, rules::IGNORE_CANDIDATES_WHILE_LED, Verdict::Refused, [3, 1, 2, 0]),
-        "n1 is the leader, so it ignores n3's vote request for term 2."
+        cluster.sentences(1, rules::ONE_VOTE_PER_TERM),
+        ["n1 refuses to vote for n2 because it has already voted for itself in term 1."]
     );
 }
 

@@ -1,7 +1,11 @@
 //! The rules for phase 3 (proposals, acknowledgements and commits) and for serving clients.
 
-use super::{OPTION, SAFETY};
-use protocol::{Enabler, Grade, RuleInfo, Shape};
+use super::{OPTION, SAFETY, logged};
+use crate::history::Zxid;
+use protocol::{
+    Claim, ClientId, Enabler, Grade, Index, NodeId, PastAction, Rule, RuleInfo, Shape, Trust, Verdict,
+    Wording, rule,
+};
 
 pub(super) const NEXT_ZXID_ONLY: RuleInfo = RuleInfo {
     key: "next-zxid-only",
@@ -11,13 +15,23 @@ pub(super) const NEXT_ZXID_ONLY: RuleInfo = RuleInfo {
     needs: "The option next-zxid-check.",
     enabled_by: &[Enabler::on("next-zxid-check")],
     shape: Shape { options: &[("next-zxid-check", 1)], ..Shape::ANY },
-    held: "({0},{1}) is the next zxid after ({2},{3}).",
-    refused: "{me} gets ({0},{1}) after ({2},{3}), so something is missing. It leaves its leader and is LOOKING \
-              again.",
-    overridden: "{me} logs ({0},{1}) after ({2},{3}), although something is missing between them.",
     refused_grade: Grade::Turning,
     ..OPTION
 };
+
+rule!(
+    struct NextZxidOnly {
+        zxid: Zxid,
+        last: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{zxid} is the next zxid after {last}.",
+        refused: "{me} gets {zxid} after {last}, so something is missing. It leaves its leader and is \
+                  LOOKING again.",
+        overridden: "{me} logs {zxid} after {last}, although something is missing between them.",
+    };
+);
 
 pub(super) const LOG_BEFORE_ACK: RuleInfo = RuleInfo {
     key: "log-before-ack",
@@ -27,10 +41,21 @@ pub(super) const LOG_BEFORE_ACK: RuleInfo = RuleInfo {
     when_off: "It acknowledges immediately, so a crash can make it lose a committed transaction.",
     needs: "A slow disk.",
     shape: Shape { slow_disk: true, ..Shape::ANY },
-    held: "{me} saves ({1},{2}) on disk before it acknowledges it.",
-    overridden: "{me} acknowledges ({1},{2}) to {n0} without waiting for its disk.",
     ..SAFETY
 };
+
+rule!(
+    struct LogBeforeAck {
+        leader: NodeId,
+        zxid: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves {zxid} on disk before it acknowledges it.",
+        overridden: "{me} acknowledges {zxid} to {leader} without waiting for its disk.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const LEADER_COUNTS_ITSELF_WHEN_LOGGED: RuleInfo = RuleInfo {
     key: "leader-counts-itself-when-logged",
@@ -40,12 +65,21 @@ pub(super) const LEADER_COUNTS_ITSELF_WHEN_LOGGED: RuleInfo = RuleInfo {
     when_off: "It counts its own copy immediately, so a quorum may be one disk short.",
     needs: "A slow disk.",
     shape: Shape { slow_disk: true, crashes: true, ..Shape::ANY },
-    held: "{me} counts its own copy of ({0},{1}), because it is on its disk.",
-    refused: "{me} does not count its own copy of ({0},{1}) yet, because its disk is still writing it.",
-    overridden: "{me} counts its own copy of ({0},{1}) without waiting for its disk.",
     refused_grade: Grade::Routine,
     ..SAFETY
 };
+
+rule!(
+    struct LeaderCountsItselfWhenLogged {
+        zxid: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} counts its own copy of {zxid}, because it is on its disk.",
+        refused: "{me} does not count its own copy of {zxid} yet, because its disk is still writing it.",
+        overridden: "{me} counts its own copy of {zxid} without waiting for its disk.",
+    };
+);
 
 pub(super) const COMMIT_ON_A_QUORUM: RuleInfo = RuleInfo {
     key: "commit-on-a-quorum",
@@ -54,23 +88,54 @@ pub(super) const COMMIT_ON_A_QUORUM: RuleInfo = RuleInfo {
     promise: "leader-completeness",
     when_off: "It commits whatever it has proposed, no matter who has logged it.",
     shape: Shape { late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
-    held: "{me} commits ({0},{1}), because {2} of {3} servers have logged it.",
-    refused: "{me} does not commit ({0},{1}) yet, because as far as it knows only {2} of {3} servers logged it.",
-    overridden: "{me} commits ({0},{1}), although as far as it knows only {2} of {3} servers logged it.",
     held_grade: Grade::Turning,
     refused_grade: Grade::Routine,
     ..SAFETY
 };
 
+rule!(
+    struct CommitOnAQuorum {
+        zxid: Zxid,
+        have: usize,
+        servers: usize,
+        index: Index,
+        trust: Trust,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} commits {zxid}, because {have} of {servers} servers have logged it.",
+        refused: "{me} does not commit {zxid} yet, because as far as it knows only {have} of {servers} \
+                  servers logged it.",
+        overridden: "{me} commits {zxid}, although as far as it knows only {have} of {servers} servers \
+                     logged it.",
+    };
+
+    const SUBJECT: usize = 1;
+
+    fn wording(self, _: NodeId) -> Wording {
+        match self.trust {
+            Trust::Done => Self::WORDING,
+            Trust::Said => COMMIT_ON_WHAT_IS_SAID,
+            Trust::Counted => COMMIT_ON_A_COUNT,
+        }
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        logged(self.have, self.index, self.trust)
+    }
+);
+
 /// The sentence for when a rule is off and acknowledgements may not be backed by a disk write.
-pub(super) const COMMIT_ON_WHAT_IS_SAID: RuleInfo = RuleInfo {
-    held: "{me} commits ({0},{1}), because {2} of {3} servers say that they have logged it.",
-    ..COMMIT_ON_A_QUORUM
+const COMMIT_ON_WHAT_IS_SAID: Wording = Wording {
+    held: "{me} commits {zxid}, because {have} of {servers} servers say that they have logged it.",
+    ..CommitOnAQuorum::WORDING
 };
 
 /// The sentence for when a rule is off and the count may include servers with different transactions.
-pub(super) const COMMIT_ON_A_COUNT: RuleInfo =
-    RuleInfo { held: "{me} commits ({0},{1}), because it counts {2} of {3} servers.", ..COMMIT_ON_A_QUORUM };
+const COMMIT_ON_A_COUNT: Wording = Wording {
+    held: "{me} commits {zxid}, because it counts {have} of {servers} servers.",
+    ..CommitOnAQuorum::WORDING
+};
 
 pub(super) const DELIVER_AFTER_COMMIT: RuleInfo = RuleInfo {
     key: "deliver-after-commit",
@@ -79,11 +144,30 @@ pub(super) const DELIVER_AFTER_COMMIT: RuleInfo = RuleInfo {
     promise: "agreement",
     when_off: "It delivers a proposal as soon as it has logged it.",
     shape: Shape { servers: &[5], late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
-    held: "{me} delivers ({1},{2}), because {n0} has committed it.",
-    overridden: "{me} delivers ({1},{2}) at once, although {n0} has not said that it is committed.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct DeliverAfterCommit {
+        leader: NodeId,
+        zxid: Zxid,
+        /// The transaction's index on the leader, or 0 if that isn't known.
+        index: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} delivers {zxid}, because {leader} has committed it.",
+        overridden: "{me} delivers {zxid} at once, although {leader} has not said that it is committed.",
+        ..Wording::NONE
+    };
+
+    fn claims(self, _: NodeId, verdict: Verdict) -> Vec<Claim> {
+        Vec::from_iter(
+            (verdict == Verdict::Held).then(|| Claim::by(self.leader, PastAction::Committed(self.index))),
+        )
+    }
+);
 
 pub(super) const DELIVER_IN_ORDER: RuleInfo = RuleInfo {
     key: "deliver-in-order",
@@ -92,10 +176,21 @@ pub(super) const DELIVER_IN_ORDER: RuleInfo = RuleInfo {
     promise: "total-order",
     when_off: "It skips straight to the last one.",
     needs: "Several transactions that are committed at once.",
-    held: "{me} delivers ({0},{1}) first, because it comes before ({2},{3}).",
-    overridden: "{me} delivers ({2},{3}) and skips everything before it, starting at ({0},{1}).",
     ..SAFETY
 };
+
+rule!(
+    struct DeliverInOrder {
+        zxid: Zxid,
+        last: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} delivers {zxid} first, because it comes before {last}.",
+        overridden: "{me} delivers {last} and skips everything before it, starting at {zxid}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const SYNC_BEFORE_READ: RuleInfo = RuleInfo {
     key: "sync-before-read",
@@ -105,10 +200,20 @@ pub(super) const SYNC_BEFORE_READ: RuleInfo = RuleInfo {
     needs: "The option sync-before-read.",
     enabled_by: &[Enabler::on("sync-before-read")],
     shape: Shape { options: &[("sync-before-read", 1)], ..Shape::ANY },
-    held: "{me} sends SYNC to its leader before it answers c{0}.",
-    overridden: "{me} answers c{0} from its own state, without sending SYNC to its leader.",
     ..OPTION
 };
+
+rule!(
+    struct SyncBeforeRead {
+        client: ClientId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} sends SYNC to its leader before it answers {client}.",
+        overridden: "{me} answers {client} from its own state, without sending SYNC to its leader.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const SYNC_ASKS_THE_LEADER: RuleInfo = RuleInfo {
     key: "sync-asks-the-leader",
@@ -119,11 +224,23 @@ pub(super) const SYNC_ASKS_THE_LEADER: RuleInfo = RuleInfo {
     when_off: "It answers immediately, so the client's next read may be stale.",
     needs: "A client that asks for a sync and then reads.",
     shape: Shape { late: &["COMMIT"], reads: true, ..Shape::ANY },
-    held: "{me} forwards c{0}'s sync to {n1}, whose reply will arrive after all of its earlier commits.",
-    overridden: "{me} tells c{0} that the sync is done, although it has not asked {n1}.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct SyncAsksTheLeader {
+        client: ClientId,
+        leader: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} forwards {client}'s sync to {leader}, whose reply will arrive after all of its earlier \
+               commits.",
+        overridden: "{me} tells {client} that the sync is done, although it has not asked {leader}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const DROP_TORN_TRANSACTIONS: RuleInfo = RuleInfo {
     key: "drop-torn-transactions",
@@ -133,11 +250,21 @@ pub(super) const DROP_TORN_TRANSACTIONS: RuleInfo = RuleInfo {
     when_off: "It treats a partial transaction as complete, and may deliver something that no leader proposed.",
     needs: "A server that crashes in the middle of a disk write.",
     shape: Shape { slow_disk: true, torn_writes: true, crashes: true, ..Shape::ANY },
-    held: "{me} drops ({0},{1}), because only part of it reached the disk.",
-    overridden: "{me} keeps ({0},{1}), although only part of it reached the disk.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct DropTornTransactions {
+        zxid: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} drops {zxid}, because only part of it reached the disk.",
+        overridden: "{me} keeps {zxid}, although only part of it reached the disk.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const REFUSE_CLIENTS_AHEAD: RuleInfo = RuleInfo {
     key: "refuse-clients-ahead",
@@ -147,8 +274,19 @@ pub(super) const REFUSE_CLIENTS_AHEAD: RuleInfo = RuleInfo {
     when_off: "It serves the client anyway, so the client may miss its own write or read older data than before.",
     needs: "A client that moves to a lagging server.",
     shape: Shape { late: &["COMMIT"], reads: true, ..Shape::ANY },
-    held: "{me} accepts c{0}, because {me} has caught up with ({1},{2}), the last zxid c{0} saw.",
-    refused: "{me} refuses c{0}, because c{0} has seen ({1},{2}), which {me} hasn't delivered yet.",
-    overridden: "{me} serves c{0}, although c{0} has seen ({1},{2}), which {me} hasn't delivered yet.",
     ..SAFETY
 };
+
+rule!(
+    struct RefuseClientsAhead {
+        client: ClientId,
+        seen: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} accepts {client}, because {me} has caught up with {seen}, the last zxid {client} saw.",
+        refused: "{me} refuses {client}, because {client} has seen {seen}, which {me} hasn't delivered yet.",
+        overridden: "{me} serves {client}, although {client} has seen {seen}, which {me} hasn't delivered \
+                     yet.",
+    };
+);

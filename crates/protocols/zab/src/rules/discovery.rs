@@ -1,7 +1,9 @@
 //! The rules for phase 1, which establishes a new epoch and checks that the leader is fit to lead it.
 
 use super::{LIVENESS, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use crate::checks::{DISCOVERY, zab};
+use crate::history::Zxid;
+use protocol::{Check, Grade, NodeId, Rule, RuleId, RuleInfo, Shape, Term, Verdict, Wording, compared, rule};
 
 pub(super) const EPOCH_ABOVE_ALL: RuleInfo = RuleInfo {
     key: "epoch-above-all",
@@ -9,11 +11,29 @@ pub(super) const EPOCH_ABOVE_ALL: RuleInfo = RuleInfo {
     source: "Zab 1.0, phase 1; Zab paper, phase 1",
     when_off: "It looks only at its own epoch, so followers that have accepted a later one leave it.",
     needs: "A follower that has accepted a later epoch than its leader.",
-    held: "{me} begins epoch {2}, because the highest epoch reported by its quorum is {0}.",
-    overridden: "{me} looks only at its own epoch {1}, although a follower has accepted epoch {0}.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct EpochAboveAll {
+        highest: Term,
+        own: Term,
+        epoch: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} begins epoch {epoch}, because the highest epoch reported by its quorum is {highest}.",
+        overridden: "{me} looks only at its own epoch {own}, although a follower has accepted epoch \
+                     {highest}.",
+        ..Wording::NONE
+    };
+
+    /// Without the rule, the epoch only differs if a follower has accepted a higher one than the leader.
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        if is_on { Some(Verdict::Held) } else { (self.highest > self.own).then_some(Verdict::Overridden) }
+    }
+);
 
 pub(super) const ACCEPTED_EPOCH_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "accepted-epoch-survives-crash",
@@ -23,10 +43,25 @@ pub(super) const ACCEPTED_EPOCH_SURVIVES_CRASH: RuleInfo = RuleInfo {
     when_off: "It knows only the epoch of its last NEWLEADER, so it may accept the same epoch from another leader.",
     needs: "A server that crashes and restarts.",
     shape: Shape { crashes: true, ..Shape::ANY },
-    held: "{me} still knows that it accepted epoch {0}.",
-    overridden: "{me} has forgotten that it accepted epoch {0}. It only knows epoch {1}.",
     ..SAFETY
 };
+
+rule!(
+    struct AcceptedEpochSurvivesCrash {
+        accepted: Term,
+        current: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} still knows that it accepted epoch {accepted}.",
+        overridden: "{me} has forgotten that it accepted epoch {accepted}. It only knows epoch {current}.",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.accepted == Term::default()
+    }
+);
 
 pub(super) const CURRENT_EPOCH_SURVIVES_CRASH: RuleInfo = RuleInfo {
     key: "current-epoch-survives-crash",
@@ -36,10 +71,26 @@ pub(super) const CURRENT_EPOCH_SURVIVES_CRASH: RuleInfo = RuleInfo {
     when_off: "It uses the epoch of its last transaction, so a server with an outdated history may look more up to date.",
     needs: "A server that crashes and restarts.",
     shape: Shape { late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
-    held: "{me} remembers that it adopted the history of epoch {0}.",
-    overridden: "{me} has forgotten epoch {0}. It uses epoch {1}, the epoch of its last transaction.",
     ..SAFETY
 };
+
+rule!(
+    struct CurrentEpochSurvivesCrash {
+        current: Term,
+        logged: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} remembers that it adopted the history of epoch {current}.",
+        overridden: "{me} has forgotten epoch {current}. It uses epoch {logged}, the epoch of its last \
+                     transaction.",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        self.current == Term::default()
+    }
+);
 
 pub(super) const ACCEPT_NO_EARLIER_EPOCH: RuleInfo = RuleInfo {
     key: "accept-no-earlier-epoch",
@@ -49,12 +100,34 @@ pub(super) const ACCEPT_NO_EARLIER_EPOCH: RuleInfo = RuleInfo {
     when_off: "It goes back to the earlier epoch and breaks its promise to the later leader.",
     needs: "A leader whose followers have left, most easily with election oracle.",
     shape: Shape { options: &[("election", 1)], late: &["LEADERINFO"], ..Shape::ANY },
-    held: "{me} accepts {n0}'s epoch {1}, and will no longer follow a leader of an earlier one.",
-    refused: "{me} does not follow {n0}, whose epoch {1} comes before epoch {2}, which {me} has accepted.",
-    overridden: "{me} follows {n0} in epoch {1}, although it has accepted epoch {2}.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct AcceptNoEarlierEpoch {
+        leader: NodeId,
+        epoch: Term,
+        accepted: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} accepts {leader}'s epoch {epoch}, and will no longer follow a leader of an earlier one.",
+        refused: "{me} does not follow {leader}, whose epoch {epoch} comes before epoch {accepted}, which \
+                  {me} has accepted.",
+        overridden: "{me} follows {leader} in epoch {epoch}, although it has accepted epoch {accepted}.",
+    };
+
+    /// An epoch that has already been accepted is the subject of [`AckAnEpochOnce`].
+    fn is_trivial(self) -> bool {
+        self.epoch == self.accepted
+    }
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let test = compared("epoch", self.epoch, "acceptedEpoch", self.accepted);
+        (!self.is_trivial()).then(|| zab(DISCOVERY, rule).passed_if(holds, test, ["new epoch", "stale"]))
+    }
+);
 
 pub(super) const ACK_AN_EPOCH_ONCE: RuleInfo = RuleInfo {
     key: "ack-an-epoch-once",
@@ -64,11 +137,34 @@ pub(super) const ACK_AN_EPOCH_ONCE: RuleInfo = RuleInfo {
     when_off: "It acknowledges the same epoch to two leaders, so both may lead in it.",
     needs: "Two leaders that pick the same epoch, most easily with election oracle.",
     shape: Shape { options: &[("election", 1)], late: &["LEADERINFO"], ..Shape::ANY },
-    held: "{me}'s ACKEPOCH counts, because epoch {1} is new to it: it had accepted epoch {2}.",
-    refused: "{me}'s ACKEPOCH to {n0} does not count, because {me} has already accepted epoch {1}.",
-    overridden: "{me} acknowledges epoch {1} to {n0} as well, although it has already accepted that epoch.",
     ..SAFETY
 };
+
+rule!(
+    struct AckAnEpochOnce {
+        leader: NodeId,
+        epoch: Term,
+        accepted: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s ACKEPOCH counts, because epoch {epoch} is new to it: it had accepted epoch {accepted}.",
+        refused: "{me}'s ACKEPOCH to {leader} does not count, because {me} has already accepted epoch \
+                  {epoch}.",
+        overridden: "{me} acknowledges epoch {epoch} to {leader} as well, although it has already accepted \
+                     that epoch.",
+    };
+
+    /// An earlier epoch only gets this far if `accept-no-earlier-epoch` is off.
+    fn is_trivial(self) -> bool {
+        self.epoch < self.accepted
+    }
+
+    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
+        let test = compared("epoch", self.epoch, "acceptedEpoch", self.accepted);
+        (!holds).then(|| zab(DISCOVERY, rule).failed(test, "already accepted"))
+    }
+);
 
 pub(super) const LEADER_KNOWS_MOST: RuleInfo = RuleInfo {
     key: "leader-knows-most",
@@ -78,23 +174,46 @@ pub(super) const LEADER_KNOWS_MOST: RuleInfo = RuleInfo {
     when_off: "It leads anyway, so its followers lose the transactions it's missing.",
     needs: "An election that picks the wrong server, most easily with election oracle.",
     shape: Shape { options: &[("election", 1)], crashes: true, ..Shape::ANY },
-    held: "{n0} reports a history up to ({1},{2}), which is not newer than {me}'s.",
-    refused: "{me} steps down, because {n0} reports a history up to ({1},{2}), which is newer than {me}'s.",
-    overridden: "{me} keeps leading, although {n0} reports a history up to ({1},{2}), which is newer than {me}'s.",
     refused_grade: Grade::Turning,
     ..SAFETY
 };
 
-pub(super) const LEADER_KNOWS_MOST_OF_AN_EMPTY_HISTORY: RuleInfo = RuleInfo {
-    held: "{n0} reports an empty history, which is not newer than {me}'s.",
-    refused: "{me} does not lead with its own history, because {n0} reports an empty one from a later epoch.",
-    overridden: "{me} keeps leading, although {n0} reports an empty history from a later epoch.",
-    ..LEADER_KNOWS_MOST
+rule!(
+    struct LeaderKnowsMost {
+        follower: NodeId,
+        last_zxid: Zxid,
+        takes_over: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{follower} reports a history up to {last_zxid}, which is not newer than {me}'s.",
+        refused: "{me} steps down, because {follower} reports a history up to {last_zxid}, which is newer \
+                  than {me}'s.",
+        overridden: "{me} keeps leading, although {follower} reports a history up to {last_zxid}, which is \
+                     newer than {me}'s.",
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.last_zxid == Zxid::default() {
+            LEADER_KNOWS_MOST_OF_AN_EMPTY_HISTORY
+        } else if self.takes_over {
+            LEADER_TAKES_OVER
+        } else {
+            Self::WORDING
+        }
+    }
+);
+
+const LEADER_KNOWS_MOST_OF_AN_EMPTY_HISTORY: Wording = Wording {
+    held: "{follower} reports an empty history, which is not newer than {me}'s.",
+    refused: "{me} does not lead with its own history, because {follower} reports an empty one from a later \
+              epoch.",
+    overridden: "{me} keeps leading, although {follower} reports an empty history from a later epoch.",
 };
 
 /// The sentence for `election oracle`, where stepping down would only lead to the same leader being picked
 /// again.
-pub(super) const LEADER_TAKES_OVER: RuleInfo = RuleInfo {
-    refused: "{me} adopts {n0}'s history, which goes up to ({1},{2}) and is newer than {me}'s.",
-    ..LEADER_KNOWS_MOST
+const LEADER_TAKES_OVER: Wording = Wording {
+    refused: "{me} adopts {follower}'s history, which goes up to {last_zxid} and is newer than {me}'s.",
+    ..LeaderKnowsMost::WORDING
 };

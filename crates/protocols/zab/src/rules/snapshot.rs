@@ -1,7 +1,8 @@
 //! The rules that stop a snapshot from losing or resurrecting transactions.
 
 use super::SAFETY;
-use protocol::{Grade, RuleInfo, Shape};
+use crate::history::Zxid;
+use protocol::{Grade, NodeId, RuleInfo, Shape, Wording, rule};
 
 /// Every server takes a snapshot after each transaction.
 const OFTEN: (&str, i64) = ("snapshot-after", 1);
@@ -14,12 +15,23 @@ pub(super) const SNAPSHOT_ONLY_DELIVERED: RuleInfo = RuleInfo {
     when_off: "It covers the whole log, even proposals that a later leader may want to truncate.",
     needs: "A snapshot.",
     shape: Shape { options: &[OFTEN], crashes: true, ..Shape::ANY },
-    held: "{me} saves a snapshot up to ({0},{1}), and drops those transactions from its log.",
-    refused: "{me} saves a snapshot up to ({0},{1}) only, because it has not delivered the later ones.",
-    overridden: "{me} saves a snapshot up to ({2},{3}), although what follows ({0},{1}) may not be committed.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct SnapshotOnlyDelivered {
+        delivered: Zxid,
+        last: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves a snapshot up to {delivered}, and drops those transactions from its log.",
+        refused: "{me} saves a snapshot up to {delivered} only, because it has not delivered the later ones.",
+        overridden: "{me} saves a snapshot up to {last}, although what follows {delivered} may not be \
+                     committed.",
+    };
+);
 
 pub(super) const SNAPSHOT_COUNTS_AS_HISTORY: RuleInfo = RuleInfo {
     key: "snapshot-counts-as-history",
@@ -29,10 +41,20 @@ pub(super) const SNAPSHOT_COUNTS_AS_HISTORY: RuleInfo = RuleInfo {
     when_off: "It reports an empty history, so a less up-to-date server may be elected.",
     needs: "A snapshot, and an election.",
     shape: Shape { options: &[OFTEN], crashes: true, ..Shape::ANY },
-    held: "{me} reports ({0},{1}), the last transaction in its snapshot.",
-    overridden: "{me} reports an empty history, although its snapshot goes up to ({0},{1}).",
     ..SAFETY
 };
+
+rule!(
+    struct SnapshotCountsAsHistory {
+        zxid: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} reports {zxid}, the last transaction in its snapshot.",
+        overridden: "{me} reports an empty history, although its snapshot goes up to {zxid}.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const SNAP_WHAT_IS_GONE: RuleInfo = RuleInfo {
     key: "snap-what-is-gone",
@@ -42,8 +64,21 @@ pub(super) const SNAP_WHAT_IS_GONE: RuleInfo = RuleInfo {
     when_off: "It sends a DIFF with what it still has, so the follower's history has a gap.",
     needs: "A snapshot, and a follower that lags behind.",
     shape: Shape { options: &[OFTEN], crashes: true, ..Shape::ANY },
-    held: "{me} sends {n0} a SNAP, because its log begins after ({1},{2}), and {n0} reported an earlier zxid.",
-    overridden: "{me} sends {n0} only what follows ({1},{2}), although {n0} reported an earlier zxid.",
     held_grade: Grade::Turning,
     ..SAFETY
 };
+
+rule!(
+    struct SnapWhatIsGone {
+        follower: NodeId,
+        dropped: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} sends {follower} a SNAP, because its log begins after {dropped}, and {follower} reported \
+               an earlier zxid.",
+        overridden: "{me} sends {follower} only what follows {dropped}, although {follower} reported an \
+                     earlier zxid.",
+        ..Wording::NONE
+    };
+);

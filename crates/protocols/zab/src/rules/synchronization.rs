@@ -1,7 +1,12 @@
 //! The rules for phase 2, in which the followers adopt the leader's history.
 
-use super::{LIVENESS, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use super::{LIVENESS, SAFETY, logged};
+use crate::checks::{SYNCHRONIZATION, zab};
+use crate::history::Zxid;
+use protocol::{
+    Check, Claim, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Trust, Verdict,
+    Wording, rule,
+};
 
 pub(super) const TRUNCATE_WHAT_THE_LEADER_LACKS: RuleInfo = RuleInfo {
     key: "truncate-what-the-leader-lacks",
@@ -11,19 +16,39 @@ pub(super) const TRUNCATE_WHAT_THE_LEADER_LACKS: RuleInfo = RuleInfo {
     when_off: "It keeps its extra transactions and appends the leader's DIFF after them.",
     needs: "A follower with a proposal that no later leader had.",
     shape: Shape { late: &["PROPOSAL"], crashes: true, ..Shape::ANY },
-    held: "{me} sends {n0} a TRUNC, because {n0} has reported ({1},{2}), which {me} does not have.",
-    overridden: "{me} sends {n0} only a DIFF, although {n0} has reported ({1},{2}), which {me} does not have.",
     held_grade: Grade::Turning,
     ..SAFETY
 };
 
+rule!(
+    struct TruncateWhatTheLeaderLacks {
+        follower: NodeId,
+        theirs: Zxid,
+        /// True if the leader has the transaction, but hasn't committed it.
+        is_proposed: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} sends {follower} a TRUNC, because {follower} has reported {theirs}, which {me} does not \
+               have.",
+        overridden: "{me} sends {follower} only a DIFF, although {follower} has reported {theirs}, which \
+                     {me} does not have.",
+        ..Wording::NONE
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.is_proposed { TRUNCATE_WHAT_IS_NOT_COMMITTED } else { Self::WORDING }
+    }
+);
+
 /// ZooKeeper's leader synchronizes followers to its committed history, and sends the rest as proposals after
 /// NEWLEADER.
-pub(super) const TRUNCATE_WHAT_IS_NOT_COMMITTED: RuleInfo = RuleInfo {
-    held: "{me} sends {n0} a TRUNC, because {n0} has reported ({1},{2}), which {me} has not committed. {me} will \
-           propose it again.",
-    overridden: "{me} sends {n0} only a DIFF, although {n0} has reported ({1},{2}), which {me} has not committed.",
-    ..TRUNCATE_WHAT_THE_LEADER_LACKS
+const TRUNCATE_WHAT_IS_NOT_COMMITTED: Wording = Wording {
+    held: "{me} sends {follower} a TRUNC, because {follower} has reported {theirs}, which {me} has not \
+           committed. {me} will propose it again.",
+    overridden: "{me} sends {follower} only a DIFF, although {follower} has reported {theirs}, which {me} \
+                 has not committed.",
+    ..TruncateWhatTheLeaderLacks::WORDING
 };
 
 pub(super) const HISTORY_BEFORE_EPOCH: RuleInfo = RuleInfo {
@@ -34,17 +59,46 @@ pub(super) const HISTORY_BEFORE_EPOCH: RuleInfo = RuleInfo {
     when_off: "It saves the epoch first. After a crash in between, it claims a history that it does not have.",
     needs: "A slow disk, and a crash between two writes.",
     shape: Shape { slow_disk: true, crashes: true, ..Shape::ANY },
-    held: "{me} saves the leader's history ({1} new) before it enters epoch {0}.",
-    overridden: "{me} enters epoch {0} before it saves the leader's history ({1} new).",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
+rule!(
+    struct HistoryBeforeEpoch {
+        epoch: Term,
+        new: usize,
+        deletes: bool,
+        /// True if the leader's history differs from this server's.
+        changes: bool,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves the leader's history ({new} new) before it enters epoch {epoch}.",
+        overridden: "{me} enters epoch {epoch} before it saves the leader's history ({new} new).",
+        ..Wording::NONE
+    };
+
+    fn is_trivial(self) -> bool {
+        !self.changes
+    }
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.deletes { DELETE_BEFORE_EPOCH } else { Self::WORDING }
+    }
+
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        let plural = if self.new == 1 { "" } else { "s" };
+        let deletion = if self.deletes { " after truncating" } else { "" };
+        let test = format!("{} transaction{plural} to store{deletion}", self.new);
+        Some(zab(SYNCHRONIZATION, rule).passed(test, "history first, then epoch"))
+    }
+);
+
 /// The sentence for when synchronization includes a TRUNC.
-pub(super) const DELETE_BEFORE_EPOCH: RuleInfo = RuleInfo {
-    held: "{me} truncates its log to match its leader's history before it enters epoch {0}.",
-    overridden: "{me} enters epoch {0} before it truncates its log to match its leader's history.",
-    ..HISTORY_BEFORE_EPOCH
+const DELETE_BEFORE_EPOCH: Wording = Wording {
+    held: "{me} truncates its log to match its leader's history before it enters epoch {epoch}.",
+    overridden: "{me} enters epoch {epoch} before it truncates its log to match its leader's history.",
+    ..HistoryBeforeEpoch::WORDING
 };
 
 pub(super) const ACK_NEWLEADER_WHEN_DURABLE: RuleInfo = RuleInfo {
@@ -55,11 +109,22 @@ pub(super) const ACK_NEWLEADER_WHEN_DURABLE: RuleInfo = RuleInfo {
     when_off: "It acknowledges immediately, so a crash can make it lose transactions that the leader is relying on.",
     needs: "A slow disk.",
     shape: Shape { slow_disk: true, ..Shape::ANY },
-    held: "{me} acknowledges {n0}'s NEWLEADER of epoch {1} only when the history is on its disk.",
-    overridden: "{me} acknowledges {n0}'s NEWLEADER of epoch {1} without waiting for its disk.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct AckNewleaderWhenDurable {
+        leader: NodeId,
+        epoch: Term,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} acknowledges {leader}'s NEWLEADER of epoch {epoch} only when the history is on its disk.",
+        overridden: "{me} acknowledges {leader}'s NEWLEADER of epoch {epoch} without waiting for its disk.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const NEWLEADER_QUORUM_FIRST: RuleInfo = RuleInfo {
     key: "newleader-quorum-first",
@@ -68,13 +133,32 @@ pub(super) const NEWLEADER_QUORUM_FIRST: RuleInfo = RuleInfo {
     promise: "leader-completeness",
     when_off: "It commits its history and serves clients as soon as discovery is over.",
     shape: Shape { late: &["NEWLEADER"], crashes: true, ..Shape::ANY },
-    held: "{me} leads epoch {2}, because {0} of {1} servers have acknowledged its history.",
-    refused: "{me} does not serve clients before others acknowledge its history.",
-    overridden: "{me} serves clients in epoch {2}, although no follower has acknowledged its history yet.",
     held_grade: Grade::Turning,
     refused_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct NewleaderQuorumFirst {
+        have: usize,
+        servers: usize,
+        epoch: Term,
+        /// The last index of the epoch's initial history.
+        initial: Index,
+        trust: Trust,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} leads epoch {epoch}, because {have} of {servers} servers have acknowledged its history.",
+        refused: "{me} does not serve clients before others acknowledge its history.",
+        overridden: "{me} serves clients in epoch {epoch}, although no follower has acknowledged its history \
+                     yet.",
+    };
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        logged(self.have, self.initial, self.trust)
+    }
+);
 
 pub(super) const PROPOSE_TO_ALL_THAT_SYNCHRONIZE: RuleInfo = RuleInfo {
     key: "propose-to-all-that-synchronize",
@@ -85,11 +169,23 @@ pub(super) const PROPOSE_TO_ALL_THAT_SYNCHRONIZE: RuleInfo = RuleInfo {
     when_off: "A follower that has not acknowledged yet misses them, and logs the next one in their place.",
     needs: "A proposal while a follower synchronizes.",
     shape: Shape { late: &["ACK"], crashes: true, ..Shape::ANY },
-    held: "{me} sends ({1},{2}) to {n0} too, although {n0} has not acknowledged NEWLEADER yet.",
-    overridden: "{me} does not send ({1},{2}) to {n0}, because {n0} has not acknowledged NEWLEADER yet.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct ProposeToAllThatSynchronize {
+        follower: NodeId,
+        zxid: Zxid,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} sends {zxid} to {follower} too, although {follower} has not acknowledged NEWLEADER yet.",
+        overridden: "{me} does not send {zxid} to {follower}, because {follower} has not acknowledged \
+                     NEWLEADER yet.",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const UPTODATE_TELLS_ALL_COMMITTED: RuleInfo = RuleInfo {
     key: "uptodate-tells-all-committed",
@@ -97,15 +193,42 @@ pub(super) const UPTODATE_TELLS_ALL_COMMITTED: RuleInfo = RuleInfo {
     source: "Zab 1.0, phase 2; Zab.tla, issue 3",
     when_off: "It only learns of earlier commits, so it serves stale data until the next COMMIT.",
     needs: "A commit while a follower synchronizes.",
-    held: "{me} sends {n0} UPTODATE: everything up to ({1},{2}) is committed.",
-    overridden: "{me} does not tell {n0} that everything up to ({1},{2}) is committed.",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
 
-pub(super) const UPTODATE_TELLS_THAT_NOTHING_IS_COMMITTED: RuleInfo = RuleInfo {
-    held: "{me} sends {n0} UPTODATE, with no commits to report yet.",
-    ..UPTODATE_TELLS_ALL_COMMITTED
+rule!(
+    struct UptodateTellsAllCommitted {
+        follower: NodeId,
+        zxid: Zxid,
+        last_committed: Index,
+        synchronized_to: Index,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} sends {follower} UPTODATE: everything up to {zxid} is committed.",
+        overridden: "{me} does not tell {follower} that everything up to {zxid} is committed.",
+        ..Wording::NONE
+    };
+
+    /// Without the rule, UPTODATE only differs if something was committed during synchronization.
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        let matters = self.last_committed > self.synchronized_to;
+        if is_on { Some(Verdict::Held) } else { matters.then_some(Verdict::Overridden) }
+    }
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.zxid == Zxid::default() { UPTODATE_TELLS_THAT_NOTHING_IS_COMMITTED } else { Self::WORDING }
+    }
+
+    fn claims(self, me: NodeId, _: Verdict) -> Vec<Claim> {
+        vec![Claim::by(me, PastAction::Committed(self.last_committed))]
+    }
+);
+
+const UPTODATE_TELLS_THAT_NOTHING_IS_COMMITTED: Wording = Wording {
+    held: "{me} sends {follower} UPTODATE, with no commits to report yet.",
+    ..UptodateTellsAllCommitted::WORDING
 };
 
 pub(super) const SERVE_AFTER_UPTODATE: RuleInfo = RuleInfo {
@@ -116,8 +239,18 @@ pub(super) const SERVE_AFTER_UPTODATE: RuleInfo = RuleInfo {
     when_off: "It serves clients as soon as it has the history, before it knows what is committed.",
     needs: "A server that crashes and restarts, and a client that reads from it before and after.",
     shape: Shape { crashes: true, reads: true, ..Shape::ANY },
-    held: "{me} serves clients from now on, because {n0} has told it that it is up to date.",
-    overridden: "{me} serves clients immediately, although {n0} may not have a quorum yet.",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct ServeAfterUptodate {
+        leader: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} serves clients from now on, because {leader} has told it that it is up to date.",
+        overridden: "{me} serves clients immediately, although {leader} may not have a quorum yet.",
+        ..Wording::NONE
+    };
+);

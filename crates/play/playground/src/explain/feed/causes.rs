@@ -265,7 +265,7 @@ impl<'a> Why<'a> {
 
     /// Adds the protocol's own sentence for a firing in an event of the trace.
     fn add_firing(&mut self, event: u32, (node, firing): &(NodeId, Firing)) {
-        let sentence = stopped(self.narrator.session.cluster().sentence(*node, firing));
+        let sentence = stopped(firing.sentence(*node));
         self.add(self.after(event), say("{0}", &[&sentence]));
     }
 

@@ -166,7 +166,7 @@ impl Narrator<'_> {
     fn departed(&self, node: NodeId, firing: &Firing) -> Sentence {
         let rule = self.spec.rule(firing.rule);
         let state = if rule.is_extra() { "on" } else { "off" };
-        let effect = stopped(self.session.cluster().sentence(node, firing));
+        let effect = stopped(firing.sentence(node));
         say("Switching {0} “{1}” *made a difference*: {2}", &[&state, &rule.key, &effect])
     }
 

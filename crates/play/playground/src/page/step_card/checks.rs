@@ -4,13 +4,11 @@ use super::recorder::Report;
 use super::views::CheckView;
 use crate::explain::caption::cite;
 use crate::frame::RuleCite;
-use crate::play::cluster::Cluster;
 use crate::text::stopped;
 use protocol::{Check, CheckOutcome, Firing, Grade, NodeId, ProtocolSpec, RuleId, RuleSet, Verdict};
 
 /// Returns the checks to show, and the deciding rule.
-pub(super) fn describe(cluster: &dyn Cluster, reports: &[Report]) -> (Vec<CheckView>, Option<RuleCite>) {
-    let spec = cluster.spec();
+pub(super) fn describe(spec: &ProtocolSpec, reports: &[Report]) -> (Vec<CheckView>, Option<RuleCite>) {
     let deciding = deciding_rule(spec, reports);
     let checked: RuleSet = checks(reports).map(|check| check.clause.rule).collect();
 
@@ -22,7 +20,7 @@ pub(super) fn describe(cluster: &dyn Cluster, reports: &[Report]) -> (Vec<CheckV
             Report::Firing(node, firing)
                 if needs_sentence(spec, firing, checked, deciding) && is_last(firing, later) =>
             {
-                rows.push(sentence_view(cluster, *node, firing));
+                rows.push(sentence_view(spec, *node, firing));
             }
             _ => {}
         }
@@ -96,14 +94,14 @@ fn check_view(spec: &ProtocolSpec, check: &Check) -> CheckView {
     }
 }
 
-fn sentence_view(cluster: &dyn Cluster, node: NodeId, firing: &Firing) -> CheckView {
+fn sentence_view(spec: &ProtocolSpec, node: NodeId, firing: &Firing) -> CheckView {
     CheckView {
-        test: stopped(cluster.sentence(node, firing)),
+        test: stopped(firing.sentence(node)),
         finding: "",
         outcome: if firing.verdict == Verdict::Held { CheckOutcome::Passed } else { CheckOutcome::Failed },
         paper: "",
         heading: "",
-        rule: cite(cluster.spec().rule(firing.rule)),
+        rule: cite(spec.rule(firing.rule)),
         is_overridden: firing.verdict == Verdict::Overridden,
     }
 }

@@ -46,7 +46,7 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
         // An action such as a crash may discard messages, but they aren't its subject.
         recorder.arrival = None;
     }
-    let (checks, rule) = checks::describe(&*replay.cluster, &recorder.reports);
+    let (checks, rule) = checks::describe(spec, &recorder.reports);
     let is_lost = recorder.arrival.as_ref().is_some_and(|arrival| arrival.fate != Fate::Delivered);
     let aftermath = Aftermath { cluster: &*replay.cluster, checker: &replay.checker };
     let mut card = StepCard {

@@ -329,7 +329,7 @@ impl Journal {
                 continue;
             }
             let term = Some(self.servers[leader.slot()].term());
-            let is_follower = |server: &&mut ServerState| i32::from(server.id.0) == firing.values[0];
+            let is_follower = |server: &&mut ServerState| firing.field("follower") == Some(server.id);
             if let Some(follower) = self.servers.iter_mut().find(is_follower) {
                 self.has_changed |= follower.unrepaired_in != term;
                 follower.unrepaired_in = term;
@@ -344,9 +344,10 @@ impl Journal {
                 continue;
             }
             let server = &self.servers[node.slot()];
-            let entry = entry_at(&server.log, firing.values[0].unsigned_abs().into()).filter(|entry| {
-                entry.commit_status(cx.checker, self.spec.slots, u32::MAX) == CommitStatus::Open
-            });
+            let entry =
+                firing.field("index").and_then(|index| entry_at(&server.log, index)).filter(|entry| {
+                    entry.commit_status(cx.checker, self.spec.slots, u32::MAX) == CommitStatus::Open
+                });
             if let Some(entry) = entry.cloned() {
                 self.push_once(Happening::FromEarlierTerm { node: *node, term: server.term(), entry });
             }

@@ -1,8 +1,10 @@
 //! The learner's rules: when a slot counts as decided.
 
 use super::{LIVENESS, SAFETY};
+use crate::multi::slots::Slot;
+use crate::proposal::{self, Ballot};
 use crate::rules::learner;
-use protocol::{Grade, RuleInfo, Shape};
+use protocol::{Claim, Grade, NodeId, PastAction, Rule, RuleInfo, Shape, Trust, Verdict, Wording, rule};
 
 pub(super) const MAJORITY: RuleInfo = learner::MAJORITY;
 
@@ -10,23 +12,49 @@ pub(super) const DECIDE_ON_MAJORITY: RuleInfo = RuleInfo {
     words: "A slot is only decided once a quorum, normally a majority, has accepted a value for it in the \
             same ballot.",
     source: "Paxos Made Moderately Complex, commander; Paxos Made Simple §2.2 and §2.3",
-    held: "{me} knows that slot {1} is decided because {0} servers have accepted proposal {2}.{3}",
-    refused: "{me} doesn't have a quorum for proposal {2}.{3} in slot {1} yet, because it counts only {0} \
-              so far",
-    overridden: "{me} treats slot {1} as decided, even though its count for proposal {2}.{3} is only {0}",
     ..learner::DECIDE_ON_MAJORITY
 };
 
+rule!(
+    struct DecideOnMajority {
+        have: usize,
+        slot: Slot,
+        ballot: Ballot,
+        trust: Trust,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} knows that slot {slot} is decided because {have} servers have accepted proposal {ballot}",
+        refused: "{me} doesn't have a quorum for proposal {ballot} in slot {slot} yet, because it counts \
+                  only {have} so far",
+        overridden: "{me} treats slot {slot} as decided, even though its count for proposal {ballot} is only \
+                     {have}",
+    };
+
+    fn wording(self, _: NodeId) -> Wording {
+        match self.trust {
+            Trust::Done => Self::WORDING,
+            Trust::Said => DECIDE_ON_WHAT_IS_SAID,
+            Trust::Counted => DECIDE_ON_A_COUNT,
+        }
+    }
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        proposal::accepted(self.have, self.slot, self.ballot, self.trust)
+    }
+);
+
 /// The wording for acceptances that may not be on disk yet, because a rule is off.
-pub(super) const DECIDE_ON_WHAT_IS_SAID: RuleInfo = RuleInfo {
-    held: "{me} treats slot {1} as decided because {0} servers say they have accepted proposal {2}.{3}",
-    ..DECIDE_ON_MAJORITY
+const DECIDE_ON_WHAT_IS_SAID: Wording = Wording {
+    held: "{me} treats slot {slot} as decided because {have} servers say they have accepted proposal \
+           {ballot}",
+    ..DecideOnMajority::WORDING
 };
 
 /// The wording for a count that may be wrong, because a rule is off.
-pub(super) const DECIDE_ON_A_COUNT: RuleInfo = RuleInfo {
-    held: "{me} treats slot {1} as decided because it counts {0} acceptances of proposal {2}.{3}",
-    ..DECIDE_ON_MAJORITY
+const DECIDE_ON_A_COUNT: Wording = Wording {
+    held: "{me} treats slot {slot} as decided because it counts {have} acceptances of proposal {ballot}",
+    ..DecideOnMajority::WORDING
 };
 
 pub(super) const COUNT_PER_BALLOT: RuleInfo = RuleInfo {
@@ -49,14 +77,30 @@ pub(super) const DECIDED_IN_LEADERS_BALLOT: RuleInfo = RuleInfo {
     when_off: "It assumes that whatever it accepted in that slot is the decided value.",
     needs: "a server that accepted a value that another leader then replaced",
     shape: Shape { late: &["Accept"], ..Shape::ANY },
-    held: "{me} learns from {n3} that slot {0} is decided, with the value it accepted in ballot {1}.{2}",
-    refused: "{me}'s value in slot {0} may be wrong because it's from ballot {1}.{2}, not {n3}'s current \
-              ballot",
-    overridden: "{me} treats its value in slot {0} as decided, even though it's from ballot {1}.{2}, not \
-                 {n3}'s current ballot",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct DecidedInLeadersBallot {
+        slot: Slot,
+        accepted: Ballot,
+        leader: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} learns from {leader} that slot {slot} is decided, with the value it accepted in ballot \
+               {accepted}",
+        refused: "{me}'s value in slot {slot} may be wrong because it's from ballot {accepted}, not \
+                  {leader}'s current ballot",
+        overridden: "{me} treats its value in slot {slot} as decided, even though it's from ballot \
+                     {accepted}, not {leader}'s current ballot",
+    };
+
+    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
+        vec![Claim::by(self.leader, PastAction::Committed(self.slot))]
+    }
+);
 
 pub(super) const CATCH_UP: RuleInfo = RuleInfo {
     key: "catch-up",
@@ -64,8 +108,20 @@ pub(super) const CATCH_UP: RuleInfo = RuleInfo {
     source: "Paxos Made Simple §2.3",
     when_off: "It just waits, so it can get stuck at the first decision it missed.",
     needs: "a decision that never arrives",
-    held: "{me} has missed some decisions, so it asks {n2} for them, starting at slot {0}",
-    overridden: "{me} has missed some decisions, starting at slot {0}, but doesn't ask {n2} for them",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct CatchUp {
+        from_slot: Slot,
+        leader: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} has missed some decisions, so it asks {leader} for them, starting at slot {from_slot}",
+        overridden: "{me} has missed some decisions, starting at slot {from_slot}, but doesn't ask {leader} \
+                     for them",
+        ..Wording::NONE
+    };
+);

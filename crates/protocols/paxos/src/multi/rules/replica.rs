@@ -1,7 +1,8 @@
 //! The replica's rules: when a command is executed, and what its client is told.
 
 use super::{LIVENESS, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use crate::multi::slots::Slot;
+use protocol::{ClientId, Grade, NodeId, RuleInfo, Shape, Wording, rule};
 
 pub(super) const EXECUTE_IN_SLOT_ORDER: RuleInfo = RuleInfo {
     key: "execute-in-slot-order",
@@ -11,11 +12,21 @@ pub(super) const EXECUTE_IN_SLOT_ORDER: RuleInfo = RuleInfo {
     when_off: "It executes whichever slots are decided and skips the rest.",
     needs: "a slot that's decided before an earlier one",
     shape: Shape { late: &["Accept"], ..Shape::ANY },
-    held: "{me} executes slot {0} because it has executed every earlier slot",
-    refused: "{me} can't execute slot {0} yet, because slot {1} comes first",
-    overridden: "{me} skips slot {1} and executes slot {0}",
     ..SAFETY
 };
+
+rule!(
+    struct ExecuteInSlotOrder {
+        slot: Slot,
+        slot_out: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} can't execute slot {slot} yet, because slot {slot_out} comes first",
+        overridden: "{me} skips slot {slot_out} and executes slot {slot}",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const RUN_EACH_COMMAND_ONCE: RuleInfo = RuleInfo {
     key: "run-each-command-once",
@@ -25,23 +36,50 @@ pub(super) const RUN_EACH_COMMAND_ONCE: RuleInfo = RuleInfo {
     when_off: "It executes the command once for every slot it's decided in.",
     needs: "a client that retries a command",
     shape: Shape { impatient_clients: true, ..Shape::ANY },
-    held: "{me} has already executed c{0}'s command {1}, so it doesn't execute it again",
-    overridden: "{me} executes c{0}'s command {1} a second time",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
-/// The wording for a retry of a command that is still waiting to be decided or executed.
-pub(super) const ONCE_IN_THE_LOG: RuleInfo = RuleInfo {
-    held: "{me} already has c{0}'s command {1} in slot {2}, so it doesn't propose it again",
-    ..RUN_EACH_COMMAND_ONCE
-};
+rule!(
+    struct RunEachCommandOnce {
+        client: ClientId,
+        seq: u32,
+    }
 
-/// The wording for a command that arrives after a later one from the same client.
-pub(super) const OVERTAKEN: RuleInfo = RuleInfo {
-    held: "{me} skips c{0}'s command {1} because it has already executed the later command {2}",
-    ..RUN_EACH_COMMAND_ONCE
-};
+    const WORDING: Wording = Wording {
+        held: "{me} has already executed {client}'s command {seq}, so it doesn't execute it again",
+        overridden: "{me} executes {client}'s command {seq} a second time",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A retry of a command that has been proposed or decided, but not executed yet.
+    struct AlreadyProposed {
+        client: ClientId,
+        seq: u32,
+        slot: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} already has {client}'s command {seq} in slot {slot}, so it doesn't propose it again",
+        ..Wording::NONE
+    };
+);
+
+rule!(
+    /// A command that arrives after a later one from the same client.
+    struct Overtaken {
+        client: ClientId,
+        seq: u32,
+        later: u32,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} skips {client}'s command {seq} because it has already executed the later command {later}",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const ANSWER_AFTER_EXECUTION: RuleInfo = RuleInfo {
     key: "answer-after-execution",
@@ -49,11 +87,22 @@ pub(super) const ANSWER_AFTER_EXECUTION: RuleInfo = RuleInfo {
     source: "Paxos Made Moderately Complex, replica (perform); Paxos Made Simple §3",
     promise: "linearizability",
     when_off: "The leader answers as soon as it has proposed the command.",
-    held: "{me} has proposed c{0}'s command for slot {1}, but doesn't answer yet because another value may \
-           be chosen",
-    overridden: "{me} answers c{0}, even though the command has only been proposed for slot {1}",
     ..SAFETY
 };
+
+rule!(
+    struct AnswerAfterExecution {
+        client: ClientId,
+        slot: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} has proposed {client}'s command for slot {slot}, but doesn't answer yet because another \
+               value may be chosen",
+        overridden: "{me} answers {client}, even though the command has only been proposed for slot {slot}",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const UNKNOWN_IS_NOT_FAILED: RuleInfo = RuleInfo {
     key: "unknown-is-not-failed",
@@ -62,18 +111,41 @@ pub(super) const UNKNOWN_IS_NOT_FAILED: RuleInfo = RuleInfo {
     promise: "linearizability",
     when_off: "It tells waiting clients that their commands have failed.",
     needs: "a leader that's preempted while clients are waiting",
-    held: "{me} can't tell c{0} whether its command in slot {2} will take effect",
-    overridden: "{me} tells c{0} that its command failed, even though it may still be chosen for slot {2}",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct UnknownIsNotFailed {
+        client: ClientId,
+        slot: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} can't tell {client} whether its command in slot {slot} will take effect",
+        overridden: "{me} tells {client} that its command failed, even though it may still be chosen for \
+                     slot {slot}",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const REDIRECT_WITH_HINT: RuleInfo = RuleInfo {
     key: "redirect-with-hint",
     words: "A server that isn't the leader tells clients which server it thinks is.",
     source: "Paxos Made Simple §3",
     when_off: "The client has to find the leader by trial and error.",
-    held: "{me} redirects c{0} to {n1}, the last leader it heard from",
-    overridden: "{me} doesn't redirect c{0} to {n1}, the last leader it heard from",
     ..LIVENESS
 };
+
+rule!(
+    struct RedirectWithHint {
+        client: ClientId,
+        leader: NodeId,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} redirects {client} to {leader}, the last leader it heard from",
+        overridden: "{me} doesn't redirect {client} to {leader}, the last leader it heard from",
+        ..Wording::NONE
+    };
+);

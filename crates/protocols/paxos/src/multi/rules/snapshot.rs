@@ -1,7 +1,9 @@
 //! Rules for snapshots, and for the state that must survive when old slots are discarded.
 
 use super::{LIVENESS, SAFETY};
-use protocol::{Grade, RuleInfo, Shape};
+use crate::multi::slots::Slot;
+use crate::proposal::Ballot;
+use protocol::{Grade, NodeId, Rule, RuleInfo, Shape, Verdict, Wording, rule};
 
 /// Every server takes a snapshot after each slot.
 const OFTEN: (&str, i64) = ("snapshot-after", 1);
@@ -14,12 +16,23 @@ pub(super) const SNAPSHOT_ONLY_EXECUTED: RuleInfo = RuleInfo {
                chosen.",
     needs: "a snapshot",
     shape: Shape { options: &[OFTEN], ..Shape::ANY },
-    held: "{me} saves a snapshot up to slot {0} and drops those slots",
-    refused: "{me}'s snapshot stops at slot {0} because {me} hasn't executed the later slots yet",
-    overridden: "{me} saves a snapshot up to slot {1}, even though the slots after {0} may not be decided",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct SnapshotOnlyExecuted {
+        executed: Slot,
+        last: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} saves a snapshot up to slot {executed} and drops those slots",
+        refused: "{me}'s snapshot stops at slot {executed} because {me} hasn't executed the later slots yet",
+        overridden: "{me} saves a snapshot up to slot {last}, even though the slots after {executed} may not \
+                     be decided",
+    };
+);
 
 pub(super) const SNAPSHOT_KEEPS_SESSIONS: RuleInfo = RuleInfo {
     key: "snapshot-keeps-sessions",
@@ -29,10 +42,18 @@ pub(super) const SNAPSHOT_KEEPS_SESSIONS: RuleInfo = RuleInfo {
     when_off: "A server that restores the snapshot executes a retried command a second time.",
     needs: "a snapshot and a client that retries a command",
     shape: Shape { options: &[OFTEN], impatient_clients: true, crashes: true, ..Shape::ANY },
-    held: "{me}'s snapshot records the last command executed for each client",
-    overridden: "{me}'s snapshot doesn't record which commands have been executed",
     ..SAFETY
 };
+
+rule!(
+    struct SnapshotKeepsSessions;
+
+    const WORDING: Wording = Wording {
+        held: "{me}'s snapshot records the last command executed for each client",
+        overridden: "{me}'s snapshot doesn't record which commands have been executed",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const PROMISE_OUTLIVES_SNAPSHOT: RuleInfo = RuleInfo {
     key: "promise-outlives-snapshot",
@@ -43,10 +64,21 @@ pub(super) const PROMISE_OUTLIVES_SNAPSHOT: RuleInfo = RuleInfo {
     when_off: "It only keeps the snapshot and the later slots, as if it had never made a promise.",
     needs: "a snapshot and a proposal that arrives late",
     shape: Shape { options: &[OFTEN], late: &["Accept", "Prepare"], ..Shape::ANY },
-    held: "{me} drops the slots up to {2} but keeps its promise for ballot {0}.{1}",
-    overridden: "{me} drops the slots up to {2}, along with its promise for ballot {0}.{1}",
     ..SAFETY
 };
+
+rule!(
+    struct PromiseOutlivesSnapshot {
+        promised: Ballot,
+        last_slot: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} drops the slots up to {last_slot} but keeps its promise for ballot {promised}",
+        overridden: "{me} drops the slots up to {last_slot}, along with its promise for ballot {promised}",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const REPORT_SNAPSHOT: RuleInfo = RuleInfo {
     key: "report-snapshot",
@@ -56,11 +88,25 @@ pub(super) const REPORT_SNAPSHOT: RuleInfo = RuleInfo {
     when_off: "It doesn't mention them, as if it had never accepted anything in them.",
     needs: "a snapshot and a new leader that has missed decisions",
     shape: Shape { options: &[OFTEN], ..Shape::ANY },
-    held: "{me} has dropped slot {2}, so its promise to {n0} includes a snapshot up to slot {1}",
-    overridden: "{me} doesn't tell {n0} that slots {2} to {1} are decided, so they look empty",
     held_grade: Grade::Notable,
     ..SAFETY
 };
+
+rule!(
+    struct ReportSnapshot {
+        leader: NodeId,
+        last_slot: Slot,
+        from_slot: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} has dropped slot {from_slot}, so its promise to {leader} includes a snapshot up to slot \
+               {last_slot}",
+        overridden: "{me} doesn't tell {leader} that slots {from_slot} to {last_slot} are decided, so they \
+                     look empty",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const KEEP_LATER_SLOTS: RuleInfo = RuleInfo {
     key: "keep-later-slots",
@@ -69,18 +115,39 @@ pub(super) const KEEP_LATER_SLOTS: RuleInfo = RuleInfo {
     when_off: "It forgets everything it has accepted, even in later slots.",
     needs: "a snapshot that arrives late",
     shape: Shape { servers: &[3], options: &[OFTEN], late: &["Snapshot"], ..Shape::ANY },
-    held: "{me} installs {n0}'s snapshot up to slot {1} and keeps what it accepted after that, up to slot \
-           {2}",
-    overridden: "{me} installs {n0}'s snapshot up to slot {1} and forgets what it accepted after that, up to \
-                 slot {2}",
     held_grade: Grade::Notable,
     ..SAFETY
 };
 
+rule!(
+    struct KeepLaterSlots {
+        sender: NodeId,
+        last_slot: Slot,
+        /// The last accepted slot after the snapshot, or 0 if there is none.
+        last_accepted: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} installs {sender}'s snapshot up to slot {last_slot} and keeps what it accepted after \
+               that, up to slot {last_accepted}",
+        overridden: "{me} installs {sender}'s snapshot up to slot {last_slot} and forgets what it accepted \
+                     after that, up to slot {last_accepted}",
+        ..Wording::NONE
+    };
+
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        Some(if is_on || self.last_accepted == 0 { Verdict::Held } else { Verdict::Overridden })
+    }
+
+    fn wording(self, _: NodeId) -> Wording {
+        if self.last_accepted == 0 { NOTHING_LATER } else { Self::WORDING }
+    }
+);
+
 /// The wording of [`KEEP_LATER_SLOTS`] when the server hasn't accepted anything in later slots.
-pub(super) const NOTHING_LATER: RuleInfo = RuleInfo {
-    held: "{me} installs {n0}'s snapshot, which holds the result of every slot up to {1}",
-    ..KEEP_LATER_SLOTS
+const NOTHING_LATER: Wording = Wording {
+    held: "{me} installs {sender}'s snapshot, which holds the result of every slot up to {last_slot}",
+    ..KeepLaterSlots::WORDING
 };
 
 pub(super) const IGNORE_OLD_SNAPSHOTS: RuleInfo = RuleInfo {
@@ -90,12 +157,24 @@ pub(super) const IGNORE_OLD_SNAPSHOTS: RuleInfo = RuleInfo {
     when_off: "It goes back to the older state, and loses any slots it has dropped since then.",
     needs: "two snapshots, with the older one arriving late",
     shape: Shape { servers: &[3], options: &[OFTEN], late: &["Snapshot"], ..Shape::ANY },
-    refused: "{me} ignores {n0}'s snapshot up to slot {1} because it has already executed every slot up to \
-              {2}",
-    overridden: "{me} goes back to {n0}'s snapshot up to slot {1}, even though it has already executed every \
-                 slot up to {2}",
     ..SAFETY
 };
+
+rule!(
+    struct IgnoreOldSnapshots {
+        sender: NodeId,
+        last_slot: Slot,
+        executed: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        refused: "{me} ignores {sender}'s snapshot up to slot {last_slot} because it has already executed \
+                  every slot up to {executed}",
+        overridden: "{me} goes back to {sender}'s snapshot up to slot {last_slot}, even though it has \
+                     already executed every slot up to {executed}",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const SEND_SNAPSHOT: RuleInfo = RuleInfo {
     key: "send-snapshot",
@@ -104,11 +183,25 @@ pub(super) const SEND_SNAPSHOT: RuleInfo = RuleInfo {
     when_off: "It sends nothing, so the server that asked stays behind.",
     needs: "a snapshot and a server that has missed decisions",
     shape: Shape { options: &[OFTEN], ..Shape::ANY },
-    held: "{me} no longer has slot {1}, which {n0} needs, so it sends its snapshot up to slot {2}",
-    overridden: "{me} no longer has slot {1}, which {n0} needs, but it doesn't send its snapshot",
     held_grade: Grade::Notable,
     ..LIVENESS
 };
+
+rule!(
+    struct SendSnapshot {
+        learner: NodeId,
+        from_slot: Slot,
+        last_slot: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} no longer has slot {from_slot}, which {learner} needs, so it sends its snapshot up to \
+               slot {last_slot}",
+        overridden: "{me} no longer has slot {from_slot}, which {learner} needs, but it doesn't send its \
+                     snapshot",
+        ..Wording::NONE
+    };
+);
 
 pub(super) const ACCEPT_INSIDE_SNAPSHOT: RuleInfo = RuleInfo {
     key: "accept-inside-snapshot",
@@ -118,7 +211,19 @@ pub(super) const ACCEPT_INSIDE_SNAPSHOT: RuleInfo = RuleInfo {
     when_off: "It doesn't answer, so a new leader that proposes old slots again may get stuck.",
     needs: "a snapshot and a new leader that has missed decisions",
     shape: Shape { options: &[OFTEN], ..Shape::ANY },
-    held: "{me} acknowledges {n0}'s proposal for slot {1}, which is already in its snapshot",
-    overridden: "{me} doesn't answer {n0}'s proposal for slot {1}, which is already in its snapshot",
     ..LIVENESS
 };
+
+rule!(
+    struct AcceptInsideSnapshot {
+        leader: NodeId,
+        slot: Slot,
+    }
+
+    const WORDING: Wording = Wording {
+        held: "{me} acknowledges {leader}'s proposal for slot {slot}, which is already in its snapshot",
+        overridden: "{me} doesn't answer {leader}'s proposal for slot {slot}, which is already in its \
+                     snapshot",
+        ..Wording::NONE
+    };
+);

@@ -89,7 +89,7 @@ impl<'a> Why<'a> {
             for fired @ (voter, firing) in session.trace.firings_of(event) {
                 let is_switch = spec.is_about(firing.rule, Topic::BetterVote)
                     && firing.verdict == Verdict::Held
-                    && firing.values[0] == i32::from(node.0);
+                    && firing.field("candidate") == Some(node);
                 if is_switch && unexplained.has(*voter) {
                     unexplained = unexplained.without(*voter);
                     self.add_firing(event, fired);
