@@ -130,7 +130,7 @@
 //!
 //! # Code layout
 //!
-//! The files follow the boxes of Fig. 2:
+//! The files follow the boxes of Fig. 2, and the crate's README maps each box to its function:
 //!
 //! | File | Contents |
 //! |---|---|
@@ -141,10 +141,6 @@
 //! | `all_servers.rs` | *Rules for all servers*: adopting newer terms, applying committed entries |
 //! | `election.rs` | *Rules for followers and candidates*: timeouts, elections, counting votes |
 //! | `leader.rs` | *Rules for leaders*: heartbeats, replication, commitment |
-//! | `snapshot.rs` | *Log compaction* (§7): taking and restoring snapshots |
-//! | `install_snapshot.rs` | *InstallSnapshot RPC* (Fig. 13): both sides |
-//! | `configuration.rs` | *Cluster configurations* (§6): a server's view of the membership |
-//! | `membership.rs` | *Cluster membership changes* (§6; dissertation chapter 4): the leader's side |
 //!
 //! The other files cover what the figure leaves out:
 //!
@@ -152,27 +148,35 @@
 //! |---|---|
 //! | `message.rs` | the messages, with the paper's field names |
 //! | `client.rs` | client replies and retries (§8) |
+//! | `snapshot.rs` | *Log compaction* (§7): taking and restoring snapshots |
+//! | `install_snapshot.rs` | *InstallSnapshot RPC* (Fig. 13): both sides |
+//! | `configuration.rs` | *Cluster configurations* (§6): a server's view of the membership |
+//! | `membership.rs` | *Cluster membership changes* (§6; dissertation chapter 4): the leader's side |
 //! | `transfer.rs` | leadership transfer (dissertation §3.10) |
-//! | `options/client_sessions.rs` | session registration and expiry (dissertation §6.3) |
-//! | `options/slow_disk.rs` | stepping down when the leader's disk stalls |
-//! | `options/pipelining.rs` | pipelined replication (dissertation §10.2.2) |
 //! | `reads.rs` | reads that bypass the log: ReadIndex (dissertation §6.4) |
-//! | `options.rs` | optional features: pre-vote, leader stickiness, CheckQuorum, leases, backtracking |
-//! | `rules.rs` | the named rules, with their descriptions, sources and explanations |
-//! | `without.rs` | what a server does when a rule is switched off |
-//! | `options/with.rs` | what it does under extra rules that aren't part of Raft |
+//! | `lost_entries.rs` | recovery from a damaged or wiped disk |
+//! | `options` | optional features, one per file: pre-vote, CheckQuorum, leases, pipelining and others |
 //! | `node.rs` | the [`protocol::Protocol`] implementation: booting and dispatching inputs |
+//!
+//! The rest isn't Raft, but lets a run be explained and broken:
+//!
+//! | File | Contents |
+//! |---|---|
+//! | `rules` | the named rules, with their sources and sentences |
+//! | `narrate.rs` | reports that no rule's condition provides, such as counts |
+//! | `without.rs`, `miscounts.rs` | what a server does when a rule is switched off |
+//! | `options/with.rs` | what it does under extra rules that aren't part of Raft |
 //! | `display` | terminology and server state for the user interface |
-//! | `simulation` | support for simulators and searches: presets and server renaming |
+//! | `simulation` | support for simulators and searches: presets, server renaming and faster restarts |
 //!
 //! To follow one `AppendEntries`, start at `propose` in `leader.rs`, continue with `on_append_entries` in
 //! `append_entries.rs`, and return to `on_append_entries_reply` in `leader.rs`.
 //!
 //! A server is a pure state machine ([`protocol::Protocol`]): it takes one input and produces effects. The
-//! code checks each rule by name at the point where it matters (`fx.allows(rules::ONE_VOTE_PER_TERM, …)`), so
-//! that the rule can be explained, counted and switched off. Switching a rule off causes the failure it was
-//! meant to prevent, as `tests/raft/removals.rs` shows. To read the code as plain Raft, assume that every
-//! rule is on and skip the calls to `without` and `with`.
+//! code checks each rule by name at the point where it matters, so that the rule can be explained, counted and
+//! switched off. Switching a rule off causes the failure it was meant to prevent, as `tests/raft/removals.rs`
+//! shows. With every rule on, `fx.allows(condition, …)` and `fx.refuses(condition, …)` return their condition,
+//! `fx.obeys(…)` returns true, and nothing in `without` or `with` is called.
 //!
 //! # Choices that the paper leaves open
 //!

@@ -120,7 +120,7 @@
 //! | `display` | terminology and state descriptions, for display only |
 //!
 //! A server is a pure state machine ([`protocol::Protocol`]) that turns one input into effects. The code
-//! checks each rule by name at the point where it applies, as in `fx.allows(rules::LEADER_KNOWS_MOST, …)`, so
+//! checks each rule by name at the point where it applies, as in `fx.allows(…, LeaderKnowsMost { … })`, so
 //! the rule can be explained, counted and switched off. Calls to `without::` only matter when a rule is off.
 //! Skip them and what remains is ZAB. The scenarios in `tests/counterexamples` show the failure that each
 //! rule prevents.
