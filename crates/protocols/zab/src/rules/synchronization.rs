@@ -155,10 +155,20 @@ rule!(
                      yet.",
     };
 
+    fn wording(self, _: NodeId) -> Wording {
+        if self.trust == Trust::Counted { LEAD_ON_A_COUNT } else { Self::WORDING }
+    }
+
     fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
         logged(self.have, self.initial, self.trust)
     }
 );
+
+/// A more cautious wording, for when a rule that is off means that the leader's count may be wrong.
+const LEAD_ON_A_COUNT: Wording = Wording {
+    held: "{me} leads epoch {epoch}, because it counts acknowledgements from {have} of {servers} servers.",
+    ..NewleaderQuorumFirst::WORDING
+};
 
 pub(super) const PROPOSE_TO_ALL_THAT_SYNCHRONIZE: RuleInfo = RuleInfo {
     key: "propose-to-all-that-synchronize",
