@@ -78,7 +78,7 @@ pub(crate) fn compare_term_first(theirs: LogEnd, ours: LogEnd) -> bool {
 pub(crate) const VOTE_COUNTING_RULES: RuleSet =
     RuleSet::of(&[rules::VOTES_ARE_A_SET, rules::MORE_THAN_HALF, rules::MAJORITY_OF_EACH]);
 
-/// Returns true if a candidate that miscounts its votes believes that it has won.
+/// Returns true if a candidate that miscounts its votes thinks it has won.
 pub(crate) fn count_votes(
     server: &mut Raft,
     voters: NodeSet,
@@ -101,7 +101,7 @@ pub(crate) const COMMIT_RULES: RuleSet = RuleSet::of(&[
     rules::ALL_MUST_CONFIRM,
 ]);
 
-/// Returns what a leader that miscounts its replicas believes that it may commit.
+/// Returns what a leader that miscounts its replicas thinks it may commit.
 pub(crate) fn count_replicas(server: &Raft, fx: &mut Fx) -> Replicas {
     let Some(own) = miscounts::own_match_index(server, fx) else { return Replicas::default() };
     let (mut index, counted) = miscounts::replicas(server, server.stored_by_majority(own), own, fx);

@@ -136,7 +136,7 @@ pub(crate) fn sentence(session: &Session, position: u32) -> (String, Option<&'st
     (sentences.join(" "), rule)
 }
 
-/// How much a firing deserves a place in the caption. Earlier fields matter more.
+/// How important a firing is for the caption. Earlier fields matter more.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Weight {
     explains_wait: bool,
