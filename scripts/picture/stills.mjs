@@ -2,7 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { animationOf, FACES, fileOf, renderWith } from "../../www/package/cli/picture.js";
+import { animationOf, FACES, fileOf, momentOf, renderWith } from "../../www/package/cli/picture.js";
+import { STORY } from "../../www/stage/presets.js";
 import { loadEngine } from "../build/engine.mjs";
 import { at, UserError } from "../tools.mjs";
 
@@ -34,6 +35,14 @@ export function sourceOf(what) {
   );
   if (lesson) return { text: readFileSync(path.join(LESSONS, String(lesson)), "utf8") };
   return { link: what.replace(/^[^#]*#/, "") };
+}
+
+/**
+ * Returns a moment of one of the course's stories, which name their messages in everyday words.
+ * @param {Parameters<typeof momentOf>} args
+ */
+export function lessonMomentOf(...args) {
+  return { ...momentOf(...args), preset: STORY };
 }
 
 /**

@@ -7,7 +7,7 @@ import path from "node:path";
 import { stepsOf } from "../../www/player/story/story.js";
 import { escaped } from "../../www/ui/escape.js";
 import { course, hour, moved, readingHtml } from "../build/course.mjs";
-import { momentOf, openRun, svgOf } from "../picture/stills.mjs";
+import { lessonMomentOf, openRun, svgOf } from "../picture/stills.mjs";
 import { at, readText } from "../tools.mjs";
 import { page, previewOf } from "./pages.mjs";
 
@@ -66,7 +66,7 @@ async function writeLesson({ key, title, name, chapter }, next, site) {
   mkdirSync(folder, { recursive: true });
   let first = title;
   const items = steps.map((step, n) => {
-    const moment = momentOf(run, String(n + 1));
+    const moment = lessonMomentOf(run, String(n + 1));
     writeFileSync(
       path.join(folder, `${n + 1}.svg`),
       svgOf(moment, { width: WIDTH, parts: ["stage", "logs"] }),
@@ -75,7 +75,7 @@ async function writeLesson({ key, title, name, chapter }, next, site) {
     return itemOf(step, moment.frame, `${key}/${n + 1}.svg`);
   });
   const asked = steps.findIndex(({ kind }) => kind === "ask");
-  const previewMoment = momentOf(
+  const previewMoment = lessonMomentOf(
     run,
     steps.length ? String((asked < 0 ? steps.length >> 1 : asked) + 1) : undefined,
   );

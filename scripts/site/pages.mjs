@@ -10,7 +10,7 @@ import { metaPolicy } from "../build/csp.mjs";
 import { BUILT_FONT, FONT_FOLDER, fontPreload } from "../build/font.mjs";
 import { headerOf } from "../build/header.mjs";
 import { SECTION_PAGES } from "../build/landing-pages.mjs";
-import { momentOf, openRun, pngOf, svgOf } from "../picture/stills.mjs";
+import { lessonMomentOf, openRun, pngOf, svgOf } from "../picture/stills.mjs";
 import { at } from "../tools.mjs";
 
 /** @import { Site } from "./make.mjs" */
@@ -140,7 +140,7 @@ export function writeStyles({ out }) {
  * @param {Site} site
  */
 export async function describeAppPages(site) {
-  const moment = momentOf(await openRun({ text: readFileSync(firstStoryFile(), "utf8") }), "2");
+  const moment = lessonMomentOf(await openRun({ text: readFileSync(firstStoryFile(), "utf8") }), "2");
   const picture = "preview.png";
   writeFileSync(
     path.join(site.out, picture),

@@ -4,7 +4,8 @@
 import { surveyStory, withAnswers } from "../logs/survey.js";
 import { spokenOf } from "../player/story/content.js";
 import { icon } from "../sandbox/icons.js";
-import { STORY } from "../stage/presets.js";
+import { isBuiltIn } from "../scenarios/scenarios.js";
+import { SANDBOX, STORY } from "../stage/presets.js";
 import { BoxWatcher } from "../ui/box-watcher.js";
 import { html, nothing } from "../ui/element.js";
 import { menuItem } from "../ui/menu-item.js";
@@ -69,7 +70,9 @@ export class LessonScreen {
     const { arrangement, pitch, isCompact } = lessonLayout(needs, frame.nodes.length, box);
     const hasIntervals = survey.needsIntervals && !survey.comparesLogs;
 
-    const stage = html`<playground-stage .preset=${{ ...STORY, logs: arrangement === "ring" }}></playground-stage>`;
+    // Only the course's own lessons use everyday words for messages.
+    const preset = isBuiltIn(player.info?.title ?? "") ? STORY : SANDBOX;
+    const stage = html`<playground-stage .preset=${{ ...preset, logs: arrangement === "ring" }}></playground-stage>`;
     const grid = html`
       <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey} .caption=${this.caption}
         ?compact=${isCompact} ?servers=${arrangement === "logs"} .style=${`--pitch:${pitch}px;--rows:${frame.nodes.length}`}></playground-log-grid>`;

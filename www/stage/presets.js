@@ -21,12 +21,3 @@ export const STORY = { detail: "plain", terms: true, logs: true };
  * @type {Preset}
  */
 export const WITHOUT_TERMS = { ...STORY, terms: false };
-
-/**
- * Returns the preset for a figure or an exported picture. A run without a story looks as it does in the sandbox.
- * @param {Pick<import("../engine/types").Info, "story"> | null} info
- * @returns {Preset}
- */
-export function presetFor(info) {
-  return info?.story.length === 0 ? SANDBOX : STORY;
-}

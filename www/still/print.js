@@ -67,12 +67,12 @@ function stripOf({ player: { frame, info }, survey, stage, cover }) {
  * case the element is printed as it appears on screen.
  * @param {Shows} element
  */
-function pictureOf({ player, cover }) {
+function pictureOf({ player, stage, cover }) {
   const { frame, info, window } = player;
   if (cover || !frame || !info) return null;
   const headline = hasHeadline({ frame, info }) ? FeedSource.of(player).headline : null;
   const losses = player.losses.recent(frame, window?.actions);
-  const moment = { frame, info, headline, losses, ...(window && { window }) };
+  const moment = { frame, info, headline, losses, preset: stage?.preset, ...(window && { window }) };
   try {
     if (!frame.sides) return still(moment, { colours: "light" });
     return comparisonStill(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");

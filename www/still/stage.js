@@ -3,7 +3,7 @@
 import { explainViolation } from "../player/violation.js";
 import { layout } from "../stage/layout.js";
 import { picture } from "../stage/picture.js";
-import { presetFor } from "../stage/presets.js";
+import { SANDBOX } from "../stage/presets.js";
 import { stageStyles } from "../stage/stage-styles.js";
 import { rulesOf, styled } from "./cascade.js";
 
@@ -30,9 +30,9 @@ export function asOnStage(shapes, { isHarmed } = {}) {
  * @param {number} height
  * @param {boolean} bare true if the logs are drawn separately
  */
-export function stageShapes({ frame: original, info, preset }, width, height, bare) {
+export function stageShapes({ frame: original, info, preset = SANDBOX }, width, height, bare) {
   const frame = explainViolation({ frame: original })?.picture ?? original;
-  const plan = layout(frame, { ...(preset ?? presetFor(info)), logs: !bare }, width, height, {
+  const plan = layout(frame, { ...preset, logs: !bare }, width, height, {
     seats: info.seats,
   });
   const scene = { frame, info, at: frame.at, plan, still: true, focus: null, isFixed: true };

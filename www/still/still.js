@@ -31,7 +31,7 @@ import { note, paragraph, SMALL, STRONG } from "./words.js";
  * @property {FuturesView | null} [futures]
  * @property {Headline | null} [headline] shown instead of the frame's caption
  * @property {import("../logs/model.js").Input["losses"]} [losses] the entries to strike out
- * @property {Preset} [preset] the detail of the picture, if it isn't the usual one for the run
+ * @property {Preset} [preset] the detail of the picture. It's the sandbox's, with the protocol's own message names, unless set
  */
 /** @typedef {"caption" | "stage" | "logs" | "lanes"} Part */
 /**

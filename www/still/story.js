@@ -4,7 +4,6 @@
 import { readingTime } from "../player/captions.js";
 import { commandStates, partsOf } from "../player/commands.js";
 import { explainViolation } from "../player/violation.js";
-import { SANDBOX } from "../stage/presets.js";
 import { group } from "../stage/scene.js";
 import { counted } from "../ui/format.js";
 import { logShapes } from "./logs.js";
@@ -36,7 +35,7 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {number} stage the width of the servers' part
  * @property {number} logs the width of the logs' part
  * @property {number} pitch the distance between log rows
- * @property {Preset} preset
+ * @property {Preset | undefined} preset
  */
 
 /** The share of a card's width that the servers get beside the logs. */
@@ -130,7 +129,7 @@ export function stripOf(steps, look = {}) {
  * @param {Look} look
  * @returns {Card}
  */
-function cardOf(steps, { width = 640, servers = true, logs = true, preset = SANDBOX }) {
+function cardOf(steps, { width = 640, servers = true, logs = true, preset }) {
   const rows = Math.max(...steps.map(({ moment }) => moment.frame.nodes.length));
   const pitch = Math.max(PITCH.min, Math.min(PITCH.max, Math.floor((MIN_PICTURE - AROUND_ROWS) / rows)));
   const picture = Math.max(MIN_PICTURE, logs ? rows * pitch + AROUND_ROWS : 0);
