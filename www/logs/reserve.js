@@ -36,11 +36,13 @@ export function reserveFor(steps, grid, wantsState = true) {
   const needs = needsOf(steps, grid);
   if (!needs) return null;
 
-  const { withTerms, bare, notes, states } = needs;
+  const { withTerms, bare, notes, states, favourite } = needs;
+  const withOneTerm = bare.with(favourite, withTerms[favourite]);
   const room = width - names;
   const choices = [
     { needed: withTerms, stateWidth: wantsState ? valueWidth(["state", ...states], grid) : 0, notes },
     { needed: withTerms, stateWidth: 0, notes },
+    { needed: withOneTerm, stateWidth: 0, notes },
     { needed: bare, stateWidth: 0, notes },
     { needed: bare, stateWidth: 0, notes: notes.filter(({ isPinned }) => isPinned) },
   ];
@@ -77,9 +79,12 @@ function needsOf(steps, { info, size }) {
   if (longest > MAX_COLUMNS) return null;
 
   const spans = singles(1, longest);
+  /** @type {number[][]} */
+  const pinned = [];
   const rows = steps.flatMap((step) => {
     const all = rowsOf(step.frame, [], "");
     const pins = pinsIn(all, step);
+    pinned.push(pins.indexes);
     const context = { ...step, info, size, width: 0, pins, pointers: [], isTerse: info.synthetic !== "" };
     return all.map((row) => ({
       cells: cellsOf(row, spans, context),
@@ -96,7 +101,11 @@ function needsOf(steps, { info, size }) {
       rows.map((row) => row[form]),
       size,
     );
+  const timesNamed = spans.map(({ from }) => pinned.filter((indexes) => indexes.includes(from)).length);
+
   return {
+    // The column that the story is most about.
+    favourite: timesNamed.indexOf(Math.max(...timesNamed)),
     withTerms: widthsOf("tabbed"),
     bare: widthsOf("cells"),
     notes: rows.flatMap(({ cells, removal }) =>

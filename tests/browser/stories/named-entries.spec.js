@@ -116,3 +116,10 @@ test("without a ring, a row's server opens its menu and messages run in the marg
   await page.getByRole("menuitem", { name: /^Crash/ }).click();
   await expect(page.getByRole("button", { name: /^n3 crashed/ })).toBeVisible();
 });
+
+test("on a phone, x=2 shows its own number in all three protocols", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await open(page, `#${THREE_PROTOCOLS}/14`);
+  const onFirstServer = page.locator("playground-log-grid tbody tr:first-child [data-pinned]");
+  await expect(onFirstServer).toHaveText(["t1x=2", "2.3x=2", "(1,2)x=2"]);
+});
