@@ -26,6 +26,9 @@ import { cellWidth, columnWidths, fitInto, MAX_COLUMNS, sum, usualWidth } from "
  * @typedef {{ spans: Column[], cells: GridCell[][], widths: number[] }} Layout
  */
 
+/** The narrowest that a truncated entry gets, which still shows its term. In pixels. */
+const MIN_TRUNCATED = 28;
+
 /**
  * Returns as many columns as fit, each row's cells, and the width of the state column, which is 0 if it was dropped.
  * @param {Logs} logs
@@ -105,7 +108,15 @@ function folded(logs, context) {
 
   // Narrower columns would truncate their text, which is only acceptable if nothing names it.
   const { layout, stateWidth, isFitting } = best;
-  if (!isFitting && pinned.length === 0) layout.widths = fitInto(layout.widths, room - stateWidth);
+  if (isFitting) return best;
+
+  if (pinned.length === 0) layout.widths = fitInto(layout.widths, room - stateWidth);
+  else
+    for (const [n, { from, to }] of layout.spans.entries()) {
+      if (from !== to || pinned.includes(from)) continue;
+      const narrowed = layout.widths[n] - Math.max(0, overflowOf(layout, { ...logs, stateWidth }));
+      layout.widths[n] = Math.min(layout.widths[n], Math.max(MIN_TRUNCATED, narrowed));
+    }
   return best;
 }
 
@@ -163,15 +174,23 @@ function leastWidth({ from, to }, context) {
 }
 
 /**
- * True if the columns leave room for the state column, and each row for its note, which may cover that column.
+ * Returns by how much a layout is too wide. The columns must leave room for the state column, and each row for its
+ * note, which may cover that column.
  * @param {Layout} layout
  * @param {Logs} logs
  */
-function fits({ widths, cells }, { removals, room, stateWidth }) {
-  const hasRoomForNote = (/** @type {Removal | null} */ removal, /** @type {number} */ n) =>
-    !removal || sum(widths.slice(0, usedColumns(cells[n]))) + removal.short.width <= room;
-  return sum(widths) <= room - stateWidth && removals.every(hasRoomForNote);
+function overflowOf({ widths, cells }, { removals, room, stateWidth }) {
+  const noteEnds = removals.map((removal, n) =>
+    removal ? sum(widths.slice(0, usedColumns(cells[n]))) + removal.short.width : 0,
+  );
+  return Math.max(sum(widths) + stateWidth, ...noteEnds) - room;
 }
+
+/**
+ * @param {Layout} layout
+ * @param {Logs} logs
+ */
+const fits = (layout, logs) => overflowOf(layout, logs) <= 0;
 
 /** @param {Column} column */
 const titleOf = ({ from, to }) => (from === to ? `${from}` : `${from}–${to}`);

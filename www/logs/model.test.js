@@ -191,6 +191,14 @@ test("named entries are folded last, then the state column goes, and then only t
   expect(titles("entries 3 to 8", 200)).toBe("1–2 3 4–7 8 9–10");
 });
 
+test("an entry that nothing names gives up its width for a removed entry that the text names", () => {
+  const run = runAt(STALE_LEADER, TWO_LEADERS);
+  const losses = new Map([["n3", { by: "n2", cells: run.frame().nodes[4].cells.slice(2) }]]);
+  const { rows } = grid(run, { width: 250, losses, mentions: mentionsInText("x=2 and entries 2 to 4") });
+  expect(rows[2].removed).toMatchObject({ text: "x=2", isPinned: true });
+  expect(NAMES_WIDTH + rows[2].removed.left + 40).toBeLessThanOrEqual(250);
+});
+
 test("a caption's entry shows its own term, and a named variable its markers", () => {
   const run = runAt(STALE_LEADER, TWO_LEADERS);
   const mentions = mentionsInText("n2 has x=3, and keeps a nextIndex.");
