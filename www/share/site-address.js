@@ -19,7 +19,7 @@ export function hasSite() {
  * @param {string} [site]
  */
 export function isLocal(site = siteAddress()) {
-  return !site || /^((.*\.)?localhost$|127\.|0\.0\.0\.0$|\[::1\])/.test(new URL(site).hostname);
+  return !site || /^(localhost$|127\.|0\.0\.0\.0$|\[::1\])/.test(new URL(site).hostname);
 }
 
 /** Returns the URL of the site's folder, or an empty string for a file with no site. */

@@ -22,3 +22,12 @@ export const startSearchWorker = () => start("search/search-worker.js");
 export const startAuthorWorker = () => start("panel/editor/author-worker.js");
 export const startPlanWorker = () => start("app/modes/plan/worker.js");
 export const startHistoryWorker = () => start("app/modes/history/worker.js");
+
+/** A file has no origin that other pages could share a worker with, so each page starts its own. */
+export function shareEngineWorker() {
+  throw new Error("This file can't share its engine.");
+}
+
+export function startProgramWorker() {
+  throw new Error("This file doesn't include the interpreter that runs programs.");
+}

@@ -19,7 +19,7 @@ const countRequests = (page) =>
 const requests = (page) =>
   page.evaluate(() => globalThis.requests.filter((asked) => !["link", "shared", "ways"].includes(asked)));
 
-test("crashing a server takes two requests: one for the menu and one for the action", async ({ page }) => {
+test("crashing a server takes three requests: for the menu, the action and the headline", async ({ page }) => {
   await open(page);
   const leader = await lead(page);
   await settled(page);
@@ -28,5 +28,5 @@ test("crashing a server takes two requests: one for the menu and one for the act
   await item(page, /^Crash/).click();
   await expect(server(page, leader)).toHaveAccessibleName(/down/);
   await settled(page);
-  expect(await requests(page)).toHaveLength(2);
+  expect(await requests(page)).toHaveLength(3);
 });

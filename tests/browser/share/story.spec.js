@@ -128,3 +128,19 @@ test("the story is saved as a strip and as a GIF, which can be cancelled", async
   expect(gif.name).toBe("split-brain.gif");
   expect([gif.bytes.toString("latin1", 0, 6), gif.bytes.readUInt16LE(6)]).toEqual(["GIF89a", 1280]);
 });
+
+test("on a public address, two clicks put a stepped figure on the clipboard", async ({ page, context, baseURL }) => {
+  // Browsers resolve *.localhost to this machine.
+  const site = baseURL.replace("127.0.0.1", "blog.localhost");
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.goto(`${site}#text=${encodeURIComponent(PARTITION)}`);
+  await settled(page);
+
+  const dialog = await share(page, "Copy embed code");
+  await expect(dialog).toContainText("Copied.");
+  const snippet = await page.evaluate(() => navigator.clipboard.readText());
+  expect(snippet).toContain(`<iframe src="${site}embed.html#raft-a-partition-two-leaders`);
+
+  await page.goto(/src="(.+?)"/.exec(snippet)[1]);
+  await expect(page.locator("playground-figure")).toContainText("1 of 7");
+});
