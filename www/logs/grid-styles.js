@@ -42,6 +42,10 @@ const frame = css`
     flex-direction: column;
     max-height: 100%;
   }
+  /* The rows have no height until the ruler has been measured, which may take until the next frame. */
+  :host(:not([measured])) .box {
+    visibility: hidden;
+  }
   /* The ruler is as high as a row and as wide as a cell is high. The grid copies those sizes to --row and --cell. */
   .ruler {
     --taken: calc(var(--head) + var(--title) + var(--legend));

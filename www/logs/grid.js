@@ -113,6 +113,7 @@ export class LogGrid extends BaseElement {
     const { style } = /** @type {HTMLElement} */ (this.renderRoot.querySelector(".logs"));
     style.setProperty("--row", `${this.ruler.height}px`);
     style.setProperty("--cell", `${this.ruler.width}px`);
+    this.toggleAttribute("measured", true);
   });
   commitLine = new CommitLine(this);
   /** @type {import("./table.js").Actions} */

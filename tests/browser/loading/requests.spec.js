@@ -19,7 +19,9 @@ const countRequests = (page) =>
 const requests = (page) =>
   page.evaluate(() => globalThis.requests.filter((asked) => !["link", "shared", "ways"].includes(asked)));
 
-test("crashing a server takes three requests: for the menu, the action and the headline", async ({ page }) => {
+test("crashing a server takes three requests: for the menu, the action and the headline", async ({
+  page,
+}) => {
   await open(page);
   const leader = await lead(page);
   await settled(page);

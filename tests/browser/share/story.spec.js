@@ -129,7 +129,11 @@ test("the story is saved as a strip and as a GIF, which can be cancelled", async
   expect([gif.bytes.toString("latin1", 0, 6), gif.bytes.readUInt16LE(6)]).toEqual(["GIF89a", 1280]);
 });
 
-test("on a public address, two clicks put a stepped figure on the clipboard", async ({ page, context, baseURL }) => {
+test("on a public address, two clicks put a stepped figure on the clipboard", async ({
+  page,
+  context,
+  baseURL,
+}) => {
   // Browsers resolve *.localhost to this machine.
   const site = baseURL.replace("127.0.0.1", "blog.localhost");
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
