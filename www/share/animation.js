@@ -13,7 +13,7 @@ import { gifOf } from "./gif.js";
  */
 export async function storyGif(engine, look, rasterise, watch) {
   const steps = await storyMoments(engine, APPROACH_FRAMES);
-  // A GIF can't follow the reader's theme.
+  // A GIF can't follow the viewer's theme.
   const frames = animationOf(steps, { ...look, colours: look.colours === "dark" ? "dark" : "light" });
   return gifOf(frames, ({ draw }) => rasterise(pictureFile(draw())), watch);
 }

@@ -146,7 +146,7 @@ export class Sharing {
     this.update();
   }
 
-  /** @param {import("./story/script.js").Place} moment */
+  /** @param {import("./story/script.js").Cursor} moment */
   async add(moment) {
     this.selected = (await this.story?.add(moment)) ?? -1;
     this.update();
@@ -158,7 +158,7 @@ export class Sharing {
     this.changed();
   }
 
-  /** Makes the links again, after any update that is still under way. */
+  /** Makes the links again, after any update that is still in flight. */
   update() {
     const { mode } = this;
     this.typing?.cancel();

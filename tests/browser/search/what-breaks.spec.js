@@ -71,7 +71,8 @@ test("a user can violate an invariant and compare move counts with the computer"
   await expect(caption(page)).toContainText("n3 voted twice in term 1.");
   await playUntil(page, caption(page), /You did it in 4 moves, and the computer took \d+\./);
   await press(page, "Share both runs");
-  const share = page.getByRole("dialog", { name: "Share this run" });
+  const share = page.getByRole("dialog", { name: "Share", exact: true });
+  await share.getByRole("button", { name: "More" }).click();
   await expect(share.getByLabel("Scenario text")).toHaveValue(
     /deliver RequestVote n2->n3\n\nrival\nconsensus 1/,
   );

@@ -5,9 +5,9 @@ import { cutAt, goTo, storyText, withoutStory } from "./script.js";
 import { Captions, titleOf } from "./wording.js";
 
 /** @import { Feed, Frame, Info, KeyEvent, TimelineWindow } from "../../engine/types" */
-/** @import { Place, Scratch } from "./script.js" */
+/** @import { Cursor, Scratch } from "./script.js" */
 
-/** @typedef {Place & { caption: string }} Step */
+/** @typedef {Cursor & { caption: string }} Step */
 
 /** How long after the last action a story goes on, so that it shows the outcome. In microseconds. */
 const AFTERMATH = 1_500_000;
@@ -27,8 +27,8 @@ export class Draft {
   isEdited = false;
   /** The scenario of a story that was reopened. It's shared as it was written until the author changes something. */
   original = "";
-  /** The scenario cut at the steps, and the places that it was cut at. */
-  cut = { pieces: /** @type {string[]} */ ([]), places: "" };
+  /** The scenario cut at the steps, and the moments that it was cut at. */
+  cut = { pieces: /** @type {string[]} */ ([]), cursors: "" };
 
   /** @param {string} text the run's printed scenario */
   constructor(text) {
@@ -39,7 +39,7 @@ export class Draft {
    * Proposes a story about a run.
    * @param {Scratch} engine
    * @param {string} text the run's printed scenario
-   * @param {Place} now how far the author has watched it
+   * @param {Cursor} now how far the author has watched it
    * @param {Draft | null} [earlier] a draft whose edits are kept, if this run continues that one
    */
   static async propose(engine, text, now, earlier = null) {
@@ -82,7 +82,7 @@ export class Draft {
   /**
    * Plays the run until its outcome is clear, and collects its key events.
    * @param {Scratch} engine
-   * @param {Place} now
+   * @param {Cursor} now
    */
   async survey(engine, now) {
     await engine.open({ text: this.run });
@@ -108,7 +108,7 @@ export class Draft {
   /**
    * Adds steps, with the engine's sentences as their captions.
    * @param {Scratch} engine
-   * @param {(KeyEvent | Place)[]} moments
+   * @param {(KeyEvent | Cursor)[]} moments
    */
   async caption(engine, moments) {
     await engine.open({ text: this.run });
@@ -130,7 +130,7 @@ export class Draft {
   /**
    * Adds a step for a key event or any other moment, unless there is one already.
    * @param {Scratch} engine
-   * @param {KeyEvent | Place} moment
+   * @param {KeyEvent | Cursor} moment
    * @returns {Promise<number>} the step's index
    */
   async add(engine, moment) {
@@ -170,8 +170,8 @@ export class Draft {
     if (this.original && !this.isEdited) return this.original;
 
     const steps = this.steps.map((step) => ({ ...step })); // the author may go on editing meanwhile
-    const places = steps.map(({ at, position }) => `${at}#${position}`).join(" ");
-    if (places !== this.cut.places) this.cut = { pieces: await cutAt(engine, this.run, steps), places };
+    const cursors = steps.map(({ at, position }) => `${at}#${position}`).join(" ");
+    if (cursors !== this.cut.cursors) this.cut = { pieces: await cutAt(engine, this.run, steps), cursors };
 
     const captions = steps.map(({ caption }) => caption);
     return storyText(this.cut.pieces, this.title, captions);

@@ -10,7 +10,7 @@
  * @property {(calls: Call[]) => Promise<unknown[]>} all
  */
 
-/** @typedef {{ at: number, position: number }} Place */
+/** @typedef {{ at: number, position: number }} Cursor */
 
 /** The lines of a printed scenario that only concern its story, and so have no effect on the events. */
 const STORY_LINE =
@@ -45,9 +45,9 @@ export function isPlainStory(story, text) {
 }
 
 /**
- * Moves an engine's cursor to a place. A time alone isn't enough, because several events may share it.
+ * Moves an engine to a moment of its run. A time alone isn't enough, because several events may share it.
  * @param {Scratch} engine
- * @param {Place} place
+ * @param {Cursor} cursor
  */
 export async function goTo(engine, { at, position }) {
   const [, frame] = await engine.all([["seekTime", [at]], ["frame"]]);
@@ -55,17 +55,17 @@ export async function goTo(engine, { at, position }) {
 }
 
 /**
- * Cuts a scenario at some places. Only the engine knows which line, and how much of a wait, leads to each one.
+ * Cuts a scenario at some moments. Only the engine knows which line, and how much of a wait, leads to each one.
  * @param {Scratch} engine
  * @param {string} text a printed scenario without a story
- * @param {Place[]} places in order
- * @returns {Promise<string[]>} the text that leads up to each place
+ * @param {Cursor[]} cursors in order
+ * @returns {Promise<string[]>} the text that leads up to each moment
  */
-export async function cutAt(engine, text, places) {
+export async function cutAt(engine, text, cursors) {
   let marked = text;
-  for (const place of places.toReversed()) {
+  for (const cursor of cursors.toReversed()) {
     await engine.open({ text: marked });
-    await goTo(engine, place);
+    await goTo(engine, cursor);
     const [shared] = await engine.all([["shared", ["", PLACEHOLDER]]]);
     marked = /** @type {Shared} */ (shared).text;
   }
