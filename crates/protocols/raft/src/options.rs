@@ -248,7 +248,7 @@ pub(crate) static OPTIONS: &[OptionInfo] = &[
         words: "A leader steps down if a disk write has been pending for an election timeout, and doesn't \
                 start an election until the write finishes. The drawback is that if every disk is that slow, \
                 no leader lasts long.",
-        source: "dissertation §10.2.1; hashicorp/raft issue 503",
+        source: "An extension, from hashicorp/raft issue 503",
         kind: OptionKind::Flag,
         default: OFF,
     },

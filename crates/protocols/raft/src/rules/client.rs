@@ -70,7 +70,7 @@ pub(super) const UNKNOWN_IS_NOT_FAILED: RuleInfo = RuleInfo {
     key: "unknown-is-not-failed",
     words: "A leader that steps down doesn't tell waiting clients that their commands failed, because it \
             can't know that.",
-    source: "dissertation §6.3",
+    source: "Not stated in the paper, but follows from Raft Fig. 8",
     promise: "linearizability",
     when_off: "It reports a failure, even though the next leader may still commit the entry.",
     held_grade: Grade::Notable,

@@ -31,7 +31,7 @@ rule!(
 pub(super) const STEP_DOWN_ON_SLOW_DISK: RuleInfo = RuleInfo {
     key: "step-down-on-slow-disk",
     words: "A leader steps down if a disk write has been stuck for an election timeout.",
-    source: "dissertation §10.2.1; hashicorp/raft issue 503",
+    source: "An extension, from hashicorp/raft issue 503",
     when_off: "It stays the leader even though it can't store anything, and its heartbeats stop the others \
                from taking over.",
     needs: "the `step-down-on-slow-disk` option",
@@ -58,7 +58,7 @@ rule!(
 pub(super) const STAND_WHEN_WRITTEN: RuleInfo = RuleInfo {
     key: "stand-when-written",
     words: "A server doesn't start an election if its disk has been stuck for an election timeout.",
-    source: "dissertation §10.2.1; hashicorp/raft issue 503",
+    source: "An extension, from hashicorp/raft issue 503",
     when_off: "It moves to new terms that it can't even save, and disrupts the healthy servers.",
     needs: "the `step-down-on-slow-disk` option",
     enabled_by: &[Enabler::on("step-down-on-slow-disk")],
@@ -145,7 +145,7 @@ pub(super) const SEND_LOST_ENTRIES_AGAIN: RuleInfo = RuleInfo {
     key: "send-lost-entries-again",
     words: "A leader resends entries that a follower's disk has lost, even if the follower had acknowledged \
             them.",
-    source: "Raft §5.3",
+    source: "An extension: in dissertation §3.8, a server that loses data can't rejoin",
     when_off: "It trusts the old acknowledgement, so the follower is missing those entries until the leader \
                changes.",
     needs: "a follower whose disk has been damaged or wiped",

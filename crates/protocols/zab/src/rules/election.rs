@@ -270,7 +270,7 @@ rule!(
 pub(super) const NO_LEADER_NO_FOLLOWER: RuleInfo = RuleInfo {
     key: "no-leader-no-follower",
     words: "A follower that loses its leader looks for a new one.",
-    source: "Zab 1.0, phase 3; Zab paper, phase 3",
+    source: "Zab paper, §V-B and §V-C",
     when_off: "It waits for a leader that may never come back.",
     held_grade: Grade::Turning,
     ..LIVENESS
@@ -312,7 +312,7 @@ const LEADER_STEPPED_DOWN: Wording = Wording {
 pub(super) const NO_QUORUM_NO_LEADER: RuleInfo = RuleInfo {
     key: "no-quorum-no-leader",
     words: "A leader without a quorum of followers steps down and starts a new election.",
-    source: "Zab 1.0, phase 3; Zab paper, phase 3",
+    source: "Zab paper, §V-B and §V-C",
     when_off: "It keeps leading a minority, where nothing can be committed.",
     held_grade: Grade::Turning,
     ..LIVENESS

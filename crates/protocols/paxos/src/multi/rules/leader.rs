@@ -278,7 +278,7 @@ rule!(
 pub(super) const LEADER_RESTARTS_TIMER: RuleInfo = RuleInfo {
     key: "leader-restarts-timer",
     words: "A server that hears from a leader holds off on starting its own ballot.",
-    source: "Paxos Made Simple §3",
+    source: "Common practice, as in Raft §5.2",
     when_off: "Its timer keeps running, so it replaces a leader that's working fine.",
     ..LIVENESS
 };

@@ -132,7 +132,7 @@ rule!(
 pub(super) const REDIRECT_WITH_HINT: RuleInfo = RuleInfo {
     key: "redirect-with-hint",
     words: "A server that isn't the leader tells clients which server it thinks is.",
-    source: "Paxos Made Simple §3",
+    source: "Common practice, as in Raft dissertation §6.2",
     when_off: "The client has to find the leader by trial and error.",
     ..LIVENESS
 };
