@@ -88,6 +88,22 @@ test.each([
   expect(results.map(({ kind }) => kind)).toContain("lesson");
 });
 
+test.each([
+  ["total order broadcast", "the-consensus-problem"],
+  ["failure detector", "the-zab-paper-and-primary-order"],
+  ["sequential consistency", "a-local-read-may-be-old-and-sync-makes-it-new"],
+  ["ACK-E", "four-phases-lead-from-looking-to-serving"],
+])("“%s” finds a definition and the lesson that shows it", async (query, key) => {
+  const { results } = (await courseIndex()).search(query);
+  expect(results.map(({ kind }) => kind)).toContain("term");
+  expect(
+    results
+      .filter(({ kind }) => kind === "lesson")
+      .slice(0, 2)
+      .map((result) => result.key),
+  ).toContain(key);
+});
+
 test.each(["raft vs paxos", "Paxos vs. Raft", "raft versus zab", "difference between Raft and Paxos"])(
   "“%s” finds the chapter that compares the protocols",
   async (query) => {
