@@ -226,3 +226,24 @@ test("single-decree Paxos shows what each server has promised, accepted and lear
   expect(row(shown, "n2")).toEqual(["promise ballot 1.1", "committed 1.1 x=1", "committed x=1"]);
   expect(row(grid(run, { insides: undefined }), "n2")).toEqual(["promise ballot 1.1", "committed 1.1 x=1"]);
 });
+
+test("a chosen Paxos value stays gold when a later ballot proposes it again", () => {
+  const healed = `consensus 1
+protocol paxos
+servers 5
+clients 2
+seed 16
+auto-retry off
+at 283ms partition n4 n5 c1 | n1 n2 n3 c2
+at 475ms submit c1 -> n5 set x=1
+at 842ms submit c2 -> n1 set x=2
+at 1660ms heal
+`;
+  const run = runAt(healed, 2_000_000);
+  const names = ["n1", "n2", "n3", "n4", "n5"];
+  const shown = grid(run, { insides: names.map((name) => run.inside(name)) });
+
+  const accepted = names.map((name) => row(shown, name)[1]);
+  expect(accepted.filter((cell) => !/^committed \S+ x=2$/.test(cell))).toEqual([]);
+  expect(accepted[0], "n1 has accepted a later ballot than the one that chose x=2").not.toContain(" 1.1 ");
+});

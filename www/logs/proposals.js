@@ -51,17 +51,11 @@ export function proposalCells({ node, cells, isSeen }, input) {
  */
 function acceptedBefore(decision, term, text) {
   if (decision.term === term && decision.text === text) return decision;
-  const conflicts = decision.text !== text;
-  const chip = conflicts ? text.replace(/^set /, "") : decision.chip;
-  return {
-    ...decision,
-    term,
-    mark: term,
-    text,
-    chip,
-    durable: true,
-    committed: false,
-    chosen: false,
-    conflicts,
-  };
+
+  // A chosen value stays chosen, whichever ballot carries it.
+  const accepted = { ...decision, term, mark: term, durable: true };
+  if (decision.text === text) return accepted;
+
+  const chip = text.replace(/^set /, "");
+  return { ...accepted, text, chip, committed: false, chosen: false, conflicts: true };
 }
