@@ -41,7 +41,7 @@ export function toggledAll(frame, links) {
  * @param {Frame} frame
  * @returns {Preset[]}
  */
-export function presets({ nodes }) {
+export function presets({ nodes, cuts }) {
   const names = nodes.map(({ name }) => name);
   if (names.length < 2) return [];
   const leader = leadersOf({ nodes })[0]?.name;
@@ -92,11 +92,12 @@ export function presets({ nodes }) {
   }
 
   /**
-   * Returns the call that restores every link between servers.
+   * Returns the call that restores every link between servers. If nothing is cut, there's no call, because the
+   * feed would report a heal.
    * @returns {Call[]}
    */
   function restoreAll() {
-    return partitionInto([names]);
+    return cuts.length > 0 ? partitionInto([names]) : [];
   }
 }
 

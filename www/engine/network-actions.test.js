@@ -18,11 +18,17 @@ test("a chain keeps neighbours connected, and a half-deaf leader receives nothin
   run.seekTime(300_000);
   const list = presets(run.frame());
   const chain = list.find(({ name }) => name === "Chain");
-  expect(chain.calls.slice(1).map(([, [a, b]]) => `${a} ${b}`)).toEqual(
+  expect(chain.calls.map(([, [a, b]]) => `${a} ${b}`)).toEqual(
     "n1 n3,n1 n4,n1 n5,n2 n4,n2 n5,n3 n5".split(","),
   );
   const deaf = list.find(({ name }) => name === "Half-deaf n1");
-  expect(deaf.calls.slice(1)).toEqual(["n2", "n3", "n4", "n5"].map((name) => ["cut", [name, "n1", false]]));
+  expect(deaf.calls).toEqual(["n2", "n3", "n4", "n5"].map((name) => ["cut", [name, "n1", false]]));
+});
+
+test("a preset replaces the cuts that are already there", () => {
+  const { nodes } = sampleRun().frame();
+  const chain = presets({ nodes, cuts: [cut("n1", "n2")] }).find(({ name }) => name === "Chain");
+  expect(chain.calls[0]).toEqual(["partition", [[["n1", "n2", "n3", "n4", "n5"]]]]);
 });
 
 test("settings become one line of scenario text", () => {
