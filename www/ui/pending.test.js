@@ -5,6 +5,7 @@ const HOUR_MS = 3_600_000;
 
 beforeEach(() => {
   vi.stubGlobal("requestAnimationFrame", (draw) => setTimeout(draw));
+  vi.stubGlobal("document", { fonts: { status: "loaded" } });
 });
 
 const nextTask = () => new Promise((resolve) => setTimeout(resolve));
@@ -16,6 +17,17 @@ test("the page settles only after a chain of tasks and delayed work has finished
     .then(() => delay(() => nextTask().then(() => done.push("address")), HOUR_MS));
   await settled();
   expect(done).toEqual(["address"]);
+});
+
+test("the page settles only after its font has loaded", async () => {
+  const fonts = { status: "loading" };
+  fonts.ready = new Promise((resolve) => setTimeout(resolve, 20)).then(() => {
+    fonts.status = "loaded";
+  });
+  vi.stubGlobal("document", { fonts });
+
+  await settled();
+  expect(fonts.status).toBe("loaded");
 });
 
 test("cancelled work never runs", async () => {
