@@ -11,6 +11,8 @@
 const TEXTS = /** @type {any} */ (import.meta.glob("./glossary/*.txt", { query: "?raw", import: "default" }));
 /** Used instead of a protocol key to get only the shared terms. */
 export const SHARED = "shared";
+/** The most words in a glossary term, as in "total order broadcast". */
+const MAX_TERM_WORDS = 3;
 
 /** @param {string} protocol a protocol key, or `SHARED` */
 export async function loadGlossary(protocol) {
@@ -52,9 +54,8 @@ export function explained(text, glossary, known = new Set(), names = []) {
   for (const { 0: word, index } of text.matchAll(/\p{L}[\p{L}-]*/gu)) {
     if (index < from) continue;
     const name = names.find(({ word }) => text.startsWith(word, index));
-    // A two-word term, such as "state machine", takes priority over its first word.
-    const pair = /^\S+ \p{L}+/u.exec(text.slice(index))?.[0] ?? word;
-    const term = lookUp(pair) ? pair : word;
+    // A longer term, such as "state machine", takes priority over its first word.
+    const term = phrasesAt(text, index).findLast(lookUp) ?? word;
     const entry = name ?? lookUp(term);
     if (!entry || known.has(entry)) continue;
     known.add(entry);
@@ -64,4 +65,15 @@ export function explained(text, glossary, known = new Set(), names = []) {
   }
   parts.push({ text: text.slice(from), entry: null });
   return parts.filter((part) => part.text);
+}
+
+/**
+ * Returns the phrases that begin at an index and could be a term, shortest first.
+ * @param {string} text
+ * @param {number} index
+ */
+function phrasesAt(text, index) {
+  const [clause = ""] = /^[\p{L} -]+/u.exec(text.slice(index)) ?? [];
+  const words = clause.trimEnd().split(" ", MAX_TERM_WORDS);
+  return words.map((_, last) => words.slice(0, last + 1).join(" "));
 }

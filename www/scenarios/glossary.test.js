@@ -47,10 +47,12 @@ test("only the first mention of a term is marked, in any of its forms, and the t
   ]);
 });
 
-test("a two-word term is explained as a whole", async () => {
-  const parts = explained("A state machine is not a two-phase commit.", await loadGlossary("raft"));
+test("a term of several words is explained as a whole", async () => {
+  const sentence = "A state machine needs total order broadcast, not a two-phase commit.";
+  const parts = explained(sentence, await loadGlossary("raft"));
   expect(parts.filter(({ entry }) => entry).map(({ text }) => text)).toEqual([
     "state machine",
+    "total order broadcast",
     "two-phase commit",
   ]);
 });
