@@ -110,7 +110,7 @@ test("in a fresh clone, the poster appears before compilation and everything wor
     const picture = await page.request.get(`${address}course/a-split-vote-elects-nobody.svg`);
     expect((await picture.text()).match(/<circle/g), "its four servers").toHaveLength(4);
     await page.goto(`${address}#a-dead-epoch-stays-dead`);
-    await expect(servers(page).first()).toHaveAccessibleName(/Looking|Following/);
+    await expect(servers(page).first()).toHaveAccessibleName(/looking|following/i);
     expect(missing).toEqual([]);
   } finally {
     started.stop();
