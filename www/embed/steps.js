@@ -1,4 +1,4 @@
-// Moves a figure from step to step. The steps are those of its story or, if it has none, its key events.
+// Steps a figure through its story or, if it doesn't have one, through its key events.
 
 import { isManual } from "../engine/manual-mode.js";
 import { proceed, toStep } from "../player/controls.js";

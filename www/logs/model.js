@@ -50,7 +50,7 @@ import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
  * @property {string} description the server's role and log positions, for screen readers
  * @property {GridCell[]} cells
  * @property {Removed} [removed] the entries that the server has just lost
- * @property {string[]} values the texts in the columns after the entries
+ * @property {string[]} values the labels in the columns after the entries
  */
 
 /**
@@ -186,7 +186,7 @@ function logGrid(rows, pins, input) {
     markers: [...new Set(pointers.map(({ key }) => key))],
     rows: rows.map((row, n) =>
       Object.assign(headOf(row, positionsOf(row), input), placedAfter(cells[n], removals[n], space), {
-        values: values.map(({ texts }) => texts[n]),
+        values: values.map(({ labels }) => labels[n]),
       }),
     ),
   };
@@ -212,11 +212,11 @@ export const stateOf = ({ node, isSeen }) => (!isSeen ? "?" : node.up ? node.sta
 
 /**
  * @param {string} title
- * @param {string[]} texts one for each server
+ * @param {string[]} labels one for each server
  * @param {Input} input
  */
-function valueColumn(title, texts, input) {
-  return { title, texts, width: valueWidth([title, ...texts], input) };
+function valueColumn(title, labels, input) {
+  return { title, labels, width: valueWidth([title, ...labels], input) };
 }
 
 /**

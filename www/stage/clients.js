@@ -107,7 +107,7 @@ function distantSide(name, { frame, plan, pointOfView }) {
 }
 
 /**
- * Returns the texts for the line above a card, longest first.
+ * Returns the possible titles for the line above a card, longest first.
  * @param {string} name
  * @param {string} title
  * @param {string} reach

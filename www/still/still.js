@@ -170,14 +170,14 @@ function headShapes({ frame, info, headline }, width, isTimed) {
  * @param {string} when
  * @param {number} width
  * @param {import("../player/commands.js").CommandStates} stateOf colours the commands in plain text
- * @param {[text: string | import("../engine/types").SentencePart[], colour: string][]} texts
+ * @param {[text: string | import("../engine/types").SentencePart[], colour: string][]} paragraphs
  */
-export function heading(title, when, width, stateOf, texts) {
+export function heading(title, when, width, stateOf, paragraphs) {
   const room = width - 2 * EDGE;
   const face = { width: room - TIME.width, size: SMALL, colour: "dim", bold: true, most: 2 };
   const { shapes, bottom } = paragraph(title, EDGE, 12, face);
   let top = title ? bottom + 4 : bottom;
-  for (const [text, colour] of texts.filter(([text]) => text.length > 0)) {
+  for (const [text, colour] of paragraphs.filter(([text]) => text.length > 0)) {
     const bold = colour !== "dim";
     // Without a title, the first paragraph shares its line with the time.
     const free = top < TIME.baseline && when ? room - TIME.width : room;

@@ -20,7 +20,7 @@ import { base, controls } from "./styles.js";
  * @typedef {object} MenuView
  * @property {string} title
  * @property {{ x: number, y: number, above?: number }} at `above` is where the menu's bottom edge goes if there
- *   is no room below `y`
+ *   isn't enough room below `y`
  * @property {MenuItem[]} items
  * @property {Element | null} back the element that gets the focus when the menu closes
  */

@@ -2,7 +2,7 @@
 // panel itself must be on screen.
 
 /**
- * Lists the texts on a page that can't be reached.
+ * Lists any text on a page that the user can't reach.
  * @param {import("@playwright/test").Page} page
  */
 export const clippedTexts = (page) => page.evaluate(findClippedTexts);
