@@ -35,6 +35,10 @@ const styles = css`
     border-radius: 6px;
     outline-offset: -2px;
   }
+  /* The list takes the focus after Undo. It has no padding, so an inset ring would cover its text. */
+  ol:focus-visible {
+    outline-offset: 3px;
+  }
   .row {
     display: flex;
     align-items: baseline;
