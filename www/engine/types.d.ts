@@ -415,7 +415,7 @@ export interface AuthorConstructor {
   written(source: Scenario, text: Scenario): string;
 }
 
-/** The results for one value of the setting being planned. See crates/play/plan/src/answer.rs. */
+/** The results for one value of the setting being planned. See crates/operator/plan/src/answer.rs. */
 export interface PlanRow {
   setting: string;
   label: string;

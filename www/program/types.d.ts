@@ -34,7 +34,7 @@ export interface Mistake {
 
 /**
  * A loaded program, as a pure function from a server's state and one event to its next state and effects.
- * `crates/protocols/program/src/wire.rs` describes the format of requests and responses.
+ * `crates/workshop/program/src/wire.rs` describes the format of requests and responses.
  */
 export interface Interpreter {
   /** The names of the message kinds and timers that have handlers. Requests refer to them by index. */
@@ -58,7 +58,7 @@ export interface Variables {
   term: string | null;
   /** Why they can't be identified. */
   problems: Mistake[];
-  /** Where the engine finds these variables, in the format of `crates/protocols/program/src/layout.rs`. */
+  /** Where the engine finds these variables, in the format of `crates/workshop/program/src/layout.rs`. */
   layout: string;
 }
 

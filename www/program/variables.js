@@ -36,7 +36,7 @@ const ROLE_CONSTANT = /^(?:role|state|status|k)?(\w+?)(?:role|state)?$/;
 const TERM_NAME = new RegExp(`^(?:${OWNER}|election)(term|view|ballot|epoch|round)(?:number|num|no|id)?$`);
 const USUAL_TERM_NAME = /^(?:current)?(?:term|view|ballot|epoch)(?:number)?$/;
 
-/** The role that each word stands for. The roles are defined in crates/protocols/program/src/spec.rs. */
+/** The role that each word stands for. The roles are defined in crates/workshop/program/src/spec.rs. */
 const ROLES = new Map([
   ..."follower candidate leader backup primary viewchange recovering proposer acceptor"
     .split(" ")

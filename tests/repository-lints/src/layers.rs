@@ -9,7 +9,7 @@ const CRATE: &str = "playground";
 /// Returns the line of `ARCHITECTURE.md` that lists the crate's modules, from the top layer down.
 fn drawn() -> String {
     let text = read("ARCHITECTURE.md").expect("ARCHITECTURE.md exists");
-    let folder = format!("crates/play/{CRATE}/src");
+    let folder = format!("crates/playground/{CRATE}/src");
     let mut lines = text.lines().skip_while(|line| *line != folder);
     lines.nth(1).unwrap_or_else(|| panic!("ARCHITECTURE.md doesn't list the layers of {folder}")).to_owned()
 }
@@ -59,6 +59,6 @@ fn playground_modules_only_use_lower_layers() {
 
 #[test]
 fn the_playground_docs_list_the_same_layers() {
-    let docs = read(&format!("crates/play/{CRATE}/src/lib.rs")).expect("the crate has a root");
+    let docs = read(&format!("crates/playground/{CRATE}/src/lib.rs")).expect("the crate has a root");
     assert!(docs.contains(&format!("//! {}\n", drawn())), "copy the layers from ARCHITECTURE.md");
 }

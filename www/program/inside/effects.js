@@ -1,5 +1,5 @@
 // The API functions that have effects. Each one checks its arguments and adds a line to the response, in the
-// format of crates/protocols/program/src/wire.rs. A program's strings only reach a line as JSON, or after
+// format of crates/workshop/program/src/wire.rs. A program's strings only reach a line as JSON, or after
 // they have been found in a list of known names, so they can't forge an effect.
 
 /** @import { Limits } from "../limits.js" */

@@ -3,7 +3,7 @@
 // failure.
 
 // The engine parses game links too, so the edition is in a file that both read.
-import EDITION from "../../../../crates/play/scenario/src/link/game-edition.json";
+import EDITION from "../../../../crates/playground/scenario/src/link/game-edition.json";
 import { SHOWN } from "./game.js";
 
 /** @import { Round } from "./rounds.js" */

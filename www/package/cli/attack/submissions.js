@@ -24,7 +24,7 @@ import { fileToGrade, isScript } from "./paths.js";
  */
 
 /**
- * A class list, as crates/import/class-lists returns it.
+ * A class list, as crates/playground/class-lists returns it.
  * @typedef {object} ClassList
  * @property {{ line: number, name: string, link: string | null, remark: string | null }[]} rows
  * @property {boolean} hasKnownHeader
