@@ -24,7 +24,7 @@ const pages = readdirSync(www).filter((name) => name.endsWith(".html"));
  * The scripts without a content hash, because pages outside this build hard-code their URLs: other sites load
  * the element, and the published site's lesson pages load the header's script.
  */
-const FIXED = { embed: `${www}/embed.js`, header: `${www}/app/site-header.js` };
+const FIXED = { embed: `${www}/embed.js`, header: `${www}/playground/app/site-header.js` };
 const inputs = {
   ...Object.fromEntries(pages.map((name) => [`page-${name.replace(".html", "")}`, `${www}/${name}`])),
   ...FIXED,

@@ -11,10 +11,10 @@ const SLOW = [
   // These need another engine than the main one.
   "tests/unit/engine.test.js",
   "tests/unit/package/attack.test.js",
-  "tests/unit/program/*.test.js",
-  "www/program/content.test.js",
-  "www/program/interpreter.test.js",
-  "www/program/variables.test.js",
+  "tests/unit/workshop/*.test.js",
+  "www/workshop/program/content.test.js",
+  "www/workshop/program/interpreter.test.js",
+  "www/workshop/program/variables.test.js",
   // These replay every recording, play every lesson or search for long.
   "tests/unit/clock.test.js",
   "tests/unit/cross-platform.test.js",
@@ -23,7 +23,7 @@ const SLOW = [
   "tests/unit/methods/any-calls.test.js",
   "tests/unit/quiz.test.js",
   "tests/unit/story-draft.test.js",
-  "www/app/modes/games/network/network.test.js",
+  "www/playground/games/network/network.test.js",
   // This compiles the package's declarations several times.
   "tests/unit/package/published-types.test.js",
 ];

@@ -29,7 +29,7 @@ const RUNS = 200_000;
 const MAX_SECONDS = 30;
 const TIMEOUT_SECONDS = 120;
 
-/** The number of search workers and the runs per worker, as in www/app/modes/counterexample. */
+/** The number of search workers and the runs per worker, as in www/playground/modes/counterexample. */
 const WORKERS = 2;
 const PAGE_RUNS = 10_000;
 

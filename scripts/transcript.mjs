@@ -2,7 +2,7 @@
 // WHERE work as they do in `npm run picture`, and docs/export.md describes the formats.
 
 import { parseArgs } from "node:util";
-import { detailsOf } from "../www/player/headline.js";
+import { detailsOf } from "../www/views/player/headline.js";
 import { buildEngines } from "./build/engine.mjs";
 import { installPackages } from "./prepare.mjs";
 import { keepOutputClean, main, UserError } from "./tools.mjs";
@@ -10,7 +10,7 @@ import { keepOutputClean, main, UserError } from "./tools.mjs";
 await main(async (args) => {
   keepOutputClean();
   await installPackages();
-  const { FORMS, transcript } = await import("../www/share/transcript/transcript.js");
+  const { FORMS, transcript } = await import("../www/playground/share/transcript/transcript.js");
   const { momentOf, openRun, sourceOf } = await import("./picture/stills.mjs");
   const options = { at: { type: "string" }, address: { type: "string" } };
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });

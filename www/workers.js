@@ -3,7 +3,7 @@
 
 import { startAnywhere } from "./engine/worker/start-anywhere.js";
 import engineAddress from "./engine/worker.js?worker&url";
-import programAddress from "./program/worker.js?worker&url";
+import programAddress from "./workshop/program/worker.js?worker&url";
 
 /** Starts the engine for one page or figure. */
 export const startEngineWorker = () =>
@@ -19,20 +19,20 @@ export const shareEngineWorker = () =>
 /** Starts a worker that runs a user's program. */
 export const startProgramWorker = () =>
   startAnywhere(
-    () => new Worker(new URL("./program/worker.js", import.meta.url), { type: "module" }),
+    () => new Worker(new URL("./workshop/program/worker.js", import.meta.url), { type: "module" }),
     programAddress,
   );
 
 export const startSearchWorker = () =>
-  new Worker(new URL("./search/search-worker.js", import.meta.url), { type: "module" });
+  new Worker(new URL("./playground/search/search-worker.js", import.meta.url), { type: "module" });
 
 export const startAuthorWorker = () =>
-  new Worker(new URL("./panel/editor/author-worker.js", import.meta.url), { type: "module" });
+  new Worker(new URL("./views/panel/editor/author-worker.js", import.meta.url), { type: "module" });
 
 /** Starts the worker that simulates plans. */
 export const startPlanWorker = () =>
-  new Worker(new URL("./app/modes/plan/worker.js", import.meta.url), { type: "module" });
+  new Worker(new URL("./operator/planner/worker.js", import.meta.url), { type: "module" });
 
 /** Starts the worker that checks client histories. */
 export const startHistoryWorker = () =>
-  new Worker(new URL("./app/modes/history/worker.js", import.meta.url), { type: "module" });
+  new Worker(new URL("./operator/histories/worker.js", import.meta.url), { type: "module" });

@@ -59,4 +59,4 @@ jobs:
       # Like `npm start`, these two replace some of the page's modules, which depends on how paths are spelled.
       - run: npm run site -- --one-file --out target
       - run: npm run package
-      - run: node target/package/bin/cli.js verify www/starts/raft.scenario
+      - run: node target/package/bin/cli.js verify www/content/starts/raft.scenario

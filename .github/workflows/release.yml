@@ -62,7 +62,7 @@ jobs:
         run: |
           for image in alpine:3 debian:10-slim; do
             docker run --rm --volume "$PWD:/repository" --workdir /repository "$image" \
-              "target/$TRIPLE/release/$BINARY" verify www/starts/raft.scenario
+              "target/$TRIPLE/release/$BINARY" verify www/content/starts/raft.scenario
           done
       - run: tar -czf "consensus-$TRIPLE.tar.gz" LICENSE-APACHE LICENSE-MIT -C "target/$TRIPLE/release" "$BINARY"
       - uses: actions/upload-artifact@v7

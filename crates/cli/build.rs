@@ -9,8 +9,8 @@ fn main() -> io::Result<()> {
     let mut entries = String::new();
     for (folder, name) in [
         ("lessons/puzzles", ""),
-        ("app/modes/games/paxos", "build-paxos"),
-        ("app/modes/games/raft", "build-raft"),
+        ("playground/games/paxos", "build-paxos"),
+        ("playground/games/raft", "build-raft"),
     ] {
         let folder = www.join(folder).canonicalize()?;
         println!("cargo:rerun-if-changed={}", folder.display());

@@ -7,11 +7,11 @@
 //   node scripts/bench/attack.mjs first    times the first result for the Raft example against a full pass
 
 import { readFileSync } from "node:fs";
-import { CORRECT_EXAMPLES } from "../../tests/unit/program/mutants.js";
-import { BUGS, PAXOS_BUGS, plant } from "../../tests/unit/program/planted-bugs.js";
-import { THREADS } from "../../www/package/cli/threads.js";
-import { attackWith } from "../../www/program/coordinator.js";
-import { openInterpreter } from "../../www/program/interpreter.js";
+import { CORRECT_EXAMPLES } from "../../tests/unit/workshop/mutants.js";
+import { BUGS, PAXOS_BUGS, plant } from "../../tests/unit/workshop/planted-bugs.js";
+import { THREADS } from "../../www/workshop/cli/threads.js";
+import { attackWith } from "../../www/workshop/program/coordinator.js";
+import { openInterpreter } from "../../www/workshop/program/interpreter.js";
 import { buildEngines, loadEngine } from "../build/engine.mjs";
 import { at, main } from "../tools.mjs";
 
@@ -23,10 +23,10 @@ const BATCHES = 6;
 const SOLVED_STAGES = ["elect", "replicate", "crashes", "partitions"];
 
 /** @param {string} name */
-const example = (name) => readFileSync(at("www", "program", "examples", `${name}.js`), "utf8");
+const example = (name) => readFileSync(at("www", "workshop", "examples", `${name}.js`), "utf8");
 
 /** @param {string} stage */
-const solution = (stage) => readFileSync(at("www", "program", "workshop", `${stage}.js`), "utf8");
+const solution = (stage) => readFileSync(at("www", "workshop", "stages", `${stage}.js`), "utf8");
 
 /** @param {number[]} numbers */
 const median = (numbers) => numbers.toSorted((a, b) => a - b)[Math.floor(numbers.length / 2)];

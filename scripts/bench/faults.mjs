@@ -1,8 +1,8 @@
 // Leaves the page's “Random faults” on for a simulated hour with each protocol, in Node. Crashes make a few events
 // far bigger than the rest, so this reports the slowest call, which is how long the page would freeze.
 
-import { linesOf } from "../../www/app/modes/chaos/chaos.js";
-import { hash32 } from "../../www/search/shuffle.js";
+import { linesOf } from "../../www/playground/modes/chaos/chaos.js";
+import { hash32 } from "../../www/playground/search/shuffle.js";
 import { loadEngine } from "../build/engine.mjs";
 
 /** @import { Run } from "../../www/engine/types" */

@@ -1,8 +1,8 @@
 // Generates the course page's content at build time, so that the page is readable without JavaScript.
 
-import { PROGRAM_ENTRIES, PROGRAMS_CHAPTER } from "../../www/course/programs.js";
 import { escaped } from "../../www/ui/escape.js";
 import { writeAt } from "../../www/ui/urls.js";
+import { PROGRAM_ENTRIES, PROGRAMS_CHAPTER } from "../../www/workshop/editor/search-entries.js";
 import { claims, course, hour, isQuestion, PUZZLES, readingHtml } from "./course.mjs";
 import { canDraw, pictureOf, pictures } from "./pictures.mjs";
 

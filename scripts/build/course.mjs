@@ -1,5 +1,5 @@
 // Reads the structure of the course from www/lessons, and exposes it to the page as virtual modules (typed in
-// www/scenarios/course.d.ts). Titles and reading times are extracted from the lessons at build time, so the
+// www/content/course.d.ts). Titles and reading times are extracted from the lessons at build time, so the
 // page only has to load a lesson when the user opens it.
 
 import { fileURLToPath } from "node:url";
@@ -208,13 +208,13 @@ function read(name) {
 
 /** Returns each protocol's key and name. The first is the front page's. */
 export function protocols() {
-  const lines = read("../starts/order.txt").trimEnd().split("\n");
+  const lines = read("../content/starts/order.txt").trimEnd().split("\n");
   return lines.map((line) => line.split(" ")).map(([key, name]) => ({ key, name }));
 }
 
 /** Returns the path of the scenario that the front page opens with. */
 export function firstStoryFile() {
-  return fileURLToPath(new URL(`../starts/${protocols()[0].key}.scenario`, lessons));
+  return fileURLToPath(new URL(`../content/starts/${protocols()[0].key}.scenario`, lessons));
 }
 
 /** Generates the source of `virtual:course`. */

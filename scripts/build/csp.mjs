@@ -34,6 +34,6 @@ export const FRAMED_PAGE = /\/embed(\.html)?$/;
 
 /**
  * The policy that embed.html starts with. WebKit doesn't match 'self' in a frame with an opaque origin, so the page's
- * script narrows each `*` to the site's origin: see www/embed/narrow-policy.js.
+ * script narrows each `*` to the site's origin: see www/playground/embed/narrow-policy.js.
  */
 export const framedPolicy = metaPolicy.replaceAll("'self'", "*");

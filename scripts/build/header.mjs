@@ -1,5 +1,5 @@
 // Renders the site's header as HTML, for the poster and the static pages. The live page renders the same
-// elements in www/app/top-bar.js.
+// elements in www/playground/app/top-bar.js.
 
 import { ICONS, SECTIONS, SITE_NAME } from "../../www/ui/sections.js";
 

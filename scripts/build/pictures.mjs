@@ -1,8 +1,8 @@
 // Draws the thumbnails on the course page's cards and search results by playing each lesson in the engine.
 
-import { card, gapsCard } from "../../www/course/card.js";
-import { stepsOf } from "../../www/player/story/story.js";
-import { pictureFile } from "../../www/still/markup.js";
+import { card, gapsCard } from "../../www/playground/course/card.js";
+import { pictureFile } from "../../www/views/pictures/markup.js";
+import { stepsOf } from "../../www/views/player/story/story.js";
 import { momentOf, openRun, sourceOf } from "../picture/stills.mjs";
 import { course, hour } from "./course.mjs";
 import { isBuilt, loadEngine } from "./engine.mjs";

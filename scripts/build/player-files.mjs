@@ -1,4 +1,4 @@
-// Lists the files that the element needs, so that the Share dialog can offer them as a zip (www/share/player-zip.js).
+// Lists the files that the element needs, so that the Share dialog can offer them as a zip (www/playground/share/player-zip.js).
 
 import path from "node:path";
 

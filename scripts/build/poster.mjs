@@ -1,29 +1,29 @@
 // The poster is the first scene as static HTML, which the front page shows until the engine has loaded.
 //
-// Its markup, www/app/poster.html, needs the engine to draw, so it is checked in as a golden file. Its styles are derived
+// Its markup, www/playground/app/poster.html, needs the engine to draw, so it is checked in as a golden file. Its styles are derived
 // from the live elements' own styles at build time, so the live scene appears exactly where the poster was.
 
 import { readFileSync } from "node:fs";
-import { appStyles } from "../../www/app/app-styles.js";
-import { HINT, INTRODUCTION } from "../../www/app/first-screen-text.js";
-import { chipClasses } from "../../www/player/chips.js";
-import { commandStates, partsOf } from "../../www/player/commands.js";
-import { stepsOf } from "../../www/player/story/story.js";
-import { barStyles } from "../../www/player/story/story-bar-styles.js";
-import { boxOf, layout } from "../../www/stage/layout.js";
-import { picture } from "../../www/stage/picture.js";
-import { WITHOUT_TERMS } from "../../www/stage/presets.js";
-import { pictureFile } from "../../www/still/markup.js";
-import { asOnStage } from "../../www/still/stage.js";
+import { appStyles } from "../../www/playground/app/app-styles.js";
+import { HINT, INTRODUCTION } from "../../www/playground/app/first-screen-text.js";
 import { colourRules, pageSizeRules, SIZES } from "../../www/ui/colour.js";
 import { escaped } from "../../www/ui/escape.js";
 import { base, controls } from "../../www/ui/styles.js";
+import { pictureFile } from "../../www/views/pictures/markup.js";
+import { asOnStage } from "../../www/views/pictures/stage.js";
+import { chipClasses } from "../../www/views/player/chips.js";
+import { commandStates, partsOf } from "../../www/views/player/commands.js";
+import { stepsOf } from "../../www/views/player/story/story.js";
+import { barStyles } from "../../www/views/player/story/story-bar-styles.js";
+import { boxOf, layout } from "../../www/views/stage/layout.js";
+import { picture } from "../../www/views/stage/picture.js";
+import { WITHOUT_TERMS } from "../../www/views/stage/presets.js";
 import { at } from "../tools.mjs";
 import { headerOf } from "./header.mjs";
 
 /** @import { Frame, Info, RunConstructor } from "../../www/engine/types" */
 
-export const POSTER_FILE = at("www", "app", "poster.html");
+export const POSTER_FILE = at("www", "playground", "app", "poster.html");
 
 /**
  * The stage's layout depends on its size, so the poster holds a drawing for each common size. The last one whose container
@@ -165,7 +165,7 @@ function posterStyles() {
 }
 
 /**
- * Inserts the poster into the front page, and its generated rules into www/app/poster.css.
+ * Inserts the poster into the front page, and its generated rules into www/playground/app/poster.css.
  * @type {import("vite").Plugin}
  */
 export const posterPlugin = {

@@ -16,6 +16,7 @@ import { fileURLToPath } from "node:url";
 import { buildEngines } from "../build/engine.mjs";
 import { substitutePlugin } from "../build/substitute.mjs";
 import { at, main, npm, run, say, target } from "../tools.mjs";
+import { elementTypes } from "./element-types.mjs";
 import { manifest } from "./manifest.mjs";
 
 const www = at("www");
@@ -87,7 +88,7 @@ const substitutes = new Map([[path.join(www, "workers.js"), path.join(files, "wo
 const entries = {
   embed: path.join(www, "embed.js"),
   "assets/engine-worker": path.join(www, "engine", "worker.js"),
-  "assets/program-worker": path.join(www, "program", "worker.js"),
+  "assets/program-worker": path.join(www, "workshop", "program", "worker.js"),
 };
 
 /** Bundles the element and everything that it loads on demand. */
@@ -153,7 +154,7 @@ async function writeCli() {
   const { build } = await import("vite"); // imported late, as in writeElement
   const input = {
     cli: path.join(files, "cli.js"),
-    "program-worker": path.join(files, "cli", "program-worker.js"),
+    "program-worker": path.join(www, "workshop", "cli", "program-worker.js"),
   };
   const { output } = await build({
     configFile: false,
@@ -199,11 +200,12 @@ export async function writePackage() {
   for (const file of [...fontFiles, fontLicence]) put(file, `bin/fonts/${path.basename(file)}`);
   put(path.join(files, "README.md"), "README.md");
   put(path.join(files, "react.d.ts"), "types/react.d.ts");
-  put(at("www", "program", "globals.d.ts"), "types/program.d.ts");
-  const examples = readdirSync(at("www", "program", "examples")).filter((name) => /^[\w-]+\.js$/.test(name));
-  for (const name of examples) put(at("www", "program", "examples", name), `examples/${name}`);
-  for (const file of ["engine/types.d.ts", "engine/answers.d.ts", "embed/types.d.ts"])
-    put(path.join(www, file), `types/${file}`);
+  put(at("www", "workshop", "program", "globals.d.ts"), "types/program.d.ts");
+  const examples = readdirSync(at("www", "workshop", "examples")).filter((name) => /^[\w-]+\.js$/.test(name));
+  for (const name of examples) put(at("www", "workshop", "examples", name), `examples/${name}`);
+  for (const file of ["engine/types.d.ts", "engine/answers.d.ts"]) put(path.join(www, file), `types/${file}`);
+  mkdirSync(path.join(folder, "types", "embed"));
+  writeFileSync(path.join(folder, "types", "embed", "types.d.ts"), elementTypes());
   for (const file of readdirSync(at()).filter((name) => name.startsWith("LICENSE"))) put(at(file), file);
   const json = { "package.json": description(), "custom-elements.json": manifest(ELEMENT) };
   for (const [name, value] of Object.entries(json))

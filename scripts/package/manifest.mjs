@@ -1,8 +1,8 @@
 // Generates the Custom Elements Manifest, which editors use to autocomplete and document the element.
 
-import { METHODS } from "../../www/embed/methods.js";
-import { ATTRIBUTES } from "../../www/embed/properties.js";
 import { ALIASES } from "../../www/engine/bindings/aliases.js";
+import { METHODS } from "../../www/playground/embed/methods.js";
+import { ATTRIBUTES } from "../../www/playground/embed/properties.js";
 
 const DESCRIPTIONS = {
   link: "The scenario, as a playground link or its fragment (the part after #).",

@@ -1,9 +1,9 @@
-// Opens and draws runs in Node, without a browser, using the page's own drawing code in www/still.
+// Opens and draws runs in Node, without a browser, using the page's own drawing code in www/views/pictures.
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { animationOf, FACES, fileOf, momentOf, renderWith } from "../../www/package/cli/picture.js";
-import { STORY } from "../../www/stage/presets.js";
+import { STORY } from "../../www/views/stage/presets.js";
 import { loadEngine } from "../build/engine.mjs";
 import { at, UserError } from "../tools.mjs";
 
@@ -73,7 +73,7 @@ export async function pngOf(svg, scale) {
 /**
  * Renders a run's story as a GIF.
  * @param {import("../../www/engine/types").Run} run
- * @param {import("../../www/still/story.js").Look} look
+ * @param {import("../../www/views/pictures/story.js").Look} look
  */
 export async function gifOf(run, look) {
   const [{ Run }, { Resvg }] = await Promise.all([loadEngine(), import("@resvg/resvg-js")]);

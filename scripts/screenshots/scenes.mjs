@@ -3,7 +3,7 @@
 
 import { PNG } from "pngjs";
 import { controlledContext, playFor, playUntil, settled } from "../../tests/browser/support/playback.js";
-import { gifOf } from "../../www/share/gif.js";
+import { gifOf } from "../../www/playground/share/gif.js";
 
 /** @import { Browser, Page } from "@playwright/test" */
 

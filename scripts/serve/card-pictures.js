@@ -1,4 +1,4 @@
-// Replaces www/course/card-pictures.js under `npm start` and `npm run dev`: reloads the pictures once the server has an
+// Replaces www/playground/course/card-pictures.js under `npm start` and `npm run dev`: reloads the pictures once the server has an
 // engine to draw them with.
 
 import { whenBuilt } from "./wasm-files.js";

@@ -27,7 +27,10 @@ export const substitutes = () =>
   substitutePlugin(
     new Map([
       [at("www", "engine", "wasm-files.js"), path.join(import.meta.dirname, "wasm-files.js")],
-      [at("www", "course", "card-pictures.js"), path.join(import.meta.dirname, "card-pictures.js")],
+      [
+        at("www", "playground", "course", "card-pictures.js"),
+        path.join(import.meta.dirname, "card-pictures.js"),
+      ],
     ]),
   );
 

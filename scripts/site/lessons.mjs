@@ -4,8 +4,8 @@
 
 import { mkdirSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { stepsOf } from "../../www/player/story/story.js";
 import { escaped } from "../../www/ui/escape.js";
+import { stepsOf } from "../../www/views/player/story/story.js";
 import { course, hour, moved, readingHtml } from "../build/course.mjs";
 import { lessonMomentOf, openRun, svgOf } from "../picture/stills.mjs";
 import { at, readText } from "../tools.mjs";
@@ -13,7 +13,7 @@ import { page, previewOf } from "./pages.mjs";
 
 /** @import { Site } from "./make.mjs" */
 /** @import { Frame } from "../../www/engine/types" */
-/** @import { Step } from "../../www/player/story/story.js" */
+/** @import { Step } from "../../www/views/player/story/story.js" */
 
 /** The script that opens the figure at the step given in the URL. */
 const OPENER = "lesson.js";

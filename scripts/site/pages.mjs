@@ -38,7 +38,7 @@ export function canonicalLink(address, file) {
   return address ? [`<link rel="canonical" href="${escaped(address + file)}">`] : [];
 }
 
-/** Tells the playground where to find the standalone lesson pages. See www/share/site-address.js. */
+/** Tells the playground where to find the standalone lesson pages. See www/playground/share/site-address.js. */
 export const LESSON_PAGES = `<meta name="lesson-pages" content="./lessons/">`;
 
 /**
@@ -107,7 +107,7 @@ ${body}
 
 /**
  * Draws a link preview image, with a headline above the servers.
- * @param {import("../../www/still/still.js").Moment} moment
+ * @param {import("../../www/views/pictures/still.js").Moment} moment
  * @param {string} claim the headline
  */
 export function previewOf({ frame, info }, claim) {

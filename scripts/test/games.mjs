@@ -27,7 +27,7 @@ export async function games() {
   const program = path.join(target, "campaign", "consensus");
   const tally = { ...NONE };
   for (const game of GAMES) {
-    const cwd = at("www", "app", "modes", "games", game);
+    const cwd = at("www", "playground", "games", game);
     for (const { by, answer } of JSON.parse(readFileSync(path.join(cwd, "explored.json"), "utf8"))) {
       const [, ...args] = by.split(" ");
       const lines = output([program, ...args], { cwd }) ?? "{}"; // progress lines, then the result

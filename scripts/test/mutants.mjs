@@ -4,10 +4,10 @@
 
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { CORRECT_EXAMPLES, mutantsOf } from "../../tests/unit/program/mutants.js";
-import { HARMLESS, MISSED } from "../../tests/unit/program/surviving-mutants.js";
-import { THREADS } from "../../www/package/cli/threads.js";
-import { attackWith, DEFAULT_SCHEDULES } from "../../www/program/coordinator.js";
+import { CORRECT_EXAMPLES, mutantsOf } from "../../tests/unit/workshop/mutants.js";
+import { HARMLESS, MISSED } from "../../tests/unit/workshop/surviving-mutants.js";
+import { THREADS } from "../../www/workshop/cli/threads.js";
+import { attackWith, DEFAULT_SCHEDULES } from "../../www/workshop/program/coordinator.js";
 import { buildEngines } from "../build/engine.mjs";
 import { at, main, say } from "../tools.mjs";
 import { formatTally, NONE } from "./tally.mjs";
@@ -22,7 +22,7 @@ export async function mutants(names = Object.keys(CORRECT_EXAMPLES)) {
   const tally = { ...NONE };
   for (const example of names) {
     const stage = CORRECT_EXAMPLES[example];
-    const original = readFileSync(at("www", "program", "examples", `${example}.js`), "utf8");
+    const original = readFileSync(at("www", "workshop", "examples", `${example}.js`), "utf8");
     for (const { name, source } of mutantsOf(original)) {
       if (name in MISSED[example]) {
         console.log(`known miss  ${example}, ${name}`);

@@ -1,6 +1,6 @@
 // Checks that all text can be reached on a typical laptop, whose browser leaves a page 1366 × 650 pixels.
 
-import { STALE_LEADER, TRUNCATED } from "../../www/testing/stale-leader.js";
+import { STALE_LEADER, TRUNCATED } from "../../www/engine/testing/stale-leader.js";
 import { clippedTexts } from "./support/clipped-text.js";
 import { goOn, open } from "./support/cluster.js";
 import { playFor, playUntilLasting, settled } from "./support/playback.js";

@@ -4,7 +4,7 @@ import { bar, caption, compareProtocols, open } from "./support/cluster.js";
 import { drop } from "./support/drop.js";
 import { expect, test } from "./support/playground.js";
 
-const FOLDER = "www/app/modes/logs/a-disk-forgets-a-vote";
+const FOLDER = "www/operator/logs/a-disk-forgets-a-vote";
 const VIOLATION = "c95f1d27a08b64e3 went back from term 5 to term 4.";
 
 /** Drops a folder, which the browser presents as a file that can't be read. */

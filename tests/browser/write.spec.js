@@ -1,4 +1,4 @@
-import { encodeProgramLink } from "../../www/program/link.js";
+import { encodeProgramLink } from "../../www/workshop/program/link.js";
 import { violationsInAnyLight } from "./support/axe.js";
 import { settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";

@@ -5,7 +5,7 @@ use protocols::PROTOCOLS;
 use tests::root;
 
 fn game(name: &str) -> Game {
-    let folder = root().join("www/app/modes/games").join(name);
+    let folder = root().join("www/playground/games").join(name);
     let read = |file: &str| std::fs::read_to_string(folder.join(file)).map_err(|error| error.to_string());
     let rounds = read("rounds.json").expect("rounds.json should exist");
     Game::of(&rounds, |run| read(&format!("{run}.scenario"))).expect("the game should be valid")

@@ -60,7 +60,7 @@ fn runs_match_their_recorded_traces() {
 #[test]
 fn all_other_scenarios_match_their_recorded_fingerprints() {
     let mut found = String::new();
-    let others = ["tests/counterexamples", "www/lessons", "www/starts"].into_iter().flat_map(cases);
+    let others = ["tests/counterexamples", "www/lessons", "www/content/starts"].into_iter().flat_map(cases);
     for case in with_traces().1.into_iter().chain(others) {
         let summary = summary(case.open().run.as_mut());
         found += &format!("{summary} {}\n", case.file());

@@ -8,7 +8,7 @@ use tests::{cases, root, surprises};
 
 /// Returns the runs to test: every starting scenario, and a sample of the lessons.
 fn runs() -> Vec<(String, Box<dyn Run>)> {
-    let all = cases("www/starts").into_iter().chain(cases("www/lessons").into_iter().step_by(8));
+    let all = cases("www/content/starts").into_iter().chain(cases("www/lessons").into_iter().step_by(8));
     all.map(|case| (case.name.clone(), case.open().run)).collect()
 }
 
@@ -89,7 +89,7 @@ fn a_rule_that_is_switched_off_and_on_again_leaves_the_run_as_it_was() {
 
 #[test]
 fn a_run_without_a_rule_is_shared_without_it() {
-    let raft = cases("www/starts")
+    let raft = cases("www/content/starts")
         .into_iter()
         .find(|case| case.name == "raft")
         .expect("Raft has a starting scenario");
@@ -183,7 +183,7 @@ fn competing_ballots_in_one_round_have_different_colours() {
 
 #[test]
 fn every_protocol_reports_the_deciding_majority() {
-    for case in cases("www/starts") {
+    for case in cases("www/content/starts") {
         let mut run = case.open().run;
         let mut reached = Vec::new();
         run.ahead_to_script_end();
@@ -200,7 +200,7 @@ fn every_protocol_reports_the_deciding_majority() {
 #[test]
 fn every_panel_that_a_story_can_highlight_has_a_tab() {
     let read = |path: &str| std::fs::read_to_string(root().join(path)).expect("the file exists");
-    let page = read("www/panel/panel.js") + &read("www/sandbox/sandbox.js");
+    let page = read("www/views/panel/panel.js") + &read("www/playground/sandbox/sandbox.js");
     let missing = Panel::ALL
         .map(|(name, _)| name)
         .into_iter()

@@ -6,7 +6,7 @@ use protocols::PROTOCOLS;
 use scenario::{parse, print};
 use tests::{Case, cases, surprises};
 
-const STARTS: &str = "www/starts";
+const STARTS: &str = "www/content/starts";
 
 /// Returns the time `millis` milliseconds after the run's current time.
 fn after(run: &dyn Run, millis: u64) -> Time {

@@ -1,8 +1,8 @@
 // Computes bounding boxes for the stage's shapes without a browser, to check that labels don't overlap
 // anything.
 
-import { textWidth } from "../../www/draw/labels.js";
-import { RADIUS } from "../../www/stage/ring-fit.js";
+import { textWidth } from "../../www/views/draw/labels.js";
+import { RADIUS } from "../../www/views/stage/ring-fit.js";
 
 const SHIFT = { start: 0, middle: 0.5, end: 1 };
 

@@ -2,14 +2,17 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { Chaos } from "../../www/app/modes/chaos/chaos.js";
+import { Chaos } from "../../www/playground/modes/chaos/chaos.js";
 import { open, root } from "./engines.js";
 
 const MINUTE = 60_000_000;
 
 /** Runs a cluster with random faults for one simulated minute, the way the page's player does. */
 async function playWith(protocol, seed) {
-  const text = readFileSync(new URL(`www/starts/${protocol}.scenario`, root), "utf8").split("\n\n", 1)[0];
+  const text = readFileSync(new URL(`www/content/starts/${protocol}.scenario`, root), "utf8").split(
+    "\n\n",
+    1,
+  )[0];
   const run = await open(text);
   const player = {
     setSpeed() {},

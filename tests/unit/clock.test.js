@@ -4,9 +4,9 @@
 import { expect, test } from "vitest";
 import { Engine } from "../../www/engine/engine.js";
 import { MainThreadHost } from "../../www/engine/main-thread-host.js";
-import { goBack, proceed } from "../../www/player/controls.js";
-import { Player } from "../../www/player/player.js";
-import { Story } from "../../www/player/story/story.js";
+import { goBack, proceed } from "../../www/views/player/controls.js";
+import { Player } from "../../www/views/player/player.js";
+import { Story } from "../../www/views/player/story/story.js";
 import { open, Run, scenarios, toScriptEnd } from "./engines.js";
 
 /** How many positions are sampled in each run. */
@@ -124,7 +124,7 @@ test("a frame stays small however long the logs are", async () => {
 }, 120_000);
 
 test("going back right after a press shows the prompt again, even though no time has passed", async () => {
-  const { text } = scenarios("www/starts").find(({ path }) => path.endsWith("/raft.scenario"));
+  const { text } = scenarios("www/content/starts").find(({ path }) => path.endsWith("/raft.scenario"));
   const { player } = await playerOf(text);
   const story = new Story();
   story.begin(player.info);
@@ -139,7 +139,7 @@ test("going back right after a press shows the prompt again, even though no time
 });
 
 test("the first frame after a press shows its effect", async () => {
-  const { text } = scenarios("www/starts").find(({ path }) => path.endsWith("/raft.scenario"));
+  const { text } = scenarios("www/content/starts").find(({ path }) => path.endsWith("/raft.scenario"));
   const { player, count } = await playerOf(text);
   await player.jump(["seekLine", [player.info.story.find(({ kind }) => kind === "invite").line]]);
   count.asks = 0;

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadEngine } from "../../scripts/build/engine.mjs";
-import { asWatched } from "../../www/scenarios/comparisons.js";
+import { asWatched } from "../../www/content/comparisons.js";
 
 const { Beside, Run } = await loadEngine();
 

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { loadEngine } from "../../scripts/build/engine.mjs";
 import { Engine } from "../../www/engine/engine.js";
 import { MainThreadHost } from "../../www/engine/main-thread-host.js";
-import { FeedSource } from "../../www/player/feed-source.js";
-import { Player } from "../../www/player/player.js";
+import { FeedSource } from "../../www/views/player/feed-source.js";
+import { Player } from "../../www/views/player/player.js";
 
 const { Run } = await loadEngine();
 

@@ -4,9 +4,9 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { layout, layoutKey } from "../../www/stage/layout.js";
-import { picture } from "../../www/stage/picture.js";
-import { STORY } from "../../www/stage/presets.js";
+import { layout, layoutKey } from "../../www/views/stage/layout.js";
+import { picture } from "../../www/views/stage/picture.js";
+import { STORY } from "../../www/views/stage/presets.js";
 import { clashes, lostIn, thingsOf, tight, unnamedLeaders, wordsOf } from "./boxes.js";
 import { open, root, scenarios } from "./engines.js";
 
@@ -109,7 +109,7 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
   "labels stay clear while %s runs with 3, 5, 7 and 9 servers",
   async (protocol) => {
     const seen = fresh();
-    const start = readFileSync(new URL(`www/starts/${protocol}.scenario`, root), "utf8");
+    const start = readFileSync(new URL(`www/content/starts/${protocol}.scenario`, root), "utf8");
     for (const servers of [3, 5, 7, 9]) {
       const run = await open(start.replace(/^protocol .*$/m, `$&\nservers ${servers}`));
       const info = run.info();

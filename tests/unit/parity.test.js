@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { open, played, scenarios, toScriptEnd } from "./engines.js";
 
 test("a link made in WebAssembly opens the same run", async () => {
-  const [{ text }] = scenarios("www/starts");
+  const [{ text }] = scenarios("www/content/starts");
   const run = await open(text);
   const there = run.constructor.fromLink(run.link(false));
   expect(there.differs()).toBeUndefined();

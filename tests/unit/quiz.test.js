@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { loadEngine } from "../../scripts/build/engine.mjs";
-import { disguised, hideAnswer } from "../../www/search/hide-answer.js";
+import { disguised, hideAnswer } from "../../www/playground/search/hide-answer.js";
 import { scenarios } from "./engines.js";
 
 const { Run } = await loadEngine();

@@ -2,7 +2,7 @@
 // file. Each line has a rule's protocol, key, sentence, effect when off and source, separated by tabs.
 
 import { expect, test } from "vitest";
-import { PROTOCOLS } from "../../www/scenarios/protocols.js";
+import { PROTOCOLS } from "../../www/content/protocols.js";
 import { Run } from "./engines.js";
 
 test("the course's list of rules matches the engine's (update with `npm run golden`)", async () => {
@@ -12,5 +12,5 @@ test("the course's list of rules matches the engine's (update with `npm run gold
       .filter(({ kind }) => kind !== "extra")
       .map(({ key, words, whenOff, source }) => `${[protocol, key, words, whenOff, source].join("\t")}\n`),
   );
-  await expect(lines.join("")).toMatchFileSnapshot("../../www/course/rules.txt");
+  await expect(lines.join("")).toMatchFileSnapshot("../../www/playground/course/rules.txt");
 });

@@ -1,14 +1,14 @@
 // The stories that Share proposes, tried on the real engine.
 
 import { expect, test } from "vitest";
+import { PROTOCOLS } from "../../www/content/protocols.js";
 import { DirectEngine } from "../../www/engine/direct.js";
-import { plainText } from "../../www/player/commands.js";
-import { MAX_STEPS, MIN_STEPS } from "../../www/player/story/key-steps.js";
-import { freshCluster } from "../../www/sandbox/fresh-cluster.js";
-import { PROTOCOLS } from "../../www/scenarios/protocols.js";
-import { Draft } from "../../www/share/story/draft.js";
-import { withoutStory } from "../../www/share/story/script.js";
-import { storyMoments } from "../../www/still/story-moments.js";
+import { freshCluster } from "../../www/playground/sandbox/fresh-cluster.js";
+import { Draft } from "../../www/playground/share/story/draft.js";
+import { withoutStory } from "../../www/playground/share/story/script.js";
+import { storyMoments } from "../../www/views/pictures/story-moments.js";
+import { plainText } from "../../www/views/player/commands.js";
+import { MAX_STEPS, MIN_STEPS } from "../../www/views/player/story/key-steps.js";
 import { Run, scenarios, toScriptEnd } from "./engines.js";
 
 const isFull = process.env.CAMPAIGN === "full";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { transports } from "../testing/hosts.js";
-import { SAMPLE, SampleRun } from "../testing/sample-run.js";
 import { Engine } from "./engine.js";
 import { Superseded } from "./errors.js";
 import { MainThreadHost } from "./main-thread-host.js";
+import { transports } from "./testing/hosts.js";
+import { SAMPLE, SampleRun } from "./testing/sample-run.js";
 
 /** A run whose engine crashes on demand. */
 class FragileRun extends SampleRun {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { sampleRun } from "../testing/sample-run.js";
 import { cutsOf, networkLine, presets, toggled } from "./network-actions.js";
+import { sampleRun } from "./testing/sample-run.js";
 
 const cut = (from, to) => ({ from, to });
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { SAMPLE, SampleRun } from "../testing/sample-run.js";
 import { Engine } from "./engine.js";
 import { MainThreadHost } from "./main-thread-host.js";
 import { shareHost } from "./shared-host.js";
+import { SAMPLE, SampleRun } from "./testing/sample-run.js";
 
 test("figures share one host with a run each, and the last figure closes it", async () => {
   let started = 0;

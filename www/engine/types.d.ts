@@ -69,10 +69,10 @@ export type FactView = Omit<FactInside, "was" | "synced">;
 
 export interface NodeFrame extends Answers.NodeFrame {
   /**
-   * Entries just lost: overwritten by `by`, or lost in a crash if that is null. Set by `player/losses.js`.
+   * Entries just lost: overwritten by `by`, or lost in a crash if that is null. Set by `views/player/losses.js`.
    */
   lost?: { by: Place | null; cells: Cell[] };
-  /** Shown instead of the role during a violation. `player/violation.js` sets this, `isWrong` and `isHarmed`. */
+  /** Shown instead of the role during a violation. `views/player/violation.js` sets this, `isWrong` and `isHarmed`. */
   fault?: Answers.Fault;
 }
 export interface OpView extends Answers.OpView {

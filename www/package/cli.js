@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
-import { attack } from "./cli/attack.js";
+import { attack } from "../workshop/cli/attack.js";
 import { loadEngine } from "./cli/engines.js";
 import { read } from "./cli/files.js";
 import { messageOf, printError } from "./cli/output.js";

@@ -64,7 +64,7 @@ export const base = css`
   }
 `;
 
-/** Styles for an element that is printed as a static image. See still/print.js. */
+/** Styles for an element that is printed as a static image. See views/pictures/print.js. */
 export const printed = css`
   .print {
     display: none;

@@ -1,13 +1,13 @@
 // The entry point of the single-file build. It shows the playground, a landing page or the licences, depending on
 // the query string.
 
-import playgroundStyles from "../../../www/app/page.css?inline";
-import courseStyles from "../../../www/course/page.css?inline";
+import playgroundStyles from "../../../www/playground/app/page.css?inline";
+import courseStyles from "../../../www/playground/course/page.css?inline";
 
 const VIEWS = {
-  playground: { styles: playgroundStyles, start: () => import("../../../www/app/app.js") },
-  course: { styles: courseStyles, start: () => import("../../../www/course/page.js") },
-  play: { styles: courseStyles, start: () => import("../../../www/course/play-page.js") },
+  playground: { styles: playgroundStyles, start: () => import("../../../www/playground/app/app.js") },
+  course: { styles: courseStyles, start: () => import("../../../www/playground/course/page.js") },
+  play: { styles: courseStyles, start: () => import("../../../www/playground/course/play-page.js") },
   cluster: { styles: courseStyles },
   write: { styles: courseStyles, start: () => import("./write-page.js") },
   licences: { styles: courseStyles },
@@ -21,5 +21,5 @@ const sheet = new CSSStyleSheet();
 sheet.replaceSync(styles);
 document.adoptedStyleSheets = [sheet];
 document.body.replaceChildren(document.getElementById(`page-${name}`).content);
-if (name !== "playground") import("../../../www/app/site-header.js");
+if (name !== "playground") import("../../../www/playground/app/site-header.js");
 start?.();

@@ -2,10 +2,10 @@
 
 const WORKERS = import.meta.glob([
   "../../../www/engine/worker.js",
-  "../../../www/app/modes/history/worker.js",
-  "../../../www/app/modes/plan/worker.js",
-  "../../../www/search/search-worker.js",
-  "../../../www/panel/editor/author-worker.js",
+  "../../../www/operator/histories/worker.js",
+  "../../../www/operator/planner/worker.js",
+  "../../../www/playground/search/search-worker.js",
+  "../../../www/views/panel/editor/author-worker.js",
 ]);
 
 WORKERS[`../../../www/${globalThis.name}`]();

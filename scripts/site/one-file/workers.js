@@ -18,10 +18,10 @@ function start(name) {
 }
 
 export const startEngineWorker = () => start("engine/worker.js");
-export const startSearchWorker = () => start("search/search-worker.js");
-export const startAuthorWorker = () => start("panel/editor/author-worker.js");
-export const startPlanWorker = () => start("app/modes/plan/worker.js");
-export const startHistoryWorker = () => start("app/modes/history/worker.js");
+export const startSearchWorker = () => start("playground/search/search-worker.js");
+export const startAuthorWorker = () => start("views/panel/editor/author-worker.js");
+export const startPlanWorker = () => start("operator/planner/worker.js");
+export const startHistoryWorker = () => start("operator/histories/worker.js");
 
 /** A file has no origin that other pages could share a worker with, so each page starts its own. */
 export function shareEngineWorker() {

@@ -119,7 +119,7 @@ test("the global installation in docs/install.md provides the command", () => {
   };
   expect(run("sh", ["-ec", `cd "${root}"\n${commands.replace("./target", target)}`], env)).toEqual({
     code: 0,
-    printed: expect.stringMatching(/^ok +www\/starts\/raft\.scenario/m),
+    printed: expect.stringMatching(/^ok +www\/content\/starts\/raft\.scenario/m),
   });
   rmSync(prefix, { recursive: true });
 });

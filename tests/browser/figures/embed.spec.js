@@ -375,7 +375,7 @@ test("at the Share dialog's sizes, the first story's ring of servers doesn't mov
   page,
   show,
 }) => {
-  await show(figureWith(read("www/starts/raft.scenario")));
+  await show(figureWith(read("www/content/starts/raft.scenario")));
   const figure = page.locator("consensus-playground");
   /** Returns each server's centre and radius at each size. */
   const rings = async () => {

@@ -28,7 +28,7 @@ test("a framework can create a figure before the module loads and update it late
   await expect(servers(page)).toHaveCount(2);
 });
 
-/** How Markdown renderers output a scenario that contains a blank line. See also www/embed/inline.test.js. */
+/** How Markdown renderers output a scenario that contains a blank line. See also www/playground/embed/inline.test.js. */
 const RENDERED = [
   `<pre><code class="language-consensus">${four}\nsubmit c1 -&gt; n1 set x=1\n</code></pre>`,
   `<script type="text/plain">\n${four}<p>submit c1 -&gt; n1 set x=1\n</script>`,

@@ -1,10 +1,10 @@
 // Tests a user's program in a figure on a third-party page.
 
-import { decodeProgramLink, encodeProgramLink } from "../../../www/program/link.js";
-import { frameSnippet } from "../../../www/share/snippets.js";
+import { frameSnippet } from "../../../www/playground/share/snippets.js";
+import { decodeProgramLink, encodeProgramLink } from "../../../www/workshop/program/link.js";
 import { ask, expect, html, read, servers, test, three } from "./article.js";
 
-const source = `// <b>Not markup</b>\n${read("www/program/examples/raft.js")}`;
+const source = `// <b>Not markup</b>\n${read("www/workshop/examples/raft.js")}`;
 const linkTo = (source) => encodeProgramLink({ source, stage: "retries", run: "", passed: null });
 const figureOf = (link) => `<consensus-playground link="${link}" autoplay></consensus-playground>`;
 const run = (scope) => scope.getByRole("button", { name: "Run", exact: true });

@@ -1,6 +1,6 @@
 // The ways to embed a run, for the tests that try each of them in every browser.
 
-import { elementSnippet, frameSnippet } from "../../../www/share/snippets.js";
+import { elementSnippet, frameSnippet } from "../../../www/playground/share/snippets.js";
 
 const THREE_SERVERS = "consensus 1\nprotocol raft\nservers 3\n";
 const FIGURE = {

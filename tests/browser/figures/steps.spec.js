@@ -1,6 +1,6 @@
 // Tests stepping through a figure, by its own controls, from a script, from the article's text and with a clicker.
 
-import { STALE_LEADER } from "../../../www/testing/stale-leader.js";
+import { STALE_LEADER } from "../../../www/engine/testing/stale-leader.js";
 import { playToStop, playUntil, settled } from "../support/playback.js";
 import { ask, caption, expect, expectStep, figureWith, goOn, test } from "./article.js";
 

@@ -1,4 +1,4 @@
-import { STALE_LEADER, TWO_LEADERS } from "../../../www/testing/stale-leader.js";
+import { STALE_LEADER, TWO_LEADERS } from "../../../www/engine/testing/stale-leader.js";
 import { open } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 

@@ -1,4 +1,4 @@
-import { STALE_LEADER, TRUNCATED } from "../../../www/testing/stale-leader.js";
+import { STALE_LEADER, TRUNCATED } from "../../../www/engine/testing/stale-leader.js";
 import { violations, violationsInAnyLight } from "../support/axe.js";
 import { clippedTexts } from "../support/clipped-text.js";
 import { chooseOption, halt, open } from "../support/cluster.js";

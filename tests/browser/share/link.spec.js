@@ -1,5 +1,5 @@
 import { course } from "../../../scripts/build/course.mjs";
-import { encodeProgramLink } from "../../../www/program/link.js";
+import { encodeProgramLink } from "../../../www/workshop/program/link.js";
 import {
   bar,
   compareProtocols,

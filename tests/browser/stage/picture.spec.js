@@ -1,6 +1,6 @@
 // Checks the picture and the log grid in a real browser: input, focus, real fonts and accessibility.
 
-import { STALE_LEADER, TWO_LEADERS } from "../../../www/testing/stale-leader.js";
+import { STALE_LEADER, TWO_LEADERS } from "../../../www/engine/testing/stale-leader.js";
 import { violations } from "../support/axe.js";
 import { halt, item, open, server } from "../support/cluster.js";
 import { playUntil, settled } from "../support/playback.js";

@@ -13,7 +13,7 @@ const THREE_PROTOCOLS = "same-failure-three-protocols-the-entry-lives-on";
 const FIGURE_8 = "a-majority-is-not-enough-for-an-entry-of-an-older-term";
 
 const LESSONS = course().flatMap(({ lessons }) => lessons.map(({ key }) => ({ name: key, hash: `#${key}` })));
-const FOLDER = new URL("../../../www/sandbox/experiments/", import.meta.url);
+const FOLDER = new URL("../../../www/playground/sandbox/experiments/", import.meta.url);
 const EXPERIMENTS = readdirSync(FOLDER, { recursive: true })
   .map((path) => path.replaceAll("\\", "/"))
   .filter((path) => path.endsWith(".scenario"))

@@ -1,7 +1,7 @@
 // Walks through a story like a user who only presses the highlighted button, with the mouse or a single key.
 // `npm run verify:full` does this for every lesson, bug and puzzle at one of five screen sizes.
 
-import { UNFOLDING } from "../../../www/player/captions.js";
+import { UNFOLDING } from "../../../www/views/player/captions.js";
 import { settled } from "../support/playback.js";
 
 /** These only fill the bar while the run plays, so nothing is lost if they vanish unread. */

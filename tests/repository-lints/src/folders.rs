@@ -115,9 +115,9 @@ fn only_entry_modules_are_at_the_top_of_www() {
 #[test]
 fn every_form_of_import_is_detected() {
     let text = "import { a } from \"../engine/a.js\";\n/** @import { B } from \"../app/b\" */\n\
-                /** @type {import(\"../../www/stage/c.js\").C} */\nnew URL(\"./worker.js\", import.meta.url);\n\
+                /** @type {import(\"../../www/views/stage/c.js\").C} */\nnew URL(\"./worker.js\", import.meta.url);\n\
                 import { html } from \"lit/html.js\";\n";
-    let source = Source { path: "www/draw/x.js".to_owned(), text: text.to_owned() };
+    let source = Source { path: "www/views/draw/x.js".to_owned(), text: text.to_owned() };
     let found = imports(&source);
     let names: Vec<&str> = found.iter().map(|(_, name)| name.as_str()).collect();
     assert_eq!(names, ["engine", "app", "stage", "draw"]);

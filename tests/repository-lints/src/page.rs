@@ -38,7 +38,8 @@ fn the_page_has_no_unseeded_randomness() {
 }
 
 /// These modules run in Node, or inside a request that is already tracked, or don't use the page's modules.
-const UNTRACKED: [&str; 4] = ["www/engine/", "www/package/", "www/program/", SMALLEST];
+const UNTRACKED: [&str; 5] =
+    ["www/engine/", "www/package/", "www/workshop/cli/", "www/workshop/program/", SMALLEST];
 
 #[test]
 fn the_page_is_unsettled_while_a_module_loads() {
@@ -57,12 +58,12 @@ fn the_page_is_unsettled_while_a_module_loads() {
 /// The files that may start or stop the playback clock: those that perform actions, and the elements that
 /// display a run.
 const CLOCK_OWNERS: [&str; 6] = [
-    "www/player/",
-    "www/view/run-element.js",
-    "www/app/app.js",
-    "www/app/modes/modes.js",
-    "www/sandbox/",
-    "www/embed/figure.js",
+    "www/views/player/",
+    "www/views/run/run-element.js",
+    "www/playground/app/app.js",
+    "www/playground/modes/modes.js",
+    "www/playground/sandbox/",
+    "www/playground/embed/figure.js",
 ];
 
 #[test]

@@ -54,8 +54,9 @@ pub(crate) fn is_page(path: &str) -> bool {
     let is_other = [
         "www/lessons/",
         "www/package/",
-        "www/program/examples",
-        "www/program/workshop",
+        "www/workshop/cli/",
+        "www/workshop/examples",
+        "www/workshop/stages",
         "www/wasm/",
         "www/dist/",
     ]

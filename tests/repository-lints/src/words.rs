@@ -59,7 +59,7 @@ fn the_page_uses_no_protocol_terms() {
     let word = pattern(WORDS);
     let message = message_in_quotes();
     // That file recognises the names in users' programs, which follow any paper they like.
-    let is_neutral = |path: &str| is_page(path) && path != "www/program/variables.js";
+    let is_neutral = |path: &str| is_page(path) && path != "www/workshop/program/variables.js";
     let findings: Vec<String> =
         sources(is_neutral).iter().flat_map(|source| protocol_terms(source, &word, &message)).collect();
     none(&findings, ADVICE);

@@ -166,7 +166,7 @@ fn captions_report_role_changes_waits_and_replies_correctly() {
             findings.wrong.push(format!("in this scenario:\n{}", story.text));
         }
     }
-    for case in ["tests/narration", "www/starts", "www/lessons"].into_iter().flat_map(cases) {
+    for case in ["tests/narration", "www/content/starts", "www/lessons"].into_iter().flat_map(cases) {
         findings.check_run(case.open().run.as_mut());
     }
     assert!(findings.wrong.is_empty(), "\n{}", findings.wrong.join("\n"));

@@ -131,7 +131,7 @@ fn shown_text(line: &str) -> Option<&str> {
 fn no_text_in_a_bundled_scenario_exceeds_the_word_limit() {
     let mut findings = Vec::new();
     let mut texts = 0;
-    for case in cases(FOLDER).into_iter().chain(cases("www/starts")) {
+    for case in cases(FOLDER).into_iter().chain(cases("www/content/starts")) {
         for (number, text) in
             (1..).zip(case.text.lines()).filter_map(|(number, line)| Some((number, shown_text(line)?)))
         {
@@ -159,7 +159,7 @@ fn no_lesson_stops_right_before_an_invitation() {
 #[test]
 fn every_button_label_fits() {
     let mut findings = Vec::new();
-    for case in cases(FOLDER).into_iter().chain(cases("www/starts")) {
+    for case in cases(FOLDER).into_iter().chain(cases("www/content/starts")) {
         for (number, line) in (1..).zip(case.text.lines()) {
             let words = shown_text(line).filter(|_| line.starts_with("invite ")).unwrap_or_default();
             if words.chars().count() > MAX_ON_A_BUTTON {

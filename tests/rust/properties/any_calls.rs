@@ -15,7 +15,7 @@ use tests::{Case, cases};
 
 /// The scenarios that users start from: lessons, each protocol's first story, and counterexamples.
 static FOUND: LazyLock<Vec<Case>> = LazyLock::new(|| {
-    ["www/lessons", "www/starts", "tests/counterexamples"].into_iter().flat_map(cases).collect()
+    ["www/lessons", "www/content/starts", "tests/counterexamples"].into_iter().flat_map(cases).collect()
 });
 
 /// A user's action on a run.
@@ -263,7 +263,7 @@ fn a_user_action_keeps_its_time_when_a_rule_is_switched_back_on() {
     let crash = |run: &dyn Run| run.text().lines().any(|line| line.ends_with("crash n2"));
     let mut tried = 0;
     let every = if tests::is_campaign() { 1 } else { 8 };
-    for case in ["www/lessons", "www/starts"].into_iter().flat_map(cases).step_by(every) {
+    for case in ["www/lessons", "www/content/starts"].into_iter().flat_map(cases).step_by(every) {
         let rules = case.open().run.spec().rules;
         for rule in rules.iter().filter(|rule| !rule.promise.is_empty()) {
             let mut run = case.open().run;

@@ -167,7 +167,7 @@ function makeCall(table, call, made) {
 test(
   "every call returns or fails cleanly, and the resulting run can be replayed",
   async () => {
-    const all = ["www/lessons", "www/starts", "tests/counterexamples"].flatMap(scenarios);
+    const all = ["www/lessons", "www/content/starts", "tests/counterexamples"].flatMap(scenarios);
     let left = CALLS;
     while (left > 0) {
       const { path, text } = oneOf(all);

@@ -4,8 +4,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { loadEngine } from "../../../scripts/build/engine.mjs";
 import { manifest } from "../../../scripts/package/manifest.mjs";
-import { ConsensusPlayground } from "../../../www/embed/element.js";
 import { ALIASES as NEW_NAMES } from "../../../www/engine/bindings/aliases.js";
+import { ConsensusPlayground } from "../../../www/playground/embed/element.js";
 import { root } from "../engines.js";
 import { complaint } from "./compiler.js";
 
@@ -46,6 +46,6 @@ test("the docs, the element, the engine in Node and their types have the same me
     `export const methods: { [Name in keyof Asked]: true } = ${all};`,
     `export const asked = (figure: ConsensusPlaygroundElement) => [${calls.join(", ")}];`,
   ];
-  const types = 'import type { Asked, ConsensusPlaygroundElement } from "../../www/embed/types";';
+  const types = 'import type { Asked, ConsensusPlaygroundElement } from "../../www/playground/embed/types";';
   expect(complaint(types, declarations)).toBe("");
 });

@@ -4,14 +4,14 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
-import { createCsv } from "../../../www/package/cli/attack/csv.js";
-import { grade, unfinished } from "../../../www/package/cli/attack/grade.js";
-import { Journal } from "../../../www/package/cli/attack/journal.js";
-import { readOptions } from "../../../www/package/cli/attack/options.js";
-import { readSubmissions } from "../../../www/package/cli/attack/submissions.js";
-import { attack } from "../../../www/package/cli/attack.js";
-import { THREADS } from "../../../www/package/cli/threads.js";
-import { encodeProgramLink } from "../../../www/program/link.js";
+import { attack } from "../../../www/workshop/cli/attack.js";
+import { createCsv } from "../../../www/workshop/cli/csv.js";
+import { grade, unfinished } from "../../../www/workshop/cli/grade.js";
+import { Journal } from "../../../www/workshop/cli/journal.js";
+import { readOptions } from "../../../www/workshop/cli/options.js";
+import { readSubmissions } from "../../../www/workshop/cli/submissions.js";
+import { THREADS } from "../../../www/workshop/cli/threads.js";
+import { encodeProgramLink } from "../../../www/workshop/program/link.js";
 
 const SETTINGS = { stage: "retries", findsHighest: false, seed: 1, schedules: 100 };
 const THROWS = "onRequest(() => { throw new Error('=1+1'); });";
@@ -192,13 +192,13 @@ test("a program that is stopped is unfinished, and hasn't failed", async () => {
   const controller = new AbortController();
   const control = { signal: controller.signal, onProgress: () => controller.abort() };
   const settings = { ...SETTINGS, stage: "safety", schedules: 20_000 };
-  const paxos = readFileSync(new URL("../../../www/program/examples/paxos.js", import.meta.url), "utf8");
+  const paxos = readFileSync(new URL("../../../www/workshop/examples/paxos.js", import.meta.url), "utf8");
   const result = await grade({ ...THREADS, size: 1 }, paxos, settings, control);
   expect(result).toMatchObject({ verdict: "unfinished", failure: null, mistake: null });
 });
 
 test("the highest stage comes with the failure at the next one", async () => {
-  const elect = readFileSync(new URL("../../../www/program/workshop/elect.js", import.meta.url), "utf8");
+  const elect = readFileSync(new URL("../../../www/workshop/stages/elect.js", import.meta.url), "utf8");
   const file = write("elect.js", elect + THROWS);
   const { code, printed } = await run(file, "--highest", "--stage", "crashes", "--schedules", "20", "--json");
   expect([code, ...JSON.parse(printed)]).toMatchObject([

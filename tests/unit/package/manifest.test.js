@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { manifest } from "../../../scripts/package/manifest.mjs";
-import { EVENTS } from "../../../www/embed/events.js";
-import { ATTRIBUTES } from "../../../www/embed/properties.js";
+import { EVENTS } from "../../../www/playground/embed/events.js";
+import { ATTRIBUTES } from "../../../www/playground/embed/properties.js";
 
 test("the custom element manifest describes every attribute and event", () => {
   const [{ attributes, events }] = manifest("element/embed.js").modules[0].declarations;

@@ -6,6 +6,7 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { loadEngine } from "../../../scripts/build/engine.mjs";
+import { elementTypes } from "../../../scripts/package/element-types.mjs";
 import { root } from "../engines.js";
 import { complaint } from "../methods/compiler.js";
 
@@ -13,19 +14,18 @@ const ENTRY = "engine/types.d.ts";
 const ENGINE = "types/engine/types.d.ts";
 const ANSWERS = "types/engine/answers.d.ts";
 const ELEMENT = "types/embed/types.d.ts";
-/** The source of each declaration file in the package. */
+/** The source of each declaration file that the package includes unchanged. */
 const SOURCES = {
   [ENTRY]: "www/package/engine.d.ts",
   [ENGINE]: "www/engine/types.d.ts",
   [ANSWERS]: "www/engine/answers.d.ts",
-  [ELEMENT]: "www/embed/types.d.ts",
 };
 
 const read = (file) => readFileSync(new URL(file, root), "utf8");
-const filesFrom = (sourceOf) =>
-  Object.fromEntries(Object.keys(SOURCES).map((file) => [file, read(sourceOf(file))]));
-const published = filesFrom((file) => `tests/types/published/${file}`);
-const current = filesFrom((file) => SOURCES[file]);
+const filesFrom = (contentOf) =>
+  Object.fromEntries([ENTRY, ENGINE, ANSWERS, ELEMENT].map((file) => [file, contentOf(file)]));
+const published = filesFrom((file) => read(`tests/types/published/${file}`));
+const current = filesFrom((file) => (file === ELEMENT ? elementTypes() : read(SOURCES[file])));
 
 /**
  * `Promised<T>` is what a published type guarantees. A union of strings may gain members. Methods become

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ActionMenus } from "../../../www/view/action-menus.js";
+import { ActionMenus } from "../../../www/views/run/action-menus.js";
 
 const LINES = ["pause n1", "fire n1 election", "wipe n1", "partition n1", "crash n1"];
 

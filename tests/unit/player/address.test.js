@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Address } from "../../../www/app/address.js";
+import { Address } from "../../../www/playground/app/address.js";
 
 let written = [];
 

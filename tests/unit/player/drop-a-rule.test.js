@@ -2,7 +2,7 @@
 // attention.
 
 import { afterEach, expect, test, vi } from "vitest";
-import { playToLoss, TEXTS, TITLES } from "../../../www/app/modes/drop/mode.js";
+import { playToLoss, TEXTS, TITLES } from "../../../www/playground/modes/drop/mode.js";
 import { open } from "../engines.js";
 import { Screen } from "./screen.js";
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { FirstScreen } from "../../../www/app/first-screen.js";
+import { FirstScreen } from "../../../www/playground/app/first-screen.js";
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());

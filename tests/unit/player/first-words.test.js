@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { readingTime } from "../../../www/player/captions.js";
-import { plainText } from "../../../www/player/commands.js";
-import { toFirstStep } from "../../../www/player/controls.js";
-import { firstStory } from "../../../www/scenarios/scenarios.js";
+import { firstStory } from "../../../www/content/scenarios.js";
+import { readingTime } from "../../../www/views/player/captions.js";
+import { plainText } from "../../../www/views/player/commands.js";
+import { toFirstStep } from "../../../www/views/player/controls.js";
 import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());

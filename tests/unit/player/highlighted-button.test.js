@@ -4,7 +4,10 @@ import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());
 
-const STARTS = scenarios("www/starts").map(({ path, text }) => [/([\w-]+)\.scenario$/.exec(path)[1], text]);
+const STARTS = scenarios("www/content/starts").map(({ path, text }) => [
+  /([\w-]+)\.scenario$/.exec(path)[1],
+  text,
+]);
 const MAX_MS = 60_000;
 /** Delays between presses in milliseconds, from hurried to leisurely. */
 const PAUSES = [0, 100, 350, 800, 2_000];

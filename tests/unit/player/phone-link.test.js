@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { phoneLink } from "../../../www/app/phone-link.js";
+import { phoneLink } from "../../../www/playground/app/phone-link.js";
 
 /** Summarises a run's QR code, given the length of its link and, for a built-in lesson, the lesson's name. */
 async function summarise(length, shortAddress, isAsItCame = false, site = "https://playground.example/") {

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import { Presenter } from "../../../www/player/presenter.js";
-import { Story } from "../../../www/player/story/story.js";
+import { Presenter } from "../../../www/views/player/presenter.js";
+import { Story } from "../../../www/views/player/story/story.js";
 
 const CLOCK = { state: "paused", holds: [], send: () => {} };
 const frame = /** @type {any} */ ({ position: 3, holds: [], checks: { broken: [{}] } });

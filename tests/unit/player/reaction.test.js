@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { Engine } from "../../../www/engine/engine.js";
 import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
-import { Player } from "../../../www/player/player.js";
-import { Reaction } from "../../../www/player/reaction.js";
+import { Player } from "../../../www/views/player/player.js";
+import { Reaction } from "../../../www/views/player/reaction.js";
 import { Run } from "../engines.js";
 
 /** The frame time, followed by the maximum and median waits for a result, in milliseconds. */

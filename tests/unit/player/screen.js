@@ -4,10 +4,10 @@
 import { vi } from "vitest";
 import { Engine } from "../../../www/engine/engine.js";
 import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
-import { Player } from "../../../www/player/player.js";
-import { Presenter } from "../../../www/player/presenter.js";
-import { Story } from "../../../www/player/story/story.js";
-import { RunElement } from "../../../www/view/run-element.js";
+import { Player } from "../../../www/views/player/player.js";
+import { Presenter } from "../../../www/views/player/presenter.js";
+import { Story } from "../../../www/views/player/story/story.js";
+import { RunElement } from "../../../www/views/run/run-element.js";
 import { Run } from "../engines.js";
 
 /** The frame time and the engine's response time, in milliseconds. */

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import { ShownLesson } from "../../../www/app/shown-lesson.js";
-import { courseProgress } from "../../../www/scenarios/progress.js";
+import { courseProgress } from "../../../www/content/progress.js";
+import { ShownLesson } from "../../../www/playground/app/shown-lesson.js";
 
 /** Opens a three-step lesson at the given step, as a link would. */
 async function openedAt(step) {

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { freePlay, start } from "../../../www/scenarios/scenarios.js";
+import { freePlay, start } from "../../../www/content/scenarios.js";
 import { Screen } from "./screen.js";
 
 afterEach(() => vi.useRealTimers());

@@ -5,9 +5,9 @@
 import { expect, test } from "vitest";
 import { Engine } from "../../../www/engine/engine.js";
 import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
-import { Player } from "../../../www/player/player.js";
-import { Presenter } from "../../../www/player/presenter.js";
-import { Story } from "../../../www/player/story/story.js";
+import { Player } from "../../../www/views/player/player.js";
+import { Presenter } from "../../../www/views/player/presenter.js";
+import { Story } from "../../../www/views/player/story/story.js";
 import { Run, scenarios } from "../engines.js";
 
 const LESSONS = scenarios("www/lessons").filter(({ text }) => !/^beside /m.test(text));

@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { findAftermath } from "../../../www/search/aftermath.js";
+import { findAftermath } from "../../../www/playground/search/aftermath.js";
 import { open, root, scenarios } from "../engines.js";
 
 const read = (name) => readFileSync(new URL(`tests/counterexamples/${name}.scenario`, root), "utf8");
@@ -52,7 +52,7 @@ test("if no client is affected, the attempts leave the run unchanged", async () 
 test("with every rule on, no client is affected", async () => {
   const hasAllRules = ({ text }) => !/^(without|beside|option reads (local|lease))\b/m.test(text);
   const runs = [
-    "www/starts",
+    "www/content/starts",
     "www/lessons/a-growing-log",
     "www/lessons/one-log-for-all",
     "www/lessons/zab",

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { loadEngine } from "../../../scripts/build/engine.mjs";
 import { Engine } from "../../../www/engine/engine.js";
 import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
-import { Player } from "../../../www/player/player.js";
-import { markOf } from "../../../www/player/time/stretch.js";
-import { challenge, turningPoints } from "../../../www/search/turning-points.js";
+import { challenge, turningPoints } from "../../../www/playground/search/turning-points.js";
+import { Player } from "../../../www/views/player/player.js";
+import { markOf } from "../../../www/views/player/time/stretch.js";
 import { scenarios } from "../engines.js";
 
 const { Search, Run } = await loadEngine();

@@ -3,13 +3,13 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { expect, test } from "vitest";
-import * as paxosGame from "../../../www/app/modes/games/paxos/picture.js";
-import * as raftGame from "../../../www/app/modes/games/raft/picture.js";
-import { explainViolation } from "../../../www/player/violation.js";
-import { layout, layoutKey } from "../../../www/stage/layout.js";
-import { picture } from "../../../www/stage/picture.js";
-import { serversOf } from "../../../www/stage/pictures.js";
-import { SANDBOX, STORY } from "../../../www/stage/presets.js";
+import * as paxosGame from "../../../www/playground/games/paxos/picture.js";
+import * as raftGame from "../../../www/playground/games/raft/picture.js";
+import { explainViolation } from "../../../www/views/player/violation.js";
+import { layout, layoutKey } from "../../../www/views/stage/layout.js";
+import { picture } from "../../../www/views/stage/picture.js";
+import { serversOf } from "../../../www/views/stage/pictures.js";
+import { SANDBOX, STORY } from "../../../www/views/stage/presets.js";
 import { open, playTo, scenarios } from "../engines.js";
 
 /** The frame fields that contain user-facing text. */
@@ -97,7 +97,7 @@ test.each([
   ["paxos", paxosGame],
 ])("scrambling doesn't change the picture of any round of the %s game", async (name, { draw }) => {
   const LAST_ROUND = 12;
-  const rounds = scenarios(`www/app/modes/games/${name}`);
+  const rounds = scenarios(`www/playground/games/${name}`);
   expect(rounds.length).toBeGreaterThan(9);
   for (const { path, text } of rounds) {
     const run = await open(text);

@@ -1,7 +1,7 @@
 // Plays lessons on a browserless screen and records every text that the story bar shows on the way.
 
 import { afterEach, expect, test, vi } from "vitest";
-import { UNFOLDING, WITHOUT } from "../../../www/player/captions.js";
+import { UNFOLDING, WITHOUT } from "../../../www/views/player/captions.js";
 import { scenarios } from "../engines.js";
 import { Screen } from "../player/screen.js";
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { SAMPLE, SampleRun } from "../../testing/sample-run.js";
 import { RunTable } from "../run-table.js";
+import { SAMPLE, SampleRun } from "../testing/sample-run.js";
 import { checkCall, checkedArguments } from "./arguments.js";
 
 const types = readFileSync(new URL("../types.d.ts", import.meta.url), "utf8");

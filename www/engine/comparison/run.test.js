@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { comparison, info, script, window } from "../../testing/fake-comparison.js";
+import { comparison, info, script, window } from "../testing/fake-comparison.js";
 import { ComparisonRun } from "./run.js";
 
 /** Two runs with a story. `said` is the current caption or question. */

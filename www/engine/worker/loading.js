@@ -1,5 +1,5 @@
 // Tracks an engine's download progress. The loader reports it, a worker forwards it to its pages, and
-// player/loading-line.js displays it.
+// views/player/loading-line.js displays it.
 
 /**
  * Progress in kB transferred, or in build steps while the server is still building the engine. A total of 0

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { nearWorker } from "../../testing/hosts.js";
 import { EngineDied } from "../errors.js";
+import { nearWorker } from "../testing/hosts.js";
 import { Remote } from "./remote.js";
 
 const adder = async (report = () => {}) => ({

@@ -2,10 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { decodeText } from "../../panel/editor/decode-text.js";
-import { STAGES } from "../../program/stages.js";
+import { decodeText } from "../../views/panel/editor/decode-text.js";
+import { STAGES } from "../../workshop/program/stages.js";
 
-/** @import { Program } from "../../program/types" */
+/** @import { Program } from "../../workshop/program/types" */
 
 export const STAGE_KEYS = STAGES.map(({ key }) => key);
 
@@ -19,7 +19,7 @@ const REASONS = {
 export class FileError extends Error {
   /**
    * @param {string} file
-   * @param {import("../../program/types").Mistake} mistake
+   * @param {import("../../workshop/program/types").Mistake} mistake
    */
   constructor(file, mistake) {
     super(`${location(file, mistake)}: ${mistake.message}`);

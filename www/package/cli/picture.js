@@ -5,13 +5,13 @@ import { parseArgs } from "node:util";
 import { DirectEngine } from "../../engine/direct.js";
 import { isManualText } from "../../engine/manual-mode.js";
 import { seatsFor } from "../../engine/seats.js";
-import { hasHeadline } from "../../player/headline.js";
-import { Losses, positionsToReplay, RECENT_EVENTS } from "../../player/losses.js";
-import { lineOfStep, stepsOf } from "../../player/story/story.js";
-import { storyGif } from "../../share/animation.js";
-import { Draft } from "../../share/story/draft.js";
-import { pictureFile } from "../../still/markup.js";
-import { still, stretchBefore } from "../../still/still.js";
+import { storyGif } from "../../playground/share/animation.js";
+import { Draft } from "../../playground/share/story/draft.js";
+import { pictureFile } from "../../views/pictures/markup.js";
+import { still, stretchBefore } from "../../views/pictures/still.js";
+import { hasHeadline } from "../../views/player/headline.js";
+import { Losses, positionsToReplay, RECENT_EVENTS } from "../../views/player/losses.js";
+import { lineOfStep, stepsOf } from "../../views/player/story/story.js";
 import { UserError } from "./user-error.js";
 
 /** @import { Run, RunConstructor } from "../../engine/types" */
@@ -126,7 +126,7 @@ export function svgOf(...args) {
  * Returns the animation of a run's story. A run without one gets the steps that the Share dialog would propose.
  * @param {RunConstructor} maker
  * @param {Run} run
- * @param {import("../../still/story.js").Look} look
+ * @param {import("../../views/pictures/story.js").Look} look
  * @param {Parameters<typeof storyGif>[2]} rasterise
  */
 export async function animationOf(maker, run, look, rasterise) {

@@ -1,13 +1,13 @@
 // The commands that check a scenario and create its link. A scenario with `protocol program` is played in a
 // worker thread, with the program that it names.
 
-import { encodeProgramLink } from "../../program/link.js";
-import { ProgramError } from "../../program/mistake.js";
-import { WatchedWorker } from "../../program/watchdog.js";
+import { THREADS } from "../../workshop/cli/threads.js";
+import { encodeProgramLink } from "../../workshop/program/link.js";
+import { ProgramError } from "../../workshop/program/mistake.js";
+import { WatchedWorker } from "../../workshop/program/watchdog.js";
 import { loadEngine } from "./engines.js";
 import { FileError, programOf, read } from "./files.js";
 import { annotate, plain, print, printError } from "./output.js";
-import { THREADS } from "./threads.js";
 
 /**
  * Runs scenarios and checks their expectations. Returns the highest exit code.

@@ -472,7 +472,7 @@ fn grade_reports_which_links_solve_a_puzzle() {
 
 #[test]
 fn grade_reports_how_many_rules_each_player_found() {
-    let game = |name: &str| format!("www/app/modes/games/{name}/rounds.json"); // a built-in game can also be named
+    let game = |name: &str| format!("www/playground/games/{name}/rounds.json"); // a built-in game can also be named
     let class = "Ann https://playground.example/#build-paxos-1=2.13.2.1.3.1.2.1.3.2.\n\
         Bob build-paxos-1=2.13.1.\nEve build-raft-1=2.\n";
     let (code, out, err) = run_on(&["grade", &game("paxos"), "-"], class);
@@ -489,7 +489,7 @@ fn grade_reports_how_many_rules_each_player_found() {
 
 #[test]
 fn a_counterexample_keeps_the_settings_of_its_file_and_verifies() {
-    let round = root().join("www/app/modes/games/raft/3-two-votes.scenario");
+    let round = root().join("www/playground/games/raft/3-two-votes.scenario");
     let (code, found, err) = run(&["explore", &round.to_string_lossy()]);
     assert!(code == 1 && found.contains("\noption no-op off\n"), "{found}{err}");
     let scenario = &found[found.find("consensus 1").expect("a scenario is printed")..];

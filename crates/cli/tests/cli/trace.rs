@@ -2,7 +2,7 @@
 
 use crate::consensus::{run, run_on};
 
-const FOLDER: &str = "www/app/modes/logs/a-disk-forgets-a-vote";
+const FOLDER: &str = "www/operator/logs/a-disk-forgets-a-vote";
 
 #[test]
 fn a_violation_is_the_headline_and_exits_with_1() {
@@ -29,7 +29,7 @@ fn a_correct_log_exits_with_0_and_another_file_with_2() {
 
 #[test]
 fn the_diagnosis_can_be_printed_as_json() {
-    let files = [1, 2, 3].map(|number| format!("www/app/modes/logs/quorum-lost/etcd-{number}.log"));
+    let files = [1, 2, 3].map(|number| format!("www/operator/logs/quorum-lost/etcd-{number}.log"));
     let (code, out, err) = run(&["trace", "--json", &files[0], &files[1], &files[2]]);
     assert_eq!((code, err.as_str()), (0, ""));
     let json: serde_json::Value = serde_json::from_str(&out).expect("it is JSON");

@@ -1,6 +1,6 @@
 //! The engine for a user's program: a thin `wasm-bindgen` layer over [`workshop`].
 //!
-//! It is separate from the main engine because few visitors write a program. `www/program/types.d.ts` documents
+//! It is separate from the main engine because few visitors write a program. `www/workshop/program/types.d.ts` documents
 //! its classes.
 
 use bridge::views::number;

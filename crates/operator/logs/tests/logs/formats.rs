@@ -22,7 +22,7 @@ fn leaders(observed: &Observed) -> Vec<(String, Option<u64>)> {
 
 #[test]
 fn the_sample_shows_a_server_that_forgot_its_term_and_its_vote() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../www/app/modes/logs/a-disk-forgets-a-vote");
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../../www/operator/logs/a-disk-forgets-a-vote");
     let text = |name: &str| std::fs::read_to_string(format!("{folder}/{name}")).expect("it exists");
     let names = ["server-1.log", "server-2.log", "server-3.log"];
     let texts = names.map(text);

@@ -237,7 +237,7 @@ fn the_hint_for_an_untouched_cluster_is_not_part_of_the_headline() {
 
 #[test]
 fn why_answers_each_caption_of_a_rule_card() {
-    let mut run = open(include_str!("../../../../../../www/app/modes/drop/elect-anyone.scenario"));
+    let mut run = open(include_str!("../../../../../../www/playground/modes/drop/elect-anyone.scenario"));
     run.ahead_to_script_end();
     let story = playground::info(run.as_ref(), None).story;
     let answers = [0, 1].map(|step| {

@@ -1,0 +1,81 @@
+// What a failure's report says about a beginner's mistake, and where its link opens.
+
+import { expect, test } from "vitest";
+import { reviewFailure } from "../../../www/workshop/program/failure.js";
+import { load, Program, play, Run, shipped } from "./harness.js";
+import { plant } from "./planted-bugs.js";
+
+const ELECT = shipped("workshop/elect");
+const REPLICATE = shipped("workshop/replicate");
+
+/** Slower heartbeats make the ten seconds of a stall quicker to play. */
+const SLOW = ['"heartbeat", 100', '"heartbeat", 250'];
+const HEADER = "consensus 1\nprotocol program\nclient-retries 255\n";
+
+/** Returns the stall that a script ends in, with its warnings and the event at which its link opens. */
+async function stallOf(source, stage, script) {
+  const interpreter = await load(source, stage);
+  const notesOf = (run) => run.calls().map(interpreter.explain);
+  const text = `${HEADER}${script}\nrun 12s\n`;
+  const { run: link, warnings } = reviewFailure({ Program, Run }, { text, invariant: "progress" }, notesOf);
+  const run = Run.fromLink(link);
+  const [{ event }] = notesOf(run);
+  run.run(13_000_000);
+  const [violation] = run.frame().checks.broken;
+  run.free();
+  return { words: violation.text, opensAt: event.kind ?? event.name ?? event.type, warnings };
+}
+
+test.each([
+  ["received, but never applied", ["  log.push({ term, command });\n", ""], "request"],
+  ["logged, but never copied", ["log.slice(prevIndex + 1)", "[]"], "request"],
+  ["copied to a majority, but never applied", ["      commitUpTo(index);\n", ""], "AppendEntries"],
+  ["committed, but never applied", ["lastApplied < commitIndex", "false"], "AppendEntriesReply"],
+  ["applied, but never answered", ["reply(command, result)", "result"], "AppendEntriesReply"],
+  [
+    "only ever redirected",
+    ['if (role !== "leader") return redirect(command, leader)', "return redirect(command, null)"],
+    "request",
+  ],
+])("a stall says that the command was %s, and opens there", async (words, edit, opensAt) => {
+  const stall = await stallOf(plant(REPLICATE, [edit, SLOW]), "replicate", "run 1s\nsubmit c1 set x=a");
+  expect(stall).toMatchObject({ words: expect.stringContaining(words), opensAt });
+});
+
+test("a stall says if nobody votes, and opens at the first election", async () => {
+  const stall = await stallOf(plant(ELECT, [["&& isFree", "&& false"]]), "elect", "");
+  expect(stall).toMatchObject({ words: expect.stringContaining("no server voted"), opensAt: "election" });
+});
+
+test.each([
+  ["read", [["!m.granted", "!m.voteGranted"]]],
+  [
+    "destructured",
+    [
+      ["!m.granted", "!voteGranted"],
+      ["  // A late reply", "  const { voteGranted } = m;\n  // A late reply"],
+    ],
+  ],
+  [
+    "a destructured parameter",
+    [
+      ["!m.granted", "!voteGranted"],
+      ['on("RequestVoteReply", (m, from)', 'on("RequestVoteReply", ({ voteGranted, ...m }, from)'],
+    ],
+  ],
+])("a stall opens at the vote whose misspelt field is %s, and names the field", async (_, edits) => {
+  const { words, opensAt, warnings } = await stallOf(plant(ELECT, edits), "elect", "");
+  expect([words, opensAt]).toEqual([expect.stringContaining("a majority voted for"), "RequestVoteReply"]);
+  expect(warnings.map(({ message }) => message)).toEqual([
+    "This RequestVoteReply message has no field `voteGranted`. It has `term`, `granted`.",
+  ]);
+});
+
+test("a skipped index is reported as skipped, and an empty entry as a no-op", async () => {
+  const wordsOf = async (onOthers) => {
+    await load(`on("Do", () => { ${onOthers} }); onRequest((c) => { apply(1, c); broadcast("Do"); });`);
+    return play("submit c1 -> n1 set x=1\nrun 100ms").frame().checks.broken[0].text;
+  };
+  expect(await wordsOf("apply(2, null)")).toMatch(/^n\d skipped index 1, but n1 applied set x=1 there/);
+  expect(await wordsOf("apply(1, null)")).toMatch(/^n\d applied no-op at index 1/);
+});

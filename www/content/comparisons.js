@@ -1,0 +1,52 @@
+// The built-in protocol comparisons, which are also lessons, and the default choice of protocols to compare.
+
+import { PROTOCOLS } from "./protocols.js";
+import ready from "./starts/comparisons/ready.txt?raw";
+import usual from "./starts/comparisons/usual.txt?raw";
+
+/** @type {Record<string, string>} */
+const TEXTS = import.meta.glob("../lessons/three-protocols/*.scenario", {
+  eager: true,
+  query: "?raw",
+  import: "default",
+});
+/** The protocols that are compared by default, in this order. */
+const DEFAULTS = usual.trim().split(/\s+/);
+/** The maximum number of protocols to compare with the first. */
+export const MAX_COMPARED = 2;
+
+/** The built-in comparisons in order, each with its title and scenario text. */
+export const COMPARISONS = ready
+  .trim()
+  .split(/\s+/)
+  .map((key) => {
+    const text = TEXTS[`../lessons/three-protocols/${key}.scenario`];
+    return { key, title: /^title "(.*)"$/m.exec(text)?.[1] ?? "", text };
+  });
+
+/**
+ * Returns the protocols that a protocol is compared with by default.
+ * @param {string} key
+ */
+export function defaultComparison(key) {
+  return DEFAULTS.filter((other) => other !== key).slice(0, MAX_COMPARED);
+}
+
+/**
+ * Returns all the other protocols.
+ * @param {string} key
+ */
+export function othersThan(key) {
+  return PROTOCOLS.filter((other) => other.key !== key);
+}
+
+/**
+ * Extends the user's scenario to the time they had watched, and then until each compared protocol has a
+ * leader. Without this, the scenario would end at its last action.
+ * @param {string} text
+ * @param {number} at how far the user had watched, in microseconds
+ * @param {boolean} findsLeader false if the protocol's servers only lead when a client asks them
+ */
+export function asWatched(text, at, findsLeader) {
+  return `${text}\nat ${Math.floor(at)}us\n${findsLeader ? "until leader within 5s\n" : ""}`;
+}

@@ -1,0 +1,175 @@
+// The built-in scenarios (a first story for each protocol, and the lessons) and the order in which the course
+// presents them.
+
+import { chapters, hour, keyOf, moved } from "virtual:course";
+import { opening } from "virtual:opening";
+import { track } from "../ui/pending.js";
+import { courseProgress, moveProgress } from "./progress.js";
+import { FIRST } from "./protocols.js";
+import { FREE } from "./titles.js";
+
+/** Loaders for each protocol's first scenario, by file name. The default one is bundled with the page. */
+const STARTS = import.meta.glob("./starts/*.scenario", { query: "?raw", import: "default" });
+/** The number of servers in the first scenario's story. */
+const STORY_SERVERS = 3;
+/** Matches the first line of a story. */
+const FIRST_CAPTION = /^caption /m;
+
+/** The scenario that the page opens with. */
+export function start() {
+  return opening;
+}
+
+/**
+ * Returns a plain cluster with the same setup as the protocol's first scenario, but no story.
+ * @param {string} protocol
+ * @param {number} [servers]
+ */
+export async function freePlay(protocol, servers = STORY_SERVERS) {
+  const text = await firstStory(protocol);
+  const setup = text.slice(0, text.search(FIRST_CAPTION)).replace(/^expect .*$/gm, "");
+  return setup.replace(/^title .*$/m, `title "${FREE}"`).replace(/^protocol .*$/m, `$&\nservers ${servers}`);
+}
+
+/**
+ * Returns a protocol's first story.
+ * @param {string} protocol
+ * @returns {Promise<string>}
+ */
+export async function firstStory(protocol) {
+  const load = STARTS[`./starts/${protocol}.scenario`];
+  return protocol === FIRST || !load ? opening : String(await load());
+}
+
+/** The title of the first scenario. */
+export const START_TITLE = /^title "(.*)"$/m.exec(start())?.[1] ?? "";
+
+/**
+ * Returns true for the question that ends a chapter, whose title makes no claim.
+ * @param {string} title
+ */
+export function isQuestion(title) {
+  return title.endsWith("?");
+}
+
+/** The chapter whose titles describe what went wrong instead of stating a fact. */
+const BUGS = "bugs-of-real-systems";
+export const PUZZLES = "puzzles";
+
+/**
+ * @typedef {import("virtual:course").Lesson & {
+ *   chapter: typeof import("virtual:course").chapters[number],
+ *   isQuestion: boolean,
+ * }} Lesson
+ */
+
+/**
+ * All lessons in course order.
+ * @type {Lesson[]}
+ */
+const all = chapters.flatMap((chapter) =>
+  chapter.lessons.map((one) => ({ ...one, chapter, isQuestion: isQuestion(one.title) })),
+);
+/** The lessons of the essential hour. */
+const hourLessons = hour.flatMap(({ key }) => all.filter((one) => one.key === key));
+
+moveProgress(moved);
+
+/** Returns the keys of the puzzles. */
+export function puzzleKeys() {
+  return all.filter(({ chapter }) => chapter.key === PUZZLES).map(({ key }) => key);
+}
+
+/**
+ * Finds a lesson by its current or former key or title.
+ * @param {{ key?: string, title?: string }} what
+ */
+export function lessonWith({ title = "", key = keyOf(title) }) {
+  const [currentKey] = (moved[key] ?? key).split("/");
+  // A lesson keeps the key that its first title gave it, so that title still finds it.
+  return all.find((one) => one.key === currentKey || one.title === title);
+}
+
+/** Returns the lessons of the lecture in the URL, if there is one. */
+function planned() {
+  const options = globalThis.location?.search;
+  if (!options) return [];
+  const keys = new URLSearchParams(options).get("lessons")?.split(",") ?? [];
+  const chosen = keys.map((key) => lessonWith({ key })); // the link may be older than a lesson's current key
+  return all.filter((one) => chosen.includes(one));
+}
+
+/** The destination after the last lesson of the essential hour, and after the last lesson of the course. */
+export const COURSE_PAGE = { key: "course", name: "The course", words: "Back to the course" };
+
+/**
+ * Returns the lesson that follows `lesson`, or the first story if it's undefined. That's the lecture's next
+ * lesson, or the next unfinished one in the essential hour, or else the next in course order.
+ * @param {Lesson | undefined} lesson
+ */
+function following(lesson) {
+  const after = (/** @type {Lesson[]} */ plan) => plan.slice(lesson ? plan.indexOf(lesson) + 1 : 0);
+  const session = planned();
+  if (session.length > 0 && (!lesson || session.includes(lesson))) return after(session)[0] ?? null;
+  const { lessons: seen } = courseProgress();
+  const isInHour = !lesson || hourLessons.includes(lesson);
+  if (lesson === hourLessons.at(-1)) return COURSE_PAGE;
+  const next = isInHour && after(hourLessons).find(({ key }) => !seen[key]?.isDone);
+  return next || (after(all)[0] ?? COURSE_PAGE);
+}
+
+/**
+ * Returns true if the story with this title is built in.
+ * @param {string} title
+ */
+export function isBuiltIn(title) {
+  return title === START_TITLE || lessonWith({ title }) !== undefined;
+}
+
+/**
+ * Returns the sentence that sums up a lesson.
+ * @param {Lesson | undefined} lesson
+ */
+function endingOf(lesson) {
+  // A puzzle's title would only describe one of its solutions.
+  if (!lesson || lesson.isQuestion || lesson.chapter.key === PUZZLES) return "";
+  const begins = lesson.chapter.key === BUGS ? "You've seen how this happens:" : "Lesson complete:";
+  return `${begins} ${lesson.title}.`;
+}
+
+/**
+ * Returns the lesson that follows a run in the course, and the sentence that sums up the run.
+ * @param {string} title the run's title
+ */
+export function lessonAfter(title) {
+  const isStart = title === START_TITLE;
+  const lesson = lessonWith({ title });
+  const next = isStart || lesson ? following(lesson) : null;
+  return { isStart, ending: endingOf(lesson), next: next && { ...next, title: next.name } };
+}
+
+/**
+ * Parses a lesson address such as `a-split-vote-elects-nobody` or `a-split-vote-elects-nobody/4`. Trailing
+ * punctuation, such as a copied full stop, is ignored. A non-numeric step becomes NaN, which no lesson has.
+ *
+ * A mistyped name also counts as a lesson address, because no run link starts with lowercase letters and a
+ * hyphen. `lesson` then suggests the right name.
+ * @param {string} fragment the part of the URL after the #
+ */
+export async function lessonNamed(fragment) {
+  const [, key = "", step] = /^([a-z0-9-]+)(?:\/(.*?))?[^\w%=]*$/.exec(fragment) ?? [];
+  const lesson = lessonWith({ key });
+  const [, first] = (moved[key] ?? "").split("/");
+  return lesson || /^[a-z]+-/.test(key)
+    ? { key: lesson?.key ?? key, step: Number(first || step || 1) }
+    : null;
+}
+
+/**
+ * Returns a lesson's scenario text.
+ * @param {string} key
+ */
+export async function lesson(key) {
+  const { lessonText } = await track(import("./lesson-texts.js"));
+  return lessonText(key);
+}

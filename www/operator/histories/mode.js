@@ -1,0 +1,188 @@
+// The mode that checks a real store's client history for linearizability. It steps through an order that
+// explains every result, or shows the result that no order can explain.
+
+import "./picture.js";
+import { Remote } from "../../engine/worker/remote.js";
+import { html } from "../../ui/element.js";
+import { track } from "../../ui/pending.js";
+import { ALONE } from "../../views/player/story/content.js";
+import { countSteps, describeStep } from "../../views/timeline/history-drawing.js";
+import { startHistoryWorker } from "../../workers.js";
+import { chooseFiles, dropStyles, renderDrop } from "../drop-zone.js";
+import example from "./a-stale-read.jsonl?raw";
+
+/** @import { HistoryPicture, HistoryView } from "../../engine/types" */
+/** @import { Content } from "../../views/player/story/story-bar.js" */
+/** @import { Page } from "../../playground/modes/types" */
+
+/**
+ * The headline and explanation for each verdict.
+ * @type {Record<string, [string, string]>}
+ */
+const VERDICTS = {
+  linearizable: ["Linearizable.", "A single order of the operations explains every result."],
+  "not linearizable": ["Not linearizable.", ""],
+  unknown: ["Inconclusive.", "The search for an order gave up, but no key shows a contradiction."],
+};
+const BACK = { kind: "cancel", words: "Back to the playground" };
+
+/** Runs the checker on the main thread, for pages that can't start a worker. */
+const checkOnMainThread = async () => (await track(import("./session.js"))).openSession();
+
+export class HistoryMode {
+  covers = true;
+  title = "A client history";
+  styles = dropStyles;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    /**
+     * The connection to the checker, while this mode is open.
+     * @type {Remote | null}
+     */
+    this.session = null;
+    /**
+     * The result of checking the file, once it's ready.
+     * @type {HistoryView | null}
+     */
+    this.history = null;
+    /** The number of the selected key. `shown` holds its operations. */
+    this.key = 0;
+    /** @type {HistoryPicture | null} */
+    this.shown = null;
+    /**
+     * How many operations of the order are shown, or null for all.
+     * @type {number | null}
+     */
+    this.step = null;
+    this.name = "";
+    this.acts = {
+      choose: () => chooseFiles((files) => page.reportErrors(this.read(files[0]))),
+      example: () => this.read(new File([example], "an example")),
+      others: () => this.set({ history: null }),
+      first: () => this.judge("judge", this.history?.first),
+      cancel: () => this.dismiss(),
+      step: () => this.go(1),
+      back: () => this.go(-1),
+    };
+  }
+
+  get isOpen() {
+    return this.session !== null;
+  }
+
+  /** @param {File[]} [files] omitted if the user still has to choose a file */
+  async open([file] = []) {
+    const { modes, sandbox, redraw } = this.page;
+    if (!this.session) {
+      await modes.uncover();
+      this.session = new Remote(startHistoryWorker, checkOnMainThread);
+      sandbox.close();
+      redraw();
+    }
+    if (file) await this.read(file);
+  }
+
+  /** @param {Partial<HistoryMode>} changes */
+  set(changes) {
+    Object.assign(this, changes);
+    this.page.redraw();
+  }
+
+  /** @param {File} file */
+  async read(file) {
+    this.set({ name: file.name, history: null });
+    await this.judge("read", file);
+  }
+
+  /**
+   * Checks a file, or rechecks the current one with a different initial value.
+   * @param {"read" | "judge"} how
+   * @param {unknown} of
+   */
+  async judge(how, of) {
+    this.page.notify("");
+    /** @type {HistoryView} */
+    const history = await this.session?.call(how, of);
+    await this.look(history.keys[0].number);
+    this.set({ history });
+  }
+
+  /**
+   * Shows a key's most relevant operations, or its operations starting at `from`.
+   * @param {number} key
+   * @param {number} [from]
+   */
+  async look(key, from) {
+    this.set({ key, shown: await this.session?.call("picture", key, from), step: null });
+  }
+
+  /**
+   * Steps forward or back through the order.
+   * @param {number} by
+   */
+  go(by) {
+    if (!this.history || !this.shown) return;
+    const count = countSteps(this.shown);
+    const step = this.step === null && by > 0 ? 1 : (this.step ?? count) + by;
+    this.set({ step: step < 1 || step > count ? null : step });
+  }
+
+  /**
+   * @param {Content} _run
+   * @returns {Content}
+   */
+  words(_run) {
+    const { history, shown, step, name } = this;
+    if (!history)
+      return {
+        ...ALONE,
+        headline: "Did your database keep its word?",
+        detail:
+          "Drop a history here: a record of clients' requests to a key-value store and the responses they got, like the ones Jepsen writes. Nothing leaves your browser.",
+        offer: { kind: "choose", words: "Choose a file", lit: true },
+        links: [{ kind: "example", words: "Show an example" }, BACK],
+      };
+    const links = [{ kind: "others", words: "Check another history" }, BACK];
+    const offer = { kind: "step", words: step === null ? "Show the order" : "Next", lit: true };
+    if (shown && step !== null)
+      return {
+        ...ALONE,
+        heading: `${step} of ${countSteps(shown)}`,
+        text: describeStep(shown, step),
+        offer,
+        links: [{ kind: "back", words: "Back" }, ...links],
+      };
+    const [verdict, words] = VERDICTS[history.odd ? "unknown" : history.verdict];
+    const why = history.odd ?? (shown?.why ? `${shown.why.replace(/^p(?=rocess \d)/, "P")}.` : words);
+    const { first } = history;
+    const isFirst = first === null ? [] : [{ kind: "first", words: `Yes, start with ${first}` }];
+    return {
+      ...ALONE,
+      heading: `${name}: ${history.size}`,
+      headline: verdict,
+      text: why,
+      // shows the verdict above its explanation
+      tone: history.verdict === "not linearizable" ? "failure" : "dare",
+      detail: first === null ? "" : `${first} was read but never written. Was it the initial value?`,
+      offer: shown && countSteps(shown) ? offer : { ...links[0], lit: true },
+      links: [...isFirst, ...links],
+    };
+  }
+
+  get picture() {
+    if (!this.history || !this.shown) return renderDrop("Drop a file here");
+    return html`<playground-history .mode=${this} .history=${this.history} .shown=${this.shown} .step=${this.step}></playground-history>`;
+  }
+
+  leave() {
+    this.session?.close();
+    this.set({ session: null, history: null });
+  }
+
+  /** Returns to the run, which is unchanged. */
+  dismiss() {
+    this.leave();
+  }
+}

@@ -1,0 +1,245 @@
+// The mode that diagnoses a real cluster. Its logs are shown as a read-only run, with the diagnosis or the current
+// event next to the picture, and the log lines that support it underneath.
+
+import "./lines.js";
+import { VisitingMode } from "../../playground/modes/visiting-mode.js";
+import { css, html, unsafeCSS } from "../../ui/element.js";
+import { formatPosition } from "../../ui/format.js";
+import { hasMouse, PORTRAIT } from "../../ui/media-queries.js";
+import { Viewport } from "../../views/player/viewport.js";
+import { chooseFiles, dropStyles, renderDrop } from "../drop-zone.js";
+import { readSample } from "./files.js";
+import { answer, event, question } from "./words.js";
+
+/** @import { Explanation, Frame, Moment, ObservedView } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+
+/** How many events are listed on each side of the cursor. */
+const AROUND = 300;
+
+/** Placeholder servers, shown until there are logs. */
+const WAITING = html`<span class="waiting" aria-hidden="true"><i>n1</i><i>n2</i><i>n3</i></span>`;
+
+/** The servers' names leave the timeline no room between the buttons on a phone, so it gets a row of its own. */
+const portraitStyles = css`
+  playground-story:has(playground-observed) ~ .run:has(> playground-overview) {
+    & > playground-overview {
+      grid-area: 1 / 1 / auto / -1;
+      margin: 0 0 8px;
+    }
+    & > playground-transport {
+      grid-area: 2 / 1;
+    }
+    & > .more {
+      grid-area: 2 / 3;
+      align-self: center;
+    }
+  }
+`;
+const styles = css`${dropStyles} @media ${unsafeCSS(PORTRAIT)} { ${portraitStyles} }`;
+
+export class LogsMode extends VisitingMode {
+  title = "A recorded cluster";
+  wayBack = "";
+  styles = styles;
+
+  /** True while the page is asking for logs. */
+  isAsking = false;
+  /**
+   * The diagnosis.
+   * @type {ObservedView | null}
+   */
+  observed = null;
+  /** The position at which the answer is shown. */
+  decided = 0;
+  /**
+   * The events around the cursor.
+   * @type {Moment[]}
+   */
+  moments = [];
+  /** The log line at the cursor. */
+  line = "";
+  /** True while the details are shown. */
+  showsAll = false;
+  /** The timeline's normal viewports, which are restored when this mode closes. */
+  views = this.page.player.views;
+  acts = {
+    choose: () => chooseFiles((files) => this.page.reportErrors(this.read(files)), true),
+    example: async () => this.read(await readSample()),
+    watch: () => this.watch(),
+    verdict: () => this.showAnswer(),
+    lines: () => {
+      this.showsAll = !this.showsAll;
+      this.page.redraw();
+    },
+    others: () => this.question(),
+    cancel: () => this.dismiss(),
+    back: () => this.page.player.previous(),
+    ask: ({ target = "" }) =>
+      this.page.player.seeAs(/^n\d+$/.test(target) && target !== this.page.player.seenAs ? target : ""),
+  };
+
+  get isOpen() {
+    return this.isAsking || this.observed !== null;
+  }
+
+  get covers() {
+    return this.isAsking;
+  }
+
+  /** @param {File[]} [files] omitted if the user has yet to choose */
+  async open(files = []) {
+    if (files.length) await this.read(files);
+    else if (!this.isOpen) await this.question();
+  }
+
+  /** Asks for logs. */
+  async question() {
+    const { modes, sandbox, redraw } = this.page;
+    await modes.cover?.dismiss?.();
+    this.isAsking = true;
+    sandbox.close();
+    redraw();
+  }
+
+  /**
+   * Analyses log files and shows the answer.
+   * @param {File[]} files
+   */
+  async read(files) {
+    const { engine, player } = this.page;
+    if (!(await this.visit({ files }))) return;
+    /** @type {ObservedView} */
+    const observed = JSON.parse(await engine.do("text"));
+    const { lines } = observed;
+    const [, last] = await engine.all([["seek", [lines]], ["frame"]]);
+    const { at: end } = /** @type {Frame} */ (last);
+    player.views = { time: viewOf(end, 20_000), steps: viewOf(lines, 10) };
+    player.visited = { time: end, steps: lines }; // the whole run is in the past
+    player.companion = this;
+    if (player.info) player.info.labels = observed.labels;
+    this.decided = observed.broken[0]?.position ?? observed.decided;
+    await this.showAnswer();
+    Object.assign(this, { observed, isAsking: false, showsAll: false });
+    this.page.redraw();
+  }
+
+  /** True while the cursor is away from the answer. */
+  get hasMoved() {
+    return this.page.player.frame?.position !== this.decided;
+  }
+
+  showAnswer() {
+    return this.page.player.go(["seek", [this.decided]]);
+  }
+
+  /** Moves to the next event in the timeline. */
+  async watch() {
+    const { player } = this.page;
+    const { steps = [], leaders = [], proof = [], lines = 1 } = this.observed ?? {};
+    // Start with the leader that was lost. Earlier leaders are only listed in the details.
+    const lost = leaders.findLast(({ position }) => position < (proof[0]?.position ?? 0));
+    const at = this.hasMoved ? (player.frame?.position ?? 0) : (lost?.position ?? 1) - 1;
+    await player.go(["seek", [steps.find(({ position }) => position > at)?.position ?? lines]]);
+  }
+
+  /**
+   * Returns the engine calls that fetch the events around the cursor, and the line at it.
+   * @returns {Call[]}
+   */
+  calls() {
+    const { position = 1 } = this.page.player.frame ?? {};
+    const middle = Math.round(position / AROUND) * AROUND; // so the list doesn't change on every step
+    return [
+      ["moments", [Math.max(0, middle - AROUND), middle + AROUND]],
+      ["explain", [position]],
+    ];
+  }
+
+  /**
+   * @param {Call[]} _calls
+   * @param {unknown[]} answers
+   */
+  take(_calls, [moments, explanation]) {
+    this.moments = /** @type {Moment[]} */ (moments);
+    const explained = /** @type {Explanation | undefined} */ (explanation); // undefined if another run was opened
+    if (explained) this.line = explained.line;
+  }
+
+  /**
+   * Formats an event's time by the logs' own clock.
+   * @param {number} at microseconds since the first line
+   */
+  clock = (at) => {
+    const begins = this.observed?.begins ?? null;
+    if (begins === null) return formatPosition("time", at);
+    const last = begins + this.page.player.visited.time / 1000;
+    return (dayOf(begins) === dayOf(last) ? timeOfDay : dayAndTime)((Math.round(begins * 1000) + at) / 1000);
+  };
+
+  words() {
+    const { observed, page } = this;
+    const { frame } = page.player;
+    if (!observed || this.isAsking) return question();
+    if (!this.hasMoved || !frame) return answer(observed);
+    const { told, position, at } = frame;
+    // A timeline event needn't change any server, so the frame's caption may belong to an earlier line.
+    const step = told?.position === position ? null : observed.steps.find((it) => it.position === position);
+    return event(step ?? told, step?.when ?? this.clock(told?.at ?? at), position >= observed.lines);
+  }
+
+  get picture() {
+    if (!this.isAsking) return null;
+    const read = () => {
+      const text = this.page.root.querySelector("textarea")?.value ?? "";
+      if (text.trim()) this.page.reportErrors(this.read([new File([text], "pasted lines")]));
+    };
+    return renderDrop(
+      html`${WAITING}${hasMouse() ? "Drop them here" : ""}`,
+      html`<textarea aria-label="Log lines" placeholder="… or paste some lines" spellcheck="false"></textarea>
+        <button @click=${read}>Analyse these lines</button>`,
+    );
+  }
+
+  /** @param {string} place */
+  render(place) {
+    if (place !== "under") return null;
+    return html`<playground-observed slot="under" .mode=${this} .stamp=${`${this.page.player.edition} ${this.showsAll} ${this.isAsking}`}></playground-observed>`;
+  }
+
+  close() {
+    const { player, sandbox } = this.page;
+    Object.assign(this, { observed: null, isAsking: false });
+    Object.assign(player, { views: this.views, companion: sandbox.data });
+  }
+}
+
+/**
+ * Formats a time as `12:00:03.250`.
+ * @param {number} at milliseconds since 1970
+ */
+const timeOfDay = (at) => new Date(at).toISOString().slice(11, 23);
+
+/**
+ * Formats a date as `2026-03-01`.
+ * @param {number} at
+ */
+const dayOf = (at) => new Date(at).toISOString().slice(0, 10);
+
+/**
+ * Formats a time as `03-01 12:00:03.250`, for logs that span several days.
+ * @param {number} at
+ */
+const dayAndTime = (at) => `${dayOf(at).slice(5)} ${timeOfDay(at)}`;
+
+/**
+ * Returns a viewport that fits all the logs.
+ * @param {number} length
+ * @param {number} minLength
+ */
+function viewOf(length, minLength) {
+  const all = Math.max(minLength, length * 1.08);
+  const view = new Viewport(all, minLength / 10, all);
+  view.whole = null; // the logs don't grow, so neither does the viewport
+  return view;
+}

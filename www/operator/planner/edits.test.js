@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import { customRegion, withRoundTrip, withServers, withSetting, withSystem } from "./edits.js";
+
+/** @import { PlanAnswer as Answer } from "../../engine/types" */
+
+const PAIRS = [
+  [0, 1],
+  [0, 2],
+  [1, 2],
+];
+
+/**
+ * Returns the parts of an answer that edits depend on.
+ * @param {string} words
+ * @param {string[]} roundTrips
+ */
+function answer(words, roundTrips, isCustom = false) {
+  const links = roundTrips.map((roundTrip, index) => ({ ends: PAIRS[index], roundTrip }));
+  return /** @type {Answer} */ (/** @type {unknown} */ ({ words, links, places: [{ isCustom }] }));
+}
+
+test("a setting replaces its previous value", () => {
+  expect(withSetting("etcd/virginia=3/timeout=2s/pause=1s", "timeout=1s")).toBe(
+    "etcd/virginia=3/pause=1s/timeout=1s",
+  );
+});
+
+test("changing the system resets the timeout", () => {
+  expect(withSystem("etcd/virginia=3/timeout=2s/pause=1s", "consul")).toBe("consul/virginia=3/pause=1s");
+});
+
+test("servers can be added and removed, and a region is removed with its last server", () => {
+  const two = answer("etcd/virginia=2,ireland=1/leads=ireland", ["74"]);
+  expect(withServers(two, "virginia", 1)).toBe("etcd/virginia=3,ireland=1/leads=ireland");
+  expect(withServers(two, "paris", 1)).toBe("etcd/virginia=2,ireland=1,paris=1/leads=ireland");
+  expect(withServers(two, "ireland", -1)).toBe("etcd/virginia=2");
+});
+
+test("custom round trips stay with their regions", () => {
+  const three = answer("etcd/a=1,b=1,c=1/rtt=10,20,30", ["10", "20", "30"]);
+  expect(withServers(three, "a", -1)).toBe("etcd/b=1,c=1/rtt=30");
+  expect(withServers(three, "d", 1)).toBe("etcd/a=1,b=1,c=1,d=1/rtt=10,20,30,50,50,50");
+});
+
+test("a plan gets round trips of its own once it needs one for a custom region", () => {
+  const known = answer("etcd/virginia=2,ireland=1", ["74"]);
+  expect(withServers(known, customRegion(["my-region"]), 1)).toBe(
+    "etcd/virginia=2,ireland=1,my-region-2=1/rtt=74,50,50",
+  );
+  expect(withServers(answer("etcd/dc=3", [], true), "paris", 1)).toBe("etcd/dc=3,paris=1/rtt=50");
+});
+
+test("a round trip may have a decimal comma", () => {
+  const three = answer("etcd/a=1,b=1,c=1/rtt=10,20,30", ["10", "20", "30"]);
+  expect(withRoundTrip(three, 1, " 23,5 ")).toBe("etcd/a=1,b=1,c=1/rtt=10,23.5,30");
+});

@@ -1,0 +1,200 @@
+// The "Plan a cluster" mode, which replaces the run with the failover estimate for the user's own cluster.
+// This module owns the simulation and fills the story bar. view.js draws the map and the table.
+
+import "./view.js";
+import { Remote } from "../../engine/worker/remote.js";
+import { LinkedMode } from "../../playground/modes/linked-mode.js";
+import { copyText } from "../../ui/copy.js";
+import { html, nothing } from "../../ui/element.js";
+import { chosen } from "../../ui/lists.js";
+import { track } from "../../ui/pending.js";
+import { startPlanWorker } from "../../workers.js";
+import { withSetting, withSystem } from "./edits.js";
+import { barStyles } from "./styles.js";
+
+/** @import { PlanAnswer as Answer, PlanChoices as Choices, PlanSnippet } from "../../engine/types" */
+/** @import { Content } from "../../views/player/story/story-bar.js" */
+/** @import { Page } from "../../playground/modes/types" */
+/** @import { Progress } from "./session.js" */
+
+const LINK_PREFIX = "plan";
+const LEAVE = { kind: "cancel", words: "Leave the plan", lit: false };
+
+/** Simulates on the main thread, for pages that can't start a worker. */
+const openLocalSession = async () => (await track(import("./session.js"))).openSession();
+
+export class PlanMode extends LinkedMode {
+  /**
+   * The simulation, while the mode is open.
+   * @type {Remote | null}
+   */
+  session = null;
+  /** @type {Answer | null} */
+  answer = null;
+  /**
+   * The known systems and regions.
+   * @type {Choices}
+   */
+  choices = [[], []];
+  /** The text of the plan as it was loaded, so that the user can correct it. */
+  source = "";
+  /** Why the latest edit wasn't applied, or an empty string. */
+  rejection = "";
+  /** The text that was copied last, so that its button can say so. */
+  copied = "";
+  /** Identifies the latest request, so that results of earlier ones are ignored. */
+  requestId = 0;
+  acts = {
+    worst: async () => this.openRun(await this.session?.call("worst")),
+    copy: () => this.copy(this.summary),
+    cancel: () => this.dismiss(),
+  };
+
+  /** @param {Page} page */
+  constructor(page) {
+    super(page, "Plan a cluster", barStyles);
+  }
+
+  get isOpen() {
+    return this.session !== null;
+  }
+
+  /** The answer as text to share, with a link to the plan. */
+  get summary() {
+    const link = this.page.address.withLink(`${LINK_PREFIX}/${this.answer?.words}`);
+    return `${this.answer?.paragraph}\nSimulation: ${link}`;
+  }
+
+  /** @param {string} [link] empty to start with the default plan */
+  async open(link = "") {
+    if (!this.session) await this.takePlace(!link);
+    // A second call may have created the session while this one was waiting.
+    this.session ??= new Remote(startPlanWorker, openLocalSession);
+    this.nameTab();
+    this.load(link.split("/").slice(1).join("/"));
+  }
+
+  /**
+   * Shows a plan. If it has mistakes, they appear above as much of it as could be parsed.
+   * @param {string} text
+   */
+  load(text) {
+    this.source = text;
+    return this.simulate("load", text);
+  }
+
+  /**
+   * Shows an edited plan. If it's invalid, the error appears above the current one.
+   * @param {string} text
+   */
+  edit(text) {
+    return this.simulate("edit", text);
+  }
+
+  /**
+   * Sends a plan to the session and shows its results as they come in.
+   * @param {"load" | "edit"} method
+   * @param {string} text
+   */
+  async simulate(method, text) {
+    this.requestId += 1;
+    const { requestId, session, page } = this;
+    this.copied = "";
+    this.rejection = "";
+    page.notify("");
+    page.redraw();
+    try {
+      if (!this.choices[0].length) this.choices = await session?.call("choices");
+      /** @type {Progress | null} */
+      let progress = await session?.call(method, text);
+      while (progress && requestId === this.requestId) {
+        this.answer = progress.answer;
+        this.rejection ||= progress.rejection ?? "";
+        // A link with mistakes stays as it is, so that reloading doesn't turn a guess into the plan.
+        if (!progress.answer.errors) page.address.write(`${LINK_PREFIX}/${progress.answer.words}`);
+        page.redraw();
+        progress = progress.isDone ? null : await session?.call("advance");
+      }
+    } catch (error) {
+      if (requestId === this.requestId) page.fail("", error);
+    }
+  }
+
+  /** @param {string} text */
+  async copy(text) {
+    this.copied = (await copyText(text)) ? text : "";
+    this.page.redraw();
+  }
+
+  /**
+   * Returns the content of the story bar.
+   * @param {Content} base
+   * @returns {Content}
+   */
+  words(base) {
+    const { answer, choices } = this;
+    if (!answer)
+      return { ...base, headline: "How long do writes stop when the leader crashes?", offer: LEAVE };
+    const choose = (/** @type {Event} */ event) => this.edit(withSystem(answer.words, chosen(event)));
+    const systems = choices[0].map(
+      ([key, name]) => html`<option value=${key} .selected=${key === answer.system}>${name}</option>`,
+    );
+    const recovers = answer.rows.some(({ isChosen, bar }) => isChosen && bar[0]);
+    const worst = { kind: "worst", words: recovers ? "Watch the slowest crash" : "Watch it fail", lit: true };
+    const copy = { kind: "copy", words: this.copied === this.summary ? "Copied" : "Copy the answer" };
+    return {
+      ...base,
+      heading: html`<select class="system" aria-label="System" @change=${choose}>${systems}</select>`,
+      headline: answer.heading || "Simulating crashes…",
+      more: this.renderVerdict(answer),
+      offer: answer.hasWorst ? worst : LEAVE,
+      links: answer.verdict ? [copy] : [],
+    };
+  }
+
+  /** @param {Answer} answer */
+  renderVerdict({ words, verdict, offer, errors }) {
+    const pending = errors ? "Correct the plan to get a recommendation." : "Comparing timeouts…";
+    const button =
+      offer &&
+      html`<button class="plain" @click=${() => this.edit(withSetting(words, offer.setting))}>${offer.label}</button>`;
+    return html`<p class="recommendation">${verdict || pending} ${button ?? nothing}</p>`;
+  }
+
+  get picture() {
+    return html`<playground-plan .mode=${this} .answer=${this.answer} .rejection=${this.rejection}></playground-plan>`;
+  }
+
+  /**
+   * Renders the recommended configuration below the story bar's button.
+   * @param {string} slot
+   */
+  render(slot) {
+    const configuration = this.answer?.configuration;
+    if (slot !== "under" || !configuration?.text) return null;
+    const { alternatives, caution } = configuration;
+    return html`<div slot="under" class="footnote configuration">
+      ${this.renderSnippet(configuration)}
+      ${caution ? html`<p class="caution">${caution}</p>` : nothing}
+      ${alternatives.map((snippet) => html`<details><summary>${snippet.question}</summary>${this.renderSnippet(snippet)}</details>`)}
+    </div>`;
+  }
+
+  /** @param {PlanSnippet} snippet */
+  renderSnippet({ file, text }) {
+    // Each word is kept together, so that a flag doesn't wrap at one of its hyphens.
+    const words = text.split(/(\s+)/).map((part, index) => (index % 2 ? part : html`<span>${part}</span>`));
+    return html`<p>${file}</p>
+      <pre>${words}</pre>
+      <button class="plain" @click=${() => this.copy(text)}>${this.copied === text ? "Copied" : "Copy"}</button>`;
+  }
+
+  /** Stops the simulation, because the user is leaving or opening a run. */
+  leave() {
+    this.requestId += 1;
+    this.session?.close();
+    this.session = null;
+    this.answer = null;
+    this.page.redraw();
+  }
+}

@@ -1,0 +1,180 @@
+// The main view of a plan: any errors and warnings, the map of regions, and the failover time for each
+// timeout.
+
+import { BaseElement, define, html, keepKey, nothing } from "../../ui/element.js";
+import { chosen } from "../../ui/lists.js";
+import { base, controls } from "../../ui/styles.js";
+import { customRegion, withRoundTrip, withServers, withSetting } from "./edits.js";
+import { renderMap } from "./map.js";
+import { viewStyles } from "./styles.js";
+
+/** @import { PlanAnswer as Answer, PlanChoices as Choices, PlanRow as Row } from "../../engine/types" */
+
+const MAX_REGIONS = 5;
+/** The stall lengths to choose from, as the engine formats them. */
+const STALLS = ["0.1 s", "0.3 s", "1 s", "3 s"];
+const LATENCY_SOURCE = "https://learn.microsoft.com/en-us/azure/networking/azure-network-latency";
+
+export class PlanView extends BaseElement {
+  static properties = {
+    answer: { attribute: false },
+    rejection: { attribute: false },
+  };
+  static styles = [base, controls, viewStyles];
+
+  /** @type {import("./mode.js").PlanMode | null} */
+  mode = null;
+
+  constructor() {
+    super();
+    /** @type {Answer | null} */
+    this.answer = null;
+    /** Why the latest edit wasn't applied, or an empty string. */
+    this.rejection = "";
+  }
+
+  /** @param {string} text */
+  edit(text) {
+    this.mode?.edit(text);
+  }
+
+  render() {
+    const { answer } = this;
+    if (!answer) return nothing;
+    return html`
+      <div class="problems">
+        ${this.rejection ? html`<p class="error" role="alert">That change wasn't applied: ${this.rejection}.</p>` : nothing}
+        ${answer.errors ? this.renderErrors(answer.errors) : nothing}
+        ${answer.warnings.map((warning) => html`<p class="warning">${warning}</p>`)}
+      </div>
+      <div class="ground">
+        ${renderMap(answer, {
+          changeServers: (key, change) => this.edit(withServers(answer, key, change)),
+          moveLeader: (key) => this.edit(withSetting(answer.words, `leads=${key}`)),
+          setRoundTrip: (index, input) => this.edit(withRoundTrip(answer, index, input)),
+        })}
+        ${answer.places.length < MAX_REGIONS ? this.renderRegionPicker(answer) : nothing}
+      </div>
+      ${this.renderRows(answer)}
+      ${this.renderNotes(answer)}`;
+  }
+
+  /**
+   * Renders the mistakes in a link, with a field for correcting it.
+   * @param {string[]} errors
+   */
+  renderErrors(errors) {
+    const submit = (/** @type {SubmitEvent} */ event) => {
+      event.preventDefault();
+      this.mode?.load(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get("plan")));
+    };
+    return html`<form class="error" @submit=${submit}>
+      <p role="alert">This link has a mistake: ${errors[0]}. The plan below is a best guess, which you can edit.</p>
+      <input name="plan" aria-label="Plan" spellcheck="false" autocapitalize="off" .value=${this.mode?.source} @keydown=${keepKey}>
+      <button>Apply</button>
+    </form>`;
+  }
+
+  /** @param {Answer} answer */
+  renderRegionPicker(answer) {
+    const used = answer.places.map(({ key }) => key);
+    const add = (/** @type {Event} */ event) => {
+      this.edit(withServers(answer, chosen(event), 1));
+      /** @type {HTMLSelectElement} */ (event.target).value = "";
+    };
+    const option = (/** @type {string} */ key, /** @type {string} */ label) =>
+      html`<option value=${key} ?disabled=${used.includes(key)}>${label}</option>`;
+    const group = (/** @type {Choices[1][number]} */ [key, name, regions]) => html`<optgroup label=${name}>
+      ${option(key, name)}${regions.map(([region, city]) => option(region, `${region} (${city})`))}
+    </optgroup>`;
+    return html`<select class="more" aria-label="Add a region" @change=${add}>
+      <option value="">Add a region</option>
+      ${option(customRegion(used), "Custom region")}
+      ${this.mode?.choices[1].map(group)}
+    </select>`;
+  }
+
+  /** @param {Answer} answer */
+  renderRows({ words, rows, heads }) {
+    if (!rows.some(({ median }) => median)) return html`<div class="rows"></div>`;
+    const longest = Math.max(...rows.map(({ bar }) => bar[1]), 1);
+    return html`<fieldset class="rows">
+      <legend class="sr">${heads}</legend>
+      <p class="heads dim" aria-hidden="true"><span>${heads}</span><span>median failover</span></p>
+      ${rows.map((row) => renderRow(row, longest, () => this.edit(withSetting(words, row.setting))))}
+    </fieldset>`;
+  }
+
+  /** @param {Answer} answer */
+  renderNotes(answer) {
+    const { words, detail, hint, pause, note, places, validation } = answer;
+    const setStall = (/** @type {Event} */ event) => this.edit(withSetting(words, `pause=${chosen(event)}`));
+    const stalls = STALLS.includes(pause) ? STALLS : [pause, ...STALLS];
+    return html`<div class="notes">
+      ${detail || hint ? html`<p>${detail} ${hint}</p>` : nothing}
+      <p class="dim">The simulation covers network latency and leader stalls of
+        <select aria-label="Longest leader stall" title="For example, a slow disk, garbage collection or a VM migration" @change=${setStall}>
+          ${stalls.map((stall) => html`<option .selected=${stall === pause}>${stall}</option>`)}
+        </select>, but not load, full disks or slow clients. ${validation.text} ${note}</p>
+      <details>
+        <summary>All numbers and sources</summary>
+        ${places.length > 1 ? renderWrites(answer) : nothing}
+        ${renderTrials(answer)}
+        ${renderSources(answer)}
+      </details>
+    </div>`;
+  }
+}
+
+/**
+ * Renders one value of the setting, with bars for its median and p95 failover time.
+ * @param {Row} row
+ * @param {number} longest the time that fills the whole width, in microseconds
+ * @param {() => void} choose
+ */
+function renderRow({ label, median, slow, bar, note, isBad, isChosen, isRecommended }, longest, choose) {
+  const [medianWidth, p95Width] = bar.map((micros) => (100 * micros) / longest);
+  // There's no room for a label after a long bar, and the notes give the figure anyway.
+  const showsP95 = isChosen && slow !== median && p95Width < 70;
+  return html`<label class="row ${isBad ? "bad" : ""} ${isChosen ? "chosen" : ""} ${isRecommended ? "recommended" : ""}">
+    <input class="sr" type="radio" name="value" .checked=${isChosen} @change=${choose}>
+    <span class="label">${label}</span>
+    <b>${median}</b>
+    <span class="bar" aria-hidden="true">
+      <i .style=${`width:${p95Width}%`}></i><i .style=${`width:${medianWidth}%`}></i>
+      ${showsP95 ? html`<em .style=${`left:${p95Width}%`}>p95: ${slow}</em>` : nothing}
+    </span>
+    <span class="note">${note}</span>
+  </label>`;
+}
+
+/**
+ * Renders the write latency from each region, for each region that the leader could be in.
+ * @param {Answer} answer
+ */
+function renderWrites({ places }) {
+  return html`<table><caption>Write latency</caption>
+    <tr><th></th>${places.map(({ name }) => html`<th>from ${name}</th>`)}</tr>
+    ${places.map((leader, index) => html`<tr><th>Leader in ${leader.name}</th>${places.map(({ writes }) => html`<td>${writes[index]}</td>`)}</tr>`)}
+  </table>`;
+}
+
+/** @param {Answer} answer */
+function renderTrials({ heads, rows }) {
+  const row = (/** @type {Row} */ { label, median, slow, trials: [crashes, stalls, deposed] }) =>
+    html`<tr><th>${label}</th><td>${median}</td><td>${slow}</td><td>${crashes}</td><td>${deposed} of ${stalls}</td></tr>`;
+  return html`<table><caption>Trials</caption>
+    <tr><th>${heads}</th><th>median</th><th>p95</th><th>crashes</th><th>deposed by a stall</th></tr>
+    ${rows.map(row)}
+  </table>`;
+}
+
+/** @param {Answer} answer */
+function renderSources({ sources }) {
+  return html`<ul>
+    ${sources.map(({ fact, address, version }) => html`<li>${fact}: <a href=${address}>${new URL(address).host}</a> (${version})</li>`)}
+    <li>Round trips: <a href=${LATENCY_SOURCE}>medians between Azure regions</a> (July 2026)</li>
+  </ul>`;
+}
+
+define("playground-plan", PlanView);

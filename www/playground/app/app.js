@@ -1,0 +1,434 @@
+// The page's root element. It creates the page's components, opens runs and draws each frame. How a run is
+// played is up to the modes (see modes/types.d.ts).
+
+import "../../ui/theme.js"; // imported first, to avoid a flash of the wrong theme
+import "../../views/player/story/story-bar.js";
+import "../../views/stage/stage.js";
+import { isBuiltIn, start } from "../../content/scenarios.js";
+import { Superseded } from "../../engine/errors.js";
+import { startHost } from "../../engine/worker-host.js";
+import { define } from "../../ui/element.js";
+import { errorMessage, isLost, watchParts } from "../../ui/failure.js";
+import { delay, track } from "../../ui/pending.js";
+import { base, controls, printed } from "../../ui/styles.js";
+import { printAsPicture } from "../../views/pictures/print.js";
+import { pageTitle } from "../../views/player/captions.js";
+import { plainText } from "../../views/player/commands.js";
+import { toFirstStep } from "../../views/player/controls.js";
+import { noticeStyles, RunElement } from "../../views/run/run-element.js";
+import { iconStyles } from "../sandbox/icons.js";
+import { Address } from "./address.js";
+import { appStyles } from "./app-styles.js";
+import { FirstVisit } from "./first-visit.js";
+import { Branches } from "./history/branches.js";
+import { Details } from "./history/details.js";
+import { lessonStyles } from "./lesson-styles.js";
+import { openLink } from "./open-link.js";
+import { pageOf } from "./page.js";
+import { pathStyles } from "./path-styles.js";
+import { findPoster, replacePoster } from "./poster.js";
+import { renderPage } from "./template.js";
+import { openStyles } from "./tools/open-styles.js";
+import { Working, workingStyles } from "./tools/working.js";
+import { openMenu } from "./top-bar.js";
+import { UserActivity } from "./user-activity.js";
+
+/** How long a run may take to open before the page explains how to cancel it, in milliseconds. */
+const SLOW_OPEN_MS = 3_000;
+/** The maximum delay before the document title is updated, in milliseconds. */
+const TITLE_DELAY_MS = 250;
+const SLOW_OPEN = "This run is taking a while to open. Choose another run to cancel it.";
+
+/** @import { Source } from "../../engine/engine.js" */
+
+export class App extends RunElement {
+  static properties = {
+    dialog: { attribute: false },
+    busy: { attribute: false },
+  };
+
+  static styles = [
+    base,
+    controls,
+    noticeStyles,
+    appStyles,
+    pathStyles,
+    workingStyles,
+    printed,
+    openStyles,
+    iconStyles,
+    lessonStyles,
+  ];
+
+  constructor() {
+    super();
+    this.activity = new UserActivity(() => this.page.front.end());
+    this.address = new Address((fragment) => this.follow(fragment));
+    /** The most recent attempt to open a run. Resolves to true if it succeeded. */
+    this.opened = Promise.resolve(false);
+    /**
+     * The most recently requested source, or null if it couldn't be opened.
+     * @type {Source | null}
+     */
+    this.wanted = null;
+    this.busy = true;
+    /** @type {import("lit").TemplateResult | null} */
+    this.dialog = null;
+    this.working = new Working(this);
+    this.page = pageOf(this);
+    this.sandbox = this.page.sandbox;
+    this.firstVisit = new FirstVisit(this.page);
+    this.branches = new Branches(this.page);
+    this.details = new Details(this.page);
+    /** The latest document title. */
+    this.documentTitle = "";
+    /**
+     * The timer that applies it.
+     * @type {import("../../ui/pending.js").Delay | null}
+     */
+    this.titleTimer = null;
+    /** The player edition that was last drawn. */
+    this.edition = -1;
+  }
+
+  startHost() {
+    return startHost();
+  }
+
+  connectedCallback() {
+    super.connectedCallback();
+    addEventListener("keydown", this.onKey);
+    addEventListener("resize", this.onResize);
+    this.page.written.listen();
+    watchParts((error) => this.fail("", error));
+    printAsPicture(this);
+    this.begin();
+    this.page.modes.openFromAddress();
+  }
+
+  /** The mode that replaces the run, if any. It is printed as it appears on screen. */
+  get cover() {
+    return this.page.modes.cover;
+  }
+
+  /** The steps of the current story, for printing. */
+  get survey() {
+    return this.page.lessonScreen.survey;
+  }
+
+  /** Opens the run or route in the URL, or the first scenario if there is none. */
+  async begin() {
+    const { fragment, route } = this.address;
+    const poster = findPoster();
+    if (!poster) this.activity.listen();
+    this.engine.connect();
+    if (fragment) await this.openLink(fragment);
+    if (route) await this.enter(route, false);
+    // This leaves any error message about a bad link on screen.
+    if (!this.wanted && !this.cover) await this.openText(start(), true, false);
+    if (!poster) return;
+    await this.reportErrors(track(replacePoster(poster, this)));
+    if (!this.activity.acted) this.activity.listen();
+  }
+
+  /**
+   * Opens a route, such as free play or the quiz.
+   * @param {string} route the route's name (see routes.js)
+   * @param {boolean} [addsHistory]
+   */
+  enter(route, addsHistory) {
+    return this.reportErrors(
+      track(import("./routes.js")).then(({ openRoute }) => openRoute(this.page, route, addsHistory)),
+    );
+  }
+
+  /**
+   * Opens the link in the URL after the user has edited it or gone back.
+   * @param {string} fragment
+   */
+  follow(fragment) {
+    return fragment ? this.openLink(fragment) : this.openText(start(), true, false);
+  }
+
+  /** @param {string} fragment */
+  openLink(fragment) {
+    this.notice = "";
+    return openLink(this.page, fragment);
+  }
+
+  /** @param {import("../../engine/worker-host.js").Call[]} calls */
+  act(...calls) {
+    this.address.onAct();
+    return super.act(...calls);
+  }
+
+  /**
+   * @param {string} text
+   * @param {boolean} plays
+   * @param {boolean} [addsHistory]
+   */
+  openText(text, plays, addsHistory = true) {
+    return this.open({ text }, addsHistory, plays);
+  }
+
+  /**
+   * Opens a scenario. The latest request wins: an earlier one that is still opening is cancelled.
+   * @param {Source} source
+   * @param {boolean} [addsHistory] true to add a history entry, so that Back returns to the previous run
+   * @param {boolean} [plays] true to start playback at once, unless the story is waiting for the user
+   * @returns {Promise<boolean>} whether it opened; if not, the page shows why
+   */
+  open(source, addsHistory = true, plays = false) {
+    this.wanted = source;
+    this.engine.endOpening();
+    this.address.hold();
+    this.opened = this.opened.then(() => this.wanted === source && this.openNow(source, addsHistory, plays));
+    return this.opened;
+  }
+
+  /**
+   * @param {Source} source
+   * @param {boolean} addsHistory
+   * @param {boolean} plays
+   * @returns {Promise<boolean>}
+   */
+  async openNow(source, addsHistory, plays) {
+    const { player, address } = this;
+    const { modes, lesson, lessonScreen, sandbox, run, written, front } = this.page;
+    player.clock.send("leave");
+    front.stop();
+    const waiting = setTimeout(() => player.frame && this.notify(SLOW_OPEN, true), SLOW_OPEN_MS);
+    try {
+      const left = addsHistory ? await lesson.linkHere() : null;
+      const isBack = await this.engine.open(source);
+      // Keep the old link until the new one is ready, because the editor discards its draft when the link
+      // changes.
+      if (addsHistory && this.wanted === source) address.step(left, address.fragment);
+      modes.leave();
+      await this.beginRun(async () => {
+        for (const part of [run, lesson, written]) part.arrive(source);
+        await sandbox.enter(addsHistory);
+        this.story.endsFree = lesson.isFirst;
+        await lessonScreen.arrive();
+        if (lesson.isFirst && !this.activity.acted) await front.begin();
+        else if (!isBack) await this.startStory(plays);
+        if (!isBack) await lesson.toFirstStep(source);
+      });
+      const here = addsHistory ? await lesson.linkHere() : null;
+      // Skip the write if the user has gone back in the meantime.
+      if (addsHistory && this.wanted === source) address.write(here ?? "");
+      const differs = player.isFixed ? "" : await this.engine.do("differs");
+      if (differs) this.notify(differs, true);
+      if (player.info) await modes.receive(player.info);
+      return true;
+    } catch (error) {
+      const kind = "link" in source ? "link" : "run";
+      const what = "files" in source ? "" : `Couldn't open this ${kind}`;
+      const isLost = !(error instanceof Superseded) && this.fail(what, error);
+      // If only a module failed to load, keep the request: it will open after a reload.
+      if (this.wanted === source && !isLost) this.wanted = null;
+      return false;
+    } finally {
+      clearTimeout(waiting);
+      if (this.notice === SLOW_OPEN) this.notice = "";
+      if (!this.wanted || this.wanted === source) address.release();
+      this.busy = false;
+    }
+  }
+
+  /**
+   * Seeks to the start of the story and begins playback before the user can do anything else.
+   * @param {boolean} plays
+   */
+  async startStory(plays) {
+    const { player } = this;
+    // The author of a custom run wants to see all of it, so only built-in runs skip ahead.
+    const isBundled = isBuiltIn(player.info?.title ?? "");
+    if (!plays || isBundled) await toFirstStep(player, plays && !this.page.lesson.key);
+    if ((!plays && !this.startsEmpty) || player.frame?.pause || player.isFixed) return;
+    if (this.page.sandbox.isWanted) this.page.sandbox.autoplay();
+    else player.clock.send("play");
+  }
+
+  /** True at the start of a run with no story, where there's nothing to see until time passes. */
+  get startsEmpty() {
+    const { info, frame } = this.player;
+    return !info?.openAt && !info?.rival && this.story.steps.length === 0 && (frame?.position ?? 0) <= 1;
+  }
+
+  /**
+   * Shows an error message.
+   * @param {string} what
+   * @param {unknown} error
+   * @returns {boolean} true if the only problem is that part of the page failed to load
+   */
+  fail(what, error) {
+    this.notify(errorMessage(error, what));
+    return isLost(error);
+  }
+
+  /** @param {Promise<unknown>} task */
+  reportErrors(task) {
+    this.why?.close();
+    return this.during(super.reportErrors(task));
+  }
+
+  /** @param {Promise<void>} task */
+  during(task) {
+    return this.working.during(task);
+  }
+
+  /**
+   * Submits a command on behalf of a client.
+   * @param {{ client: string, target: string | null, command: string }} what
+   */
+  submit({ client, target, command }) {
+    return this.act(["submit", [client, target, command]]);
+  }
+
+  get showsStage() {
+    return super.showsStage && !this.page.modes.picture;
+  }
+
+  get hasStoryBar() {
+    const { sandbox } = this.page;
+    return !sandbox.isOpen || sandbox.isNarrated;
+  }
+
+  /** @param {number} now */
+  advance(now) {
+    const { frame, moving } = this.player;
+    const { modes, sandbox, lesson } = this.page;
+    if (!frame) return;
+    this.followRun(frame, now);
+    this.firstVisit.follow(frame);
+    modes.onFrame(frame);
+    if (sandbox.follow(frame, now)) this.requestUpdate();
+    if ((this.activity.acted || lesson.key) && !modes.cover)
+      this.address.writeSoon(async () => (await lesson.linkHere()) ?? "", moving);
+  }
+
+  /**
+   * @param {import("../../engine/types").Frame} frame
+   * @param {import("../../engine/types").Info} info
+   */
+  drawAround(frame, info) {
+    const { modes, front } = this.page;
+    // Draw the timeline first, because drawing text on a canvas forces the browser to recalculate any styles
+    // that have changed.
+    this.rows?.draw();
+    const { text = "", headline = "" } = this.hasStoryBar
+      ? (this.page.run.content ?? {})
+      : { text: "Sandbox" };
+    const documentTitle = pageTitle(
+      modes.cover?.title || text || plainText(headline),
+      info,
+      frame.off.length > 0 || this.engine.hideAnswer !== null,
+      frame.extra.length > 0,
+    );
+    if (documentTitle !== this.documentTitle) this.titleTimer ??= delay(() => this.nameTab(), TITLE_DELAY_MS);
+    this.documentTitle = documentTitle;
+    const isViolated = this.pictureOf(frame).isHarmed === true && !modes.picture;
+    if (!modes.cover) this.toggleAttribute("violated", isViolated);
+    const { edition, pointOfView } = this.player;
+    if (edition !== this.edition) this.stamp += 1;
+    else for (const part of this.clocks) part.requestUpdate();
+    this.edition = edition;
+    if (!this.showsStage) return null;
+    return { pointOfView, hintsAtCuts: front.hintsAtCuts };
+  }
+
+  /**
+   * Sets the document title. Calls are throttled because another browser process displays the title, and
+   * waking it for every event would slow the page down.
+   */
+  nameTab() {
+    this.titleTimer = null;
+    document.title = this.documentTitle;
+  }
+
+  /** @returns {import("../../views/timeline/timeline.js").Timeline | null} */
+  get rows() {
+    return this.renderRoot.querySelector("playground-rows");
+  }
+
+  /**
+   * The elements that show the clock.
+   * @returns {Iterable<import("../../ui/element.js").BaseElement>}
+   */
+  get clocks() {
+    return this.renderRoot.querySelectorAll(
+      "playground-track, playground-rows, playground-overview, playground-lanes, playground-lane-track",
+    );
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey = (event) => {
+    if (event.key === "Escape" && openMenu(this.renderRoot)) return; // the popover closes itself
+    if (this.dialog || this.page.sandbox.onKey(event) || this.page.modes.onKey(event)) return;
+    if (event.key === "Escape") this.closeOne();
+  };
+
+  /** Closes the topmost notice, box, sheet or mode, one per call. */
+  closeOne() {
+    const { modes, sandbox } = this.page;
+    if (this.notice) this.notify("");
+    else if (this.why?.why) this.why.close();
+    else if (sandbox.isOpen && !sandbox.isDefault) sandbox.close();
+    else modes.dismiss();
+  }
+
+  onResize = () => this.redraw();
+
+  /** Opens or closes the explanation of the current caption. */
+  toggleWhy() {
+    const about = this.why?.why ? "" : this.page.run.content?.about;
+    if (about) this.askWhy(about);
+    else this.why?.close();
+  }
+
+  /** @param {import("../../views/run/action-menus.js").Question} question */
+  askOfFixed(question) {
+    return this.page.run.do("ask", question);
+  }
+
+  async loadOwnItems() {
+    const { ownItems } = await track(import("./page-menus.js"));
+    return (/** @type {string} */ target) => ownItems(target, this.page);
+  }
+
+  /**
+   * Opens a dialog. Playback is paused while it's open.
+   * @param {import("lit").TemplateResult} dialog
+   */
+  show(dialog) {
+    if (!this.dialog) this.player.clock.hold("dialog");
+    this.dialog = dialog;
+  }
+
+  onDismiss() {
+    if (!this.dialog) return;
+    this.dialog = null;
+    this.player.clock.release("dialog");
+  }
+
+  willUpdate() {
+    this.toggleAttribute("sandboxed", this.page.sandbox.isOpen);
+    this.toggleAttribute("lesson", this.page.lessonScreen.isOpen);
+    this.toggleAttribute("pictured", this.page.modes.picture !== null);
+    if (this.cover) this.toggleAttribute("violated", this.cover.isHarmed === true);
+    super.willUpdate();
+  }
+
+  render() {
+    return renderPage(this);
+  }
+
+  /** Moves the focus to the main button if the focused element has been removed. */
+  updated() {
+    if (this.hasLostFocus && !this.dialog) this.bar?.focusButton();
+    super.updated();
+  }
+}
+
+define("consensus-app", App);

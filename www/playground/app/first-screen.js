@@ -1,0 +1,107 @@
+// The first screen: a challenge and a single button. It replays how the value that must not be lost was
+// saved, until the user interacts or has seen it a few times. The user's actions start from the moment the
+// value is saved.
+
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { storedText, storeText } from "../../ui/storage.js";
+import { HINT, INTRODUCTION } from "./first-screen-text.js";
+
+/** @import { Content } from "../../views/player/story/story-bar.js" */
+/** @import { Page } from "../modes/types" */
+
+/**
+ * How long the last frame is held before the replay restarts, in milliseconds, and how many times it plays.
+ * An endless animation would need a stop button.
+ */
+const REST_MS = 2_000;
+const ROUNDS = 3;
+/** The storage key that records that the user has cut a link. */
+const CUT = "consensus-playground.cut";
+/** A time after the story's first pause, in microseconds. */
+const LATER = 5_000_000;
+
+export class FirstScreen {
+  /** @param {Pick<Page, "root" | "player" | "story" | "lesson" | "reportErrors">} page */
+  constructor(page) {
+    this.page = page;
+    this.round = 0;
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    this.timer = undefined;
+    /** @type {Promise<unknown>} */
+    this.ended = Promise.resolve();
+  }
+
+  /** The invitation shown on the first screen's button, or null once the user has moved on. */
+  get invitation() {
+    const { player, story, lesson } = this.page;
+    const invitation = player.info?.story.find(({ kind }) => kind === "invite");
+    const isHere = lesson.isFirst && story.onStory && invitation && story.line <= invitation.line;
+    return isHere ? invitation : null;
+  }
+
+  /**
+   * True if the scissors hint should be shown. It appears on the first screen and at the end of the first
+   * story, until the user has cut a link.
+   */
+  get hintsAtCuts() {
+    const { player, story, lesson } = this.page;
+    if (!lesson.isFirst || storedText(CUT)) return false;
+    if (player.frame?.cuts.length) storeText(CUT, "yes");
+    return (story.onStory && story.isOver) || this.invitation !== null;
+  }
+
+  /** Plays from the first caption until the value is saved, waits briefly and starts again. */
+  async begin() {
+    const { player, story, reportErrors } = this.page;
+    this.round += 1;
+    if (prefersReducedMotion()) return this.end();
+    const [first] = story.steps;
+    if (!first) return; // another run was opened in the meantime
+    await player.go(["seekLine", [first.line]]);
+    if (!this.round) return; // the user interacted in the meantime
+    player
+      .playTo(({ pause }) => pause !== null)
+      .then((isThere) => {
+        if (!isThere || !this.round) return;
+        if (this.round >= ROUNDS) return;
+        this.timer = setTimeout(() => reportErrors(this.begin()), REST_MS);
+      });
+  }
+
+  /** Ends the replay at the moment the value is saved, so that the user's actions start from there. */
+  end() {
+    if (!this.round) return;
+    const { player, reportErrors } = this.page;
+    this.stop();
+    if (this.invitation) this.ended = reportErrors(player.go(["run", [LATER]]));
+  }
+
+  /** Cancels the replay, because another run is being opened or the page is closing. */
+  stop() {
+    clearTimeout(this.timer);
+    this.round = 0;
+  }
+
+  /**
+   * Returns the story bar's content for the first screen.
+   * @param {Content} content
+   * @returns {Content}
+   */
+  content(content) {
+    const { invitation } = this;
+    if (!invitation) return content;
+    const { text } = content.steps[0] ?? content;
+    const offer = { kind: "proceed", words: invitation.text, lit: true };
+    return {
+      ...content,
+      tone: "dare",
+      steps: [],
+      heading: "",
+      text: "",
+      headline: text,
+      detail: INTRODUCTION,
+      note: this.page.root.host.hasAttribute("quiet") ? HINT : "", // the tools take this spot later
+      offer,
+    };
+  }
+}

@@ -1,0 +1,42 @@
+// Keeps the page simple for first-time visitors: just the servers, one sentence and one button. The tools
+// appear after the user's first action or at the end of the story, and are shown from the start on later
+// visits. Their space is reserved, so the layout doesn't shift.
+
+import { storedText, storeText } from "../../ui/storage.js";
+
+/** @import { Page } from "../modes/types" */
+/** @import { Frame } from "../../engine/types" */
+
+const KEY = "consensus-playground.knows-the-page";
+
+export class FirstVisit {
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    this.isOver = Boolean(storedText(KEY));
+  }
+
+  /**
+   * Reveals the tools once they are needed. They then stay visible.
+   * @param {Frame} frame
+   */
+  follow(frame) {
+    if (this.isOver) return;
+    this.isOver = this.isLeft(frame);
+    this.page.root.host.toggleAttribute("quiet", !this.isOver);
+    if (!this.isOver) return;
+    this.page.redraw();
+    storeText(KEY, "yes");
+  }
+
+  /**
+   * True once the user has finished the story or done something that it didn't offer.
+   * @param {Frame} frame
+   */
+  isLeft({ off, storyWaits }) {
+    const { run, lesson, story, modes, sandbox } = this.page;
+    if (run.left || modes.cover || sandbox.isOpen || !lesson.isFirst || story.isOver) return true;
+    // A run with a rule off is part of the story, so it doesn't count.
+    return !story.onStory && !(off.length > 0 && storyWaits);
+  }
+}

@@ -1,0 +1,108 @@
+// The Help dialog: the legend of the picture on screen, and a list of keyboard shortcuts.
+
+import { Dialog } from "../../ui/dialog.js";
+import { css, define, html } from "../../ui/element.js";
+import { legendOf, SIGN } from "../../views/stage/legend.js";
+import { STORY } from "../../views/stage/presets.js";
+import { stageStyles } from "../../views/stage/stage-styles.js";
+import { draw } from "../../views/stage/svg.js";
+
+/** @import { Info } from "../../engine/types" */
+
+/** The legend's terms on a page that isn't showing a run. */
+const SHARED_TERMS = {
+  term: "term",
+  committed: "committed",
+  leads: "leads",
+  slots: false,
+  findsLeader: true,
+};
+
+/** Without a stage, the legend explains the log grid, which a lesson may be showing in its place. */
+const WITH_GRID = { ...STORY, logs: false };
+
+/** The keyboard shortcuts and their descriptions. The bindings are in `../../views/player/keys.js`. */
+const KEYS = [
+  ["→  ←", "Press the highlighted button, or go back a step (also Enter, Page Down and Page Up)"],
+  ["1  2  3", "Choose an answer"],
+  ["Space", "Pause or resume"],
+  ["Shift + →  ←", "Jump to the next or previous turning point"],
+  [".  ,", "Step one event forward or back"],
+  ["S  X  H", "In the sandbox: submit a command, partition the network, or heal it"],
+  ["−  +", "In the sandbox: play more slowly or faster"],
+  ["Home  End", "Jump to the start, or to the latest moment you've seen"],
+  ["1 … 9, 0", "While paused, see the run from the point of view of n1 … n9. Press 0 to see everything"],
+  ["Tab, Enter", "Move to a server, message or control, and open its menu"],
+  ["P", "Present on a projector. Then B blanks the screen, Q shows the QR code and F goes full screen"],
+  ["Esc", "Close the topmost box, or stop presenting"],
+];
+
+export class HelpDialog extends Dialog {
+  static properties = {
+    protocol: { attribute: false },
+    scene: { attribute: false },
+  };
+
+  static styles = [
+    ...Dialog.styles,
+    stageStyles,
+    css`
+      dialog { width: min(720px, calc(100vw - 24px)); }
+      .groups { display: grid; grid-template-columns: repeat(auto-fit, minmax(270px, 1fr)); gap: 4px 28px; }
+      h3 { margin: 12px 0 2px; font-size: inherit; }
+      li { display: grid; grid-template-columns: ${SIGN.width}px minmax(0, 1fr); align-items: center; gap: 12px; min-height: 48px; padding: 2px 0; }
+      .dim { margin-top: 14px; }
+      dl { display: grid; grid-template-columns: max-content 1fr; gap: 4px 18px; }
+      dt { font-weight: 600; }
+      .drawn { position: relative; height: 48px; overflow: hidden; border-radius: 8px; background: var(--ground); }
+      section:first-child .drawn { height: ${SIGN.height}px; }
+    `,
+  ];
+
+  heading = "Help";
+
+  constructor() {
+    super();
+    /** @type {Info["protocol"] | null} */
+    this.protocol = null;
+    /** @type {import("../../views/stage/scene.js").Scene | null} the picture on screen */
+    this.scene = null;
+  }
+
+  get legend() {
+    const { plan, frame } = this.scene ?? {};
+    return legendOf(plan?.preset ?? WITH_GRID, this.protocol ?? SHARED_TERMS, frame?.nodes ?? []);
+  }
+
+  updated() {
+    const signs = this.legend.flatMap((group) => group.signs);
+    for (const [n, svg] of [...this.renderRoot.querySelectorAll(".drawn svg")].entries())
+      draw(svg, signs[n].shapes);
+  }
+
+  content() {
+    return html`
+      <div class="groups">${this.legend.map(renderGroup)}</div>
+      <p class="dim">
+        Click a server, client or message to see its actions. Drag a line across the stage to partition the
+        network. Drag along the timeline to move through time.
+      </p>
+      <h3>Keyboard shortcuts</h3>
+      <dl>${KEYS.map(([name, words]) => html`<dt>${name}</dt><dd>${words}</dd>`)}</dl>
+      <div class="row end"><button @click=${() => this.box.close()}>Close</button></div>`;
+  }
+}
+
+/** @param {ReturnType<typeof legendOf>[number]} group */
+function renderGroup({ title, signs }) {
+  const items = signs.map(
+    ({ text }) => html`
+      <li>
+        <span class="drawn" inert><svg viewBox="0 0 ${SIGN.width} ${SIGN.height}" preserveAspectRatio="xMidYMid slice" aria-hidden="true"></svg></span>
+        <span>${text}</span>
+      </li>`,
+  );
+  return html`<section><h3>${title}</h3><ul>${items}</ul></section>`;
+}
+
+define("playground-help", HelpDialog);

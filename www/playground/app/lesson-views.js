@@ -1,0 +1,6 @@
+// The elements of the lesson screen, which the front page doesn't need.
+
+import "../../views/log-grid/grid.js";
+import "../../views/player/story/step-track.js";
+import "../../views/timeline/intervals.js";
+import "../../views/timeline/track.js";

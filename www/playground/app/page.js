@@ -1,0 +1,46 @@
+// Builds the `Page` object, through which the page's components reach the app and the services they share.
+
+import { Modes } from "../modes/modes.js";
+import { RunMode } from "../modes/run/mode.js";
+import { FirstScreen } from "./first-screen.js";
+import { LessonScreen } from "./lesson-screen.js";
+import { PageSandbox } from "./page-sandbox.js";
+import { ShownLesson } from "./shown-lesson.js";
+import { TextOfRun } from "./text-of-run.js";
+
+/** @import { App } from "./app.js" */
+/** @import { Page } from "../modes/types" */
+
+/**
+ * @param {App} app
+ * @returns {Page}
+ */
+export function pageOf(app) {
+  const { renderRoot: root, engine, player, story, presenter, address } = app;
+  const page = /** @type {Page} */ ({ root, engine, player, story, presenter, address });
+  for (const name of /** @type {const} */ ([
+    "open",
+    "openText",
+    "openLink",
+    "enter",
+    "act",
+    "submit",
+    "askWhy",
+    "show",
+    "notify",
+    "fail",
+    "reportErrors",
+    "redraw",
+  ]))
+    Object.assign(page, { [name]: app[name].bind(app) });
+  page.drawSoon = () => app.onChange();
+  page.stage = () => app.stage;
+  page.modes = new Modes(page);
+  page.lesson = new ShownLesson(page);
+  page.lessonScreen = new LessonScreen(app);
+  page.front = new FirstScreen(page);
+  page.sandbox = new PageSandbox(app);
+  page.written = new TextOfRun(page);
+  page.run = new RunMode(page);
+  return page;
+}

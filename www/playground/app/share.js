@@ -1,0 +1,250 @@
+// Opens the Share dialog, and tells it what can be shared of the current run. A view without a run to share, such as a
+// game or the planner, shares its address.
+
+import { isBuiltIn, START_TITLE } from "../../content/scenarios.js";
+import { FREE } from "../../content/titles.js";
+import { html } from "../../ui/element.js";
+import { track } from "../../ui/pending.js";
+import { courseAt, playgroundAt } from "../../ui/urls.js";
+import { pictureFile } from "../../views/pictures/markup.js";
+import { still, stretchBefore } from "../../views/pictures/still.js";
+import { detailsOf } from "../../views/player/headline.js";
+import { spokenOf } from "../../views/player/story/content.js";
+import { SANDBOX, STORY } from "../../views/stage/presets.js";
+import { Draft } from "../share/story/draft.js";
+import { isPlainStory } from "../share/story/script.js";
+import { titleOf } from "../share/story/wording.js";
+import { FORMS, transcript } from "../share/transcript/transcript.js";
+import { linkTo, phoneLink, SAME } from "./phone-link.js";
+
+/** @import { Caption, Frame, Headline, Info } from "../../engine/types" */
+/** @import { Shareable, SharedRun } from "../share/sharing.js" */
+/** @import { StorySource } from "../share/story/shared-story.js" */
+/** @import { Use } from "../share/uses.js" */
+/** @import { App } from "./app.js" */
+/** @import { Page } from "../modes/types" */
+
+/** The number of latest key events from which a run gets its title. */
+const TITLE_EVENTS = 200;
+
+/**
+ * The last story that was drafted and the scenario that it came from, so that edits survive closing the dialog.
+ * @type {{ draft: Draft, text: string } | null}
+ */
+let last = null;
+
+/** @param {Page} page */
+export async function share(page) {
+  await /** @type {App} */ (page.root.host).opened; // otherwise we'd capture the previous run
+  const uses = teachingUses(page);
+
+  const address = viewAddress(page);
+  if (address) {
+    await track(import("../share/page-dialog.js"));
+    return page.show(html`<playground-share-page .address=${address} .uses=${uses}></playground-share-page>`);
+  }
+
+  const [{ ShareDialog }, shareable] = await Promise.all([
+    track(import("../share/dialog.js")),
+    shareableOf(page),
+    track(import("../embed/element.js")),
+  ]);
+  page.show(html`${new ShareDialog(shareable, uses)}`);
+}
+
+/**
+ * @param {Page} page
+ * @returns {Promise<Shareable>}
+ */
+async function shareableOf(page) {
+  const { frame, info, window } = page.player;
+  if (!frame || !info) throw new Error("There is no run to share.");
+
+  const title = await defaultTitle(page, info, frame);
+  const moment = await reworded(page, title, "");
+  const story = await storyOf(page, info, frame);
+  const hasActed = window?.actions.some(({ position }) => position <= frame.position) === true;
+  // A puzzle is handed in as the moment at which it's solved.
+  const prefersSteps = story !== null && "draft" in story && !frame.attempt && (hasActed || isOnStory(page));
+
+  return {
+    title: title === START_TITLE ? "" : title,
+    moment,
+    reword: info.comparison ? null : (title, sentence) => reworded(page, title, sentence),
+    story,
+    prefersSteps,
+    locate: (fragment) => ({ here: page.address.withLink(fragment), phone: linkTo(page, fragment, SAME) }),
+  };
+}
+
+/**
+ * True if the run has a story, and the user is still following it.
+ * @param {Page} page
+ */
+function isOnStory({ story, lesson }) {
+  return story.steps.length > 0 && story.onStory && !lesson.isOwn;
+}
+
+/**
+ * Returns the run's title. A run that has none yet is named after what has happened in it.
+ * @param {Page} page
+ * @param {Info} info
+ * @param {Frame} frame
+ */
+async function defaultTitle(page, info, { at }) {
+  const { lesson, engine, player } = page;
+  if (player.isFixed || isOnStory(page) || !["", FREE].includes(lesson.title)) return lesson.title;
+
+  const { events } = await engine.do("feed", 0, TITLE_EVENTS);
+  return titleOf(info, events, await engine.do("window", 0, at, 1, "time"));
+}
+
+/**
+ * Returns the story that the run tells: a draft about the user's own run, an earlier draft to edit again, or a finished
+ * story such as a lesson.
+ * @param {Page} page
+ * @param {Info} info
+ * @param {Frame} frame
+ * @returns {Promise<StorySource | null>}
+ */
+async function storyOf(page, info, { at, position }) {
+  if (page.player.isFixed || info.rival) return null;
+  const text = await page.engine.do("text");
+
+  /** @type {(make: (engine: import("../share/story/script.js").Scratch) => Promise<Draft>) => StorySource} */
+  const drafted = (make) => ({
+    async draft(engine) {
+      last = { draft: await make(engine), text };
+      return last.draft;
+    },
+  });
+
+  if (!isOnStory(page))
+    return drafted((engine) => Draft.propose(engine, text, { at, position }, last?.draft));
+  if (isBuiltIn(info.title)) return { text, preset: STORY };
+  if (!isPlainStory(info.story, text)) return { text, preset: SANDBOX };
+  return drafted(async (engine) => (last?.text === text ? last.draft : Draft.reopen(engine, text)));
+}
+
+/**
+ * Returns the URL of the current view if it has no run to share, or else an empty string. The user's own
+ * files are never part of a link.
+ * @param {Page} page
+ */
+function viewAddress({ modes, address, engine: { source }, player }) {
+  const { activity } = modes;
+  if (!activity) return player.frame ? "" : location.href;
+  if (!modes.picture && !(source && "files" in source)) return "";
+  if (modes.linked(address.fragment) === activity) return address.withLink(address.fragment);
+  return new URL(playgroundAt(`?play=${activity}`), address.withLink("")).href;
+}
+
+/**
+ * Returns the ways to show the page to an audience.
+ * @param {Page} page
+ * @returns {Use[]}
+ */
+function teachingUses({ modes }) {
+  const ofModes = modes.menuItems("menu").map(({ name, open }) => ({ name, open: () => open() }));
+  return [...ofModes, { name: "Plan a lecture", href: courseAt("plan") }];
+}
+
+/**
+ * Collects everything the Share dialog needs for the current run.
+ * @param {Page} page
+ * @returns {Promise<SharedRun>}
+ */
+async function sharedRun(page) {
+  const [here, whole, text] = await page.lesson.links();
+  const addresses = page.lesson.addressesOf(String(here), String(whole));
+  const shown = page.player.info?.comparison
+    ? await (await track(import("../modes/comparison/shared.js"))).sharedComparison(
+        page,
+        addresses.here,
+        String(whole),
+      )
+    : await singleRun(page, addresses.here, String(whole), page.lesson.title);
+  // A story is embedded from its beginning.
+  const fragment = isOnStory(page) ? whole : here;
+  return { ...addresses, fragment, text: String(text), phone: await phoneLink(page), ...shown };
+}
+
+/**
+ * Returns the image and the transcript writer for a single run.
+ * @param {Page} page
+ * @param {string} address a link to this moment
+ * @param {string} whole a link to the start of the run
+ * @param {string} title
+ * @param {string} [sentence]
+ */
+async function singleRun(page, address, whole, title, sentence = "") {
+  const { question, told, rarity } = page.modes.futures ?? {};
+  const more = [question, told, rarity].filter(Boolean).join(" ");
+  const headline = sentence.trim() ? null : await headlineOnScreen(page);
+  const finding = headline ? `${headline.title} ${detailsOf(headline)}` : sentence;
+  const words = { address, whole, title, finding: finding.trim(), more };
+  return {
+    // Still offer the links if drawing fails.
+    picture: await pictureOf(page, title, sentence || ownWords(page), headline).catch(() => ""),
+    write: (/** @type {string} */ form) => transcript((calls) => page.engine.all(calls), form, words),
+    forms: Object.keys(FORMS),
+  };
+}
+
+/**
+ * Returns the sandbox's headline, unless a story or a violation is being described instead.
+ * @param {Page} page
+ */
+async function headlineOnScreen({ root, engine, player: { frame } }) {
+  if (!frame || frame.harm || /** @type {App} */ (root.host).hasStoryBar) return null;
+  return (await engine.do("feed", frame.position, 0)).headline;
+}
+
+/**
+ * Renders the current moment as an SVG file, with the user's title and caption.
+ * @param {Page} page
+ * @param {string} title
+ * @param {string} sentence
+ * @param {Headline | null} headline replaces the caption
+ */
+async function pictureOf({ player, engine, modes, stage }, title, sentence, headline) {
+  const { frame, info } = player;
+  if (!frame || !info) return "";
+  const window = await engine.do("window", ...stretchBefore(frame, info));
+  const caption = sentence ? /** @type {Caption} */ ({ ...frame.caption, text: sentence }) : frame.caption;
+  const { futures } = modes;
+  const losses = player.losses.recent(frame, player.window?.actions);
+  const moment = { frame: { ...frame, caption }, info: { ...info, title }, window, futures, losses };
+  return pictureFile(still({ ...moment, headline, preset: stage()?.preset }));
+}
+
+/**
+ * Returns the shared run with the user's own title and caption.
+ * @param {Page} page
+ * @param {string} title
+ * @param {string} sentence
+ * @returns {Promise<SharedRun>}
+ */
+async function reworded(page, title, sentence) {
+  const isNew = sentence.trim() || title.trim() !== page.lesson.title;
+  if (!isNew) return sharedRun(page);
+  const { here, whole, text } = await page.engine.do("shared", title, sentence);
+  const link = page.address.withLink(here);
+  return {
+    here: link,
+    whole: page.address.withLink(whole),
+    fragment: isOnStory(page) && !sentence.trim() ? whole : here,
+    text,
+    phone: linkTo(page, here, SAME),
+    ...(await singleRun(page, link, whole, title, sentence)),
+  };
+}
+
+/**
+ * Returns the page's summary of a free-play run, to use instead of its latest event. Empty after a failure,
+ * which the image already describes.
+ * @param {Page} page
+ */
+function ownWords({ story, run, player }) {
+  return story.isFree && !player.frame?.harm ? spokenOf(run.content) : "";
+}

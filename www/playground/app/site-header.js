@@ -1,0 +1,73 @@
+// Makes the header's buttons work on the static pages: the landing pages, Write your own and the published
+// site's lesson pages. The dialogs are the live page's own, loaded on demand, and none of them needs the
+// engine.
+
+import { track } from "../../ui/pending.js";
+import { SITE_NAME } from "../../ui/sections.js";
+import { onTheme, switchTheme, theme } from "../../ui/theme.js";
+import { courseAt, playgroundAt } from "../../ui/urls.js";
+import { hasSite, isFile, siteAddress } from "../share/site-address.js";
+
+const header = /** @type {HTMLElement} */ (document.querySelector("header.site"));
+/** The home page's URL. Lesson pages are in a subfolder, so the site's relative URLs resolve against this. */
+const home = /** @type {HTMLAnchorElement} */ (header.querySelector(".name a")).href;
+const figure = document.querySelector("consensus-playground");
+/** @type {import("../../workshop/editor/page.js").WritePage | null} */
+const editor = document.querySelector("write-page");
+/** The lesson that this page shows, or an empty string. */
+const lesson = figure?.getAttribute("link") ?? "";
+
+/**
+ * Opens a dialog, and removes it when it closes.
+ * @param {string} name the dialog's element
+ * @param {object} [properties]
+ */
+function show(name, properties) {
+  const dialog = Object.assign(document.createElement(name), properties);
+  dialog.addEventListener("dismiss", () => dialog.remove());
+  document.body.append(dialog);
+}
+
+async function help() {
+  await track(import("./help.js"));
+  show("playground-help");
+}
+
+async function share() {
+  await track(import("../share/page-dialog.js"));
+  const href = (/** @type {string} */ relative) => new URL(relative, home).href;
+  const uses = [
+    { name: "Present", href: href(playgroundAt(`?present${lesson && `#${lesson}`}`)) },
+    { name: "Plan a lecture", href: href(courseAt("plan")) },
+  ];
+
+  const load = async () => ({ root: isFile() ? siteAddress() : home, ...(await embedded()) });
+  const embeddable = hasSite() ? { name: lesson || editor ? "Embed…" : "Embed a lesson…", load } : null;
+  show("playground-share-page", { address: location.href, uses, embeddable });
+}
+
+/** Returns what this page offers for embedding: the program in the editor, its lesson, or else the first lesson. */
+async function embedded() {
+  if (editor) return { link: await editor.link(), title: editor.workbench.draft?.name ?? SITE_NAME };
+  if (lesson) return { link: lesson, title: document.querySelector("h1")?.textContent ?? SITE_NAME };
+
+  const { hour } = await track(import("virtual:course"));
+  return { link: hour[0].key, title: hour[0].name };
+}
+
+/** By default a figure follows the system's theme, not the one chosen for this site. */
+function themeFigure() {
+  figure?.setAttribute("theme", theme());
+}
+
+onTheme(themeFigure);
+themeFigure();
+
+/** @type {Record<string, () => unknown>} */
+const ACTIONS = { help, share, theme: switchTheme };
+
+for (const button of header.querySelectorAll("button[data-press]"))
+  button.addEventListener("click", () => {
+    /** @type {HTMLElement | null} */ (header.querySelector(":popover-open"))?.hidePopover();
+    ACTIONS[button.getAttribute("data-press") ?? ""]();
+  });

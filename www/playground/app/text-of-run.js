@@ -1,0 +1,66 @@
+// Connects the scenario editor to the page. It holds the text that was opened or dropped, and plays what the
+// user writes.
+
+import { track } from "../../ui/pending.js";
+
+/** @import { Source } from "../../engine/engine.js" */
+/** @import { Page } from "../modes/types" */
+
+export class TextOfRun {
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    /** The text that was opened. Empty if the run came from a link. */
+    this.own = "";
+    /**
+     * A scenario that was dropped on the page.
+     * @type {{ text: string } | null}
+     */
+    this.handed = null;
+  }
+
+  /**
+   * Called when another run has opened.
+   * @param {Source} source
+   */
+  arrive(source) {
+    this.own = "text" in source ? source.text : "";
+  }
+
+  /**
+   * Plays the user's text from the start, or from the given line.
+   * @param {{ text: string, line: number | null }} written
+   */
+  async play({ text, line }) {
+    const { page } = this;
+    page.notify("");
+    const isOpen = await page.openText(text, line === null);
+    if (isOpen && line !== null) await page.player.jumpAndPlay(() => [["seekLine", [line]]]);
+  }
+
+  /** Lets the user drop files anywhere on the page. */
+  listen() {
+    addEventListener("dragover", allow, { capture: true });
+    addEventListener("drop", this.onDrop, { capture: true });
+  }
+
+  /** @param {DragEvent} event */
+  onDrop = (event) => {
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const { page } = this;
+    page.reportErrors(
+      track(import("./dropped-files.js")).then(({ openDropped }) => openDropped(page, files)),
+    );
+  };
+}
+
+/**
+ * Allows the drop. Otherwise the browser would navigate to the file.
+ * @param {DragEvent} event
+ */
+function allow(event) {
+  if (event.dataTransfer?.types.includes("Files")) event.preventDefault();
+}

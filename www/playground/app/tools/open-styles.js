@@ -1,0 +1,88 @@
+// Layout for everything that opens on demand: menus and the “Why?” box.
+
+import { css, media } from "../../../ui/element.js";
+import { LOW, PORTRAIT } from "../../../ui/media-queries.js";
+
+const anySize = css`
+  .footnote {
+    margin-top: 12px;
+    color: var(--dim);
+    font-size: var(--s1);
+  }
+  .tools {
+    display: contents;
+  }
+  /* The box opens below the main button, so the stage never shrinks. It leaves room for a caption and two rows of links. */
+  playground-story,
+  playground-why {
+    --why-height: clamp(40cqh, 100cqh - 410px, 54cqh);
+  }
+  :host > playground-why {
+    grid-area: words;
+    position: relative;
+    align-self: end;
+    width: clamp(320px, 30cqw, 520px);
+    min-width: 0;
+    min-height: 0;
+    height: var(--why-height);
+  }
+  playground-story:has(~ playground-why) {
+    --text-height: 50%;
+    --s4: var(--s3);
+    margin-bottom: var(--why-height);
+  }
+  /* On a low screen, the chain of causes needs more of the column, and the caption is set smaller. */
+  @container (height < 760px) and (orientation: landscape) {
+    playground-story,
+    playground-why {
+      --why-height: calc(100cqh - 360px);
+    }
+    playground-story:has(~ playground-why) {
+      --text-height: 52%;
+      --s2: var(--s1);
+    }
+  }
+  :host([pictured]) main > playground-stage {
+    display: none;
+  }
+  :host([pictured]) main {
+    grid-row: stage-start / run-end;
+  }
+  main > playground-lanes {
+    margin: 8px 28px 12px 8px;
+  }
+`;
+
+const portrait = css`
+  playground-story:has([slot="under"]) ~ main {
+    min-height: calc(100dvh - 400px);
+  } /* content below the button scrolls */
+  :host([pictured]) playground-story:has([slot="under"]) ~ main {
+    min-height: calc(100dvh - 344px);
+  }
+`;
+
+const small = css`
+  main > playground-lanes {
+    margin: 0 12px;
+  }
+  :host > playground-why {
+    position: fixed;
+    inset: auto 0 0;
+    z-index: 8;
+    width: auto;
+    border-radius: 16px 16px 0 0;
+    background: var(--ground);
+    box-shadow: 0 -6px 24px rgb(0 0 0 / 18%);
+  }
+  :host > playground-why {
+    height: auto;
+    max-height: 54cqh;
+    padding: 12px 16px;
+  }
+  playground-story:has(~ *) {
+    margin-bottom: 0;
+  }
+`;
+
+export const openStyles = [anySize, media(PORTRAIT, portrait), media(`${PORTRAIT}, ${LOW}`, small)];

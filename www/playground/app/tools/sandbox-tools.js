@@ -1,0 +1,52 @@
+// The page's items in the sandbox's Tools menu: searches, comparisons, random faults and the run's other branches.
+
+import { menuItem, submenu } from "../../../ui/menu-item.js";
+
+/** @import { App } from "../app.js" */
+
+/** @param {App} app */
+export async function sandboxTools(app) {
+  const { page, player } = app;
+  const { modes, sandbox } = page;
+  const { off = [], harm } = player.frame ?? {};
+  const findCounterexample = async () => {
+    if (off.length > 0) return modes.open("counterexample", { keys: off.map(({ key }) => key) });
+    await sandbox.reveal("rules");
+    page.notify("Switch a rule off, then press “What breaks?” to search for a run that needs it.", true);
+  };
+  const show = (/** @type {string} */ mode) => () => {
+    sandbox.close();
+    return modes.open(mode);
+  };
+  const hasRandomFaults = modes.loaded.get("chaos")?.isOpen;
+  return [
+    menuItem("Find a counterexample", () => page.reportErrors(findCounterexample())),
+    menuItem("When was it too late?", show("late"), harm ? "" : "No invariant has been violated"),
+    menuItem("Compare protocols", show("comparison")),
+    hasRandomFaults
+      ? menuItem("Stop random faults", () => modes.loaded.get("chaos")?.leave())
+      : menuItem(
+          "Inject random faults",
+          () => modes.open("chaos"),
+          player.info?.byHand ? "Time doesn't pass in this run" : "",
+        ),
+    ...(await branchItems(app)),
+  ];
+}
+
+/**
+ * Returns a submenu for switching between and comparing branches, if the user has acted in the past.
+ * @param {App} app
+ */
+async function branchItems(app) {
+  const { engine, page } = app;
+  const branches = engine.hideAnswer ? [] : await engine.do("ways");
+  if (branches.length < 2) return [];
+  const more = [
+    menuItem("Compare side by side", () => page.reportErrors(app.branches.compare())),
+    ...branches.map(({ id, name, current }) =>
+      menuItem(name, () => page.act(["switchBranch", [id]]), current ? "You're on this branch" : ""),
+    ),
+  ];
+  return [submenu("Branches", more)];
+}

@@ -1,0 +1,44 @@
+// The sandbox controls shown alongside a story: pause playback, break something or write a value.
+
+import "../../../views/player/transport.js";
+import { nextSave } from "../../../engine/next-value.js";
+import { html, nothing } from "../../../ui/element.js";
+import { isLow } from "../../../ui/media-queries.js";
+
+/** @import { Page } from "../../modes/types" */
+
+/**
+ * The playback buttons.
+ * @param {Page} page
+ * @param {boolean} [isSteady] true if they must keep their width
+ */
+export function renderPlayback({ player, run }, isSteady = false) {
+  return html`<playground-transport ?steady=${isSteady} .player=${player} .stamp=${player.edition} @move=${(/** @type {CustomEvent} */ { detail }) => run.move(detail)}></playground-transport>`;
+}
+
+/**
+ * Renders the small buttons below the main button.
+ * @param {Page} page
+ */
+export function renderTools(page) {
+  const { player, submit, run } = page;
+  const { frame } = player;
+  if (!frame || player.isFixed) return nothing;
+  const ways = run.content?.links.length ?? 0; // show at most three items below the main button
+  const next = ways < 1 && nextSave(frame);
+  const save = () => next && submit({ client: next.client, target: null, command: `set ${next.pair}` });
+  return html`
+    <span class="tools" slot="tools">
+      ${next ? html`<button class="plain" @click=${save}>Write ${next.pair}</button>` : nothing}
+      ${ways < 2 ? html`<button class="plain" aria-haspopup="menu" @click=${askWhatToBreak}>Break it…</button>` : nothing}
+      ${isLow() ? renderPlayback(page) : nothing}
+    </span>`;
+}
+
+/** @param {Event} event */
+function askWhatToBreak({ currentTarget }) {
+  const element = /** @type {HTMLElement} */ (currentTarget);
+  const { x, top, bottom } = element.getBoundingClientRect();
+  const detail = { target: "", at: { x, y: bottom + 4, above: top - 4 }, element };
+  element.dispatchEvent(new CustomEvent("ask", { detail, bubbles: true, composed: true }));
+}

@@ -1,0 +1,92 @@
+// The live page's header: the site's sections, the name and options of the current view, then Help, the theme
+// and Share. The static pages and the poster have the same elements (see scripts/build/header.mjs).
+
+import { html, keepAllButEscape, nothing } from "../../ui/element.js";
+import { track } from "../../ui/pending.js";
+import { ICONS, SECTIONS, SITE_NAME } from "../../ui/sections.js";
+import { switchTheme } from "../../ui/theme.js";
+import { playgroundAt } from "../../ui/urls.js";
+import { renderPath, sectionOf } from "./path.js";
+import { chooser, icon, renderOptions } from "./top-menu.js";
+
+/** @import { SectionKey } from "../../ui/sections.js" */
+/** @import { Page } from "../modes/types" */
+
+/**
+ * @param {Page} page
+ * @param {unknown} [controls] the current view's own controls, shown before Help and Share
+ */
+export function renderBar(page, controls = nothing) {
+  const section = sectionOf(page);
+  const here = SECTIONS.find(({ key }) => key === section);
+  const choose = chooser(page);
+  const links = SECTIONS.map(
+    ({ key, name, href }) =>
+      html`<a href=${href} aria-current=${key === section ? "true" : nothing} @click=${choose((event) => follow(page, key, event))}>${name}</a>`,
+  );
+  const onHelp = choose(() => help(page));
+  const onTheme = choose(() => changeTheme(page));
+  return html`
+    <header class="site">
+      <button class="icon" popovertarget="sections" aria-label="Menu">${icon(ICONS.menu)}</button>
+      <nav id="sections" popover aria-label="Menu" @keydown=${keepAllButEscape}>
+        <a href=${playgroundAt()}>Home</a>${links}<hr>
+        <button @click=${onHelp}>Help</button><button @click=${onTheme}>Switch theme</button>
+      </nav>
+      <h1 class="name"><a href=${playgroundAt()}>${SITE_NAME}</a>${here ? html`<span class="here">${here.name}</span>` : nothing}</h1>
+      <nav class="sections" aria-label="Sections">${links}</nav>
+      <span class="space"></span>
+      ${renderPath(page)} ${controls} ${renderOptions(page)}
+      <button data-press="help" @click=${onHelp}>Help</button>
+      <button class="icon" data-press="theme" title="Switch theme" aria-label="Switch theme" @click=${onTheme}>${icon(ICONS.theme)}</button>
+      <button data-press="share" @click=${choose(() => share(page))}>Share</button>
+    </header>`;
+}
+
+/**
+ * Returns the header's open menu, or null.
+ * @param {ShadowRoot} root
+ * @returns {HTMLElement | null}
+ */
+export function openMenu(root) {
+  return root.querySelector("header [popover]:popover-open");
+}
+
+/**
+ * Handles a click on a section's link. The sandbox is part of this page, so it opens without a reload.
+ * @param {Page} page
+ * @param {SectionKey} section
+ * @param {Event} event
+ */
+function follow(page, section, event) {
+  const { ctrlKey, metaKey, shiftKey, altKey } = /** @type {MouseEvent} */ (event);
+  if (section !== "sandbox" || ctrlKey || metaKey || shiftKey || altKey) return;
+  event.preventDefault();
+  page.enter("free");
+}
+
+/**
+ * Opens the Help dialog.
+ * @param {Page} page
+ */
+async function help(page) {
+  await track(import("./help.js"));
+  page.show(
+    html`<playground-help .protocol=${page.player.info?.protocol ?? null} .scene=${page.stage()?.scene ?? null}></playground-help>`,
+  );
+}
+
+/** @param {Page} page */
+function changeTheme(page) {
+  switchTheme();
+  page.drawSoon();
+}
+
+/**
+ * Opens the Share dialog.
+ * @param {Page} page
+ */
+async function share(page) {
+  const shared = track(import("./share.js")).then((module) => module.share(page));
+  await page.reportErrors(shared.catch((error) => page.fail("Couldn't share this run", error)));
+}

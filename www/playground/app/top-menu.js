@@ -1,0 +1,84 @@
+// The header's menu for the current view. It holds whatever the open modes offer, the rules that differ from
+// the protocol's, and the first story's other protocols. A view with none of these has no menu.
+
+import { PROTOCOLS } from "../../content/protocols.js";
+import { START_TITLE } from "../../content/scenarios.js";
+import { html, keepAllButEscape, nothing } from "../../ui/element.js";
+import { ICONS } from "../../ui/sections.js";
+import { isInSandbox } from "./path.js";
+import { openMenu } from "./top-bar.js";
+
+/** @import { Frame } from "../../engine/types" */
+/** @import { Page } from "../modes/types" */
+
+/** @param {string} path */
+export function icon(path) {
+  return html`<svg viewBox="0 0 16 16" aria-hidden="true"><path d=${path}></path></svg>`;
+}
+
+/**
+ * Returns a wrapper for handlers that closes the open menu before running them.
+ * @param {Page} page
+ */
+export function chooser(page) {
+  return (/** @type {(event: Event) => unknown} */ choice) => (/** @type {Event} */ event) => {
+    openMenu(page.root)?.hidePopover();
+    choice(event);
+  };
+}
+
+/**
+ * Renders the menu and its button.
+ * @param {Page} page
+ */
+export function renderOptions(page) {
+  const { modes, player } = page;
+  const choose = chooser(page);
+  const showsRun = !modes.cover && !isInSandbox(page) && (!modes.picture || player.info?.comparison);
+  const { off = [], extra = [] } = (showsRun && player.frame) || {};
+  const changes = changesOf({ off, extra });
+  const rules = [...off.map(({ words }) => `Off: ${words}`), ...extra.map(({ words }) => `Added: ${words}`)];
+  const choices = modes.render("cluster").filter((part) => part && part !== nothing);
+  const isStart = showsRun && player.info?.title === START_TITLE && !player.info.comparison;
+  const items = [
+    ...modes.offers.map(([name, handler]) => html`<button @click=${choose(handler)}>${name}</button>`),
+    ...choices,
+    ...rules.map((rule) => html`<p>${rule}</p>`),
+    ...(changes && !player.isFixed
+      ? [
+          html`<button @click=${choose(() => page.reportErrors(page.sandbox.reveal("rules")))}>Show all rules</button>`,
+        ]
+      : []),
+    ...(isStart ? otherStories(page) : []),
+  ];
+  if (items.length === 0) return nothing;
+  const subject = choices.length ? "Protocols" : isStart ? player.info?.protocol.name : "Options";
+  return html`
+    <button class="cluster ${changes ? "off" : ""}" popovertarget="menu" title=${rules.join(" ") || nothing}>${changes || subject}${icon(ICONS.open)}</button>
+    <div id="menu" popover role="group" aria-label="Options" @keydown=${keepAllButEscape}>${items}</div>`;
+}
+
+/**
+ * Summarises how a run's rules differ from its protocol's, as in “1 rule off”. Empty if they don't.
+ * @param {Pick<Frame, "off" | "extra">} frame
+ */
+function changesOf({ off, extra }) {
+  const count = (/** @type {unknown[]} */ { length }, /** @type {string} */ how) =>
+    length > 0 ? [`${length} ${length === 1 ? "rule" : "rules"} ${how}`] : [];
+  return [...count(off, "off"), ...count(extra, "added")].join(", ");
+}
+
+/**
+ * Renders a button for the first story of each of the other protocols.
+ * @param {Page} page
+ */
+function otherStories(page) {
+  const choose = chooser(page);
+  const open = (/** @type {string} */ key) => {
+    page.run.bar?.focusButton(); // so that key presses go to the player
+    page.enter(key);
+  };
+  return PROTOCOLS.filter(({ key }) => key !== page.player.info?.protocol.key).map(
+    ({ key, name }) => html`<button @click=${choose(() => open(key))}>Watch ${name}</button>`,
+  );
+}

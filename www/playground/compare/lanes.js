@@ -1,0 +1,214 @@
+// <playground-lanes> shows several runs side by side. A story that compares their logs gets a log grid for each, and
+// any other comparison the ordinary stage. Their shared time axis follows, unless the host shows it somewhere else.
+
+import "../../views/log-grid/grid.js";
+import "../../views/stage/stage.js";
+import "./lane-track.js";
+import { leadersOf } from "../../engine/leaders.js";
+import { decidesOneValue } from "../../engine/terms.js";
+import { BoxWatcher } from "../../ui/box-watcher.js";
+import { BaseElement, define, html, nothing, unsafeCSS } from "../../ui/element.js";
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { base, controls } from "../../ui/styles.js";
+import { ENTRY_CSS, stateOfCopy, stateWords } from "../../views/draw/entry.js";
+import { neededWidth } from "../../views/log-grid/reserve.js";
+import { sideOf } from "../../views/log-grid/survey.js";
+import { answerNamed, openAnswers } from "../../views/player/story/picture-answers.js";
+import { explainViolation } from "../../views/player/violation.js";
+import { arrangeLogs, arrangeRings } from "./arrangement.js";
+import { laneStyles } from "./lane-styles.js";
+
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { LogSource } from "../../views/log-grid/grid.js" */
+/** @import { Survey } from "../../views/log-grid/survey.js" */
+/** @import { Player } from "../../views/player/player.js" */
+/** @import { Stage } from "../../views/stage/stage.js" */
+
+export class Lanes extends BaseElement {
+  static properties = {
+    player: { attribute: false },
+    stamp: { attribute: false },
+    headings: { attribute: false },
+    survey: { attribute: false },
+    caption: { attribute: false },
+    trackless: { type: Boolean },
+    turn: { state: true },
+  };
+
+  static styles = [base, controls, unsafeCSS(ENTRY_CSS), laneStyles];
+
+  box = new BoxWatcher(() => this.measure());
+  /**
+   * The width that each run's log grid needs, in pixels.
+   * @type {number[]}
+   */
+  widths = [];
+
+  constructor() {
+    super();
+    /** @type {Player | null} */
+    this.player = null;
+    this.stamp = 0;
+    /**
+     * Renders custom headings instead of the runs' names.
+     * @type {((side: number) => unknown) | null}
+     */
+    this.headings = null;
+    /**
+     * The survey of the comparison's story, if it has one.
+     * @type {Survey | null}
+     */
+    this.survey = null;
+    /** The text on screen, whose entries the log grids keep in view. */
+    this.caption = "";
+    /** True to leave out the time axis. */
+    this.trackless = false;
+    /** The run that is shown if there is only room for one. */
+    this.turn = 0;
+  }
+
+  get showsLogs() {
+    return (
+      this.survey?.comparesLogs === true && this.survey.sides.length === this.player?.info?.sides?.length
+    );
+  }
+
+  measure() {
+    const size = Number.parseFloat(getComputedStyle(this).fontSize) || 0;
+    const infos = this.player?.info?.sides ?? [];
+    const surveys = this.showsLogs ? (this.survey?.sides ?? []) : [];
+    this.widths = surveys.map(({ steps }, n) => neededWidth(steps, { info: infos[n], size }));
+    this.requestUpdate();
+  }
+
+  /** @param {import("lit").PropertyValues} changed */
+  willUpdate(changed) {
+    if (changed.has("survey")) this.measure();
+  }
+
+  render() {
+    const { frame, info } = this.player ?? {};
+    const sides = info?.comparison?.sides;
+    if (!frame?.sides || !info || !sides) return nothing;
+
+    const { box, showsLogs, widths } = this;
+    const arrangement = showsLogs
+      ? arrangeLogs(widths, frame.nodes.length, box)
+      : arrangeRings(sides.length, box);
+    const turn = Math.min(this.turn, sides.length - 1);
+    const shown = arrangement === "turns" ? [turn] : sides.map((_, n) => n);
+    const columns =
+      showsLogs && arrangement === "columns" ? widths.map((width) => `${width}fr`).join(" ") : "";
+
+    return html`
+      <div class="room ${showsLogs ? "logs" : "rings"} ${arrangement}" .style=${`--rows:${frame.nodes.length}`} ${box.target}>
+        ${arrangement === "turns" ? this.renderTurns(sides, turn) : nothing}
+        <div class="sides" .style=${`grid-template-columns:${columns}`}>
+          ${box.width > 0 ? shown.map((n) => this.renderSide(frame, info, n)) : nothing}
+        </div>
+        ${showsLogs && arrangement === "columns" ? renderLegend(frame.sides, info) : nothing}
+      </div>
+      ${this.trackless ? nothing : html`<playground-lane-track .player=${this.player} .stamp=${this.player?.cursor}></playground-lane-track>`}`;
+  }
+
+  /**
+   * @param {{ name: string }[]} sides
+   * @param {number} turn
+   */
+  renderTurns(sides, turn) {
+    const buttons = sides.map(({ name }, n) => {
+      const choose = () => {
+        this.turn = n;
+      };
+      return html`<button aria-pressed=${n === turn} @click=${choose}>${name}</button>`;
+    });
+    return html`<div class="switch" role="group" aria-label="Run to show">${buttons}</div>`;
+  }
+
+  /**
+   * @param {Frame} frame
+   * @param {Info} info
+   * @param {number} n
+   */
+  renderSide(frame, { comparison, sides: infos = [] }, n) {
+    const name = comparison?.sides[n].name ?? "";
+    const answer = answerNamed(openAnswers(frame), name);
+    const side = sideOf(frame, n);
+    const roles = side.nodes.map((node) => `${node.name} ${node.up ? node.role : "down"}`);
+    const ring = html`<div class="ring" role="img" aria-label="${name}: ${roles.join(", ")}"><playground-stage data-side=${n} inert></playground-stage></div>`;
+
+    return html`
+      <section class="side ${answer < 0 ? "" : "answer"}" aria-label=${name} @click=${() => answer >= 0 && this.emit("answer", answer)}>
+        <header class=${this.headings ? "custom" : ""}>
+          <h2>${this.headings?.(n) ?? name}</h2>
+          ${renderLeader(side, infos[n])}
+        </header>
+        ${this.showsLogs ? this.renderLogs(side, infos[n], n) : ring}
+      </section>`;
+  }
+
+  /**
+   * @param {Frame} frame
+   * @param {Info} info
+   * @param {number} n
+   */
+  renderLogs(frame, info, n) {
+    const survey = this.survey?.sides[n];
+    // The player only follows the first run's losses, but the survey has seen every run's at each step.
+    const step = survey?.steps.findLast((one) => one.frame.at <= frame.at);
+    /** @type {LogSource} */
+    const source = { frame, info, losses: step?.losses ?? new Map() };
+    return html`<playground-log-grid compact outlined .source=${source} .survey=${survey} .caption=${this.caption}></playground-log-grid>`;
+  }
+
+  updated() {
+    const { frame, info, at = 0, seenAs, scale } = this.player ?? {};
+    const still = scale === "steps" || prefersReducedMotion();
+
+    for (const stage of /** @type {NodeListOf<Stage>} */ (
+      this.renderRoot.querySelectorAll("playground-stage")
+    )) {
+      const n = Number(stage.dataset.side);
+      const side = frame?.sides?.[n];
+      const sideInfo = info?.sides?.[n];
+      if (!side || !sideInfo) continue;
+
+      const looks = seenAs ? [{ kind: /** @type {const} */ ("place"), place: seenAs }] : side.looks;
+      const picture = explainViolation({ frame: side })?.picture ?? side;
+      stage.show({
+        frame: { ...picture, looks, pause: null },
+        info: sideInfo,
+        at: still ? side.at : at,
+        still,
+      });
+    }
+  }
+}
+
+/**
+ * @param {Frame} frame
+ * @param {Info} info
+ */
+function renderLeader(frame, { protocol }) {
+  const [leader] = leadersOf(frame);
+  if (!leader) return html`<p>${decidesOneValue({ protocol }) ? "" : "no leader"}</p>`;
+  return html`<p>${leader.name} ${protocol.leads} <b>${protocol.term} ${leader.term}</b></p>`;
+}
+
+/**
+ * Renders one legend for all the log grids, in the words of the first protocol.
+ * @param {Frame[]} sides
+ * @param {Info} info
+ */
+function renderLegend(sides, info) {
+  const nodes = sides.flatMap((side) => side.nodes);
+  const shown = new Set(nodes.flatMap((node) => node.cells.map((cell) => String(stateOfCopy(cell, node)))));
+  const states = Object.entries(stateWords(info, {})).filter(([state]) => shown.has(state));
+
+  return html`<ul class="legend" aria-hidden="true">
+    ${states.map(([state, words]) => html`<li><i class="entry ${state}"></i>${words}</li>`)}
+    ${nodes.some(({ up }) => !up) ? html`<li><i class="down"></i>down</li>` : nothing}
+  </ul>`;
+}
+
+define("playground-lanes", Lanes);

@@ -1,0 +1,108 @@
+// The lecture planner. A lecturer ticks some lessons and gets one link that plays them in order.
+
+import { copyText } from "../../ui/copy.js";
+import { counted } from "../../ui/format.js";
+import { playgroundAt } from "../../ui/urls.js";
+
+/** @import { Lesson } from "virtual:course" */
+
+/** @typedef {{ lessons: Lesson[] }} Chapter */
+
+/**
+ * A planned lecture. `address` opens the first lesson, and each lesson leads to the next.
+ * @typedef {{ count: number, minutes: number, address: string }} Session
+ */
+
+/**
+ * @param {Chapter[]} chapters
+ * @param {Set<string>} chosen the keys of the ticked lessons
+ * @returns {Session | null} null if no lesson is ticked
+ */
+export function sessionOf(chapters, chosen) {
+  const lessons = chapters.flatMap((chapter) => chapter.lessons).filter(({ key }) => chosen.has(key));
+  if (lessons.length === 0) return null;
+  const keys = lessons.map(({ key }) => key);
+  return {
+    count: lessons.length,
+    minutes: lessons.reduce((sum, { minutes }) => sum + minutes, 0),
+    address: `?lessons=${keys.join(",")}#${keys[0]}`,
+  };
+}
+
+/**
+ * Returns the URL that opens the lecture in presentation mode.
+ * @param {Session} session
+ */
+export function presented({ address }) {
+  return address.replace("?", "?present&");
+}
+
+/**
+ * Sets up the lesson checkboxes and the footer that summarises the selection.
+ * @param {Chapter[]} chapters
+ */
+export function planSessions(chapters) {
+  const button = /** @type {HTMLButtonElement} */ (document.querySelector("#plan"));
+  const bar = /** @type {HTMLElement} */ (document.querySelector("#session"));
+  const [present, begin] = /** @type {HTMLAnchorElement[]} */ ([...bar.querySelectorAll("a")]);
+  const copy = /** @type {HTMLButtonElement} */ (bar.querySelector("button"));
+  const words = /** @type {HTMLElement} */ (bar.querySelector("output"));
+  /** @type {Set<string>} */
+  const chosen = new Set();
+  const show = () => {
+    const session = sessionOf(chapters, chosen);
+    words.textContent = session
+      ? `${counted(session.count, "lesson")}, ${session.minutes} min to read`
+      : "Tick the lessons for your lecture.";
+    for (const one of [begin, present, copy]) one.hidden = !session;
+    if (!session) return;
+    begin.href = playgroundAt(session.address);
+    present.href = playgroundAt(presented(session));
+    copy.textContent = "Copy link";
+  };
+  const tick = (/** @type {Event} */ { target }) => {
+    const { value, checked } = /** @type {HTMLInputElement} */ (target);
+    if (checked) chosen.add(value);
+    else chosen.delete(value);
+    show();
+  };
+  const open = (/** @type {boolean} */ isOpen) => {
+    if (isOpen === !bar.hidden) return;
+    button.setAttribute("aria-expanded", String(isOpen));
+    bar.hidden = !isOpen;
+    const links = /** @type {NodeListOf<HTMLElement>} */ (
+      document.querySelectorAll("#lessons [data-lesson]")
+    );
+    for (const link of links)
+      if (isOpen) link.before(checkbox(link, chosen, tick));
+      else link.previousElementSibling?.remove();
+    show();
+  };
+  const follow = () => {
+    if (location.hash === `#${button.id}`) open(true); // the course's front page links here
+  };
+  button.hidden = false;
+  button.addEventListener("click", () => open(button.ariaExpanded !== "true"));
+  addEventListener("hashchange", follow);
+  follow();
+  copy.addEventListener("click", async () => {
+    copy.textContent = (await copyText(begin.href)) ? "Copied" : "Copy the “Start” link instead";
+  });
+}
+
+/**
+ * @param {HTMLElement} link
+ * @param {Set<string>} chosen
+ * @param {(event: Event) => void} tick
+ */
+function checkbox(link, chosen, tick) {
+  const key = link.dataset.lesson ?? "";
+  const box = Object.assign(document.createElement("input"), {
+    type: "checkbox",
+    value: key,
+    checked: chosen.has(key),
+  });
+  box.setAttribute("aria-label", link.querySelector(".claim")?.textContent ?? key);
+  box.addEventListener("change", tick);
+  return box;
+}

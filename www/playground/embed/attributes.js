@@ -1,0 +1,128 @@
+// Reads the attributes of <consensus-playground>: where its scenario comes from, and which parts it shows.
+
+import { FIRST } from "../../content/protocols.js";
+import { lesson, lessonNamed } from "../../content/scenarios.js";
+import { freshCluster } from "../sandbox/fresh-cluster.js";
+import { dedent, fragmentOf, inlineSource } from "./inline.js";
+
+/** @import { Source } from "../../engine/engine.js" */
+
+/** The scenario for an empty element: a cluster without a story. */
+const PLAIN = `consensus 1\nprotocol ${FIRST}\n`;
+/** The maximum size of a fetched scenario. */
+const MAX_BYTES = 256_000;
+
+/**
+ * Returns a figure's scenario, from its `link`, `text` or `src` attribute or else from the element's content.
+ * @param {Element} element
+ * @returns {Promise<Source>}
+ */
+export async function sourceOf(element) {
+  const link = element.getAttribute("link");
+  if (link !== null) return runOf(fragmentOf(link));
+  const text = element.getAttribute("text");
+  if (text !== null) return { text: dedent(text) };
+  const src = element.getAttribute("src");
+  if (src !== null) return { text: await fetchText(new URL(src, document.baseURI)) };
+  await parsed();
+  const inside = inlineSource(element);
+  if (inside && "link" in inside) return runOf(inside.link);
+  return inside ?? { text: element.hasAttribute("sandbox") ? freshCluster(FIRST) : PLAIN };
+}
+
+/**
+ * Resolves a link fragment to a run or a program, or to a step of the lesson it names.
+ * @param {string} fragment
+ * @returns {Promise<Source>}
+ */
+export async function runOf(fragment) {
+  const named = await lessonNamed(fragment);
+  return named ? { text: await lesson(named.key), step: named.step } : { link: fragment };
+}
+
+/** Waits until the page is parsed, so that the element's text is complete. */
+async function parsed() {
+  if (document.readyState !== "loading") return;
+  await new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve, { once: true }));
+}
+
+/** @param {URL} address */
+async function fetchText(address) {
+  const response = await fetch(address).catch(() => {
+    throw new Error(
+      `${address} couldn't be fetched: the server didn't respond, or CORS or this page's security policy blocked the request.`,
+    );
+  });
+  if (!response.ok)
+    throw new Error(`${address} couldn't be fetched: the server returned ${response.status}.`);
+  const bytes = await readUpTo(response, MAX_BYTES);
+  if (!bytes) throw new Error(`${address} is larger than the ${MAX_BYTES / 1000} kB limit for a scenario.`);
+  try {
+    return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    throw new Error(`${address} isn't valid UTF-8.`);
+  }
+}
+
+/**
+ * Reads a response body. Returns null if it is longer than `maxBytes`.
+ * @param {Response} response
+ * @param {number} maxBytes
+ */
+export async function readUpTo(response, maxBytes) {
+  const reader = response.body?.getReader();
+  /** @type {BlobPart[]} */
+  const parts = [];
+  let length = 0;
+  for (;;) {
+    const { done, value } = (await reader?.read()) ?? { done: true, value: undefined };
+    if (done) break;
+    length += value.length;
+    if (length > maxBytes) {
+      await reader?.cancel();
+      return null;
+    }
+    parts.push(value);
+  }
+  return new Blob(parts).arrayBuffer();
+}
+
+/** The parts that a figure has unless its `show` attribute names others. */
+const USUAL_PARTS = ["stage", "caption", "transport", "rows", "actions", "story", "link"];
+/** The valid values in the `show` attribute. `stage` leaves the choice between the last two to the figure. */
+const PARTS = [...USUAL_PARTS, "servers", "logs"];
+
+/**
+ * @typedef {object} Shown
+ * @property {Set<string>} parts
+ * @property {boolean} isChosen true if the author has named the parts
+ * @property {string[]} unknown the values that don't name a part
+ */
+
+/**
+ * @param {string | null} words the attribute's value; null or empty selects the usual parts
+ * @returns {Shown}
+ */
+export function partsOf(words) {
+  const named = words?.split(/[\s,]+/).filter(Boolean) ?? [];
+  return {
+    parts: new Set(named.length ? named.filter((word) => PARTS.includes(word)) : USUAL_PARTS),
+    isChosen: named.length > 0,
+    unknown: named.filter((word) => !PARTS.includes(word)),
+  };
+}
+
+/**
+ * Whether a figure's parts include a picture of the cluster.
+ * @param {Set<string>} parts
+ */
+export const hasPicture = (parts) => ["stage", "servers", "logs"].some((part) => parts.has(part));
+
+/**
+ * Returns the error message for unknown parts, or an empty string if there are none.
+ * @param {string[]} unknown
+ */
+export function unknownText(unknown) {
+  if (unknown.length === 0) return "";
+  return `show: unknown part “${unknown.join(" ")}”. Valid parts: ${PARTS.join(", ")}.`;
+}

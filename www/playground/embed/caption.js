@@ -1,0 +1,71 @@
+// The notes above a figure's stage: violated invariants, rules that are off, and entries that the story
+// highlights.
+
+import { html, nothing } from "../../ui/element.js";
+import { capital } from "../../ui/format.js";
+import { changedRules } from "../../views/player/captions.js";
+import { hasPicture } from "./attributes.js";
+
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Figure } from "./figure.js" */
+
+/**
+ * @param {Figure} figure
+ * @param {Set<string>} parts the parts that the figure shows
+ * @param {import("../../views/player/story/story-bar.js").Content | null} content the story bar's content; anything it
+ *   already says isn't repeated here
+ */
+export function figureMarks(figure, parts, content) {
+  const { frame, info } = figure.player;
+  if (!frame || !info) return nothing;
+  // The user switched the rule off, and the story bar reports the consequences.
+  const { isWithoutRule } = figure.player;
+  const [broken] = isWithoutRule || content?.tone === "failure" ? [] : frame.checks.broken;
+  const rules = isWithoutRule && frame.storyWaits ? [] : changedRules(frame);
+  const lines = [...(hasPicture(parts) ? [] : highlightedEntries(frame, info)), ...rules];
+  // A story that leads to a violation keeps a line free for it, so that the picture doesn't move.
+  const willBreak = figure.survey?.steps.some((step) => step.frame.checks.broken.length > 0);
+  if (!broken && !willBreak && lines.length === 0) return nothing;
+  return html`
+    <div class="marks">
+      ${broken ? html`<p class="broken" title=${broken.text}>✕ ${broken.name} is broken: ${broken.text}</p>` : willBreak ? html`<p class="reserved"></p>` : nothing}
+      ${lines.map((line) => html`<p>${line}</p>`)}
+    </div>`;
+}
+
+/**
+ * Renders the note that a run starts from a synthetic state. It goes in the story bar to leave room for the
+ * stage.
+ * @param {Figure} figure
+ */
+export function figureOrigin({ player: { info } }) {
+  const [name] = info?.synthetic.split(":") ?? [];
+  return name ? html`<span class="origin" slot="tools" title=${info?.synthetic}>${name}</span>` : nothing;
+}
+
+/**
+ * Describes the log entries that the story highlights, for a figure without a stage.
+ * @param {Frame} frame
+ * @param {Info} info
+ */
+export function highlightedEntries({ looks, nodes }, { protocol }) {
+  return looks.flatMap((look) => {
+    if (look.kind !== "entry") return [];
+    /** @type {Map<string, string[]>} the servers that hold each version of the entry */
+    const holders = new Map();
+    for (const { name, cells } of nodes) {
+      if (look.place !== null && look.place !== name) continue;
+      const cell = cells.find(
+        ({ index, snapshotFrom = index }) => snapshotFrom <= look.index && look.index <= index,
+      );
+      const what = cell?.snapshotFrom
+        ? "a snapshot"
+        : cell
+          ? `${cell.text} (${protocol.term} ${cell.term})`
+          : "nothing";
+      holders.set(what, [...(holders.get(what) ?? []), name]);
+    }
+    const parts = [...holders].map(([what, names]) => `${what} on ${names.join(" ")}`);
+    return [`${capital(protocol.index)} ${look.index}: ${parts.join("; ")}.`];
+  });
+}

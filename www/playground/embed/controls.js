@@ -1,0 +1,99 @@
+// Renders a figure's story bar and its playback button.
+
+import { SHARED } from "../../content/glossary.js";
+import { lessonAfter } from "../../content/scenarios.js";
+import { FREE } from "../../content/titles.js";
+import { html, nothing, svg } from "../../ui/element.js";
+import { FeedSource } from "../../views/player/feed-source.js";
+import { hasHeadline } from "../../views/player/headline.js";
+
+/** @import { Content } from "../../views/player/story/story-bar.js" */
+/** @import { Figure } from "./figure.js" */
+
+const PLAY = svg`<path d="M4 2.5v11l9-5.5z"></path>`;
+const PAUSE = svg`<path d="M4.5 3h2.4v10H4.5zM9.1 3h2.4v10H9.1z"></path>`;
+
+/**
+ * Returns the content of a figure's story bar.
+ * @param {Figure} figure
+ */
+export function figureContent(figure) {
+  const { player } = figure;
+  const title = player.info?.title === FREE ? "" : (player.info?.title ?? "");
+  // While the next headline is on its way, the last one stays.
+  const feed = showsHeadline(figure) ? FeedSource.of(player).feed : null;
+  const { ending } = lessonAfter(title);
+  return figure.presenter.content({
+    away: figure.cameFrom ? "Back to the story" : "",
+    ending,
+    title,
+    headline: feed?.headline,
+    keyEvent: feed?.events[0],
+  });
+}
+
+/**
+ * True if the engine's headline describes the moment, because the run has no captions or the user has left them.
+ * @param {Figure} figure
+ */
+export function showsHeadline({ player, story, steps, cameFrom }) {
+  const { frame, info } = player;
+  if (!frame || !info) return false;
+  const isOwnRun = story.isFree && steps.isAway && !player.isWithoutRule && !cameFrom && !frame.attempt;
+  return hasHeadline({ frame, info: isOwnRun ? { ...info, story: [] } : info });
+}
+
+/**
+ * Adapts the content to the band, whose button steps through a free run instead of suggesting what to break next.
+ * @param {Figure} figure
+ * @param {Content} content
+ * @returns {Content}
+ */
+export function bandContent(figure, content) {
+  const { steps, story, player } = figure;
+  const isLeft = steps.hasStory && steps.isAway && story.now >= 0 && !player.frame?.attempt;
+  const links = content.links.map((link) =>
+    isLeft && link.kind === "return" ? { ...link, words: `Back to step ${story.now + 1}` } : link,
+  );
+  return { ...content, links, offer: steps.followsEvents ? offerOfEvents(figure) : content.offer };
+}
+
+/**
+ * @param {Figure} figure
+ * @returns {Content["offer"]}
+ */
+function offerOfEvents({ steps, player }) {
+  if (!steps.isAtEnd) return { kind: "event", words: "Next", lit: true };
+  if (steps.isScripted && !steps.isAway) return { kind: "rewind", words: "Watch again", lit: true };
+  return player.isPlaying
+    ? { kind: "halt", words: "Pause", lit: false }
+    : { kind: "play", words: "Let time run", lit: true };
+}
+
+/**
+ * @param {Figure} figure
+ * @param {Content | null} content
+ * @param {Set<string>} parts the parts that the figure shows
+ * @param {unknown} [tools] extra controls shown with the main button
+ * @param {import("../../views/player/story/band.js").Band | null} [band]
+ */
+export function figureBar(figure, content, parts, tools = nothing, band = null) {
+  const { info } = figure.player;
+  const has = (/** @type {string} */ part) => parts.has(part);
+  if (!["caption", "transport", "story"].some(has)) return nothing;
+  const detail = (/** @type {Event} */ event) => /** @type {CustomEvent} */ (event).detail;
+  return html`
+    <playground-story role="group" .band=${band} .content=${content} .parts=${parts} .protocol=${info?.comparison ? SHARED : (info?.protocol.key ?? "")} @go=${(/** @type {Event} */ event) => figure.go(detail(event))} @back=${() => figure.back()}
+      @answer=${(/** @type {Event} */ event) => figure.answer(detail(event))} @step=${(/** @type {Event} */ event) => figure.toStep(detail(event))}
+      @whatif=${(/** @type {Event} */ event) => figure.showWhatIf(detail(event))}>
+      ${has("transport") ? playButton(figure) : nothing}
+      ${tools}
+    </playground-story>`;
+}
+
+/** @param {Figure} figure */
+function playButton(figure) {
+  const { isPlaying } = figure;
+  const name = isPlaying ? "Pause (space)" : "Play";
+  return html`<button slot="play" class="play" title=${name} aria-label=${name} @click=${() => figure.toggle()}><svg viewBox="0 0 16 16" aria-hidden="true">${isPlaying ? PAUSE : PLAY}</svg></button>`;
+}

@@ -1,0 +1,190 @@
+// <consensus-playground>, the custom element that other sites embed. It reserves space for the figure and
+// provides the public attributes, methods and events. The code that displays the run is only loaded when the
+// element nears the viewport or a method is called.
+
+import { track } from "../../ui/pending.js";
+import { addMethods } from "./methods.js";
+import { unopened } from "./printing.js";
+import { ATTRIBUTES, addProperties, takeUpProperties } from "./properties.js";
+
+/** @import { Figure } from "./figure.js" */
+/** @import { MethodKind } from "./methods.js" */
+
+/** Below this width in pixels, a figure is taller. */
+const NARROW = 520;
+/** The default heights, in pixels. */
+const HEIGHT = { wide: 420, narrow: 480 };
+const SANDBOX_HEIGHT = 880;
+
+/** The element fills its container even when centred. Otherwise its width would change with every caption. */
+const STYLES = `
+  :host { display: block; box-sizing: border-box; width: -moz-available; width: -webkit-fill-available; color: inherit; contain: style; column-rule-color: Canvas; /* read by theme.js */ }
+  slot { display: block; box-sizing: border-box; height: 100%; padding: 12px; border: 1px solid #8884; border-radius: 12px; } /* placeholder while loading */
+  :host([hidden]) { display: none; }
+  @media print { :host { height: auto !important; break-inside: avoid; } }`;
+
+/**
+ * Resolves in a new task, so that the host page's pending work runs first.
+ * @template T
+ * @param {T} value
+ * @returns {Promise<T>}
+ */
+const inNextTask = (value) => new Promise((go) => setTimeout(go, 0, value));
+
+const Base = globalThis.HTMLElement ?? /** @type {typeof HTMLElement} */ (/** @type {unknown} */ (class {}));
+
+export class ConsensusPlayground extends Base {
+  static observedAttributes = ATTRIBUTES;
+
+  constructor() {
+    super();
+    this.root = this.attachShadow({ mode: "open" });
+    // Show the author's own content until the figure has loaded.
+    this.root.append(document.createElement("slot"));
+    this.sheet = new CSSStyleSheet();
+    this.root.adoptedStyleSheets = [this.sheet];
+    /**
+     * The figure that displays the run, once loaded.
+     * @type {Figure | null}
+     */
+    this.figure = null;
+    /** @type {Promise<Figure> | null} */
+    this.loading = null;
+    this.sizes = new ResizeObserver(() => this.measure());
+    this.isNarrow = false;
+    /** True once the element has been connected. If it is disconnected after that, it has been removed. */
+    this.wasInPage = false;
+    this.visibility = new IntersectionObserver(
+      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.load().catch(() => {}),
+      { rootMargin: "120px" },
+    );
+    this.layOut();
+  }
+
+  connectedCallback() {
+    this.wasInPage = true;
+    takeUpProperties(this);
+    this.measure();
+    this.sizes.observe(this);
+    this.visibility.observe(this);
+    unopened.add(this);
+  }
+
+  disconnectedCallback() {
+    this.sizes.disconnect();
+    this.visibility.disconnect();
+    unopened.delete(this);
+  }
+
+  /**
+   * @param {string} name
+   * @param {string | null} before
+   * @param {string | null} after
+   */
+  attributeChangedCallback(name, before, after) {
+    if (before === after) return;
+    if (["width", "height", "sandbox"].includes(name)) this.layOut();
+    this.figure?.follow(name);
+  }
+
+  /** Applies the `width` and `height` attributes. */
+  layOut() {
+    const [width, height] = ["width", "height"].map((name) => Number(this.getAttribute(name)));
+    const figure = this.isNarrow ? HEIGHT.narrow : HEIGHT.wide;
+    const usual = this.hasAttribute("sandbox") ? SANDBOX_HEIGHT : figure;
+    const maxWidth = width > 0 ? `max-width: ${width}px;` : "";
+    this.sheet.replaceSync(`${STYLES}\n:host { ${maxWidth} height: ${height > 0 ? height : usual}px; }`);
+  }
+
+  measure() {
+    const isNarrow = this.clientWidth < NARROW;
+    if (isNarrow === this.isNarrow) return;
+    this.isNarrow = isNarrow;
+    this.layOut();
+  }
+
+  /** Loads the figure. */
+  load() {
+    this.loading ??= track(import("./figure.js"))
+      .then(inNextTask)
+      .then(
+        ({ Figure }) => {
+          this.figure = new Figure(this);
+          this.root.replaceChildren(this.figure);
+          return this.figure;
+        },
+        (error) => {
+          this.loading = null; // so that the next call tries again
+          const message = "This figure can't be shown because its scripts didn't load.";
+          this.dispatchEvent(new CustomEvent("failure", { detail: { message } }));
+          throw new Error(message, { cause: error });
+        },
+      );
+    return this.loading;
+  }
+
+  /** Waits until the element's scenario is open. */
+  async ready() {
+    await (await this.load()).ready();
+  }
+
+  /**
+   * Calls one of the engine's methods. See methods.js.
+   * @param {MethodKind} kind
+   * @param {string} method
+   * @param {unknown[]} args
+   */
+  async call(kind, method, args) {
+    return (await this.load()).call(kind, method, args);
+  }
+
+  /**
+   * Opens a scenario.
+   * @param {string} text
+   */
+  async fromText(text) {
+    await (await this.load()).fromText(text);
+  }
+
+  /**
+   * Opens a link, or the lesson it names. A program link only opens when the user presses Run.
+   * @param {string} link
+   */
+  async fromLink(link) {
+    await (await this.load()).fromLink(link);
+  }
+
+  async play() {
+    await (await this.load()).play();
+  }
+
+  async halt() {
+    await (await this.load()).halt();
+  }
+
+  /** Plays to the next step. Resolves to false if there is none. */
+  async next() {
+    return (await this.load()).next();
+  }
+
+  /**
+   * Jumps to a step.
+   * @param {number} step starting at 1
+   */
+  async goToStep(step) {
+    await (await this.load()).goToStep(step);
+  }
+
+  /**
+   * Outlines part of the picture and dims the rest.
+   * @param {string | null} target
+   */
+  async highlight(target) {
+    await (await this.load()).highlight(target);
+  }
+}
+
+addProperties(ConsensusPlayground.prototype);
+addMethods(ConsensusPlayground.prototype);
+if (globalThis.customElements && !customElements.get("consensus-playground"))
+  customElements.define("consensus-playground", ConsensusPlayground);

@@ -1,0 +1,58 @@
+// The sandbox as a figure shows it, for an element with the `sandbox` attribute. It lacks the page's Scenario tab
+// and search tools. This module is only loaded by figures that need it.
+
+import { FIRST } from "../../content/protocols.js";
+import { addStyles, css, html, nothing } from "../../ui/element.js";
+import { freshCluster } from "../sandbox/fresh-cluster.js";
+import { Sandbox } from "../sandbox/sandbox.js";
+import { figureBar, figureContent } from "./controls.js";
+
+/** @import { Figure } from "./figure.js" */
+
+const STORY_PARTS = new Set(["caption", "transport", "story"]);
+
+const frameStyles = css`
+  .frame {
+    display: grid;
+    grid-template: 48px minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100%;
+  }
+  .frame-header {
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    gap: 16px;
+    padding: 0 12px;
+  }
+  /* A figure may be higher than the window, so its controls come right after the cluster and the logs. */
+  .frame .sandbox[data-size="stack"] {
+    grid-template: "head" var(--head) "stage" minmax(170px, 52fr) "logs" var(--logs) "bar" 92px "panel" minmax(
+        0,
+        48fr
+      ) / minmax(0, 1fr);
+  }
+`;
+
+export class FigureSandbox extends Sandbox {
+  /** @param {Figure} figure */
+  constructor(figure) {
+    super(figure, {
+      start: (text) => figure.fromText(text),
+      fresh: (servers) =>
+        figure.program?.freshCluster(servers) ??
+        freshCluster(figure.player.info?.protocol.key ?? FIRST, servers),
+      isWanted: () => figure.host.hasAttribute("sandbox") && !figure.player.isFixed,
+      renderStory: () => (figure.hasStoryBar ? figureBar(figure, figureContent(figure), STORY_PARTS) : null),
+    });
+    this.figure = figure;
+    addStyles(figure.renderRoot, frameStyles);
+  }
+
+  render() {
+    return html`
+      <div class="frame">
+        <div class="frame-header">${this.figure.program?.renderLink() ?? nothing}${this.renderSetup()}</div>
+        ${super.render()}
+      </div>`;
+  }
+}

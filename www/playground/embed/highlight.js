@@ -1,0 +1,45 @@
+// Turns the argument of `highlight()` into the things that the picture points at.
+
+/** @import { Frame, Look } from "../../engine/types" */
+
+/** Matches `n5`, `c1`, `n5.log[2]` and `log[2]`. */
+const TARGET = /^(?:([nc]\d+)|(?:(n\d+)\.)?log\[([1-9]\d*)\])$/;
+
+/**
+ * @param {unknown} targets one or more targets, separated by spaces or commas
+ * @param {Pick<Frame, "nodes" | "clients">} frame
+ * @returns {Look[] | null} null if there is nothing to highlight
+ */
+export function looksOf(targets, { nodes, clients }) {
+  if (targets === null || targets === undefined) return null;
+  if (typeof targets !== "string")
+    throw new Error('highlight() takes a string such as "n1" or "n1.log[2]", or null.');
+
+  const names = [...nodes, ...clients].map(({ name }) => name);
+  const looks = targets
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .flatMap((target) => looksAt(target, names));
+  return looks.length > 0 ? looks : null;
+}
+
+/**
+ * @param {string} target
+ * @param {string[]} names the run's servers and clients
+ * @returns {Look[]}
+ */
+function looksAt(target, names) {
+  const [isValid, endpoint, owner, index] = TARGET.exec(target) ?? [];
+  if (!isValid)
+    throw new Error(
+      `“${target}” can't be highlighted. Name a server, a client or an entry, as in n1, c1 or n1.log[2].`,
+    );
+
+  const place = endpoint ?? owner ?? null;
+  if (place && !names.includes(place))
+    throw new Error(`This run doesn't have ${place}. It has ${names.join(", ")}.`);
+
+  /** @type {Look[]} */
+  const server = place ? [{ kind: "place", place }] : [];
+  return index ? [...server, { kind: "entry", index: Number(index), place }] : server;
+}

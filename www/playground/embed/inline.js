@@ -1,0 +1,126 @@
+// Extracts a scenario written inside the element. Markdown, a syntax highlighter or a framework may have
+// altered the text on its way to the page. For example, a blank line ends an HTML block in Markdown, and what
+// follows becomes a paragraph or a code block.
+
+/** @import { Source } from "../../engine/engine.js" */
+
+/** The elements that can hold a scenario separately from other text. */
+const HOLDERS = "script, template, textarea, pre";
+/** Elements whose text isn't part of the scenario. */
+const ASIDE = ["BUTTON", "NOSCRIPT", "STYLE"];
+/** Elements that start a new line. */
+const LINES = ["DIV", "LI", "P", "PRE", "TR"];
+/** Matches the start of a scenario, after any comments. */
+const BEGINNING = /^(?:\s*#.*\n)*\s*consensus\s+\d/;
+
+/**
+ * Tags that Markdown and highlighters insert inside a <script>, where the browser treats them as plain text.
+ */
+const MARKUP = /<\/?(?:p|pre|code|div|span|button)(?:\s[^<>]*)?>/g;
+/** Markup that starts a new line. */
+const BLOCK = /<(?:p|pre|div)\b[^<>]*>/g;
+/** Matches a quoted string. */
+const QUOTED = /"[^"\n]*"/g;
+/** @type {Record<string, string>} */
+const ENTITIES = { "&lt;": "<", "&gt;": ">", "&quot;": '"', "&#39;": "'", "&amp;": "&" };
+/**
+ * The typographic quotes that Markdown produces, mapping each opening quote to its closing quote.
+ * @type {Record<string, string>}
+ */
+const TYPOGRAPHIC = { "“": "”", "„": "“", "«": "»" };
+
+/**
+ * Returns the scenario inside a figure, as text or a playground link, or null if there is none.
+ * @param {Element} element
+ * @returns {Source | null}
+ */
+export function inlineSource(element) {
+  const held = [...element.querySelectorAll(HOLDERS)].map(textOf);
+  const text = plainText(held.find((one) => BEGINNING.test(one)) ?? textOf(element));
+  const link = element.querySelector("a[href*='#']")?.getAttribute("href");
+  if (link && !BEGINNING.test(text)) return { link: fragmentOf(link) };
+  return text ? { text } : null;
+}
+
+/**
+ * Returns the part of a URL after the #, or the whole string if it has no #.
+ * @param {string} link
+ */
+export function fragmentOf(link) {
+  return String(link).replace(/^[^#]*#/, "");
+}
+
+/**
+ * Returns a node's text, preserving line breaks.
+ * @param {Node} node
+ * @returns {string}
+ */
+function textOf(node) {
+  if (node.nodeName === "BR") return "\n";
+  if (ASIDE.includes(node.nodeName)) return "";
+  const holder = node.nodeName === "TEMPLATE" ? /** @type {HTMLTemplateElement} */ (node).content : node;
+  if (node.nodeType === 3) return node.nodeValue ?? "";
+  let text = "";
+  for (const child of holder.childNodes) {
+    const isInLine = /[^\n\t ][\t ]*$/.test(text);
+    text += (LINES.includes(child.nodeName) && isInLine ? "\n" : "") + textOf(child);
+  }
+  return LINES.includes(node.nodeName) && !text.endsWith("\n") ? `${text}\n` : text;
+}
+
+/**
+ * Restores a scenario to the way its author wrote it, without the page's indentation.
+ * @param {string} text
+ */
+export function plainText(text) {
+  const hasMarkup = text.replace(QUOTED, "").search(BLOCK) >= 0;
+  const bare = hasMarkup
+    ? text
+        .replace(BLOCK, "\n")
+        .replace(MARKUP, "")
+        .replace(/&(?:lt|gt|quot|#39|amp);/g, (entity) => ENTITIES[entity])
+    : text;
+  return dedent(bare.split("\n").map(plainLine).join("\n"));
+}
+
+/**
+ * Replaces typographic quotes with straight ones, and non-breaking spaces outside strings with normal spaces.
+ * @param {string} line
+ */
+function plainLine(line) {
+  return plainQuotes(line).replace(/"(?:[^"\\]|\\.)*"|\u00a0/g, (found) =>
+    found === "\u00a0" ? " " : found,
+  );
+}
+
+/**
+ * Straightens the outermost typographic quotes. Quotes nested inside a string are preserved.
+ * @param {string} line
+ */
+function plainQuotes(line) {
+  const [open = ""] = /["“„«]/.exec(line) ?? [];
+  const close = TYPOGRAPHIC[open];
+  if (!close) return line;
+  let depth = 0;
+  const plain = line.replace(/["“”„«»]/g, (character) => {
+    if (character === '"') return depth > 0 ? '\\"' : character;
+    if (character === open) depth += 1;
+    const isOuter = depth === 1 && (character === open || character === close);
+    if (character === close) depth -= 1;
+    return isOuter ? '"' : character;
+  });
+  return depth === 0 ? plain : line;
+}
+
+/**
+ * Removes the indentation that all lines share.
+ * @param {string} text
+ */
+export function dedent(text) {
+  const lines = text.replace(/^(\s*\n)+|\s+$/g, "").split(/\r?\n/);
+  const depths = lines.filter((line) => line.trim()).map((line) => line.length - line.trimStart().length);
+  const depth = Math.min(...depths);
+  return depth > 0 && Number.isFinite(depth)
+    ? lines.map((line) => line.slice(depth)).join("\n")
+    : lines.join("\n");
+}

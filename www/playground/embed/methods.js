@@ -1,0 +1,85 @@
+// Adds the engine's methods to the element, with the same names and arguments. Each returns a promise.
+
+import { ALIASES } from "../../engine/bindings/aliases.js";
+import { CURSOR_MOVES, QUERIES } from "../../engine/engine.js";
+import { ATTRIBUTES } from "./properties.js";
+
+/** @import { Run } from "../../engine/types" */
+
+/** `ask` only reads, `go` moves the cursor, `jump` may also switch branches, and `act` changes the run. */
+/** @typedef {"ask" | "go" | "jump" | "act"} MethodKind */
+
+/** @typedef {"toText" | "toLink" | "restoreLink" | "namedBranches" | "scenarioForAnswer"} Alias */
+
+/**
+ * The methods that may change the run. The type checker reports any method that is missing from both this
+ * table and the lists in engine.js.
+ * @type {Record<Exclude<keyof Run, "free" | "frameDelta" | "lines" | Alias | (typeof QUERIES)[number] |
+ *   (typeof CURSOR_MOVES)[number]>, "jump" | "act">}
+ */
+const CHANGES = {
+  proceed: "jump",
+  leave: "jump",
+  seekLine: "jump",
+  toStory: "jump",
+  switchRule: "jump",
+  setOption: "jump",
+  act: "act",
+  submit: "act",
+  crash: "act",
+  restart: "act",
+  pause: "act",
+  resume: "act",
+  sync: "act",
+  wipe: "act",
+  fire: "act",
+  cut: "act",
+  mend: "act",
+  partition: "act",
+  heal: "act",
+  deliver: "act",
+  drop: "act",
+  duplicate: "act",
+  delay: "act",
+  switchBranch: "act",
+};
+
+/**
+ * Every method and its kind.
+ * @type {Record<string, MethodKind>}
+ */
+export const METHODS = {
+  ...Object.fromEntries(QUERIES.map((method) => [method, "ask"])),
+  ...Object.fromEntries(CURSOR_MOVES.map((method) => [method, "go"])),
+  ...CHANGES,
+};
+
+/**
+ * Adds the methods to a prototype.
+ * @param {{ call: (kind: MethodKind, method: string, args: unknown[]) => Promise<unknown> }} prototype
+ */
+export function addMethods(prototype) {
+  for (const [method, kind] of Object.entries(METHODS)) {
+    /**
+     * @this {typeof prototype}
+     * @param {unknown[]} args
+     */
+    const value = function (...args) {
+      return this.call(kind, method, args);
+    };
+    for (const name of namesOf(method)) {
+      if (Object.hasOwn(prototype, name)) throw new Error(`${name} clashes with an engine method.`);
+      Object.defineProperty(prototype, name, { value, configurable: true, writable: true });
+    }
+  }
+}
+
+/**
+ * Returns a method's names on the element: its own name, unless an attribute uses that, and its alias.
+ * @param {string} method
+ */
+function namesOf(method) {
+  const alias = ALIASES[method];
+  if (!alias) return [method];
+  return ATTRIBUTES.includes(method) ? [alias] : [method, alias];
+}

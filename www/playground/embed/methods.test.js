@@ -1,0 +1,33 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { EVENTS } from "./events.js";
+import { addMethods } from "./methods.js";
+import { ATTRIBUTES } from "./properties.js";
+
+const read = (page) => readFileSync(new URL(`../../../docs/${page}.md`, import.meta.url), "utf8");
+
+test("the documentation names every event and attribute of a figure", () => {
+  const documented = read("element");
+  for (const name of EVENTS) expect(documented).toContain(`| \`${name}\` |`);
+  const inTable = ATTRIBUTES.filter((name) => name !== "width" && name !== "height");
+  for (const name of inTable) expect(read("embed")).toContain(`| \`${name}\``);
+});
+
+test("links in the documentation use the newest engine version", () => {
+  const engine = readFileSync(new URL("../../../crates/core/protocol/src/lib.rs", import.meta.url), "utf8");
+  const [, newest] = /ENGINE: u16 = (\d+)/.exec(engine);
+  const asked = [...(read("embed") + read("recipes")).matchAll(/#text(\d*)=consensus/g)];
+  expect(new Set(asked.map(([, version]) => version))).toEqual(new Set([newest]));
+});
+
+test("aliases and older method names make the same call, and attribute names are left free", () => {
+  const element = { call: (...call) => call };
+  addMethods(element);
+  for (const name of ["restoreLink", "mend"])
+    expect(element[name]("n1", "n2")).toEqual(["act", "mend", ["n1", "n2"]]);
+  for (const name of ["namedBranches", "ways"]) expect(element[name]()).toEqual(["ask", "ways", []]);
+  for (const name of ["scenarioForAnswer", "asTold"])
+    expect(element[name](4, 1)).toEqual(["ask", "asTold", [4, 1]]);
+  expect(element.toText()).toEqual(["ask", "text", []]);
+  expect(element).not.toHaveProperty("text");
+});

@@ -1,0 +1,153 @@
+// The picture of a figure: the ring of servers, the log grid or both.
+
+import "../../views/log-grid/grid.js";
+import "../../views/stage/stage.js";
+import { isBuiltIn } from "../../content/scenarios.js";
+import { decidesOneValue } from "../../engine/terms.js";
+import { BoxWatcher } from "../../ui/box-watcher.js";
+import { SIZES } from "../../ui/colour.js";
+import { html, nothing } from "../../ui/element.js";
+import { neededWidth } from "../../views/log-grid/reserve.js";
+import { SANDBOX, STORY } from "../../views/stage/presets.js";
+import { pictureLayout } from "./layout.js";
+
+/** @import { Frame, Info, Look } from "../../engine/types" */
+/** @import { Figure } from "./figure.js" */
+/** @import { Needs } from "./layout.js" */
+
+/** Matches the author's words for the messages that a quiet step would otherwise hide. */
+const HEARTBEAT = /heartbeat|\bping/i;
+
+export class FigurePicture {
+  /**
+   * What the host page points at, if anything.
+   * @type {Look[] | null}
+   */
+  looks = null;
+  /** The width that the story's logs need in order not to be folded, in pixels. */
+  logsWidth = 0;
+  /**
+   * The frame that was last prepared for the stage, and what it was made from.
+   * @type {{ from: unknown[], frame: Frame } | null}
+   */
+  prepared = null;
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+    this.box = new BoxWatcher(() => figure.renderNow());
+  }
+
+  /** Measures the logs of a run that has just been surveyed. */
+  arrive() {
+    const { survey, player } = this.figure;
+    const { info } = player;
+    const hasLogs = survey?.hasLogs && info && !info.comparison;
+    this.looks = null;
+    this.logsWidth = hasLogs ? neededWidth(survey.steps, { info, size: SIZES.small[0] }) : 0;
+  }
+
+  /** True if the picture is resting at a step, where it leaves out what the step isn't about. */
+  get isQuiet() {
+    const { player, steps } = this.figure;
+    return steps.isAtStep && !player.isPlaying;
+  }
+
+  /**
+   * Returns a frame as the stage should draw it.
+   * @param {Frame} frame
+   */
+  prepare(frame) {
+    const { looks, isQuiet } = this;
+    if (!looks && !isQuiet) return frame;
+
+    // The stage only redraws for a new object.
+    const from = [frame, looks, isQuiet];
+    if (!this.prepared?.from.every((input, n) => input === from[n])) {
+      const shown = isQuiet ? quietened(frame, this.figure.story.words) : frame;
+      this.prepared = { from, frame: { ...shown, looks: looks ?? frame.looks } };
+    }
+    return this.prepared.frame;
+  }
+
+  /**
+   * @param {Set<string>} parts
+   * @param {Info} info
+   * @returns {Needs}
+   */
+  needsOf(parts, info) {
+    const { survey } = this.figure;
+    const isChosen = parts.has("stage");
+    // The course's lessons were written for the entries next to the servers, and a single value always fits there.
+    const wantsLogs = survey
+      ? survey.needsLogs || (!this.isPlain(info) && namesEntries(survey) && !decidesOneValue(info))
+      : true;
+    return {
+      servers: isChosen || parts.has("servers"),
+      logs: parts.has("logs") || (isChosen && wantsLogs),
+      insistsOnServers: parts.has("servers") || (survey?.needsRing ?? true),
+      logsWidth: this.logsWidth,
+      rows: Math.max(info.servers, ...(survey?.steps ?? []).map(({ frame }) => frame.nodes.length)),
+    };
+  }
+
+  /**
+   * True if messages get everyday names, as they do in the course.
+   * @param {Info} info
+   */
+  isPlain(info) {
+    const labels = this.figure.host.getAttribute("labels");
+    return labels ? labels === "plain" : info.story.length > 0 && isBuiltIn(info.title);
+  }
+
+  /**
+   * @param {Set<string>} parts the parts that the figure shows
+   * @param {string} caption the text on screen
+   */
+  render(parts, caption) {
+    const { player, survey, stamp } = this.figure;
+    const { frame, info } = player;
+    const { box, looks } = this;
+    if (!frame || !info) return nothing;
+
+    const isInert = !parts.has("actions");
+    const { arrangement, logsWidth, pitch, hasLegend, hasHighRows } = pictureLayout(
+      this.needsOf(parts, info),
+      box,
+    );
+    const hasLogsOnRing = arrangement === "ring" && parts.has("stage");
+    const preset = { ...(this.isPlain(info) ? STORY : SANDBOX), logs: hasLogsOnRing };
+
+    const stage = html`<playground-stage .preset=${preset} ?inert=${isInert} ?quiet=${this.isQuiet} ?dims=${looks !== null}></playground-stage>`;
+    const grid = html`
+      <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey} .caption=${survey ? caption : ""} .looks=${looks}
+        titleless ?compact=${!hasLegend} ?servers=${arrangement === "logs" && hasHighRows && !isInert && parts.has("stage")} .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
+    return html`
+      <div class="picture" data-arrangement=${arrangement} .style=${`--logs-width:${logsWidth}px`} ${box.target}>
+        ${arrangement === "logs" || box.width === 0 ? nothing : stage} ${arrangement === "ring" || box.width === 0 ? nothing : grid}
+      </div>`;
+  }
+}
+
+/**
+ * True if any step of a story names a command or an index.
+ * @param {import("../../views/log-grid/survey.js").Survey} survey
+ */
+function namesEntries({ steps }) {
+  return steps.some(({ mentions }) => mentions.commands.length + mentions.indexes.length > 0);
+}
+
+/**
+ * Returns a frame without its heartbeats and Retry buttons, unless its step is about heartbeats.
+ * @param {Frame} frame
+ * @param {string} words the step's text
+ * @returns {Frame}
+ */
+function quietened(frame, words) {
+  const isLookedAt = (/** @type {number} */ id) =>
+    frame.looks.some((look) => look.kind === "message" && look.id === id);
+  const messages = HEARTBEAT.test(words)
+    ? frame.messages
+    : frame.messages.filter(({ id, routine }) => !routine || isLookedAt(id));
+  return { ...frame, messages, clients: frame.clients.map((client) => ({ ...client, retry: undefined })) };
+}

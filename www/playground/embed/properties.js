@@ -1,0 +1,102 @@
+// Reflects each of a figure's attributes as a property. React, Vue and other frameworks set a property
+// instead of an attribute whenever the element has one with that name.
+
+import { ALIASES } from "../../engine/bindings/aliases.js";
+
+/**
+ * @typedef {{ read: (element: Element, name: string) => unknown, write: (value: unknown) => string |
+ *   null }} Kind
+ */
+
+/**
+ * Converts a property value to an attribute value. Null means that the attribute is removed.
+ * @param {unknown} value
+ */
+const toAttribute = (value) => (value === null || value === undefined ? null : String(value));
+
+/** @type {Kind} */
+const TEXT = { read: (element, name) => element.getAttribute(name) ?? "", write: toAttribute };
+/** @type {Kind} */
+const NUMBER = { read: (element, name) => Number(element.getAttribute(name)), write: toAttribute };
+/**
+ * A boolean attribute: as in HTML, only its presence matters.
+ * @type {Kind}
+ */
+const FLAG = {
+  read: (element, name) => element.hasAttribute(name),
+  write: (value) => (value === false || toAttribute(value) === null ? null : ""),
+};
+
+/**
+ * `figure.text = "…"` sets the attribute, while `figure.text()` queries the run.
+ * @type {Kind}
+ */
+const TEXT_AND_METHOD = {
+  read: (element, name) =>
+    Object.assign(
+      (/** @type {unknown[]} */ ...args) => Reflect.get(element, ALIASES[name]).apply(element, args),
+      {
+        toString: () => TEXT.read(element, name),
+      },
+    ),
+  write: toAttribute,
+};
+
+/** @type {Record<string, Kind>} */
+const KINDS = {
+  link: TEXT_AND_METHOD,
+  text: TEXT_AND_METHOD,
+  src: TEXT,
+  theme: TEXT,
+  show: TEXT,
+  labels: TEXT,
+  autoplay: FLAG,
+  sandbox: FLAG,
+  width: NUMBER,
+  height: NUMBER,
+};
+
+/** The attributes of a figure. */
+export const ATTRIBUTES = Object.keys(KINDS);
+
+/**
+ * Adds the properties to a prototype.
+ * @param {Element} prototype
+ */
+export function addProperties(prototype) {
+  for (const [name, { read, write }] of Object.entries(KINDS)) {
+    Object.defineProperty(prototype, name, {
+      configurable: true,
+      enumerable: true,
+      /** @this {Element} */
+      get() {
+        return read(this, name);
+      },
+      /**
+       * @this {Element}
+       * @param {unknown} value
+       */
+      set(value) {
+        const text = write(value);
+        if (text === null) this.removeAttribute(name);
+        else this.setAttribute(name, text);
+      },
+    });
+  }
+}
+
+/**
+ * Re-applies properties that were set before the element was defined, which would otherwise shadow the
+ * accessors.
+ * @param {Element} element
+ */
+export function takeUpProperties(element) {
+  for (const name of ATTRIBUTES) {
+    if (!Object.hasOwn(element, name)) continue;
+    const value = Reflect.get(element, name);
+    Reflect.deleteProperty(element, name);
+    // Sites with client-side navigation assign `src` to itself before the property exists, which sets it to
+    // `undefined` by accident.
+    if (value !== undefined) Reflect.set(element, name, value);
+  }
+}

@@ -1,0 +1,207 @@
+// Steps a figure through its story or, if it doesn't have one, through its key events.
+
+import { isManual } from "../../engine/manual-mode.js";
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { proceed, toStep } from "../../views/player/controls.js";
+import { keySteps } from "../../views/player/story/key-steps.js";
+import { isPersonal, stepAt } from "../../views/player/story/story.js";
+import { markOf } from "../../views/player/time/stretch.js";
+
+/** @import { Feed, Frame, KeyEvent, TimelineWindow } from "../../engine/types" */
+/** @import { Figure } from "./figure.js" */
+
+/** How far the run is simulated beyond the cursor to find its key events, in microseconds. */
+const HORIZON = 30_000_000;
+/** More events than happen in that time. */
+const ALL_AHEAD = 1_000_000;
+/** The most key events that are considered on either side of the cursor. */
+const MAX_EVENTS = 200;
+
+export class FigureSteps {
+  /**
+   * The key events that serve as the steps of a run without a story.
+   * @type {KeyEvent[]}
+   */
+  events = [];
+  /** True if the run that was opened has actions of its own. */
+  isScripted = false;
+  /**
+   * The engine's source when the run was opened. The engine replaces it when somebody acts.
+   * @type {unknown}
+   */
+  opened = null;
+  /**
+   * The engine's source and the position at which the next key event was found not to exist.
+   * @type {{ run: unknown, position: number } | null}
+   */
+  end = null;
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+  }
+
+  /** Finds the steps of a run that is opening. */
+  async arrive() {
+    const { engine } = this.figure;
+    Object.assign(this, new FigureSteps(this.figure));
+    this.opened = engine.source;
+    if (this.hasStory || !this.canFindEvents) return;
+
+    const { events, actions } = await this.lookAhead();
+    this.events = keySteps(events, actions);
+    this.isScripted = actions.length > 0;
+  }
+
+  get hasStory() {
+    return this.figure.story.steps.length > 0;
+  }
+
+  /** False for runs in which nothing happens by itself, and for those that are too slow to simulate far ahead. */
+  get canFindEvents() {
+    const { player, program } = this.figure;
+    const { frame } = player;
+    return frame !== null && !player.isFixed && !program && !isManual(frame) && !frame.attempt;
+  }
+
+  /** True if the user has acted, so that the steps no longer describe the run. */
+  get isAway() {
+    const { story, engine } = this.figure;
+    return this.hasStory ? !story.onStory : this.opened !== engine.source;
+  }
+
+  /** True if Next leads to a key event, rather than to a step of the story. */
+  get followsEvents() {
+    const { story, player, cameFrom } = this.figure;
+    return story.isFree && this.canFindEvents && !player.isWithoutRule && !cameFrom;
+  }
+
+  /** The steps as the slider needs them. A key event's `line` is its index. */
+  get list() {
+    if (this.hasStory) return this.figure.story.steps;
+    return this.isAway ? [] : this.events.map((_, line) => ({ line }));
+  }
+
+  /** The index of the current step, or −1 before the first. */
+  get now() {
+    const { story, player } = this.figure;
+    if (this.hasStory) return story.now;
+    return this.events.findLastIndex(({ position }) => position <= (player.frame?.position ?? 0));
+  }
+
+  get isAtStep() {
+    const { frame } = this.figure.player;
+    if (!frame || this.isAway) return false;
+    return this.hasStory
+      ? frame.pause !== null || frame.scriptDone
+      : this.events[this.now]?.position === frame.position;
+  }
+
+  /** True if there is no further step. */
+  get isAtEnd() {
+    const { story, player, engine } = this.figure;
+    if (this.hasStory && !this.isAway) return story.isOver;
+    if (!this.canFindEvents) return false;
+    if (!this.isAway) return this.now === this.events.length - 1;
+    return this.end?.run === engine.source && (player.frame?.position ?? 0) >= (this.end?.position ?? 0);
+  }
+
+  /**
+   * Jumps to a step.
+   * @param {number} index
+   */
+  async goTo(index) {
+    const { player, story } = this.figure;
+    if (this.hasStory) await toStep(player, story.steps[index].line);
+    else await player.goTo(this.events[index]);
+    if (player.frame) story.update(player.frame); // the caller may ask for the next step before this one is drawn
+  }
+
+  /**
+   * Plays to the next step. If the last call is still on its way there, it jumps instead.
+   * @returns {Promise<boolean>} false if there is no further step
+   */
+  async next() {
+    const { player, story } = this.figure;
+    if (player.frame) story.update(player.frame);
+    if (this.followsEvents) return this.toNextEvent();
+    if (!this.hasStory) return Boolean(await player.next());
+    if (this.isAtEnd) return false;
+
+    const index = Math.min(story.now + 1, story.steps.length - 1);
+    const isLast = index === story.now;
+    const { pause } = story;
+    const jumps = this.isAway || this.skipsPlayback || (pause !== null && isPersonal(pause));
+    if (jumps && (!isLast || this.isAway)) await this.goTo(index);
+    else await this.playToStep(index, isLast);
+    return true;
+  }
+
+  /** True if a step should appear at once, because nobody would want to watch the way there. */
+  get skipsPlayback() {
+    const { player, away } = this.figure;
+    return player.target !== null || away || prefersReducedMotion();
+  }
+
+  /**
+   * @param {number} index
+   * @param {boolean} isLast true to play what follows the story's last step
+   */
+  async playToStep(index, isLast) {
+    const { player, story } = this.figure;
+    const hasReached = (/** @type {Frame} */ { line, pause }) => stepAt(story.steps, line, pause) >= index;
+    const isThere = (/** @type {Frame} */ frame) =>
+      frame.pause !== null || frame.scriptDone || (!isLast && !story.steps[index].waits && hasReached(frame));
+
+    if (player.frame?.pause) await proceed(player);
+    const hasArrived = player.frame !== null && (isThere(player.frame) || (await player.playTo(isThere)));
+    if (!hasArrived || !player.frame) return;
+
+    // A caption without a pause has no exact end, and a step may have several pauses.
+    if (!isLast && !(player.frame.pause && hasReached(player.frame))) await this.goTo(index);
+  }
+
+  async toNextEvent() {
+    const { player, engine } = this.figure;
+    const jumps = this.skipsPlayback;
+    const position = player.frame?.position ?? 0;
+    const events = this.isAway ? (await this.lookAhead()).events : this.events;
+    const event = events.find((one) => one.position > position);
+    if (!event || !player.frame) {
+      this.end = { run: engine.source, position };
+      this.figure.stopTime();
+      player.changed();
+      return false;
+    }
+
+    if (!jumps) player.goal = { ...markOf(-1, player.frame), at: event.at, position: event.position };
+    // Playback may overshoot by the events that share the key event's time.
+    if (jumps || (await player.playTo((frame) => frame.position >= event.position))) await player.goTo(event);
+    return true;
+  }
+
+  /** Returns to the previous key event, or to the start. */
+  async back() {
+    const { player } = this.figure;
+    const position = player.frame?.position ?? 0;
+    const event = this.events.findLast((one) => one.position < position);
+    await (event ? player.goTo(event) : player.first());
+  }
+
+  /** Returns the run's actions and its key events, oldest first, including those that are still to come. */
+  async lookAhead() {
+    const { player, engine } = this.figure;
+    const until = player.at + HORIZON;
+    const [, window, feed] = await engine.all([
+      ["ahead", [until]],
+      ["window", [0, until, 1, "time"]],
+      ["feed", [(player.frame?.position ?? 0) + ALL_AHEAD, MAX_EVENTS]],
+    ]);
+
+    const { later, events } = /** @type {Feed} */ (feed);
+    return {
+      events: [...later, ...events].reverse(),
+      actions: /** @type {TimelineWindow} */ (window).actions,
+    };
+  }
+}

@@ -1,0 +1,204 @@
+// Styles for a figure. `all: initial` blocks the host page's styles, except for visibility and pointer
+// events. It doesn't reset the text direction, so that is set explicitly.
+
+import { css } from "../../ui/element.js";
+import "../../ui/font/fallback.js";
+
+export const figureStyles = css`
+  :host {
+    all: initial;
+    display: block;
+    height: 100%;
+    container-type: size;
+    direction: ltr;
+    visibility: inherit;
+    pointer-events: inherit;
+  }
+  .figure {
+    box-sizing: border-box;
+    height: 100%;
+    display: flex;
+    flex-direction: column;
+    position: relative;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--ground);
+    color: var(--ink);
+    font:
+      var(--s2) / 1.4 Inter,
+      -apple-system,
+      "Segoe UI",
+      Roboto,
+      "Noto Sans",
+      "Liberation Sans",
+      "Narrowed DejaVu",
+      system-ui,
+      sans-serif;
+    text-rendering: geometricPrecision;
+    -webkit-text-size-adjust: 100%;
+  }
+  .figure:focus {
+    outline: none;
+  }
+  .figure:focus-visible {
+    outline: 2.5px solid var(--ink);
+    outline-offset: -3px;
+  }
+  .figure.sandboxed {
+    display: block;
+    overflow: hidden auto;
+  }
+  .picture {
+    flex: 1 1 0;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+  }
+  .picture[data-arrangement="beside"] {
+    grid-template-columns: minmax(0, 1fr) calc(var(--logs-width) + 20px);
+  }
+  .picture[data-arrangement="stacked"] {
+    grid-template-rows: minmax(0, 1fr) auto;
+  }
+  .picture playground-stage {
+    min-height: 0;
+    margin: 6px 4px 2px;
+    touch-action: pan-y;
+  }
+  .picture playground-log-grid {
+    margin: 8px 14px 6px;
+  }
+  [data-arrangement="beside"] playground-log-grid {
+    margin-left: 6px;
+  }
+  [data-arrangement="stacked"] playground-log-grid {
+    margin-top: 0;
+  }
+  .figure > playground-intervals {
+    flex: none;
+    margin: 0 16px;
+  }
+  /* The stage needs the room. */
+  @container (height < 520px) or ((height < 720px) and ((width < 520px) or (orientation: portrait))) {
+    .figure > playground-intervals {
+      display: none;
+    }
+  }
+  .figure > playground-lanes {
+    flex: 1 1 0;
+    min-height: 0;
+    padding: 8px 12px;
+  }
+  .figure > playground-overview {
+    flex: none;
+    padding: 10px 16px 12px;
+  }
+  /* The timeline has labels. */
+  @container (height >= 520px) and ((width >= 900px) or (orientation: landscape)) {
+    .figure > playground-overview {
+      padding-bottom: 28px;
+    }
+  }
+  .figure > playground-story {
+    flex: none;
+    border-top: 1px solid var(--line);
+  }
+  /* Without a picture, the band fills the figure. */
+  .figure.alone > playground-story {
+    --most-words: calc(100cqh - 64px);
+    flex: 1;
+    align-content: center;
+    border-top: 0;
+  }
+  .marks {
+    padding: 6px 18px 0;
+    font-size: var(--s1);
+    color: var(--dim);
+  }
+  .marks .reserved {
+    height: 1lh;
+  }
+  .out {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 5px;
+    height: 32px;
+    padding: 0 8px;
+    color: var(--dim);
+    text-decoration: none;
+  }
+  .out span {
+    text-decoration-line: underline;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--line);
+    text-underline-offset: 0.28em;
+  }
+  .out:hover {
+    color: var(--ink);
+  }
+  .out svg {
+    width: 12px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2;
+  }
+  @container (width < 600px) {
+    .out span {
+      display: none;
+    }
+  }
+  .figure:has(> playground-story > [slot="tools"]) .out span {
+    display: none;
+  }
+  .origin {
+    color: var(--dim);
+    font-size: var(--s1);
+  }
+  .marks p {
+    margin: 0;
+    overflow-wrap: anywhere;
+  }
+  .marks .broken {
+    overflow: hidden;
+    color: var(--red);
+    font-weight: 600;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+  }
+  .figure[data-violated] {
+    --ground: var(--red-ground);
+  }
+  .play {
+    flex: none;
+    width: 24px;
+    padding: 0;
+    border: 0;
+    background: none;
+  }
+  .play svg {
+    display: block;
+    width: 15px;
+    fill: currentColor;
+    stroke: currentColor;
+    stroke-width: 1.4;
+    stroke-linejoin: round;
+  }
+  @media print {
+    :host {
+      container-type: normal;
+    }
+    .figure {
+      container-type: size;
+      height: 420px;
+    }
+  } /* for a figure with no static image yet */
+  .figure .notice {
+    position: absolute;
+    inset: 10px 12px auto;
+    margin: 0 auto;
+    max-width: 560px;
+    z-index: 2;
+  }
+`;

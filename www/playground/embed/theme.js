@@ -1,0 +1,101 @@
+// Chooses a figure's colour theme. Unless the author sets one, it matches the host page's background.
+
+import { colourRules, contrast, sizeRules } from "../../ui/colour.js";
+import { unsafeCSS } from "../../ui/element.js";
+
+/** @import { Theme } from "../../ui/colour.js" */
+
+const system = globalThis.matchMedia?.("(prefers-color-scheme: dark)");
+/** The minimum alpha (out of 255) for a background to count as opaque. */
+const OPAQUE = 128;
+
+/** @type {Map<Theme, import("lit").CSSResult>} */
+const sheets = new Map();
+
+/**
+ * Returns the theme that the author set, or else the one that suits the background behind the figure.
+ * @param {Element} element
+ * @returns {Theme}
+ */
+export function themeFor(element) {
+  const wanted = element.getAttribute("theme");
+  if (wanted === "light" || wanted === "dark") return wanted;
+  const ground = backgroundOf(element);
+  return contrast(ground, "#ffffff") > contrast(ground, "#000000") ? "dark" : "light";
+}
+
+/**
+ * Returns the colour behind an element: the nearest opaque background, or else the browser's default.
+ * @param {Element} element
+ */
+function backgroundOf(element) {
+  for (let at = parentOf(element); at; at = parentOf(at)) {
+    const [red, green, blue, opacity] = channelsOf(getComputedStyle(at).backgroundColor);
+    if (opacity >= OPAQUE) return hexOf([red, green, blue]);
+  }
+  // Set to the system colour `Canvas` in element.js.
+  return hexOf(channelsOf(getComputedStyle(element).columnRuleColor).slice(0, 3));
+}
+
+/**
+ * @param {Element} element
+ * @returns {Element | null}
+ */
+function parentOf(element) {
+  const root = element.getRootNode();
+  return element.assignedSlot ?? element.parentElement ?? (root instanceof ShadowRoot ? root.host : null);
+}
+
+/** @type {OffscreenCanvasRenderingContext2D | null} */
+let pixel = null;
+
+/**
+ * Converts any CSS colour to red, green, blue and alpha values from 0 to 255.
+ * @param {string} colour
+ */
+function channelsOf(colour) {
+  pixel ??= new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });
+  if (!pixel) return [255, 255, 255, 255];
+  pixel.clearRect(0, 0, 1, 1);
+  pixel.fillStyle = colour;
+  pixel.fillRect(0, 0, 1, 1);
+  return [...pixel.getImageData(0, 0, 1, 1).data];
+}
+
+/** @param {number[]} channels */
+function hexOf(channels) {
+  return `#${channels.map((value) => value.toString(16).padStart(2, "0")).join("")}`;
+}
+
+/**
+ * Returns the stylesheet with a theme's colours and the font sizes.
+ * @param {Theme} theme
+ */
+export function stylesFor(theme) {
+  const known = sheets.get(theme);
+  if (known) return known;
+  const sheet = unsafeCSS(`.figure{color-scheme:${theme};${colourRules(theme)}${sizeRules("small")}}`);
+  sheets.set(theme, sheet);
+  return sheet;
+}
+
+/**
+ * Calls `listener` whenever the page's colours may have changed.
+ * @param {() => void} listener
+ * @returns {() => void} a function that unsubscribes
+ */
+export function onPageColours(listener) {
+  const faded = (/** @type {TransitionEvent} */ { propertyName }) =>
+    propertyName.endsWith("color") && listener();
+  const changes = new MutationObserver(listener);
+  // Sites usually record their theme in an attribute on one of these.
+  for (const element of [document.documentElement, document.body])
+    changes.observe(element, { attributes: true });
+  system?.addEventListener("change", listener);
+  document.addEventListener("transitionend", faded);
+  return () => {
+    changes.disconnect();
+    system?.removeEventListener("change", listener);
+    document.removeEventListener("transitionend", faded);
+  };
+}

@@ -1,0 +1,165 @@
+// Shows a game's picture on the site's stage. The stage's own menus and cuts are switched off, because a game
+// follows a script. In a puzzle, each message is a button that holds it back or releases it.
+
+import "../../views/stage/stage.js";
+import { BaseElement, define, html, nothing } from "../../ui/element.js";
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { base, controls } from "../../ui/styles.js";
+import { STORY, WITHOUT_TERMS } from "../../views/stage/presets.js";
+import { overlayOf } from "./overlay.js";
+import { described, hasTerms, valueIn } from "./picture.js";
+import { boardStyles } from "./styles.js";
+
+/** @import { Box } from "../../views/draw/geometry.js" */
+/** @import { Info, MessageFrame } from "../../engine/types" */
+/** @import { Stage } from "../../views/stage/stage.js" */
+/** @import { Token } from "./overlay.js" */
+/** @import { Picture } from "./picture.js" */
+
+/**
+ * @typedef {object} BoardView
+ * @property {Picture} picture
+ * @property {Info} info
+ * @property {Holds} [holds] present in a puzzle
+ */
+/**
+ * @typedef {object} Holds
+ * @property {MessageFrame[]} messages the messages that can be held back, oldest first
+ * @property {Set<number>} held the IDs of those that are
+ * @property {number} [next] the ID of the message that arrives next
+ */
+
+/** The duration of a message's animation, in milliseconds. */
+const FLIGHT_MS = 420;
+
+const ARROW = "M2 8h11M9 4l4 4-4 4";
+const PAUSE = "M5.5 3v10M10.5 3v10";
+
+export class GameBoard extends BaseElement {
+  static properties = {
+    view: { attribute: false },
+  };
+
+  static styles = [base, controls, boardStyles];
+
+  stage = /** @type {Stage} */ (document.createElement("playground-stage"));
+  measured = /** @type {Element} */ (this);
+  /** When the current arrows set off. */
+  setOffAt = Number.NEGATIVE_INFINITY;
+  /**
+   * The arrows that the stage is showing.
+   * @type {MessageFrame[] | null}
+   */
+  arrows = null;
+  /** The pending animation frame. */
+  animation = 0;
+  /**
+   * The buttons in the last render.
+   * @type {Token[]}
+   */
+  tokens = [];
+  /**
+   * The IDs of the messages whose buttons have already been animated.
+   * @type {number[]}
+   */
+  flown = [];
+
+  constructor() {
+    super();
+    /** @type {BoardView | null} */
+    this.view = null;
+    this.stage.inert = true;
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    cancelAnimationFrame(this.animation);
+  }
+
+  measure() {
+    this.stage.measure(); // the overlay needs the stage's new layout
+    this.requestUpdate();
+  }
+
+  willUpdate() {
+    const { messages = null } = this.view?.picture.frame ?? {};
+    if (messages !== this.arrows && !prefersReducedMotion()) this.setOffAt = performance.now();
+    this.arrows = messages;
+    this.drawStage();
+  }
+
+  /** Draws the stage, and keeps redrawing it until its arrows have covered their paths. */
+  drawStage() {
+    cancelAnimationFrame(this.animation);
+    if (!this.view) return;
+    const { picture, info } = this.view;
+    const at = Math.min(1, (performance.now() - this.setOffAt) / FLIGHT_MS);
+    this.stage.preset = hasTerms(picture.frame) ? STORY : WITHOUT_TERMS;
+    this.stage.show({ frame: picture.frame, info, at, still: false });
+    if (at < 1 && this.arrows?.length) this.animation = requestAnimationFrame(() => this.drawStage());
+  }
+
+  render() {
+    if (!this.view) return nothing;
+    const { picture, holds } = this.view;
+    const { scene } = this.stage;
+    const {
+      labels = [],
+      notes = [],
+      tokens = [],
+    } = scene ? overlayOf(scene, picture, holds?.messages ?? []) : {};
+    this.tokens = tokens;
+    return html`
+      <div class="picture" role="img" aria-label=${described(picture)} translate="no">
+        ${this.stage}
+        ${labels.map(({ text, box }) => html`<p class="note label" .style=${placed(box)}>${text}</p>`)}
+        ${notes.map(({ text, box }) => html`<p class="note" .style=${placed(box)}>${text}</p>`)}
+      </div>
+      ${
+        holds
+          ? html`<div role="group" aria-label="Messages in the order of arrival">${tokens.map((token) => this.renderToken(token, holds))}</div>`
+          : nothing
+      }`;
+  }
+
+  /**
+   * @param {Token} token
+   * @param {Holds} holds
+   */
+  renderToken({ message, box, angle }, { held, next }) {
+    const { id, label, from, to, family } = message;
+    const isHeld = held.has(id);
+    const isData = family === "propose" && valueIn(message) !== "";
+    return html`
+      <button class="token ${isData ? "data" : ""} ${id === next ? "next" : ""}" .style=${placed(box)}
+        aria-label="Hold back “${label}” from ${from} to ${to}" aria-pressed=${isHeld}
+        @click=${() => this.emit("hold", id)}>
+        <svg viewBox="0 0 16 16" aria-hidden="true" .style=${`rotate: ${isHeld ? 0 : angle}rad`}><path d=${isHeld ? PAUSE : ARROW}></path></svg>
+        ${label}
+      </button>`;
+  }
+
+  /** Animates the buttons of new messages from their senders. */
+  updated() {
+    const buttons = this.renderRoot.querySelectorAll(".token");
+    for (const [n, { message, box, origin }] of this.tokens.entries()) {
+      if (this.flown.includes(message.id) || prefersReducedMotion()) continue;
+      const translate = `${origin.x - box.x - box.w / 2}px ${origin.y - box.y - box.h / 2}px`;
+      buttons[n].animate([{ translate, opacity: 0.2 }, { translate: "0 0" }], {
+        duration: FLIGHT_MS,
+        easing: "ease-out",
+      });
+    }
+    this.flown = this.tokens.map(({ message }) => message.id);
+  }
+}
+
+/**
+ * Returns the style that puts an element in a box.
+ * @param {Box} box
+ */
+function placed({ x, y, w, h }) {
+  return `left: ${x}px; top: ${y}px; --w: ${w}px; --h: ${h}px`;
+}
+
+define("playground-game-board", GameBoard);

@@ -1,0 +1,48 @@
+// Draws the player's page of rules as a shareable image with their name on it.
+
+import "../../share/picture-box.js";
+import { html } from "../../../ui/element.js";
+import { pictureFile } from "../../../views/pictures/markup.js";
+import { sheet } from "../../../views/pictures/still.js";
+import { paragraph } from "../../../views/pictures/words.js";
+import { ruleOf } from "../page-of-rules.js";
+
+/** @import { Play } from "../play.js" */
+
+const WIDTH = 640;
+const EDGE = 40;
+/** The width reserved for a rule's number, in pixels. */
+const NUMBER = 34;
+
+/**
+ * @param {Play["session"]} session
+ * @param {string} name the player's name; may be empty
+ */
+function pictureOf({ subject, game }, name) {
+  const title = `${subject.name}, as built by ${name.trim() || "me"}`;
+  const head = paragraph(title, EDGE, 30, { size: 26, width: WIDTH - 2 * EDGE, colour: "ink", bold: true });
+  let top = head.bottom + 14;
+  const rules = game.tried.slice(0, game.solved).flatMap((_, n) => {
+    const face = { size: 16, width: WIDTH - 2 * EDGE - NUMBER, colour: "ink" };
+    const number = paragraph(String(n + 1), EDGE, top, { ...face, colour: "dim" });
+    const rule = paragraph(ruleOf(subject, game.tried[n], n), EDGE + NUMBER, top, face);
+    top = rule.bottom + 9;
+    return [...number.shapes, ...rule.shapes];
+  });
+  const shapes = [...head.shapes, ...rules].map((shape, n) => ({ ...shape, key: String(n) }));
+  return pictureFile(sheet(WIDTH, top + 26, title, shapes, "light"));
+}
+
+/**
+ * Renders the image and a field for the name.
+ * @param {Play} play
+ */
+export function renderNamed(play) {
+  const svg = pictureOf(play.session, play.name);
+  return html`
+    <details class="named"><summary>Share your rules as a picture</summary>
+      <input type="text" maxlength="40" placeholder="Your name" aria-label="Your name on the picture" .value=${play.name}
+        @input=${(/** @type {Event} */ { target }) => play.write(/** @type {HTMLInputElement} */ (target).value)}>
+      <playground-picture .svg=${svg} .name=${`${play.session.subject.name} by ${play.name || "me"}`} .latest=${async () => svg}></playground-picture>
+    </details>`;
+}

@@ -1,0 +1,106 @@
+import { expect, test } from "vitest";
+import { MODES } from "../modes/registry.js";
+import { Game } from "./game.js";
+import { dareOf, linkOf, triedIn } from "./link.js";
+import { PAXOS } from "./paxos/paxos.js";
+import { RAFT } from "./raft/raft.js";
+
+/** Advances the game several times and returns the states it passes through. */
+const press = (game, times) =>
+  Array.from({ length: times }, () => {
+    game.next();
+    return game.state;
+  });
+
+test("the first attack starts automatically, and later ones wait for a press", () => {
+  const game = new Game([2]);
+  expect(game.state).toBe("attack");
+  expect(press(game, 3)).toEqual(["failure", "cards", "cards"]);
+  game.choose(2, "prevented");
+  expect(press(game, 3)).toEqual(["verdict", "ready", "attack"]);
+  expect(game).toMatchObject({ round: 1, solved: 1, wrong: 0 });
+});
+
+test("wrong cards are crossed out until only the right one is left", () => {
+  const game = new Game([2]);
+  press(game, 2);
+  game.choose(1, "strict");
+  expect(press(game, 2)).toEqual(["verdict", "cards"]);
+  game.choose(3, "broken");
+  press(game, 2);
+  expect([1, 2, 3].map((card) => game.isOut(card))).toEqual([true, false, true]);
+  game.choose(2, "prevented");
+  expect(game.wrong).toBe(2);
+});
+
+test("the last round is followed by the exhaustive search and the ending", () => {
+  const game = new Game([1]);
+  press(game, 2);
+  game.choose(1, "prevented", true);
+  expect(press(game, 7)).toEqual(["verdict", "gate", "end", "network", "riddle", "dare", "dare"]);
+  expect(game.wrong).toBe(1); // showing the answer counts as a wrong card
+});
+
+test("after some rounds, the player attacks before the computer does", () => {
+  const game = new Game([2], [], [1]);
+  press(game, 2);
+  game.choose(1, "prevented");
+  expect(press(game, 3)).toEqual(["verdict", "network", "ready"]);
+  expect(game.round).toBe(1);
+});
+
+test("the end of a part leads to the next part, and back again", () => {
+  const game = new Game([1, 2], ["2", ""]);
+  expect(press(game, 3)).toEqual(["end", "doubt", "ready"]);
+  expect(game.round).toBe(1);
+  game.back();
+  expect(game).toMatchObject({ round: 0, state: "doubt" });
+});
+
+test("going back to the start and solving a round again doesn't change the score", () => {
+  const game = new Game([2], ["12", ""]);
+  const way = [];
+  while (game.back()) way.push(`${game.round} ${game.state}`);
+  expect(way).toEqual(["0 cards", "0 failure", "0 attack"]);
+  press(game, 2);
+  expect([1, 2, 3].map((card) => game.isOut(card))).toEqual([true, false, false]);
+  game.choose(3, "broken");
+  press(game, 2);
+  game.choose(2, "prevented");
+  expect(press(game, 2)).toEqual(["verdict", "ready"]);
+  expect(game).toMatchObject({ round: 1, tried: ["12", ""] });
+});
+
+test("a link holds the tried cards and opens the first unsolved round", () => {
+  const tried = ["2", "13", "2", ""];
+  expect(linkOf("build-paxos", tried)).toBe("build-paxos-3=2.13.2.");
+  expect(triedIn("build-paxos-3=2.13.2.", PAXOS.rounds)).toEqual(tried);
+  expect(triedIn("build-paxos-3=2.13.2", PAXOS.rounds)).toEqual(tried); // a chat app dropped the last dot
+  expect(new Game([6], tried)).toMatchObject({ round: 3, state: "ready", wrong: 1 });
+  expect(new Game([3], tried)).toMatchObject({ round: 2, state: "gate" });
+});
+
+test("a link from an earlier edition keeps its score and doesn't cross out new cards", () => {
+  expect(triedIn("build-paxos-1=2.13.2.", PAXOS.rounds)).toEqual(["2", "13", "2", ""]);
+  expect(triedIn("build-raft-1=2.31.3.3.1.32.", RAFT.rounds)).toEqual(["2", "31", "3", "3", "1", "02", ""]);
+  expect(triedIn("build-raft-1=2.1.3.3.1.3", RAFT.rounds)?.at(-1)).toBe("0");
+  expect(triedIn("build-raft-2=2.1.3.3.1.32.2.31.", RAFT.rounds)?.slice(5)).toEqual(["32", "2", "01", ""]);
+});
+
+test.each(["build-paxos", "build-paxos-4=1.", "something"])("%s holds no cards", (link) => {
+  expect(triedIn(link, PAXOS.rounds)).toBeNull();
+});
+
+test("game links are distinguished from links to runs with similar names", () => {
+  const { link } = MODES.build;
+  for (const one of [
+    "build-paxos",
+    "build-paxos-1=2.03.",
+    "build-paxos).",
+    "build-raft-1=2.",
+    "build-raft-1=xyz",
+    dareOf("build-raft"),
+  ])
+    expect(one).toMatch(link);
+  expect("build-paxos-in-an-hour.13rZ3VENZ").not.toMatch(link);
+});

@@ -1,0 +1,59 @@
+// Encodes a game in the URL. `build-paxos-1=2.13.2.` lists the cards tried in each round, with a dot after
+// each solved round. The first number is the edition of the rounds. `build-paxos-3=dare` opens at the first
+// failure.
+
+// The engine parses game links too, so the edition is in a file that both read.
+import EDITION from "../../../crates/playground/scenario/src/link/game-edition.json";
+import { SHOWN } from "./game.js";
+
+/** @import { Round } from "./rounds.js" */
+
+/**
+ * The cards that were replaced, and in which edition, by game and round (counting from 1). In an older link,
+ * such a card still counts as an attempt but doesn't cross out its replacement.
+ * @type {Record<string, Record<number, [card: string, edition: number]>>}
+ */
+const REPLACED = {
+  "build-paxos": { 10: ["1", 2] },
+  "build-raft": { 6: ["3", 2], 8: ["3", 3], 11: ["1", 2] },
+};
+const CARDS = /^([a-z-]+)-(\d+)=([0-3.]{0,80})/;
+
+/**
+ * Returns the link that challenges a friend.
+ * @param {string} name the game's name
+ */
+export function dareOf(name) {
+  return `${name}-${EDITION}=dare`;
+}
+
+/** @param {string} link */
+export function isDare(link) {
+  return link.includes("=dare");
+}
+
+/**
+ * @param {string} name the game's name
+ * @param {string[]} tried
+ */
+export function linkOf(name, tried) {
+  return `${name}-${EDITION}=${tried.join(".")}`;
+}
+
+/**
+ * Returns the cards in a link, up to the first unsolved round. Returns null if the link has no cards or an
+ * unknown edition. The last dot is optional, because chat apps treat it as the end of a sentence.
+ * @param {string} link
+ * @param {Pick<Round, "right">[]} rounds
+ */
+export function triedIn(link, rounds) {
+  const [, name, edition, cards] = CARDS.exec(link) ?? [];
+  if (!(Number(edition) >= 1 && Number(edition) <= EDITION)) return null;
+  const tried = cards.split(".").map((one, n) => {
+    const [card, since] = REPLACED[name]?.[n + 1] ?? ["", 0];
+    return Number(edition) < since ? one.replaceAll(card, String(SHOWN)) : one;
+  });
+  const open = rounds.findIndex(({ right }, n) => !tried[n]?.endsWith(String(right)));
+  const solved = open < 0 ? rounds.length : open;
+  return [...tried.slice(0, solved), open < 0 ? "" : (tried[open] ?? "")];
+}

@@ -1,0 +1,140 @@
+// The “Build Paxos yourself” and “Build Raft yourself” games, in which the player discovers the protocol's
+// rules one at a time. The game replaces the run.
+
+import "./table.js";
+import { freePlay } from "../../content/scenarios.js";
+import { html } from "../../ui/element.js";
+import { isTaken, moveOf } from "../../views/player/keys.js";
+import { LinkedMode } from "../modes/linked-mode.js";
+import { isDare, linkOf, triedIn } from "./link.js";
+import { Play } from "./play.js";
+import { hasNewerGame, isOwnGame, migrateGame, savedGame } from "./saved-game.js";
+import { wordStyles } from "./styles.js";
+import { subjectOf } from "./subjects.js";
+import { actsOf, contentOf, renderUnder } from "./talk.js";
+
+/** @import { Content } from "../../views/player/story/story-bar.js" */
+/** @import { Page } from "../modes/types" */
+
+const NEWER_GAME =
+  "Your saved game is from a newer version of this site. Reload the page to continue it. " +
+  "It hasn't been changed, and anything you play here won't be saved.";
+
+export class BuildMode extends LinkedMode {
+  /** @type {Play | null} */
+  play = null;
+
+  /** @param {Page} page */
+  constructor(page) {
+    super(page, "", wordStyles);
+  }
+
+  get isOpen() {
+    return this.play !== null;
+  }
+
+  /**
+   * @param {string} link a game link, or the protocol's name when the game is opened from the menu, which
+   *   also adds a history entry
+   */
+  async open(link) {
+    const { page } = this;
+    const subject = subjectOf(link);
+    const addsHistory = link === subject.name;
+    this.title = `Build ${subject.name} yourself`;
+    if (!this.play) await this.takePlace(addsHistory);
+    else if (addsHistory && subject !== this.play.session.subject) page.address.step(page.address.fragment);
+    if (this.play?.session.subject !== subject) {
+      this.play?.close();
+      this.play = new Play(subject, page, () => this.openQuiz(subject.name));
+    }
+    this.nameTab();
+    migrateGame(subject.link, (old) => linkOf(subject.link, triedIn(old, subject.rounds) ?? [""]));
+    const given = triedIn(link, subject.rounds);
+    const isNewer = hasNewerGame(subject.link);
+    const saved = isNewer ? null : triedIn(savedGame(subject.link), subject.rounds);
+    const isOwn = !given || isOwnGame(subject.link, linkOf(subject.link, given));
+    this.play.begin(given ?? saved ?? [""], {
+      isBack: !given && saved !== null,
+      isOwn,
+      isDared: isDare(link),
+    });
+    if (isNewer) page.notify(NEWER_GAME);
+  }
+
+  /**
+   * Opens the “Spot the rule” quiz, which starts with the rules that the player has found.
+   * @param {string} protocol
+   */
+  async openQuiz(protocol) {
+    await this.openRun(await freePlay(protocol.toLowerCase()));
+    this.page.modes.open("quiz");
+  }
+
+  /** Called when another run opens. */
+  leave() {
+    this.play?.close();
+    this.play = null;
+    this.page.redraw();
+  }
+
+  /**
+   * The entries for the page's menu.
+   * @returns {[string, () => unknown][]}
+   */
+  get offers() {
+    const { play } = this;
+    if (!play) return [];
+    return [
+      ["Open this run in the playground", () => this.openRun(play.session.run)],
+      ["Restart the game", () => play.begin([""], { isOwn: play.isOwn, isRestart: true })],
+      ["Leave the game", () => this.dismiss()],
+    ];
+  }
+
+  /**
+   * @param {Content} alone
+   * @returns {Content}
+   */
+  words(alone) {
+    return this.play ? contentOf(this.play, alone) : alone;
+  }
+
+  get acts() {
+    return this.play ? actsOf(this.play) : {};
+  }
+
+  get picture() {
+    const { play } = this;
+    return play && html`<playground-table .shown=${{ play }}></playground-table>`;
+  }
+
+  /** True while the page has the failure background. */
+  get isHarmed() {
+    return this.play?.isFailure === true;
+  }
+
+  /** @param {KeyboardEvent} event */
+  openMenu(event) {
+    const menu = /** @type {HTMLElement | null} */ (this.page.root.querySelector("#menu"));
+    if (!menu || menu.matches(":popover-open")) return; // the browser closes an open menu itself
+    event.preventDefault(); // otherwise Escape would close the menu again at once
+    menu.showPopover();
+    menu.querySelector("button")?.focus();
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey(event) {
+    const { play } = this;
+    if (event.key === "Escape") this.openMenu(event);
+    if (event.defaultPrevented || isTaken(event.key, event.composedPath()[0])) return true;
+    const chooses = play?.session.state === "cards" && /^(go|toggle)$/.test(moveOf(event) ?? "");
+    if (chooses && play.isProjected) play.decide();
+    return chooses; // swallow the key, so that an impatient press doesn't reveal the answer
+  }
+
+  /** @param {string} location */
+  render(location) {
+    return location === "under" && this.play ? renderUnder(this.play) : null;
+  }
+}

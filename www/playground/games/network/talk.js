@@ -1,0 +1,87 @@
+// The captions and controls of the “You are the network” puzzles.
+
+import { html, nothing } from "../../../ui/element.js";
+
+/** @import { Session } from "../session.js" */
+/** @import { Action, Talk } from "../talk.js" */
+/** @import { Network } from "./network.js" */
+
+/**
+ * @param {Session} session
+ * @returns {Talk}
+ */
+export function networkTalk(session) {
+  const { puzzle: network } = session;
+  /** @type {Action} */
+  const skip = ["Skip this puzzle", () => session.go()];
+  if (!network) return { large: "The puzzle is starting.", button: deliver(session), links: [skip] };
+  const { status, puzzle, turn, isTouched } = network;
+  if (status === "won") return wonTalk(network, session);
+  /** @type {Action} */
+  const restart = ["Start over", () => session.report(session.show())];
+  /** @type {Action} */
+  const undo = ["Undo", () => session.back()];
+  if (status === "lost")
+    return {
+      large: "Nothing went wrong.",
+      small: `${turn.text} Try again, and hold a message back at the right moment.`,
+      button: restart,
+      links: [undo, skip],
+    };
+  const hint = network.hint ? html`<p class="goal">Hint: ${network.hint}</p>` : nothing;
+  const controls = { button: buttonOf(network, session), isSteady: true };
+  if (isTouched)
+    return {
+      large: turn.text,
+      small: `Your goal: ${puzzle.goal}`,
+      more: hint,
+      links: [undo, restart, skip],
+      ...controls,
+    };
+  const off = network.isFound ? html`<p>One rule is off: <q>${network.card.words}</q></p>` : nothing;
+  const help = html`<p class="goal">Select a message to hold it back, and again to release it.</p>`;
+  return {
+    large: puzzle.goal,
+    small: puzzle.scene,
+    more: html`${off}${network.hint ? hint : help}`,
+    links: [skip],
+    ...controls,
+  };
+}
+
+/**
+ * @param {Session} session
+ * @returns {Action}
+ */
+function deliver(session) {
+  return ["Deliver the next one", () => session.advance()];
+}
+
+/**
+ * Returns the main button, which says what happens next unless the player intervenes.
+ * @param {Network} network
+ * @param {Session} session
+ * @returns {Action}
+ */
+function buttonOf({ status, puzzle, cue }, session) {
+  if (status === "blocked") return ["Release them all", () => session.releaseAll()];
+  if (status === "open") return deliver(session);
+  const { server, timer, client } = puzzle.later[cue];
+  return [timer ? `Let ${server} time out` : `Let ${client} ask ${server}`, () => session.advance()];
+}
+
+/**
+ * @param {Network} network
+ * @param {Session} session
+ * @returns {Talk}
+ */
+function wonTalk({ isFound, card, turn }, session) {
+  return {
+    large: "You've fooled them.",
+    small: turn.text,
+    more: isFound
+      ? html`<p>So this rule is needed: <q>${card.words}</q></p>`
+      : html`<p>None of your rules prevents that. The next round is about the one that does.</p>`,
+    button: [isFound ? "Continue" : "Find the rule", () => session.go()],
+  };
+}

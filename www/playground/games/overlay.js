@@ -1,0 +1,100 @@
+// Lays out what a game adds on top of the site's stage: the note next to each server, the labels of
+// outlines and, in a puzzle, a button for each message. They all keep clear of the servers, their logs,
+// the clients and each other.
+
+import { directionAt, distance, lerp, pointAt } from "../../views/draw/geometry.js";
+import { boxAt, isFree, textWidth } from "../../views/draw/labels.js";
+import { positionOf } from "../../views/stage/layout.js";
+import { fixedParts } from "../../views/stage/picture.js";
+import { linkOf } from "../../views/stage/routes.js";
+
+/** @import { Box, Point } from "../../views/draw/geometry.js" */
+/** @import { MessageFrame } from "../../engine/types" */
+/** @import { Scene } from "../../views/stage/scene.js" */
+/** @import { Picture } from "./picture.js" */
+
+/** @typedef {{ text: string, box: Box }} Note */
+/**
+ * @typedef {object} Token
+ * @property {MessageFrame} message
+ * @property {Box} box
+ * @property {Point} origin where the message sets off
+ * @property {number} angle the direction in which it travels, in radians
+ */
+
+/** The space that the board leaves below the stage for the notes, in pixels. */
+export const FOOT = 24;
+/** The directions in which a note can be placed from its server, as multiples of 45°. */
+const DIRECTIONS = [0, 1, 3, 4, 5, 7];
+/** Where to try a message's button: the fraction of its path, and then the distance from it in buttons. */
+const ALONG = [0.4, 0.6, 0.25, 0.75];
+const ASIDE = [0, 0.55, -0.55, 1.1, -1.1, 1.65, -1.65, 2.2, -2.2, 3.3, -3.3];
+/** The minimum space between buttons, in pixels. */
+const GAP = 4;
+
+/**
+ * @param {Scene} scene
+ * @param {Picture} picture
+ * @param {MessageFrame[]} messages the messages that get a button
+ * @returns {{ labels: Note[], notes: Note[], tokens: Token[] }}
+ */
+export function overlayOf(scene, { notes, groups = [] }, messages) {
+  const taken = [...fixedParts(scene).taken];
+  const room = { width: scene.plan.width, height: scene.plan.height + FOOT };
+  /** Takes the first free position, or else the first. */
+  const take = (/** @type {{ w: number, h: number }} */ size, /** @type {Point[]} */ candidates) => {
+    const boxes = candidates.map((centre) => boxAt(size, centre));
+    const box = boxes.find((one) => isFree(one, taken, room)) ?? boxes[0];
+    taken.push(box);
+    return box;
+  };
+  const { small, text: body } = scene.plan.sizes;
+  return {
+    labels: groups.map(({ label, servers }) => {
+      const size = { w: textWidth(label, small) * 1.06 + small * 1.3, h: small * 1.75 };
+      const [a, b] = servers.map((name) => positionOf(scene.plan, name));
+      const between = b ? [0.5, 0.4, 0.6].map((t) => lerp(a, b, t)) : [];
+      return { text: label, box: take(size, [...between, ...around(servers[0], size, scene)]) };
+    }),
+    notes: scene.frame.nodes.flatMap(({ name }, n) => {
+      const text = notes[n];
+      const size = { w: textWidth(text, small) * 1.06, h: small * 1.3 };
+      return text ? [{ text, box: take(size, around(name, size, scene)) }] : [];
+    }),
+    tokens: messages.map((message) => {
+      const { path } = linkOf(message.from, message.to, scene.plan);
+      const size = { w: textWidth(message.label, small) * 1.06 + small * 3 + GAP, h: body * 2.2 + GAP };
+      const { x, y } = directionAt(path, 0.5);
+      const candidates = ASIDE.flatMap((aside) =>
+        ALONG.map((t) => pointAt(path, t)).map((at) => ({
+          x: at.x - y * aside * size.h,
+          y: at.y + x * aside * size.h,
+        })),
+      );
+      return { message, box: take(size, candidates), origin: path.a, angle: Math.atan2(y, x) };
+    }),
+  };
+}
+
+/**
+ * Returns the positions around a server for a label, best first: below a server at the bottom of the ring,
+ * and otherwise as far as possible from the other servers, the clients and their messages.
+ * @param {string} name
+ * @param {{ w: number, h: number }} size
+ * @param {Scene} scene
+ */
+function around(name, { w, h }, { plan }) {
+  const { x, y } = positionOf(plan, name);
+  const reach = plan.radius * 1.3 + 2; // clears the band around a majority
+  const spots = DIRECTIONS.map((eighth) => {
+    const dx = Math.cos((eighth * Math.PI) / 4);
+    const dy = Math.sin((eighth * Math.PI) / 4);
+    return { x: x + dx * reach + (Math.round(dx) * w) / 2, y: y + dy * reach + (Math.round(dy) * h) / 2 };
+  });
+  const above = { x, y: y - reach - h / 2 };
+  const remoteness = (/** @type {Point} */ spot) =>
+    [...plan.positions.values()].reduce((sum, other) => sum + distance(spot, other), 0);
+  const belowLog = Math.max(reach, plan.radius + plan.sizes.strong * 0.8 + 4);
+  const below = y > plan.centre.y ? [{ x, y: y + belowLog + h / 2 }] : [];
+  return [...below, ...[...spots, above].sort((a, b) => remoteness(b) - remoteness(a))];
+}

@@ -1,0 +1,95 @@
+// The player's page of rules: the rules found so far, and a blank line for the next one. The page is shown
+// below the stage if there's room. Its title opens a larger copy, which also lists the technical rules.
+
+import { html, nothing } from "../../ui/element.js";
+import { counted } from "../../ui/format.js";
+
+/** @import { Subject } from "./rounds.js" */
+/** @import { Session } from "./session.js" */
+
+/**
+ * Returns the text of the last card tried in a round.
+ * @param {Subject} subject
+ * @param {string} cards
+ * @param {number} round
+ */
+export function ruleOf({ rounds }, cards, round) {
+  return rounds[round].cards[Number(cards.at(-1)) - 1]?.words ?? "";
+}
+
+/** @param {Subject} subject */
+const titleOf = ({ name }) => `${name}, as built by you`;
+
+/** @param {Session} session */
+export function renderPage({ subject, game, round, given, puzzle }) {
+  const { state, solved, card, outcome } = game;
+  const isOnTrial = state === "trial" || (state === "verdict" && outcome !== "prevented");
+  const isNew = state === "verdict" && outcome === "prevented";
+  // A rule only appears on the page once its trial is over.
+  const shown = state === "trial" && game.round === solved - 1 ? solved - 1 : solved;
+  const next = isOnTrial && game.round === shown ? round.cards[card - 1].words : "";
+  const off = puzzle?.isFound ? puzzle.puzzle.round - 1 : -1;
+  const rules = game.tried.slice(0, shown).map((cards, n) => ({
+    words: ruleOf(subject, cards, n),
+    kind: isNew && n === game.round ? "new" : n === off ? "off" : "",
+  }));
+  const all = shown < subject.rounds.length ? [...rules, { words: next, kind: "next" }] : rules;
+  const lines = all.map(
+    ({ words, kind }) =>
+      html`<li class=${kind}>${words || html`<span class="sr">The next rule is missing.</span>`}</li>`,
+  );
+  return html`
+    <section class="page" aria-label="Your rules" @keydown=${keepKeysWhileOpen}>
+      <button class="plain" popovertarget="whole">${titleOf(subject)}${shown > 0 ? `: ${counted(shown, "rule")}` : ""}</button>
+      <ol>${lines}</ol>
+      <div id="whole" class="sheet" role="dialog" aria-label=${titleOf(subject)} popover>
+        <header>
+          <h2>${titleOf(subject)}</h2>
+          <button class="plain" popovertarget="whole" popovertargetaction="hide" autofocus>Close</button>
+        </header>
+        <ol>${lines}</ol>
+        ${renderGiven(subject, given)}
+      </div>
+    </section>`;
+}
+
+/**
+ * Keeps the game's shortcuts from acting behind the open copy, and lets Escape close it.
+ * @param {KeyboardEvent} event
+ */
+function keepKeysWhileOpen(event) {
+  if (/** @type {Element} */ (event.currentTarget).querySelector(":popover-open")) event.stopPropagation();
+}
+
+/**
+ * Lists the technical rules that the player doesn't have to find.
+ * @param {Subject} subject
+ * @param {Session["given"]} given
+ */
+function renderGiven(subject, given) {
+  if (given.length === 0) return nothing;
+  return html`
+    <details>
+      <summary>${given.length} technical rules were provided for you</summary>
+      <ul>${given.map(({ words }) => html`<li>${subject.plain?.(words) ?? words}</li>`)}</ul>
+    </details>`;
+}
+
+/**
+ * Renders the completed page, on which each rule can be dropped.
+ * @param {Session} session
+ * @param {(round: number) => void} drop attacks the servers without a round's rule
+ */
+export function renderBuilt({ subject, game }, drop) {
+  const items = game.tried.slice(0, game.solved).map(
+    (cards, n) => html`
+      <li>
+        <button class="plain" title="See what happens without this rule" @click=${() => drop(n)}>${ruleOf(subject, cards, n)}</button>
+      </li>`,
+  );
+  return html`
+    <div class="sheet">
+      <header><h2>${titleOf(subject)}</h2></header>
+      <ol>${items}</ol>
+    </div>`;
+}

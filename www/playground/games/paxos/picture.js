@@ -1,0 +1,131 @@
+// Turns a frame of a Paxos run into the game's picture: the values that the servers have accepted, and what
+// the clients know.
+
+import { bandAround, plainFrame, valueIn, writtenBy } from "../picture.js";
+
+/** @import { Cell, Frame, MessageFrame, NodeFrame, OpView } from "../../../engine/types" */
+/** @import { Group, Picture } from "../picture.js" */
+
+/** The size of a majority. It isn't enough when the `ALL` rule is on. */
+const MAJORITY = 2;
+const ALL = "all-must-accept";
+/** The rounds that introduce proposal numbers and promises, counting from 0. */
+const NUMBERS = 1;
+export const PROMISES = 4;
+
+/**
+ * Returns the picture for the last of the frames.
+ * @param {Frame[]} frames
+ * @param {number} round
+ * @returns {Picture}
+ */
+export function draw(frames, round) {
+  const now = plainFrame(frames);
+  const chosen = chosenIn(frames);
+  /** Labels a proposal with its number, which the stage would only show while the numbers differ. */
+  const proposal = (/** @type {Cell} */ cell) => {
+    const value = writtenBy(cell);
+    const text = round < NUMBERS ? value : `${cell.mark} ${value}`;
+    return {
+      ...cell,
+      term: "",
+      text,
+      chip: text,
+      brief: value,
+      chosen: chosen.some((one) => one.value === value),
+    };
+  };
+  const nodes = now.nodes.map((node) => ({
+    ...node,
+    // A server's promise is in its note, once the game has introduced promises.
+    term: "",
+    hue: 1,
+    cells: node.cells.map(proposal),
+    lost: node.lost && { by: null, cells: node.lost.cells.map(proposal) },
+  }));
+  const clients = now.clients.map((client) => ({ ...client, ops: client.ops.map(withAnswer) }));
+  const harm = now.harm && { ...now.harm, faults: [] }; // the outlines already show who chose what
+  return {
+    frame: { ...now, nodes, clients, harm, ...outlinesOf(chosen, now) },
+    notes: now.nodes.map((node) => (round < PROMISES ? "" : promiseOf(node))),
+    groups: chosen.length > 1 ? chosen.map(groupOf) : [],
+  };
+}
+
+/**
+ * Returns the gold band around one chosen value, or an outline for each of several.
+ * @param {Chosen[]} chosen
+ * @param {Frame} frame
+ * @returns {Partial<Frame>}
+ */
+function outlinesOf(chosen, frame) {
+  if (chosen.length === 1) return { majority: bandAround(chosen[0].servers, frame) };
+  return { looks: chosen.map((one) => ({ kind: "group", text: "", places: groupOf(one).servers })) };
+}
+
+/**
+ * @param {Chosen} chosen
+ * @returns {Group}
+ */
+function groupOf({ value, servers }) {
+  return { label: `${value} is chosen`, servers: servers.map(({ name }) => name) };
+}
+
+/**
+ * Describes a server's promise.
+ * @param {NodeFrame} server
+ */
+function promiseOf({ up, promised }) {
+  return up && promised ? `promised ${promised}` : "";
+}
+
+/**
+ * A chosen value, and the servers that have accepted it at some point.
+ * @typedef {{ value: string, servers: NodeFrame[] }} Chosen
+ */
+
+/**
+ * Returns the chosen values. A value is chosen once enough servers have accepted the same proposal for it or,
+ * without that rule, once a server declares it chosen.
+ * @param {Frame[]} frames
+ * @returns {Chosen[]}
+ */
+function chosenIn(frames) {
+  const { nodes, extra } = frames[frames.length - 1];
+  const needed = extra.some(({ key }) => key === ALL) ? nodes.length : MAJORITY;
+  const accepted = nodes.map((_, n) => frames.flatMap((frame) => frame.nodes[n].cells));
+  const holdersOf = (/** @type {(cell: Cell) => boolean} */ isIt) =>
+    nodes.filter((_, n) => accepted[n].some(isIt));
+  const isChosen = (/** @type {Cell} */ { chip, mark, committed }) =>
+    committed || holdersOf((cell) => cell.chip === chip && cell.mark === mark).length >= needed;
+  const values = accepted.flatMap((cells) => cells.filter(isChosen).map(writtenBy));
+  return [...new Set(values)]
+    .sort()
+    .map((value) => ({ value, servers: holdersOf((cell) => writtenBy(cell) === value) }));
+}
+
+/**
+ * Returns an operation with the game's wording for its answer.
+ * @param {OpView} op
+ * @returns {OpView}
+ */
+function withAnswer(op) {
+  const value = writtenBy(op);
+  return value && op.outcome === "ok" ? { ...op, summary: `${value} chosen` } : op;
+}
+
+/**
+ * Returns the label on a message's arrow.
+ * @param {MessageFrame} message
+ * @param {number} round
+ */
+export function labelOf(message, round) {
+  const { family, reply, refusal, term, label } = message;
+  const value = valueIn(message);
+  if (family === "client") return reply ? "answer" : label;
+  if (refusal) return "no";
+  if (family === "solicit") return `question ${term}`;
+  if (family === "acknowledge") return "accepted";
+  if (family !== "support") return round < NUMBERS ? value : `${term} ${value}`;
+  return round < PROMISES ? `has ${value || "nothing"}` : `promise ${term}${value && `, ${value}`}`;
+}

@@ -1,0 +1,169 @@
+// Describes each event of a Paxos run in a short sentence for beginners.
+
+import { valueIn, writtenBy } from "../picture.js";
+import { answerSentence, arrivedIn, newIn } from "../steps.js";
+import { PROMISES } from "./picture.js";
+import PLAIN from "./plain.json";
+
+/** @import { Frame, MessageFrame, OpView } from "../../../engine/types" */
+
+/**
+ * @typedef {object} Event
+ * @property {MessageFrame} arrived
+ * @property {MessageFrame[]} sent the messages that the receiver sent in response
+ * @property {Frame} before the frame before it arrived
+ * @property {Frame} after
+ * @property {boolean} knowsPromises true once the game has introduced promises
+ */
+
+/**
+ * Rewrites a protocol rule in the game's vocabulary of servers and numbers.
+ * @param {string} rule
+ */
+export function plain(rule) {
+  return PLAIN.reduce((text, [word, plainer]) => text.replace(new RegExp(word, "gi"), plainer), rule);
+}
+
+/**
+ * The function that describes an arrival, by message family.
+ * @type {Record<MessageFrame["family"], (event: Event) => string>}
+ */
+const DESCRIBERS = {
+  client: (event) => (event.arrived.reply ? answered(event) : asked(event)),
+  solicit: questioned,
+  support: heard,
+  propose: proposed,
+  acknowledge: acknowledged,
+  commit: ({ arrived }) => `${arrived.to} hears that ${valueIn(arrived)} is chosen.`,
+  synchronise: ({ arrived }) => `${arrived.to} catches up.`,
+};
+
+/**
+ * Describes the change between two frames, or returns an empty string if it isn't worth a step. A client's
+ * request is described when it arrives, and an acceptance is merged into the answer it leads to.
+ * @param {Frame} before
+ * @param {Frame} after
+ * @param {number} round
+ */
+export function describeChange(before, after, round) {
+  const arrived = arrivedIn(before, after);
+  const sent = newIn(after, before);
+  const isClient = sent.some(({ family }) => family === "client");
+  if (!arrived) return sent.length > 0 && !isClient ? retry(sent[0]) : "";
+  if (arrived.refusal && arrived.family !== "client")
+    return `${arrived.to} hears that ${arrived.from} has refused.`;
+  if (arrived.family === "acknowledge" && isClient) return "";
+  return DESCRIBERS[arrived.family]({ arrived, sent, before, after, knowsPromises: round >= PROMISES });
+}
+
+/**
+ * Describes a server retrying after a timeout.
+ * @param {MessageFrame} question
+ */
+function retry({ from, term }) {
+  return `${from} gets no answer, so it tries again with question ${term}.`;
+}
+
+/**
+ * Describes a client's request.
+ * @param {MessageFrame} request
+ */
+export function describeRequest({ from, to, entries: [{ chip }] }) {
+  return `${from} asks ${to} for ${chip}.`;
+}
+
+/**
+ * Describes the answer that a client gets.
+ * @param {OpView} op
+ */
+export function describeAnswer({ chip, outcome }) {
+  return `${chip} ${outcome === "ok" ? "is" : "isn't"} chosen`;
+}
+
+/**
+ * Returns the value that a server holds, or an empty string.
+ * @param {Frame} frame
+ * @param {string} server
+ */
+function heldBy({ nodes }, server) {
+  return writtenBy(nodes[Number(server.slice(1)) - 1].cells[0]);
+}
+
+/**
+ * Returns a server's current proposal number.
+ * @param {Frame} frame
+ * @param {string} server
+ */
+function numberOf({ nodes }, server) {
+  return nodes[Number(server.slice(1)) - 1].term;
+}
+
+/** @param {Event} event */
+function asked({ arrived, sent, before, knowsPromises }) {
+  const { to } = arrived;
+  const request = describeRequest(arrived);
+  const value = valueIn(arrived);
+  const question = sent.find(({ family }) => family === "solicit");
+  if (sent.some(({ family }) => family === "client")) return `${request} ${to} declares ${value} chosen.`;
+  if (sent.some(({ family }) => family === "propose"))
+    return `${request} ${to} proposes ${value} to the others.`;
+  if (question && knowsPromises)
+    return `${request} ${to} first sends question ${question.term} to the others.`;
+  if (question) return `${request} ${to} asks the others first.`;
+  return `${request} But ${to} has already proposed ${heldBy(before, to)}.`;
+}
+
+/** @param {Event} event */
+function answered({ arrived: { to }, after }) {
+  const op = after.clients.find(({ name }) => name === to)?.ops.at(-1);
+  return op && op.outcome !== "pending" ? answerSentence(to, describeAnswer(op)) : "";
+}
+
+/** @param {Event} event */
+function questioned({ arrived: { from, to, term }, sent, knowsPromises }) {
+  const [answer] = sent;
+  if (!answer) return `${to} doesn't answer.`;
+  if (answer.refusal) return `${to} refuses to promise ${term}.`;
+  const value = valueIn(answer);
+  const knows = value ? `it has ${value}` : "it has nothing";
+  return knowsPromises
+    ? `${to} promises ${term} to ${from} and says ${knows}.`
+    : `${to} tells ${from} that ${knows}.`;
+}
+
+/** @param {Event} event */
+function heard({ arrived, sent, before }) {
+  const { from, to, term } = arrived;
+  const proposal = valueIn(sent.find(({ family }) => family === "propose"));
+  const reported = valueIn(arrived);
+  const now = numberOf(before, to);
+  if (term !== now) {
+    const old = `The old answer to ${term} arrives.`;
+    if (proposal) return `${old} ${to} counts it for ${now} and proposes ${proposal}.`;
+    return `${old} ${to} has moved on to ${now}, so it doesn't count it.`;
+  }
+  if (!proposal) return `${to} hears from ${from} but doesn't propose anything.`;
+  if (reported && reported !== proposal && heldBy(before, to) === proposal)
+    return `${to} has ${proposal} itself and hears about ${reported}. It proposes ${proposal}.`;
+  if (reported && reported !== proposal) return `${to} hears about ${reported} but proposes ${proposal}.`;
+  if (reported) return `${to} hears about ${reported}, so it proposes ${reported}.`;
+  return `${to} counts itself, so two out of three have answered. It proposes ${proposal}.`;
+}
+
+/** @param {Event} event */
+function acknowledged({ arrived: { from, to }, after }) {
+  const [cell] = after.nodes[Number(to.slice(1)) - 1].cells;
+  return cell?.committed
+    ? `${to} hears that ${from} has ${cell.chip} too, so it declares ${cell.chip} chosen.`
+    : `${to} hears that ${from} has accepted it.`;
+}
+
+/** @param {Event} event */
+function proposed({ arrived, sent, before }) {
+  const { to } = arrived;
+  const value = valueIn(arrived);
+  if (sent.length === 0) return `${to} doesn't answer.`;
+  if (sent.some(({ refusal }) => refusal)) return `${to} refuses ${value}.`;
+  const had = heldBy(before, to);
+  return had && had !== value ? `${to} accepts ${value} instead of ${had}.` : `${to} accepts ${value}.`;
+}

@@ -1,0 +1,178 @@
+// Prepares the engine's frames for the site's stage. A game shows less than the sandbox: no timers, and only
+// the messages that the current step is about. It adds a short note next to each server, such as its vote.
+
+import { answerText } from "../../ui/format.js";
+import { explainViolation } from "../../views/player/violation.js";
+
+/** @import { Cell, Frame, MessageFrame, NodeFrame } from "../../engine/types" */
+
+/**
+ * @typedef {object} Picture
+ * @property {Frame} frame what the stage draws
+ * @property {string[]} notes each server's note, which may be empty
+ * @property {Group[]} [groups] the labels of the outlines around several servers
+ */
+/** @typedef {{ label: string, servers: string[] }} Group */
+
+/** The fraction of its path that a message covers if it hasn't arrived yet. */
+const IN_FLIGHT = 0.6;
+
+/**
+ * Returns what an entry or an operation writes, such as `x=A` or `incr n`, or an empty string.
+ * @param {Pick<Cell, "kind" | "chip"> | undefined} content
+ */
+export function writtenBy(content) {
+  return content?.kind === "set" || content?.kind === "incr" ? content.chip : "";
+}
+
+/**
+ * Returns what the entries in a message write.
+ * @param {Pick<MessageFrame, "entries">} message
+ */
+export function broughtBy({ entries }) {
+  return entries.map(writtenBy).filter(Boolean);
+}
+
+/**
+ * Returns what the first entry in a message writes, or an empty string.
+ * @param {Pick<MessageFrame, "entries"> | undefined} message
+ */
+export function valueIn(message) {
+  return writtenBy(message?.entries[0]);
+}
+
+/**
+ * Returns the last of the frames without its timers, messages and highlights. Entries that a server has lost
+ * since the first frame stay visible, struck out.
+ * @param {Frame[]} frames
+ * @returns {Frame}
+ */
+export function plainFrame(frames) {
+  const now = frames[frames.length - 1];
+  const nodes = now.nodes.map((node, n) => {
+    const cells = lostBy(frames, n);
+    return { ...node, timers: [], lost: cells.length > 0 ? { by: null, cells } : undefined };
+  });
+  return { ...now, nodes, messages: [], majority: null, looks: [] };
+}
+
+/**
+ * Returns the entries that a server once held and whose commands it no longer has.
+ * @param {Frame[]} frames
+ * @param {number} server
+ * @returns {Cell[]}
+ */
+function lostBy(frames, server) {
+  const logs = frames.map(({ nodes }) => nodes[server].cells);
+  const ever = new Map(logs.flat().map((cell) => [cell.text, cell]));
+  for (const { text } of logs[logs.length - 1]) ever.delete(text);
+  return [...ever.values()];
+}
+
+/**
+ * Returns the gold band around the servers that hold a value, or null if they aren't a majority.
+ * @param {NodeFrame[]} holders
+ * @param {Frame} frame
+ * @returns {Frame["majority"]}
+ */
+export function bandAround(holders, { nodes }) {
+  const need = Math.floor(nodes.length / 2) + 1;
+  if (holders.length < need) return null;
+  const ids = holders.map(({ id }) => id);
+  return { what: "", text: "", data: true, nodes: ids, need, of: nodes.length, reached: true };
+}
+
+/**
+ * Returns a message as the stage should draw it. The stage animates it as its clock runs from 0 to 1.
+ * @param {MessageFrame} message
+ * @param {string} label
+ * @param {"arrives" | "in flight" | "lost"} fate
+ * @returns {MessageFrame}
+ */
+export function arrowOf(message, label, fate) {
+  const dueAt = fate === "in flight" ? 1 / IN_FLIGHT : 1;
+  return {
+    ...message,
+    label,
+    summary: label,
+    says: label,
+    sentAt: 0,
+    dueAt,
+    lost: fate === "lost",
+    routine: false,
+  };
+}
+
+/**
+ * False in the rounds before terms are introduced, and in Paxos, where the notes show each server's promise.
+ * @param {Pick<Frame, "nodes">} frame
+ */
+export function hasTerms({ nodes }) {
+  return nodes.some(({ term }) => term !== "" && term !== "0");
+}
+
+/**
+ * Returns a picture with the given arrows. If it has no terms, they all get the colour of a current one.
+ * @param {Picture} picture
+ * @param {MessageFrame[]} arrows
+ * @returns {Picture}
+ */
+export function withArrows(picture, arrows) {
+  const { term } = picture.frame.nodes[0];
+  const current = arrows.map((arrow) => withCurrentStates(arrow, picture.frame));
+  const messages = hasTerms(picture.frame) ? current : current.map((arrow) => ({ ...arrow, term }));
+  return { ...picture, frame: { ...picture.frame, messages } };
+}
+
+/**
+ * A game draws a message together with the result of its arrival, so its commands get the states that they have then.
+ * @param {MessageFrame} message
+ * @param {Frame} frame
+ * @returns {MessageFrame}
+ */
+function withCurrentStates(message, { nodes }) {
+  const cells = nodes.find(({ name }) => name === message.to)?.cells ?? [];
+  const entries = message.entries.map((entry) => {
+    const copy = cells.findLast(({ chip, index }) => chip === entry.chip && index === (entry.index ?? index));
+    return copy ? { ...entry, chosen: Boolean(copy.chosen), conflicts: Boolean(copy.conflicts) } : entry;
+  });
+  return { ...message, entries };
+}
+
+/**
+ * Returns the picture of a failure, with the wrong answers and the servers at fault marked in red.
+ * @param {Picture} picture
+ * @param {boolean} isScripted true if the run was written so that every answer is part of the failure. If the
+ *   engine doesn't single out a false answer, as when two values are chosen, they are then all marked
+ * @returns {Picture}
+ */
+export function withFailure(picture, isScripted) {
+  const frame = explainViolation(picture)?.picture ?? picture.frame;
+  if (!isScripted || frame.harm?.falseAnswers.length) return { ...picture, frame };
+  const clients = frame.clients.map((client) => ({
+    ...client,
+    leader: null, // no arrow, because no single server is to blame
+    ops: client.ops.map((op) => ({ ...op, isWrong: op.outcome === "ok" })),
+  }));
+  return { ...picture, frame: { ...frame, clients } };
+}
+
+/**
+ * Describes a picture for screen readers.
+ * @param {Picture} picture
+ */
+export function described({ frame, notes, groups = [] }) {
+  const clients = frame.clients.flatMap(({ name, ops }) => {
+    const op = ops.at(-1);
+    if (!op) return [];
+    const answer = answerText(op);
+    return [answer ? `${name} was told: ${answer}.` : `${name} is waiting for ${op.text}.`];
+  });
+  const servers = frame.nodes.map(({ name, up, kind, cells, lost }, n) => {
+    const has = cells.map(({ text }) => `has ${text}`);
+    const had = (lost?.cells ?? []).map(({ text }) => `lost ${text}`);
+    const facts = [!up && "down", up && kind === "leading" && "leads", notes[n], ...has, ...had];
+    return `${name}: ${facts.filter(Boolean).join(", ") || "nothing stored"}.`;
+  });
+  return [...clients, ...servers, ...groups.map(({ label }) => `${label}.`)].join(" ");
+}

@@ -1,0 +1,178 @@
+// A game in progress: its session, plus everything around it, such as saved progress, votes and sharing. The
+// captions are in talk.js and the picture is in table.js.
+
+import { copyText } from "../../ui/copy.js";
+import { track } from "../../ui/pending.js";
+import { RuleSearch } from "./end/rule-search.js";
+import { dareOf, linkOf } from "./link.js";
+import { hasNewerGame, saveFoundRules, saveGame } from "./saved-game.js";
+import { Session } from "./session.js";
+import { mostChosen } from "./votes.js";
+
+/** @import { Page } from "../modes/types" */
+/** @import { Subject } from "./rounds.js" */
+
+/** The initial vote count for a round's cards. */
+const NO_HANDS = [0, 0, 0];
+
+export class Play {
+  /**
+   * @param {Subject} subject
+   * @param {Pick<Page, "redraw" | "fail" | "address" | "modes">} page
+   * @param {() => unknown} openQuiz opens the “Spot the rule” quiz
+   */
+  constructor(subject, page, openQuiz) {
+    this.page = page;
+    this.openQuiz = openQuiz;
+    this.session = new Session(
+      subject,
+      () => this.follow(),
+      (error) => page.fail("The game can't continue", error),
+    );
+    /** The status message from the last attempt to copy a link. */
+    this.copied = "";
+    /**
+     * The link in the address bar, or null if it hasn't been written yet.
+     * @type {string | null}
+     */
+    this.written = null;
+    /** True if this is the player's own game, and not one opened from someone else's link. */
+    this.isOwn = true;
+    /** True if the player deliberately restarted the game. */
+    this.isRestart = false;
+    /** The player's name, for the image of their page. */
+    this.name = "";
+    /**
+     * The attack with one rule removed, which is available at the end of the game.
+     * @type {RuleSearch | null}
+     */
+    this.ruleSearch = null;
+    /**
+     * Renders the image of the player's page. Loaded at the end of the game.
+     * @type {typeof import("./end/page-picture.js").renderNamed | null}
+     */
+    this.renderNamed = null;
+    this.hands = NO_HANDS;
+    /** Identifies the round and attempt that the votes belong to. */
+    this.counted = "";
+  }
+
+  /** True in presentation mode. */
+  get isProjected() {
+    return this.page.modes.isProjected;
+  }
+
+  /**
+   * @param {string[]} tried the cards tried so far
+   * @param {{ isBack?: boolean, isOwn: boolean, isRestart?: boolean, isDared?: boolean }} whose
+   *   `isBack` is true if the player is resuming a saved game
+   */
+  begin(tried, { isBack = false, isOwn, isRestart = false, isDared = false }) {
+    Object.assign(this, { isOwn, isRestart, written: null });
+    this.attackWithout(null);
+    this.session.report(this.session.open(tried, isBack, isDared));
+  }
+
+  /** Saves the player's progress and redraws the page. */
+  follow() {
+    const { page, session } = this;
+    const { subject, game, isPlayed, state } = session;
+    const link = linkOf(subject.link, game.tried);
+    if (link !== this.written) {
+      if (isPlayed && this.isOwn && !hasNewerGame(subject.link)) this.keep(link);
+      this.written = link;
+      page.address.write(link);
+    }
+    const vote = `${game.round} ${game.tried[game.round]}`;
+    if (state === "cards" && vote !== this.counted) Object.assign(this, { hands: NO_HANDS, counted: vote });
+    if (state === "dare" && !this.renderNamed) session.report(this.loadPicture());
+    page.redraw();
+  }
+
+  /** @param {string} link */
+  keep(link) {
+    const { subject, game } = this.session;
+    const found = game.tried.slice(0, game.solved);
+    saveGame(subject.link, link, this.isRestart);
+    saveFoundRules(found.flatMap((cards, n) => subject.rounds[n].cards[Number(cards.at(-1)) - 1].rules));
+    this.isRestart = false;
+  }
+
+  async loadPicture() {
+    const { renderNamed } = await track(import("./end/page-picture.js"));
+    if (this.renderNamed) return;
+    this.renderNamed = renderNamed;
+    this.page.redraw();
+  }
+
+  /**
+   * Starts an attack without a round's rule, or ends that attack if `round` is null.
+   * @param {number | null} round
+   */
+  attackWithout(round) {
+    const { subject, game } = this.session;
+    this.ruleSearch?.close();
+    const card = round !== null && subject.rounds[round].cards[Number(game.tried[round].at(-1)) - 1];
+    this.ruleSearch = card
+      ? new RuleSearch(this.session, card, this.page.redraw, () => this.attackWithout(null))
+      : null;
+    this.page.redraw();
+  }
+
+  /**
+   * Sets the name on the image of the player's page.
+   * @param {string} name
+   */
+  write(name) {
+    this.name = name;
+    this.page.redraw();
+  }
+
+  /**
+   * Records the number of votes for a card.
+   * @param {number} card counting from 1
+   * @param {number} count
+   */
+  count(card, count) {
+    this.hands = this.hands.with(card - 1, Math.max(0, Math.floor(count) || 0));
+    this.page.redraw();
+  }
+
+  /** Copies a challenge whose link opens at the first failure. */
+  async dare() {
+    const { subject } = this.session;
+    const text = `${subject.dare} ${this.page.address.withLink(dareOf(subject.link))}`;
+    this.copied = (await copyText(text))
+      ? "Link copied. It opens just after the first successful attack."
+      : text;
+    this.page.redraw();
+  }
+
+  /**
+   * Tries the card with the most votes, or else shows the answer. A presentation remote has no keys for
+   * choosing a card.
+   */
+  decide() {
+    const card = mostChosen(this.hands);
+    if (card > 0) this.session.choose(card);
+    else this.session.reveal();
+  }
+
+  back() {
+    if (this.ruleSearch) this.attackWithout(null);
+    else this.session.back();
+  }
+
+  /** True while a failure is on screen. */
+  get isFailure() {
+    const { state, game, puzzle, isMoving } = this.session;
+    if (this.ruleSearch?.isWatched) return !isMoving;
+    if (puzzle) return puzzle.isWon;
+    return state === "failure" || state === "cards" || (state === "verdict" && game.outcome === "broken");
+  }
+
+  close() {
+    this.session.close();
+    this.ruleSearch?.close();
+  }
+}

@@ -1,0 +1,210 @@
+// Describes each event of a Raft run in a short sentence for beginners.
+
+import { answerText } from "../../../ui/format.js";
+import { broughtBy, valueIn, writtenBy } from "../picture.js";
+import { answerSentence, arrivedIn, newIn } from "../steps.js";
+import { termOf, VOTES, withAnswer } from "./picture.js";
+
+/** @import { Frame, MessageFrame, NodeFrame, OpView } from "../../../engine/types" */
+
+/**
+ * @typedef {object} Event
+ * @property {MessageFrame} arrived
+ * @property {MessageFrame[]} sent the messages that the receiver sent in response
+ * @property {NodeFrame} was the receiver before the arrival, if it's a server
+ * @property {NodeFrame} is the receiver afterwards
+ * @property {Frame} before
+ * @property {Frame} after
+ */
+
+/**
+ * The function that describes an arrival, by message family.
+ * @type {Record<MessageFrame["family"], (event: Event) => string>}
+ */
+const DESCRIBERS = {
+  client: (event) => (event.arrived.reply ? answered(event) : asked(event)),
+  solicit: voteRequested,
+  support: counted,
+  propose: copied,
+  acknowledge: acknowledged,
+  commit: copied,
+  synchronise: copied,
+};
+
+/**
+ * Describes the change between two frames, or returns an empty string if it isn't worth a step.
+ * @param {Frame} before
+ * @param {Frame} after
+ * @param {number} round
+ */
+export function describeChange(before, after, round) {
+  const arrived = arrivedIn(before, after);
+  const sent = newIn(after, before);
+  if (round < VOTES && arrived?.family === "support") return `${arrived.to} takes over as leader.`;
+  if (round < VOTES && arrived?.family !== "client") return "";
+  if (!arrived) return unprompted(before, sent);
+  const at = after.nodes.findIndex(({ name }) => name === arrived.to);
+  return DESCRIBERS[arrived.family]({
+    arrived,
+    sent,
+    was: before.nodes[at],
+    is: after.nodes[at],
+    before,
+    after,
+  });
+}
+
+/**
+ * Describes the answer that a client gets, in the same words as the client's box.
+ * @param {OpView} op
+ */
+export function describeAnswer(op) {
+  return answerText(withAnswer(op));
+}
+
+/**
+ * Describes a client's request.
+ * @param {MessageFrame} request
+ */
+export function describeRequest({ from, to, entries: [{ kind, key, chip }] }) {
+  if (kind === "incr") return `${from} asks ${to} to add 1 to ${key}.`;
+  return `${from} asks ${to} ${kind === "get" ? `for ${key}` : `to save ${chip}`}.`;
+}
+
+/**
+ * Describes a message that wasn't triggered by an arrival: a new election, or a duplicated request.
+ * @param {Frame} before
+ * @param {MessageFrame[]} sent
+ */
+function unprompted({ nodes, messages }, [first]) {
+  if (first?.family === "client") {
+    const isDouble = messages.some(({ from, family }) => family === "client" && from === first.from);
+    return isDouble ? `The network duplicates ${first.from}'s request.` : "";
+  }
+  if (first?.family !== "solicit") return "";
+  const isAgain = nodes.some(({ name, kind }) => name === first.from && kind === "seeking");
+  const term = termOf(first.term);
+  const votes = `asks for votes${term && ` in ${term}`}`;
+  return isAgain
+    ? `${first.from} hasn't won yet, so it ${votes}.`
+    : `${first.from} hasn't heard from a leader, so it ${votes}.`;
+}
+
+/** @param {Event} event */
+function asked({ arrived, sent, was, is, after }) {
+  const { to, entries } = arrived;
+  const [command] = entries;
+  const value = valueIn(arrived);
+  const isSame = (/** @type {{ chip: string }} */ { chip }) => chip === command.chip;
+  const written = was.cells.filter(isSame).length;
+  const askers = after.clients.filter(({ ops }) => ops.some(isSame)).length;
+  if (command.kind === "incr" && written === askers) {
+    const isNew = is.cells.length > was.cells.length;
+    return `The same request arrives again. ${to} ${isNew ? "logs it again" : "ignores it"}.`;
+  }
+  const request = describeRequest(arrived);
+  if (is.kind !== "leading") return `${request} But ${to} isn't the leader.`;
+  if (sent.some(({ family }) => family === "client")) return `${request} ${to} answers at once.`;
+  return `${request} ${to} ${value ? "writes it to its log" : "asks the others first"}.`;
+}
+
+/** @param {Event} event */
+function answered({ arrived: { to }, after }) {
+  const op = after.clients.find(({ name }) => name === to)?.ops.at(-1);
+  return op?.outcome === "ok" ? answerSentence(to, describeAnswer(op)) : "";
+}
+
+/** @param {Event} event */
+function voteRequested({ arrived: { id, from, to, term }, before, sent, was, is }) {
+  const reply = sent.find(({ family }) => family === "support");
+  // The request is late if the server we voted for has announced itself as leader since it was sent.
+  const chosen = Number(term) <= Number(was.term) ? was.votedFor : undefined;
+  const isLate = before.messages.some(
+    (one) => one.id > id && one.from === chosen && one.family === "propose",
+  );
+  const late = isLate ? `An old request from ${from} reaches ${to}. ` : "";
+  if (!reply || reply.refusal)
+    return late ? `${late}It refuses to vote.` : `${to} refuses to vote for ${from}.`;
+  if (late) return `${late}It votes for ${from}.`;
+  const vote = `${to} votes for ${from}`;
+  if (was.kind !== "leading") return `${vote}.`;
+  return is.kind === "leading" ? `${vote} but carries on as leader.` : `${vote} and steps down.`;
+}
+
+/** @param {Event} event */
+function counted({ arrived: { to, from, term, refusal }, was, is }) {
+  const old = term === is.term ? "" : `An old vote from ${from} reaches ${to}.`;
+  if (was.kind !== "leading" && is.kind === "leading") {
+    const term = termOf(is.term);
+    const wins = `becomes leader${term && ` in ${term}`}`;
+    return old ? `${old} It ${wins}.` : `${to} has two out of three votes, so it ${wins}.`;
+  }
+  if (refusal) return `${to} hasn't won.`;
+  return old && `${old} It doesn't count.`;
+}
+
+/**
+ * Returns a server's log entries, excluding reads.
+ * @param {NodeFrame} server
+ */
+function logOf({ cells }) {
+  return cells.map((cell) => ({ value: writtenBy(cell), mark: cell.mark })).filter(({ value }) => value);
+}
+
+/**
+ * Lists the values in `server`'s log that `other` doesn't have.
+ * @param {NodeFrame} server
+ * @param {NodeFrame} other
+ */
+function lackedBy(server, other) {
+  const held = logOf(other);
+  const lacked = logOf(server).filter((one) =>
+    held.every(({ value, mark }) => value !== one.value || mark !== one.mark),
+  );
+  return lacked.map(({ value }) => value).join(" and ");
+}
+
+/** @param {Event} event */
+function copied(event) {
+  const { arrived, sent, was, is } = event;
+  const { to, from } = arrived;
+  const lost = lackedBy(was, is);
+  const won = lackedBy(is, was);
+  const brought = broughtBy(arrived).join(" and ");
+  const isRefused = sent.some(({ refusal }) => refusal);
+  const isLate = arrived.term !== is.term || (brought && !won && !isRefused);
+  const late = isLate && brought ? `A late message from ${from} brings ${brought}. ` : "";
+  if (lost) return `${late}${to} ${won ? `replaces ${lost} with ${won}` : `deletes ${lost}`}.`;
+  if (won) return `${to} copies ${won} from ${from}.`;
+  if (is.commit > was.commit && hasOther(event))
+    return `${to} hears that entry ${is.commit} is saved, but it has ${writtenBy(is.cells[is.commit - 1])} there.`;
+  if (brought) return isRefused ? `${late}${to} refuses ${brought}.` : `${late}${to} keeps what it has.`;
+  return was.kind === "leading" && is.kind !== "leading" ? `${to} hears from ${from} and steps down.` : "";
+}
+
+/**
+ * Returns true if the last entry that a server considers committed differs from the leader's.
+ * @param {Event} event
+ */
+function hasOther({ arrived: { from }, is, after }) {
+  const own = is.cells[is.commit - 1];
+  const leading = after.nodes.find(({ name }) => name === from)?.cells[is.commit - 1];
+  return own.text !== leading?.text || own.mark !== leading.mark;
+}
+
+/** @param {Event} event */
+function acknowledged({ arrived: { to, from, refusal }, sent, was, is, after }) {
+  const values = logOf(is).map(({ value }) => value);
+  const holders = after.nodes.filter((one) => !lackedBy(is, one));
+  if (was.kind !== "leading") return "";
+  if (is.kind !== "leading") return `${to} hears about ${termOf(is.term)} and steps down.`;
+  if (refusal) return sent.length > 0 ? `${from} is missing something, so ${to} sends it.` : "";
+  const all = values.join(" and ");
+  const [held, it] =
+    holders.length > 1
+      ? [`${holders.length > 2 ? "All" : "Two out of"} three have ${all}.`, values.length > 1 ? "them" : "it"]
+      : [`${from} acknowledges it.`, all];
+  if (is.commit > was.commit)
+    return writtenBy(is.cells[is.commit - 1]) ? `${held} ${to} declares ${it} saved.` : "";
+  return values.length > is.commit ? `${held} ${to} doesn't declare ${it} saved yet.` : "";
+}

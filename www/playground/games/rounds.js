@@ -1,0 +1,106 @@
+// The data model of a game. Each round has a run that ends in a failure, and three candidate rules that might
+// prevent it.
+
+/** @import { Frame, MessageFrame, OpView } from "../../engine/types" */
+/** @import { Puzzle } from "./network/network.js" */
+/** @import { Picture } from "./picture.js" */
+
+/**
+ * @typedef {object} Card
+ * @property {string} words the rule, as it appears on the player's page
+ * @property {string} says explains the result of its trial
+ * @property {string[]} rules the rules it switches on; empty if the servers already behave this way
+ * @property {string[]} [off] the rules it switches off
+ * @property {boolean} [sends] true if it says that servers send to the others before answering, which its
+ *   trial then shows
+ */
+
+/**
+ * @typedef {object} Round
+ * @property {string} text the scenario
+ * @property {string} [new] a term or fact that this round introduces
+ * @property {string} failure describes the failure
+ * @property {string} hint a question that leads to the rule
+ * @property {string} paper the rule as quoted from the paper
+ * @property {string} source the quotation's location in the paper
+ * @property {Card[]} cards
+ * @property {number} right the card that prevents the failure without blocking the servers, counting from 1
+ * @property {{ moves: string[], from?: number }} everyday a routine scenario after which the servers must
+ *   still serve their clients, and the move at which its story starts
+ * @property {number} [from] the move at which the story starts; earlier moves set the scene
+ * @property {string[]} [after] extra moves for the right card's trial; by default, time passes until every
+ *   client has an answer
+ * @property {boolean} [later] true if the failure only shows after time has passed
+ */
+
+/**
+ * A part of the game. It ends with the result of an exhaustive search using the rules found so far.
+ * @typedef {object} Part
+ * @property {number} end its last round, counting from 1
+ * @property {number} situations the number of states searched without finding a failure
+ * @property {string} bounds the search's bounds
+ * @property {string} found the search's conclusion
+ * @property {boolean} isBuilt true if the player can claim to have built the protocol by then
+ * @property {string} says what the search didn't cover
+ * @property {string} next the label of the button for the next part, or empty for the last part
+ */
+
+/**
+ * @typedef {object} Subject
+ * @property {string} name the protocol's name
+ * @property {string} link the game's name in the URL
+ * @property {string} paper the paper that the rounds quote
+ * @property {string} question the question asked before each attack
+ * @property {Round[]} rounds
+ * @property {Part[]} parts
+ * @property {string[]} [given] the technical rules that matter; by default, all except the ones to be found
+ * @property {string} dare the challenge to send to a friend
+ * @property {Puzzle[]} puzzles the puzzles in which the player attacks
+ * @property {{ question: string, rounds: number[], right: number, says: string }} riddle asks which of these
+ *   rounds' rules isn't needed under tighter bounds
+ * @property {(rule: string) => string} [plain] rewrites a technical rule in the game's vocabulary
+ * @property {(message: MessageFrame, round: number) => string} labelOf returns the label on a message's arrow
+ * @property {(message: MessageFrame) => boolean} [isHeartbeat] picks out the heartbeats, which puzzles omit
+ * @property {(request: MessageFrame) => string} describeRequest describes a client's request
+ * @property {(op: OpView) => string} describeAnswer describes the answer that a client gets
+ * @property {(before: Frame, after: Frame, round: number) => string} describeChange
+ *   describes the change between two frames, or returns an empty string if it isn't worth a step
+ * @property {(frames: Frame[], round: number) => Picture} draw returns the picture for the last of the frames
+ */
+
+/**
+ * Combines the rounds' descriptions with their scenarios.
+ * @param {(Omit<Round, "text"> & { run: string })[]} descriptions
+ * @param {Record<string, string>} runs scenario text by path
+ * @returns {Round[]}
+ */
+export function roundsOf(descriptions, runs) {
+  return descriptions.map(({ run, ...round }) => ({ ...round, text: runs[`./${run}.scenario`] }));
+}
+
+/**
+ * Returns the rules that are off in a round. For the first round, that's every rule the player has to find.
+ * @param {Round} round
+ */
+export function withoutIn({ text }) {
+  return Array.from(text.matchAll(/^without (\S+)$/gm), ([, rule]) => rule);
+}
+
+/**
+ * Returns the card that solves a round.
+ * @param {Round} round
+ */
+export function rightCardOf({ cards, right }) {
+  return cards[right - 1];
+}
+
+/**
+ * Returns the scenario header that all rounds share, with only the given rules switched off.
+ * @param {Subject} subject
+ * @param {string[]} without
+ */
+export function headerOf({ rounds }, without) {
+  const [header] = rounds[0].text.split("\n\n");
+  const shared = header.replace(/^(without|title) .*\n?/gm, "").trimEnd();
+  return [shared, ...without.map((rule) => `without ${rule}`)].join("\n");
+}

@@ -1,0 +1,235 @@
+// Plays every round on the page's engine. Its run must violate the invariant. One card must prevent that, one
+// must fail to, and one must prevent it but block the servers.
+
+import { describe, expect, test } from "vitest";
+import { open } from "../../../tests/unit/engines.js";
+import paxos from "./paxos/explored.json";
+import { PAXOS } from "./paxos/paxos.js";
+import { plain } from "./paxos/words.js";
+import { described, withFailure } from "./picture.js";
+import raft from "./raft/explored.json";
+import { RAFT } from "./raft/raft.js";
+import { withoutIn } from "./rounds.js";
+import { attackOf, everydayOf, forkOf } from "./steps.js";
+import { SUBJECTS } from "./subjects.js";
+import { play } from "./trial.js";
+
+/** The results of the exhaustive searches. */
+const EXPLORED = { Paxos: paxos, Raft: raft };
+
+/** Calls the engine the way the page does. */
+const ask = async (text, calls) => {
+  const run = await open(text);
+  return calls.map(([method, args = []]) => run[method](...args));
+};
+
+/** Caches the outcomes of each round's cards. */
+const tried = new Map();
+const outcomes = (round) => {
+  const all = () => Promise.all(round.cards.map(async (card) => (await play(ask, round, card)).outcome));
+  if (!tried.has(round)) tried.set(round, all());
+  return tried.get(round);
+};
+
+/** Returns the rules of a round's correct card. */
+const found = (round) => round.cards[round.right - 1].rules;
+
+const numbered = SUBJECTS.flatMap((subject) =>
+  subject.rounds.map((round, n) => [subject.name, n + 1, round, subject]),
+);
+
+describe.each(numbered)("%s, round %i", (_, n, round, { rounds }) => {
+  test("violates its invariant; one card prevents that, one doesn't, and one is too strict", async () => {
+    expect((await play(ask, round)).outcome).toBe("broken");
+    expect((await outcomes(round)).toSorted()).toEqual(["broken", "prevented", "strict"]);
+    expect((await outcomes(round))[round.right - 1]).toBe("prevented");
+  });
+
+  test("has the earlier rounds' rules on and the later ones off", async () => {
+    const before = rounds.slice(0, n - 1).flatMap(found);
+    expect(withoutIn(round)).toEqual(withoutIn(rounds[0]).filter((rule) => !before.includes(rule)));
+  });
+
+  test.each(["", "crash n3\n"])("leaves a cluster that can store a value (%j)", async (fault) => {
+    const on = found(round);
+    const rules = round.text
+      .split("\n\n")[0]
+      .replace(/^without (\S+)\n?/gm, (line, rule) => (on.includes(rule) ? "" : line));
+    const run = await open(`${rules.trimEnd()}\n\n${fault}submit c1 -> n1 set x=A\n`);
+    run.seekTime(5_000_000);
+    expect(run.frame().clients[0].ops[0].outcome).toBe("ok");
+  });
+});
+
+/** The rounds in which a server loses a value that one client was told is saved. */
+const LOST = ["Raft 8", "Raft 10"];
+
+test.each(numbered)(
+  "%s, round %i misleads its clients, and the right card changes their answers",
+  async (name, n, round, subject) => {
+    const pictureAfter = async (card) => (await stepsIn(subject, n, card)).at(-1).picture;
+    const opsIn = ({ frame }) => frame.clients.map(({ ops }) => ops.at(-1));
+    const failure = withFailure(await pictureAfter(), true);
+    const misled = opsIn(failure);
+    const served = opsIn(await pictureAfter(round.right));
+    const answerIn = ({ outcome, reply }) => [outcome, reply];
+    const isLost = LOST.includes(`${name} ${n}`);
+    expect(misled.map(({ outcome }) => outcome === "ok")).toEqual([!isLost, true]);
+    expect(
+      misled.some(({ isWrong }) => isWrong),
+      "an answer is marked as wrong",
+    ).toBe(true);
+    expect(served.map(answerIn)).not.toEqual(misled.map(answerIn));
+    const isDown = name === "Raft" && n === 1; // c1's server has crashed
+    expect(served.map(({ outcome }) => outcome === "pending")).toEqual([isDown, false]);
+  },
+);
+
+test.each(
+  SUBJECTS.flatMap((subject) => subject.parts.map((part, n) => [subject.name, n + 1, part, subject])),
+)(
+  "the exhaustive search used the rules found by the end of %s, part %i",
+  async (name, n, { end, situations }, { rounds }) => {
+    const rules = rounds.slice(0, end).flatMap(found);
+    const { by, answer } = EXPLORED[name][n - 1];
+    const off = Array.from(by.matchAll(/--without (\S+)/g), ([, rule]) => rule);
+    expect(off).toEqual(withoutIn(rounds[0]).filter((rule) => !rules.includes(rule)));
+    const [, aim] = /--promise (\S+)/.exec(by) ?? [];
+    expect(answer).toMatchObject({ states: situations, waiting: 0 });
+    if (aim && answer.found) expect(answer.found.promise).not.toBe(aim);
+    else expect(answer).toMatchObject({ complete: true, found: null });
+  },
+);
+
+/** Returns the steps of a round or of a card's trial. For a strict card, returns the everyday test. */
+const stepsIn = async (subject, n, number) => {
+  const round = subject.rounds[n - 1];
+  const card = round.cards[number - 1];
+  const { attack, outcome, everyday } = await play(ask, round, card);
+  return outcome === "strict"
+    ? everydayOf(everyday, subject, n - 1)
+    : attackOf(attack, subject, n - 1, card).steps;
+};
+const sentencesIn = async (...what) => (await stepsIn(...what)).map(({ text }) => text);
+
+test.each(SUBJECTS)(
+  "in $name, sending before answering draws two arrows that don't arrive",
+  async (subject) => {
+    const steps = await stepsIn(subject, 1, 1);
+    const at = steps.findIndex(
+      ({ text }) => text === "n1 sends x=A to the others. Nobody has received it yet.",
+    );
+    expect(steps[at].picture.frame.messages).toMatchObject([
+      { from: "n1", to: "n2", label: "x=A", dueAt: expect.toSatisfy((at) => at > 1) },
+      { from: "n1", to: "n3", label: "x=A", dueAt: expect.toSatisfy((at) => at > 1) },
+    ]);
+    expect(steps[at + 1].text).toMatch(/^c1 is told: x=A is (chosen|saved)\.$/);
+  },
+);
+
+test("in each Paxos step, the picture agrees with the sentence", async () => {
+  for (const n of PAXOS.rounds.keys())
+    for (const card of [0, 1, 2, 3])
+      for (const { text, picture } of await stepsIn(PAXOS, n + 1, card)) {
+        const [, server, number] = /^n(\d) promises (\S+) to/.exec(text) ?? [];
+        if (server) expect(picture.notes[server - 1], text).toBe(`promised ${number}`);
+        const [, client, value] = /^(c\d) is told: (\S+) is chosen/.exec(text) ?? [];
+        if (client) expect(described(picture), text).toContain(`${client} was told: ${value} chosen.`);
+      }
+});
+
+test("each Paxos step has a sentence for beginners", async () => {
+  const sentences = (n, card) => sentencesIn(PAXOS, n, card);
+  expect(await sentences(1)).toEqual([
+    "c1 asks n1 for x=A. n1 declares x=A chosen.",
+    "c1 is told: x=A is chosen.",
+    "c2 asks n3 for x=B. n3 declares x=B chosen.",
+    "c2 is told: x=B is chosen.",
+  ]);
+  expect((await sentences(3)).at(-1)).toBe("c2 asks again and is told: x=B is chosen.");
+  expect((await sentences(3, 2)).at(-1)).toBe("c2 asks again and is told: x=B isn't chosen.");
+  expect((await sentences(4)).slice(5, 8)).toEqual([
+    "n2 tells n3 that it has x=A.",
+    "n3 hears about x=A but proposes x=B.",
+    "n2 accepts x=B instead of x=A.",
+  ]);
+  expect((await sentences(4, 1)).at(-1)).toBe("c2 is told: x=B isn't chosen.");
+  expect(await sentences(6, 1)).toContain("n2 refuses to promise 1.1.");
+  const old = "The old answer to 1.1 arrives. n1";
+  expect(await sentences(9)).toContain(`${old} counts it for 2.1 and proposes x=A.`);
+  expect(await sentences(9, 3)).toContain(`${old} has moved on to 2.1, so it doesn't count it.`);
+  expect(await sentences(10)).toContain("n1 has x=A itself and hears about x=B. It proposes x=A.");
+});
+
+test("a majority isn't drawn as chosen when all servers must accept", async () => {
+  const [round] = PAXOS.rounds;
+  const { everyday } = await play(ask, round, round.cards[2]);
+  expect(everydayOf(everyday, PAXOS, 0).at(-1).picture.frame.majority).toBeNull();
+});
+
+test("a card that is too strict leaves a client waiting in the everyday test", async () => {
+  expect(await sentencesIn(PAXOS, 1, 3)).toEqual([
+    "n3 crashes.",
+    "c1 asks n1 for x=A. n1 proposes x=A to the others.",
+    "n2 accepts x=A.",
+    "n1 hears that n2 has accepted it.",
+    "c1 still has no result 4 seconds later.",
+  ]);
+  expect(await sentencesIn(PAXOS, 9, 1)).toContain("A message from n1 to n2 is lost.");
+  expect((await sentencesIn(RAFT, 12, 1)).slice(-2)).toEqual([
+    "c2 asks n1 to add 1 to n. n1 writes it to its log.",
+    "c2 still has no result 4 seconds later.",
+  ]);
+});
+
+test("each Raft step has a sentence for beginners", async () => {
+  const sentences = (n, card) => sentencesIn(RAFT, n, card);
+  expect(await sentences(1)).toEqual([
+    "c1 asks n1 to save x=A. n1 answers at once.",
+    "c1 is told: x=A is saved.",
+    "n1 crashes.",
+    "n2 takes over as leader.",
+    "c2 asks n2 for x. n2 answers at once.",
+    "c2 is told: there is no x.",
+  ]);
+  expect((await sentences(4))[1]).toBe("n1 votes for n2 but carries on as leader.");
+  expect((await sentences(8)).at(-1)).toBe("A late message from n1 brings x=A. n3 replaces x=B with x=A.");
+  expect(await sentences(9)).toContain("n3 acknowledges it. n2 declares x=A and y=B saved.");
+  expect(await sentences(11)).toContain("n1 hears that entry 1 is saved, but it has x=A there.");
+  expect(await sentences(13, 1)).toContain("Two out of three have x=A. n1 doesn't declare it saved yet.");
+});
+
+test.each([
+  ["Raft", 2, 1, "An old request from n1 reaches n3. It refuses to vote."], // despite the new terms
+  ["Raft", 3, 3, "n2 refuses to vote for n3."],
+  ["Paxos", 5, 3, "n2 refuses x=A."],
+  ["Paxos", 5, 1, undefined], // this card changes nothing
+])(
+  "%s, round %i: the trial of card %i slows down where it departs from the attack",
+  async (name, n, card, text) => {
+    const subject = SUBJECTS.find((one) => one.name === name);
+    const trial = await stepsIn(subject, n, card);
+    expect(trial[forkOf(trial, await stepsIn(subject, n))]?.text).toBe(text);
+  },
+);
+
+test("a picture is described for screen readers", async () => {
+  expect(described((await stepsIn(PAXOS, 5)).at(-1).picture)).toBe(
+    "c1 was told: x=A chosen. c2 was told: x=B chosen. n1: promised 1.1, has 1.1 x=A. " +
+      "n2: promised 1.3, has 1.1 x=A, lost 1.3 x=B. n3: promised 1.3, has 1.3 x=B. x=A is chosen. x=B is chosen.",
+  );
+});
+
+test.each([
+  [
+    "An acceptor saves its promise on disk before it answers.",
+    "A server saves its promise on disk before it answers.",
+  ],
+  ["Each ballot contains its proposer's name.", "Each number contains its server's name."],
+  [
+    "An acceptor that refuses tells the proposer which ballot it has promised.",
+    "A server that refuses tells the one that asked which number it has promised.",
+  ],
+])("rewrites a Paxos rule for the game: %s", (rule, expected) => {
+  expect(plain(rule)).toBe(expected);
+});

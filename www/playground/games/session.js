@@ -1,0 +1,483 @@
+// Drives a game: it runs attacks and trials on the engine, paces their steps and tracks the player's
+// progress.
+
+import { Engine } from "../../engine/engine.js";
+import { startHost } from "../../engine/worker-host.js";
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { Game } from "./game.js";
+import { Network } from "./network/network.js";
+import { withoutIn } from "./rounds.js";
+import { attackOf, everydayOf, forkOf } from "./steps.js";
+import { play } from "./trial.js";
+
+/** @import { Attack, Step } from "./steps.js" */
+/** @import { Picture } from "./picture.js" */
+/** @import { Info, RuleView } from "../../engine/types" */
+/** @import { Card, Subject } from "./rounds.js" */
+/** @import { Outcome, Trial } from "./trial.js" */
+
+/**
+ * How long a step stays on screen, in milliseconds. A beginner reads about 230 words a minute. A sentence
+ * that was shown before gets half that time, and steps that a trial repeats are shown only briefly.
+ */
+const PACE = { least: 500, word: 260, known: 0.5, again: 450 };
+/** The number of ticks in the animation that counts up the exhaustive search. */
+export const TICKS = 20;
+const TICK_MS = 90;
+
+/**
+ * Returns the cached result for a key. `ask` is called only once, or again if it failed.
+ * @template K, T
+ * @param {Map<K, Promise<T>>} known
+ * @param {K} key
+ * @param {() => Promise<T>} ask
+ * @returns {Promise<T>}
+ */
+function once(known, key, ask) {
+  const before = known.get(key);
+  if (before) return before;
+  const answer = ask();
+  known.set(key, answer);
+  answer.catch(() => known.delete(key));
+  return answer;
+}
+
+export class Session {
+  /**
+   * @param {Subject} subject the protocol being built
+   * @param {() => void} onchange
+   * @param {(error: unknown) => void} onerror
+   */
+  constructor(subject, onchange, onerror) {
+    this.subject = subject;
+    this.ends = subject.parts.map(({ end }) => end);
+    this.breaks = subject.puzzles.map(({ after }) => after);
+    this.onchange = onchange;
+    this.onerror = onerror;
+    this.engine = new Engine(startHost);
+    this.game = new Game(this.ends, [], this.breaks);
+    /** True if the player is resuming a saved game. */
+    this.isBack = false;
+    /** True once the player has tried a card. */
+    this.isPlayed = false;
+    /**
+     * The steps being shown. `at` is the index of the current one.
+     * @type {Step[]}
+     */
+    this.steps = [];
+    this.at = 0;
+    /** True while the steps are playing. */
+    this.isMoving = false;
+    /**
+     * The sentences that the player has already read.
+     * @type {Set<string>}
+     */
+    this.read = new Set();
+    /**
+     * Returns how long a step stays on screen, in milliseconds.
+     * @type {(step: number) => number}
+     */
+    this.paceOf = () => 0;
+    /**
+     * The most recent puzzle in which the player controlled the network, if any.
+     * @type {Network | null}
+     */
+    this.network = null;
+    /**
+     * The rounds whose rules the player has guessed in the riddle.
+     * @type {number[]}
+     */
+    this.riddleGuesses = [];
+    /** True if the player came from a friend's challenge, which starts at the failure. */
+    this.isDared = false;
+    /** True while the engine is still computing the steps for the current state. */
+    this.isAwaited = false;
+    /** The index of the everyday test's first step, or infinity if there is no such test. */
+    this.everydayStart = Number.POSITIVE_INFINITY;
+    /**
+     * A static picture to show instead of the steps, such as the servers before an attack.
+     * @type {Picture | null}
+     */
+    this.still = null;
+    /**
+     * The protocol's names for things, which the stage needs. Null until the first attack has been computed.
+     * @type {Info | null}
+     */
+    this.info = null;
+    /** The scenario text of the trial being shown. */
+    this.played = "";
+    /**
+     * The cached attacks, by round.
+     * @type {Map<number, Promise<Attack>>}
+     */
+    this.attacks = new Map();
+    /**
+     * The cached trials, by card.
+     * @type {Map<Card, Promise<Trial>>}
+     */
+    this.trials = new Map();
+    /**
+     * The outcomes of the finished trials.
+     * @type {Map<Card, Outcome>}
+     */
+    this.outcomes = new Map();
+    /**
+     * The technical rules that are on from the start.
+     * @type {RuleView[]}
+     */
+    this.given = [];
+    /**
+     * The end of the engine's task queue. The engine can only hold one run at a time.
+     * @type {Promise<unknown>}
+     */
+    this.busy = Promise.resolve();
+    this.isClosed = false;
+    /** Incremented on every player action, so that stale asynchronous results are discarded. */
+    this.turn = 0;
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    this.timer = undefined;
+  }
+
+  get round() {
+    return this.subject.rounds[this.game.round];
+  }
+
+  /** The part that the current round belongs to, counting from 0. */
+  get part() {
+    return this.subject.parts.findIndex(({ end }) => this.game.round < end);
+  }
+
+  /** True while the exhaustive search's counter is animating. */
+  get isCounting() {
+    return this.game.state === "end" && this.at < TICKS;
+  }
+
+  /** The state to display. A failure isn't announced until its attack has been computed. */
+  get state() {
+    const { state } = this.game;
+    return state === "failure" && this.isAwaited ? "attack" : state;
+  }
+
+  /** The number of wrong cards, as a phrase. */
+  get score() {
+    const { wrong } = this.game;
+    return `${wrong || "no"} wrong ${wrong === 1 ? "card" : "cards"}`;
+  }
+
+  /** The puzzle that is being played, or null. */
+  get puzzle() {
+    return this.game.state === "network" && !this.isAwaited ? this.network : null;
+  }
+
+  /**
+   * The picture on the stage, or undefined until the first attack has been computed.
+   * @returns {Picture | undefined}
+   */
+  get picture() {
+    return (
+      this.puzzle?.picture ?? this.still ?? this.steps[Math.min(this.at, this.steps.length - 1)]?.picture
+    );
+  }
+
+  /** The scenario text of the current run, for opening it in the playground. */
+  get run() {
+    return this.puzzle?.turn.played.text ?? (this.played || this.round.text);
+  }
+
+  /**
+   * Starts a game, or resumes it after the given cards.
+   * @param {string[]} tried
+   * @param {boolean} isBack
+   * @param {boolean} [isDared]
+   */
+  async open(tried, isBack, isDared = false) {
+    const game = new Game(this.ends, tried, this.breaks);
+    if (isDared) game.state = "failure";
+    Object.assign(this, { game, isPlayed: false, isDared, riddleGuesses: [] });
+    this.isBack = isBack && game.solved > 0;
+    await this.show();
+    if (this.game !== game) return;
+    await this.preloadTrials();
+    const rules = await this.use(() => this.engine.do("rules"));
+    const toFind = withoutIn(this.subject.rounds[0]);
+    const own = rules.filter(({ kind }) => kind !== "extra");
+    this.given = own.filter(({ key }) => this.subject.given?.includes(key) ?? !toFind.includes(key));
+    this.onchange();
+  }
+
+  /** @type {import("./trial.js").Ask} */
+  ask = (text, calls) =>
+    this.use(async () => {
+      await this.engine.open({ text });
+      return this.engine.all(calls);
+    });
+
+  /**
+   * Returns a card's trial.
+   * @param {Card} card
+   * @param {number} [round] counting from 0
+   */
+  try(card, round = this.game.round) {
+    return once(this.trials, card, async () => {
+      const trial = await play(this.ask, this.subject.rounds[round], card);
+      this.outcomes.set(card, trial.outcome);
+      return trial;
+    });
+  }
+
+  /** Runs the current round's trials while the player is thinking, so that they start instantly. */
+  async preloadTrials() {
+    const { round } = this.game; // the player may move on in the meantime
+    for (const card of this.subject.rounds[round].cards) await this.try(card, round);
+    this.onchange();
+  }
+
+  /**
+   * Queues a task for the engine.
+   * @template T
+   * @param {() => Promise<T>} ask
+   * @returns {Promise<T>}
+   */
+  use(ask) {
+    const asked = this.busy.then(() => {
+      if (this.isClosed) throw new Error("The game is closed.");
+      return ask();
+    });
+    this.busy = asked.catch(() => {});
+    return asked;
+  }
+
+  /** Returns the current round's attack. */
+  attack() {
+    const { round } = this.game;
+    return once(this.attacks, round, async () => {
+      const { attack } = await play(this.ask, this.round);
+      this.info ??= attack.info;
+      return attackOf(attack, this.subject, round);
+    });
+  }
+
+  /**
+   * Shows the game's current state from its beginning.
+   * @returns {Promise<void>}
+   */
+  async show() {
+    const turn = this.cancelPending();
+    const { state } = this.game;
+    this.isAwaited = true;
+    this.onchange();
+    if (state === "network") return this.startPuzzle(turn);
+    const { rest, steps } = await this.attack();
+    if (state === "cards") this.report(this.preloadTrials());
+    if (turn !== this.turn) return;
+    const still = state === "ready" || state === "gate" ? rest : null;
+    const at = state === "attack" ? 0 : steps.length - 1;
+    Object.assign(this, {
+      steps,
+      still,
+      at,
+      everydayStart: Number.POSITIVE_INFINITY,
+      played: "",
+      isAwaited: false,
+    });
+    if (state === "attack") this.wait((step) => this.timeFor(step));
+    if (state === "end") this.count();
+    this.onchange();
+  }
+
+  /**
+   * Starts the puzzle in which the player controls the network.
+   * @param {number} turn
+   * @returns {Promise<void>}
+   */
+  async startPuzzle(turn) {
+    const puzzle = this.subject.puzzles.find(({ after }) => after === this.game.round + 1);
+    if (!puzzle) return this.go();
+    if (this.network?.puzzle !== puzzle) this.network = new Network(this.subject, puzzle, this.ask);
+    await Promise.all([this.network.begin(), this.attack()]);
+    if (turn !== this.turn) return;
+    Object.assign(this, { still: this.network.picture, isAwaited: false });
+    this.onchange();
+  }
+
+  /** Plays the puzzle's next turn. */
+  advance() {
+    if (this.puzzle) this.report(this.puzzle.advance().then(this.onchange));
+  }
+
+  /**
+   * Holds back one of the puzzle's messages, or releases it.
+   * @param {number} id
+   */
+  hold(id) {
+    this.puzzle?.toggle(id);
+    this.onchange();
+  }
+
+  releaseAll() {
+    this.puzzle?.releaseAll();
+    this.onchange();
+  }
+
+  /**
+   * Plays some steps and stops on the last one.
+   * @param {Step[]} steps
+   */
+  playThrough(steps) {
+    this.cancelPending();
+    Object.assign(this, { steps, still: null, at: 0 });
+    this.wait((step) => this.timeFor(step));
+    this.onchange();
+  }
+
+  /**
+   * Records a guess in the riddle.
+   * @param {number} round
+   */
+  guess(round) {
+    this.riddleGuesses = [...this.riddleGuesses, round];
+    this.onchange();
+  }
+
+  /**
+   * Returns the time needed to read a step, in milliseconds.
+   * @param {number} step
+   */
+  timeFor(step) {
+    const { text } = this.steps[step];
+    const time = PACE.least + PACE.word * text.split(" ").length;
+    return this.read.has(text) ? time * PACE.known : time;
+  }
+
+  /**
+   * Schedules the next step. Players who prefer reduced motion advance manually instead.
+   * @param {(step: number) => number} paceOf
+   */
+  wait(paceOf) {
+    clearTimeout(this.timer);
+    Object.assign(this, { paceOf, isMoving: true });
+    if (!prefersReducedMotion()) this.timer = setTimeout(() => this.step(), paceOf(this.at));
+  }
+
+  /** Advances to the next step, or to the next state after the last step. */
+  step() {
+    if (!this.isMoving) return; // the steps are still being computed
+    this.read.add(this.steps[this.at].text);
+    const isLast = this.at >= this.steps.length - 1;
+    if (isLast && this.game.state !== "dare") return this.go();
+    if (isLast) this.cancelPending();
+    else {
+      this.at += 1;
+      this.wait(this.paceOf);
+    }
+    this.onchange();
+  }
+
+  /** Animates the count of searched situations. */
+  count() {
+    this.at = 0;
+    const tick = () => {
+      this.at += 1;
+      if (this.at < TICKS) this.timer = setTimeout(tick, TICK_MS);
+      this.onchange();
+    };
+    this.timer = setTimeout(tick, TICK_MS);
+  }
+
+  finish() {
+    this.cancelPending();
+    this.at = TICKS;
+    this.onchange();
+  }
+
+  /** Cancels the timer and any pending results, and returns the new turn. */
+  cancelPending() {
+    clearTimeout(this.timer);
+    this.isMoving = false;
+    this.turn += 1;
+    return this.turn;
+  }
+
+  /** Advances the game, as the main button does. */
+  go() {
+    const { game } = this;
+    const wasTrial = game.state === "trial";
+    if (this.isCounting) return this.finish();
+    // the attack is still being computed, so there's nothing to skip yet
+    if (this.state !== game.state) return;
+    this.isBack = false;
+    game.next();
+    if (!wasTrial) return this.report(this.show());
+    this.cancelPending();
+    this.at = Math.max(0, this.steps.length - 1);
+    this.onchange();
+  }
+
+  /** Replays the attack at full length, as if the player hadn't read it yet. */
+  again() {
+    this.game.state = "attack";
+    this.read.clear();
+    this.report(this.show());
+  }
+
+  /** Takes back the last turn of a puzzle, or else goes back one state. */
+  back() {
+    if (this.puzzle?.undo()) this.onchange();
+    else if (this.game.back()) this.report(this.show());
+  }
+
+  /**
+   * Tries a card.
+   * @param {number} card counting from 1
+   * @param {boolean} [isShown] true if the player asked to see the answer
+   */
+  choose(card, isShown = false) {
+    const { game } = this;
+    if (game.state !== "cards" || game.isOut(card) || !this.round.cards[card - 1]) return;
+    this.report(this.tryCard(card, isShown));
+  }
+
+  /**
+   * @param {number} card
+   * @param {boolean} isShown
+   */
+  async tryCard(card, isShown) {
+    const turn = this.cancelPending();
+    const [attack, trial] = await Promise.all([this.attack(), this.try(this.round.cards[card - 1])]);
+    if (turn !== this.turn) return;
+    const { round } = this.game;
+    const { steps: again } = attackOf(trial.attack, this.subject, round, this.round.cards[card - 1]);
+    const test = trial.outcome === "strict" ? trial.everyday : null;
+    const steps = [...again, ...(test ? everydayOf(test, this.subject, round) : [])];
+    const fork = forkOf(again, attack.steps);
+    this.game.choose(card, trial.outcome, isShown);
+    Object.assign(this, {
+      isPlayed: true,
+      isAwaited: false,
+      steps,
+      still: null,
+      at: 0,
+      everydayStart: again.length,
+      played: (test ?? trial.attack).text,
+    });
+    this.wait((step) => (step < fork ? PACE.again : this.timeFor(step)));
+    this.onchange();
+  }
+
+  /** Shows the trial of the correct card. */
+  reveal() {
+    if (this.game.state === "cards") this.report(this.tryCard(this.round.right, true));
+  }
+
+  /** @param {Promise<unknown>} task */
+  report(task) {
+    task.catch((error) => this.isClosed || this.onerror(error));
+  }
+
+  /** Closes the engine after its pending calls, because an interrupted call would start a new engine. */
+  close() {
+    this.cancelPending();
+    this.isClosed = true;
+    this.busy.then(() => this.engine.close());
+  }
+}

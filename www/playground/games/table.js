@@ -1,0 +1,67 @@
+// The element that takes the place of the stage and the timeline during a game. It shows the servers, the
+// search result or the finished page of rules, with the rules found so far below.
+
+import "./board.js";
+import { BaseElement, define, html, nothing } from "../../ui/element.js";
+import { base, controls } from "../../ui/styles.js";
+import { renderTried } from "./end/tried.js";
+import { renderBuilt, renderPage } from "./page-of-rules.js";
+import { arrowOf, withArrows, withFailure } from "./picture.js";
+import { TICKS } from "./session.js";
+import { tableStyles } from "./styles.js";
+
+/** @import { BoardView } from "./board.js" */
+/** @import { Play } from "./play.js" */
+
+export class GameTable extends BaseElement {
+  static properties = {
+    shown: { attribute: false },
+  };
+
+  static styles = [base, controls, tableStyles];
+
+  constructor() {
+    super();
+    /**
+     * The game, wrapped in a new object for each frame to trigger a render.
+     * @type {{ play: Play } | null}
+     */
+    this.shown = null;
+  }
+
+  render() {
+    if (!this.shown) return nothing;
+    const { play } = this.shown;
+    return html`
+      <section class="stage" aria-label="The servers">${renderStage(play)}</section>
+      ${play.session.state === "dare" ? nothing : renderPage(play.session)}`;
+  }
+}
+
+/** @param {Play} play */
+function renderStage(play) {
+  const { session, ruleSearch } = play;
+  const { state, subject, part } = session;
+  if (["end", "doubt", "riddle"].includes(state))
+    return renderTried(subject.parts[part], state === "end" ? session.at : TICKS);
+  if (state === "dare" && !ruleSearch?.isWatched)
+    return renderBuilt(session, (round) => play.attackWithout(round));
+  const view = viewOf(play);
+  const hold = (/** @type {CustomEvent<number>} */ { detail }) => session.hold(detail);
+  return view ? html`<playground-game-board .view=${view} @hold=${hold}></playground-game-board>` : nothing;
+}
+
+/**
+ * Returns what the board shows, or null until the engine has played the first run.
+ * @param {Play} play
+ * @returns {BoardView | null}
+ */
+function viewOf({ session: { picture, info, isMoving, puzzle }, isFailure, ruleSearch }) {
+  if (!picture || !info) return null;
+  if (isFailure) return { picture: withFailure(withArrows(picture, []), !ruleSearch), info };
+  if (!puzzle) return { picture: isMoving ? picture : withArrows(picture, []), info };
+  const messages = puzzle.messages.map((message) => arrowOf(message, puzzle.labelOf(message), "in flight"));
+  return { picture, info, holds: { messages, held: puzzle.held, next: puzzle.next?.id } };
+}
+
+define("playground-table", GameTable);

@@ -1,0 +1,326 @@
+// The game's captions and controls for each state: one sentence, followed by a button or some cards. The page
+// renders them in the story bar.
+
+import { html, nothing } from "../../ui/element.js";
+import { capital, grouped } from "../../ui/format.js";
+import { courseAt } from "../../ui/urls.js";
+import { commandStates } from "../../views/player/commands.js";
+import { networkTalk } from "./network/talk.js";
+import { rightCardOf } from "./rounds.js";
+import { TICKS } from "./session.js";
+import { handsFor, mostChosen, renderCounter } from "./votes.js";
+
+/** @import { Content } from "../../views/player/story/story-bar.js" */
+/** @import { State } from "./game.js" */
+/** @import { Play } from "./play.js" */
+/** @import { Session } from "./session.js" */
+
+/**
+ * A button or link: its label and handler.
+ * @typedef {[words: string, does: () => unknown]} Action
+ */
+/**
+ * One option in a list. `out` explains why it has been ruled out.
+ * @typedef {{ words: string, out?: string, pick: () => unknown, more?: unknown }} Choice
+ */
+
+/**
+ * @typedef {object} Talk
+ * @property {string} large the headline
+ * @property {string} [small] the line below it
+ * @property {unknown} [more] further content above the controls
+ * @property {Action} [button] the main button
+ * @property {boolean} [isSteady] true if the main button steps through a run, so that it stays active while
+ *   the headline changes
+ * @property {Choice[]} [choices] shown instead of the main button
+ * @property {(Action | false)[]} [links]
+ */
+
+const NUMBERS = "no one two three four five six seven eight nine ten eleven twelve thirteen".split(" ");
+
+/** @param {number} count */
+function rules(count) {
+  return `${NUMBERS[count]} ${count === 1 ? "rule" : "rules"}`;
+}
+
+/**
+ * @param {Play} play
+ * @returns {Talk}
+ */
+function talkOf(play) {
+  return play.ruleSearch?.talk ?? TALKS[play.session.state](play);
+}
+
+/**
+ * @param {Play} play
+ * @param {Content} alone
+ * @returns {Content}
+ */
+export function contentOf(play, alone) {
+  const talk = talkOf(play);
+  const { large, small = "", more, button, isSteady, choices = [] } = talk;
+  const links = linksOf(talk).map(([words], n) => ({ kind: `link ${n}`, words }));
+  return {
+    ...alone,
+    heading: headingOf(play.session),
+    headline: large.replace(/(?<=[.?]) /g, "\n"), // each sentence starts a new line
+    detail: small,
+    stateOfCommand: commandStates(play.session.picture?.frame),
+    more,
+    answers: choices.map(({ words, ...one }) => ({ ...one, text: words })),
+    // Next to a list of choices, the first link takes the main button's place.
+    offer: button
+      ? { kind: isSteady ? "moment" : "press", words: button[0], lit: true }
+      : { ...links[0], lit: false },
+    links: button ? links : links.slice(1),
+  };
+}
+
+/** @param {Talk} talk */
+function linksOf({ links = [] }) {
+  return links.filter((link) => link !== false);
+}
+
+/** @param {Session} session */
+function headingOf({ game, part, state, subject }) {
+  if (state === "network") return "You are the network";
+  return ["gate", "end", "doubt", "riddle", "dare"].includes(state)
+    ? `Part ${part + 1} of ${subject.parts.length}`
+    : `Round ${game.round + 1} of ${subject.rounds.length}`;
+}
+
+/**
+ * Returns the handlers for the current state's buttons.
+ * @param {Play} play
+ * @returns {Record<string, (detail: any) => unknown>}
+ */
+export function actsOf(play) {
+  const talk = talkOf(play);
+  const { button, choices = [] } = talk;
+  const press = () => button?.[1]();
+  return {
+    press,
+    moment: press,
+    back: () => play.back(),
+    answer: (/** @type {number} */ n) => choices[n].out === undefined && choices[n].pick(),
+    ...Object.fromEntries(linksOf(talk).map(([, does], n) => [`link ${n}`, does])),
+  };
+}
+
+/**
+ * The content for each state.
+ * @type {Record<State, (play: Play) => Talk>}
+ */
+const TALKS = {
+  ready: ({ session, session: { subject, round, game, isBack } }) => ({
+    small: round.new ?? "",
+    large: `You have ${rules(game.round)}. ${subject.question}`,
+    button: onward(session, isBack ? `Continue with round ${game.round + 1}` : "Attack"),
+  }),
+  attack: ({ session }) => ({
+    small: session.game.round === 0 ? session.round.new : "The computer attacks.",
+    large: session.isAwaited ? "The attack begins." : session.steps[session.at].text,
+    ...stepping(session),
+  }),
+  failure: ({ session }) => ({
+    small: session.isDared ? session.subject.dare : `Broken in ${session.steps.length} steps.`,
+    large: session.round.failure,
+    button: onward(session, "Prevent it"),
+    links: [again(session)],
+  }),
+  cards: cardsOf,
+  trial: ({ session }) => ({
+    small:
+      session.at < session.everydayStart
+        ? "Here's the same attack again, with your rule."
+        : "Your rule stops this attack. But can the servers still do their job?",
+    large: session.steps[session.at]?.text ?? "",
+    ...stepping(session),
+  }),
+  verdict: verdictOf,
+  gate: ({ session }) => ({
+    small: "You've stopped all these attacks, but there are many more.",
+    large: `Your page has ${rules(session.game.round + 1)}. Can the computer still break them?`,
+    button: onward(session, "Try everything"),
+  }),
+  end: endOf,
+  doubt: ({ session, session: { subject, part } }) => ({
+    large: subject.parts[part].says,
+    button: onward(session, subject.parts[part].next),
+  }),
+  network: ({ session }) => networkTalk(session),
+  riddle: riddleOf,
+  dare: dareOf,
+};
+
+/**
+ * Returns an action that advances the game to its next state.
+ * @param {Session} session
+ * @param {string} words
+ * @returns {Action}
+ */
+function onward(session, words) {
+  return [words, () => session.go()];
+}
+
+/**
+ * Returns the controls for stepping through an attack.
+ * @param {Session} session
+ * @returns {Partial<Talk>}
+ */
+function stepping(session) {
+  return { button: ["Next", () => session.step()], isSteady: true, links: [onward(session, "Skip")] };
+}
+
+/**
+ * @param {Session} session
+ * @returns {Action}
+ */
+function again(session) {
+  return ["Watch it again, slowly", () => session.again()];
+}
+
+/**
+ * @param {Play} play
+ * @returns {Talk}
+ */
+function verdictOf({ hands, session }) {
+  const { subject, game, round, steps } = session;
+  const next = game.breaks.includes(game.round + 1) ? "Now you attack" : "Next attack";
+  const { says, words } = round.cards[game.card - 1];
+  if (game.outcome === "prevented")
+    return {
+      small: handsFor(hands, game.card),
+      large: "Your rule stops this attack.",
+      more: html`<p>${says}</p>
+        <blockquote>${round.paper} <cite>${subject.paper}, ${round.source}</cite></blockquote>`,
+      button: onward(session, game.isLastOfPart ? "Continue" : next),
+    };
+  const isStrict = game.outcome === "strict";
+  return {
+    small: `“${words}” ${handsFor(hands, game.card)}`,
+    large: isStrict ? "Too strict." : "Still broken.",
+    more: html`<p>${says}</p>${isStrict ? html`<p class="small">${steps.at(-1)?.text}</p>` : nothing}`,
+    button: onward(session, "Choose again"),
+  };
+}
+
+/**
+ * @param {Play} play
+ * @returns {Talk}
+ */
+function cardsOf(play) {
+  const { session, isProjected, hands } = play;
+  const { game, round, outcomes } = session;
+  const heads = { prevented: "", broken: "Still broken.", strict: "Too strict." };
+  const winner = isProjected && mostChosen(hands);
+  return {
+    small: "Which rule prevents this and still lets the servers do their job?",
+    large: round.hint,
+    choices: round.cards.map((card, n) => ({
+      words: card.words,
+      out: game.isOut(n + 1)
+        ? // After resuming a game, the outcome isn't known until the trial has been rerun.
+          `${heads[outcomes.get(card) ?? "prevented"]} ${card.says}`
+        : undefined,
+      pick: () => session.choose(n + 1),
+      more: isProjected ? renderCounter(play, n + 1) : nothing,
+    })),
+    links: [
+      !!winner && [`Try card ${winner}`, () => session.choose(winner)],
+      again(session),
+      ["Just show me", () => session.reveal()],
+    ],
+  };
+}
+
+/**
+ * Returns the content for the end of a part.
+ * @param {Play} play
+ * @returns {Talk}
+ */
+function endOf({ session }) {
+  const { subject, part, score } = session;
+  const { situations, bounds, found, isBuilt, says, next } = subject.parts[part];
+  const isLast = !next;
+  if (session.isCounting)
+    return {
+      large: `${grouped(Math.round((situations * session.at) / TICKS))} situations`,
+      button: onward(session, "Skip"),
+      isSteady: true,
+    };
+  const outcome = `${grouped(situations)} situations, and ${found}.`;
+  return {
+    small: `Checked in advance, in every possible order: ${bounds}. Messages may be delayed, lost or duplicated.`,
+    large: isBuilt ? `You've built ${subject.name}.` : outcome,
+    more: html`<p>${isBuilt ? outcome : ""} ${isLast ? `${says} ${capital(rules(subject.rounds.length))}, ${score}.` : ""}</p>`,
+    button: onward(session, isLast ? "Now you attack" : isBuilt ? "Really?" : "Continue"),
+  };
+}
+
+/**
+ * Returns the content for the final riddle: which rule isn't needed under tighter bounds?
+ * @param {Play} play
+ * @returns {Talk}
+ */
+function riddleOf({ session }) {
+  const { subject, riddleGuesses } = session;
+  const { question, rounds, right, says } = subject.riddle;
+  const ruleIn = (/** @type {number} */ round) => rightCardOf(subject.rounds[round - 1]).words;
+  if (riddleGuesses.includes(right))
+    return {
+      small: `“${ruleIn(right)}”`,
+      large: "Right, that rule isn't needed.",
+      more: html`<p>${says}</p>`,
+      button: onward(session, "Continue"),
+    };
+  return {
+    small: "One last riddle.",
+    large: question,
+    choices: rounds.map((round) => ({
+      words: ruleIn(round),
+      out: riddleGuesses.includes(round)
+        ? `That rule is needed. Without it, the attack in round ${round} would still work.`
+        : undefined,
+      pick: () => session.guess(round),
+    })),
+    links: [onward(session, "Skip this riddle")],
+  };
+}
+
+/**
+ * Returns the content for the closing screen, which leads on to the course.
+ * @param {Play} play
+ * @returns {Talk}
+ */
+function dareOf(play) {
+  const { session } = play;
+  const { subject, score } = session;
+  return {
+    large: `You found ${subject.name}'s ${rules(subject.rounds.length)} with ${score}.`,
+    small: "Select a rule on your page to see the computer attack without it.",
+    button: ["Go on to the course", () => location.assign(courseAt())],
+    links: [
+      ["Challenge a friend", () => play.dare()],
+      ["Spot the rule", () => play.openQuiz()],
+    ],
+  };
+}
+
+/**
+ * Renders the content below the button: the image of the player's page, and tips for teachers.
+ * @param {Play} play
+ */
+export function renderUnder(play) {
+  const { session, copied, ruleSearch } = play;
+  if (session.state !== "dare" || ruleSearch) return null;
+  return html`
+    <div slot="under" class="after">
+      <p role="status">${copied}</p>
+      ${play.renderNamed?.(play) ?? nothing}
+      <p>
+        Teaching a class? <i>Present</i> counts raised hands for each card, and
+        <code>consensus grade ${session.subject.link}</code> grades everyone's links.
+      </p>
+    </div>`;
+}

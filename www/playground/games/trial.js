@@ -1,0 +1,138 @@
+// Plays a round's run, either as it is or with a card's rules. The engine's verdict on the round's invariant
+// decides whether the card prevents the failure. If it does, an everyday test checks that the servers still
+// answer their clients.
+
+/** @import { Frame, Info, MessageFrame } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Card, Round } from "./rounds.js" */
+
+/**
+ * Opens a scenario and makes some calls on it.
+ * @typedef {(text: string, calls: Call[]) => Promise<unknown[]>} Ask
+ */
+/**
+ * A `strict` card prevents the failure but stops the servers from doing their job.
+ * @typedef {"broken" | "prevented" | "strict"} Outcome
+ */
+/**
+ * A finished run: its text and description, its moves, and the frames from before the first move to after the
+ * last.
+ * @typedef {{ text: string, info: Info, moves: string[], frames: Frame[] }} Played
+ */
+/**
+ * A card's trial. `everyday` is null if the attack wasn't prevented; otherwise its last frame shows the
+ * result.
+ * @typedef {{ outcome: Outcome, attack: Played, everyday: Played | null }} Trial
+ */
+
+/** Matches the line that names the round's invariant. */
+const INVARIANT = /^expect violation (\S+)$/m;
+/** How long clients may have to wait for an answer, in seconds. */
+export const MAX_WAIT_SECONDS = 4;
+
+/**
+ * Plays a round's run to its last move, with a card's rules if one is given.
+ * @param {Ask} ask
+ * @param {Round} round
+ * @param {Card} [card]
+ * @returns {Promise<Trial>}
+ */
+export async function play(ask, { text, everyday, after, later }, card) {
+  const [header, moves] = text.split("\n\n");
+  const settings = card ? settingsWith(header, card) : header;
+  const invariant = INVARIANT.exec(text)?.[1];
+  const isBroken = (/** @type {Frame} */ { checks }) => checks.broken.some(({ key }) => key === invariant);
+  const attack = await played(ask, settings, moves.split("\n"), later ? MAX_WAIT_SECONDS : 0);
+  if (attack.frames.some(isBroken)) return { outcome: "broken", attack, everyday: null };
+  const test = await played(ask, settings, everyday.moves, MAX_WAIT_SECONDS);
+  if (unservedIn(test).length > 0) return { outcome: "strict", attack, everyday: test };
+  const all = [...moves.split("\n"), ...(after ?? [])];
+  const whole = await played(ask, settings, all, after ? 0 : MAX_WAIT_SECONDS); // until every client has an answer
+  return { outcome: "prevented", attack: whole, everyday: test };
+}
+
+/**
+ * Returns the clients whose requests have no result. A rejection counts as a result if another client
+ * succeeded.
+ * @param {Played} played
+ */
+export function unservedIn({ frames }) {
+  const clients = frames.at(-1)?.clients ?? [];
+  const has = (/** @type {string[]} */ ...outcomes) =>
+    clients.filter(({ ops }) => ops.some(({ outcome }) => outcomes.includes(outcome)));
+  const served = has("ok").length > 0;
+  return has("pending", "unknown", ...(served ? [] : ["failed"])).map(({ name }) => name);
+}
+
+/**
+ * Returns a scenario header with a card's rules applied. A rule with no `without` line isn't part of the
+ * protocol, so it's added with a `with` line.
+ * @param {string} header
+ * @param {Card} card
+ */
+function settingsWith(header, { rules, off = [] }) {
+  const lines = header.split("\n");
+  const has = (/** @type {string} */ rule) => !lines.includes(`without ${rule}`);
+  const others = lines.filter((line) => !rules.some((rule) => line === `without ${rule}`));
+  const extra = rules.filter(has).map((rule) => `with ${rule}`);
+  return [...others, ...extra, ...off.map((rule) => `without ${rule}`)].join("\n");
+}
+
+/** The maximum number of automatic moves after one message. */
+const MAX_AUTOMATIC_MOVES = 40;
+
+/**
+ * Plays some moves, followed by any automatic ones.
+ * @param {Ask} ask
+ * @param {string} settings
+ * @param {string[]} moves
+ * @param {(frame: Frame) => MessageFrame | string | undefined} next returns the next message to deliver or
+ *   move to make, or undefined to stop
+ * @returns {Promise<Played>}
+ */
+export async function settled(ask, settings, moves, next) {
+  let run = await played(ask, settings, moves);
+  for (let n = 0; n < MAX_AUTOMATIC_MOVES; n += 1) {
+    const frame = /** @type {Frame} */ (run.frames.at(-1));
+    const move = next(frame);
+    if (!move) break;
+    const line = typeof move === "string" ? move : arrivalOf(frame, move);
+    run = await played(ask, settings, [...run.moves, line]);
+  }
+  return run;
+}
+
+/**
+ * Returns the move that delivers a message.
+ * @param {Frame} frame
+ * @param {MessageFrame} message
+ */
+export function arrivalOf({ messages }, { id, kind, from, to }) {
+  const same = messages.filter((one) => one.kind === kind && one.from === from && one.to === to);
+  const at = same.findIndex((one) => one.id === id) + 1;
+  return `deliver ${kind} ${from}->${to}${at > 1 ? ` #${at}` : ""}`;
+}
+
+/**
+ * Plays some moves, one event each, skipping any that are no longer possible. Time is paused during the
+ * moves, and then runs for `seconds`.
+ * @param {Ask} ask
+ * @param {string} settings
+ * @param {string[]} moves
+ * @param {number} [seconds]
+ * @returns {Promise<Played>}
+ */
+async function played(ask, settings, moves, seconds = 0) {
+  const text = `${settings}\n\n${moves.map((move) => `try ${move}\n`).join("")}${seconds ? `run ${seconds}s\n` : ""}`;
+  /** @type {Call[]} */
+  const looks = [...moves, ""].flatMap((_, n) => [["seek", [n + 1]], ["frame"]]);
+  /** @type {Call[]} */
+  const end = seconds ? [["seekTime", [seconds * 1_000_000]], ["frame"]] : [];
+  const [info, ...answers] = await ask(text, [["info"], ...looks, ...end]);
+  return {
+    text,
+    info: /** @type {Info} */ (info),
+    moves,
+    frames: answers.filter((_, n) => n % 2 === 1).map((frame) => /** @type {Frame} */ (frame)),
+  };
+}

@@ -1,0 +1,38 @@
+// The controls that a protocol comparison adds to the cluster menu: the scenario, the protocols to compare
+// and the speed.
+
+import { COMPARISONS, MAX_COMPARED, othersThan } from "../../../content/comparisons.js";
+import { lessonWith } from "../../../content/scenarios.js";
+import { html, nothing } from "../../../ui/element.js";
+import { chosen } from "../../../ui/lists.js";
+import { SPEEDS } from "../../../views/player/player.js";
+
+/** @import { ComparisonMode } from "./mode.js" */
+
+/** @param {ComparisonMode} mode */
+export function renderChoices(mode) {
+  const { player, reportErrors } = mode.page;
+  const { title, sides } = /** @type {import("../../../engine/types").Comparison} */ (mode.comparison);
+  const [first, ...others] = sides.map(({ key }) => key);
+  const ready = COMPARISONS.find((one) => one.title === title);
+  const switches = othersThan(first).map(({ key, name }) => {
+    const isOn = others.includes(key);
+    const isStuck = isOn ? others.length === 1 : others.length >= MAX_COMPARED;
+    const toggle = () =>
+      reportErrors(mode.compareWith(isOn ? others.filter((other) => other !== key) : [...others, key]));
+    return html`<label>Compare with ${name}<input type="checkbox" aria-label=${name} .checked=${isOn} ?disabled=${isStuck} @change=${toggle}></label>`;
+  });
+  return html`
+    <label>Scenario
+      <select aria-label="Scenario" @change=${(/** @type {Event} */ event) => reportErrors(mode.pick(chosen(event)))}>
+        ${mode.own ? html`<option value="own" .selected=${!ready}>${mode.own.title}</option>` : nothing}
+        ${COMPARISONS.map((one) => html`<option value=${one.key} .selected=${one === ready}>${lessonWith(one)?.name ?? one.title}</option>`)}
+      </select>
+    </label>
+    ${switches}
+    <label>Speed
+      <select @change=${(/** @type {Event} */ event) => player.setSpeed(Number(chosen(event)))}>
+        ${SPEEDS.map((one) => html`<option value=${one} .selected=${one === player.speed}>${one}×</option>`)}
+      </select>
+    </label>`;
+}

@@ -1,0 +1,181 @@
+// Tracks which modes are open and forwards the page's events and queries to them, so that the page doesn't
+// need to know any mode by name.
+
+import { addStyles } from "../../ui/element.js";
+import { isTaken } from "../../views/player/keys.js";
+import { ALONE } from "../../views/player/story/content.js";
+import { MODE_SECTIONS, MODES } from "./registry.js";
+
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Content } from "../../views/player/story/story-bar.js" */
+/** @import { Entry, Mode, Page } from "./types" */
+
+export class Modes {
+  /**
+   * @param {Page} page
+   * @param {Record<string, Entry>} [registry]
+   */
+  constructor(page, registry = MODES) {
+    this.page = page;
+    this.registry = registry;
+    /**
+     * The modes loaded so far, by name.
+     * @type {Map<string, Mode>}
+     */
+    this.loaded = new Map();
+  }
+
+  /** The modes that are open. */
+  get on() {
+    return [...this.loaded.values()].filter(({ isOpen }) => isOpen);
+  }
+
+  /** The open mode that replaces the run, or null. */
+  get cover() {
+    return this.on.find(({ covers }) => covers) ?? null;
+  }
+
+  /** The name of the open activity, such as a game or the planner, or an empty string. */
+  get activity() {
+    return Object.keys(MODE_SECTIONS).find((name) => this.loaded.get(name)?.isOpen) ?? "";
+  }
+
+  get isProjected() {
+    return this.on.some(({ isProjected }) => isProjected);
+  }
+
+  /**
+   * Loads a mode that is about to open.
+   * @param {string} name
+   */
+  async load(name) {
+    const Kind = await this.registry[name].load();
+    const mode = this.loaded.get(name) ?? new Kind(this.page);
+    this.loaded.set(name, mode);
+    if (mode.styles) addStyles(this.page.root, mode.styles);
+    if (!mode.stays) this.page.player.clock.send(mode.needsTime ? "play" : "rest");
+    return mode;
+  }
+
+  /**
+   * @param {string} name
+   * @param {unknown} [request]
+   */
+  open(name, request) {
+    return this.page.reportErrors(this.load(name).then((mode) => mode.open(request)));
+  }
+
+  /**
+   * Opens any mode that the run was made for, such as a comparison.
+   * @param {Info} info
+   */
+  async receive(info) {
+    for (const [name, { suits }] of Object.entries(this.registry))
+      if (suits?.(info)) await this.page.reportErrors(this.load(name).then((mode) => mode.receive?.()));
+  }
+
+  /** Opens the modes named in the URL's query. */
+  openFromAddress() {
+    for (const [name, { option }] of Object.entries(this.registry))
+      if (option && this.page.address.has(name)) this.open(name);
+  }
+
+  /**
+   * Returns the name of the mode that a link opens, or undefined if it's a link to a run.
+   * @param {string} fragment
+   */
+  linked(fragment) {
+    return Object.keys(this.registry).find((name) => this.registry[name].link?.test(fragment));
+  }
+
+  /** Called when another run opens. Ends every mode that doesn't persist across runs. */
+  leave() {
+    for (const mode of this.on) if (!mode.stays) mode.leave();
+  }
+
+  /** Dismisses the modes that hide the interactive run. */
+  async uncover() {
+    const { isFixed } = this.page.player;
+    for (const mode of this.on) if (mode.covers || (isFixed && !mode.stays)) await mode.dismiss?.();
+  }
+
+  /**
+   * Returns the menu entries for the modes offered at one location on the page.
+   * @param {Entry["offeredIn"]} location
+   */
+  menuItems(location) {
+    const entries = Object.entries(this.registry).filter(([, { offeredIn }]) => offeredIn === location);
+    return entries.map(([key, { name = "", title = "", end }]) => {
+      const mode = this.loaded.get(key);
+      const isOpen = mode?.isOpen === true;
+      const open = (/** @type {unknown} */ request = undefined) =>
+        end && isOpen ? mode.leave() : this.open(key, request);
+      return { key, name: (isOpen && end) || name, title, isOpen, open };
+    });
+  }
+
+  /** Dismisses the last open mode that is shown alongside the run. */
+  dismiss() {
+    return this.on.findLast(({ covers, dismiss }) => dismiss && !covers)?.dismiss?.();
+  }
+
+  /** @param {Frame} frame */
+  onFrame(frame) {
+    for (const mode of this.on) mode.onFrame?.(frame);
+  }
+
+  /** The menu entries added by the open modes. */
+  get offers() {
+    return this.on.flatMap(({ offers = [] }) => offers);
+  }
+
+  /** The picture that replaces the stage, or null. */
+  get picture() {
+    return this.on.map(({ picture }) => picture).find(Boolean) ?? null;
+  }
+
+  /** The curve of possible futures, once it's complete. */
+  get futures() {
+    return this.on.find(({ curve }) => curve?.isDone)?.curve ?? null;
+  }
+
+  /** A mode's formatter for timestamps, or null to use the run's own clock. */
+  get clock() {
+    return this.on.find(({ clock }) => clock)?.clock ?? null;
+  }
+
+  /**
+   * Returns the story bar's content after every open mode has adjusted it.
+   * @param {Content | null} content the run's own content, if any
+   */
+  words(content) {
+    const { cover } = this;
+    if (cover) return cover.words?.(ALONE) ?? null;
+    return content && this.on.reduce((current, mode) => mode.words?.(current) ?? current, content);
+  }
+
+  /**
+   * Returns a mode's handler for a button, or undefined if the run should handle it.
+   * @param {string} kind
+   */
+  actOf(kind) {
+    return this.on.map(({ acts }) => acts?.[kind]).find(Boolean);
+  }
+
+  /**
+   * @param {KeyboardEvent} event
+   * @returns {boolean} true if the key was handled
+   */
+  onKey(event) {
+    if (this.on.some((mode) => mode.onKey?.(event))) return true;
+    if (event.defaultPrevented || isTaken(event.key, event.composedPath()[0])) return false;
+    const opened = Object.keys(this.registry).find((name) => this.registry[name].key?.(event));
+    if (opened) this.open(opened);
+    return !!opened || this.page.run.onKey(event);
+  }
+
+  /** @param {Parameters<NonNullable<Mode["render"]>>[0]} location */
+  render(location) {
+    return this.on.map((mode) => mode.render?.(location));
+  }
+}

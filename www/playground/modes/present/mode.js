@@ -1,0 +1,179 @@
+// Presentation mode: the normal page, scaled up for a lecture hall. The top bar appears only while the mouse
+// is moving. The presenter can show a QR code that opens the same run on phones, or blank the screen.
+
+import { html, nothing } from "../../../ui/element.js";
+import { moveOf } from "../../../views/player/keys.js";
+import { ALONE } from "../../../views/player/story/content.js";
+import { phoneLink } from "../../app/phone-link.js";
+import { renderCode } from "../../share/qr-code.js";
+import { presentationStyles } from "./styles.js";
+
+/** @import { Content } from "../../../views/player/story/story-bar.js" */
+/** @import { PhoneLink } from "../../app/phone-link.js" */
+/** @import { Page } from "../types" */
+
+/** How long the mouse must be idle before the top bar hides, in milliseconds. */
+const IDLE_MS = 2_500;
+
+export class Presentation {
+  title = "Presenting";
+  styles = presentationStyles;
+  stays = true;
+  isProjected = true;
+  isOpen = false;
+  /**
+   * What is covering the run, if anything.
+   * @type {"" | "blank" | "code"}
+   */
+  shown = "";
+  /** @type {PhoneLink | null} */
+  link = null;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  timer = undefined;
+  acts = { code: () => this.show("") };
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.page = page;
+    this.host = /** @type {HTMLElement} */ (page.root.host);
+  }
+
+  open() {
+    if (this.isOpen) return this.leave(); // the same key toggles the mode off
+    this.page.sandbox.close();
+    addEventListener("pointermove", this.onPointer);
+    document.addEventListener("fullscreenchange", this.onFullScreen);
+    this.setOpen(true);
+    this.onPointer();
+  }
+
+  leave() {
+    this.show("");
+    clearTimeout(this.timer);
+    removeEventListener("pointermove", this.onPointer);
+    document.removeEventListener("fullscreenchange", this.onFullScreen);
+    if (document.fullscreenElement) document.exitFullscreen();
+    this.setOpen(false);
+  }
+
+  /** @param {boolean} isOpen */
+  setOpen(isOpen) {
+    const { page, host } = this;
+    this.isOpen = isOpen;
+    page.address.setOption("present", isOpen);
+    host.toggleAttribute("present", isOpen);
+    host.removeAttribute("still");
+    page.stage()?.measure(); // what gets drawn depends on whether the logs fit
+    page.redraw();
+  }
+
+  onPointer = () => {
+    clearTimeout(this.timer);
+    this.host.removeAttribute("still");
+    this.timer = setTimeout(() => this.host.setAttribute("still", ""), IDLE_MS);
+  };
+
+  /** Escape can leave full screen without sending the page a key event. */
+  onFullScreen = () => {
+    if (!document.fullscreenElement) this.leave();
+  };
+
+  /**
+   * The entries for the header's Options menu.
+   * @returns {[string, () => unknown][]}
+   */
+  get offers() {
+    const { story, modes, redraw } = this.page;
+    const autoplay = () => {
+      story.autoplay = !story.autoplay;
+      redraw(); // a waiting story starts its countdown on the next frame
+    };
+    /** @type {[string, () => unknown, boolean][]} */
+    const all = [
+      ["Full screen (F)", () => this.enterFullScreen(), true],
+      ["Blank screen (B)", () => this.show("blank"), true],
+      ["QR code (Q)", () => this.showCode(), !modes.cover],
+      [story.autoplay ? "Stop autoplay" : "Autoplay", autoplay, story.steps.length > 0 && !modes.cover],
+      ["Stop presenting", () => this.leave(), true],
+    ];
+    return all.flatMap(([words, handler, isAvailable]) => (isAvailable ? [[words, handler]] : []));
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey(event) {
+    if (event.defaultPrevented || event.ctrlKey || event.altKey || event.metaKey) return false;
+    const act = this.actOf(event);
+    if (act) event.preventDefault();
+    act?.();
+    return act !== null;
+  }
+
+  /**
+   * @param {KeyboardEvent} event
+   * @returns {(() => unknown) | null}
+   */
+  actOf(event) {
+    const key = event.key.toLowerCase();
+    if (this.shown && (key === "escape" || moveOf(event))) return () => this.show("");
+    if (key === "b") return () => this.show("blank");
+    if (key === "q" && !this.page.modes.cover) return () => this.showCode();
+    if (key === "f") return () => this.enterFullScreen();
+    return key === "escape" && !this.page.root.querySelector(".notice") ? () => this.leave() : null;
+  }
+
+  /**
+   * Pauses the run and covers it. Requesting the current cover again returns to the run.
+   * @param {"" | "blank" | "code"} what
+   */
+  show(what) {
+    const { page, shown } = this;
+    const { clock } = page.player;
+    if (shown) clock.release("cover");
+    this.shown = what === shown ? "" : what;
+    if (this.shown) clock.hold("cover");
+    page.redraw();
+  }
+
+  showCode() {
+    const { page } = this;
+    const show = (/** @type {PhoneLink} */ link) => {
+      this.link = link;
+      this.show("code");
+    };
+    return page.reportErrors(phoneLink(page).then(show)); // fails while the quiz is hiding its answer
+  }
+
+  enterFullScreen() {
+    document.documentElement
+      .requestFullscreen()
+      .catch(() =>
+        this.page.notify("This browser doesn't let pages go full screen. Try pressing F11.", true),
+      );
+  }
+
+  /**
+   * @param {Content} run
+   * @returns {Content}
+   */
+  words(run) {
+    const { link } = this;
+    if (this.shown !== "code" || !link) return run;
+    const offer = { kind: "code", words: "Back to the run", lit: true };
+    return {
+      ...ALONE,
+      headline: link.says,
+      detail: link.code ? new URL(link.address).host : link.address,
+      offer,
+    };
+  }
+
+  get picture() {
+    return this.shown === "code" && this.link?.code ? renderCode(this.link.code) : null;
+  }
+
+  /** @param {string} location */
+  render(location) {
+    if (location !== "page" || this.shown !== "blank") return nothing;
+    return html`<div class="blank" role="status" @click=${() => this.show("")}><span class="sr">The screen is blank. Press B to see the run.</span></div>`;
+  }
+}

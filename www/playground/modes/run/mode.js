@@ -1,0 +1,288 @@
+// The default mode: the run itself, with or without a story. It decides what the story bar shows and handles
+// its buttons and keys. Every other mode either adds to this one or replaces it.
+
+import { courseProgress } from "../../../content/progress.js";
+import { lessonAfter, puzzleKeys, lesson as textOf } from "../../../content/scenarios.js";
+import { track } from "../../../ui/pending.js";
+import { move, toStep } from "../../../views/player/controls.js";
+import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js";
+
+/** @import { Source } from "../../../engine/engine.js" */
+/** @import { Move } from "../../../views/player/keys.js" */
+/** @import { Content, StoryBar } from "../../../views/player/story/story-bar.js" */
+/** @import { Page } from "../types" */
+
+/** The number of user actions after which the page offers to challenge a friend. */
+const TRIES_BEFORE_DARE = 3;
+/** The number of failed attempts after which a puzzle shows its hint. */
+const FAILURES_BEFORE_HINT = 2;
+
+export class RunMode {
+  /**
+   * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" | "front"
+   *   | "modes" | "sandbox" | "lesson" | "open" | "openLink" | "redraw" | "reportErrors">} page
+   */
+  constructor(page) {
+    this.page = page;
+    /**
+     * The source of the current run.
+     * @type {Source}
+     */
+    this.source = { text: "" };
+    /**
+     * The run to return to: its source, how much of it was seen, the open tab, and whether it has a story.
+     * @type {{
+     *   source: Source,
+     *   visited: { time: number, steps: number },
+     *   tab: string,
+     *   hasStory: boolean,
+     * } | null}
+     */
+    this.left = null;
+    /** The puzzle's hint, once the user needs it. */
+    this.hint = "";
+    /** True while opening a run that the user can return from. */
+    this.isVisiting = false;
+  }
+
+  /** @returns {StoryBar | null} */
+  get bar() {
+    return this.page.root.querySelector("playground-story");
+  }
+
+  /**
+   * The story bar's content.
+   * @returns {Content | null}
+   */
+  get content() {
+    const { player, modes, story, presenter, front, lesson } = this.page;
+    const { info } = player;
+    if (modes.cover || !info) return modes.words(null);
+    const { next, ending } = lessonAfter(info.title);
+    const offer = modes.on.find((mode) => mode.offer)?.offer;
+    const showsViolation = modes.on.some((mode) => mode.showsViolation);
+    const content = presenter.content({
+      searches: !lesson.isFirst || presenter.tries > 0,
+      offer,
+      showsViolation,
+      away: this.wayBack,
+      next,
+      ending,
+      title: info.title,
+    });
+    const outcome = modes.isProjected ? story.outcome : "";
+    const note =
+      content?.offer.kind === "lesson" && next && content.tone !== "failure" ? `Next: ${next.title}` : "";
+    if (!content) return null;
+    const links = [...content.links, ...this.analysisLinks];
+    const detail = (story.pause?.kind === "goal" && this.hint) || content.detail;
+    const scored = { ...content, links, detail, outcome, note, ...this.scoreContent(content) };
+    const guided = { ...scored, ...this.towardsCards(scored) };
+    return modes.words(front.content({ ...guided, ...this.whilePresenting(guided) }));
+  }
+
+  /**
+   * Leads from the first story to the rule cards, which come next on the main path. They take the main button
+   * once x=1 has been lost, or once the user has tried a few times to lose it with every rule on.
+   * @param {Content} content
+   * @returns {Partial<Content>}
+   */
+  towardsCards({ tone, offer, links }) {
+    const { lesson, story, presenter } = this.page;
+    if (!lesson.isFirst || this.left) return {};
+    const cards = { kind: "cards", words: "Drop another rule", lit: true };
+    if (tone === "failure" && !story.onStory)
+      return offer.kind === "return"
+        ? { offer: cards, links: [offer, ...links] }
+        : { links: [...links, cards] };
+    if (!story.onStory || !story.isOver) return {};
+    if (presenter.tries < TRIES_BEFORE_DARE) return { links: [...links, cards] };
+    return offer.isDestructive ? { offer: cards } : {};
+  }
+
+  /**
+   * Links to the modes that analyse a violation.
+   * @returns {Content["links"]}
+   */
+  get analysisLinks() {
+    const { player, modes, engine } = this.page;
+    if (!player.frame?.harm || player.isPlaying || modes.isProjected || engine.hideAnswer) return [];
+    const items = modes.menuItems("failure").filter(({ isOpen }) => !isOpen);
+    return items.map(({ key, name }) => ({ kind: key, words: name }));
+  }
+
+  /**
+   * When presenting, keeps actions off the main button, so that pressing “next” never crashes a server.
+   * @param {Content} content
+   * @returns {Partial<Content>}
+   */
+  whilePresenting({ offer, links }) {
+    if (!this.page.modes.isProjected || offer.kind !== "act") return {};
+    const [back, ...others] = links;
+    if (back?.kind === "return") return { offer: { ...back, lit: true }, links: [offer, ...others] };
+    const kind = this.page.player.moving ? "halt" : "play";
+    return {
+      offer: { kind, words: kind === "halt" ? "Pause" : "Let time run", lit: true },
+      links: [offer, ...links],
+    };
+  }
+
+  /** Loads the puzzle's hint, which its author writes in a comment below the goal. */
+  async loadHint() {
+    const { presenter, lesson, redraw } = this.page;
+    if (presenter.restarts < FAILURES_BEFORE_HINT || !lesson.key) return;
+    const [, hint = ""] = /^# hint: (.*)$/m.exec(await textOf(lesson.key)) ?? [];
+    this.hint = hint && `Hint: ${hint}`;
+    redraw();
+  }
+
+  /**
+   * Returns the score and challenge link for a solved puzzle, or after several attempts on the first screen.
+   * @param {Content} content
+   * @returns {Partial<Content>}
+   */
+  scoreContent({ tone, links }) {
+    const { story, presenter, lesson } = this.page;
+    if (tone !== "solved" && !(story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_DARE))
+      return {};
+    if (tone === "solved" && !lesson.key)
+      return { links: [...links, { kind: "hand-in", words: "Copy the link to your solution" }] };
+    const { lessons } = courseProgress();
+    const solved = puzzleKeys().filter((key) => lessons[key]?.moves || key === lesson.key).length;
+    return {
+      lastAction:
+        tone === "solved" ? `${solved} of ${puzzleKeys().length} solved` : `${presenter.tries} tries`,
+      links: [...links, { kind: "dare", words: "Challenge a friend" }],
+    };
+  }
+
+  /** The label of the button that returns to the previous run. */
+  get wayBack() {
+    const { left, page } = this;
+    if (!left) return "";
+    const own = page.modes.on.find(({ wayBack }) => wayBack !== undefined);
+    return own?.wayBack ?? (left.hasStory ? "Back to the story" : "Back to your run");
+  }
+
+  /**
+   * Handles a button, an answer or a jump to a step.
+   * @param {string} kind
+   * @param {unknown} [detail]
+   */
+  async do(kind, detail) {
+    const { front, modes, player, presenter } = this.page;
+    await front.ended;
+    const own = modes.actOf(kind);
+    if (own) await own(detail);
+    else if (kind === "back") await presenter.goBack();
+    else if (kind === "answer") await presenter.answer(Number(detail));
+    else if (kind === "step") await toStep(player, Number(detail));
+    else await this.go(kind);
+  }
+
+  /** @param {string} kind */
+  async go(kind) {
+    const { player, lesson, presenter, modes } = this.page;
+    if (kind === "breaks")
+      await modes.open("counterexample", { keys: player.frame?.off.map(({ key }) => key) });
+    else if (kind === "cards") await modes.open("drop");
+    else if (kind === "late") await modes.open(kind);
+    else if (kind === "lesson") await lesson.pick(lessonAfter(player.info?.title ?? "").next?.key ?? "");
+    else if (kind === "dare") await (await track(import("./dare.js"))).dareFriend(this.page, presenter.tries);
+    else if (kind === "hand-in") await (await track(import("./hand-in.js"))).copySolution(this.page);
+    else if (kind === "return" && this.left) await this.restore(this.left);
+    else await presenter.goOn(kind);
+    if (kind === "return") await this.loadHint();
+  }
+
+  /**
+   * @param {KeyboardEvent} event
+   * @returns {boolean} true if the key was handled
+   */
+  onKey(event) {
+    const { player, story, modes, reportErrors } = this.page;
+    const answer = answerKey(event, this.content?.answers.length ?? 0);
+    const move = moveOf(event);
+    const isPlayingStory = story.onStory && player.isPlaying; // a digit may be an early answer to the next question
+    const pointOfView = isPlayingStory || modes.cover ? null : pointOfViewKey(event);
+    const known = pointOfView === "" || player.frame?.nodes.some(({ name }) => name === pointOfView);
+    if (answer < 0 && !move && !known) return false;
+    event.preventDefault();
+    if (answer >= 0) this.bar?.answer(answer);
+    else if (!move) reportErrors(player.seeAs(pointOfView ?? ""));
+    else if (move !== "go" || !event.repeat) this.move(move);
+    return true;
+  }
+
+  /** @param {Move} name */
+  move(name) {
+    const { player, story, modes, reportErrors } = this.page;
+    const { isPlaying: playing, isAtItsEnd } = player;
+    if (name === "back" && (modes.actOf(name) || !modes.picture)) return reportErrors(this.do(name));
+    if (modes.picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
+    const takesSpace = !playing && (isAtItsEnd || story.takesSpace);
+    if (name === "go" || (name === "toggle" && takesSpace)) return this.bar?.press();
+    return reportErrors(move(player, name === "toggle" ? "play" : name));
+  }
+
+  /** Remembers the current run, or the story that the user branched off from, so they can return to it. */
+  async remember() {
+    const { engine, sandbox, story, player } = this.page;
+    if (this.left) return;
+    if (player.frame?.storyWaits) await engine.all([["toStory"]]);
+    const { source } = this;
+    this.left = { source, visited: player.visited, tab: sandbox.tab, hasStory: story.steps.length > 0 };
+    engine.keeps = source;
+  }
+
+  /**
+   * Opens another run, with a button that returns to the current one.
+   * @param {Source} source
+   * @param {boolean} [plays]
+   */
+  async visit(source, plays = false) {
+    const { engine } = this.page;
+    const before = this.left;
+    await this.remember();
+    this.isVisiting = true;
+    const isOpen = await this.page.open(source, true, plays);
+    this.isVisiting = false;
+    if (!isOpen) this.left = before;
+    engine.keeps = null;
+    return isOpen;
+  }
+
+  /**
+   * Called when another run has opened.
+   * @param {Source} source
+   */
+  arrive(source) {
+    this.source = source;
+    if (!this.isVisiting) this.left = null;
+    this.hint = "";
+  }
+
+  /**
+   * Restores a run to the state that the user left it in.
+   * @param {NonNullable<RunMode["left"]>} left
+   */
+  async restore({ source, visited, tab }) {
+    const { page } = this;
+    page.notify("");
+    if (!(await page.open(source, false))) return;
+    page.player.visited = visited;
+    await page.player.refresh();
+    page.sandbox.select({ tab });
+    this.bar?.focusButton();
+  }
+
+  /**
+   * Shows a run in which the user's wrong answer would have been right.
+   * @param {{ line: number, answer: number }} answer
+   */
+  async showWhatIf({ line, answer }) {
+    const { engine, player } = this.page;
+    const isOpen = await this.visit({ text: await engine.do("asTold", line, answer) }, true);
+    if (isOpen) player.isWhatIf = true;
+  }
+}

@@ -1,0 +1,12 @@
+// Lets `querySelector` return the sandbox's elements with their own types.
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "playground-feed": import("./feed.js").PlaygroundFeed;
+    "playground-log-grid": import("../../views/log-grid/grid.js").LogGrid;
+    "playground-playback": import("./playback.js").Playback;
+    "playground-toolbar": import("./toolbar.js").Toolbar;
+  }
+}
+
+export {};

@@ -1,0 +1,49 @@
+// The base class of the elements that show a run's feed or headline.
+
+import { BaseElement } from "../../ui/element.js";
+import { FeedSource } from "../../views/player/feed-source.js";
+
+/** @import { Feed } from "../../engine/types" */
+/** @import { Player } from "../../views/player/player.js" */
+
+/** Loads the feed when its stamp changes, and only renders again if the feed is different. */
+export class FeedElement extends BaseElement {
+  /** @type {import("lit").PropertyDeclarations} */
+  static properties = { player: { attribute: false }, stamp: { attribute: false }, feed: { state: true } };
+
+  constructor() {
+    super();
+    /** @type {Player | null} */
+    this.player = null;
+    /**
+     * Any value that changes whenever the run or the moment does.
+     * @type {unknown}
+     */
+    this.stamp = null;
+    /** @type {Feed | null} */
+    this.feed = null;
+  }
+
+  /** @param {import("lit").PropertyValues} changed */
+  shouldUpdate(changed) {
+    if (changed.has("player") || changed.has("stamp")) this.load();
+    return !this.hasUpdated || changed.size !== 1 || !changed.has("stamp");
+  }
+
+  async load() {
+    const { player } = this;
+    if (!player) return;
+    const source = FeedSource.of(player);
+    const { frame } = player;
+    try {
+      await source.refresh();
+    } catch {
+      // The player uses the same engine and reports its failures. The next moment tries again.
+      return;
+    }
+    if (player !== this.player) return;
+    this.feed = source.feed;
+    // The player may have moved on while the request was in flight.
+    if (player.frame !== frame && source.isStale) await this.load();
+  }
+}

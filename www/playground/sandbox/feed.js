@@ -1,0 +1,307 @@
+// <playground-feed> lists the key events of a run, newest first. Clicking a row seeks to it, and *Why?* shows
+// its causes in place. After the user has gone back, the later events stay in the list, dimmed.
+
+import { repeat } from "lit/directives/repeat.js";
+import { renderCitation } from "../../content/citations.js";
+import { css, define, html, nothing } from "../../ui/element.js";
+import { formatPosition, formatSeconds } from "../../ui/format.js";
+import { base } from "../../ui/styles.js";
+import { FeedSource } from "../../views/player/feed-source.js";
+import { VIOLATION } from "../../views/player/story/content.js";
+import { FeedElement } from "./feed-element.js";
+import { plainText, sentence, sentenceStyles } from "./sentence.js";
+
+/** @import { Causes, KeyEvent } from "../../engine/types" */
+
+const styles = css`
+  :host {
+    position: relative;
+    min-height: 0;
+    padding: 6px var(--inset) 14px;
+    overflow: hidden auto;
+    scrollbar-width: thin;
+    line-height: 1.45;
+  }
+  button {
+    padding: 0;
+    border: 0;
+    background: none;
+    color: inherit;
+    font: inherit;
+    text-align: left;
+    cursor: pointer;
+  }
+  :focus-visible {
+    border-radius: 6px;
+    outline-offset: -2px;
+  }
+  /* The list takes the focus after Undo. It has no padding, so an inset ring would cover its text. */
+  ol:focus-visible {
+    outline-offset: 3px;
+  }
+  .row {
+    display: flex;
+    align-items: baseline;
+    gap: 8px;
+  }
+  .moment {
+    display: flex;
+    flex: 1;
+    align-items: baseline;
+    gap: 8px;
+    min-width: 0;
+    padding: 7px 0;
+    border-radius: 6px;
+    overflow-wrap: anywhere;
+    text-wrap: pretty;
+  }
+  .moment:hover {
+    background: var(--press);
+  }
+  .time {
+    flex: none;
+    min-width: 3.9em;
+    color: var(--dim);
+    font-variant-numeric: tabular-nums;
+  }
+  .action > .row,
+  .later > .row {
+    color: var(--dim);
+  }
+  .later > .row {
+    font-style: italic;
+  }
+  .later + li:not(.later) {
+    box-shadow: 0 -1px var(--ink);
+  }
+  .violation > .row b {
+    color: var(--red);
+  }
+  .link {
+    flex: none;
+    min-height: 24px;
+    padding: 2px;
+    color: var(--dim);
+    font-style: normal;
+  }
+  .link,
+  .why .time {
+    text-decoration-line: underline;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--line);
+    text-underline-offset: 0.28em;
+  }
+  .link:hover {
+    color: var(--ink);
+    text-decoration-color: currentColor;
+  }
+  .why {
+    margin: 2px 0 8px;
+    padding: 8px 12px;
+    border-radius: 10px;
+    background: var(--ground);
+    scroll-margin-bottom: 14px;
+  }
+  .why .moment {
+    width: 100%;
+    padding: 2px 0;
+  }
+  .reason {
+    margin-top: 4px;
+    padding: 5px 0 2px;
+    border-top: 1px solid var(--line);
+    color: var(--dim);
+  }
+  .reason b,
+  .reason .link {
+    color: var(--ink);
+  }
+  .reason .row {
+    flex-wrap: wrap;
+    justify-content: space-between;
+  }
+  .empty {
+    padding: 7px 0;
+    color: var(--dim);
+  }
+  @container (width < 300px) {
+    .row > .moment > .time {
+      display: none;
+    }
+    .why .moment {
+      flex-direction: column;
+      gap: 0;
+    }
+  }
+  @media (pointer: coarse) {
+    .why .moment {
+      padding: 7px 0;
+    }
+    .link {
+      min-width: 44px;
+      min-height: 36px;
+      text-align: right;
+    }
+  }
+`;
+
+export class PlaygroundFeed extends FeedElement {
+  static properties = { explained: { state: true } };
+  static styles = [base, sentenceStyles, styles];
+
+  constructor() {
+    super();
+    /**
+     * The event whose *Why?* is open, and the run that it belongs to.
+     * @type {{ id: number, run: unknown, why: Causes } | null}
+     */
+    this.explained = null;
+  }
+
+  /**
+   * Moves to the next or previous key event, running the simulation further if necessary.
+   * @param {number} direction +1 or -1
+   * @returns {Promise<boolean>} false if there is none nearby
+   */
+  async toKeyEvent(direction) {
+    if (!this.player?.frame || this.player.isFixed) return false;
+    return (await this.player.go(["toKeyEvent", [direction > 0]])) === true;
+  }
+
+  /** @param {{ position: number }} moment */
+  seek({ position }) {
+    return this.player?.go(["seek", [position]]);
+  }
+
+  /**
+   * Opens or closes an event's *Why?*. Opening it pauses playback where it is.
+   * @param {KeyEvent} event
+   */
+  async toggleWhy({ id, kind }) {
+    const { player } = this;
+    // A violation has a fuller explanation, which the Why? box shows.
+    if (kind === "violation" && player?.frame?.harm) return this.bubble("why", VIOLATION);
+    if (!player || this.isExplained(id)) {
+      this.explained = null;
+      return;
+    }
+    const run = player.engine.source;
+    const why = /** @type {Causes} */ (await player.go(["causes", [id]]));
+    this.explained = { id, run, why };
+    await this.updateComplete;
+    this.renderRoot.querySelector(".why")?.parentElement?.scrollIntoView({ block: "nearest" });
+  }
+
+  /** @param {number} id */
+  isExplained(id) {
+    return this.explained?.id === id && this.explained.run === this.player?.engine.source;
+  }
+
+  /**
+   * Returns to just before an action and continues without it. The run with the action is kept as a branch.
+   * @param {KeyEvent} action
+   */
+  async undo({ position }) {
+    this.bubble("rewrite");
+    await this.player?.jump(["seek", [position - 1]], ["leave"]);
+    this.focusList();
+  }
+
+  /**
+   * @param {string} rule
+   * @param {boolean} on
+   */
+  async switchRule(rule, on) {
+    this.bubble("rewrite");
+    await this.player?.jump(["switchRule", [rule, on]]);
+    this.focusList();
+  }
+
+  /** Keeps the keyboard focus in the feed when the button that had it disappears. */
+  focusList() {
+    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("ol"))?.focus({ preventScroll: true });
+  }
+
+  showEarlier() {
+    if (this.player) FeedSource.of(this.player).showEarlier();
+    return this.load();
+  }
+
+  render() {
+    if (!this.feed) return nothing;
+    const { events, later, hasEarlier } = this.feed;
+    const lastAction = events.find(({ kind }) => kind === "action");
+    const rows = [...later, ...events];
+    return html`<ol aria-label="Key events, newest first" tabindex="-1">
+        ${repeat(
+          rows,
+          ({ id }) => id,
+          (event, n) => this.row(event, n < later.length, event === lastAction),
+        )}
+      </ol>
+      ${rows.length === 0 ? html`<p class="empty">Elections, commits and your actions will appear here.</p>` : nothing}
+      ${hasEarlier ? html`<button class="link" @click=${this.showEarlier}>Show earlier events</button>` : nothing}`;
+  }
+
+  /**
+   * @param {KeyEvent} event
+   * @param {boolean} isLater true if the event comes after the playhead
+   * @param {boolean} canUndo
+   */
+  row(event, isLater, canUndo) {
+    const isOpen = this.isExplained(event.id);
+    const about = plainText(event.sentence);
+    const label = isOpen ? "Close" : "Why?";
+    const why = html`<button class="link" aria-expanded=${isOpen} aria-label="${label} ${about}"
+      @click=${() => this.toggleWhy(event)}>${label}</button>`;
+    const undo = html`<button class="link" aria-label="Undo: ${about}" @click=${() => this.undo(event)}>Undo</button>`;
+    return html`<li class="${event.kind} ${isLater ? "later" : ""}">
+      <div class="row">${this.moment(event, isLater)}${event.kind !== "action" ? why : canUndo ? undo : nothing}</div>
+      ${isOpen && this.explained ? this.explanation(this.explained.why) : nothing}
+    </li>`;
+  }
+
+  /**
+   * Renders a sentence and its time as a button that seeks there.
+   * @param {Pick<KeyEvent, "position" | "at" | "sentence">} moment
+   */
+  moment(moment, isLater = false) {
+    const time = this.player?.info?.byHand
+      ? formatPosition("steps", moment.position)
+      : formatSeconds(moment.at);
+    return html`<button class="moment" @click=${() => this.seek(moment)}>
+      ${isLater ? html`<span class="sr">Later: </span>` : nothing}<span class="time">${time}</span>
+      <span>${sentence(moment.sentence)}</span>
+    </button>`;
+  }
+
+  /** @param {Causes} why */
+  explanation({ causes, rule, isRuleOff, note }) {
+    const cited =
+      rule &&
+      html`<p><b>${isRuleOff ? "Rule (off):" : "Rule:"}</b> ${rule.words}</p>
+        <p class="row">
+          <span>${renderCitation(rule.source)}</span>
+          <button class="link" @click=${() => this.switchRule(rule.key, isRuleOff)}>Turn this rule ${isRuleOff ? "on" : "off"}</button>
+        </p>`;
+    return html`<div class="why">
+      <ol aria-label="Causes">${causes.map((cause) => html`<li>${this.moment(cause)}</li>`)}</ol>
+      ${rule || note ? html`<div class="reason">${note ? html`<p>${note}</p>` : nothing}${cited}</div>` : nothing}
+    </div>`;
+  }
+
+  /** @param {import("lit").PropertyValues} changed */
+  updated(changed) {
+    // After a seek, the newest event that has happened marks the playhead, so keep it in view.
+    const before = /** @type {PlaygroundFeed["feed"]} */ (changed.get("feed"));
+    const [was, is] = [before, this.feed].map((feed) => feed?.events[0]?.id);
+    const hasLater = before?.later.length || this.feed?.later.length;
+    if (!changed.has("feed") || was === is || !hasLater || this.renderRoot.querySelector(".why")) return;
+    const row = /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("li:not(.later)"));
+    if (!row) return;
+    const lowest = row.offsetTop + row.offsetHeight - this.clientHeight;
+    this.scrollTo({ top: Math.min(row.offsetTop, Math.max(lowest, this.scrollTop)) });
+  }
+}
+
+define("playground-feed", PlaygroundFeed);

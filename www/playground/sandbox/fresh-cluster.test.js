@@ -1,0 +1,47 @@
+import { expect, test } from "vitest";
+import { Run } from "../../../tests/unit/engines.js";
+import { leadersOf } from "../../engine/leaders.js";
+import { freshCluster } from "./fresh-cluster.js";
+import { leaderMinority, partitionCall } from "./partitions.js";
+
+const TRIALS = 200;
+/** The time between two trials, in microseconds. It doesn't divide the heartbeat interval. */
+const SPACING = 37_300;
+const FIRST_TRIAL = 1_000_000;
+/** How long the majority gets for an election, in microseconds. */
+const PATIENCE = 1_500_000;
+
+/** Partitions the cluster as the toolbar does, and returns true if the majority's first election succeeds. */
+function winsAtOnce(run, at) {
+  run.seekTime(at);
+  const before = run.frame();
+  const [, [sides]] = partitionCall(before, [leaderMinority(before)]);
+  run.partition(sides);
+  run.run(at + PATIENCE);
+  const roundOf = (frame) => Number.parseInt(leadersOf(frame)[0].term, 10);
+  return roundOf(run.frame()) === roundOf(before) + 1;
+}
+
+test.each(["raft", "multi-paxos", "zab"])(
+  "after a partition, %s's majority elects a leader at the first attempt nine times out of ten",
+  (protocol) => {
+    const run = Run.fromText(freshCluster(protocol));
+    // Going backwards, each partition replaces the one before.
+    const times = Array.from({ length: TRIALS }, (_, n) => FIRST_TRIAL + n * SPACING).reverse();
+    expect(times.filter((at) => winsAtOnce(run, at)).length / TRIALS).toBeGreaterThanOrEqual(0.9);
+  },
+);
+
+test("a client that times out offers a retry, in the frame and in its menu", () => {
+  const run = Run.fromText(`${freshCluster("raft")}at 1s partition n5 c1\nsubmit c1 -> n5 set x=1\nrun 2s\n`);
+  run.seekTime(3_000_000);
+  const [client, idle] = run.frame().clients;
+  expect(client).toMatchObject({ retry: "retry c1", retriesManually: true, ops: [{ outcome: "unknown" }] });
+  expect(idle.retry).toBeUndefined();
+  expect(run.actions("c1").map(({ line }) => line)).toEqual(
+    expect.arrayContaining([client.retry, "switch auto-retry on"]),
+  );
+  run.act(client.retry);
+  expect(run.frame().clients[0].ops).toMatchObject([{ outcome: "pending", tries: 2 }]);
+  expect(run.frame().clients[0].retry).toBeUndefined();
+});

@@ -1,0 +1,115 @@
+// <playground-headline> shows the most important fact about the current moment, and announces it to screen
+// readers. It fills a slot of a fixed height, in which a long text scrolls. If it is given a caption, such as that of
+// a paused experiment, it shows that instead. The text flows around the element's children.
+
+import { css, define, html } from "../../ui/element.js";
+import { base } from "../../ui/styles.js";
+import { withChips } from "../../views/player/chips.js";
+import { commandStates } from "../../views/player/commands.js";
+import { FeedElement } from "./feed-element.js";
+import { plainText, sentence, sentenceStyles } from "./sentence.js";
+
+/** Splits a caption into its first sentence and the rest. */
+const FIRST_SENTENCE = /^(.+?[.?!])\s+(.+)$/s;
+
+export class PlaygroundHeadline extends FeedElement {
+  static properties = { caption: { attribute: false } };
+
+  static styles = [
+    base,
+    sentenceStyles,
+    css`
+      :host {
+        position: relative;
+        height: 100%;
+        font-size: var(--s2);
+      }
+      .text {
+        height: 100%;
+        padding: 2px 0 6px;
+        overflow: hidden auto;
+        scrollbar-width: thin;
+        mask: linear-gradient(0deg, #0000, #000 6px);
+      }
+      .text:focus-visible {
+        outline-offset: -3px;
+      }
+      h2 {
+        padding-bottom: 4px;
+        font-size: var(--s3);
+        line-height: 1.2;
+        letter-spacing: -0.02em;
+      }
+      h2.violation {
+        color: var(--red);
+      }
+      p {
+        color: var(--dim);
+        line-height: 1.35;
+        text-wrap: pretty;
+      }
+      .caption p {
+        color: var(--ink);
+      }
+    `,
+  ];
+
+  /** The text for screen readers, and the title and key event that it was last updated for. */
+  announcement = { text: "", about: "" };
+  /** Tracked here because asking the browser would force a layout at every event. */
+  isScrolled = false;
+
+  constructor() {
+    super();
+    this.caption = "";
+  }
+
+  /** Details such as a growing count of copies change too often to be read out, so they're ignored. */
+  willUpdate() {
+    if (!this.feed) return;
+    const { headline, events } = this.feed;
+    const about = `${events[0]?.id} ${headline.title}`;
+    if (about !== this.announcement.about)
+      this.announcement = { text: `${headline.title} ${headline.hint || plainText(headline.body)}`, about };
+  }
+
+  render() {
+    return html`
+      <div class="text ${this.caption ? "caption" : ""}" tabindex="0" @scroll=${this.onScroll}>
+        <slot></slot>${this.caption ? this.renderCaption() : this.renderHeadline()}
+      </div>
+      <div class="sr" role="status">${this.caption || this.announcement.text}</div>`;
+  }
+
+  /**
+   * A new text starts at its top, however far the last one was scrolled.
+   * @param {import("lit").PropertyValues} changed
+   */
+  updated(changed) {
+    if (this.isScrolled && (changed.has("caption") || changed.has("feed")))
+      this.renderRoot.querySelector(".text")?.scrollTo({ top: 0 });
+  }
+
+  /** @param {Event} event */
+  onScroll({ target }) {
+    this.isScrolled = /** @type {Element} */ (target).scrollTop > 0;
+  }
+
+  renderHeadline() {
+    const { kind = "", title = "", titleParts = [], body = [], hint = "" } = this.feed?.headline ?? {};
+    return html`
+      <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts)}</h2>
+      <p part="body">${hint || sentence(body)}</p>`;
+  }
+
+  renderCaption() {
+    const [, title = this.caption, body = ""] = FIRST_SENTENCE.exec(this.caption) ?? [];
+    const history = this.feed?.events.flatMap((event) => event.sentence);
+    const stateOf = commandStates(this.player?.frame, history);
+    return html`
+      <h2 part="title">${withChips(title, stateOf)}</h2>
+      <p part="body">${withChips(body, stateOf)}</p>`;
+  }
+}
+
+define("playground-headline", PlaygroundHeadline);

@@ -1,0 +1,74 @@
+// Chooses the sides of a partition, and the client that sends a command.
+//
+// A client that a partition doesn't name can reach every server. If its write to a minority times out, it
+// retries on the majority and succeeds, which hides the very effect that the user wanted to see. So the sandbox
+// puts every client on one side.
+
+import { leadersOf } from "../../engine/leaders.js";
+import { serverNextTo, usualOrder, usualSeats } from "../../engine/seats.js";
+
+/** @import { Seats } from "../../engine/seats.js" */
+/** @import { Frame } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+
+/** @typedef {Pick<Frame, "nodes" | "clients" | "cuts">} Cluster */
+
+/**
+ * Returns the largest minority that contains the leader, or the last server if there is no leader. Its servers
+ * are neighbours on the ring. In a cluster of two, neither side is a majority.
+ * @param {Pick<Frame, "nodes">} frame
+ * @param {Seats} [seats] the run's seats, if it has its own
+ */
+export function leaderMinority(frame, seats) {
+  const names = seats?.servers ?? usualOrder(frame.nodes);
+  const last = names.indexOf(leadersOf(frame)[0]?.name ?? names[names.length - 1]);
+  const size = Math.max(1, Math.floor((names.length - 1) / 2));
+  return Array.from({ length: size }, (_, n) => names[(last - n + names.length) % names.length]).reverse();
+}
+
+/**
+ * Returns the call that partitions the cluster into the given groups of servers, plus one for all the others.
+ * A client that sits next to the smallest group joins it, or else the first one does, and the rest join the
+ * largest. A single client stays connected to everyone, because it couldn't otherwise write to both sides.
+ * @param {Cluster} frame
+ * @param {string[][]} groups
+ * @param {Seats} [seats] the run's seats, if it has its own
+ * @returns {Call}
+ */
+export function partitionCall({ nodes, clients }, groups, seats = usualSeats({ nodes, clients })) {
+  const named = groups.flat();
+  const others = nodes.map(({ name }) => name).filter((name) => !named.includes(name));
+  const sides = [...groups, others].filter(({ length }) => length > 0).map((side) => [...side]);
+  const hasClients = clients.some(({ name }) => named.includes(name));
+  if (sides.length < 2 || clients.length < 2 || hasClients) return ["partition", [groups]];
+
+  const bySize = [...sides].sort((a, b) => a.length - b.length);
+  const [smallest, largest] = [bySize[0], bySize[bySize.length - 1]];
+  const stranded = clients.find(({ name }) => smallest.includes(serverNextTo(name, seats))) ?? clients[0];
+  for (const client of clients) (client === stranded ? smallest : largest).push(client.name);
+  return ["partition", [sides]];
+}
+
+/**
+ * Puts the clients on the sides of every partition among the calls.
+ * @param {Cluster} frame
+ * @param {Call[]} calls
+ * @param {Seats} [seats] the run's seats, if it has its own
+ */
+export function withClients(frame, calls, seats) {
+  return calls.map((call) =>
+    call[0] === "partition" ? partitionCall(frame, /** @type {string[][]} */ (call[1]?.[0]), seats) : call,
+  );
+}
+
+/**
+ * Returns the client that should send a command: one that can reach the server, and is idle if possible.
+ * @param {Cluster} frame
+ * @param {string | null} server null if any server will do
+ * @returns {string | undefined} undefined if the cluster has no clients
+ */
+export function clientFor({ clients, cuts }, server) {
+  const reaching = clients.filter(({ name }) => !cuts.some(({ from, to }) => from === name && to === server));
+  const idle = reaching.find(({ ops }) => ops.every(({ outcome }) => outcome !== "pending"));
+  return (idle ?? reaching[0] ?? clients[0])?.name;
+}

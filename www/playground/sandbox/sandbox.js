@@ -1,0 +1,386 @@
+// The sandbox's state: whether it is showing, which tab is open, and what the user can do to the cluster. Both
+// the page and the embedded figure own one. The screen itself (screen.js) is loaded the first time it's needed.
+
+import { PROTOCOLS } from "../../content/protocols.js";
+import { isManual } from "../../engine/manual-mode.js";
+import { BoxWatcher } from "../../ui/box-watcher.js";
+import { nothing } from "../../ui/element.js";
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { track } from "../../ui/pending.js";
+import { isExperiment, stopsOf } from "./experiment-story.js";
+import { PanelData } from "./panel-data.js";
+import { withClients } from "./partitions.js";
+import { isCompact, sizeOf } from "./size.js";
+import { DEFAULT_RATE, rateOf, setPaced, setRate } from "./speed.js";
+import { Stepper } from "./stepper.js";
+
+/** @import { Frame, StepCard } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { PanelView } from "../../views/panel/panel.js" */
+/** @import { Flag } from "../../views/timeline/track-model.js" */
+/** @import { Item } from "../../views/run/action-menus.js" */
+/** @import { RunElement } from "../../views/run/run-element.js" */
+
+/**
+ * What the sandbox needs from the element that shows it.
+ * @typedef {object} Host
+ * @property {(text: string) => Promise<unknown>} start opens another scenario
+ * @property {() => boolean} isWanted true if the sandbox should be showing
+ * @property {() => unknown} renderStory renders the story bar if a story or mode has something to say, or
+ *   returns null
+ * @property {(servers: number) => string} [fresh] returns the scenario for a program's fresh cluster
+ * @property {() => void} [open] makes the sandbox show
+ * @property {() => (() => void) | null} [exit] returns the way back to the story, if there is one
+ * @property {() => Promise<Item[]>} [tools] returns the items of the Tools menu
+ * @property {() => Item[]} [options] returns more items for the time bar's menu
+ * @property {(height: number) => unknown} [renderDiagram] renders the message diagram, to fit a height in pixels
+ * @property {() => unknown} [renderTask] renders a tab that comes before the others
+ * @property {() => Flag[] | undefined} [flags] returns the moments to point out on the track
+ * @property {(position: number) => StepCard["changes"]} [changesAt] returns the variables that a program changed
+ *   in an event
+ * @property {PanelView["loadEditor"]} [loadEditor]
+ * @property {() => Pick<PanelView, "own" | "handed">} [written] returns the text for the Scenario tab
+ */
+
+/**
+ * The selection in the tabs: the tab, the server or client to inspect, the link shown in the Network tab (such
+ * as "n1-n2", or empty for all links), and a request to focus a client's command field.
+ * @typedef {{ tab?: string, server?: string, ends?: string, asked?: { client: string } | null }} Choice
+ */
+
+/**
+ * What the cluster is drawn as.
+ * @typedef {"ring" | "timeline" | "diagram"} Picture
+ */
+
+/**
+ * The tabs that a scenario's `look panel` line may name, but whose content is a client's part of another tab.
+ * @type {Record<string, string>}
+ */
+const TAB_ALIASES = {
+  clients: "server",
+};
+
+/** The calls that change the whole run, rather than act at the current moment. */
+const REWRITES = ["switchBranch", "switchRule", "setOption"];
+
+const TABS_WITH_CARD = ["step", "hand"];
+
+export class Sandbox {
+  tab = "events";
+  server = "n1";
+  ends = "";
+  /** @type {{ client: string } | null} */
+  asked = null;
+  /** @type {Picture} */
+  picture = "ring";
+  /** The optional parts of the log grid. The legend is only optional where the grid is small. */
+  logs = { showsLegend: false, showsProgress: false };
+  /**
+   * The steps of the current experiment.
+   * @type {Flag[]}
+   */
+  experimentStops = [];
+  /** @type {typeof import("./screen.js") | null} */
+  screen = null;
+  /** @type {PanelView | null} */
+  cachedView = null;
+  /** The constant playback rate to return to after a story or an experiment. */
+  rate = DEFAULT_RATE;
+  /** @type {"story" | "experiment" | "constant"} */
+  pace = "story";
+  /** True if the user last operated the controls with a mouse or by touch, rather than with the keyboard. */
+  usesPointer = false;
+  /** The notice that the user's last action started a branch, or an empty string. */
+  branchNotice = "";
+  /** How many violations the previous frame had. */
+  violations = 0;
+
+  /**
+   * @param {RunElement} owner
+   * @param {Host} host
+   */
+  constructor(owner, host) {
+    this.owner = owner;
+    this.host = host;
+    this.data = new PanelData(owner, this);
+    this.stepper = new Stepper(owner, (isStepping) => this.followStepping(isStepping));
+    /** The space that the sandbox has, and the part of it that the cluster has. */
+    this.room = new BoxWatcher(() => owner.redraw());
+    this.cell = new BoxWatcher(() => this.picture === "diagram" && owner.redraw());
+  }
+
+  get size() {
+    return sizeOf(this.room);
+  }
+
+  /** True if the log grid has no room for its title, switch and legend. */
+  get hasSmallLogs() {
+    return isCompact(this.size);
+  }
+
+  /** The number of rows that the log grid has room for. */
+  get logRows() {
+    return this.owner.player.frame?.nodes.length ?? 0;
+  }
+
+  /** True if the sandbox was showing in the last frame. */
+  get wasOpen() {
+    return this.pace !== "story";
+  }
+
+  get isOpen() {
+    return this.screen !== null && this.owner.player.info !== null && this.host.isWanted();
+  }
+
+  /** False for a user's program, which has no rules to switch, no experiments and no other protocol. */
+  get isBuiltIn() {
+    return PROTOCOLS.some(({ key }) => key === this.owner.player.info?.protocol.key);
+  }
+
+  /** True if the run's story is told in the headline, without a story bar. */
+  get hasExperiment() {
+    return isExperiment(this.owner.player.info);
+  }
+
+  /** True from an experiment's question to its answer, unless the user has left it. */
+  get isInExperiment() {
+    const { story } = this.owner;
+    return this.hasExperiment && story.onStory && !story.isOver;
+  }
+
+  /** The steps to show on the track, unless the user has left the experiment. */
+  get stops() {
+    return this.owner.story.onStory && this.experimentStops.length > 0 ? this.experimentStops : undefined;
+  }
+
+  /**
+   * The text that replaces the headline, or an empty string. An experiment shows its caption while it's paused at a key
+   * moment. A lone caption, such as one added in Share, is only shown at its own moment, so the headline stays live.
+   */
+  get caption() {
+    const { story, player } = this.owner;
+    if (this.hasExperiment) return story.onStory && story.pause ? story.words : "";
+    const { caption, position } = player.frame ?? {};
+    return story.steps.length === 0 && caption?.authored && caption.position === position ? caption.text : "";
+  }
+
+  /** The card of the event on screen, if the user is stepping and the open tab shows it. */
+  get card() {
+    const { card } = this.stepper;
+    if (!card || !TABS_WITH_CARD.includes(this.tab)) return null;
+    const changes = this.host.changesAt?.(card.position);
+    return changes ? { ...card, changes } : card;
+  }
+
+  async load() {
+    this.screen ??= await track(import("./screen.js"));
+    this.screen.adoptStyles(this.owner.renderRoot);
+  }
+
+  /** Called when another run has opened, before it is drawn. */
+  async arrive() {
+    const { player } = this.owner;
+    const { frame, info } = player;
+    this.stepper.closeCard();
+    this.violations = frame?.checks.broken.length ?? 0;
+
+    const firstTab = this.host.renderTask ? "task" : "events";
+    if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : firstTab });
+    this.select({ server: "n1", ends: "" });
+
+    if (this.hasExperiment) await player.scoutPauses();
+    this.experimentStops = info && this.hasExperiment ? stopsOf(info.story, player.marks) : [];
+
+    if (this.host.isWanted()) await this.load();
+  }
+
+  /** @param {Choice} choice */
+  select(choice) {
+    const alias = TAB_ALIASES[choice.tab ?? ""];
+    const client = choice.asked?.client ?? "c1";
+    Object.assign(this, choice, alias && { tab: alias, server: client }, { cachedView: null });
+    this.owner.redraw();
+  }
+
+  /**
+   * Opens a tab at the user's request.
+   * @param {string} tab
+   */
+  openTab(tab) {
+    const { owner, stepper } = this;
+    owner.why?.close();
+    this.select({ tab, asked: null });
+
+    if (tab === "events") stepper.closeCard();
+    if (tab !== "step") return;
+    // A card explains one event, so it needs the run to be paused.
+    owner.player.clock.send("stop");
+    stepper.openCard();
+  }
+
+  /**
+   * Lets the card and the feed take turns. Any other tab stays open, so that the user can watch it while stepping.
+   * @param {boolean} isStepping
+   */
+  followStepping(isStepping) {
+    const [from, to] = isStepping ? ["events", "step"] : ["step", "events"];
+    if (this.tab === from) this.select({ tab: to });
+  }
+
+  /** @param {Picture} picture */
+  draw(picture) {
+    const { owner } = this;
+    this.picture = picture;
+    owner.redraw();
+    owner.reportErrors(owner.updateComplete.then(() => owner.player.refresh()));
+  }
+
+  /** @param {Partial<Sandbox["logs"]>} parts */
+  showInLogs(parts) {
+    this.logs = { ...this.logs, ...parts };
+    this.owner.redraw();
+  }
+
+  /** Starts a fresh cluster's playback, unless the user prefers reduced motion. */
+  autoplay() {
+    this.owner.player.clock.send(prefersReducedMotion() ? "stop" : "play");
+  }
+
+  /**
+   * Opens the sandbox on a tab, and moves the keyboard focus there.
+   * @param {string} [tab]
+   * @param {Choice} [choice]
+   */
+  async reveal(tab = this.tab, choice = {}) {
+    await this.load();
+    this.host.open?.();
+    this.data.refreshSoon();
+    this.select({ asked: null, ...choice, tab });
+    await new Promise(requestAnimationFrame);
+    this.screen?.focusTabs(this);
+  }
+
+  /**
+   * Updates the sandbox for a frame that is about to be drawn.
+   * @param {Frame} frame
+   * @param {number} now screen time in milliseconds
+   * @returns {boolean} true if the tabs have new data to show
+   */
+  follow(frame, now) {
+    const { player } = this.owner;
+    this.followPace();
+    if (this.isOpen) this.stepper.follow(frame);
+    else this.stepper.closeCard();
+    const { length } = frame.checks.broken;
+    // Stop at the first violation, so that it doesn't scroll out of the feed unnoticed.
+    if (this.isOpen && length > 0 && this.violations === 0 && !player.target) player.clock.send("jump");
+    this.violations = length;
+    const isNew = this.data.update(now, player.moving);
+    if (isNew) this.cachedView = null;
+    return isNew;
+  }
+
+  /** Changes the pace of playback when the sandbox opens or closes, and when an experiment starts or ends. */
+  followPace() {
+    const { owner } = this;
+    const { player } = owner;
+    if (!this.screen && this.host.isWanted()) owner.reportErrors(this.load().then(() => owner.redraw()));
+
+    const inSandbox = this.isInExperiment ? "experiment" : "constant";
+    const pace = this.isOpen ? inSandbox : "story";
+    if (pace === this.pace) return;
+    if (this.wasOpen && player.pacing.even) this.rate = rateOf(player);
+    this.pace = pace;
+
+    if (pace === "constant") setRate(player, this.rate);
+    else if (pace === "experiment") setPaced(player);
+    else player.setSpeed(1);
+  }
+
+  /** The data for the tabs. The same object is returned until something changes, so that they don't re-render. */
+  get view() {
+    const { server, ends, asked, data, host } = this;
+    const { player, story } = this.owner;
+    const { frame, info } = player;
+    const { own, handed } = host.written?.() ?? { own: "", handed: null };
+    const features = {
+      hasTools: host.tools !== undefined,
+      hasTask: host.renderTask !== undefined,
+      hasRules: this.isBuiltIn,
+      loadEditor: host.loadEditor,
+    };
+    if (frame && info)
+      this.cachedView ??= {
+        frame,
+        info,
+        server,
+        ends,
+        asked,
+        story,
+        own,
+        handed,
+        ...features,
+        ...data.details,
+      };
+    return this.cachedView;
+  }
+
+  /**
+   * True if these calls would set the run's later actions aside as a branch. A story says so itself.
+   * @param {Call[]} calls
+   */
+  wouldBranch(calls) {
+    const { player, story } = this.owner;
+    const position = player.frame?.position ?? 0;
+    const isInStory = story.onStory && story.steps.length > 0;
+    if (!this.isOpen || isInStory || calls.some(([method]) => REWRITES.includes(method))) return false;
+    return player.window?.actions.some((action) => action.position > position) === true;
+  }
+
+  /**
+   * Says that an action has started a branch, until the next action.
+   * @param {boolean} hasBranched
+   */
+  noteBranch(hasBranched) {
+    const { owner, host } = this;
+    const where = host.tools ? " The old one is under More, Tools, Branches." : "";
+    const isShown = owner.notice === this.branchNotice;
+    this.branchNotice = hasBranched ? `You acted in the past, so this is a new branch.${where}` : "";
+    if (hasBranched || isShown) owner.notify(this.branchNotice, true);
+  }
+
+  /**
+   * Puts a client on each side of every partition among the calls.
+   * @param {Call[]} calls
+   */
+  placeClients(calls) {
+    const { frame } = this.owner.player;
+    return this.isOpen && frame ? withClients(frame, calls, this.owner.player.info?.seats) : calls;
+  }
+
+  /**
+   * Returns the sandbox's items for the menu of a server.
+   * @param {string} target
+   */
+  itemsFor(target) {
+    return (this.isOpen && this.screen?.serverItems(this, target)) || [];
+  }
+
+  /** Renders the controls for the host's header. */
+  renderSetup() {
+    return (this.isOpen && this.screen?.renderSetup(this)) || nothing;
+  }
+
+  render() {
+    return this.screen?.renderSandbox(this) ?? nothing;
+  }
+
+  /**
+   * @param {KeyboardEvent} event
+   * @returns {boolean} true if the key was one of the sandbox's shortcuts
+   */
+  onKey(event) {
+    return this.isOpen && this.screen?.onKey(this, event) === true;
+  }
+}

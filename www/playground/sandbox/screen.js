@@ -1,0 +1,147 @@
+// The sandbox's screen: a headline, the cluster, the logs, one panel of tabs, the toolbar and the time bar. It is
+// rendered into the shadow root of the page or figure, which draws on the stage and opens the menus.
+
+import "../../views/log-grid/grid.js";
+import "../../views/stage/stage.js";
+import "../../views/timeline/overview.js";
+import "./headline.js";
+import "./playback.js";
+import "./toolbar.js";
+import { addStyles, html, nothing } from "../../ui/element.js";
+import { counted } from "../../ui/format.js";
+import { SANDBOX } from "../../views/stage/presets.js";
+import { experimentStyles, renderExperimentProgress } from "./experiment-controls.js";
+import { icon, iconStyles } from "./icons.js";
+import { setupStyles } from "./setup.js";
+import { isCompact } from "./size.js";
+import { sandboxStyles } from "./styles.js";
+import { renderTabs } from "./tabs.js";
+import { renderTimeBar } from "./time-bar.js";
+
+export { onKey } from "./keys.js";
+export { serverItems } from "./server-items.js";
+export { renderSetup } from "./setup.js";
+export { focusTabs } from "./tabs.js";
+
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Sandbox } from "./sandbox.js" */
+
+/**
+ * Adds the styles of the screen and of its header controls to a shadow root.
+ * @param {ShadowRoot} root
+ */
+export function adoptStyles(root) {
+  addStyles(root, iconStyles, sandboxStyles, setupStyles, experimentStyles);
+}
+
+/**
+ * Renders the screen. The playback buttons and the toolbar come first, so that the keyboard reaches them early.
+ * @param {Sandbox} sandbox
+ */
+export function renderSandbox(sandbox) {
+  const { owner, size, stepper } = sandbox;
+  const { frame, info, clock } = owner.player;
+  if (!frame || !info) return nothing;
+
+  // A menu only holds playback, so the button keeps its label while one is open.
+  const isPlaying = clock.isPlaying || clock.state === "passes";
+
+  return html`
+    <div class="sandbox-room" ${sandbox.room.target}>
+      <div class="sandbox" data-size=${size} .style=${`--servers: ${sandbox.logRows}`}
+        @pointerdown=${() => (sandbox.usesPointer = true)}>
+        <playground-playback .owner=${owner} .stepper=${stepper} .isPlaying=${isPlaying}></playground-playback>
+        <div class="tools">
+          <playground-toolbar .owner=${owner} .frame=${frame} ?compact=${isCompact(size)}></playground-toolbar>
+          ${isCompact(size) || size === "beside" ? nothing : renderChecks(sandbox, frame)}
+        </div>
+        <div class="head">${sandbox.host.renderStory() ?? renderHeadline(sandbox, info)}</div>
+        ${renderTimeBar(sandbox)} ${renderCluster(sandbox, info)} ${renderLogs(sandbox)} ${renderTabs(sandbox)}
+        ${owner.renderNotice()}
+      </div>
+    </div>
+    ${owner.menus?.render() ?? nothing}`;
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @param {Info} info
+ */
+function renderHeadline(sandbox, info) {
+  const { player, stamp } = sandbox.owner;
+  return html`
+    <playground-headline .player=${player} .stamp=${stamp} .caption=${sandbox.caption}>
+      ${renderExperimentProgress(sandbox, info)}
+    </playground-headline>`;
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @param {Info} info
+ */
+function renderCluster(sandbox, { synthetic }) {
+  return html`
+    <div class="cluster" ${sandbox.cell.target}>
+      ${renderPicture(sandbox)}
+      ${synthetic ? html`<p class="mark">${synthetic}</p>` : nothing}
+    </div>`;
+}
+
+/** @param {Sandbox} sandbox */
+function renderPicture({ owner: { player, stamp }, host, picture, cell }) {
+  if (picture === "diagram") return host.renderDiagram?.(cell.height) ?? nothing;
+  if (picture === "timeline")
+    return html`<playground-overview .player=${player} .stamp=${stamp}></playground-overview>`;
+  return html`<playground-stage .preset=${SANDBOX}></playground-stage>`;
+}
+
+/** @param {Sandbox} sandbox */
+function renderLogs(sandbox) {
+  const { player, stamp } = sandbox.owner;
+  const { showsLegend, showsProgress } = sandbox.logs;
+  /** @param {CustomEvent<boolean>} event */
+  const onProgress = ({ detail }) => sandbox.showInLogs({ showsProgress: detail });
+
+  return html`
+    <playground-log-grid .player=${player} .stamp=${stamp} .card=${sandbox.card} .caption=${sandbox.caption}
+      .compact=${sandbox.hasSmallLogs && !showsLegend} .showsProgress=${showsProgress} @progress=${onProgress}>
+    </playground-log-grid>`;
+}
+
+/**
+ * Renders the state of the invariants and rules, each linked to its tab.
+ * @param {Sandbox} sandbox
+ * @param {Frame} frame
+ */
+export function renderChecks(sandbox, { checks, off, extra }) {
+  /** @param {string} tab */
+  const reveal = (tab) => () => sandbox.owner.reportErrors(sandbox.reveal(tab));
+
+  const changes = [
+    ...(off.length > 0 ? [`${counted(off.length, "rule")} off`] : []),
+    ...(extra.length > 0 ? [`${counted(extra.length, "rule")} added`] : []),
+  ];
+  const changedRules = [...off, ...extra].map(({ words }) => words).join(" ");
+  const rules = html`<button class="plain red" title=${changedRules} @click=${reveal("rules")}>${changes.join(", ")}</button>`;
+
+  const isViolated = checks.broken.length > 0;
+  return html`
+    <p class="checks">
+      ${changes.length > 0 ? rules : nothing}
+      <button class="plain ${isViolated ? "red" : ""}" ?hidden=${checks.of === 0} @click=${reveal("checks")}>
+        ${icon(isViolated ? "cross" : "tick")}${summaryOf(checks, sandbox.isBuiltIn)}
+      </button>
+    </p>`;
+}
+
+/**
+ * Names the first violated invariant, or counts the ones that hold.
+ * @param {Frame["checks"]} checks
+ * @param {boolean} isBuiltIn
+ */
+function summaryOf({ broken: [violation], holds, of }, isBuiltIn) {
+  // Some of a program's invariants have names that can't start a sentence, such as “No exceptions”.
+  if (violation) return isBuiltIn ? `${violation.name} is violated` : `Violated: ${violation.name}`;
+  if (holds < of) return `${holds} of ${of} invariants hold`;
+  return of === 1 ? "1 invariant holds" : `${of} invariants hold`;
+}

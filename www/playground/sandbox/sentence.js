@@ -1,0 +1,18 @@
+// Renders the engine's sentences, which arrive as typed parts. Entries look like the cells of the log grid.
+
+import { html } from "../../ui/element.js";
+import { chip } from "../../views/player/chips.js";
+
+export { chipStyles as sentenceStyles } from "../../views/player/chips.js";
+export { plainText } from "../../views/player/commands.js";
+
+/** @import { SentencePart } from "../../engine/types" */
+
+/** @param {SentencePart[]} parts */
+export function sentence(parts) {
+  return parts.map((part) => {
+    if (part.kind === "plain") return part.text;
+    if (part.kind === "emphasis") return html`<b>${part.text}</b>`;
+    return chip(part.text, part.state);
+  });
+}

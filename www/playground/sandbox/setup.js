@@ -1,0 +1,137 @@
+// The controls that replace the run: the protocol, the number of servers, Reset and the experiments. The page puts
+// them in its header, and a figure above the sandbox.
+
+import { PROTOCOLS } from "../../content/protocols.js";
+import { css, html, nothing } from "../../ui/element.js";
+import { counted } from "../../ui/format.js";
+import { menuItem, radioItem, section, submenu } from "../../ui/menu-item.js";
+import { experimentItems } from "./experiment-controls.js";
+import { freshCluster, MAX_SERVERS } from "./fresh-cluster.js";
+import { icon } from "./icons.js";
+
+/** @import { Info } from "../../engine/types" */
+/** @import { Item } from "../../views/run/action-menus.js" */
+/** @import { Sandbox } from "./sandbox.js" */
+
+/** In a narrower sandbox, the first control's menu takes over the second control. In pixels. */
+const ROOMY_WIDTH = 1200;
+
+export const setupStyles = css`
+  .setup {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+    font-size: var(--s1);
+  }
+  .setup > button.control:enabled,
+  .setup > button.control:hover:enabled {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 34px;
+    padding: 0 12px;
+    border: 0;
+    border-radius: 10px;
+    background: none;
+    text-decoration-line: none;
+    white-space: nowrap;
+  }
+  .setup > button.control:enabled:is(:first-child, :hover) {
+    background: var(--press);
+  }
+  .setup .control .symbol {
+    width: 16px;
+  }
+`;
+
+/** @param {Sandbox} sandbox */
+export function renderSetup(sandbox) {
+  const { owner, isBuiltIn } = sandbox;
+  const { info } = owner.player;
+  if (!info) return nothing;
+
+  const isRoomy = sandbox.room.width >= ROOMY_WIDTH;
+  /** @param {Event} event */
+  const offerClusters = (event) =>
+    owner.openMenu("New cluster", clusterItems(sandbox, info, !isRoomy), event);
+
+  return html`
+    <div class="setup">
+      <button class="control" aria-haspopup="menu" @click=${offerClusters}>
+        ${isBuiltIn ? html`<b>${info.protocol.name}</b>` : nothing}
+        <span class="dim">${counted(clusterSize(sandbox), "server")}</span>${icon("down")}
+      </button>
+      ${isRoomy ? renderSecondControl(sandbox, info) : nothing}
+    </div>`;
+}
+
+/**
+ * Renders the way back to the story that the user came from, or else the menu of experiments.
+ * @param {Sandbox} sandbox
+ * @param {Info} info
+ */
+function renderSecondControl(sandbox, info) {
+  const exit = sandbox.host.exit?.();
+  if (exit) return html`<button class="control" @click=${exit}>Leave the sandbox</button>`;
+  if (!sandbox.isBuiltIn) return nothing;
+
+  /** @param {Event} event */
+  const offer = (event) =>
+    sandbox.owner.openMenu("Classic experiments", experimentItems(sandbox, info), event);
+  return html`<button class="control" aria-haspopup="menu" @click=${offer}>Experiments${icon("down")}</button>`;
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @param {Info} info
+ * @param {boolean} isOnlyControl
+ * @returns {Item[]}
+ */
+function clusterItems(sandbox, info, isOnlyControl) {
+  const { isBuiltIn } = sandbox;
+  const protocol = info.protocol.key;
+  const servers = clusterSize(sandbox);
+  const exit = sandbox.host.exit?.();
+
+  const protocols = PROTOCOLS.map(({ key, name }) =>
+    radioItem(name, key === protocol, () => startFresh(sandbox, key, servers)),
+  );
+
+  // A scenario may have more servers than the sandbox offers.
+  const counts = new Set([...Array.from({ length: MAX_SERVERS }, (_, n) => n + 1), servers]);
+  const row = Array.from(counts, (count) =>
+    radioItem(String(count), count === servers, () => startFresh(sandbox, protocol, count)),
+  );
+  const sizes = [{ label: "Servers", enabled: true, why: "", row }];
+
+  const hasExperiments = isBuiltIn && (isOnlyControl || exit);
+  return [
+    ...(isBuiltIn ? [...protocols, ...section(sizes)] : sizes),
+    ...section([
+      ...(hasExperiments ? [submenu("Experiments", experimentItems(sandbox, info))] : []),
+      menuItem("Reset", () => startFresh(sandbox, protocol, servers)),
+      ...(exit && isOnlyControl ? [menuItem("Leave the sandbox", exit)] : []),
+    ]),
+  ];
+}
+
+/**
+ * Starts a cluster with no story.
+ * @param {Sandbox} sandbox
+ * @param {string} protocol
+ * @param {number} servers
+ */
+function startFresh(sandbox, protocol, servers) {
+  const { owner, host } = sandbox;
+  const text = host.fresh?.(servers) ?? freshCluster(protocol, servers);
+  owner.notify("");
+  owner.reportErrors(host.start(text).then(() => sandbox.autoplay()));
+}
+
+/**
+ * Returns the number of servers, not counting the twin that a lying server runs.
+ * @param {Sandbox} sandbox
+ */
+function clusterSize({ owner }) {
+  return owner.player.frame?.nodes.filter(({ twinOf }) => !twinOf).length ?? 0;
+}

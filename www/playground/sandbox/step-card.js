@@ -1,0 +1,218 @@
+// <playground-step-card> explains one event: what arrived, what the server checked, what changed, and which rule
+// decided. All of the protocol's terms come from the engine.
+
+import { renderCitation } from "../../content/citations.js";
+import { termsOf } from "../../engine/terms.js";
+import { BaseElement, define, html, nothing } from "../../ui/element.js";
+import { base } from "../../ui/styles.js";
+import { chipStyles, withChips } from "../../views/player/chips.js";
+import { commandStates } from "../../views/player/commands.js";
+import { icon, iconStyles } from "./icons.js";
+import { cardStyles } from "./step-card-styles.js";
+
+/** @import { CardEntry, CheckView, Frame, MessageField, SentMessages, StepCard, VariableChange } from "../../engine/types" */
+
+/**
+ * A card with the frame after its event, which decides the colours of its terms and commands.
+ * @typedef {StepCard & { frame: Frame }} FramedCard
+ */
+
+/**
+ * The icon for each outcome of a check, and its name for screen readers.
+ * @type {Record<CheckView["outcome"], [Parameters<typeof icon>[0], string]>}
+ */
+const OUTCOMES = {
+  passed: ["tick", "Passed"],
+  failed: ["cross", "Failed"],
+  idle: ["dash", "No effect"],
+};
+
+const DISK = { saved: "saved to disk", pending: "disk write started" };
+
+/** A longer list of entries is folded, so that it doesn't push the checks out of view. */
+const MAX_ENTRIES = 6;
+
+/** Matches the heading of a numbered rule in a paper's figure, such as “AppendEntries 3”. */
+const NUMBERED_RULE = /^([A-Z]\w+) (\d+)$/;
+
+export class PlaygroundStepCard extends BaseElement {
+  static properties = { card: { attribute: false } };
+  static styles = [base, iconStyles, chipStyles, cardStyles];
+
+  constructor() {
+    super();
+    /** @type {FramedCard | null} */
+    this.card = null;
+  }
+
+  render() {
+    if (!this.card) return nothing;
+    const { title, fields, checks, sent, rule, frame } = this.card;
+    return html`<article aria-label="This step">
+      <h2 aria-live="polite">${title}</h2>
+      ${renderFields(fields, frame)}
+      ${renderChecks(checks)}
+      ${renderChanges(this.card)}
+      ${sent.map((messages) => renderSent(messages, frame))}
+      ${rule ? html`<div class="rule"><h3 class="sr">Rule</h3> ${rule.words} <span class="dim">${renderCitation(rule.source)}</span></div>` : nothing}
+    </article>`;
+  }
+}
+
+/**
+ * Renders the fields of the message that arrived. A list of entries gets a row of its own, below the other fields.
+ * @param {MessageField[]} fields
+ * @param {Frame} frame
+ */
+function renderFields(fields, frame) {
+  if (fields.length === 0) return nothing;
+  const cells = fields.map((field) => {
+    const { entries = [] } = field;
+    const isList = entries.length > 1 || entries.some(({ index }) => index !== null);
+    return html`<div class=${isList ? "list" : nothing}><dt translate="no">${field.name}</dt> <dd>${renderValue(field, frame)}</dd></div> `;
+  });
+  return html`<dl class="fields" aria-label="The message's fields">${cells}</dl>`;
+}
+
+/**
+ * @param {MessageField} field
+ * @param {Frame} frame
+ */
+function renderValue({ value, entries = [] }, frame) {
+  if (entries.length === 0) return withChips(value, commandStates(frame));
+
+  const items = entries.map(
+    (entry) =>
+      html`<span>${entry.index === null ? nothing : html`<span class="dim">${entry.index}</span> `}${renderEntry(entry, frame)}</span> `,
+  );
+  const folded = items.length > MAX_ENTRIES ? items.splice(MAX_ENTRIES - 1) : [];
+  return html`<div class="entries" title=${value}>
+    ${items}
+    ${folded.length > 0 ? html`<details><summary>${folded.length} more</summary><div class="entries">${folded}</div></details>` : nothing}
+  </div>`;
+}
+
+/**
+ * Renders an entry as the log grid does, with its term in front of its content.
+ * @param {CardEntry} entry
+ * @param {Frame} frame
+ */
+function renderEntry({ term, mark, text, isCommand, state }, frame) {
+  const age = termsOf(frame).current.has(term) ? "current" : "";
+  return html`<span class="cell entry ${state}" translate="no"><span class="mark ${age}">${mark}</span> <span class=${isCommand ? "command" : nothing}>${text}</span></span>`;
+}
+
+/**
+ * Renders the checks. The part of their citations that they share goes above them, and the rest next to each one.
+ * @param {CheckView[]} checks
+ */
+function renderChecks(checks) {
+  if (checks.length === 0) return nothing;
+  const paper = checks.find((check) => check.paper)?.paper ?? "";
+  const section = sharedSection(
+    checks.filter((check) => check.paper === paper).map(({ heading }) => heading),
+  );
+  return html`<section class="checks">
+    <header><h3>Checked</h3> <span>${renderCitation([paper, section].filter(Boolean).join(", "))}</span></header>
+    <ol>${checks.map((check) => renderCheck(check, paper, section))}</ol>
+  </section>`;
+}
+
+/**
+ * Returns the section whose numbered rules the headings cite, or else the heading that they all have, if any.
+ * @param {string[]} headings
+ */
+function sharedSection(headings) {
+  const numbered = headings.map((heading) => NUMBERED_RULE.exec(heading)?.[1]).find(Boolean);
+  return numbered ?? (new Set(headings).size === 1 ? headings[0] : "");
+}
+
+/**
+ * @param {CheckView} check
+ * @param {string} paper the paper that is cited above the checks
+ * @param {string} section its section that is cited there, if any
+ */
+function renderCheck(check, paper, section) {
+  const { test, finding, outcome, rule, isOverridden } = check;
+  const [symbol, label] = OUTCOMES[outcome];
+  return html`<li class="${outcome} ${isOverridden ? "red" : ""}" title="${rule.words} (${rule.source})">
+    ${icon(symbol)}
+    <p><span class="sr">${label}: </span>${isOverridden ? html`<b>Rule off:</b> ` : nothing}${test}${finding ? html`: <b>${finding}</b>` : nothing}</p>
+    ${renderHeading(check, paper, section)}
+  </li>`;
+}
+
+/**
+ * Renders the part of a check's citation that isn't given above the checks.
+ * @param {CheckView} check
+ * @param {string} paper
+ * @param {string} section
+ */
+function renderHeading(check, paper, section) {
+  const heading = check.paper === paper ? check.heading : `${check.paper} ${check.heading}`.trim();
+  if (!heading || heading === section) return nothing;
+
+  const [, name, number] = NUMBERED_RULE.exec(heading) ?? [];
+  if (name === section) return html`<span class="dim"><span class="sr">${name} </span>${number}</span>`;
+  return html`<span class="heading">${heading}</span>`;
+}
+
+/** @param {FramedCard} card */
+function renderChanges({ changes, timers, disk, checks, frame }) {
+  const effects = [...timers.map(({ name, change }) => `${name} ${change}`), ...(disk ? [DISK[disk]] : [])];
+  const isEmpty = changes.length + effects.length === 0;
+  if (isEmpty && checks.length === 0) return nothing;
+
+  const tables = tablesOf(changes).map(
+    (rows) => html`<dl>${rows.map((change) => renderChange(change, frame))}</dl>`,
+  );
+  const summary = isEmpty ? "nothing" : effects.join(", ");
+  return html`<section>
+    <h3>Changed</h3>
+    <div class="tables">${tables}</div>
+    ${summary ? html`<p class="effects">${summary}</p>` : nothing}
+  </section>`;
+}
+
+/**
+ * Groups the changes into tables. Several log entries get one of their own.
+ * @param {VariableChange[]} changes
+ */
+function tablesOf(changes) {
+  const entries = changes.filter(({ entryBefore, entryAfter }) => entryBefore || entryAfter);
+  const tables =
+    entries.length > 1 ? [entries, changes.filter((change) => !entries.includes(change))] : [changes];
+  return tables.filter((rows) => rows.length > 0);
+}
+
+/**
+ * @param {VariableChange} change
+ * @param {Frame} frame
+ */
+function renderChange({ name, before, after, entryBefore, entryAfter }, frame) {
+  const stateOf = commandStates(frame);
+  const old = entryBefore ? renderEntry(entryBefore, frame) : withChips(before ?? "none", stateOf);
+  const now = entryAfter ? renderEntry(entryAfter, frame) : withChips(after ?? "deleted", stateOf);
+  return html`<div class="change">
+    <dt translate="no">${name}</dt>
+    <dd><span class=${before === null ? "dim" : nothing} title=${(entryBefore && before) ?? nothing}>${old}</span> <span><span class="dim">→</span> <b title=${(entryAfter && after) ?? nothing}>${now}</b></span></dd>
+  </div>`;
+}
+
+/**
+ * @param {SentMessages} messages
+ * @param {Frame} frame
+ */
+function renderSent({ kind, to, fields, isWaiting }, frame) {
+  const details = fields.map(
+    (field) =>
+      html`<div class="field"><span translate="no">${field.name}</span> ${renderValue(field, frame)}</div> `,
+  );
+  return html`<section class="sent">
+    <h3>${isWaiting ? "Will send" : "Sent"}</h3>
+    <b>${kind}</b> to ${to.join(", ")}${isWaiting ? " once the write is saved" : nothing}
+    ${details.length > 0 ? html`<div class="details">${details}</div>` : nothing}
+  </section>`;
+}
+
+define("playground-step-card", PlaygroundStepCard);

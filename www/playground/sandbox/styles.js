@@ -1,0 +1,311 @@
+// The sandbox's grid. It only depends on the size class (see size.js) and on the number of servers. No selector looks
+// at the state of the run, so nothing moves when the user steps, acts or opens a tab.
+
+import { css } from "../../ui/element.js";
+
+export const sandboxStyles = css`
+  .sandbox-room {
+    height: 100%;
+    overflow: hidden auto;
+    container-type: size;
+  }
+  .sandbox {
+    --margin: 34px;
+    --gap: 24px;
+    --inset: 18px;
+    --playback: 216px;
+    --bar-gap: 20px;
+    box-sizing: border-box;
+    display: grid;
+    gap: 0 var(--gap);
+    height: 100%;
+    padding: 0 var(--margin);
+  }
+  .sandbox > * {
+    min-width: 0;
+    min-height: 0;
+  }
+  /* The browser reuses what it has painted of a stacking context, for as long as nothing in it changes. */
+  .sandbox > :is(.head, playground-log-grid, .tabs, .time) {
+    isolation: isolate;
+  }
+
+  .sandbox[data-size="wide"] {
+    grid-template:
+      "head head panel" 92px
+      "stage logs panel" minmax(0, 1fr)
+      "tools tools panel" 56px
+      "bar bar bar" 68px
+      / minmax(0, 1fr) clamp(300px, 27.9cqw, 460px) clamp(300px, 29.3cqw, 480px);
+  }
+  .sandbox[data-size="tall"] {
+    --gap: 40px;
+    --inset: 22px;
+    --pitch: 32px;
+    grid-template:
+      "head panel" 88px
+      "stage panel" minmax(0, 1fr)
+      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + var(--around-logs, 73px))
+      "tools panel" 68px
+      "bar bar" 68px
+      / minmax(0, 1fr) clamp(300px, 32cqw, 520px);
+  }
+  .sandbox[data-size="beside"] {
+    --margin: clamp(16px, 16.7cqw - 91px, 34px);
+    --gap: clamp(16px, 3.2cqw, 24px);
+    --pitch: 32px;
+    --bar-gap: 14px;
+    --playback: 200px;
+    min-height: 480px;
+    padding-left: var(--gap);
+    grid-template:
+      "head panel" clamp(74px, 10cqh, 88px)
+      "stage panel" minmax(0, 1fr)
+      "logs panel" calc(min(var(--servers) * var(--pitch), 17cqh) + 24px)
+      "tools panel" 58px
+      "bar bar" 68px
+      / minmax(0, 1fr) clamp(240px, 38.5cqw, 420px);
+  }
+  .sandbox[data-size="short"] {
+    --margin: 14px;
+    --gap: 14px;
+    --pitch: 30px;
+    --bar-gap: 12px;
+    --toolbar: clamp(170px, 23cqw, 220px);
+    min-height: 280px;
+    grid-template:
+      "head head panel" 72px
+      "stage logs panel" minmax(0, 1fr)
+      "bar bar bar" 56px
+      / minmax(0, 1fr) 27cqw max(31cqw, 216px);
+  }
+  .sandbox[data-size="stack"] {
+    --margin: 12px;
+    --pitch: clamp(23px, 3cqh, 32px);
+    --head: clamp(72px, 13cqh, 104px);
+    --logs: calc(min(var(--servers) * var(--pitch), 24cqh) + 26px);
+    min-height: 560px;
+    grid-template:
+      "head" var(--head)
+      "stage" minmax(170px, 52fr)
+      "logs" var(--logs)
+      "panel" minmax(0, 48fr)
+      "bar" 92px
+      / minmax(0, 1fr);
+  }
+  .sandbox:is([data-size="short"], [data-size="stack"]) {
+    --inset: 12px;
+    --playback: clamp(150px, 21cqw, 216px);
+  }
+
+  .sandbox > .head {
+    --s2: 16px;
+    --s3: 26px;
+    grid-area: head;
+    container-type: size;
+  }
+  .sandbox:is([data-size="short"], [data-size="stack"], [data-size="beside"]) > .head {
+    --s2: var(--s1);
+    --s3: 20px;
+  }
+
+  /* The host sizes its story bar for a column. */
+  .sandbox-room .sandbox > .head > playground-story:not([hidden]) {
+    width: auto;
+    min-height: 0;
+    margin: 0;
+  }
+
+  .sandbox > .cluster {
+    position: relative;
+    display: grid;
+    grid-area: stage;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    margin-bottom: 6px;
+  }
+  .sandbox .cluster > * {
+    min-height: 0;
+  }
+  .sandbox playground-rows {
+    align-self: center;
+    max-height: 100%;
+    overflow-y: auto;
+  }
+  .sandbox .mark {
+    position: absolute;
+    inset: auto auto -6px 0;
+    margin: 0;
+    padding: 0;
+    color: var(--dim);
+    font-size: var(--s1);
+    pointer-events: none;
+  }
+  .sandbox > playground-log-grid {
+    grid-area: logs;
+  }
+  .sandbox[data-size="wide"] > playground-log-grid {
+    --pitch: 38px;
+  }
+  .sandbox[data-size="stack"] > playground-log-grid {
+    margin-bottom: 6px;
+  }
+
+  .sandbox > .tabs {
+    grid-area: panel;
+    margin-bottom: 12px;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: 14px;
+    outline: none;
+    background: var(--raised);
+  }
+  .sandbox playground-why {
+    --ground: var(--raised);
+    padding: 0 var(--inset) 12px;
+    border-top: 10px solid var(--raised);
+  }
+  .sandbox[data-size="short"] > .tabs {
+    margin-bottom: 8px;
+  }
+  .sandbox[data-size="stack"] > .tabs {
+    margin: 0 calc(-1 * var(--margin));
+    border-width: 1px 0 0;
+    border-radius: 0;
+  }
+
+  /* A notice floats over the end of the panel, so that it covers neither the cluster nor the logs. */
+  .sandbox-room .sandbox > .notice {
+    position: static;
+    z-index: 2;
+    grid-area: panel;
+    align-self: end;
+    max-width: none;
+    margin: 0 8px 20px;
+    padding-left: 12px;
+    box-shadow: 0 4px 16px rgb(0 0 0 / 14%);
+    font-size: var(--s1);
+  }
+
+  .sandbox > .tools {
+    display: flex;
+    grid-area: tools;
+    align-items: center;
+    gap: 12px;
+    align-self: end;
+    height: 38px;
+    margin-bottom: 12px;
+  }
+  .sandbox playground-toolbar {
+    flex: 1;
+    min-width: 0;
+  }
+  .sandbox .checks {
+    display: grid;
+    flex: none;
+    justify-items: end;
+    width: 180px;
+    color: var(--dim);
+    font-size: var(--s1);
+    line-height: 1.15;
+  }
+  .sandbox .checks button {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    min-height: 24px;
+    text-align: right;
+    text-decoration-line: none;
+  }
+  .sandbox .checks button:hover {
+    text-decoration-line: underline;
+  }
+  .sandbox .checks .red {
+    color: var(--red);
+    font-weight: 650;
+  }
+  /* The toolbar needs the whole row. The headline and the Events tab report the same things. */
+  @container (width < 1100px) {
+    .sandbox[data-size="tall"] .checks {
+      display: none;
+    }
+  }
+
+  /* The bar's parts share one grid area rather than a parent, so that the main actions can come first in the tab order. */
+  .sandbox::before {
+    content: "";
+    grid-area: bar;
+    margin: 0 calc(-1 * var(--margin));
+    border-top: 1px solid var(--line);
+  }
+  .sandbox[data-size="beside"]::before {
+    margin-left: calc(-1 * var(--gap));
+  }
+  .sandbox > playground-playback {
+    grid-area: bar;
+    align-self: center;
+    width: var(--playback);
+  }
+  .sandbox > .time {
+    display: flex;
+    grid-area: bar;
+    align-items: center;
+    gap: calc(var(--bar-gap) - 6px);
+    align-self: center;
+    height: 50px;
+    margin-left: calc(var(--playback) + var(--bar-gap));
+    font-size: var(--s1);
+  }
+  .sandbox playground-track {
+    flex: 1;
+    min-width: 0;
+    height: 100%;
+  }
+  .sandbox .time > button {
+    display: flex;
+    flex: none;
+    align-items: center;
+    justify-content: center;
+    gap: 4px;
+    min-width: 32px;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--dim);
+  }
+  .sandbox .time > button:hover {
+    color: var(--ink);
+  }
+  .sandbox .time > .speed {
+    justify-content: end;
+    width: 4.4em;
+  }
+
+  .sandbox[data-size="short"] > .time > .options {
+    margin-left: calc(var(--toolbar) + var(--bar-gap));
+  }
+  .sandbox[data-size="short"] > .tools {
+    z-index: 1;
+    grid-area: bar;
+    place-self: center end;
+    width: var(--toolbar);
+    height: auto;
+    margin: 0 38px 0 0;
+  }
+
+  .sandbox[data-size="stack"] > .time {
+    align-self: start;
+    height: 34px;
+    margin: 3px 0 0;
+  }
+  .sandbox[data-size="stack"] > :is(playground-playback, .tools) {
+    grid-area: bar;
+    align-self: end;
+    width: min(50% - 4px, 260px);
+    height: auto;
+    margin: 0 0 7px;
+  }
+  .sandbox[data-size="stack"] > .tools {
+    z-index: 1;
+    justify-self: end;
+  }
+`;

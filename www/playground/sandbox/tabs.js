@@ -1,0 +1,76 @@
+// Connects the panel's tabs to the run.
+
+import "../../views/panel/panel.js";
+import "./feed.js";
+import "./step-card.js";
+import { html, nothing } from "../../ui/element.js";
+import { radioItem, section, submenu } from "../../ui/menu-item.js";
+
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Sandbox } from "./sandbox.js" */
+
+/** @param {Sandbox} sandbox */
+export function renderTabs(sandbox) {
+  const { owner, host } = sandbox;
+  const { player, stamp } = owner;
+
+  /** @type {(handler: (detail: any) => unknown) => (event: CustomEvent) => unknown} */
+  const handle = (handler) => (event) => owner.reportErrors(Promise.resolve(handler(event.detail)));
+  /** @param {Call[]} calls */
+  const act = (calls) => owner.act(...sandbox.placeClients(calls));
+  /** @param {{ calls: Call[], on: boolean }} change */
+  const setManual = async ({ calls, on }) => {
+    if (await act(calls)) await player.setScale(on ? "steps" : "time");
+  };
+
+  return html`
+    <section class="tabs" tabindex="-1" aria-label="About this run">
+      <playground-panel .view=${sandbox.view} .tab=${sandbox.tab} .isCovered=${Boolean(owner.why?.why)}
+        @tab=${handle((tab) => sandbox.openTab(tab))}
+        @more=${handle((request) => offerMore(sandbox, request))}
+        @step=${handle((call) => sandbox.stepper.perform(call))}
+        @do=${handle((calls) => act(Array.isArray(calls[0]) ? calls : [calls]))}
+        @manual=${handle(setManual)}
+        @firing=${handle((detail) => player.go(["toFiring", detail]))}
+        @rule=${handle((detail) => act([["switchRule", detail]]))}
+        @command=${handle(({ client, target, command }) => act([["submit", [client, target, command]]]))}
+        @ends=${handle((ends) => sandbox.select({ ends }))}
+        @server=${handle((server) => sandbox.select({ server, asked: null }))}
+        @jump=${handle((position) => player.go(["seek", [position]]))}>
+        ${host.renderTask ? html`<div slot="task">${host.renderTask()}</div>` : nothing}
+        <playground-feed slot="events" .player=${player} .stamp=${stamp}></playground-feed>
+        ${renderCard(sandbox)} ${owner.renderWhy()}
+      </playground-panel>
+    </section>`;
+}
+
+/** @param {Sandbox} sandbox */
+function renderCard({ card, tab }) {
+  if (card) return html`<playground-step-card slot="card" .card=${card}></playground-step-card>`;
+  if (tab !== "step") return nothing;
+  return html`<p slot="card" class="dim">Press Step to run one event and see what its server checked and changed.</p>`;
+}
+
+/**
+ * Opens the menu of the tabs that aren't in the panel's bar, and of the host's tools.
+ * @param {Sandbox} sandbox
+ * @param {{ button: HTMLElement, tabs: { key: string, name: string }[] }} request
+ */
+function offerMore(sandbox, { button, tabs }) {
+  const { owner, host } = sandbox;
+  const choices = tabs.map(({ key, name }) =>
+    radioItem(name, key === sandbox.tab, () => sandbox.openTab(key)),
+  );
+  const items = host.tools?.().then((tools) => [...choices, ...section([submenu("Tools", tools)])]);
+  return owner.openMenu("More", items ?? choices, { currentTarget: button });
+}
+
+/**
+ * Moves the keyboard focus to the tabs.
+ * @param {Sandbox} sandbox
+ */
+export async function focusTabs({ owner }) {
+  await owner.updateComplete;
+  const tabs = /** @type {HTMLElement | null} */ (owner.renderRoot.querySelector(".sandbox .tabs"));
+  if (!tabs?.matches(":focus-within")) tabs?.focus({ preventScroll: true });
+}

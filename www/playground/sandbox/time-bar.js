@@ -1,0 +1,157 @@
+// The part of the bottom bar that follows the playback buttons: the track, the speed, and the menu of everything that
+// doesn't have a button of its own.
+
+import "../../views/timeline/track.js";
+import { isManual } from "../../engine/manual-mode.js";
+import { html, nothing } from "../../ui/element.js";
+import { checkboxItem, menuItem, radioItem, section, submenu } from "../../ui/menu-item.js";
+import { icon } from "./icons.js";
+import { isCompact } from "./size.js";
+import { RATES, rateOf, setPaced, setRate } from "./speed.js";
+
+/** @import { Item } from "../../views/run/action-menus.js" */
+/** @import { Picture, Sandbox } from "./sandbox.js" */
+
+/** @param {Sandbox} sandbox */
+export function renderTimeBar(sandbox) {
+  const { owner, host, size } = sandbox;
+  const { player, stamp } = owner;
+
+  /** @param {Event} event */
+  const offerSpeeds = (event) => owner.openMenu("Speed", speedItems(sandbox), event);
+  /** @param {Event} event */
+  const offerOptions = (event) => owner.openMenu("Options", optionItems(sandbox), event);
+
+  const speed = player.pacing.even ? `${rateOf(player)}×` : "Auto";
+  const speedButton = html`
+    <button class="speed" aria-haspopup="menu" aria-label="Speed: ${speed}" @click=${offerSpeeds}>
+      ${speed}${icon("down")}
+    </button>`;
+
+  return html`
+    <div class="time">
+      <playground-track .player=${player} .stamp=${stamp} .flags=${host.flags?.()} .stops=${sandbox.stops}>
+      </playground-track>
+      ${size === "short" ? nothing : speedButton}
+      <button class="options" aria-haspopup="menu" aria-label="Options" title="Options" @click=${offerOptions}>
+        ${icon("dots")}
+      </button>
+    </div>`;
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @returns {Item[]}
+ */
+function speedItems({ owner: { player }, isInExperiment }) {
+  const { even } = player.pacing;
+  const rates = RATES.map((rate) =>
+    radioItem(`${rate}× real time`, even && rate === rateOf(player), () => setRate(player, rate)),
+  );
+  if (!isInExperiment) return rates;
+
+  const paced = radioItem("Auto", !even, () => setPaced(player));
+  return [{ ...paced, note: "Slow while messages matter, and quick in between" }, ...rates];
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @returns {Item[]}
+ */
+function optionItems(sandbox) {
+  const playback = playbackItems(sandbox);
+  const pictures = section(pictureItems(sandbox), "Draw the cluster as");
+  const others = sandbox.host.options?.() ?? [];
+  if (!isCompact(sandbox.size)) return [...playback, ...others, ...pictures, ...section(logItems(sandbox))];
+
+  return [
+    ...actionItems(sandbox),
+    ...section([...playback, ...others]),
+    ...section([submenu("Draw the cluster as", pictureItems(sandbox)), ...logItems(sandbox)]),
+  ];
+}
+
+/**
+ * Returns the actions that a compact toolbar has no buttons for.
+ * @param {Sandbox} sandbox
+ * @returns {Item[]}
+ */
+function actionItems(sandbox) {
+  const { owner } = sandbox;
+  const toolbar = owner.renderRoot.querySelector("playground-toolbar");
+  const [client] = owner.player.frame?.clients ?? [];
+  if (!toolbar) return [];
+
+  const partitions = submenu("Other partitions", toolbar.partitionItems());
+  if (!client) return [partitions];
+
+  const typeCommand = () => owner.reportErrors(sandbox.reveal("clients", { asked: { client: client.name } }));
+  return [
+    submenu(`Submit ${toolbar.shortCommand} to`, toolbar.serverItems()),
+    menuItem("Type a command…", typeCommand),
+    partitions,
+  ];
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @returns {Item[]}
+ */
+function playbackItems(sandbox) {
+  const { owner, stepper, size } = sandbox;
+  const { player } = owner;
+  const firstAction = player.window?.actions[0];
+
+  const skip = checkboxItem("Skip heartbeats", stepper.skipsHeartbeats, (isOn) => {
+    stepper.skipsHeartbeats = isOn;
+  });
+  const replay = async () => {
+    const end = player.visited.time;
+    await player.go(["seek", [Math.max(0, (firstAction?.position ?? 0) - 1)]]);
+    player.playTo(({ at }) => at >= end);
+  };
+  const whyNoReplay = firstAction ? "" : "You haven't acted yet";
+
+  return [
+    ...(player.frame && isManual(player.frame) ? [] : [skip]),
+    ...(sandbox.hasExperiment ? [] : [menuItem("Replay", () => owner.reportErrors(replay()), whyNoReplay)]),
+    ...(size === "short" ? [submenu("Speed", speedItems(sandbox))] : []),
+  ];
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @returns {Item[]}
+ */
+function pictureItems(sandbox) {
+  /**
+   * @param {string} label
+   * @param {Picture} picture
+   */
+  const choice = (label, picture) =>
+    radioItem(label, sandbox.picture === picture, () => sandbox.draw(picture));
+
+  return [
+    choice("Ring", "ring"),
+    choice("Timeline by server", "timeline"),
+    ...(sandbox.host.renderDiagram ? [choice("Message diagram", "diagram")] : []),
+  ];
+}
+
+/**
+ * Returns the switches that a compact log grid has no room for.
+ * @param {Sandbox} sandbox
+ * @returns {Item[]}
+ */
+function logItems(sandbox) {
+  const label = sandbox.owner.renderRoot.querySelector("playground-log-grid")?.progressLabel;
+  if (!sandbox.hasSmallLogs) return [];
+
+  const { showsLegend, showsProgress } = sandbox.logs;
+  return [
+    checkboxItem("Log legend", showsLegend, (isOn) => sandbox.showInLogs({ showsLegend: isOn })),
+    ...(label
+      ? [checkboxItem(label, showsProgress, (isOn) => sandbox.showInLogs({ showsProgress: isOn }))]
+      : []),
+  ];
+}

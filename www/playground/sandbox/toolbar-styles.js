@@ -1,0 +1,183 @@
+// Styles for the toolbar. It is always one row, so it drops what it has no room for.
+
+import { css } from "../../ui/element.js";
+
+export const toolbarStyles = css`
+  :host {
+    position: relative;
+    container-type: inline-size;
+    font-size: var(--s1);
+  }
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  .bar[inert] {
+    visibility: hidden;
+  }
+
+  .group {
+    display: flex;
+    flex: none;
+    height: 38px;
+    overflow: hidden;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    background: var(--raised);
+  }
+  .group > * {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 6px;
+    min-height: 0;
+    padding: 0 10px;
+    border: 0;
+    border-radius: 0;
+    background: none;
+    font-weight: 650;
+    white-space: nowrap;
+  }
+  .group > * + * {
+    border-left: 1px solid var(--line);
+  }
+  .group :focus-visible {
+    border-radius: 9px;
+    outline-offset: -3px;
+  }
+  .group > [aria-disabled="true"]:enabled,
+  .group > [aria-disabled="true"]:hover:enabled {
+    background: none;
+    color: var(--dim);
+    cursor: default;
+  }
+  .group > input {
+    width: 6em;
+    min-width: 0;
+    padding: 0 0 0 10px;
+    font:
+      var(--s1) ui-monospace,
+      "SF Mono",
+      Menlo,
+      Consolas,
+      monospace;
+  }
+  .group > .more {
+    padding: 0 7px;
+  }
+  form.group {
+    flex-shrink: 1;
+  }
+  .network {
+    margin-left: 10px;
+  }
+
+  .servers > * {
+    width: 32px;
+    padding: 0;
+  }
+  .many .servers > * {
+    width: 28px;
+  }
+  .servers .down {
+    color: var(--dim);
+    font-weight: 400;
+  }
+  .servers .stale,
+  .servers .stale:hover:enabled {
+    background: var(--past);
+    color: var(--on-now);
+  }
+  .servers .leader,
+  .servers .leader:hover:enabled {
+    background: var(--now);
+    color: var(--on-now);
+  }
+  .servers [aria-pressed="true"],
+  .servers [aria-pressed="true"]:hover:enabled {
+    background: var(--ink);
+    color: var(--ground);
+  }
+
+  /* If the servers' buttons don't fit, a menu takes their place. */
+  .group > .narrow {
+    display: none;
+  }
+  .most .targets {
+    display: none;
+  }
+  .most .group > .narrow {
+    display: flex;
+  }
+  @container (width < 700px) {
+    .many .wide,
+    .many .symbol:not(.more .symbol) {
+      display: none;
+    }
+  }
+  @container (width < 600px) {
+    .wide,
+    .symbol:not(.more .symbol),
+    .many .targets {
+      display: none;
+    }
+    .many .group > .narrow {
+      display: flex;
+    }
+  }
+  @container (width < 500px) {
+    .targets {
+      display: none;
+    }
+    .group > .narrow {
+      display: flex;
+    }
+    .network {
+      margin-left: 0;
+    }
+  }
+
+  :host([compact]) .bar .group {
+    flex: 4 1 0;
+    min-width: 0;
+    height: 44px;
+    margin: 0;
+    border-radius: 12px;
+  }
+  :host([compact]) .bar .submit {
+    flex-grow: 5;
+  }
+  :host([compact]) .bar button {
+    flex: 1;
+    min-width: 0;
+    padding: 0 4px;
+  }
+  .submit button span {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+
+  /* The chooser floats over the toolbar, and grows upwards if it needs more than one row. */
+  .chooser {
+    position: absolute;
+    inset: auto auto -7px -7px;
+    z-index: 3;
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 6px;
+    width: max-content;
+    max-width: max(100cqw + 14px, 300px);
+    padding: 6px;
+    border: 1px solid var(--edge);
+    border-radius: 14px;
+    background: var(--raised);
+  }
+  :host([compact]) .chooser {
+    inset: auto 0 0 auto;
+  }
+  .prompt {
+    padding: 0 6px;
+  }
+`;

@@ -1,0 +1,252 @@
+// The toolbar for acting on the cluster: submit a command to the leader or to any server, partition the network, and
+// heal it. A compact toolbar only has two buttons, and the time bar's menu offers its other actions.
+
+import { live } from "lit/directives/live.js";
+import { leadersOf } from "../../engine/leaders.js";
+import { nextValue } from "../../engine/next-value.js";
+import { decidesOneValue, termsOf } from "../../engine/terms.js";
+import { commandOf } from "../../engine/typed-command.js";
+import { BaseElement, define, html, nothing } from "../../ui/element.js";
+import { menuItem } from "../../ui/menu-item.js";
+import { base, controls } from "../../ui/styles.js";
+import { MAX_SERVERS } from "./fresh-cluster.js";
+import { icon, iconStyles } from "./icons.js";
+import { clientFor, leaderMinority, partitionCall } from "./partitions.js";
+import { toolbarStyles } from "./toolbar-styles.js";
+
+/** @import { Frame } from "../../engine/types" */
+/** @import { RunElement } from "../../views/run/run-element.js" */
+
+/** With more servers than this, their buttons are narrower. */
+const MAX_WIDE_BUTTONS = 6;
+/** Matches a write of a number, such as `set x=1` or `x=1`, and captures the number separately. */
+const NUMERIC_WRITE = /^((?:set .*|\S+)=)(\d{1,9})$/;
+
+export class Toolbar extends BaseElement {
+  static properties = {
+    owner: { attribute: false },
+    frame: { attribute: false },
+    typed: { attribute: false },
+    side: { attribute: false },
+    compact: { type: Boolean },
+  };
+
+  static styles = [base, controls, iconStyles, toolbarStyles];
+
+  constructor() {
+    super();
+    /** @type {RunElement | null} */
+    this.owner = null;
+    /** @type {Frame | null} */
+    this.frame = null;
+    /**
+     * The command that the user typed, or null to offer the next value of x.
+     * @type {string | null}
+     */
+    this.typed = null;
+    /**
+     * The servers picked so far, while the user is choosing the sides of a partition.
+     * @type {string[] | null}
+     */
+    this.side = null;
+    this.compact = false;
+  }
+
+  get command() {
+    return this.typed ?? (this.frame ? `set x=${nextValue(this.frame)}` : "");
+  }
+
+  /** The command as a label, such as `x=4`. */
+  get shortCommand() {
+    return this.command.replace(/^set /, "");
+  }
+
+  /** False for a protocol in which any server may propose. */
+  get hasLeaders() {
+    const info = this.owner?.player.info;
+    return Boolean(info && !decidesOneValue(info));
+  }
+
+  /** The leader of the newest term, if there is one. */
+  get leader() {
+    return (this.frame && this.hasLeaders && leadersOf(this.frame)[0]?.name) || null;
+  }
+
+  /**
+   * Sends a command, and then offers the next value so that every write can be told apart.
+   * @param {string | null} [server] null lets the client choose
+   * @param {string} [command]
+   */
+  async submit(server = this.leader, command = this.command.trim() || "set x=1") {
+    const { owner, frame, typed } = this;
+    const client = frame && clientFor(frame, server);
+    if (!owner || !client) return;
+    const isDone = await owner.act(["submit", [client, server, commandOf(command)]]);
+    if (isDone && typed?.trim() === command)
+      this.typed = command.replace(NUMERIC_WRITE, (_, key, value) => key + (Number(value) + 1));
+  }
+
+  /** @param {string[]} [side] the servers to separate from the rest */
+  partition(side) {
+    const { owner, frame } = this;
+    this.side = null;
+    const seats = owner?.player.info?.seats;
+    if (frame && frame.nodes.length > 1)
+      owner?.act(partitionCall(frame, [side ?? leaderMinority(frame, seats)], seats));
+  }
+
+  heal() {
+    if (this.frame?.cuts.length) this.owner?.act(["heal"]);
+  }
+
+  render() {
+    const { frame, side } = this;
+    if (!frame) return nothing;
+
+    return html`
+      <div class="bar ${sizeClass(frame)}" role="group" aria-label="Act on the cluster" ?inert=${side !== null}>
+        ${this.compact ? this.renderCompact(frame) : this.renderFull(frame)}
+      </div>
+      ${side ? this.renderChooser(frame, side) : nothing}`;
+  }
+
+  /**
+   * Heal is only marked as disabled, because disabling it would take the keyboard focus away.
+   * @param {Frame} frame
+   */
+  renderFull(frame) {
+    const isAlone = frame.nodes.length < 2;
+    /** @param {Event} event */
+    const offerPartitions = (event) => this.owner?.openMenu("Partition", this.partitionItems(), event);
+
+    return html`
+      ${frame.clients.length > 0 ? this.renderSubmit(frame) : html`<span class="dim">This run has no clients.</span>`}
+      <span class="group network">
+        <button title="Put the leader in a minority (X)" ?disabled=${isAlone} @click=${() => this.partition()}>
+          ${icon("cut")}Partition
+        </button>
+        <button class="more" aria-haspopup="menu" aria-label="Other partitions" ?disabled=${isAlone}
+          @click=${offerPartitions}>${icon("down")}</button>
+      </span>
+      <span class="group">
+        <button title="Restore every link (H)" aria-disabled=${frame.cuts.length === 0} @click=${this.heal}>
+          ${icon("link")}Heal
+        </button>
+      </span>`;
+  }
+
+  /** @param {Frame} frame */
+  renderCompact({ nodes, clients, cuts }) {
+    const isCut = cuts.length > 0;
+    return html`
+      <span class="group submit">
+        <button ?disabled=${clients.length === 0} @click=${() => this.submit()}>
+          <span>Submit ${this.shortCommand}</span>
+        </button>
+      </span>
+      <span class="group network">
+        <button ?disabled=${nodes.length < 2 && !isCut} @click=${() => (isCut ? this.heal() : this.partition())}>
+          ${isCut ? "Heal" : "Partition"}
+        </button>
+      </span>`;
+  }
+
+  /** @param {Frame} frame */
+  renderSubmit({ nodes, quorums }) {
+    const { leader } = this;
+    const onInput = (/** @type {Event} */ { target }) => {
+      this.typed = /** @type {HTMLInputElement} */ (target).value;
+    };
+    const onSubmit = (/** @type {Event} */ event) => {
+      event.preventDefault();
+      this.submit();
+    };
+    /** @param {Event} event */
+    const offerServers = (event) =>
+      this.owner?.openMenu(`Submit ${this.command} to`, this.serverItems(), event);
+
+    const { stale } = termsOf({ nodes, quorums });
+    const buttons = nodes.map(({ name, up }) => {
+      const look = !up ? "down" : !leader ? "" : stale.has(name) ? "stale" : name === leader ? "leader" : "";
+      return html`<button class=${look} aria-label="Submit to ${name}" @click=${() => this.submit(name)}>${name}</button>`;
+    });
+    return html`
+      <form class="group" @submit=${onSubmit}>
+        <input aria-label="Command to submit" maxlength="256" spellcheck="false" autocomplete="off" autocapitalize="off" .value=${live(this.command)} @input=${onInput}>
+        <button title="Submit this command (S)"><span>Submit${this.hasLeaders ? html`<span class="wide"> to leader</span>` : nothing}</span></button>
+        <button type="button" class="more narrow" aria-haspopup="menu" aria-label="Choose a server to submit to" @click=${offerServers}>${icon("down")}</button>
+      </form>
+      <span class="group servers targets" translate="no">${buttons}</span>`;
+  }
+
+  /**
+   * @param {Frame} frame
+   * @param {string[]} side
+   */
+  renderChooser({ nodes }, side) {
+    const toggle = (/** @type {string} */ name) => {
+      this.side = side.includes(name) ? side.filter((other) => other !== name) : [...side, name].sort();
+    };
+    const isValid = side.length > 0 && side.length < nodes.length;
+    return html`
+      <div class="chooser ${sizeClass({ nodes })}" role="group" aria-label="Choose the sides of the partition">
+        <span class="prompt">Pick the servers on one side:</span>
+        <span class="group servers" translate="no">
+          ${nodes.map(({ name }) => html`<button aria-pressed=${side.includes(name)} @click=${() => toggle(name)}>${name}</button>`)}
+        </span>
+        <span class="group">
+          <button ?disabled=${!isValid} @click=${() => this.partition(side)}>${icon("cut")}Partition</button>
+        </span>
+        <span class="group"><button @click=${() => (this.side = null)}>Cancel</button></span>
+      </div>`;
+  }
+
+  /** @param {import("lit").PropertyValues} changed */
+  updated(changed) {
+    // The button that had the focus has just been replaced.
+    const wasChoosing = Boolean(changed.get("side"));
+    if (changed.has("side") && wasChoosing !== Boolean(this.side))
+      /** @type {HTMLElement | null} */ (
+        this.renderRoot.querySelector(this.side ? ".chooser button" : ".network button")
+      )?.focus();
+  }
+
+  /** Returns a menu item for each server that the command could be sent to. */
+  serverItems() {
+    return (this.frame?.nodes ?? []).map(({ name, up, role }) =>
+      menuItem(`${name} (${up ? role.toLowerCase() : "down"})`, () => this.submit(name)),
+    );
+  }
+
+  /** Returns the menu items for the partitions that have no button. */
+  partitionItems() {
+    const { leader, frame } = this;
+    const follower = frame?.nodes.findLast(({ up, kind }) => up && kind !== "leading")?.name;
+    const isolate = (
+      /** @type {string} */ label,
+      /** @type {string | null} */ name,
+      /** @type {string} */ why,
+    ) =>
+      name ? menuItem(`${label}, ${name}`, () => this.partition([name])) : menuItem(label, () => {}, why);
+    return [
+      ...(this.hasLeaders
+        ? [
+            isolate("Isolate the leader", leader, "There is no leader right now"),
+            isolate("Isolate a follower", follower ?? null, "No follower is running"),
+          ]
+        : [isolate("Isolate a server", follower ?? null, "No server is running")]),
+      menuItem("Choose sides…", () => (this.side = [])),
+    ];
+  }
+}
+
+/**
+ * Returns the classes that make room for a large cluster.
+ * @param {Pick<Frame, "nodes">} frame
+ */
+function sizeClass({ nodes }) {
+  if (nodes.length > MAX_SERVERS) return "many most";
+  return nodes.length > MAX_WIDE_BUTTONS ? "many" : "";
+}
+
+define("playground-toolbar", Toolbar);

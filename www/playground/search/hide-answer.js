@@ -1,0 +1,106 @@
+// Filters the engine's results during the quiz. Events are described in plain sentences, with nothing that
+// the rules or the checks said about them. The run has no link until the user has answered.
+
+/** @import { Caption, Explanation, Feed, Frame, Moment, StepCard } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+
+/** @typedef {(calls: Call[]) => Promise<unknown[]>} Ask */
+/**
+ * Describes the event at a position in a plain sentence.
+ * @typedef {(position: number) => string} Describe
+ */
+
+const HIDDEN = "That would give the answer away. Choose one of the four rules first.";
+/** The methods whose results would name the rule. */
+const REFUSED = new Set(["why", "link", "shared", "asTold", "ways", "difference"]);
+/** An empty verdict, because a violated invariant would be a clue. */
+const NO_VERDICT = { holds: 0, of: 0, broken: [], promises: [] };
+
+/**
+ * Removes anything that would reveal the rule from the results of some calls.
+ * @param {Call[]} calls
+ * @param {unknown[]} results
+ * @param {Ask} ask calls the engine without this filter
+ * @returns {Promise<unknown[]>}
+ */
+export async function hideAnswer(calls, results, ask) {
+  if (calls.some(([method]) => REFUSED.has(method))) throw new Error(HIDDEN);
+  const mentioned = calls.flatMap(([method], n) => positions(method, results[n]));
+  const wanted = [...new Set(mentioned)];
+  if (wanted.length === 0) return results.map((result, n) => hidden(calls[n][0], result, () => ""));
+  const questions = wanted.map((position) => /** @type {Call} */ (["explain", [position]]));
+  const events = /** @type {Explanation[]} */ (await ask(questions));
+  /** @type {Describe} */
+  const describe = (position) => events[wanted.indexOf(position)].event;
+  return results.map((result, n) => hidden(calls[n][0], result, describe));
+}
+
+/**
+ * Returns the positions of the events that a result describes.
+ * @param {string} method
+ * @param {unknown} result
+ * @returns {number[]}
+ */
+function positions(method, result) {
+  if (method === "moments") return /** @type {Moment[]} */ (result).map(({ position }) => position);
+  if (method !== "frame") return [];
+  const { caption, told } = /** @type {Frame} */ (result);
+  return [caption, told].flatMap((words) => (words ? [words.position] : []));
+}
+
+/**
+ * @param {string} method
+ * @param {unknown} result
+ * @param {Describe} describe
+ */
+function hidden(method, result, describe) {
+  switch (method) {
+    case "frame": {
+      const frame = /** @type {Frame} */ (result);
+      const covered = (/** @type {Caption | null} */ caption) =>
+        caption && { ...caption, text: describe(caption.position), rule: null, authored: false };
+      return {
+        ...frame,
+        checks: NO_VERDICT,
+        harm: undefined,
+        outcome: undefined,
+        off: [],
+        caption: covered(frame.caption),
+        told: covered(frame.told),
+      };
+    }
+    case "moments":
+      return /** @type {Moment[]} */ (result).map((moment) => ({
+        ...moment,
+        text: describe(moment.position),
+      }));
+    case "explain":
+      return { .../** @type {Explanation} */ (result), sentences: [] };
+    case "feed": {
+      const feed = /** @type {Feed} */ (result);
+      // The rows for actions include those that name the rule that is off.
+      const visible = (/** @type {Feed["events"]} */ events) =>
+        events.filter(({ kind }) => kind !== "violation" && kind !== "action");
+      const headline = { ...feed.headline, title: "", titleParts: [], body: [], hint: "" };
+      return { ...feed, headline, events: visible(feed.events), later: visible(feed.later) };
+    }
+    case "stepCard":
+      return { .../** @type {StepCard} */ (result), checks: [], rule: null };
+    case "causes":
+      return { causes: [], rule: null, isRuleOff: false, note: HIDDEN };
+    case "rules":
+      return [];
+    case "text":
+      return "";
+    default:
+      return result;
+  }
+}
+
+/**
+ * Returns a counterexample's scenario without the title and captions that would reveal the rule.
+ * @param {string} text
+ */
+export function disguised(text) {
+  return text.replace(/^title .*$/m, 'title "Spot the rule"').replace(/^(caption|look|expect) .*\n/gm, "");
+}

@@ -1,0 +1,19 @@
+// Makes a story's animation as a GIF, for places where scripts aren't allowed.
+
+import { pictureFile } from "../../views/pictures/markup.js";
+import { APPROACH_FRAMES, animationOf } from "../../views/pictures/story.js";
+import { storyMoments } from "../../views/pictures/story-moments.js";
+import { gifOf } from "./gif.js";
+
+/**
+ * @param {Pick<import("./story/script.js").Scratch, "all">} engine an engine with the story open
+ * @param {import("../../views/pictures/story.js").Look} look
+ * @param {(svg: string) => import("./gif.js").Bitmap | Promise<import("./gif.js").Bitmap>} rasterise
+ * @param {Parameters<typeof gifOf>[2]} [watch]
+ */
+export async function storyGif(engine, look, rasterise, watch) {
+  const steps = await storyMoments(engine, APPROACH_FRAMES);
+  // A GIF can't follow the viewer's theme.
+  const frames = animationOf(steps, { ...look, colours: look.colours === "dark" ? "dark" : "light" });
+  return gifOf(frames, ({ draw }) => rasterise(pictureFile(draw())), watch);
+}

@@ -1,0 +1,220 @@
+// The Share dialog. It previews the figure that a run makes, and lets the author word it: as a story with several
+// steps, or as the moment on screen. The link, embed code, picture and animation all come from that.
+//
+// The caller must have defined <consensus-playground>, which is the preview.
+
+import "./story/step-list.js";
+import { copyText } from "../../ui/copy.js";
+import { copyField, Dialog } from "../../ui/dialog.js";
+import { define, html, nothing } from "../../ui/element.js";
+import { errorMessage } from "../../ui/failure.js";
+import { track } from "../../ui/pending.js";
+import { formStyles, layoutStyles } from "./dialog-styles.js";
+import { attributesOf, renderOptions } from "./figure-options.js";
+import { linkNote, renderLinkField } from "./link-field.js";
+import { Outputs } from "./outputs.js";
+import { Sharing } from "./sharing.js";
+import { standaloneOptionsOf } from "./snippets.js";
+
+/** @import { KeyEvent } from "../../engine/types" */
+/** @import { Mode } from "./sharing.js" */
+
+/** The maximum lengths of the title and of a moment's caption, in characters. */
+const MAX_LENGTH = { title: 80, sentence: 200 };
+
+/** @param {Event} event */
+const typed = ({ target }) => /** @type {HTMLInputElement} */ (target).value;
+
+export class ShareDialog extends Dialog {
+  static properties = { said: { state: true } };
+  static styles = [...Dialog.styles, formStyles, layoutStyles];
+
+  heading = "Share";
+  /** The link and the step that the preview was last told to show. */
+  previewed = "";
+
+  /**
+   * @param {import("./sharing.js").Shareable} shareable
+   * @param {import("./uses.js").Use[]} uses
+   */
+  constructor(shareable, uses) {
+    super();
+    this.uses = uses;
+    this.sharing = new Sharing(shareable, () => this.requestUpdate());
+    this.outputs = new Outputs(this, this.sharing);
+    /** @type {unknown} */
+    this.said = "";
+  }
+
+  firstUpdated() {
+    super.firstUpdated();
+    this.box.addEventListener("cancel", (event) => {
+      if (!this.outputs.sheet) return;
+      event.preventDefault(); // Escape closes the sheet first
+      this.outputs.open(null);
+    });
+  }
+
+  disconnectedCallback() {
+    super.disconnectedCallback();
+    this.outputs.encoding?.stop.abort();
+    this.sharing.close();
+  }
+
+  get preview() {
+    return this.renderRoot.querySelector("consensus-playground");
+  }
+
+  content() {
+    const { sharing, outputs } = this;
+    const closeSheet = () => outputs.sheet && outputs.sheet !== "animation" && outputs.open(null);
+
+    return html`
+      ${this.renderTop()}
+      <div class="middle" @pointerdown=${closeSheet} @input=${closeSheet}>
+        <div class="preview">
+          ${this.renderPreview()} ${renderOptions(sharing.options, (change) => sharing.setOptions(change))}
+        </div>
+        <div class="words">${sharing.mode === "steps" ? this.renderSteps() : this.renderMoment()}</div>
+      </div>
+      ${outputs.render()}`;
+  }
+
+  renderTop() {
+    const { sharing } = this;
+    /** @type {(mode: Mode, label: string) => unknown} */
+    const tab = (mode, label) =>
+      html`<button aria-pressed=${sharing.mode === mode} @click=${() => this.setMode(mode)}>${label}</button>`;
+
+    const modes = html`<span class="switch">${tab("steps", "Steps")}${tab("moment", "This moment")}</span>`;
+    const shortcut = html`<button class="plain" @click=${this.copyMoment}>Copy this moment's link</button>`;
+
+    return html`
+      <div class="top">
+        ${sharing.story?.isEditable ? modes : nothing} ${sharing.mode === "steps" ? shortcut : nothing}
+        <button class="close" aria-label="Close" @click=${() => this.box.close()}>
+          <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M2 2l12 12m0-12L2 14"></path></svg>
+        </button>
+      </div>`;
+  }
+
+  /** The preview never plays by itself, because it follows the step that the author is editing. */
+  renderPreview() {
+    const { run, options } = this.sharing;
+    if (!run) return html`<div class="placeholder"></div>`;
+
+    const attributes = attributesOf(options);
+    const { width, height, show } = standaloneOptionsOf(attributes);
+    return html`<consensus-playground link=${run.fragment} width=${width} height=${height ?? nothing} show=${show}
+      theme=${attributes.theme} ?sandbox=${attributes.sandbox}></consensus-playground>`;
+  }
+
+  renderTitle() {
+    const { sharing } = this;
+    return html`
+      <label class="name" for="title-field">Title</label>
+      <input id="title-field" type="text" maxlength=${MAX_LENGTH.title} .value=${sharing.title}
+        @input=${(/** @type {Event} */ event) => sharing.rename(typed(event))}>`;
+  }
+
+  renderSteps() {
+    const { sharing } = this;
+    /** @type {<T>(handler: (detail: T) => unknown) => (event: CustomEvent<T>) => unknown} */
+    const on = (handler) => (event) => handler(event.detail);
+
+    return html`
+      ${this.renderTitle()}
+      <playground-step-list .draft=${sharing.draft} .edition=${sharing.edition} .selected=${sharing.selected}
+        @select=${on((index) => sharing.select(Number(index)))}
+        @reword=${on((caption) => sharing.reword(String(caption)))}
+        @remove=${on((index) => sharing.remove(Number(index)))}
+        @add=${on(this.addStep)}></playground-step-list>`;
+  }
+
+  renderMoment() {
+    const { sharing } = this;
+    const { moment, shareable, sentence } = sharing;
+    const words = html`
+      ${this.renderTitle()}
+      <label class="name" for="sentence">Caption <span>Shown at this moment</span></label>
+      <input id="sentence" type="text" maxlength=${MAX_LENGTH.sentence} .value=${sentence}
+        placeholder="There are two leaders. Which one can still commit?"
+        @input=${(/** @type {Event} */ event) => sharing.reword(typed(event))}>`;
+
+    return html`
+      ${shareable.reword ? words : nothing}
+      ${renderLinkField("here", "Opens at this moment", moment.here, this.copy)}
+      ${renderLinkField("whole", "Opens at the beginning", moment.whole, this.copy)}
+      <p class="note">${linkNote(moment.whole)}</p>`;
+  }
+
+  /** Moves the preview to the step that is being edited, also after an edit has reopened it. */
+  updated() {
+    const { run, mode, selected } = this.sharing;
+    const wanted = `${run?.fragment} ${selected}`;
+    if (wanted === this.previewed) return;
+    this.previewed = wanted;
+
+    // The figure shows its own failures.
+    if (mode === "steps" && selected >= 0 && this.preview)
+      track(this.preview.goToStep(selected + 1).catch(() => {}));
+  }
+
+  /** Returns the index of the last step that the preview has reached. */
+  async previewedStep() {
+    const { position = 0 } = (await this.preview?.frame()) ?? {};
+    const steps = this.sharing.draft?.steps ?? [];
+    return Math.max(
+      0,
+      steps.findLastIndex((step) => step.position <= position),
+    );
+  }
+
+  /** @param {KeyEvent | null} event null for the moment in the preview */
+  addStep = async (event) => {
+    try {
+      const frame = event ? null : await this.preview?.frame();
+      if (frame && !frame.onStory)
+        return this.say("You've acted in the preview, so that moment isn't in the story.");
+
+      const moment = event ?? (frame && { at: frame.at, position: frame.position });
+      if (moment) await this.sharing.add(moment);
+    } catch (error) {
+      this.say(errorMessage(error));
+    }
+  };
+
+  /** @param {Mode} mode */
+  setMode(mode) {
+    this.outputs.open(null);
+    this.sharing.setMode(mode);
+  }
+
+  async copyMoment() {
+    const { here } = this.sharing.moment;
+    if (await copyText(here)) return this.say(`Copied. ${linkNote(here)}`);
+
+    this.setMode("moment");
+    await this.copy("here");
+  }
+
+  /** @param {string} id a link's field */
+  copy = async (id) => {
+    await this.sharing.latest();
+    this.renderNow(); // so that the field holds the latest link
+    this.say(await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`))));
+  };
+
+  /** @param {unknown} message */
+  say(message) {
+    this.said = message;
+    this.requestUpdate();
+  }
+
+  /** @param {string} selector */
+  focusOn(selector) {
+    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(selector))?.focus();
+  }
+}
+
+define("playground-share", ShareDialog);

@@ -1,0 +1,125 @@
+// <playground-embed> offers the HTML that shows a figure on another page. If nobody else can reach this site, it offers
+// the player's files first, so that the author can host the figure themselves.
+
+import { copyField, fieldStyles } from "../../ui/dialog.js";
+import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
+import { errorMessage } from "../../ui/failure.js";
+import { track } from "../../ui/pending.js";
+import { base, controls } from "../../ui/styles.js";
+import { isProgramLink } from "../../workshop/program/address.js";
+import { download } from "./download.js";
+import { allowsCrossOrigin, isFile, isLocal } from "./site-address.js";
+import { elementSnippet, frameSnippet, ownSiteSnippet } from "./snippets.js";
+
+/** @import { Embedding } from "./snippets.js" */
+
+const styles = css`
+  h3 {
+    font-size: var(--s2);
+  }
+  .line {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 12px;
+    margin: 10px 0 6px;
+  }
+  .line button {
+    flex: none;
+    font-weight: 600;
+  }
+  textarea {
+    height: 92px;
+  }
+`;
+
+export class EmbedBox extends BaseElement {
+  static properties = {
+    embedding: { attribute: false },
+    said: { state: true },
+    isElementBlocked: { state: true },
+  };
+
+  static styles = [base, controls, fieldStyles, styles];
+
+  constructor() {
+    super();
+    /** @type {Embedding | null} */
+    this.embedding = null;
+    /** @type {unknown} */
+    this.said = "";
+    /** True if the server doesn't let other sites load the playground's scripts. */
+    this.isElementBlocked = false;
+  }
+
+  async firstUpdated() {
+    if (this.embedding && !isFile())
+      this.isElementBlocked = !(await track(allowsCrossOrigin(this.embedding.root)));
+  }
+
+  render() {
+    const { embedding } = this;
+    if (!embedding) return nothing;
+    return html`
+      ${isLocal(embedding.root) ? this.renderOwnSite(embedding) : this.renderSnippets(embedding)}
+      <p class="said" role="status">${this.said}</p>`;
+  }
+
+  /** @param {Embedding} embedding */
+  renderOwnSite(embedding) {
+    return html`
+      <h3>Host this figure on your own site</h3>
+      <p class="dim">Your readers can't reach this copy of the playground, at ${new URL(embedding.root).hostname}.</p>
+      <p class="line">
+        1. Unzip the player at the top of your site, once.
+        <button @click=${() => this.downloadPlayer(embedding)}>Download the player</button>
+      </p>
+      ${this.renderSnippet("snippet", "2. Paste this into your page.", ownSiteSnippet(embedding), true)}
+      <details><summary>Snippets that only work on this computer</summary>${this.renderSnippets(embedding)}</details>`;
+  }
+
+  /** @param {Embedding} embedding */
+  renderSnippets(embedding) {
+    const blocked = html`<p class="dim">
+      The element only works on this site, because the server doesn't let other sites load its scripts.
+    </p>`;
+
+    return html`
+      ${this.renderSnippet("frame", "As an iframe (works anywhere you can use HTML)", frameSnippet(embedding))}
+      ${this.renderSnippet("element", "As a custom element (scriptable)", elementSnippet(embedding))}
+      ${this.isElementBlocked ? blocked : nothing}`;
+  }
+
+  /**
+   * @param {string} id
+   * @param {string} label
+   * @param {string} snippet
+   */
+  renderSnippet(id, label, snippet, isMain = false) {
+    return html`
+      <p class="line">
+        <label for=${id}>${label}</label>
+        <button class=${isMain ? "first" : ""} aria-label="Copy the ${id}" @click=${() => this.copy(id)}>Copy</button>
+      </p>
+      <textarea id=${id} readonly spellcheck="false" .value=${snippet}></textarea>`;
+  }
+
+  /** @param {string} id */
+  async copy(id) {
+    this.said = await copyField(/** @type {HTMLTextAreaElement} */ (this.renderRoot.querySelector(`#${id}`)));
+  }
+
+  /** @param {Embedding} embedding */
+  async downloadPlayer({ root, link }) {
+    this.said = "Packing the player…";
+    try {
+      const { playerZip } = await track(import("./player-zip.js"));
+      download(await track(playerZip(root, isProgramLink(link))), "consensus player", "zip");
+      this.said = "";
+    } catch (error) {
+      this.said = errorMessage(error);
+    }
+  }
+}
+
+define("playground-embed", EmbedBox);

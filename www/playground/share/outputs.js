@@ -1,0 +1,217 @@
+// The bottom of the Share dialog: a button for each output, and the sheets that some of them open.
+
+import "./embed-box.js";
+import "./picture-box.js";
+import "./transcript-box.js";
+import { copyText } from "../../ui/copy.js";
+import { html, nothing } from "../../ui/element.js";
+import { errorMessage } from "../../ui/failure.js";
+import { download } from "./download.js";
+import { lookOf } from "./figure-options.js";
+import { linkNote, renderLinkField } from "./link-field.js";
+import { renderCode } from "./qr-code.js";
+import { hasSite, isLocal } from "./site-address.js";
+import { frameSnippet } from "./snippets.js";
+import { renderUses } from "./uses.js";
+
+/** @import { ShareDialog } from "./dialog.js" */
+/** @import { SharedRun, Sharing } from "./sharing.js" */
+
+/** @typedef {"embed" | "animation" | "picture" | "more"} Sheet */
+
+/** @type {Record<Sheet, string>} */
+const SHEET_NAMES = { embed: "Embed code", animation: "Animation", picture: "Picture", more: "More" };
+const DOWN = html`<svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M3 6l5 5 5-5"></path></svg>`;
+
+export class Outputs {
+  /** @type {Sheet | null} */
+  sheet = null;
+  /** The SVG file on the picture's sheet, or null while it's being drawn. */
+  picture = /** @type {string | null} */ (null);
+  showsAllSteps = false;
+  /**
+   * The animation that is being made.
+   * @type {{ share: number, stop: AbortController } | null}
+   */
+  encoding = null;
+
+  /**
+   * @param {ShareDialog} dialog
+   * @param {Sharing} sharing
+   */
+  constructor(dialog, sharing) {
+    this.dialog = dialog;
+    this.sharing = sharing;
+  }
+
+  render() {
+    const { dialog, sharing, sheet } = this;
+    /** @param {Sheet} name */
+    const toggle = (name) => () => this.open(sheet === name ? null : name);
+
+    const embed = html`
+      <span class="split">
+        <button @click=${() => this.copyEmbed()}>Copy embed code</button>
+        <button aria-label="Show the embed code" aria-expanded=${sheet === "embed"} @click=${toggle("embed")}>${DOWN}</button>
+      </span>`;
+    const animation = html`<button @click=${() => this.saveAnimation()}>Save animation</button>`;
+    const status = sharing.error || dialog.said;
+
+    return html`
+      <div class="bottom">
+        <button class="first" autofocus @click=${() => this.copyLink()}>Copy link</button>
+        ${hasSite() ? embed : nothing} ${sharing.story ? animation : nothing}
+        <button aria-expanded=${sheet === "picture"} @click=${toggle("picture")}>Save picture${DOWN}</button>
+        <p class="said" role="status">${status ? html`<span>${status}</span>` : nothing}</p>
+        <button class="more" aria-expanded=${sheet === "more"} @click=${toggle("more")}>More${DOWN}</button>
+        ${sheet && sharing.run ? this.renderSheet(sheet, sharing.run) : nothing}
+      </div>`;
+  }
+
+  /**
+   * @param {Sheet} sheet
+   * @param {SharedRun} run
+   */
+  renderSheet(sheet, run) {
+    const contents = {
+      embed: () => html`<playground-embed .embedding=${this.sharing.embedding}></playground-embed>`,
+      animation: () => this.renderProgress(),
+      picture: () => this.renderPicture(),
+      more: () => this.renderMore(run),
+    };
+    return html`
+      <section class="sheet" data-sheet=${sheet} tabindex="-1" aria-label=${SHEET_NAMES[sheet]}>
+        ${contents[sheet]()}
+      </section>`;
+  }
+
+  renderProgress() {
+    return html`
+      <div class="progress">
+        Making the GIF…
+        <progress aria-label="Animation" value=${this.encoding?.share ?? 0}></progress>
+        <button @click=${() => this.open(null)}>Cancel</button>
+      </div>`;
+  }
+
+  renderPicture() {
+    const { sharing, showsAllSteps, picture } = this;
+    const one = sharing.mode === "steps" ? "this step" : "this moment";
+    /** @param {boolean} isAll */
+    const choose = (isAll) => () => {
+      this.showsAllSteps = isAll;
+      this.open("picture");
+    };
+
+    const choice = html`
+      <span class="switch">
+        <button aria-pressed=${!showsAllSteps} @click=${choose(false)}>Just ${one}</button>
+        <button aria-pressed=${showsAllSteps} @click=${choose(true)}>All steps</button>
+      </span>`;
+    const box = html`<playground-picture .svg=${picture} .name=${sharing.title}
+      .alt=${`A picture of ${showsAllSteps ? "all steps" : one}`}></playground-picture>`;
+
+    return html`${sharing.story ? choice : nothing}${picture === null ? html`<p class="dim">Drawing…</p>` : box}`;
+  }
+
+  /** @param {SharedRun} run */
+  renderMore({ here, phone, write, forms, text }) {
+    const { dialog, sharing } = this;
+    return html`
+      <div class="uses">${renderUses(dialog.uses, () => dialog.box.close())}</div>
+      ${sharing.mode === "steps" ? renderLinkField("story", "Opens this story", here, dialog.copy) : nothing}
+      ${phone ? html`<div class="phone">${phone.code ? renderCode(phone.code) : nothing}<p>${phone.says}</p></div>` : nothing}
+      <playground-transcript .write=${write} .forms=${forms}></playground-transcript>
+      <details>
+        <summary>Scenario text</summary>
+        <textarea aria-label="Scenario text" readonly .value=${text}></textarea>
+      </details>`;
+  }
+
+  /**
+   * Opens a sheet in place of any other, which cancels an animation that is being made.
+   * @param {Sheet | null} sheet
+   */
+  async open(sheet) {
+    const { dialog } = this;
+    const hadFocus = dialog.renderRoot.querySelector(".sheet:focus-within") !== null;
+    const isNew = sheet !== this.sheet;
+    this.encoding?.stop.abort();
+    Object.assign(this, { sheet, picture: null, encoding: null });
+    dialog.say("");
+
+    if (sheet) await this.sharing.latest();
+    await dialog.updateComplete;
+    if (sheet && isNew) dialog.focusOn(".sheet");
+    if (!sheet && hadFocus) dialog.focusOn(".bottom .first");
+    if (sheet === "picture") await this.drawPicture();
+  }
+
+  async drawPicture() {
+    const { sharing, showsAllSteps, dialog } = this;
+    const { story, mode, options, moment } = sharing;
+    try {
+      const step = showsAllSteps ? "all" : await dialog.previewedStep();
+      const isMoment = !story || (mode === "moment" && !showsAllSteps);
+      const picture = isMoment ? moment.picture : await story.picture(step, lookOf(options));
+      if (showsAllSteps === this.showsAllSteps) this.picture = picture;
+      dialog.requestUpdate();
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  async copyLink() {
+    const { dialog, sharing } = this;
+    const run = await sharing.latest();
+    if (!run) return;
+    if (await copyText(run.here)) return dialog.say(`Copied. ${linkNote(run.here)}`);
+
+    // The browser didn't allow it, so the user has to copy the link from its field.
+    if (sharing.mode === "steps") await this.open("more");
+    await dialog.copy(sharing.mode === "steps" ? "story" : "here");
+  }
+
+  /** Copies the iframe snippet if it would work for other people, and otherwise shows the alternatives. */
+  async copyEmbed() {
+    const { dialog, sharing } = this;
+    const embedding = (await sharing.latest()) && sharing.embedding;
+    if (!embedding) return;
+
+    const isCopied = !isLocal() && (await copyText(frameSnippet(embedding)));
+    if (isCopied) dialog.say("Copied. Paste it into your page's HTML.");
+    else await this.open("embed");
+  }
+
+  async saveAnimation() {
+    const { dialog, sharing } = this;
+    if (!sharing.story || this.encoding) return;
+    await this.open("animation");
+    if (this.sheet !== "animation") return; // it was cancelled meanwhile
+
+    const encoding = { share: 0, stop: new AbortController() };
+    this.encoding = encoding;
+    /** @param {number} share */
+    const onProgress = (share) => {
+      encoding.share = share;
+      dialog.requestUpdate();
+    };
+
+    try {
+      const gif = await sharing.story.animation(lookOf(sharing.options), {
+        signal: encoding.stop.signal,
+        onProgress,
+      });
+      download(gif, sharing.title, "gif");
+      await this.open(null);
+    } catch (error) {
+      if (!encoding.stop.signal.aborted) this.fail(error);
+    }
+  }
+
+  /** @param {unknown} error */
+  fail(error) {
+    this.open(null);
+    this.dialog.say(errorMessage(error));
+  }
+}

@@ -1,0 +1,88 @@
+// The Share dialog of a page that has no run, such as the course or a game. It offers the page's address and, if the
+// page has a lesson or a program, its embed code. It doesn't need the engine.
+
+import "./embed-box.js";
+import { copyField, Dialog } from "../../ui/dialog.js";
+import { define, html, nothing } from "../../ui/element.js";
+import { errorMessage } from "../../ui/failure.js";
+import { track } from "../../ui/pending.js";
+import { formStyles } from "./dialog-styles.js";
+import { attributesOf, DEFAULT_OPTIONS, renderOptions } from "./figure-options.js";
+import { renderLinkField } from "./link-field.js";
+import { renderUses } from "./uses.js";
+
+/** @typedef {{ root: string, link: string, title: string }} Figure */
+
+export class PageDialog extends Dialog {
+  static properties = {
+    figure: { state: true },
+    options: { state: true },
+    said: { state: true },
+  };
+
+  static styles = [...Dialog.styles, formStyles];
+
+  heading = "Share this page";
+  address = "";
+  /** @type {import("./uses.js").Use[]} */
+  uses = [];
+  /** @type {{ name: string, load: () => Promise<Figure> } | null} */
+  embeddable = null;
+
+  constructor() {
+    super();
+    /**
+     * Null until the user asks to embed it.
+     * @type {Figure | null}
+     */
+    this.figure = null;
+    this.options = DEFAULT_OPTIONS;
+    /** @type {unknown} */
+    this.said = "";
+  }
+
+  firstUpdated() {
+    super.firstUpdated();
+    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(".field button"))?.focus();
+  }
+
+  content() {
+    const { embeddable, figure } = this;
+    const close = () => this.box.close();
+
+    return html`
+      <div class="uses">
+        ${embeddable ? html`<button aria-expanded=${figure !== null} @click=${this.embed}>${embeddable.name}</button>` : nothing}
+        ${renderUses(this.uses, close)}
+      </div>
+      ${renderLinkField("here", "Opens this page", this.address, this.copy)}
+      ${figure ? this.renderEmbed(figure) : nothing}
+      <div class="row end">
+        <span class="said" role="status">${this.said}</span>
+        <button @click=${close}>Close</button>
+      </div>`;
+  }
+
+  /** @param {Figure} figure */
+  renderEmbed(figure) {
+    const { options } = this;
+    return html`
+      ${renderOptions(options, (change) => (this.options = { ...options, ...change }))}
+      <playground-embed .embedding=${{ ...figure, ...attributesOf(options) }}></playground-embed>`;
+  }
+
+  async embed() {
+    try {
+      if (this.embeddable) this.figure = await track(this.embeddable.load());
+    } catch (error) {
+      this.said = errorMessage(error, "This can't be embedded");
+    }
+  }
+
+  /** @param {string} id */
+  copy = async (id) => {
+    this.said = await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)));
+  };
+}
+
+define("playground-share-page", PageDialog);

@@ -1,0 +1,205 @@
+// The state behind the Share dialog: what is being shared, in whose words, and the links that result.
+
+import { errorMessage } from "../../ui/failure.js";
+import { delay, track } from "../../ui/pending.js";
+import { attributesOf, DEFAULT_OPTIONS } from "./figure-options.js";
+import { siteAddress } from "./site-address.js";
+import { SharedStory } from "./story/shared-story.js";
+import { FORMS } from "./transcript/transcript.js";
+
+/**
+ * What can be shared of a moment or a story.
+ * @typedef {object} SharedRun
+ * @property {string} here the URL that opens at this moment
+ * @property {string} whole the URL that opens at the start
+ * @property {string} fragment the link that an embedded figure opens
+ * @property {string} text the scenario
+ * @property {string} picture an SVG file of the moment, or an empty string
+ * @property {import("./transcript-box.js").Write | null} write
+ * @property {string[]} forms the transcript's formats
+ * @property {{ code: import("./qr-code.js").QrCode | null, says: string } | null} phone if there's no QR code,
+ *   `says` explains why
+ */
+
+/**
+ * What the page offers for sharing.
+ * @typedef {object} Shareable
+ * @property {string} title
+ * @property {SharedRun} moment
+ * @property {((title: string, sentence: string) => Promise<SharedRun>) | null} reword null if the run can't have
+ *   the user's words
+ * @property {import("./story/shared-story.js").StorySource | null} story
+ * @property {boolean} prefersSteps true if the dialog opens on the story
+ * @property {(fragment: string) => Pick<SharedRun, "here" | "phone">} locate turns a link into a URL
+ */
+
+/** @typedef {"steps" | "moment"} Mode */
+
+/** The links follow the author's typing after this pause, in milliseconds. */
+const TYPING_MS = 350;
+
+export class Sharing {
+  options = DEFAULT_OPTIONS;
+  /** The caption of “This moment”. */
+  sentence = "";
+  /** The index of the step that the author is editing, or −1. */
+  selected = -1;
+  /** Counts the changes, so that views can tell when the draft is different. */
+  edition = 0;
+  /**
+   * Null until the story has been written.
+   * @type {SharedRun | null}
+   */
+  steps = null;
+  /** @type {unknown} */
+  error = "";
+  /** @type {import("../../ui/pending.js").Delay | null} */
+  typing = null;
+  /** The last update of the links. */
+  updating = Promise.resolve();
+
+  /**
+   * @param {Shareable} shareable
+   * @param {() => void} onchange
+   */
+  constructor(shareable, onchange) {
+    this.shareable = shareable;
+    this.onchange = onchange;
+    this.moment = shareable.moment;
+    this.momentTitle = shareable.title;
+    this.story = shareable.story && new SharedStory(shareable.story);
+    /** @type {Mode} */
+    this.mode = shareable.prefersSteps ? "steps" : "moment";
+    if (this.mode === "steps") this.update();
+  }
+
+  get draft() {
+    return this.story?.draft ?? null;
+  }
+
+  get title() {
+    return this.mode === "steps" ? (this.draft?.title ?? "") : this.momentTitle;
+  }
+
+  /** What the dialog's outputs are made from. */
+  get run() {
+    return this.mode === "steps" ? this.steps : this.moment;
+  }
+
+  /** @returns {import("./snippets.js").Embedding | null} null if there's no site that a figure could load from */
+  get embedding() {
+    const [root, { run }] = [siteAddress(), this];
+    if (!run || !root) return null;
+    return {
+      root,
+      link: run.fragment,
+      title: this.title || "Consensus Playground",
+      ...attributesOf(this.options),
+    };
+  }
+
+  /** Returns `run` once it includes everything that the author has typed. */
+  async latest() {
+    this.typing?.run();
+    await this.updating;
+    return this.error ? null : this.run;
+  }
+
+  /** @param {Mode} mode */
+  setMode(mode) {
+    this.typing?.run();
+    this.mode = mode;
+    if (!this.run) this.update();
+    this.changed();
+  }
+
+  /** @param {Partial<import("./figure-options.js").FigureOptions>} change */
+  setOptions(change) {
+    this.options = { ...this.options, ...change };
+    this.changed();
+  }
+
+  /** @param {string} title */
+  rename(title) {
+    if (this.mode === "steps") this.draft?.rename(title);
+    else this.momentTitle = title;
+    this.updateSoon();
+  }
+
+  /** @param {string} caption of the selected step, or of the moment */
+  reword(caption) {
+    if (this.mode === "steps") this.draft?.reword(this.selected, caption);
+    else this.sentence = caption;
+    this.updateSoon();
+  }
+
+  /** @param {number} index */
+  select(index) {
+    this.selected = index;
+    this.changed();
+  }
+
+  /** @param {number} index */
+  remove(index) {
+    this.draft?.remove(index);
+    this.selected = Math.min(index, (this.draft?.steps.length ?? 0) - 1);
+    this.update();
+  }
+
+  /** @param {import("./story/script.js").Cursor} moment */
+  async add(moment) {
+    this.selected = (await this.story?.add(moment)) ?? -1;
+    this.update();
+  }
+
+  updateSoon() {
+    this.typing?.cancel();
+    this.typing = delay(() => this.update(), TYPING_MS);
+    this.changed();
+  }
+
+  /** Makes the links again, after any update that is still in flight. */
+  update() {
+    const { mode } = this;
+    this.typing?.cancel();
+    this.typing = null;
+
+    this.updating = track(
+      this.updating.then(async () => {
+        try {
+          await (mode === "steps" ? this.writeStory() : this.writeMoment());
+          this.error = "";
+        } catch (error) {
+          this.error = errorMessage(error);
+        }
+        this.changed();
+      }),
+    );
+    this.changed();
+  }
+
+  async writeMoment() {
+    this.moment = (await this.shareable.reword?.(this.momentTitle, this.sentence)) ?? this.moment;
+  }
+
+  async writeStory() {
+    const { story } = this;
+    if (!story) return;
+
+    const { text, fragment } = await story.written();
+    const { here, phone } = this.shareable.locate(fragment);
+    /** @param {string} form */
+    const write = (form) => story.transcript(form, here);
+    this.steps = { here, whole: here, fragment, text, picture: "", write, forms: Object.keys(FORMS), phone };
+  }
+
+  changed() {
+    this.edition += 1;
+    this.onchange();
+  }
+
+  close() {
+    this.typing?.cancel();
+    this.story?.close();
+  }
+}

@@ -1,0 +1,123 @@
+// The HTML snippets that show a run on another page.
+
+import { escaped } from "../../ui/escape.js";
+import { writeAt } from "../../ui/urls.js";
+import { isProgramLink } from "../../workshop/program/address.js";
+
+/** The folder that the player's zip unpacks to. */
+export const PLAYER_FOLDER = "consensus";
+
+/**
+ * A frame that keeps the playground's origin shares its cache and its engine with the other frames on the page. Its
+ * link to the sandbox or the editor opens a new tab.
+ */
+const PERMISSIONS = "allow-scripts allow-same-origin allow-popups allow-popups-to-escape-sandbox";
+
+/** The parts of a figure other than its picture and its link to the sandbox. */
+const CONTROLS = "caption transport story actions";
+/** The height of an element that doesn't name one, in pixels. */
+const USUAL_HEIGHT = 420;
+
+/**
+ * @typedef {object} Embedding
+ * @property {string} root the URL of the playground's folder
+ * @property {string} link
+ * @property {string} title
+ * @property {number} width
+ * @property {number} height
+ * @property {"auto" | "light" | "dark"} theme
+ * @property {boolean} autoplay
+ * @property {boolean} [sandbox] true to show the sandbox instead of a figure
+ * @property {"servers" | "logs"} [picture] set to show only one of the two
+ */
+
+/**
+ * Returns the iframe snippet.
+ * @param {Embedding} embedding
+ */
+export function frameSnippet(embedding) {
+  const { root, link, title, width, height } = embedding;
+  const page = new URL("embed.html", root);
+  page.search = String(new URLSearchParams(optionsOf(embedding)));
+  page.hash = link;
+
+  const inside = attributes({
+    src: page.href,
+    title,
+    width,
+    height,
+    style: "max-width: 100%",
+    sandbox: PERMISSIONS,
+  });
+  return `<iframe ${inside} loading="lazy" frameborder="0"></iframe>`;
+}
+
+/**
+ * Returns the custom element snippet. The inner link supplies the scenario and is the fallback without
+ * JavaScript.
+ * @param {Embedding} embedding
+ */
+export function elementSnippet(embedding) {
+  const { root, link, title } = embedding;
+  const page = new URL(isProgramLink(link) ? writeAt(link) : `#${link}`, root);
+  const fallback = `<a ${attributes({ href: page.href })}>${escaped(title)}</a>`;
+  return withScript(new URL("embed.js", root).href, elementOptionsOf(embedding), fallback);
+}
+
+/**
+ * Returns the snippet for a site that hosts the player itself, and so has no playground to link to.
+ * @param {Embedding} embedding
+ */
+export function ownSiteSnippet(embedding) {
+  const { link, title } = embedding;
+  const options = { ...standaloneOptionsOf(embedding), link: `#${link}` };
+  return withScript(`/${PLAYER_FOLDER}/embed.js`, options, escaped(title));
+}
+
+/**
+ * Returns the attributes of an element that doesn't link to the sandbox.
+ * @param {Omit<Embedding, "root" | "link" | "title">} embedding
+ */
+export function standaloneOptionsOf(embedding) {
+  return { ...elementOptionsOf(embedding), show: `${embedding.picture ?? "stage"} ${CONTROLS}` };
+}
+
+/**
+ * @param {string} src
+ * @param {Record<string, string | number>} options
+ * @param {string} fallback HTML
+ */
+function withScript(src, options, fallback) {
+  return `<script type="module" ${attributes({ src })}></script>
+<consensus-playground ${attributes(options)}>${fallback}</consensus-playground>`;
+}
+
+/**
+ * Returns the options that differ from the element's defaults.
+ * @param {Omit<Embedding, "root" | "link" | "title">} embedding
+ * @returns {Record<string, string>}
+ */
+function optionsOf({ theme, autoplay, sandbox, picture }) {
+  return {
+    ...(theme !== "auto" && { theme }),
+    ...(autoplay && { autoplay: "" }),
+    ...(sandbox && { sandbox: "" }),
+    ...(picture && { show: `${picture} ${CONTROLS} link` }),
+  };
+}
+
+/** @param {Omit<Embedding, "root" | "link" | "title">} embedding */
+function elementOptionsOf(embedding) {
+  const { width, height } = embedding;
+  const style = `display: block; min-height: ${height}px`; // reserves space until the script loads
+
+  // An element without a height grows on a phone, where the logs go below the servers.
+  return { width, ...(height !== USUAL_HEIGHT && { height }), ...optionsOf(embedding), style };
+}
+
+/** @param {Record<string, string | number>} values */
+function attributes(values) {
+  return Object.entries(values)
+    .map(([name, value]) => `${name}="${escaped(String(value))}"`)
+    .join(" ");
+}

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { escaped } from "../../ui/escape.js";
+import { elementSnippet, frameSnippet, ownSiteSnippet } from "./snippets.js";
+
+test("the title is escaped in both snippets", () => {
+  const title = '"><script>alert(1)</script>&';
+  const embedding = {
+    root: "https://a.example/b/",
+    link: "1",
+    title,
+    width: 640,
+    height: 420,
+    theme: "dark",
+    autoplay: true,
+  };
+  expect(escaped(title)).toBe("&quot;&gt;&lt;script&gt;alert(1)&lt;/script&gt;&amp;");
+  for (const snippet of [frameSnippet(embedding), elementSnippet(embedding), ownSiteSnippet(embedding)]) {
+    expect(snippet).not.toContain("<script>");
+    expect(snippet).toContain(escaped(title));
+  }
+  expect(frameSnippet(embedding)).toContain(
+    'src="https://a.example/b/embed.html?theme=dark&amp;autoplay=#1"',
+  );
+  expect(elementSnippet(embedding)).toContain('theme="dark" autoplay=""');
+});
+
+test("the iframe keeps the playground's origin, so that figures share one download of the engine", () => {
+  const embedding = { root: "https://a.example/", link: "1", title: "", width: 1, height: 1, theme: "auto" };
+  expect(frameSnippet(embedding)).toContain('sandbox="allow-scripts allow-same-origin ');
+});

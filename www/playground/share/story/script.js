@@ -1,0 +1,98 @@
+// Turns a run's scenario into a story, by adding a caption and a stop at each step. The events don't change.
+
+/** @import { Frame, Info, Shared } from "../../../engine/types" */
+/** @import { Call } from "../../../engine/worker-host.js" */
+
+/**
+ * An engine whose run nobody is watching.
+ * @typedef {object} Scratch
+ * @property {(source: { text: string }) => Promise<unknown>} open
+ * @property {(calls: Call[]) => Promise<unknown[]>} all
+ */
+
+/** @typedef {{ at: number, position: number }} Cursor */
+
+/** The lines of a printed scenario that only concern its story, and so have no effect on the events. */
+const STORY_LINE =
+  /^\s*(caption|stop|ask|answer|goal|look|leave|expect|open at|invite "(\\.|[^"\\])*" (back|without))\b.*\n/gm;
+/** Matches the start of an invitation, up to its action. */
+const INVITATION = /^invite "(\\.|[^"\\])*" /gm;
+const TITLE_LINE = /^title .*\n/m;
+/** Each step replays the run once whenever a step is added or removed. */
+const MAX_EDITABLE_STEPS = 50;
+const PLACEHOLDER = "step";
+const PLACEHOLDER_LINE = `caption "${PLACEHOLDER}"\n`;
+
+/**
+ * Returns a printed scenario without its story.
+ * @param {string} text
+ */
+export function withoutStory(text) {
+  return text.replace(STORY_LINE, "").replace(INVITATION, "");
+}
+
+/**
+ * True if a story is a few captions that are each followed by a stop, so that the Share dialog can rewrite it.
+ * @param {Info["story"]} story
+ * @param {string} text the printed scenario
+ */
+export function isPlainStory(story, text) {
+  const alternates = story.every(({ kind }, n) => kind === (n % 2 === 0 ? "caption" : "stop"));
+  const steps = story.length / 2;
+  return (
+    Number.isInteger(steps) && steps > 0 && steps <= MAX_EDITABLE_STEPS && alternates && !/^look /m.test(text)
+  );
+}
+
+/**
+ * Moves an engine to a moment of its run. A time alone isn't enough, because several events may share it.
+ * @param {Scratch} engine
+ * @param {Cursor} cursor
+ */
+export async function goTo(engine, { at, position }) {
+  const [, frame] = await engine.all([["seekTime", [at]], ["frame"]]);
+  if (/** @type {Frame} */ (frame).position !== position) await engine.all([["seek", [position]]]);
+}
+
+/**
+ * Cuts a scenario at some moments. Only the engine knows which line, and how much of a wait, leads to each one.
+ * @param {Scratch} engine
+ * @param {string} text a printed scenario without a story
+ * @param {Cursor[]} cursors in order
+ * @returns {Promise<string[]>} the text that leads up to each moment
+ */
+export async function cutAt(engine, text, cursors) {
+  let marked = text;
+  for (const cursor of cursors.toReversed()) {
+    await engine.open({ text: marked });
+    await goTo(engine, cursor);
+    const [shared] = await engine.all([["shared", ["", PLACEHOLDER]]]);
+    marked = /** @type {Shared} */ (shared).text;
+  }
+
+  // Whatever follows the last step isn't part of the story.
+  return marked.replace(TITLE_LINE, "").split(PLACEHOLDER_LINE).slice(0, -1);
+}
+
+/**
+ * Returns the scenario of a story.
+ * @param {string[]} pieces see `cutAt`
+ * @param {string} title
+ * @param {string[]} captions one for each piece
+ */
+export function storyText(pieces, title, captions) {
+  // A brace would start a value, such as {leader}.
+  const steps = pieces.map(
+    (piece, n) => `${piece}caption ${quoted(captions[n].replaceAll("{", "{{"))}\nstop\n`,
+  );
+  return steps.join("").replace("\n", () => `\ntitle ${quoted(title)}\n`);
+}
+
+/**
+ * Returns text as a string of the scenario language, on one line.
+ * @param {string} text
+ */
+function quoted(text) {
+  const line = text.replace(/[\s\p{Cc}]+/gu, " ").trim();
+  return `"${line.replace(/["\\]/g, "\\$&")}"`;
+}

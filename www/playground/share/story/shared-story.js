@@ -1,0 +1,136 @@
+// Makes everything that can be shared of a story: its link, pictures, animation and transcript. They all come from one
+// scenario, which plays in an engine of its own so that the run on screen isn't disturbed.
+
+import { Engine } from "../../../engine/engine.js";
+import { shareHost } from "../../../engine/shared-host.js";
+import { track } from "../../../ui/pending.js";
+import { pixelsOf } from "../../../views/draw/png.js";
+import { pictureFile } from "../../../views/pictures/markup.js";
+import { cardsOf, stripOf } from "../../../views/pictures/story.js";
+import { storyMoments } from "../../../views/pictures/story-moments.js";
+import { transcript } from "../transcript/transcript.js";
+
+/** @import { Look } from "../../../views/pictures/story.js" */
+/** @import { Draft } from "./draft.js" */
+/** @import { Scratch } from "./script.js" */
+
+/**
+ * Where a story comes from: a draft that the author can edit, or a finished scenario such as a lesson.
+ * @typedef {{ draft: (engine: Scratch) => Promise<Draft> } | { text: string, preset: Look["preset"] }} StorySource
+ */
+
+export class SharedStory {
+  /** The preview's figure uses the same worker. */
+  engine = new Engine((alone) => shareHost(alone));
+  /**
+   * Null until it's first needed, and for a finished scenario.
+   * @type {Draft | null}
+   */
+  draft = null;
+  /**
+   * The last task. The engine has one run, so tasks take turns.
+   * @type {Promise<unknown>}
+   */
+  queue = Promise.resolve();
+
+  /** @param {StorySource} source */
+  constructor(source) {
+    this.source = source;
+  }
+
+  get isEditable() {
+    return "draft" in this.source;
+  }
+
+  /**
+   * Returns a look with the words that a finished story uses for its messages.
+   * @param {Look} look
+   */
+  withPreset(look) {
+    return "preset" in this.source ? { ...look, preset: this.source.preset } : look;
+  }
+
+  /**
+   * @template T
+   * @param {() => Promise<T>} task
+   */
+  inTurn(task) {
+    const result = this.queue.then(task);
+    this.queue = result.catch(() => {}); // the task's caller handles its failure
+    return track(result);
+  }
+
+  /**
+   * Opens the story as it is now, and does something with it.
+   * @template T
+   * @param {(text: string) => Promise<T>} use
+   */
+  withStory(use) {
+    return this.inTurn(async () => {
+      const { source, engine } = this;
+      if ("draft" in source) this.draft ??= await source.draft(engine);
+      const text = "text" in source ? source.text : ((await this.draft?.text(engine)) ?? "");
+      await engine.open({ text });
+      return use(text);
+    });
+  }
+
+  /** Returns the story's scenario and its link fragment. */
+  written() {
+    return this.withStory(async (text) => ({ text, fragment: await this.engine.do("link", false) }));
+  }
+
+  /**
+   * Adds a step.
+   * @param {Parameters<Draft["add"]>[1]} moment
+   * @returns {Promise<number>} its index
+   */
+  add(moment) {
+    return this.inTurn(async () => (await this.draft?.add(this.engine, moment)) ?? 0);
+  }
+
+  /**
+   * Returns an SVG file of one step, or of all of them.
+   * @param {number | "all"} step
+   * @param {Look} look
+   */
+  picture(step, look) {
+    return this.withStory(async () => {
+      const steps = await storyMoments(this.engine);
+      const fullLook = this.withPreset(look);
+      return pictureFile(step === "all" ? stripOf(steps, fullLook) : cardsOf(steps, fullLook)[step]);
+    });
+  }
+
+  /**
+   * @param {Look} look
+   * @param {{ signal: AbortSignal, onProgress: (share: number) => void }} watch
+   */
+  animation(look, watch) {
+    return this.withStory(async () => {
+      const { storyGif } = await track(import("../animation.js"));
+      return new Blob([await storyGif(this.engine, this.withPreset(look), pixelsOf, watch)], {
+        type: "image/gif",
+      });
+    });
+  }
+
+  /**
+   * Returns the transcript of the whole story.
+   * @param {string} form
+   * @param {string} address the story's URL
+   */
+  transcript(form, address) {
+    return this.withStory(async () => {
+      const { engine } = this;
+      const { story, title } = await engine.do("info");
+      await engine.do("seekLine", story[story.length - 1].line);
+      const words = { address, whole: await engine.do("link", false), title, finding: "", more: "" };
+      return transcript((calls) => engine.all(calls), form, words);
+    });
+  }
+
+  close() {
+    this.queue.then(() => this.engine.close());
+  }
+}

@@ -1,0 +1,90 @@
+// Shows a transcript of the run up to the current moment, to paste into an issue, a chat or another tool.
+
+import { copyField, fieldStyles } from "../../ui/dialog.js";
+import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
+import { base, controls } from "../../ui/styles.js";
+import { FORMS } from "./transcript/transcript.js";
+
+/**
+ * Returns the transcript in the given format.
+ * @typedef {(form: string) => Promise<string>} Write
+ */
+
+export class TranscriptBox extends BaseElement {
+  static properties = {
+    forms: { attribute: false },
+    write: { attribute: false },
+    form: { attribute: false },
+    text: { attribute: false },
+    said: { attribute: false },
+    open: { attribute: false },
+  };
+
+  static styles = [
+    base,
+    controls,
+    fieldStyles,
+    css`
+      .row {
+        display: flex;
+        gap: 8px;
+        margin-bottom: 8px;
+      }
+      select {
+        flex: 1;
+        min-width: 0;
+      }
+    `,
+  ];
+
+  constructor() {
+    super();
+    /** The keys of the available formats. */
+    this.forms = Object.keys(FORMS);
+    /** @type {Write | null} */
+    this.write = null;
+    this.form = "markdown";
+    this.text = "";
+    this.said = "";
+    this.open = false;
+  }
+
+  /** @param {Map<string, unknown>} changed */
+  updated(changed) {
+    if (this.open && ["write", "form", "open"].some((name) => changed.has(name))) this.fill();
+  }
+
+  async fill() {
+    const { write, form } = this;
+    const text = await write?.(form).catch((error) => `${error instanceof Error ? error.message : error}`);
+    if (write === this.write && form === this.form) this.text = text ?? "";
+  }
+
+  render() {
+    if (!this.write) return nothing;
+    return html`
+      <details @toggle=${(/** @type {Event} */ event) => {
+        this.open = /** @type {HTMLDetailsElement} */ (event.target).open;
+      }}>
+        <summary>Transcript</summary>
+        <div class="row">
+          <select aria-label="Transcript format" @change=${(/** @type {Event} */ event) => {
+            this.form = /** @type {HTMLSelectElement} */ (event.target).value;
+            this.said = "";
+          }}>
+            ${this.forms.map((form) => html`<option value=${form}>${FORMS[form].name}</option>`)}
+          </select>
+          <button aria-label="Copy the transcript" @click=${this.copy}>Copy</button>
+        </div>
+        <textarea aria-label="Transcript text" readonly spellcheck="false" .value=${this.text}></textarea>
+        <span class="said" role="status">${this.said}</span>
+      </details>`;
+  }
+
+  async copy() {
+    const field = this.renderRoot.querySelector("textarea");
+    if (field) this.said = await copyField(field);
+  }
+}
+
+define("playground-transcript", TranscriptBox);

@@ -1,0 +1,179 @@
+// Writes a run's transcript for an issue, a chat or another tool. The formats are described in
+// docs/export.md.
+
+import { formatMoment } from "../../../ui/format.js";
+import { mermaid } from "./mermaid.js";
+import { grouped, record } from "./record.js";
+import { fateOf, stepsOf } from "./steps.js";
+
+/** @import { Ask, Recorded } from "./record.js" */
+
+/**
+ * `address` is the full URL of this moment, `finding` is the headline and `more` is extra detail; any of them
+ * may be empty. `title` and `whole` (the bare link to the start) default to the run's own.
+ * @typedef {{ address: string, finding: string, more?: string, title?: string, whole?: string }} Words
+ */
+
+/** How many of the latest events to use: for diagrams, and for formats that list every event. */
+const MAX_EVENTS = { steps: 800, events: 20_000 };
+
+/**
+ * @type {Record<string, {
+ *   name: string,
+ *   events: number,
+ *   write: (recorded: Recorded, words: Words, whole: string) => string,
+ * }>}
+ */
+export const FORMS = {
+  markdown: { name: "Markdown with a diagram, for an issue", events: MAX_EVENTS.steps, write: markdown },
+  text: { name: "Plain text, for a chat", events: MAX_EVENTS.steps, write: plain },
+  mermaid: { name: "Mermaid diagram only", events: MAX_EVENTS.steps, write: (one) => mermaid(stepsOf(one)) },
+  jsonl: { name: "Every event as JSON", events: MAX_EVENTS.events, write: jsonLines },
+  shiviz: { name: "ShiViz log", events: MAX_EVENTS.events, write: shiviz },
+};
+
+/**
+ * Returns the transcript of the run up to the current position.
+ * @param {Ask} ask
+ * @param {string} form
+ * @param {Words} words
+ */
+export async function transcript(ask, form, words) {
+  const { events, write } = FORMS[form];
+  const recorded = await record(ask, events);
+  recorded.info.title = words.title ?? recorded.info.title;
+  const [whole] = form === "markdown" && !words.whole ? await ask([["link", [false]]]) : [words.whole ?? ""];
+  return write(recorded, words, String(whole));
+}
+
+/**
+ * Writes the finding, the steps that led to it, the changed rules, the link and the command that replays the
+ * run.
+ * @param {Recorded} recorded
+ * @param {Words} words
+ * @param {string} whole
+ */
+function markdown(recorded, { address, finding, more }, whole) {
+  const { info, frame } = recorded;
+  const [broken] = frame.checks.broken;
+  const found = broken
+    ? `${broken.name} is violated: ${broken.text}`
+    : (frame.caption?.text ??
+      `Every invariant ${frame.checks.unjudged ? "that could be checked " : ""}holds.`);
+  const title = info.title ? `${escaped(info.title)}. ` : "";
+  const rules = (/** @type {string} */ head, /** @type {typeof frame.off} */ all) =>
+    all.map(
+      ({ key, words, source }) => `\n${head} in this run: \`${key}\` (${escaped(words)} ${escaped(source)})`,
+    );
+  const changed = [...rules("Off", frame.off), ...rules("Added", frame.extra)];
+  return [
+    `**${escaped(finding || found)}**`,
+    `${title}${info.protocol.name}, ${info.servers} servers.${changed.join("")}`,
+    ...(more ? [escaped(more)] : []),
+    `\`\`\`mermaid\n${mermaid(stepsOf(recorded))}\`\`\``,
+    ...(address ? [`[Open this run](<${address}>)`] : []),
+    `\`\`\`sh\nconsensus run '${whole}' --trace\n\`\`\`\n`,
+  ].join("\n\n");
+}
+
+/**
+ * Escapes text so that Markdown shows it literally.
+ * @param {string} text
+ */
+export function escaped(text) {
+  return text.replace(/\s+/g, " ").replace(/[\\`*_[\]<>&#|~]/g, "\\$&");
+}
+
+/**
+ * @param {Recorded} recorded
+ * @param {Words} words
+ */
+function plain(recorded, { finding, more }) {
+  const summary = [finding, more].filter(Boolean).map((line) => `${line}\n`);
+  return linesOf(stepsOf(recorded), recorded.info.byHand) + summary.join("");
+}
+
+/**
+ * Formats the steps, one per line.
+ * @param {{ steps: import("./steps.js").Step[], leftOut: number }} steps
+ * @param {boolean} byHand
+ */
+export function linesOf({ steps, leftOut }, byHand) {
+  const times = steps.map((step) => formatMoment(step, byHand));
+  const wide = Math.max(0, ...times.map(({ length }) => length));
+  const lines = steps.map((step, n) => {
+    const when = times[n].padStart(wide);
+    if (step.kind === "note") return `${when}  ${(step.place ?? "").padEnd(10)}  ${step.text}`;
+    const sign = step.way === "arrived" ? "->" : step.way === "in flight" ? "-)" : "-x";
+    return `${when}  ${`${step.from} ${sign} ${step.to}`.padEnd(10)}  ${step.name}${fateOf(step)}`;
+  });
+  return `${[...(leftOut ? [`(${leftOut} earlier steps omitted)`] : []), ...lines].join("\n")}\n`;
+}
+
+/** @param {Recorded} recorded */
+function jsonLines({ info, frame, events, messages }) {
+  const head = {
+    format: "consensus-playground events",
+    version: 1,
+    title: info.title,
+    protocol: info.protocol.key,
+    servers: info.servers,
+    clients: info.clients,
+    off: frame.off.map(({ key }) => key),
+    ...(frame.extra.length > 0 && { extra: frame.extra.map(({ key }) => key) }),
+  };
+  const sent = grouped(messages, "sentIn");
+  const ended = grouped(messages, "endedIn");
+  const lines = events.map(({ position, at, place, line, text }) => {
+    const over = ended.get(position) ?? [];
+    const received = over.find(({ lost }) => !lost);
+    const lost = over.filter((message) => message.lost);
+    const left = sent.get(position) ?? [];
+    return {
+      position,
+      at,
+      ...(place && { place }),
+      line,
+      ...(text && { text }),
+      ...(received && { received: ends(received) }),
+      ...(lost.length && { lost: lost.map((message) => ({ ...ends(message), why: message.lost })) }),
+      ...(left.length && { sent: left.map(ends) }),
+    };
+  });
+  return [head, ...lines].map((line) => `${JSON.stringify(line)}\n`).join("");
+}
+
+/** @param {import("./record.js").Message} message */
+function ends({ id, kind, from, to }) {
+  return { id, kind, from, to };
+}
+
+/**
+ * Writes a log for ShiViz. The first two lines are reserved for settings and left empty. Events that don't
+ * happen at a server or client are omitted, because they have no vector clock.
+ * @param {Recorded} recorded
+ */
+function shiviz({ events, messages }) {
+  /** @type {Map<string, Record<string, number>>} */
+  const clocks = new Map();
+  /**
+   * The sender's vector clock at the time each message was sent.
+   * @type {Map<number, Record<string, number>>}
+   */
+  const known = new Map();
+  const sent = grouped(messages, "sentIn");
+  const ended = grouped(messages, "endedIn");
+  const lines = events.flatMap(({ position, place, line, text }) => {
+    const over = ended.get(position) ?? [];
+    if (!place || over.some(({ lost }) => lost)) return [];
+    const clock = clocks.get(place) ?? {};
+    clock[place] = (clock[place] ?? 0) + 1;
+    for (const { id } of over)
+      for (const [other, count] of Object.entries(known.get(id) ?? {}))
+        clock[other] = Math.max(clock[other] ?? 0, count);
+    clocks.set(place, clock);
+    for (const { id } of sent.get(position) ?? []) known.set(id, { ...clock });
+    return [`${text || line}\n${place} ${JSON.stringify(clock)}\n`];
+  });
+  return `\n\n${lines.join("")}`;
+}

@@ -1,0 +1,151 @@
+import { expect, test } from "vitest";
+import { momentOf, openRun } from "../../../../scripts/picture/stills.mjs";
+import { transcript } from "./transcript.js";
+
+const BROKEN = `consensus 1
+protocol raft
+without one-vote-per-term
+hold timers
+fire n1 election
+fire n3 election
+deliver RequestVote n1->n2
+deliver RequestVote n3->n2
+deliver RequestVoteReply n2->n1
+deliver RequestVoteReply n2->n3
+`;
+
+/** Returns the transcript of a scenario that has run to its end. */
+async function written(text, form, words = {}) {
+  const run = await openRun({ text });
+  const { frame } = momentOf(run);
+  const ask = async (calls) => calls.map(([method, args = []]) => run[method](...args));
+  return { text: await transcript(ask, form, { address: "", finding: "", ...words }), frame };
+}
+
+test("the Markdown has the finding, the steps, the disabled rules and a link that replays the run", async () => {
+  const { text } = await written(BROKEN, "markdown", { address: "https://playground.example/#x" });
+  expect(text).toMatch(/^\*\*Election Safety is violated: .*\*\*\n/);
+  expect(text).toContain("Off in this run: `one-vote-per-term`");
+  expect(text).toContain("  n1->>n2: RequestVote (term 1)\n");
+  expect(text).toContain("[Open this run](<https://playground.example/#x>)");
+  const [, link] = /consensus run '(.+)' --trace\n```\n$/.exec(text);
+  expect((await openRun({ link })).info().protocol.key).toBe("raft");
+});
+
+test("user-supplied text is never interpreted as Markdown", async () => {
+  const scenario = 'consensus 1\ntitle "<img> *a* `b`"\nprotocol raft\nuntil leader within 2s\n';
+  const { text } = await written(scenario, "markdown", { finding: "[x](y) <b>" });
+  expect(text).toMatch(/^\*\*\\\[x\\\]\(y\) \\<b\\>\*\*/);
+  expect(text).toContain("\\<img\\> \\*a\\* \\`b\\`. Raft, 3 servers.");
+});
+
+test("a diagram is valid Mermaid and short enough to read", async () => {
+  for (const [protocol, lines] of [
+    ["raft", 'partition n1 | n2 n3\nrun 2s\nheal\nsubmit c1 set x="a;b#<i>"\nrun 1s\ncrash leader\nrun 3s\n'],
+    ["zab", "crash leader\nrun 3s\n"],
+    ["multi-paxos", "submit c1 set x=1\ncrash n2\nrun 3s\n"],
+  ]) {
+    const scenario = `consensus 1\nprotocol ${protocol}\nuntil leader within 5s\n${lines}`;
+    const [first, ...rest] = (await written(scenario, "mermaid")).text.trimEnd().split("\n");
+    expect(first).toBe("sequenceDiagram");
+    const place = "[nc]\\d+";
+    const text = '(?:[^#;<>&%$`"\\\\{}]|#\\d+;|<br/>)+';
+    const known = new RegExp(
+      `^  (?:participant ${place}|Note over ${place}(?:,${place})?: ${text}|${place}--?(?:>>|x|\\))${place}: ${text})$`,
+    );
+    for (const line of rest) expect(line, protocol).toMatch(known);
+    expect(rest.length, protocol).toBeLessThan(60);
+  }
+});
+
+test("an overtaken message shows its term and when it was sent", async () => {
+  const scenario = `consensus 1
+protocol raft
+hold timers
+fire n1 election
+fire n1 election
+deliver RequestVote n1->n2#2
+deliver RequestVote n1->n2
+`;
+  const arrows = ["RequestVote (term 2)", "RequestVote (term 1, sent 3 events earlier)"];
+  const lines = arrows.map((arrow) => `  n1->>n2: ${arrow}\n`).join("");
+  for (const form of ["mermaid", "markdown"])
+    expect((await written(scenario, form)).text, form).toContain(lines);
+  const { text } = await written(scenario, "text");
+  expect(text).toMatch(/^event 6 {2}n1 -> n2 {4}RequestVote \(term 1, sent 3 events earlier\)$/m);
+});
+
+test("only delayed messages say when they were sent", async () => {
+  const scenario = `consensus 1
+protocol multi-paxos
+until leader within 2s
+submit c1 -> leader set x=1
+until leader.last == 1 within 1s
+delay Accept leader->n3 by 300ms
+run 1s
+`;
+  const { text } = await written(scenario, "text");
+  const late = text.match(/^.*sent .* earlier.*$/gm);
+  expect(late).toEqual([expect.stringMatching(/Accept \(ballot [\d.]+, sent 3\d\d ms earlier\)$/)]);
+});
+
+test("every event is a line of JSON, and every received message was sent earlier", async () => {
+  const scenario = "consensus 1\nprotocol raft\nuntil leader within 2s\ncrash leader\nrun 2s\n";
+  const { text, frame } = await written(scenario, "jsonl");
+  const [head, ...events] = text
+    .trimEnd()
+    .split("\n")
+    .map((line) => JSON.parse(line));
+  expect([head.protocol, events.length]).toEqual(["raft", frame.position]);
+  const sent = new Set();
+  for (const [n, { position, received, sent: left = [] }] of events.entries()) {
+    expect(position).toBe(n + 1);
+    if (received) expect(sent).toContain(received.id);
+    for (const { id } of left) sent.add(id);
+  }
+  expect(events.flatMap(({ lost = [] }) => lost.map(({ why }) => why))).toContain("the receiver is down");
+  expect(events.at(-1).at).toBeGreaterThan(1_900_000);
+});
+
+test("the vector clocks are valid for ShiViz", async () => {
+  const scenario = "consensus 1\nprotocol zab\nuntil leader within 5s\nsubmit c1 set x=1\nrun 1s\n";
+  const lines = (await written(scenario, "shiviz")).text.trimEnd().split("\n").slice(2);
+  const last = {};
+  for (let n = 0; n < lines.length; n += 2) {
+    const [, place, text] = /^(\S+) (\{.*\})$/.exec(lines[n + 1]);
+    const clock = JSON.parse(text);
+    last[place] = (last[place] ?? 0) + 1;
+    expect(clock[place]).toBe(last[place]);
+    for (const [other, count] of Object.entries(clock)) expect(last[other]).toBeGreaterThanOrEqual(count);
+  }
+  expect(Object.keys(last).length).toBeGreaterThanOrEqual(4);
+});
+
+test("plain text shows each message's sender and receiver", async () => {
+  const { text } = await written(BROKEN, "text");
+  expect(text).toMatch(/^ *event \d+ {2}n1 -> n2 {4}RequestVote \(term 1\)$/m);
+});
+
+test("a transcript skips routine events and keeps all the author's captions", async () => {
+  const scenario = `consensus 1
+protocol raft
+until leader within 2s
+caption "{leader} leads."
+run 2s
+caption "Nothing happened for two seconds."
+submit c1 set x=1
+run 300ms
+cut leader <-> follower.1
+run 150ms
+`;
+  const { text } = await written(scenario, "text");
+  expect(text).not.toContain("heartbeat timer");
+  const said = ["n2 leads.", "Nothing happened for two seconds.", "The link is cut: "];
+  const places = said.map((words) => text.indexOf(`              ${words}`));
+  expect(places).toEqual([...places].sort((a, b) => a - b));
+  expect(places[0]).toBeGreaterThan(text.indexOf("n2 becomes the leader for term 1"));
+  const long = scenario + "submit c1 set x=2\nrun 300ms\n".repeat(8);
+  const lines = (await written(long, "text")).text.split("\n");
+  expect(lines[0]).toMatch(/^\(\d+ earlier steps omitted\)$/);
+  expect(lines[1]).toMatch(/ n2 leads\.$/);
+});

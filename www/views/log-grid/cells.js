@@ -1,0 +1,200 @@
+// Describes the cells of one row of the log grid. Neighbouring entries from one term are joined into a strip,
+// which starts with a tab that names the term.
+
+import { termsOf } from "../../engine/terms.js";
+import { stateWords } from "../draw/entry.js";
+import { answerOfEntry, openAnswers } from "../player/story/picture-answers.js";
+import { isHighlighted } from "../stage/highlights.js";
+import { slotsOf } from "./rows.js";
+
+/** @import { EntryState } from "../draw/entry.js" */
+/** @import { Cell, Info, NodeFrame } from "../../engine/types" */
+/** @import { Column } from "./folds.js" */
+/** @import { Pins } from "./mentions.js" */
+/** @import { Input } from "./model.js" */
+/** @import { Pointer } from "./progress.js" */
+/** @import { Row, Slot } from "./rows.js" */
+
+/**
+ * @typedef {object} GridCell
+ * @property {"entry" | "fold" | "snapshot" | "promise" | "empty" | "unknown"} kind
+ * @property {string} text
+ * @property {string} label the description for screen readers and the tooltip
+ * @property {number} [index] the first index that it covers, which identifies it when the columns shift
+ * @property {EntryState} [state]
+ * @property {string[]} [flags] further classes, such as `plain` for anything but a client's command
+ * @property {string} [mark] the term, unless it is clear from the cell on the left
+ * @property {"current" | "old"} [tab] the age of the term that starts at this cell
+ * @property {boolean} [joinsLeft] true if the cell on the left is from the same term
+ * @property {boolean} [joinsRight]
+ * @property {number} [span] the number of columns, if more than one
+ * @property {Column} [fold] the fold that a click opens
+ * @property {string} [about] the subject that a click asks “Why?” about
+ * @property {number} [answer] the story's answer that a click chooses
+ * @property {"end" | "inside"} [bar] where the server's commit index is, if it is in this cell
+ * @property {Pointer["kind"][]} [pointers] the leader's pointers to this cell
+ * @property {boolean} [isPinned] true if the text on screen names the entry
+ */
+
+/**
+ * @typedef {Input & { isTerse: boolean, pins: Pins, pointers: Pointer[] }} Context
+ * In a terse grid, an entry without a command shows its term instead of its text.
+ */
+
+/** A fold with at least this many entries gets a shorter label. */
+const LONG_FOLD = 100;
+
+/** @type {GridCell} */
+export const EMPTY = { kind: "empty", text: "", label: "" };
+
+/**
+ * @param {Row} row
+ * @param {Column[]} columns
+ * @param {Context} context
+ * @param {(cell: GridCell, column: Column) => boolean} [keepsTab] true for a pinned entry that starts a new strip
+ * @returns {GridCell[]}
+ */
+export function cellsOf(row, columns, context, keepsTab) {
+  const { isTerse, pins } = context;
+  const slots = slotsOf(row, columns);
+  /** @type {GridCell[]} */
+  const cells = [];
+
+  for (const [n, { slot, column }] of slots.entries()) {
+    const cell =
+      slot.kind === "entry"
+        ? entryCell(slot.cell, slot.state, row.node, context)
+        : summaryCell(slot, column, context);
+    cells.push(addMarks(cell, column, row, context));
+    if (slot.kind === "snapshot") cell.isPinned = pins.indexes[0] <= column.to;
+    if (slot.kind !== "entry") continue;
+
+    cell.isPinned = pins.has(slot.cell);
+    if (isTerse && isBlank(slot.cell)) cell.text = "";
+
+    const left = slots[n - 1]?.slot;
+    if (left?.kind !== "entry" || left.cell.term !== slot.cell.term) continue;
+    if (cell.isPinned && cell.text && keepsTab?.(cell, column)) continue;
+
+    cells[n - 1].joinsRight = true;
+    cell.joinsLeft = true;
+    cell.tab = undefined;
+    // A conflicting entry repeats its term, which is what sets it apart from the committed one.
+    if (cell.text && left.cell.mark === slot.cell.mark && slot.state !== "conflicts") cell.mark = "";
+  }
+  return cells;
+}
+
+/**
+ * True for an entry that has nothing to show but its term.
+ * @param {Cell} cell
+ */
+export const isBlank = ({ plain, brief }) => plain === true && !brief;
+
+/**
+ * Describes an entry that has no neighbours.
+ * @param {Cell} cell
+ * @param {EntryState} state
+ * @param {NodeFrame} node
+ * @param {Input} input
+ * @returns {GridCell}
+ */
+export function entryCell(cell, state, node, input) {
+  const { frame, info } = input;
+  const answer = answerOfEntry(openAnswers(frame), cell);
+  const flags = [
+    cell.plain && "plain",
+    !cell.durable && "unsaved",
+    cell.damaged && "damaged",
+    isHighlighted(frame, node.name, cell.index) && "looked",
+    answer >= 0 && "answer",
+  ];
+  const disk = cell.damaged ? ", damaged on disk" : cell.durable ? "" : ", not on disk yet";
+  return {
+    kind: "entry",
+    state,
+    flags: flags.filter((flag) => typeof flag === "string"),
+    mark: markOf(cell, info),
+    tab: currentTerms(frame).has(cell.term) ? "current" : "old",
+    text: cell.chip,
+    label: `${cell.text}, ${info.protocol.term} ${cell.term}, ${describe(state, input)}${disk}`,
+    answer: answer >= 0 ? answer : undefined,
+    about: answer >= 0 ? undefined : `${node.name}.log[${cell.index}]`,
+  };
+}
+
+/**
+ * Caches the current terms of each frame, because every cell needs them.
+ * @type {WeakMap<Input["frame"], Set<string>>}
+ */
+const termsByFrame = new WeakMap();
+
+/** @param {Input["frame"]} frame */
+function currentTerms(frame) {
+  const terms = termsByFrame.get(frame) ?? termsOf(frame).current;
+  termsByFrame.set(frame, terms);
+  return terms;
+}
+
+/**
+ * Describes a slot that doesn't show a single entry.
+ * @param {Exclude<Slot, { kind: "entry" }>} slot
+ * @param {Column} column
+ * @param {Context} context
+ * @returns {GridCell}
+ */
+function summaryCell(slot, column, context) {
+  const fold = column.to > column.from ? column : undefined;
+  if (slot.kind === "snapshot") {
+    const { state, to, columns: span } = slot;
+    const label = `snapshot up to ${context.info.protocol.index} ${to}, ${describe(state, context)}`;
+    const text = span > 1 ? `snapshot 1–${to}` : "snapshot";
+    return { kind: "snapshot", state, flags: ["plain"], text, label, span };
+  }
+  if (slot.kind === "fold") {
+    const { state, count, isMixed } = slot;
+    const all = slot.to - slot.from + 1;
+    const text = count === all ? `+${count}` : `${count}${all < LONG_FOLD ? " of " : "/"}${all}`;
+    const which = state === "committed" ? "all" : "at least one";
+    const label = `${count} of ${all} entries, ${which} ${describe(state, context)}`;
+    return { kind: "fold", state, flags: isMixed ? ["plain", "mixed"] : ["plain"], text, label, fold };
+  }
+  return slot.kind === "empty"
+    ? { kind: "empty", text: "", label: "", fold }
+    : { kind: "unknown", text: "…", label: "not shown", fold };
+}
+
+/**
+ * Adds a cell's index, and the commit bar and the leader's pointers if they are in it.
+ * @param {GridCell} cell
+ * @param {Column} column
+ * @param {Row} row
+ * @param {Context} context
+ */
+function addMarks(cell, column, { node, isSeen }, { pointers }) {
+  const from = cell.kind === "snapshot" ? 1 : column.from;
+  const isHere = (/** @type {number} */ index) => index >= from && index <= column.to;
+  cell.index = from;
+
+  const here = pointers.filter((pointer) => pointer.node === node.id && isHere(pointer.index));
+  if (here.length > 0) cell.pointers = here.map(({ kind }) => kind);
+  if (isSeen && node.up && isHere(node.commit)) cell.bar = node.commit === column.to ? "end" : "inside";
+  return cell;
+}
+
+/**
+ * Returns an entry's term as it is drawn: `t2`, or the protocol's own form if that isn't a plain number.
+ * @param {Pick<Cell, "mark">} cell
+ * @param {Info} info
+ */
+export const markOf = ({ mark }, { protocol }) => (/^\d+$/.test(mark) ? `${protocol.term[0]}${mark}` : mark);
+
+/**
+ * Describes a state in full, for screen readers.
+ * @param {EntryState} state
+ * @param {Input} input
+ */
+function describe(state, { frame, info }) {
+  const words = stateWords(info, frame);
+  return state === "unlearned" ? `${words.committed}, but ${words.unlearned}` : words[state];
+}

@@ -1,0 +1,472 @@
+// Styles for the log grid.
+
+import { css, unsafeCSS } from "../../ui/element.js";
+import { ENTRY_CSS } from "../draw/entry.js";
+import { CELL_GAP, STRIPE } from "./widths.js";
+
+/** The sizes that the model also uses. */
+const sizes = css`
+  :host {
+    --cell-gap: ${CELL_GAP}px;
+    --stripe: ${STRIPE}px;
+  }
+`;
+
+const frame = css`
+  :host {
+    --row: 0px;
+    --cell: 0px;
+    --head: 20px;
+    --title: 26px;
+    --legend: calc(1.2em + 10px);
+    --around: calc(var(--title) + var(--legend));
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-width: 0;
+    min-height: 0;
+    container: logs / size;
+    contain-intrinsic-height: calc(var(--head) + var(--rows, 0) * var(--pitch, 32px) + var(--around));
+    font-size: var(--s1);
+    line-height: 1.2;
+  }
+  :host([compact]) {
+    --around: 0px;
+  }
+  :host([untitled]) {
+    --title: 0px;
+  }
+  .box {
+    position: relative;
+    align-self: center;
+    display: flex;
+    flex-direction: column;
+    max-height: 100%;
+  }
+  /* The rows have no height until the ruler has been measured, which may take until the next frame. */
+  :host(:not([measured])) .box {
+    visibility: hidden;
+  }
+  /* The ruler is as high as a row and as wide as a cell is high. The grid copies those sizes to --row and --cell. */
+  .ruler {
+    --taken: calc(var(--head) + var(--title) + var(--legend));
+    /* The text of a lower row would be illegible, so the grid scrolls instead. */
+    --height: clamp(1em + 1px, (100cqh - var(--taken)) / var(--rows), var(--pitch, 32px));
+    position: absolute;
+    width: min(var(--height) * 0.88, var(--max-cell, 28px));
+    height: var(--height);
+    visibility: hidden;
+  }
+  /* A narrow legend may need a second line, which is reserved so that the rows don't move. */
+  @container logs (width < 520px) and (height >= 240px) {
+    .box {
+      --legend: calc(2.4em + 12px);
+    }
+  }
+  .box:not(.titled) {
+    --title: 0px;
+  }
+  .box:not(.explained) {
+    --legend: 0px;
+  }
+  [data-dimmed] :is(th, .value, .cell:not(.looked)) {
+    opacity: 0.35;
+  }
+  /* The padding keeps outlines, markers and the commit bar at the edges from being clipped. */
+  .logs {
+    position: relative;
+    min-height: 0;
+    margin: -4px;
+    padding: 4px;
+    overflow: auto;
+    scrollbar-width: thin;
+  }
+
+  header {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    height: var(--title);
+  }
+  h2 {
+    font-size: var(--s2);
+  }
+  .commit {
+    min-width: 0;
+    overflow: hidden;
+    color: var(--dim);
+    white-space: nowrap;
+  }
+  .commit::before {
+    content: "";
+    display: inline-block;
+    width: 3px;
+    height: 1em;
+    margin-right: 5px;
+    border-radius: 2px;
+    background: var(--ink);
+    vertical-align: -0.15em;
+  }
+  button {
+    min-height: 24px;
+    padding: 0;
+    border: 0;
+    background: none;
+    color: var(--dim);
+    font: inherit;
+    white-space: nowrap;
+    cursor: pointer;
+  }
+  button:hover,
+  button[aria-checked="true"] {
+    color: var(--ink);
+  }
+  .latest,
+  thead button {
+    text-decoration-line: underline;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--edge);
+    text-underline-offset: 0.25em;
+  }
+  input {
+    flex: 1;
+    min-width: 0;
+    height: 24px;
+    margin: 0;
+    accent-color: var(--ink);
+  }
+  [role="switch"] {
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    margin-left: auto;
+  }
+  [role="switch"] i {
+    width: 30px;
+    height: 18px;
+    padding: 1px;
+    border: 1px solid transparent;
+    border-radius: 9px;
+    background: var(--edge);
+  }
+  [role="switch"] i::before {
+    content: "";
+    display: block;
+    width: 14px;
+    height: 14px;
+    border-radius: 50%;
+    background: var(--ground);
+  }
+  [aria-checked="true"] i {
+    padding-left: 13px;
+    background: var(--ink);
+  }
+
+  .legend {
+    flex: none;
+    display: flex;
+    flex-wrap: wrap;
+    align-content: start;
+    gap: 2px 14px;
+    height: var(--legend);
+    padding-top: 10px;
+    overflow: hidden auto;
+    scrollbar-width: thin;
+    color: var(--dim);
+  }
+  .legend li {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  .legend i {
+    width: 20px;
+    height: 14px;
+    border-radius: 5px;
+  }
+`;
+
+const rows = css`
+  table {
+    table-layout: fixed;
+    border-collapse: separate;
+    border-spacing: 0;
+  }
+  th,
+  td {
+    position: relative;
+    padding: 0;
+    font-weight: 400;
+    text-align: center;
+    white-space: nowrap;
+  }
+  thead :is(th, td) {
+    height: var(--head);
+    color: var(--dim);
+  }
+  thead .named {
+    color: var(--ink);
+    font-weight: 700;
+  }
+  /* Side by side, an outline leads the eye to the named entries, whose indexes differ. */
+  :host([outlined]) .named::after {
+    content: "";
+    position: absolute;
+    z-index: 3;
+    inset: -1px -2px auto 2px;
+    height: calc(var(--head) + var(--rows) * var(--row) + 2px);
+    border: 1px solid var(--ink);
+    border-radius: 8px;
+    pointer-events: none;
+  }
+  thead td,
+  tbody th {
+    text-align: left;
+  }
+  thead button {
+    margin: -2px 0;
+  }
+  tbody :is(th, td) {
+    height: var(--row);
+    padding-left: var(--cell-gap);
+    line-height: 1;
+  }
+  tbody :is(th, td.joins-left) {
+    padding-left: 0;
+  }
+  .pill {
+    display: block;
+    width: 35px;
+    border-radius: 12px;
+    font-size: var(--s2);
+    line-height: min(22px, var(--cell));
+    text-align: center;
+  }
+  .crowded .pill,
+  :host([compact]) .pill {
+    font-size: var(--s1);
+  }
+  .leader .pill {
+    background: var(--now);
+    color: var(--on-now);
+  }
+  .stale .pill {
+    background: var(--past);
+    color: var(--on-now);
+  }
+  .down .pill {
+    outline: 1px dotted var(--edge);
+    outline-offset: -1px;
+    color: var(--dim);
+    font-weight: 400;
+  }
+  .value {
+    overflow: hidden;
+    text-align: right;
+    text-overflow: ellipsis;
+    font-variant-numeric: tabular-nums;
+  }
+  .covered {
+    opacity: 0;
+  }
+  /* The partition line is a border, which forced colours keep, and it takes no room. */
+  .apart th::before {
+    content: "";
+    position: absolute;
+    top: -0.75px;
+    left: 0;
+    width: 100cqw;
+    border-top: 1.5px dashed var(--red);
+  }
+  .removed {
+    position: absolute;
+    inset: 0 auto 0 100%;
+    z-index: 1;
+    display: flex;
+    align-items: center;
+    color: var(--red);
+  }
+  .removed s {
+    padding: 0 3px;
+    border-radius: 5px;
+    line-height: min(1.3em, var(--cell) - 2px);
+  }
+`;
+
+const cells = css`
+  .cell {
+    contain: strict;
+    display: flex;
+    align-items: center;
+    height: var(--cell);
+    overflow: hidden;
+    border: 1px solid transparent;
+    border-radius: min(7px, var(--cell) / 3.5);
+  }
+  .cell small {
+    flex: none;
+    align-self: stretch;
+    align-content: center;
+    padding: 0 3px;
+    font-size: inherit;
+  }
+  .cell small.current {
+    --tab: var(--now);
+  }
+  .cell small.old {
+    --tab: var(--past);
+  }
+  .cell small:is(.current, .old):not(:only-child) {
+    background: var(--tab);
+    color: var(--on-now);
+  }
+  /* An entry without a command shows its term, and a stripe marks the first of each term. */
+  .cell small:only-child {
+    flex: 1;
+    padding: 0;
+  }
+  .cell small:is(.current, .old):only-child {
+    border-left: var(--stripe) solid var(--tab);
+    font-weight: 700;
+  }
+  .cell span {
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+    font-weight: 700;
+    line-height: 1.15;
+    text-overflow: ellipsis;
+  }
+  .cell.plain span {
+    font-weight: 400;
+  }
+  .joins-left .cell {
+    margin-left: -1px;
+    border-start-start-radius: 0;
+    border-end-start-radius: 0;
+  }
+  .joins-left .cell.committed {
+    border-left-color: color-mix(in srgb, var(--on-data) 40%, var(--data));
+  }
+  .joins-left .cell.uncommitted {
+    border-left: 1px solid var(--line);
+  }
+  .joins-right .cell {
+    border-start-end-radius: 0;
+    border-end-end-radius: 0;
+  }
+  .empty,
+  .unknown {
+    background: color-mix(in srgb, var(--press) 65%, var(--ground));
+    color: var(--dim);
+  }
+  .cell.mixed {
+    background-image: linear-gradient(
+      90deg,
+      color-mix(in srgb, var(--data) 45%, var(--ground)) 50%,
+      transparent 50%
+    );
+    color: var(--ink);
+  }
+  .promise {
+    border-color: var(--edge);
+    background: var(--raised);
+  }
+  .cell.snapshot {
+    border: 3px double var(--data-edge);
+  }
+  .unsaved {
+    font-style: italic;
+  }
+  .cell:is(.damaged, .looked, .answer) {
+    position: relative;
+    z-index: 1;
+  }
+  .damaged {
+    outline: 2px dashed var(--red);
+  }
+  .looked {
+    outline: 2px solid var(--ink);
+  }
+  .answer {
+    outline: 2px dashed var(--ink);
+  }
+  .answer:hover {
+    outline-style: solid;
+  }
+  .pressable,
+  .answer {
+    cursor: pointer;
+  }
+
+  .bar::after {
+    content: "";
+    position: absolute;
+    z-index: 2;
+    top: calc(50% - var(--cell) / 2 - 1px);
+    right: -2px;
+    width: 3px;
+    height: calc(var(--cell) + 2px);
+    border-radius: 2px;
+    background: var(--ink);
+  }
+  .bar.inside::after {
+    right: 2px;
+  }
+  .pointers {
+    position: absolute;
+    z-index: 2;
+    inset: calc(50% + var(--cell) / 2 - 3.5px) 0 auto;
+    display: flex;
+    justify-content: center;
+    gap: 3px;
+    pointer-events: none;
+  }
+  u {
+    display: inline-block;
+    width: 8px;
+    height: 8px;
+    background: var(--ink);
+  }
+  u.match {
+    border-radius: 50%;
+  }
+  u.next {
+    width: 10px;
+    clip-path: polygon(50% 0, 100% 100%, 0 100%);
+  }
+`;
+
+/** Forced colours remove backgrounds, so the marks that consist of one use system colours. */
+const forcedColours = css`
+  @media (forced-colors: active) {
+    .bar::after,
+    .commit::before,
+    u,
+    [role="switch"] i::before {
+      background: CanvasText;
+    }
+    [role="switch"] i {
+      border-color: CanvasText;
+    }
+    [aria-checked="true"] i {
+      background: Highlight;
+    }
+    [aria-checked="true"] i::before {
+      background: HighlightText;
+    }
+    .leader .pill {
+      outline: 2px solid;
+      outline-offset: -2px;
+    }
+    .stale .pill {
+      outline: 2px dashed;
+      outline-offset: -2px;
+    }
+    .cell.empty {
+      border-color: Canvas;
+    }
+  }
+`;
+
+export const logGridStyles = [sizes, frame, rows, unsafeCSS(ENTRY_CSS), cells, forcedColours];

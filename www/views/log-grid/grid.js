@@ -1,0 +1,570 @@
+// The log grid: a table of all the servers' logs, aligned by index, so that they can be compared at a glance.
+// Its content never changes its size. The rows share its height, up to the CSS variable `--pitch` each, and it
+// scrolls if they still don't fit. If it isn't given a height, it takes what its rows need at that pitch.
+
+import { leadersOf } from "../../engine/leaders.js";
+import { decidesOneValue } from "../../engine/terms.js";
+import { BoxWatcher } from "../../ui/box-watcher.js";
+import { BaseElement, define, html, keepKey, nothing } from "../../ui/element.js";
+import { base } from "../../ui/styles.js";
+import { isEqual } from "../draw/equal.js";
+import { FeedSource } from "../player/feed-source.js";
+import { targetOfAnswer } from "../player/story/picture-answers.js";
+import { CommitLine, commitLineStyles } from "./commit-line.js";
+import { startAfterOpening, tailStart } from "./folds.js";
+import { logGridStyles } from "./grid-styles.js";
+import { mentionsInCard, mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "./mentions.js";
+import { commitName, gridOf, haveSameLogs } from "./model.js";
+import { pointerKind, progressKeys, variableName } from "./progress.js";
+import { LogQueries } from "./queries.js";
+import { reserveFor } from "./reserve.js";
+import {
+  bundlesOf,
+  renderBundles,
+  renderServer,
+  serverHeads,
+  serverSpace,
+  serverStyles,
+  sharedTerm,
+} from "./servers.js";
+import { classes, renderPill, renderTable } from "./table.js";
+import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
+
+/** @import { Frame, Info, StepCard } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Player } from "../player/player.js" */
+/** @import { Column } from "./folds.js" */
+/** @import { GridCell } from "./cells.js" */
+/** @import { Mentions } from "./mentions.js" */
+/** @import { Grid, GridRow, Input } from "./model.js" */
+/** @import { Reserve } from "./reserve.js" */
+/** @import { Survey } from "./survey.js" */
+
+/**
+ * A moment to show without a player, such as one side of a comparison. The grid can't ask the engine for more.
+ * @typedef {Pick<Input, "frame" | "info" | "losses">} LogSource
+ */
+
+/** A narrower grid has no room to explain the commit bar. */
+const NARROW = 480;
+/** With this many servers, the rows are too low for large names. */
+const MANY_SERVERS = 7;
+/** How far a wheel or touchpad has to scroll sideways to move by one column, in pixels. */
+const WHEEL_STEP = 40;
+
+export class LogGrid extends BaseElement {
+  /** @type {import("lit").PropertyDeclarations} */
+  static properties = {
+    player: { attribute: false },
+    stamp: { attribute: false },
+    card: { attribute: false },
+    caption: { attribute: false },
+    showsProgress: { attribute: false },
+    source: { attribute: false },
+    survey: { attribute: false },
+    looks: { attribute: false },
+    titleless: { type: Boolean },
+    compact: { type: Boolean },
+    servers: { type: Boolean },
+  };
+
+  static styles = [base, logGridStyles, serverStyles, commitLineStyles];
+
+  measured = /** @type {Element} */ (this);
+  width = 0;
+  fontSize = 14;
+  /**
+   * The first index in view, or null to follow the text on screen and the end of the logs.
+   * @type {number | null}
+   */
+  start = null;
+  /**
+   * The keys of the leader's variables for each server, once the run has had a leader.
+   * @type {string[]}
+   */
+  peerNames = [];
+  /** The sideways scrolling that hasn't added up to a column yet, in pixels. */
+  wheeled = 0;
+  /**
+   * Everything that was last rendered.
+   * @type {ReturnType<LogGrid["describe"]> | null}
+   */
+  shown = null;
+  /**
+   * What the grid shows in place of the ring. It changes more often than the logs.
+   * @type {ReturnType<typeof ringOf> | null}
+   */
+  ring = null;
+  /**
+   * What `shown` was computed from.
+   * @type {Input | null}
+   */
+  input = null;
+  /**
+   * The story's column widths, and what they were chosen for.
+   * @type {{ survey: Survey | null, space: string, reserve: Reserve | null }}
+   */
+  reserved = { survey: null, space: "", reserve: null };
+  /** What the caption and the card name. */
+  named = merged();
+  queries = new LogQueries(() => this.requestUpdate());
+  /** Turns the formulas for the rows' height into pixels, because evaluating them for every cell slows down drawing. */
+  ruler = new BoxWatcher(() => {
+    const { style } = /** @type {HTMLElement} */ (this.renderRoot.querySelector(".logs"));
+    style.setProperty("--row", `${this.ruler.height}px`);
+    style.setProperty("--cell", `${this.ruler.width}px`);
+    this.toggleAttribute("measured", true);
+  });
+  commitLine = new CommitLine(this);
+  /** @type {import("./table.js").Actions} */
+  actions = {
+    open: (fold) => this.open(fold),
+    press: (cell) => this.press(cell),
+    onWheel: (event) => this.onWheel(event),
+  };
+
+  constructor() {
+    super();
+    /** @type {Player | null} */
+    this.player = null;
+    /** Changes whenever the run or the moment does. */
+    this.stamp = 0;
+    /**
+     * The step card on screen, if any.
+     * @type {StepCard | null}
+     */
+    this.card = null;
+    /** An author's text that is on screen instead of the headline. */
+    this.caption = "";
+    /** True to show the leader's variables for each server. Pressing the switch emits `progress`. */
+    this.showsProgress = false;
+    /** True to leave out the title, the switch and the legend. */
+    this.compact = false;
+    /**
+     * What to show if there is no player.
+     * @type {LogSource | null}
+     */
+    this.source = null;
+    /**
+     * The survey of the run's story. With it, the columns stay still for the whole story, and there is no title or
+     * switch, because the captions say what to look at.
+     * @type {Survey | null}
+     */
+    this.survey = null;
+    /** True to start each row with its server, because there is no ring. */
+    this.servers = false;
+    /** True to leave out the title and the switch, but not the legend. */
+    this.titleless = false;
+    /**
+     * What to outline in place of the frame's own highlights. Everything else is dimmed.
+     * @type {Frame["looks"] | null}
+     */
+    this.looks = null;
+  }
+
+  get frame() {
+    const frame = (this.source ?? this.player)?.frame ?? null;
+    return frame && this.looks ? { ...frame, looks: this.looks } : frame;
+  }
+
+  /** The label of the switch for the leader's variables. It is empty until there is a leader that has any. */
+  get progressLabel() {
+    return this.peerNames.map(variableName).join(" and ");
+  }
+
+  measure() {
+    this.width = this.clientWidth;
+    this.fontSize = Number.parseFloat(getComputedStyle(this).fontSize);
+    this.requestUpdate();
+  }
+
+  /** @param {import("lit").PropertyValues} changed */
+  shouldUpdate(changed) {
+    const { player, queries, frame } = this;
+    const info = (this.source ?? player)?.info;
+    if (changed.has("caption") || changed.has("card")) this.followText();
+    if (changed.has("survey") || changed.has("titleless"))
+      this.toggleAttribute("untitled", this.survey !== null || this.titleless);
+    if (!frame || !info) return false;
+
+    this.setRows(frame.nodes.length);
+    if (this.width === 0) return false;
+
+    if (info !== queries.info) Object.assign(this, { start: null, peerNames: [] });
+    queries.follow({ info });
+    const names = progressKeys(queries.insides[0]);
+    if (names.length > 0 && !decidesOneValue(info)) this.peerNames = names;
+
+    const input = this.inputOf(frame, info);
+    const { shown, ring } = this;
+    const isSame = this.input !== null && isSameInput(input, this.input);
+    if (!isSame || !isEqual(shown?.peerNames, this.peerNames)) {
+      this.input = input;
+      this.shown = this.describe(input);
+    }
+    this.ring = this.servers && this.shown ? ringOf(input, this.shown.grid) : null;
+
+    if (player && this.input && this.shown) this.requestMore(player, this.input, this.shown.grid);
+    const isRestyled = ["compact", "survey", "looks"].some((name) => changed.has(name));
+    return isRestyled || !isEqual(this.shown, shown) || !isEqual(this.ring, ring);
+  }
+
+  /** @param {number} count */
+  setRows(count) {
+    if (this.style.getPropertyValue("--rows") !== `${count}`) this.style.setProperty("--rows", `${count}`);
+  }
+
+  /** Reads a new caption or card. If it names anything, that matters more than where the user has scrolled to. */
+  followText() {
+    const { caption, card } = this;
+    this.named = merged(mentionsInText(caption), ...(card ? [mentionsInCard(card)] : []));
+    if (this.named.commands.length + this.named.indexes.length > 0) this.start = null;
+  }
+
+  /**
+   * Returns everything that the text on screen names.
+   * @param {Frame} frame
+   * @returns {Mentions}
+   */
+  mentionsAt(frame) {
+    const { player, caption, survey } = this;
+    const headline = !player || player.isFixed || caption || survey ? null : this.headlineOf(player);
+    return merged(this.named, mentionsInLooks(frame), ...(headline ? [mentionsInHeadline(headline)] : []));
+  }
+
+  /**
+   * Returns the headline on screen. If it is out of date, the grid is drawn again once the new one has arrived.
+   * @param {Player} player
+   */
+  headlineOf(player) {
+    const source = FeedSource.of(player);
+    // The player uses the same engine and reports its failures.
+    source.refresh()?.then(
+      () => this.requestUpdate(),
+      () => {},
+    );
+    return source.feed?.headline;
+  }
+
+  /**
+   * @param {Frame} frame
+   * @param {Info} info
+   * @returns {Input}
+   */
+  inputOf(frame, info) {
+    const { player, width, fontSize: size, start, queries, showsProgress } = this;
+    const seenAs = player?.seenAs ?? "";
+    const names = this.servers ? serverSpace(width).names : NAMES_WIDTH;
+    const leader = this.needsLeader ? leadersOf(frame)[0]?.name : undefined;
+    const isWanted = (/** @type {{ name: string }} */ { name }) =>
+      decidesOneValue(info) || (name === leader && (!seenAs || seenAs === name));
+
+    return {
+      frame,
+      info,
+      width,
+      size,
+      start,
+      seenAs,
+      showsProgress,
+      logs: queries.logs,
+      insides: queries.insides.filter(isWanted),
+      losses: this.source?.losses ?? player?.losses.recent(frame, player.window?.actions) ?? new Map(),
+      mentions: this.mentionsAt(frame),
+      repeatsTerms: this.caption !== "",
+      names,
+      reserve: this.reserveIn({ info, width, size, names }),
+    };
+  }
+
+  /**
+   * Returns the story's column widths, which are only chosen again for another story or size.
+   * @param {Parameters<typeof reserveFor>[1]} grid
+   */
+  reserveIn(grid) {
+    const { survey, reserved } = this;
+    const space = `${grid.width} ${grid.size} ${grid.names}`;
+    if (survey === reserved.survey && space === reserved.space) return reserved.reserve;
+
+    // The grids of a comparison would look unalike if only some of them had room for the state.
+    const reserve = survey?.hasLogs ? reserveFor(survey.steps, grid, this.source === null) : null;
+    this.reserved = { survey, space, reserve };
+    return reserve;
+  }
+
+  /** True if any of the leader's variables are shown, because of the switch or because the text names them. */
+  get needsLeader() {
+    const { showsProgress, peerNames, named } = this;
+    return showsProgress || peerNames.some((key) => named.variables.includes(variableName(key)));
+  }
+
+  /** @param {Input} input */
+  describe(input) {
+    const { frame, info, width, names = NAMES_WIDTH } = input;
+    const { showsProgress, peerNames } = this;
+    const grid = gridOf(input);
+    reuseUnchanged(grid.rows, this.shown?.grid.rows ?? []);
+
+    const end = tailStart(frame.log.last, grid.columns.length);
+    if (end <= 2) this.start = null;
+
+    const isOneValue = decidesOneValue(info);
+    return {
+      grid,
+      names,
+      title: isOneValue ? "Proposals" : "Logs",
+      barName: isOneValue || width < NARROW ? "" : commitName(info),
+      scroll: this.start === null ? null : { start: Math.min(this.start, end), end },
+      leader: (grid.markers.length > 0 && leadersOf(frame)[0]?.name) || "",
+      peerNames,
+      showsProgress,
+      isAsked: this.commitLine.isAsked,
+    };
+  }
+
+  /**
+   * Requests what the frame doesn't contain.
+   * @param {Player} player
+   * @param {Input} input
+   * @param {Grid} grid
+   */
+  requestMore(player, { frame, info }, grid) {
+    const inside = (/** @type {{ name: string }} */ { name }) => /** @type {Call} */ (["inside", [name]]);
+    if (decidesOneValue(info))
+      return this.queries.request(player, frame.nodes.map(inside), player.frame?.nodes);
+
+    const { needsLeader } = this;
+    const calls = logCalls(frame, grid, this.start);
+    const isWanted = needsLeader || (this.peerNames.length === 0 && frame.nodes.length > 1);
+    if (isWanted) calls.push(...leadersOf(frame).slice(0, 1).map(inside));
+    // The leader's variables can change while all the logs stay the same.
+    return this.queries.request(player, calls, needsLeader ? player.frame?.nodes : frame);
+  }
+
+  render() {
+    const { shown, ring, compact } = this;
+    if (!shown) return nothing;
+
+    const { grid, title, names, scroll } = shown;
+    const hasHeading = !compact && !this.survey && !this.titleless;
+    const look = classes(
+      hasHeading && "titled",
+      !compact && "explained",
+      grid.rows.length >= MANY_SERVERS && "crowded",
+      ring && "with-servers",
+    );
+    // Without a heading, the way back from scrolling has to go in the table itself.
+    const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;
+    const renderName = ring ? this.serverRenderer(ring) : renderPill;
+
+    return html`
+      <div class="box ${look}" .style=${ring ? `--margin:${ring.margin}px;--indent:${ring.hasDetails ? names : 0}px` : ""}>
+        <i class="ruler" ${this.ruler.target}></i>
+        ${hasHeading ? this.renderHeading(shown) : nothing}
+        <div class="logs">
+          ${renderTable({ grid, title, names, renderName, lastHead }, this.actions)}
+          ${ring ? renderBundles(ring.bundles) : nothing}
+          ${this.commitLine.render()}
+        </div>
+        ${compact ? nothing : this.renderLegend(shown, ring?.note)}
+      </div>`;
+  }
+
+  /** @param {import("lit").PropertyValues} changed */
+  updated(changed) {
+    if (this.shown?.isAsked) this.commitLine.place();
+    if (this.looks !== null || changed.has("looks")) this.dimRows();
+
+    // One side of a comparison in a small figure may have to scroll, which a keyboard must be able to do too.
+    const logs = this.source ? this.renderRoot.querySelector(".logs") : null;
+    if (logs && (logs.scrollWidth > logs.clientWidth || logs.scrollHeight > logs.clientHeight))
+      logs.setAttribute("tabindex", "0");
+    else logs?.removeAttribute("tabindex");
+  }
+
+  /** Dims the rows that `looks` doesn't point at as a whole. Their outlined entries stay bright. */
+  dimRows() {
+    const { looks, shown } = this;
+    const isPointedAt = (/** @type {string} */ name) => {
+      const own = looks?.filter((look) => "place" in look && look.place === name) ?? [];
+      return own.length > 0 && own.every(({ kind }) => kind === "place");
+    };
+    for (const [n, row] of this.renderRoot.querySelectorAll("tbody tr").entries())
+      row.toggleAttribute("data-dimmed", looks !== null && !isPointedAt(shown?.grid.rows[n]?.name ?? ""));
+  }
+
+  /**
+   * Returns the function that starts a row with its server, which opens the same menu as on the ring.
+   * @param {NonNullable<LogGrid["ring"]>} ring
+   * @returns {(row: GridRow, n: number) => unknown}
+   */
+  serverRenderer({ heads, hasDetails }) {
+    const press = (/** @type {string} */ target, /** @type {Event} */ { currentTarget }) => {
+      const element = /** @type {HTMLElement} */ (currentTarget);
+      const { x, top, bottom } = element.getBoundingClientRect();
+      this.bubble("ask", { target, at: { x, y: bottom + 4, above: top - 4 }, element });
+    };
+    return (row, n) => renderServer(row, heads[n], hasDetails, press);
+  }
+
+  /** @param {string} label */
+  renderLatest(label) {
+    return html`<button class="latest" aria-label="Show latest" @click=${() => this.scrollLogs(null)}>${label}</button>`;
+  }
+
+  /** @param {NonNullable<LogGrid["shown"]>} shown */
+  renderHeading({ grid: { corner }, title, barName, scroll, peerNames, showsProgress }) {
+    const onSlide = (/** @type {Event} */ { target }) =>
+      this.scrollLogs(/** @type {HTMLInputElement} */ (target).valueAsNumber);
+    const onSwitch = () => {
+      this.showsProgress = !showsProgress;
+      this.emit("progress", this.showsProgress);
+    };
+
+    const slider =
+      scroll &&
+      html`
+      <input type="range" aria-label="First ${corner} shown" min="1" max=${scroll.end} .value=${String(scroll.start)} @input=${onSlide} @keydown=${keepKey}>
+      ${this.renderLatest("Show latest")}`;
+    const toggle = html`<button role="switch" aria-checked=${showsProgress} @click=${onSwitch}><span>${this.progressLabel}</span><i></i></button>`;
+    const key = html`<span class="commit" aria-hidden="true">${barName}</span>`;
+    return html`<header><h2>${title}</h2>${slider || [barName ? key : nothing, peerNames.length > 0 ? toggle : nothing]}</header>`;
+  }
+
+  /**
+   * @param {NonNullable<LogGrid["shown"]>} shown
+   * @param {string} [note] a remark at the end of the line
+   */
+  renderLegend({ grid, leader, isAsked }, note) {
+    if (isAsked) return this.commitLine.renderHint();
+
+    const states = grid.legend.map(
+      ({ state, words }) => html`<li><i class="entry ${state}"></i>${words}</li>`,
+    );
+    const markers = grid.markers.map(
+      (key) => html`<li><u class=${pointerKind(key) ?? ""}></u>${leader}’s ${variableName(key)}</li>`,
+    );
+    return html`<ul class="legend" aria-hidden="true">${states}${markers}${note ? html`<li class="note">${note}</li>` : nothing}</ul>`;
+  }
+
+  /** @param {GridCell} cell */
+  press({ fold, answer, about }) {
+    if (fold) this.open(fold);
+    else if (answer !== undefined) this.giveAnswer(answer);
+    else if (about && this.player) this.bubble("why", about);
+  }
+
+  /**
+   * Scrolls to the entries in a fold.
+   * @param {Column} fold
+   */
+  open(fold) {
+    const room = this.shown?.grid.columns.length ?? 0;
+    const start = startAfterOpening(fold, this.frame?.log.last ?? 0, room);
+    // Pinned entries can push the end of the logs into a fold, and then only scrolling shows it.
+    return this.scrollLogs(start ?? (this.start === null ? fold.from : null));
+  }
+
+  /**
+   * Scrolls all rows together. If that removes the focused button, the focus moves to another one.
+   * @param {number | null} start
+   */
+  async scrollLogs(start) {
+    const hadFocus = this.renderRoot.activeElement !== null;
+    this.start = start;
+    this.requestUpdate();
+    await this.updateComplete;
+    if (!hadFocus || this.renderRoot.activeElement) return;
+    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("input, th button"))?.focus();
+  }
+
+  /** @param {WheelEvent} event */
+  onWheel(event) {
+    const room = this.shown?.grid.columns.length ?? 0;
+    const last = this.frame?.log.last ?? 0;
+    const isSideways = event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY);
+    if (!isSideways || last <= room) return;
+
+    event.preventDefault();
+    this.wheeled += event.deltaX || event.deltaY;
+    const steps = Math.trunc(this.wheeled / WHEEL_STEP);
+    this.wheeled -= steps * WHEEL_STEP;
+    if (steps === 0) return;
+
+    const end = tailStart(last, room);
+    const start = Math.max(1, Math.min(this.start ?? end, end) + steps);
+    this.scrollLogs(start < end ? start : null);
+  }
+
+  /**
+   * Answers the story's question.
+   * @param {number} answer
+   */
+  giveAnswer(answer) {
+    this.bubble("ask", { target: targetOfAnswer(answer), menu: false });
+  }
+}
+
+/**
+ * Describes the servers and messages that a grid shows in place of the ring.
+ * @param {Input} input
+ * @param {Grid} grid
+ */
+function ringOf({ frame, info, width, seenAs = "" }, { rows }) {
+  const { margin, hasDetails } = serverSpace(width);
+  return {
+    margin,
+    hasDetails,
+    heads: serverHeads(frame, info, rows, seenAs),
+    bundles: margin > 0 && !seenAs ? bundlesOf(frame) : [],
+    note: hasDetails || seenAs ? "" : sharedTerm(frame, info),
+  };
+}
+
+/**
+ * Replaces the rows and cells that haven't changed with their previous objects, so that the template skips them.
+ * @param {GridRow[]} rows
+ * @param {GridRow[]} before
+ */
+function reuseUnchanged(rows, before) {
+  for (const [n, old] of before.slice(0, rows.length).entries()) {
+    rows[n].cells = rows[n].cells.map((cell, column) => {
+      const same = cell.index ? old.cells.find(({ index }) => index === cell.index) : old.cells[column];
+      return same && isEqual(same, cell) ? same : cell;
+    });
+    if (isEqual(rows[n], old)) rows[n] = old;
+  }
+}
+
+/**
+ * True if two inputs describe the same grid. This is much cheaper than building the grid.
+ * @param {Input} a
+ * @param {Input} b
+ */
+function isSameInput(a, b) {
+  const settings = (/** @type {Input} */ { frame, info, losses, ...others }) => [others, [...losses]];
+  return (
+    a.info === b.info &&
+    haveSameLogs(a.frame, b.frame, Boolean(a.seenAs)) &&
+    isEqual(settings(a), settings(b))
+  );
+}
+
+/**
+ * Returns the calls for the parts of the logs that the frame omits. The entries in view determine how many
+ * columns fit, so the calls cover every column that could.
+ * @param {Frame} frame
+ * @param {Grid} grid
+ * @param {number | null} start
+ * @returns {Call[]}
+ */
+function logCalls({ log }, { columns }, start) {
+  if (log.from === 1) return [];
+  if (start !== null) return [["logs", [start, MAX_COLUMNS]]];
+
+  const early = columns.filter(({ from, to }) => from === to && from < log.from);
+  if (early.length === 0) return [["logs", [1, 0]]];
+  return early.map(({ from }) => ["logs", [from, 1]]);
+}
+
+define("playground-log-grid", LogGrid);

@@ -1,0 +1,277 @@
+// Describes everything that the log grid shows as plain data, for the element (grid.js) and for exported
+// pictures (../pictures/logs.js).
+
+import { decidesOneValue, termsOf } from "../../engine/terms.js";
+import { stateWords } from "../draw/entry.js";
+import { isEqual } from "../draw/equal.js";
+import { isBlank } from "./cells.js";
+import { fitColumns } from "./fit.js";
+import { NO_MENTIONS, pinsOf } from "./mentions.js";
+import { progressOf, variableName } from "./progress.js";
+import { proposalCells, proposalTitles } from "./proposals.js";
+import { placedAfter, removalOf } from "./removed.js";
+import { rowsOf } from "./rows.js";
+import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
+
+/** @import { EntryState } from "../draw/entry.js" */
+/** @import { Cell, Frame, Info, Inside, NodeFrame, ServerLog } from "../../engine/types" */
+/** @import { GridCell } from "./cells.js" */
+/** @import { Column } from "./folds.js" */
+/** @import { Mentions, Pins } from "./mentions.js" */
+/** @import { Removed } from "./removed.js" */
+/** @import { Reserve } from "./reserve.js" */
+/** @import { Row } from "./rows.js" */
+
+/**
+ * @typedef {object} Input
+ * @property {Frame} frame
+ * @property {Info} info
+ * @property {number} width of the grid, in pixels
+ * @property {number} size the font size
+ * @property {number | null} [start] the first index to show if the user has scrolled
+ * @property {ServerLog[]} [logs] the parts of the logs that the frame omits
+ * @property {Inside[]} [insides] the variables of every server if the protocol decides one value. Otherwise
+ *   the leader's, if the user has asked for them
+ * @property {Map<string, NonNullable<NodeFrame["lost"]>>} losses the entries to strike out, by server
+ * @property {string} [seenAs] limits the grid to what this server or client knows
+ * @property {Mentions} [mentions] what the text on screen names, which is never folded
+ * @property {boolean} [repeatsTerms] true if a named entry shows its own term where its column has room
+ * @property {boolean} [showsProgress] true to show all the leader's variables, and not just the named ones
+ * @property {number} [names] the width of the column of names, if it isn't the usual one
+ * @property {Reserve | null} [reserve] the widths that a story needs at its longest
+ */
+
+/**
+ * @typedef {object} GridRow
+ * @property {string} name
+ * @property {"" | "leader" | "stale" | "down"} badge how the server's name is drawn
+ * @property {string} role the server's role in a word
+ * @property {boolean} startsSide true if a partition separates this row from the one above
+ * @property {string} description the server's role and log positions, for screen readers
+ * @property {GridCell[]} cells
+ * @property {Removed} [removed] the entries that the server has just lost
+ * @property {string[]} values the labels in the columns after the entries
+ */
+
+/**
+ * @typedef {object} Grid
+ * @property {string} corner the heading of the column of names
+ * @property {(Column & { title: string, width: number, isPinned?: boolean })[]} columns
+ * @property {{ title: string, width: number }[]} values the columns after the entries: the leader's variables
+ *   that aren't log positions, and each server's state machine
+ * @property {GridRow[]} rows
+ * @property {string[]} markers the keys of the leader's variables that point at cells
+ * @property {{ state: EntryState, words: string }[]} legend the states that the cells show
+ */
+
+/** The fields of a frame, its servers and their entries that the grid depends on. */
+const FRAME_FIELDS = /** @type {const} */ (["log", "groups", "quorums", "looks", "onStory", "pause", "harm"]);
+const NODE_FIELDS = /** @type {const} */ ([
+  "up",
+  "kind",
+  "role",
+  "term",
+  "membership",
+  "promised",
+  "commit",
+  "state",
+]);
+const CELL_FIELDS = /** @type {const} */ ([
+  "index",
+  "snapshotFrom",
+  "term",
+  "text",
+  "durable",
+  "committed",
+  "chosen",
+  "conflicts",
+  "damaged",
+]);
+
+/**
+ * True if two frames of one run have the same grid. Most events only change timers and messages.
+ * @param {Frame} a
+ * @param {Frame} b
+ * @param {boolean} [showsAcks] true for a leader's point of view, which depends on who has acknowledged what
+ */
+export function haveSameLogs(a, b, showsAcks = false) {
+  if (a === b) return true;
+  const isSameCell = (/** @type {Cell} */ one, /** @type {Cell} */ other) =>
+    CELL_FIELDS.every((field) => one[field] === other[field]) &&
+    (!showsAcks || isEqual(one.acks, other.acks));
+  const isSameLog = (/** @type {Cell[]} */ one, /** @type {Cell[]} */ other) =>
+    one.length === other.length && one.every((cell, n) => isSameCell(cell, other[n]));
+  const isSameNode = (/** @type {NodeFrame} */ node, /** @type {number} */ n) =>
+    node === b.nodes[n] ||
+    (NODE_FIELDS.every((field) => node[field] === b.nodes[n][field]) &&
+      isSameLog(node.cells, b.nodes[n].cells));
+  return (
+    a.nodes.length === b.nodes.length &&
+    FRAME_FIELDS.every((field) => isEqual(a[field], b[field])) &&
+    a.nodes.every(isSameNode)
+  );
+}
+
+/**
+ * @param {Input} input
+ * @returns {Grid}
+ */
+export function gridOf(input) {
+  const { frame, info, logs = [], seenAs = "" } = input;
+  const rows = rowsOf(frame, logs, seenAs);
+  const pins = pinsIn(rows, input);
+  const grid = decidesOneValue(info) ? proposalGrid(rows, pins, input) : logGrid(rows, pins, input);
+
+  const shown = new Set(grid.rows.flatMap(({ cells }) => cells.map(({ state }) => state)));
+  const words = /** @type {[EntryState, string][]} */ (Object.entries(stateWords(info, frame)));
+  const legend = words.filter(([state]) => shown.has(state)).map(([state, words]) => ({ state, words }));
+  return { ...grid, legend };
+}
+
+/**
+ * @param {Row[]} rows
+ * @param {Pick<Input, "frame" | "mentions">} input
+ */
+export function pinsIn(rows, { frame, mentions = NO_MENTIONS }) {
+  const cells = mentions.commands.length > 0 ? rows.flatMap((row) => [...row.cells.values()]) : [];
+  return pinsOf(mentions, cells, frame.log.last);
+}
+
+/**
+ * @param {Row[]} rows
+ * @param {Pins} pins
+ * @param {Input} input
+ * @returns {Omit<Grid, "legend">}
+ */
+function logGrid(rows, pins, input) {
+  const { frame, info, width, reserve, names = NAMES_WIDTH } = input;
+  const { pointers, columns: variables } = shownProgress(input);
+  const values = variables.map(({ title, values }) =>
+    valueColumn(
+      title,
+      rows.map(({ node }) => values.get(node.id) ?? "–"),
+      input,
+    ),
+  );
+  const state = valueColumn("state", rows.map(stateOf), input);
+
+  // A leader may point just past the end of its log. A card's markers only last for a step, so they don't get a column.
+  const lasting = input.showsProgress === false && !input.repeatsTerms ? [] : pointers;
+  const last = Math.max(frame.log.last, ...lasting.map(({ index }) => index));
+  const layOut = (/** @type {boolean} */ isTerse) => {
+    const context = { ...input, isTerse, pins, pointers };
+    const removals = rows.map((row) => removalOf(row, context));
+    const room = width - names - sum(values.map((value) => value.width));
+    const stateWidth = reserve?.stateWidth === 0 ? 0 : Math.max(state.width, reserve?.stateWidth ?? 0);
+    return { removals, ...fitColumns({ rows, removals, last, room, stateWidth }, context) };
+  };
+
+  // The entries of a preset log stand for any commands, and so do those in a long log of nothing but no-ops.
+  const whole = layOut(info.synthetic !== "");
+  const isAllBlank = whole.columns.length < last && rows.every(({ node }) => node.cells.every(isBlank));
+  const { columns, cells, removals, stateWidth } = isAllBlank ? layOut(true) : whole;
+  if (stateWidth > 0) values.push({ ...state, width: stateWidth });
+
+  const positionsOf = (/** @type {Row} */ { node, isSeen }) => [
+    ...(node.up && isSeen ? [`${commitName(info)} ${node.commit}`] : []),
+    ...pointers
+      .filter((pointer) => pointer.node === node.id)
+      .map(({ key, index }) => `${variableName(key)} ${index}`),
+  ];
+  const space = { columns, room: width - names, values: sum(values.map((value) => value.width)) };
+  return {
+    corner: info.protocol.slots ? info.protocol.index : "index", // the feed's word for it
+    columns,
+    values: values.map(({ title, width }) => ({ title, width })),
+    markers: [...new Set(pointers.map(({ key }) => key))],
+    rows: rows.map((row, n) =>
+      Object.assign(headOf(row, positionsOf(row), input), placedAfter(cells[n], removals[n], space), {
+        values: values.map(({ labels }) => labels[n]),
+      }),
+    ),
+  };
+}
+
+/**
+ * Returns the leader's variables: all of them if the user has asked, and otherwise the markers that the text names.
+ * @param {Input} input
+ */
+function shownProgress({ insides = [], showsProgress = true, mentions = NO_MENTIONS }) {
+  const progress = progressOf(insides[0]);
+  if (showsProgress) return progress;
+
+  const pointers = progress.pointers.filter(({ key }) => mentions.variables.includes(variableName(key)));
+  return { pointers, columns: [] };
+}
+
+/**
+ * Returns the contents of a server's state machine.
+ * @param {Row} row
+ */
+export const stateOf = ({ node, isSeen }) => (!isSeen ? "?" : node.up ? node.state : "–");
+
+/**
+ * @param {string} title
+ * @param {string[]} labels one for each server
+ * @param {Input} input
+ */
+function valueColumn(title, labels, input) {
+  return { title, labels, width: valueWidth([title, ...labels], input) };
+}
+
+/**
+ * Returns the grid for a protocol that decides one value.
+ * @param {Row[]} rows
+ * @param {Pins} pins
+ * @param {Input} input
+ * @returns {Omit<Grid, "legend">}
+ */
+function proposalGrid(rows, pins, input) {
+  const { names = NAMES_WIDTH } = input;
+  const titles = proposalTitles(input);
+  const width = Math.floor((input.width - names) / titles.length);
+  const marked = (/** @type {GridCell} */ cell) =>
+    cell.kind === "entry" && pins.has({ index: 1, chip: cell.text }) ? { ...cell, isPinned: true } : cell;
+
+  return {
+    corner: "",
+    columns: titles.map((title) => ({ from: 1, to: 1, title, width })),
+    values: [],
+    markers: [],
+    rows: rows.map((row) => ({
+      ...headOf(row, [], input),
+      cells: proposalCells(row, input).map(marked),
+      values: [],
+    })),
+  };
+}
+
+/**
+ * Returns the name of the position up to which a server knows its log to be committed.
+ * @param {Pick<Info, "protocol">} info
+ */
+export function commitName({ protocol }) {
+  return protocol.slots ? "learned prefix" : "commit index";
+}
+
+/**
+ * @param {Row} row
+ * @param {string[]} positions
+ * @param {Input} input
+ * @returns {Omit<GridRow, "cells" | "values" | "removed">}
+ */
+function headOf({ node, startsSide, isSeen }, positions, { frame, info }) {
+  const head = (/** @type {GridRow["badge"]} */ badge, /** @type {string} */ role) => ({
+    name: node.name,
+    badge,
+    role: badge === "stale" ? "stale" : role,
+    startsSide,
+    description: [role, ...positions].join(", "),
+  });
+  const role = node.role.toLowerCase();
+  if (!isSeen) return head("", "role unknown");
+  if (!node.up) return head("down", "crashed");
+  if (node.kind !== "leading") return head("", role);
+  if (!termsOf(frame).stale.has(node.name)) return head("leader", role);
+  return head("stale", decidesOneValue(info) ? role : "stale leader");
+}

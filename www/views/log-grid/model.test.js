@@ -1,0 +1,249 @@
+import { expect, test } from "vitest";
+import { Run, toScriptEnd } from "../../../tests/unit/engines.js";
+import { STALE_LEADER, TRUNCATED, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
+import { stateOfCopy } from "../draw/entry.js";
+import { mentionsInCard, mentionsInHeadline, mentionsInText } from "./mentions.js";
+import { gridOf, haveSameLogs } from "./model.js";
+import { NAMES_WIDTH, sum } from "./widths.js";
+
+function runAt(text, at) {
+  const run = Run.fromText(text);
+  run.seekTime(at);
+  return run;
+}
+
+const grid = (run, more = {}) =>
+  gridOf({
+    frame: run.frame(),
+    info: run.info(),
+    width: 544,
+    size: 14,
+    start: null,
+    logs: [],
+    insides: [],
+    losses: new Map(),
+    ...more,
+  });
+
+/** Describes a row's cells that aren't empty. A bar marks the commit index. */
+const row = ({ rows }, name) =>
+  rows
+    .find((one) => one.name === name)
+    .cells.filter(({ kind }) => kind !== "empty")
+    .map(({ kind, state = kind, mark, text, bar }) =>
+      [state, mark, text, bar && "|"].filter(Boolean).join(" "),
+    );
+
+/** A run in which c2 writes `count` values, after some other lines. */
+const writes = (count, before) => `consensus 1\nprotocol raft\nservers 5\nclients 2\nseed 16\n${before}
+${Array.from({ length: count }, (_, n) => `at ${2500 + n * 200}ms submit c2 -> leader set y=${n}`).join("\n")}\nrun 2s\n`;
+
+test("a server's own belief never makes an entry gold, and a crashed server knows nothing", () => {
+  const up = { up: true };
+  expect(stateOfCopy({ committed: true, chosen: true }, up)).toBe("committed");
+  expect(stateOfCopy({ committed: false, chosen: true }, up)).toBe("unlearned");
+  expect(stateOfCopy({ committed: true, chosen: true }, { up: false })).toBe("unlearned");
+  expect(stateOfCopy({ committed: true }, up)).toBe("uncommitted");
+  expect(stateOfCopy({ committed: true, conflicts: true }, up)).toBe("conflicts");
+});
+
+test("the minority's write will be overwritten, and a line separates the sides", () => {
+  const shown = grid(runAt(STALE_LEADER, TWO_LEADERS));
+  expect(row(shown, "n2")).toEqual([
+    "committed t1 no-op",
+    "committed x=1",
+    "committed t2 no-op",
+    "committed x=3 |",
+  ]);
+  expect(row(shown, "n5")).toEqual(["committed t1 no-op", "committed x=1 |", "conflicts t1 x=2"]);
+  expect(shown.rows.map(({ badge }) => badge)).toEqual(["", "leader", "", "", "stale"]);
+  expect(shown.rows.filter(({ startsSide }) => startsSide).map(({ name }) => name)).toEqual(["n4"]);
+  expect(shown.rows.map(({ values }) => values.at(-1))).toEqual(["x=3", "x=3", "x=3", "x=1", "x=1"]);
+  expect(shown.legend.map(({ words }) => words)).toEqual(["committed", "will be overwritten"]);
+});
+
+test("each term is one strip, which starts with a tab that shows whether the term is current", () => {
+  const { cells } = grid(runAt(STALE_LEADER, TWO_LEADERS)).rows[1];
+  expect(cells.slice(0, 4).map(({ tab, joinsLeft }) => tab ?? joinsLeft)).toEqual([
+    "old",
+    true,
+    "current",
+    true,
+  ]);
+});
+
+test("Raft has at least ten columns on a desktop and six on a phone, and they never overflow", () => {
+  const run = runAt(STALE_LEADER, TWO_LEADERS);
+  expect(grid(run).columns.length).toBeGreaterThanOrEqual(10);
+  expect(grid(run, { width: 358, size: 13 }).columns.length).toBeGreaterThanOrEqual(6);
+  for (const width of [200, 358, 544, 900]) {
+    const { columns, values } = grid(run, { width });
+    expect([...columns, ...values].reduce((sum, one) => sum + one.width, NAMES_WIDTH)).toBeLessThanOrEqual(
+      width,
+    );
+  }
+});
+
+test("a truncated entry is struck out after its row's last entry, and the leader's indexes point at cells", () => {
+  const run = runAt(STALE_LEADER, TRUNCATED);
+  const cells = run.frame().nodes[4].cells.slice(2);
+  const shown = grid(run, { insides: [run.inside("n2")], losses: new Map([["n4", { by: "n2", cells }]]) });
+  const pointers = (n) => shown.rows[n].cells.slice(0, 5).map(({ pointers = [] }) => pointers.join());
+  expect(pointers(0)).toEqual(["", "", "", "match", "next"]);
+  expect(pointers(1)).toEqual(["", "", "", "", ""]);
+  expect(pointers(3)).toEqual(["", "match", "next", "", ""]);
+  expect(shown.rows[3].description).toBe("follower, commit index 4, nextIndex 3, matchIndex 2");
+  expect(shown.rows[3].removed).toMatchObject({ text: "x=2", where: "at 3", label: "truncated: x=2 at 3" });
+  expect(shown.rows[3].removed.left).toBe(sum(shown.columns.slice(0, 4).map(({ width }) => width)));
+});
+
+test("a stale leader doesn't know that its entry will be overwritten, or what the other side holds", () => {
+  const shown = grid(runAt(STALE_LEADER, TWO_LEADERS), { seenAs: "n5" });
+  expect(row(shown, "n5").at(-1)).toBe("uncommitted x=2");
+  expect(row(shown, "n4").join()).toContain("x=2");
+  expect(JSON.stringify(shown)).not.toContain("x=3");
+});
+
+test.each(["raft", "paxos", "multi-paxos", "zab"])(
+  "in %s, only events that leave the grid as it is are skipped",
+  (protocol) => {
+    const run = Run.fromText(STALE_LEADER.replace("raft", protocol));
+    const info = run.info();
+    const end = toScriptEnd(run);
+    const gridAt = (frame) => gridOf({ frame, info, width: 544, size: 14, losses: new Map() });
+    let drawn = { frame: run.frame(), grid: gridAt(run.frame()) };
+    let skipped = 0;
+    for (let position = 1; position < end; position += 1) {
+      run.seek(position);
+      const frame = run.frame();
+      const now = gridAt(frame);
+      if (haveSameLogs(drawn.frame, frame)) {
+        skipped += 1;
+        expect(JSON.stringify(now)).toBe(JSON.stringify(drawn.grid));
+      }
+      drawn = { frame, grid: now };
+    }
+    expect(skipped).toBeGreaterThan(end / 3);
+  },
+);
+
+test("a conflict far back in a long log stays in view", () => {
+  const before =
+    "at 1s submit c1 -> n5 set x=1\nat 1500ms partition n4 n5 c1 | n1 n2 n3 c2\nat 1510ms submit c1 -> n5 set x=2";
+  const run = runAt(writes(40, before), 12_000_000);
+  expect(row(grid(run), "n5"), "until the outline arrives").toEqual(["unknown … |"]);
+  const shown = grid(run, { logs: run.logs(3, 1) });
+  const titles = shown.columns.map(({ title }) => title);
+  expect([...titles.slice(0, 2), titles.at(-1)]).toEqual(["1–2", "3", "43"]);
+  expect(row(shown, "n5")).toEqual(["committed +2 |", "conflicts t1 x=2"]);
+  expect(row(shown, "n2").slice(0, 2)).toEqual(["committed +2", "committed t2 no-op"]);
+});
+
+test("scrolling shows entries that the frame omits, and a fold shows how much a lagging server has", () => {
+  const run = runAt(writes(40, "").replace("at 3300ms", "at 3290ms crash n1\nat 3300ms"), 12_000_000);
+  const shown = row(grid(run, { start: 3, logs: run.logs(3, 12) }), "n2");
+  expect(shown.slice(0, 3)).toEqual(["committed +2", "committed t1 y=1", "committed y=2"]);
+  expect(shown.at(-1)).toBe(`committed +${41 - shown.length} |`);
+  expect(row(grid(run, { logs: run.logs(1, 0) }), "n1")).toEqual([
+    expect.stringMatching(/^unlearned 5 of 3\d$/),
+  ]);
+});
+
+test("rows keep their order in a partition, with a line wherever neighbours are on different sides", () => {
+  const { rows } = grid(runAt(writes(0, "at 1s partition n1 n3 | n2 n4 n5"), 2_000_000));
+  const names = rows.map(({ name, startsSide }) => (startsSide ? `| ${name}` : name));
+  expect(names.join(" ")).toBe("n1 | n2 | n3 | n4 n5");
+});
+
+test.each([
+  ["It ends at index 10, with an entry from term 6.", [10]],
+  ["n7 refuses at entries 10 down to 8. At entry 3 the check passes.", [8, 9, 10, 3]],
+  ["Slots 2 and 4 are chosen, but not slot 3.", [2, 4, 3]],
+  ["The snapshot replaces entries 1 to 5000.", [1, 5000]],
+  ["Both servers have 3 entries from term 2.", []],
+])("a caption names indexes: %s", (text, indexes) => {
+  expect(mentionsInText(text).indexes).toEqual(indexes);
+});
+
+test("a step card names the entries that changed and the positions in its message", () => {
+  const card = runAt(STALE_LEADER, TRUNCATED).stepCard(runAt(STALE_LEADER, TRUNCATED).frame().position);
+  expect(new Set(mentionsInCard(card).indexes)).toEqual(new Set([2, 3, 4]));
+});
+
+test("the headline's entries are pinned", () => {
+  const run = runAt(STALE_LEADER, TWO_LEADERS);
+  const { rows } = grid(run, { mentions: mentionsInHeadline(run.feed(0, 1).headline) });
+  const pinned = rows.map(({ cells }) =>
+    cells.flatMap(({ isPinned, text }) => (isPinned ? text : [])).join(),
+  );
+  expect(pinned).toEqual(["x=3", "x=3", "x=3", "x=2", "x=2"]);
+});
+
+test("named entries are folded last, then the state column goes, and then only the ends of the range stay", () => {
+  const run = runAt(writes(9, ""), 6_000_000);
+  const titles = (text, width) => {
+    const { columns, values } = grid(run, { width, mentions: mentionsInText(text) });
+    return [...columns, ...values].map(({ title }) => title).join(" ");
+  };
+  expect(titles("", 340)).toBe("1–5 6 7 8 9 10 state");
+  expect(titles("y=1", 340)).toBe("1–2 3 4–7 8 9 10 state");
+  expect(titles("entries 2 to 6", 340)).toBe("1 2 3 4 5 6 7–10");
+  expect(titles("entries 3 to 8", 200)).toBe("1–2 3 4–7 8 9–10");
+});
+
+test("an entry that nothing names gives up its width for a removed entry that the text names", () => {
+  const run = runAt(STALE_LEADER, TWO_LEADERS);
+  const losses = new Map([["n3", { by: "n2", cells: run.frame().nodes[4].cells.slice(2) }]]);
+  const { rows } = grid(run, { width: 250, losses, mentions: mentionsInText("x=2 and entries 2 to 4") });
+  expect(rows[2].removed).toMatchObject({ text: "x=2", isPinned: true });
+  expect(NAMES_WIDTH + rows[2].removed.left + 40).toBeLessThanOrEqual(250);
+});
+
+test("a caption's entry shows its own term, and a named variable its markers", () => {
+  const run = runAt(STALE_LEADER, TWO_LEADERS);
+  const mentions = mentionsInText("n2 has x=3, and keeps a nextIndex.");
+  const input = {
+    width: 871,
+    mentions,
+    repeatsTerms: true,
+    showsProgress: false,
+    insides: [run.inside("n2")],
+  };
+  const shown = grid(run, input);
+  expect(row(shown, "n2").at(-1)).toBe("committed t2 x=3 |");
+  expect(shown.rows[0].cells.flatMap(({ pointers = [] }) => pointers)).toEqual(["next"]);
+});
+
+test("a snapshot spans the columns that it covers", () => {
+  const run = runAt(writes(3, "").replace("run 2s", "at 4s snapshot n1\nrun 1s"), 4_500_000);
+  expect(grid(run).rows[0].cells[0]).toMatchObject({ text: "snapshot 1–4", span: 4, bar: "end" });
+});
+
+test("single-decree Paxos shows what each server has promised, accepted and learned", () => {
+  const run = runAt("consensus 1\nprotocol paxos\nsubmit c1 -> n1 set x=1\nrun 1s\n", 900_000);
+  const shown = grid(run, { insides: ["n1", "n2", "n3"].map((name) => run.inside(name)) });
+  expect(shown.columns.map(({ title }) => title)).toEqual(["promised", "accepted", "learned"]);
+  expect(row(shown, "n2")).toEqual(["promise ballot 1.1", "committed 1.1 x=1", "committed x=1"]);
+  expect(row(grid(run, { insides: undefined }), "n2")).toEqual(["promise ballot 1.1", "committed 1.1 x=1"]);
+});
+
+test("a chosen Paxos value stays gold when a later ballot proposes it again", () => {
+  const healed = `consensus 1
+protocol paxos
+servers 5
+clients 2
+seed 16
+auto-retry off
+at 283ms partition n4 n5 c1 | n1 n2 n3 c2
+at 475ms submit c1 -> n5 set x=1
+at 842ms submit c2 -> n1 set x=2
+at 1660ms heal
+`;
+  const run = runAt(healed, 2_000_000);
+  const names = ["n1", "n2", "n3", "n4", "n5"];
+  const shown = grid(run, { insides: names.map((name) => run.inside(name)) });
+
+  const accepted = names.map((name) => row(shown, name)[1]);
+  expect(accepted.filter((cell) => !/^committed \S+ x=2$/.test(cell))).toEqual([]);
+  expect(accepted[0], "n1 has accepted a later ballot than the one that chose x=2").not.toContain(" 1.1 ");
+});

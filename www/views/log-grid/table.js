@@ -1,0 +1,126 @@
+// Renders the log grid's model as a table.
+
+import { guard } from "lit/directives/guard.js";
+import { repeat } from "lit/directives/repeat.js";
+import { html, nothing } from "../../ui/element.js";
+import { NOTE_GAP } from "./removed.js";
+import { CELL_GAP, sum } from "./widths.js";
+
+/** @import { GridCell } from "./cells.js" */
+/** @import { Column } from "./folds.js" */
+/** @import { Grid, GridRow } from "./model.js" */
+/** @import { Removed } from "./removed.js" */
+
+/**
+ * What the table's parts do when they are pressed.
+ * @typedef {object} Actions
+ * @property {(fold: Column) => void} open
+ * @property {(cell: GridCell) => void} press
+ * @property {(event: WheelEvent) => void} onWheel
+ */
+
+/**
+ * @typedef {object} TableView
+ * @property {Grid} grid
+ * @property {string} title
+ * @property {number} names the width of the column of names
+ * @property {(row: GridRow, n: number) => unknown} renderName
+ * @property {unknown} [lastHead] replaces the title of the last column of values
+ */
+
+/**
+ * @param {TableView} view
+ * @param {Actions} actions
+ */
+export function renderTable({ grid, title, names, renderName, lastHead }, actions) {
+  const { corner, columns, values, rows } = grid;
+  const leastWidth = names + sum([...columns, ...values].map(({ width }) => width));
+  // The last column takes the spare width, so that the entries stay still as the logs grow.
+  const valueHeads = values.map(({ title, width }, n) =>
+    n < values.length - 1
+      ? html`<th scope="col" class="value" .style=${`width:${width}px`}>${title}</th>`
+      : html`<th scope="col" class="value">${lastHead ?? title}</th>`,
+  );
+
+  return html`
+    <table translate="no" aria-label=${title} .style=${`width:${values.length ? `max(100%,${leastWidth}px)` : `${leastWidth}px`}`} @wheel=${actions.onWheel}>
+      <thead>
+        <tr>
+          <td .style=${`width:${names}px`}>${corner}</td>
+          ${columns.map((column) => renderHead(column, actions))}
+          ${valueHeads}
+        </tr>
+      </thead>
+      <tbody>${rows.map((row, n) => guard([row, renderName], () => renderRow(row, renderName(row, n), actions)))}</tbody>
+    </table>`;
+}
+
+/**
+ * Renders a server's name as a pill, which is filled for a leader.
+ * @param {GridRow} row
+ */
+export function renderPill({ name, description }) {
+  return html`<b class="pill">${name}</b><span class="sr">, ${description}</span>`;
+}
+
+/**
+ * @param {Grid["columns"][number]} column
+ * @param {Actions} actions
+ */
+function renderHead(column, { open }) {
+  const { from, to, title, width, isPinned } = column;
+  const style = `width:${width}px`;
+  if (from === to)
+    return html`<th scope="col" class=${isPinned ? "named" : ""} data-index=${from} .style=${style}>${title}</th>`;
+
+  return html`<th scope="col" .style=${style}><button aria-label="${title}, show these entries" @click=${() => open(column)}>${title}</button></th>`;
+}
+
+/**
+ * @param {GridRow} row
+ * @param {unknown} name
+ * @param {Actions} actions
+ */
+function renderRow(row, name, actions) {
+  const { badge, startsSide, description, cells, values, removed } = row;
+  return html`
+    <tr class=${classes(badge, startsSide && "apart")}>
+      <th scope="row" title=${description}>${name}${removed ? renderRemoved(removed) : nothing}</th>
+      ${repeat(
+        cells,
+        (cell, n) => cell.index ?? n,
+        (cell) => guard([cell], () => renderCell(cell, actions)),
+      )}
+      ${values.map((value) => html`<td class=${classes("value", removed?.coversValues && "covered")} title=${value}>${value}</td>`)}
+    </tr>`;
+}
+
+/** @param {Removed} removed */
+function renderRemoved({ text, where, label, isPinned, left }) {
+  const style = `margin-left:${left + NOTE_GAP}px;gap:${CELL_GAP}px`;
+  return html`<span class="sr">, ${label}</span>
+    <span class="removed" title=${label} aria-hidden="true" .style=${style}><s class="entry discarded" ?data-pinned=${isPinned}>${text}</s>${where}</span>`;
+}
+
+/**
+ * @param {GridCell} cell
+ * @param {Actions} actions
+ */
+function renderCell(cell, { press }) {
+  const { kind, state, flags = [], mark, tab, text, label, span, fold, about, bar, pointers } = cell;
+  const look = classes(
+    kind !== "entry" && kind,
+    state && `entry ${state}`,
+    ...flags,
+    (fold || about) && "pressable",
+  );
+
+  return html`<td colspan=${span ?? nothing} class=${classes(bar && `bar ${bar}`, cell.joinsLeft && "joins-left", cell.joinsRight && "joins-right")}>
+    <div class="cell ${look}" ?data-pinned=${cell.isPinned} title=${label || nothing} aria-hidden="true" @click=${() => press(cell)}>${mark ? html`<small class=${tab ?? ""}>${mark}</small>` : nothing}${text ? html`<span>${text}</span>` : nothing}</div>
+    ${label ? html`<span class="sr">${label}</span>` : nothing}
+    ${pointers ? html`<span class="pointers">${pointers.map((pointer) => html`<u class=${pointer}></u>`)}</span>` : nothing}
+  </td>`;
+}
+
+/** @param {unknown[]} names class names, or falsy values to leave out */
+export const classes = (...names) => names.filter(Boolean).join(" ");

@@ -1,0 +1,66 @@
+// A client's part of the Inspect tab: its requests and their outcomes, with a field for sending more.
+
+import "./command-box.js";
+import { html, nothing } from "lit/html.js";
+import { counted, formatTime } from "../../ui/format.js";
+import { opText } from "../stage/client-text.js";
+
+/** @import { ClientFrame, Info, OpView } from "../../engine/types" */
+/** @import { PanelView, Sender } from "./panel.js" */
+
+/**
+ * @param {PanelView} view
+ * @param {Sender} send
+ */
+export function clientState({ frame, info, clients, server, asked }, send) {
+  const servers = frame.nodes.map(({ name }) => name);
+  // The frame only holds the last few operations, so show those until the full list has loaded.
+  const client = (clients.length ? clients : frame.clients).find(({ name }) => name === server);
+  if (!client) return nothing;
+  const { retriesManually = false } = client;
+  const onTimeout = retriesManually
+    ? "reports that the outcome is unknown"
+    : `retries with another server up to ${counted(info.clientRetries, "time")}`;
+  return html`
+    ${clientTemplate(client, servers, info, asked, send)}
+    <div class="switch-row">
+      <label>Retry automatically <input type="checkbox" role="switch" .checked=${!retriesManually} @change=${send("do", ["act", [`switch auto-retry ${retriesManually ? "on" : "off"}`]])}></label>
+    </div>
+    <p class="hint">
+      A client waits ${formatTime(info.clientTimeout)} for an answer, then ${onTimeout}. Commands: ${info.protocol.operations}.
+    </p>`;
+}
+
+/**
+ * @param {ClientFrame} client
+ * @param {string[]} servers
+ * @param {Info} info
+ * @param {PanelView["asked"]} asked
+ * @param {Sender} send
+ */
+function clientTemplate({ name, leader, session, ops }, servers, { protocol, byHand }, asked, send) {
+  const earlier = (ops[0]?.seq ?? 1) - 1;
+  return html`
+    <section aria-label="Client ${name}">
+      <p class="hint">${leader ? `Will ask ${leader} first.` : "Will ask any server."}${session ? ` Its session started at entry ${session}.` : ""}</p>
+      <playground-command .client=${name} .servers=${servers} .finds=${protocol.findsLeader} .asked=${asked?.client === name ? asked : null}></playground-command>
+      <ol class="ops" reversed>${[...ops].reverse().map((op) => opTemplate(op, byHand, send("why", `${name}.op[${op.seq}].outcome`)))}</ol>
+      ${ops.length ? nothing : html`<p class="hint">No requests yet.</p>`}
+      ${earlier > 0 ? html`<p class="hint">Plus ${counted(earlier, "earlier command")}.</p>` : nothing}
+    </section>`;
+}
+
+/**
+ * @param {OpView} op
+ * @param {boolean} byHand
+ * @param {() => void} why
+ */
+function opTemplate(op, byHand, why) {
+  const took = op.endedAt === null ? "" : `, took ${formatTime(op.endedAt - op.invokedAt)}`;
+  const when = byHand ? "" : `at ${formatTime(op.invokedAt)}${took}, `; // time doesn't pass in manual mode
+  const tries = op.tries ? `sent ${counted(op.tries, "time")}` : "queued";
+  return html`<li class="op ${op.outcome}">
+    <button class="value what" title="Explain this outcome" @click=${why}>${opText(op)}</button>
+    <span class="hint">${when}${tries}</span>
+  </li>`;
+}

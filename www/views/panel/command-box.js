@@ -1,0 +1,82 @@
+// The form for sending a command from a client.
+
+import { commandOf } from "../../engine/typed-command.js";
+import { BaseElement, css, define, html } from "../../ui/element.js";
+import { base, controls } from "../../ui/styles.js";
+
+export class CommandBox extends BaseElement {
+  static properties = {
+    client: { attribute: false },
+    servers: { attribute: false },
+    finds: { attribute: false },
+    asked: { attribute: false },
+  };
+
+  static styles = [
+    base,
+    controls,
+    css`
+      form {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 6px;
+        align-items: center;
+      }
+      input {
+        flex: 1 1 100%;
+        min-width: 0;
+        font-family: ui-monospace, "SF Mono", Menlo, Consolas, monospace;
+      }
+      select {
+        flex: 1;
+        padding: 4px 6px;
+      }
+    `,
+  ];
+
+  constructor() {
+    super();
+    this.client = "";
+    /** @type {string[]} */
+    this.servers = [];
+    /** True if clients find the leader themselves; otherwise they ask any server. */
+    this.finds = true;
+    /**
+     * Setting this to a new object selects the field.
+     * @type {object | null}
+     */
+    this.asked = null;
+  }
+
+  render() {
+    return html`
+      <form @submit=${this.onSubmit} aria-label="Send a command from ${this.client}">
+        <input id="command" type="text" aria-label="Command" value="set x=1" maxlength="256" spellcheck="false" autocomplete="off">
+        <select id="target" aria-label="Target server">
+          <option value="">${this.finds ? "to the leader" : "to any server"}</option>
+          ${this.servers.map((name) => html`<option value=${name}>to ${name}</option>`)}
+        </select>
+        <button>Send</button>
+      </form>`;
+  }
+
+  /** @param {Map<string, unknown>} changed */
+  updated(changed) {
+    if (this.asked && changed.has("asked")) this.renderRoot.querySelector("input")?.select();
+  }
+
+  /** @param {Event} event */
+  onSubmit(event) {
+    event.preventDefault();
+    const read = (/** @type {string} */ id) =>
+      /** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)).value.trim();
+    const detail = {
+      client: this.client,
+      target: read("target") || null,
+      command: commandOf(read("command")),
+    };
+    if (detail.command) this.bubble("command", detail);
+  }
+}
+
+define("playground-command", CommandBox);

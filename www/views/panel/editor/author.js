@@ -1,0 +1,53 @@
+// Checks scenario text for the editor. It runs the all-protocol engine in its own worker, so that playback
+// isn't interrupted.
+
+import { EngineDied } from "../../../engine/errors.js";
+import { Remote } from "../../../engine/worker/remote.js";
+import { track } from "../../../ui/pending.js";
+import { startAuthorWorker } from "../../../workers.js";
+
+/** @import { AuthorConstructor } from "../../../engine/types" */
+
+export class Author {
+  /** @type {Remote | null} */
+  remote = null;
+  /** How many times the editor has gone away. */
+  departures = 0;
+
+  /**
+   * Calls a method: `author.do("check", text)`.
+   * @template {keyof AuthorConstructor} M
+   * @param {M} method
+   * @param {Parameters<AuthorConstructor[M]>} args
+   * @returns {Promise<ReturnType<AuthorConstructor[M]>>}
+   */
+  async do(method, ...args) {
+    this.remote ??= new Remote(startAuthorWorker, checkOnMainThread);
+    const { departures } = this;
+    try {
+      return await this.remote.call(method, ...args);
+    } catch (error) {
+      if (departures !== this.departures) return new Promise(() => {}); // nobody is waiting for the result
+      if (error instanceof EngineDied) this.close(); // the next call starts a new worker
+      throw error;
+    }
+  }
+
+  /** Stops the worker because the editor is gone. Calls that are still pending are dropped silently. */
+  leave() {
+    this.departures += 1;
+    this.close();
+  }
+
+  close() {
+    const { remote } = this;
+    this.remote = null;
+    remote?.close();
+  }
+}
+
+/** Runs the checker on the main thread, for pages that can't start a worker. */
+async function checkOnMainThread() {
+  const { loadSearch } = await track(import("../../../engine/load-wasm.js"));
+  return (await loadSearch()).Author;
+}

@@ -1,0 +1,158 @@
+// The scenario editor's text area: CodeMirror, with highlighting and with completions from the engine.
+
+import { autocompletion, completionKeymap } from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap, isolateHistory } from "@codemirror/commands";
+import { lintKeymap, setDiagnostics } from "@codemirror/lint";
+import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
+import { Decoration, EditorView, keymap, lineNumbers, MatchDecorator, ViewPlugin } from "@codemirror/view";
+import { difference, rangeOf } from "./positions.js";
+
+/** @import { CompletionContext, CompletionResult } from "@codemirror/autocomplete" */
+/** @import { Remark } from "../../../engine/types" */
+
+/** @typedef {{ word: string, what: string }} Offer */
+
+/** Matches a line's first word, a quoted string or a comment. */
+const PARTS = /^[ \t]*(?:([a-z][\w-]*)|(?:#|\/\/).*)|"(?:[^"\\\n]|\\.)*"?|#(?!\d).*/gm;
+const WORD = Decoration.mark({ class: "word" });
+const COMMENT = Decoration.mark({ class: "comment" });
+
+const parts = new MatchDecorator({
+  regexp: PARTS,
+  decoration: ([part, word]) => (word ? WORD : part.startsWith('"') ? null : COMMENT),
+});
+const colours = ViewPlugin.define(
+  (view) => ({
+    marks: parts.createDeco(view),
+    update(update) {
+      this.marks = parts.updateDeco(update, this.marks);
+    },
+  }),
+  { decorations: ({ marks }) => marks },
+);
+
+/**
+ * Sets the line that the run has reached, counting from 1, or 0 for none.
+ * @type {import("@codemirror/state").StateEffectType<number>}
+ */
+const setCurrentLine = StateEffect.define();
+const HERE = Decoration.line({ class: "here" });
+const here = StateField.define({
+  create: () => Decoration.none,
+  update(marks, { effects, changes, newDoc }) {
+    const line = effects.findLast((effect) => effect.is(setCurrentLine))?.value;
+    if (line === undefined) return marks.map(changes);
+    return line > 0 && line <= newDoc.lines
+      ? Decoration.set(HERE.range(newDoc.line(line).from))
+      : Decoration.none;
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+/**
+ * The diagnostic severity for each kind of remark.
+ * @type {Record<Remark["kind"], "error" | "warning" | "info">}
+ */
+const SEVERITY = { error: "error", failure: "warning", hint: "info" };
+
+/**
+ * Creates the editor.
+ * @param {object} options
+ * @param {ShadowRoot} options.root
+ * @param {Element} options.parent
+ * @param {() => void} options.onchange
+ * @param {() => void} options.onrun called when the user presses Ctrl+Enter
+ * @param {(text: string) => Promise<Offer[]>} options.offers returns the words that could follow the given
+ *   text
+ */
+export function codeView({ root, parent, onchange, onrun, offers }) {
+  const run = () => {
+    onrun();
+    return true;
+  };
+  return new EditorView({
+    root,
+    parent,
+    state: EditorState.create({
+      extensions: [
+        history(),
+        lineNumbers(),
+        colours,
+        here,
+        EditorView.lineWrapping,
+        EditorView.contentAttributes.of({ "aria-label": "Scenario text", spellcheck: "false" }),
+        EditorState.languageData.of(() => [{ commentTokens: { line: "#" } }]),
+        EditorView.updateListener.of((update) => {
+          if (update.docChanged || update.selectionSet) onchange();
+        }),
+        autocompletion({ override: [(context) => complete(context, offers)], icons: false }),
+        Prec.highest(keymap.of([{ key: "Mod-Enter", run }])),
+        keymap.of([...completionKeymap, ...lintKeymap, ...historyKeymap, ...defaultKeymap]),
+      ],
+    }),
+  });
+}
+
+/**
+ * Suggests the words that the parser would accept at the cursor, once the user has started a word.
+ * @param {CompletionContext} context
+ * @param {(text: string) => Promise<Offer[]>} offers
+ * @returns {Promise<CompletionResult | null>}
+ */
+async function complete(context, offers) {
+  const { pos, state, explicit } = context;
+  const begun = context.matchBefore(/[\w-]*/)?.text ?? "";
+  const follows = context.matchBefore(/[ .({]/) !== null && !context.matchBefore(/^ +/);
+  if (!explicit && !begun && !follows) return null;
+  const known = await offers(state.sliceDoc(0, pos));
+  const isWhole = !explicit && known.some(({ word }) => word === begun);
+  if (known.length === 0 || isWhole) return null; // so that Enter starts a new line
+  return {
+    from: pos - begun.length,
+    // keep the engine's order
+    options: known.map(({ word, what }, n) => ({ label: word, detail: what, boost: -n })),
+  };
+}
+
+/**
+ * Shows remarks as diagnostics.
+ * @param {EditorView} view
+ * @param {Remark[]} remarks
+ */
+export function mark(view, remarks) {
+  const text = view.state.doc.toString();
+  const diagnostics = remarks.map((remark) => ({
+    ...rangeOf(text, remark),
+    severity: SEVERITY[remark.kind],
+    message: remark.text,
+  }));
+  view.dispatch(setDiagnostics(view.state, diagnostics));
+}
+
+/**
+ * Highlights the line that the run has reached.
+ * @param {EditorView} view
+ * @param {number} line counting from 1, or 0 for none
+ */
+export function markHere(view, line) {
+  view.dispatch({ effects: setCurrentLine.of(line) });
+}
+
+/**
+ * Replaces the editor's text in a single undoable step.
+ * @param {EditorView} view
+ * @param {string} text
+ */
+export function replace(view, text) {
+  const before = view.state.doc.toString();
+  if (text === before) return;
+  const changes = difference(before, text);
+  const isNew = changes.from === 0; // show a completely new text from the top
+  const anchor = isNew ? 0 : changes.from + changes.insert.trimEnd().length;
+  view.dispatch({
+    changes,
+    selection: { anchor },
+    scrollIntoView: true,
+    annotations: isolateHistory.of("full"),
+  });
+}

@@ -1,0 +1,339 @@
+// The scenario editor. Actions on the stage appear in it as new lines. The text is checked as the user types,
+// and played on request.
+
+import { BaseElement, css, define, html, keepAllButEscape, nothing } from "../../../ui/element.js";
+import { errorMessage } from "../../../ui/failure.js";
+import { delay } from "../../../ui/pending.js";
+import { base, controls } from "../../../ui/styles.js";
+import { Author } from "./author.js";
+import { codeStyles } from "./code-styles.js";
+import { codeView, mark, markHere, replace } from "./code-view.js";
+import { saveDraft, savedDraft } from "./draft.js";
+import { rangeOf } from "./positions.js";
+import { readScenario } from "./read-file.js";
+
+/** @import { Remark } from "../../../engine/types" */
+/** @import { EditorView } from "@codemirror/view" */
+
+/** How long to wait after the last keystroke before checking the text, in milliseconds. */
+const DEBOUNCE_MS = 150;
+
+const styles = css`
+  :host {
+    display: flex;
+    flex-direction: column;
+    gap: 8px;
+    height: 100%;
+    min-height: 220px;
+  }
+  .row {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    align-items: center;
+  }
+  .row button {
+    min-height: 32px;
+    padding: 2px 10px;
+  }
+  .row .open {
+    margin-left: auto;
+  }
+  .behind {
+    padding: 7px 10px;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    background: var(--press);
+  }
+  .behind button {
+    min-height: 26px;
+    padding: 0 6px;
+    border: 0;
+    background: none;
+    color: var(--ink);
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  .code {
+    flex: 1;
+    min-height: 0;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    overflow: clip;
+  }
+  .code:focus-within {
+    border-color: var(--ink);
+    box-shadow: 0 0 0 1px var(--ink);
+  }
+  .said {
+    min-height: 2.9em;
+    overflow-wrap: anywhere;
+  }
+  .said button {
+    min-height: 0;
+    padding: 0;
+    border: 0;
+    background: none;
+    text-align: left;
+  }
+  .said .line {
+    font-weight: 600;
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  .said .error .line,
+  .said .failure .line {
+    color: var(--red);
+  }
+
+  .here {
+    box-shadow: inset 3px 0 var(--ink);
+    background: var(--press);
+  }
+  .word {
+    font-weight: 600;
+  }
+  .comment {
+    color: var(--dim);
+  }
+`;
+
+class TextEditor extends BaseElement {
+  static properties = {
+    own: { attribute: false },
+    now: { attribute: false },
+    at: { attribute: false },
+    handed: { attribute: false },
+    remarks: { attribute: false },
+    line: { attribute: false },
+    newest: { attribute: false },
+    praise: { attribute: false },
+  };
+
+  static styles = [base, controls, codeStyles, styles];
+
+  /** The run's text as last copied into the editor. */
+  taken = "";
+  /** The most recently played text. */
+  played = "";
+  /**
+   * Maps each script line to its line number in the editor.
+   * @type {number[]}
+   */
+  lines = [];
+  /**
+   * The most recently checked text.
+   * @type {string | undefined}
+   */
+  checked = undefined;
+  /** @type {import("../../../ui/pending.js").Delay | undefined} */
+  timer = undefined;
+  author = new Author();
+  /** @type {EditorView | null} */
+  view = null;
+
+  constructor() {
+    super();
+    /** The text that was opened, as its author wrote it. */
+    this.own = "";
+    /** The whole run, as formatted by the engine. */
+    this.now = "";
+    /** The script line that the run has reached. */
+    this.at = 0;
+    /**
+     * Text supplied from outside, such as a dropped file.
+     * @type {{ text: string } | null}
+     */
+    this.handed = null;
+    /** @type {Remark[]} */
+    this.remarks = [];
+    /** The line that the cursor is on. */
+    this.line = 1;
+    /**
+     * The run's text, if it differs from the text in the editor.
+     * @type {string | null}
+     */
+    this.newest = null;
+    /**
+     * The status message to show when there are no remarks.
+     * @type {string | import("lit").TemplateResult}
+     */
+    this.praise = "";
+  }
+
+  disconnectedCallback() {
+    this.timer?.cancel();
+    this.author.leave();
+  }
+
+  /** The text in the editor. */
+  get text() {
+    return this.view?.state.doc.toString() ?? "";
+  }
+
+  firstUpdated() {
+    const parent = /** @type {Element} */ (this.renderRoot.querySelector(".code"));
+    this.view = codeView({
+      root: this.renderRoot,
+      parent,
+      onchange: () => this.onChange(),
+      onrun: () => this.run(),
+      offers: (text) => this.author.do("offers", text),
+    });
+    const draft = savedDraft();
+    if (draft) this.put(draft);
+  }
+
+  /** @param {Map<string, unknown>} changed */
+  updated(changed) {
+    if (changed.has("handed") && this.handed) this.receive(this.handed.text);
+    else if (changed.has("own") || changed.has("now")) this.follow();
+    if (changed.has("at")) this.markCurrentLine();
+  }
+
+  /** Highlights the run's current line, if the editor is showing the run's text. */
+  markCurrentLine() {
+    const isRun = this.text === this.taken && this.text === this.checked;
+    if (this.view) markHere(this.view, isRun ? (this.lines[this.at] ?? 0) : 0);
+  }
+
+  /** Copies the run's latest text into the editor, unless the user has unplayed edits. */
+  async follow() {
+    const { own, now, played } = this;
+    if (!now) return;
+    const text = await this.author.do("written", own, now).catch(() => now);
+    // Don't overwrite text that was played in the meantime with the previous run.
+    if (own !== this.own || now !== this.now || played !== this.played) return;
+    const isWritten = this.text !== this.taken && this.text !== text;
+    if (isWritten) this.newest = text;
+    else this.take(text);
+  }
+
+  /**
+   * Replaces the editor's text with the run's. Undo restores it.
+   * @param {string} text
+   */
+  take(text) {
+    this.taken = text;
+    this.newest = null;
+    this.put(text);
+    this.check();
+  }
+
+  /** @param {string} text */
+  put(text) {
+    if (this.view) replace(this.view, text);
+  }
+
+  onChange() {
+    const { view } = this;
+    if (!view) return;
+    this.line = view.state.doc.lineAt(view.state.selection.main.head).number;
+    this.timer?.cancel();
+    this.timer = delay(() => this.check(), DEBOUNCE_MS);
+  }
+
+  /**
+   * Checks the text and shows any problems.
+   * @returns {Promise<boolean>} whether it can be played
+   */
+  async check() {
+    const { text } = this;
+    const isPlayed = text === this.played;
+    saveDraft(text === this.taken && !isPlayed ? "" : text, isPlayed);
+    const { remarks, lines } = await this.author.do("check", text);
+    if (text !== this.text) return false;
+    if (this.checked !== text) this.show(remarks);
+    this.checked = text;
+    this.lines = lines;
+    this.markCurrentLine();
+    return lines.length > 0 || remarks.every(({ kind }) => kind !== "error");
+  }
+
+  /**
+   * @param {Remark[]} remarks
+   * @param {string | import("lit").TemplateResult} [praise]
+   */
+  show(remarks, praise = "") {
+    this.remarks = remarks;
+    this.praise = praise;
+    if (this.view) mark(this.view, remarks);
+  }
+
+  /**
+   * Plays the text from the start, or from the given line.
+   * @param {number} [from]
+   */
+  async run(from) {
+    const { text } = this;
+    this.checked = undefined;
+    if (!(await this.check())) {
+      if (this.remarks[0]) this.goTo(this.remarks[0]);
+      return;
+    }
+    const scriptLine = from === undefined ? -1 : this.lines.findIndex((line) => line >= from);
+    this.taken = text;
+    this.played = text;
+    saveDraft(text, true);
+    const detail = { text, line: scriptLine < 0 ? null : scriptLine };
+    this.bubble("write", detail);
+    const { remarks, stuck } = await this.author.do("verify", text);
+    const isTrue = remarks.every(({ kind }) => kind === "hint") && /^\s*expect /m.test(text);
+    const praise = isTrue ? "All expectations are met." : "";
+    if (text === this.text) this.show(remarks, stuck ?? praise);
+  }
+
+  /** @param {Remark} remark */
+  goTo(remark) {
+    const { from, to } = rangeOf(this.text, remark);
+    this.view?.dispatch({ selection: { anchor: from, head: to }, scrollIntoView: true });
+    this.view?.focus();
+  }
+
+  /**
+   * Loads text supplied from outside and plays it.
+   * @param {string} text
+   */
+  receive(text) {
+    this.put(text);
+    this.run();
+  }
+
+  /** @param {Event} event */
+  async onFile({ target }) {
+    const field = /** @type {HTMLInputElement} */ (target);
+    const [file] = field.files ?? [];
+    try {
+      if (file) this.receive(await readScenario(file));
+    } catch (error) {
+      this.show([], errorMessage(error));
+    }
+    field.value = "";
+  }
+
+  render() {
+    const choose = () => /** @type {HTMLElement} */ (this.renderRoot.querySelector("input")).click();
+    return html`
+      <div class="row">
+        <button class="first" title="Ctrl+Enter" @click=${() => this.run()}>Run</button>
+        <button @click=${() => this.run(this.line)}>Run from line ${this.line}</button>
+        <button class="open" @click=${choose}>Open a file…</button>
+        <input type="file" hidden accept=".scenario,.txt,text/plain" aria-label="Scenario file" @change=${this.onFile}>
+      </div>
+      ${
+        this.newest === null
+          ? nothing
+          : html`<p class="behind">This text doesn't match the run on screen. <button @click=${() => this.take(this.newest ?? "")}>Show that run's text</button></p>`
+      }
+      <div class="code" @keydown=${keepAllButEscape}></div>
+      <div class="said" role="status">${this.remarks.length ? this.renderRemark(this.remarks[0]) : this.praise}</div>`;
+  }
+
+  /** @param {Remark} remark */
+  renderRemark(remark) {
+    const more = this.remarks.length - 1;
+    return html`<button class=${remark.kind} @click=${() => this.goTo(remark)}><span class="line">Line ${remark.line}</span>: ${remark.text}</button>${more ? ` (and ${more} more)` : nothing}`;
+  }
+}
+
+define("playground-text", TextEditor);

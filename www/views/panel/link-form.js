@@ -1,0 +1,79 @@
+// The form that sets latency and fault rates, for all links or for one link in both directions.
+
+import { networkLine } from "../../engine/network-actions.js";
+import { html, keepKey, nothing } from "../../ui/element.js";
+import { formatTime } from "../../ui/format.js";
+
+/** @import { LinkSettings } from "../../engine/types" */
+/** @import { PanelView, Sender } from "./panel.js" */
+
+/**
+ * The form's fields: the setting's name, its label, and the number of engine units per displayed unit.
+ * @type {[keyof LinkSettings, string, number][]}
+ */
+const FIELDS = [
+  ["least", "Minimum latency (ms)", 1_000],
+  ["most", "Maximum latency (ms)", 1_000],
+  ["jitter", "Maximum jitter (ms)", 1_000],
+  ["loss", "Lost (%)", 10_000],
+  ["duplicate", "Duplicated (%)", 10_000],
+  ["reorder", "Reordered (%)", 10_000],
+];
+
+/**
+ * @param {PanelView} view
+ * @param {Sender} send
+ */
+export function linkForm({ frame, links: [usual, ...own], ends }, send) {
+  if (!usual) return nothing;
+  const [servers, clients] = [frame.nodes, frame.clients].map((endpoints) =>
+    endpoints.map(({ name }) => name),
+  );
+  const pairs = servers.flatMap((a, n) => [...servers.slice(n + 1), ...clients].map((b) => [a, b]));
+  const ownOf = (/** @type {string[]} */ pair) =>
+    own.find((link) => pair.every((endpoint) => link.ends.includes(endpoint)))?.network;
+  const chosen = pairs.find((pair) => pair.join("-") === ends);
+  const settings = (chosen && ownOf(chosen)) ?? usual.network;
+  const choose = (/** @type {Event} */ event) => {
+    const { value, form } = /** @type {HTMLSelectElement} */ (event.target);
+    form?.reset(); // show the newly selected link's settings
+    send("ends", value)();
+  };
+  const set = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    const fields = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+    const link = { ...settings };
+    for (const [name, , unit] of FIELDS)
+      link[name] = Math.round(Math.max(0, Number(fields.get(name))) * unit);
+    send("do", ["act", [networkLine(chosen?.join("<->") ?? "all", link)]])();
+  };
+  return html`
+    <form class="link" @submit=${set} @keydown=${keepKey}>
+      <label for="ends">Apply to</label>
+      <select id="ends" @change=${choose}>
+        <option value="">All links</option>
+        ${pairs.map((pair) => {
+          const settings = ownOf(pair);
+          return html`<option value=${pair.join("-")} ?selected=${pair === chosen}>${pair.join(" ↔ ")}${settings ? `: ${describeLink(settings)}` : ""}</option>`;
+        })}
+      </select>
+      ${FIELDS.map(
+        ([name, words, unit]) => html`
+          <label for=${name}>${words}</label>
+          <input id=${name} name=${name} type="number" min="0" step="any" required .defaultValue=${String(settings[name] / unit)}>`,
+      )}
+      <button>Apply</button>
+    </form>`;
+}
+
+/** @param {LinkSettings} settings */
+function describeLink({ least, most, jitter, loss, duplicate, reorder }) {
+  const times = least === most ? formatTime(least) : `${formatTime(least)} to ${formatTime(most)}`;
+  const rest = [
+    jitter ? `jitter ${formatTime(jitter)}` : "",
+    loss ? `${loss / 10_000}% lost` : "",
+    duplicate ? `${duplicate / 10_000}% duplicated` : "",
+    reorder ? `${reorder / 10_000}% reordered` : "",
+  ];
+  return [times, ...rest.filter(Boolean)].join(", ");
+}

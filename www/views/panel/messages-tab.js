@@ -1,0 +1,85 @@
+// The Messages tab, which lists the messages in flight. With manual delivery it also lists the timers and disk
+// writes, because the user then chooses every event.
+
+import { repeat } from "lit/directives/repeat.js";
+import { html, nothing } from "lit/html.js";
+import { isManual, manualModeCalls } from "../../engine/manual-mode.js";
+import { formatTime } from "../../ui/format.js";
+import { messageText } from "../stage/message-text.js";
+
+/** @import { MessageFrame, NodeFrame } from "../../engine/types" */
+/** @import { PanelView, Sender } from "./panel.js" */
+
+/**
+ * @param {PanelView} view
+ * @param {Sender} send
+ */
+export function messagesTab({ frame }, send) {
+  const on = !isManual(frame);
+  const messages = [...frame.messages].sort((a, b) => a.dueAt - b.dueAt);
+  return html`
+    <div class="switch-row">
+      <p class="hint">${messages.length} in flight${on && messages.length > 1 ? ", in order of arrival" : ""}</p>
+      <label>Deliver manually <input type="checkbox" role="switch" .checked=${!on} @change=${send("manual", { calls: manualModeCalls(frame, on), on })}></label>
+    </div>
+    <ul class="held">
+      ${repeat(
+        messages,
+        ({ id }) => id,
+        (message) => messageTemplate(message, on, send),
+      )}
+      ${repeat(
+        on ? [] : frame.nodes,
+        ({ name }) => name,
+        (node) => serverTemplate(node, send),
+      )}
+    </ul>`;
+}
+
+/**
+ * @param {MessageFrame} message
+ * @param {boolean} isTimed false with manual delivery, where a message has no arrival time
+ * @param {Sender} send
+ */
+function messageTemplate(message, isTimed, send) {
+  const { id, from, to, kind, says, lost, sentAt, dueAt } = message;
+  const text = messageText(message);
+  const more = (/** @type {Event} */ event) => {
+    const element = /** @type {HTMLElement} */ (event.currentTarget);
+    const { left, top, bottom } = element.getBoundingClientRect();
+    send("ask", { target: `m${id}`, at: { x: left, y: bottom + 4, above: top - 4 }, element })();
+  };
+  const times = `Sent at ${formatTime(sentAt)}, ${lost ? "lost" : "arrives"} at ${formatTime(dueAt)}.`;
+  return html`<li>
+    <span class="route" translate="no">${from} → ${to}</span>
+    <details>
+      <summary><b>${kind}</b>${lost ? html` <span class="dim">will be lost</span>` : nothing}</summary>
+      <p class="hint">${says}${says ? ". " : ""}${isTimed ? times : ""}</p>
+    </details>
+    <span class="moves">
+      <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost} @click=${send("step", ["deliver", [id]])}>Deliver</button>
+      <button class="plain" aria-label="Drop ${text}" @click=${send("do", ["drop", [id]])}>Drop</button>
+      <button class="plain" aria-haspopup="menu" aria-label="More actions for ${kind} to ${to}" @click=${more}>More</button>
+    </span>
+  </li>`;
+}
+
+/**
+ * Renders a server's running timers and pending writes.
+ * @param {NodeFrame} node
+ * @param {Sender} send
+ */
+function serverTemplate({ name, timers, unsynced }, send) {
+  const row = (/** @type {string} */ text, /** @type {unknown} */ button) =>
+    html`<li><span class="route" translate="no">${name}</span><span>${text}</span>${button}</li>`;
+  const fire = (/** @type {NodeFrame["timers"][number]} */ timer) =>
+    html`<button class="plain" aria-label="Fire ${name}'s ${timer.name}" @click=${send("step", ["fire", [name, timer.key]])}>Fire</button>`;
+  const sync = html`<button class="plain" aria-label="Sync ${name}'s disk" @click=${send("step", ["sync", [name]])}>Sync</button>`;
+  return html`
+    ${repeat(
+      timers,
+      ({ key }) => key,
+      (timer) => row(timer.name, fire(timer)),
+    )}
+    ${unsynced ? row(`${unsynced} not yet on disk`, sync) : nothing}`;
+}

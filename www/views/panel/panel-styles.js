@@ -1,0 +1,164 @@
+// Styles for the panel's tab bar and body. The sandbox sets `--inset`, the padding on either side.
+
+import { css } from "../../ui/element.js";
+
+export const panelStyles = css`
+  :host {
+    display: grid;
+    grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    height: 100%;
+    container-type: inline-size;
+    font-size: var(--s1);
+    line-height: 1.45;
+  }
+
+  .bar {
+    display: flex;
+    padding: 0 var(--inset);
+    border-bottom: 1px solid var(--line);
+  }
+  .tabs {
+    display: flex;
+    flex: 1;
+    gap: 0 clamp(5px, 10cqw - 16px, 20px);
+  }
+  .bar button,
+  .bar button:hover:enabled {
+    min-height: 40px;
+    padding: 0;
+    border: 0;
+    border-radius: 0;
+    background: none;
+    color: var(--dim);
+    white-space: nowrap;
+  }
+  .bar button:hover:enabled {
+    color: var(--ink);
+  }
+  .bar button:focus-visible {
+    outline-offset: -3px;
+  }
+  .bar :is([aria-selected="true"], .open):enabled {
+    color: var(--ink);
+    font-weight: 600;
+    box-shadow: inset 0 -2px var(--ink);
+  }
+  /* A hidden bold copy of its name keeps a tab's width the same when it's selected. */
+  [role="tab"]::after {
+    content: attr(data-name);
+    display: block;
+    height: 0;
+    font-weight: 600;
+    visibility: hidden;
+  }
+  .more {
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    gap: 4px;
+    min-width: 24px;
+  }
+  .more svg {
+    width: 16px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 1.7;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  @container (width < 340px) {
+    .more span {
+      display: none;
+    }
+  }
+  @media (forced-colors: active) {
+    .bar :is([aria-selected="true"], .open) {
+      text-decoration-line: underline;
+    }
+  }
+
+  .body,
+  ::slotted(playground-why) {
+    grid-area: 2 / 1;
+    min-height: 0;
+  }
+  .body {
+    padding: 12px var(--inset) 14px;
+    overflow: auto;
+    overscroll-behavior: contain;
+    scrollbar-width: thin;
+  }
+  .body:focus-visible {
+    outline-offset: -3px;
+  }
+  .body[inert] {
+    visibility: hidden;
+  }
+  .body[data-tab="text"] {
+    overflow: hidden;
+  }
+  .body[data-tab="events"] {
+    display: flex;
+    flex-direction: column;
+    padding: 0;
+  }
+  .body:not([data-tab="text"]) {
+    mask: linear-gradient(0deg, #0000, #000 14px);
+  }
+  ::slotted(playground-feed) {
+    flex: 1 1 0;
+  }
+  .choices {
+    min-height: 45%;
+    padding-bottom: 12px;
+  }
+
+  .switched {
+    flex: none;
+    max-height: 40%;
+    padding: 6px var(--inset);
+    overflow: hidden auto;
+    scrollbar-width: thin;
+    border-bottom: 1px solid var(--line);
+  }
+  .switched li {
+    display: flex;
+    align-items: baseline;
+    gap: 8px;
+  }
+  .switched p {
+    flex: 1;
+    min-width: 0;
+  }
+  .body .switched button {
+    min-height: 26px;
+    padding: 2px;
+  }
+  .hint,
+  .was {
+    color: var(--dim);
+  }
+  h2 {
+    font-size: inherit;
+    font-weight: 650;
+  }
+
+  /* Shared styles for buttons and cards. */
+  .body button {
+    min-height: 30px;
+    padding: 2px 10px;
+    text-align: left;
+  }
+  .body [aria-pressed="true"] {
+    border-color: var(--ink);
+    background: var(--press);
+    font-weight: 650;
+  }
+  .witness,
+  .progress {
+    padding: 8px 12px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--raised);
+  }
+`;

@@ -1,0 +1,217 @@
+// The sandbox's tab bar and body. The Task, Events and Step tabs show slotted elements. Every other tab is a template
+// function, loaded on demand. The less common tabs are in a menu, whose button takes the name of the open one.
+
+import { colourTerms } from "../../ui/colour.js";
+import { addStyles, BaseElement, define, html, nothing } from "../../ui/element.js";
+import { FocusKeeper } from "../../ui/keep-focus.js";
+import { track } from "../../ui/pending.js";
+import { base, controls, hues } from "../../ui/styles.js";
+import { panelStyles } from "./panel-styles.js";
+import { renderSwitchMarks } from "./switch-marks.js";
+
+/** @import { ClientFrame, Declined, Frame, Info, LinkView, OptionView, RuleView } from "../../engine/types" */
+
+/**
+ * @typedef {object} PanelView
+ * @property {Frame} frame
+ * @property {Info} info
+ * @property {RuleView[]} rules
+ * @property {OptionView[]} options the protocol's options
+ * @property {OptionView[]} openedOptions the options as they were when the run was opened
+ * @property {Declined[]} declines the properties that the protocol doesn't guarantee
+ * @property {import("../../engine/types").Inside | null} inside the state of the server that was selected when
+ *   it was requested
+ * @property {LinkView[]} links
+ * @property {string} ends the selected link, such as "n1-n2", or empty for all links
+ * @property {ClientFrame[]} clients the clients, with their full request history
+ * @property {string} server the selected server or client
+ * @property {() => Promise<Tab>} [loadEditor] only the page has an editor, so figures don't bundle it
+ * @property {boolean} hasTools false in an embedded figure, which can't search for counterexamples
+ * @property {boolean} hasTask true if the host has a tab of its own
+ * @property {boolean} hasRules false for a user's program
+ * @property {{ client: string } | null} asked the client whose command field has the focus
+ * @property {string} text the whole run as scenario text
+ * @property {string} own the text that was opened, as its author wrote it; empty if the run came from a link
+ * @property {{ text: string } | null} handed a scenario that was dropped on the page
+ * @property {import("../player/story/story.js").Story} story
+ */
+
+/**
+ * Creates an event handler that dispatches a custom event.
+ * @typedef {(name: string, detail: unknown) => () => void} Sender
+ */
+
+/**
+ * Returns a tab's template.
+ * @typedef {(view: PanelView, send: Sender) => unknown} Tab
+ */
+
+/**
+ * The tabs' labels, by the keys that scenarios use for them.
+ * @type {Record<string, string>}
+ */
+const NAMES = {
+  task: "Task",
+  events: "Events",
+  step: "Step",
+  server: "Inspect",
+  rules: "Rules",
+  hand: "Messages",
+  network: "Network",
+  text: "Scenario",
+  checks: "Invariants",
+};
+
+const IN_MENU = ["hand", "network", "text", "checks"];
+const SLOTTED = ["task", "events", "step"];
+
+export class Panel extends BaseElement {
+  static properties = {
+    view: { attribute: false },
+    tab: { attribute: false },
+    bodies: { attribute: false },
+    isCovered: { attribute: false },
+  };
+
+  static styles = [base, controls, hues, panelStyles];
+
+  /** The last tab rendered, so that a newly opened tab can be scrolled to the top. */
+  opened = "";
+  /**
+   * The imports in progress.
+   * @type {Record<string, Promise<void>>}
+   */
+  loading = {};
+  focused = new FocusKeeper();
+
+  constructor() {
+    super();
+    /** @type {PanelView | null} */
+    this.view = null;
+    this.tab = "events";
+    /** True while a slotted “Why?” box covers the open tab. */
+    this.isCovered = false;
+    /**
+     * The tabs that have loaded.
+     * @type {Record<string, Tab>}
+     */
+    this.bodies = {};
+  }
+
+  /** The tabs that this run has. */
+  get tabs() {
+    const { hasTask, hasRules, loadEditor } = this.view ?? {};
+    const missing = [!hasTask && "task", !hasRules && "rules", !loadEditor && "text"];
+    return Object.keys(NAMES).filter((tab) => !missing.includes(tab));
+  }
+
+  get tabsInBar() {
+    return this.tabs.filter((tab) => !IN_MENU.includes(tab));
+  }
+
+  /** The tab that is open. */
+  get shown() {
+    return this.tabs.includes(this.tab) ? this.tab : "events";
+  }
+
+  render() {
+    if (!this.view) return nothing;
+    const { shown, isCovered } = this;
+    const isFromMenu = IN_MENU.includes(shown);
+
+    return html`
+      <div class="bar">
+        <div class="tabs" role="tablist" aria-label="About this run" @keydown=${this.onKey}>
+          ${this.tabsInBar.map((key, n) => this.renderTab(key, isFromMenu ? n === 0 : key === shown))}
+        </div>
+        <button class="more ${isFromMenu ? "open" : ""}" aria-haspopup="menu"
+          aria-label=${isFromMenu ? `More tabs: ${NAMES[shown]}` : "More tabs"} @click=${this.askForMenu}>
+          <span>${isFromMenu ? NAMES[shown] : "More"}</span>
+          <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 6l4 4 4-4"></path></svg>
+        </button>
+      </div>
+      <div class="body" id="body" data-tab=${shown} role="tabpanel" aria-label=${NAMES[shown]} tabindex="0"
+        ?inert=${isCovered}>${this.renderBody(this.view, shown)}</div>
+      <slot></slot>`;
+  }
+
+  /**
+   * @param {string} key
+   * @param {boolean} isTabStop
+   */
+  renderTab(key, isTabStop) {
+    return html`
+      <button role="tab" id="tab-${key}" aria-selected=${key === this.shown} aria-controls="body"
+        tabindex=${isTabStop ? 0 : -1} data-name=${NAMES[key]} @click=${this.sender("tab", key)}>${NAMES[key]}</button>`;
+  }
+
+  /**
+   * @param {PanelView} view
+   * @param {string} tab
+   */
+  renderBody(view, tab) {
+    if (tab === "task") return html`<slot name="task"></slot>`;
+    if (tab === "events") return html`${renderSwitchMarks(view, this.sender)}<slot name="events"></slot>`;
+    if (tab === "step") return html`<slot name="card"></slot>`;
+
+    const body = this.bodies[tab]?.(view, this.sender);
+    // The card explains each delivery that the user chooses from the list.
+    return tab === "hand" ? html`<div class="choices">${body}</div><slot name="card"></slot>` : body;
+  }
+
+  /** @param {Event} event */
+  askForMenu({ currentTarget: button }) {
+    const keys = this.tabs.filter((tab) => IN_MENU.includes(tab));
+    this.bubble("more", { button, tabs: keys.map((key) => ({ key, name: NAMES[key] })) });
+  }
+
+  /**
+   * Loads either the editor, which is by far the largest tab, or all the other tabs.
+   * @param {string} part
+   */
+  async load(part) {
+    if (part === "text") {
+      const text = await this.view?.loadEditor?.();
+      if (text) this.bodies = { ...this.bodies, text };
+      return;
+    }
+    const { tabs, tabStyles, meterStyles } = await track(import("./tabs.js"));
+    addStyles(this.renderRoot, tabStyles, meterStyles);
+    this.bodies = { ...this.bodies, ...tabs };
+  }
+
+  willUpdate() {
+    this.focused.remember(this.renderRoot);
+  }
+
+  updated() {
+    if (this.view) colourTerms(this, this.view.frame.nodes);
+    this.focused.restore();
+    const part = this.shown === "text" ? "text" : "others";
+    const isLoaded = SLOTTED.includes(this.shown) || this.bodies[this.shown];
+    if (this.view && !isLoaded) this.loading[part] ??= this.load(part);
+    const body = this.renderRoot.querySelector(".body");
+    if (body && this.opened !== this.shown) body.scrollTop = 0;
+    this.opened = this.shown;
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey(event) {
+    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
+    if (!step) return;
+    event.stopPropagation();
+    event.preventDefault();
+    const tabs = this.tabsInBar;
+    const from = Math.max(0, tabs.indexOf(this.shown));
+    const to = tabs[(from + step + tabs.length) % tabs.length];
+    this.sender("tab", to)();
+    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(`#tab-${to}`))?.focus();
+  }
+
+  /** @type {Sender} */
+  sender = (name, detail) => () => {
+    this.bubble(name, detail);
+  };
+}
+
+define("playground-panel", Panel);

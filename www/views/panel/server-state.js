@@ -1,0 +1,162 @@
+// A server's part of the Inspect tab: its durable state, what a crash would lose, its timers and its clock.
+
+import { html, nothing } from "lit/html.js";
+import { hueOf } from "../../ui/colour.js";
+import { counted, formatTime } from "../../ui/format.js";
+
+/** @import { FactInside, Inside, NodeFrame } from "../../engine/types" */
+/** @import { PanelView, Sender } from "./panel.js" */
+
+/** The rate of an accurate clock, in parts per million. */
+const TRUE_RATE = 1_000_000;
+/** The clock rates offered as buttons, in percent. */
+const RATES = [50, 100, 200];
+
+/**
+ * @param {PanelView} view
+ * @param {Sender} send
+ */
+export function serverState({ frame, info, server, inside }, send) {
+  const node = frame.nodes.find(({ name }) => name === server) ?? frame.nodes[0];
+  if (!node) return nothing;
+  const { facts, peers, ahead } = inside?.name === node.name ? inside : { facts: [], peers: [], ahead: 0 };
+  const marked = facts.some(isNew) || peers.some(({ facts }) => facts.some(([, , was]) => was !== null));
+  return html`
+    <p><span class="swatch h${hueOf(node.hue)}"></span>${node.up ? node.role : "Down"}, ${info.protocol.term} ${node.term}${node.note ? `, ${node.note}` : ""}</p>
+    <section class="kept" aria-labelledby="kept">
+      <h2 id="kept">On disk</h2>
+      ${factsTemplate(
+        facts.filter(({ durable }) => durable),
+        node.name,
+        send,
+      )}
+      ${unsyncedTemplate(node, send)}
+    </section>
+    <section class="lost" aria-labelledby="lost">
+      <h2 id="lost">Lost in a crash</h2>
+      ${
+        node.up
+          ? factsTemplate(
+              facts.filter(({ durable }) => !durable),
+              node.name,
+              send,
+            )
+          : html`<p class="hint">The server is down, so its memory is gone.</p>`
+      }
+    </section>
+    ${marked ? html`<p class="hint"><span class="new">Highlighted</span> values have just changed.</p>` : nothing}
+    ${timersTemplate(node, frame.at, send)}
+    ${clockTemplate(node, ahead, send)}
+    ${peersTemplate(peers)}`;
+}
+
+/** @param {FactInside} fact */
+function isNew({ was, synced }) {
+  return was !== null || synced;
+}
+
+/**
+ * @param {FactInside[]} facts
+ * @param {string} serverName
+ * @param {Sender} send
+ */
+function factsTemplate(facts, serverName, send) {
+  if (facts.length === 0) return html`<p class="hint">Nothing.</p>`;
+  return html`<dl>${facts.map((fact) => html`<dt>${fact.label}</dt><dd>${valueTemplate(fact, serverName, send)}</dd>`)}</dl>`;
+}
+
+/**
+ * Renders a value as a button that explains it. A value that has just changed is highlighted, with its old
+ * value.
+ * @param {FactInside} fact
+ * @param {string} serverName
+ * @param {Sender} send
+ */
+function valueTemplate(fact, serverName, send) {
+  const title = `Explain ${serverName}'s ${fact.label}`;
+  const value = html`<button class="value" title=${title} @click=${send("why", `${serverName}.${fact.key}`)}>${isNew(fact) ? html`<span class="new">${fact.value}</span>` : fact.value}</button>`;
+  if (!isNew(fact)) return value;
+  return html`${value} <span class="was">${fact.was === null ? "written just now" : `was ${fact.was}`}</span>`;
+}
+
+/**
+ * Renders the pending disk writes, with buttons to sync them or repair the disk.
+ * @param {NodeFrame} node
+ * @param {Sender} send
+ */
+function unsyncedTemplate({ name, unsynced, up, disk }, send) {
+  const fault = disk?.faulty
+    ? html`<p class="unsynced"><b>The disk ${disk.state}.</b>
+        <button @click=${send("do", ["act", [`disk ${name} sync`]])}>Repair the disk</button></p>`
+    : nothing;
+  if (!up) return fault;
+  if (unsynced === 0) return html`${fault}<p class="hint">No writes are pending.</p>`;
+  const waiting = disk?.waiting.length
+    ? html`<p class="hint">Waiting to be sent after the sync: ${disk.waiting.join("; ")}.</p>`
+    : nothing;
+  return html`${fault}<p class="unsynced"><b>${counted(unsynced, "write")} not yet on disk</b>: a crash would lose them.
+    <button @click=${send("do", ["sync", [name]])}>Sync now</button></p>${waiting}`;
+}
+
+/**
+ * @param {NodeFrame} node
+ * @param {number} at
+ * @param {Sender} send
+ */
+function timersTemplate(node, at, send) {
+  if (node.timers.length === 0) return nothing;
+  const left = (/** @type {number} */ dueAt) =>
+    formatTime(Math.max(0, Math.floor((dueAt - at) / 1000) * 1000));
+  const timers = node.timers.map(({ key, name, dueAt, held }) => {
+    const state = held ? "held" : `fires in ${left(dueAt)}`;
+    const explain = send("why", `${node.name} ${key}`);
+    return html`
+      <dt>${name}</dt>
+      <dd><button class="value" title="Explain this timer" @click=${explain}>${state}</button></dd>`;
+  });
+  return html`<h2>Timers</h2>
+    <dl>${timers}</dl>`;
+}
+
+/**
+ * Renders the server's clock rate and offset, with buttons to change them.
+ * @param {NodeFrame} node
+ * @param {number} ahead in microseconds
+ * @param {Sender} send
+ */
+function clockTemplate({ name, rate }, ahead, send) {
+  const act = (/** @type {string} */ change) => send("do", ["act", [`clock ${name} ${change}`]]);
+  const runs = rate === TRUE_RATE ? "Runs at normal speed" : `Runs at ${rate / 10_000}% of normal speed`;
+  const shows =
+    Math.abs(ahead) < 1_000 ? "" : `, ${formatTime(Math.abs(ahead))} ${ahead < 0 ? "behind" : "ahead"}`;
+  const rates = RATES.filter((percent) => percent * 10_000 !== rate);
+  return html`<h2>Clock</h2>
+    <p class="clock"><span>${runs}${shows}.</span>
+      ${rates.map((percent) => html`<button @click=${act(`${percent}%`)}>${percent}%</button>`)}
+      ${["ahead", "back"].map((way) => html`<button @click=${act(`${way} 200ms`)}>200 ms ${way}</button>`)}</p>`;
+}
+
+/**
+ * Renders a table row with what the server knows about one peer. Changed values are highlighted.
+ * @param {Inside["peers"][number]} peer
+ */
+function peerTemplate({ node, facts }) {
+  const cells = facts.map(([, value, was]) =>
+    was === null
+      ? html`<td>${value}</td>`
+      : html`<td><span class="new">${value}</span> <span class="was">was ${was}</span></td>`,
+  );
+  return html`<tr><th scope="row">n${node}</th>${cells}</tr>`;
+}
+
+/** @param {Inside["peers"]} peers */
+function peersTemplate(peers) {
+  if (peers.length === 0) return nothing;
+  const names = peers[0].facts.map(([name]) => name);
+  return html`
+    <h2>Its view of the other servers</h2>
+    <table>
+      <thead><tr><th scope="col">server</th>${names.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+      <tbody>${peers.map(peerTemplate)}</tbody>
+    </table>`;
+}

@@ -1,0 +1,227 @@
+// Draws the log grid as shapes, from the same model as the page's element.
+
+import { round } from "../draw/geometry.js";
+import { textWidth } from "../draw/labels.js";
+import { mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "../log-grid/mentions.js";
+import { commitName, gridOf } from "../log-grid/model.js";
+import { NOTE_GAP } from "../log-grid/removed.js";
+import { CELL_GAP, markWidth, NAMES_WIDTH, paddedWidth, STRIPE, sum } from "../log-grid/widths.js";
+import { group, movedTo, words } from "../stage/scene.js";
+import { styled } from "./cascade.js";
+import { ENTRY_RULES, note, SMALL, wrapped } from "./words.js";
+
+/** @import { GridCell } from "../log-grid/cells.js" */
+/** @import { Grid, GridRow } from "../log-grid/model.js" */
+/** @import { Shape } from "../stage/scene.js" */
+/** @import { Moment } from "./still.js" */
+
+/** Heights in pixels: of the headings, a row, a cell, a struck-out entry and a line of the legend. */
+const HEAD = 22;
+const ROW = 28;
+const CELL = 23;
+const REMOVED = 19;
+const LEGEND = 20;
+const RADIUS = 6;
+const BAR = 3;
+/** The size of a sample in the legend, and the gaps after it and after its label. */
+const SAMPLE = { width: 20, height: 13, gap: 6, after: 14 };
+/** The distance from the middle of a line of text to its baseline. */
+const BASELINE = SMALL * 0.36;
+/** The colours of a term's tab and of a leader's name, as on the stage. */
+const FILLS = { current: "now", old: "past", leader: "now", stale: "past" };
+const CENTRED = { "text-anchor": "middle" };
+const BOLD = { "font-weight": 700 };
+const ITALIC = { "font-style": "italic" };
+const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke-dasharray": "4 3" };
+
+/**
+ * @param {Pick<Moment, "frame" | "info" | "losses" | "headline">} moment
+ * @param {number} width
+ * @param {{ pitch?: number, showsEmpty?: boolean }} [look] the distance between rows, and whether to draw logs that
+ *   have no entries yet
+ * @returns {{ shapes: Shape[], height: number }}
+ */
+export function logShapes({ frame, info, losses = new Map(), headline }, width, look = {}) {
+  const { pitch = ROW, showsEmpty = false } = look;
+  const isEmpty = frame.nodes.every(({ cells }) => cells.length === 0);
+  if (isEmpty && !showsEmpty) return { shapes: [], height: 0 };
+
+  const caption = frame.caption?.authored ? frame.caption.text : "";
+  const named = headline ? mentionsInHeadline(headline) : mentionsInText(caption);
+  const mentions = merged(named, mentionsInLooks(frame));
+  // A picture only has the entries in the frame.
+  mentions.indexes = mentions.indexes.filter((index) => index >= frame.log.from);
+
+  const grid = gridOf({ frame, info, width, size: SMALL, losses, mentions });
+  const widths = grid.columns.map((column) => column.width);
+  const edges = [...widths, 0].map((_, n) => NAMES_WIDTH + sum(widths.slice(0, n)));
+  const shapes = [
+    note("corner", 0, SMALL + 2, grid.corner, "dim"),
+    ...grid.columns.map(({ title }, n) =>
+      note(`head ${n}`, (edges[n] + edges[n + 1]) / 2, SMALL + 2, title, "dim", CENTRED),
+    ),
+    ...grid.values.map(({ title }) => note(title, width, SMALL + 2, title, "dim", { "text-anchor": "end" })),
+  ];
+  let top = HEAD;
+  for (const row of grid.rows) {
+    if (row.startsSide) shapes.push(divider(row.name, top - (pitch - CELL) / 2, width));
+    shapes.push(group(row.name, movedTo(0, top), rowShapes(row, grid, edges, width)));
+    top += pitch;
+  }
+  const hasBar = grid.rows.some(({ cells }) => cells.some(({ bar }) => bar));
+  const legend = legendShapes(grid, hasBar ? commitName(info) : "", width);
+  shapes.push(group("legend", movedTo(0, top + 2), legend.shapes));
+  return { shapes: styled(shapes, ENTRY_RULES), height: top + legend.height };
+}
+
+/**
+ * @param {GridRow} row
+ * @param {Grid} grid
+ * @param {number[]} edges the left edge of each column, followed by the right edge of the last
+ * @param {number} width
+ * @returns {Shape[]}
+ */
+function rowShapes({ name, badge, cells, values, removed }, grid, edges, width) {
+  const baseline = CELL / 2 + BASELINE;
+  const isLeader = badge === "leader" || badge === "stale";
+  const nameWidth = NAMES_WIDTH - CELL_GAP;
+  const ink = isLeader ? "on-now" : badge === "down" ? "dim" : "ink";
+  const shapes = [
+    ...(isLeader ? [box("badge", 0, 0, nameWidth, CELL, { rx: CELL / 2, ...filled(FILLS[badge]) })] : []),
+    note("name", nameWidth / 2, baseline, name, ink, { ...CENTRED, ...BOLD }),
+    ...(removed?.coversValues ? [] : values).map((value, n) =>
+      note(`value ${n}`, width, baseline, shortened(value, grid.values[n].width), "ink", {
+        "text-anchor": "end",
+      }),
+    ),
+  ];
+
+  const bars = [];
+  let column = 0;
+  for (const [n, cell] of cells.entries()) {
+    const left = edges[column] + (cell.joinsLeft ? 0 : CELL_GAP);
+    column += cell.span ?? 1;
+    const right = edges[column];
+    if (cell.flags?.includes("covered")) continue;
+    shapes.push(group(`cell ${n}`, movedTo(left, 0), cellShapes(cell, right - left)));
+    if (cell.bar) bars.push(commitBar(right - (cell.bar === "end" ? BAR / 2 : 2 * BAR), -1, CELL + 2));
+  }
+
+  if (removed)
+    shapes.push(group("removed", movedTo(edges[0] + removed.left + NOTE_GAP, 0), removedShapes(removed)));
+  return [...shapes, ...bars];
+}
+
+/**
+ * @param {NonNullable<GridRow["removed"]>} removed
+ * @returns {Shape[]}
+ */
+function removedShapes({ text, where }) {
+  const baseline = CELL / 2 + BASELINE;
+  const width = paddedWidth(text, SMALL);
+  const entry = group("lost", { class: "entry discarded" }, [
+    box("box", 0, (CELL - REMOVED) / 2, width, REMOVED, { rx: RADIUS - 1 }),
+    words("text", text, width / 2, baseline, SMALL, CENTRED),
+  ]);
+  return where ? [entry, note("where", width + CELL_GAP, baseline, where, "red")] : [entry];
+}
+
+/**
+ * @param {GridCell} cell
+ * @param {number} width
+ * @returns {Shape[]}
+ */
+function cellShapes({ kind, state, flags = [], text, mark = "", tab, joinsLeft, joinsRight }, width) {
+  const baseline = CELL / 2 + BASELINE;
+  const tabWidth = text || !mark ? markWidth(mark, SMALL) : width;
+  const face = { ...(!flags.includes("plain") && BOLD), ...(flags.includes("unsaved") && ITALIC) };
+  const label = shortened(text, width - tabWidth);
+  const rx = joinsLeft || joinsRight ? 2 : RADIUS;
+  const blank = kind === "promise" ? { ...filled("raised"), stroke: "var(--edge)" } : filled("press");
+  const body = [
+    box("box", 0, 0, width, CELL, { rx, ...(state ? {} : blank) }),
+    ...(label ? [note("text", (tabWidth + width) / 2, baseline, label, "ink", { ...CENTRED, ...face })] : []),
+    ...(mark && !(tab && text) ? [words("mark", mark, tabWidth / 2, baseline, SMALL, CENTRED)] : []),
+  ];
+  const shapes = [group("body", { class: state ? `entry ${state}` : "" }, body)];
+  if (tab && !text) shapes.push(box("tab", 0, 0, STRIPE, CELL, { rx: STRIPE / 2, ...filled(FILLS[tab]) }));
+  if (mark && tab && text)
+    shapes.push(
+      box("tab", 0, 0, tabWidth, CELL, { rx, ...filled(FILLS[tab]) }),
+      note("mark", tabWidth / 2, baseline, mark, "on-now", CENTRED),
+    );
+  if (flags.includes("damaged")) shapes.push(box("damage", -1, -1, width + 2, CELL + 2, { rx, ...DAMAGED }));
+  return shapes;
+}
+
+/**
+ * Draws the legend, on as many lines as it needs.
+ * @param {Grid} grid
+ * @param {string} barName the name of the commit bar, if the grid has one
+ * @param {number} width
+ */
+function legendShapes({ legend }, barName, width) {
+  const items = legend.map(({ state, words }) => ({
+    text: words,
+    sample: group("sample", { class: `entry ${state}` }, [
+      box("box", 0, 0, SAMPLE.width, SAMPLE.height, { rx: 4 }),
+    ]),
+  }));
+  if (barName) items.push({ text: barName, sample: commitBar(SAMPLE.width - BAR, 0, SAMPLE.height) });
+  const indent = SAMPLE.width + SAMPLE.gap;
+  let left = 0;
+  let top = 0;
+  const shapes = items.map(({ text, sample }) => {
+    const needed = indent + textWidth(text, SMALL);
+    if (left > 0 && left + needed > width) {
+      left = 0;
+      top += LEGEND;
+    }
+    const label = note("label", indent, SAMPLE.height / 2 + BASELINE, text, "dim");
+    const item = group(text, movedTo(left, top), [sample, label]);
+    left += needed + SAMPLE.after;
+    return item;
+  });
+  return { shapes, height: top + LEGEND };
+}
+
+/**
+ * Draws the line between two sides of a partition.
+ * @param {string} name the server below the line
+ * @param {number} y
+ * @param {number} width
+ * @returns {Shape}
+ */
+function divider(name, y, width) {
+  const look = { stroke: "var(--red)", "stroke-width": 1.5, "stroke-dasharray": "5 5" };
+  return { key: `above ${name}`, tag: "line", attrs: { x1: 0, x2: width, y1: y, y2: y, ...look } };
+}
+
+/**
+ * @param {number} x
+ * @param {number} y
+ * @param {number} height
+ */
+const commitBar = (x, y, height) => box("bar", x, y, BAR, height, { rx: BAR / 2, ...filled("ink") });
+
+/**
+ * @param {string} key
+ * @param {number} x
+ * @param {number} y
+ * @param {number} width
+ * @param {number} height
+ * @param {Shape["attrs"]} look
+ * @returns {Shape}
+ */
+function box(key, x, y, width, height, look) {
+  return { key, tag: "rect", attrs: { x: round(x), y: round(y), width: round(width), height, ...look } };
+}
+
+/** @param {string} colour */
+const filled = (colour) => ({ fill: `var(--${colour})` });
+
+/**
+ * @param {string} text
+ * @param {number} width
+ */
+const shortened = (text, width) => wrapped(text, { size: SMALL, width, colour: "ink", most: 1 })[0] ?? "";

@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import { Run } from "../../../tests/unit/engines.js";
+import { STALE_LEADER, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
+import { logShapes } from "./logs.js";
+
+const shapesIn = (shape) => [shape, ...(shape.children ?? []).flatMap(shapesIn)];
+
+test("an exported grid has the page's colours, even for no-ops, and explains only those that it uses", () => {
+  const run = Run.fromText(STALE_LEADER);
+  run.seekTime(TWO_LEADERS);
+  const { shapes } = logShapes({ frame: run.frame(), info: run.info() }, 604);
+  const partOf = (name) => shapesIn(shapes.find(({ key }) => key === name));
+  const entries = partOf("n5")
+    .filter(({ key, children }) => key === "body" && children.length > 1)
+    .map(({ children: [box, label] }) => `${label.text} ${box.attrs.fill}`);
+  expect(entries).toEqual(["no-op var(--data)", "x=1 var(--data)", "x=2 var(--red-pale)"]);
+  expect(partOf("legend").flatMap(({ text }) => text ?? [])).toEqual([
+    "committed",
+    "will be overwritten",
+    "commit index",
+  ]);
+});

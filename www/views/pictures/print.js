@@ -1,0 +1,102 @@
+// Prints a story as a strip of its steps, and any other run as a static image of the current moment.
+// Browsers print synchronously, so everything needed
+// must already be loaded, and the engine is never called.
+
+import { FeedSource } from "../player/feed-source.js";
+import { hasHeadline } from "../player/headline.js";
+import { stepsOf } from "../player/story/story.js";
+import { draw } from "../stage/svg.js";
+import { comparisonStill } from "./comparison.js";
+import { still } from "./still.js";
+import { cardsOf } from "./story.js";
+import { captionOf } from "./story-moments.js";
+
+/** @import { Player } from "../player/player.js" */
+
+/**
+ * An element that shows a run.
+ * @typedef {HTMLElement & Printable} Shows
+ */
+
+/**
+ * @typedef {object} Printable
+ * @property {ShadowRoot} renderRoot
+ * @property {Player} player
+ * @property {import("../log-grid/survey.js").Survey | null} survey the frames of its story's steps
+ * @property {import("../stage/stage.js").Stage | null} stage
+ * @property {unknown} [cover] if this hides the run, the element is printed as it appears on screen
+ */
+
+/** @type {Set<Shows>} */
+const shown = new Set();
+
+/**
+ * Registers an element to be printed as a static image.
+ * @param {Shows} element
+ * @returns {() => void} a function to call when the element leaves the page
+ */
+export function printAsPicture(element) {
+  shown.add(element);
+  return () => shown.delete(element);
+}
+
+/**
+ * Returns an image of each step of the element's story, or null if the user isn't following one. A puzzle's later
+ * steps would give away its solution.
+ * @param {Shows} element
+ */
+function stripOf({ player: { frame, info }, survey, stage, cover }) {
+  const steps = info ? stepsOf(info) : [];
+  if (cover || !info || !frame?.onStory || frame.sides || survey?.steps.length !== steps.length) return null;
+  if (steps.some(({ kind }) => kind === "goal")) return null;
+
+  const moments = survey.steps.map(({ frame, losses }, n) => ({
+    caption: captionOf(steps[n], frame),
+    moment: { frame, info, losses },
+    approach: [],
+  }));
+  try {
+    return cardsOf(moments, { colours: "light", preset: stage?.preset });
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Returns an image of the element's current moment. Returns null if there is none or drawing fails, in which
+ * case the element is printed as it appears on screen.
+ * @param {Shows} element
+ */
+function pictureOf({ player, stage, cover }) {
+  const { frame, info, window } = player;
+  if (cover || !frame || !info) return null;
+  const headline = hasHeadline({ frame, info }) ? FeedSource.of(player).headline : null;
+  const losses = player.losses.recent(frame, window?.actions);
+  const moment = { frame, info, headline, losses, preset: stage?.preset, ...(window && { window }) };
+  try {
+    if (!frame.sides) return still(moment, { colours: "light" });
+    return comparisonStill(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");
+  } catch {
+    return null;
+  }
+}
+
+function layOut() {
+  for (const element of shown) {
+    const picture = pictureOf(element);
+    const strip = stripOf(element);
+    if (!picture) continue;
+
+    const container = document.createElement("div");
+    container.className = strip ? "print strip" : "print";
+    draw(container, strip?.map((card, n) => ({ ...card, key: `step ${n}` })) ?? [picture]);
+    element.renderRoot.prepend(container);
+  }
+}
+
+function clear() {
+  for (const element of shown) element.renderRoot.querySelector(".print")?.remove();
+}
+
+addEventListener("beforeprint", layOut);
+addEventListener("afterprint", clear);

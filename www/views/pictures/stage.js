@@ -1,0 +1,42 @@
+// Draws the page's stage as shapes that don't need a stylesheet.
+
+import { explainViolation } from "../player/violation.js";
+import { layout } from "../stage/layout.js";
+import { picture } from "../stage/picture.js";
+import { SANDBOX } from "../stage/presets.js";
+import { stageStyles } from "../stage/stage-styles.js";
+import { rulesOf, styled } from "./cascade.js";
+
+/** @import { Frame } from "../../engine/types" */
+/** @import { Shape } from "../stage/scene.js" */
+/** @import { Moment } from "./still.js" */
+
+/** @type {import("./cascade.js").Rule[] | undefined} */
+let rules;
+
+/**
+ * Applies the stage's styles to shapes.
+ * @param {Shape[]} shapes
+ * @param {Pick<Frame, "isHarmed">} [frame] determines the background
+ */
+export function asOnStage(shapes, { isHarmed } = {}) {
+  rules ??= rulesOf(stageStyles.cssText);
+  return styled(shapes, rules, [], isHarmed ? { "--ground": "var(--red-ground)" } : {});
+}
+
+/**
+ * @param {Moment} moment
+ * @param {number} width
+ * @param {number} height
+ * @param {boolean} bare true if the logs are drawn separately
+ */
+export function stageShapes({ frame: original, info, preset = SANDBOX }, width, height, bare) {
+  const frame = explainViolation({ frame: original })?.picture ?? original;
+  const plan = layout(frame, { ...preset, logs: !bare }, width, height, {
+    seats: info.seats,
+  });
+  const scene = { frame, info, at: frame.at, plan, still: true, focus: null, isFixed: true };
+  /** @type {Shape[]} */
+  const shapes = [{ key: "floor", tag: "rect", attrs: { width, height, class: "floor" } }, ...picture(scene)];
+  return { shapes: asOnStage(shapes, frame), height };
+}

@@ -1,0 +1,84 @@
+// Visits the steps of a story, and collects what is needed to draw them without the engine.
+
+import { isManualText } from "../../engine/manual-mode.js";
+import { seatsFor } from "../../engine/seats.js";
+import { Losses } from "../player/losses.js";
+import { lineOfStep, stepsOf } from "../player/story/story.js";
+
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Moment } from "./still.js" */
+
+/**
+ * @typedef {object} StepMoments
+ * @property {string} caption
+ * @property {Moment} moment
+ * @property {Moment[]} approach the moments just before it
+ */
+
+/** An animation shows this much of the time before each step, in microseconds. It's a message's round trip or two. */
+const APPROACH = 100_000;
+
+/**
+ * @param {{ all: (calls: Call[]) => Promise<unknown[]> }} engine its cursor is left at the last step
+ * @param {number} [approachFrames] how many moments to collect before each step but the first
+ * @returns {Promise<StepMoments[]>}
+ */
+export async function storyMoments(engine, approachFrames = 0) {
+  const [info, text, start] = /** @type {[Info, string, Frame]} */ (
+    await engine.all([["info"], ["text"], ["frame"]])
+  );
+  info.byHand ||= isManualText(text);
+  info.seats = seatsFor(start, info, text);
+
+  const losses = new Losses();
+  /** @param {Call} move */
+  const frameAfter = async (move) => /** @type {Frame} */ ((await engine.all([move, ["frame"]]))[1]);
+  /** @param {Frame} frame */
+  const momentOf = (frame) => {
+    losses.follow(frame, info.protocol.slots);
+    const struck = frame.nodes.flatMap(({ name, lost }) =>
+      lost ? [/** @type {const} */ ([name, lost])] : [],
+    );
+    return { frame, info, losses: new Map(struck) };
+  };
+
+  /** @type {StepMoments[]} */
+  const steps = [];
+  for (const step of stepsOf(info)) {
+    const frame = await frameAfter(["seekLine", [lineOfStep(info.story, step.line)]]);
+    const before = steps.at(-1)?.moment.frame;
+
+    const approach = [];
+    for (const move of before ? movesBetween(before, frame, approachFrames) : [])
+      approach.push(momentOf(await frameAfter(move)));
+
+    steps.push({ caption: captionOf(step, frame), moment: momentOf(frame), approach });
+  }
+  return steps;
+}
+
+/**
+ * Returns a step's text with its values filled in.
+ * @param {import("../player/story/story.js").Step} step
+ * @param {Frame} frame the frame in which it is shown
+ */
+export function captionOf(step, { said }) {
+  return said.find(({ line }) => line === step.line)?.text ?? step.text;
+}
+
+/**
+ * Returns the moves to the last moments before a step: evenly spaced in time or, if no time passes, its last events.
+ * @param {Frame} from
+ * @param {Frame} to
+ * @param {number} count
+ * @returns {Call[]}
+ */
+function movesBetween(from, to, count) {
+  const countdown = Array.from({ length: count }, (_, n) => count - n);
+  if (to.at === from.at)
+    return countdown.filter((n) => to.position - n > from.position).map((n) => ["seek", [to.position - n]]);
+
+  const gap = Math.min(APPROACH, to.at - from.at) / (count + 1);
+  return countdown.map((n) => ["seekTime", [Math.floor(to.at - n * gap)]]);
+}

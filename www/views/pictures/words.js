@@ -1,0 +1,217 @@
+// Lays out the text of a static image, wrapping it to fit the width.
+
+import { SIZES } from "../../ui/colour.js";
+import { ENTRY_SVG_CSS } from "../draw/entry.js";
+import { round } from "../draw/geometry.js";
+import { textWidth } from "../draw/labels.js";
+import { group, part, words } from "../stage/scene.js";
+import { rulesOf, styled } from "./cascade.js";
+
+/** @import { EntryState } from "../draw/entry.js" */
+/** @import { Part } from "../player/commands.js" */
+/** @import { Shape } from "../stage/scene.js" */
+
+/** The font sizes, which are the same as a figure's. */
+export const [SMALL, TEXT, STRONG] = SIZES.small;
+/** The width of bold text relative to regular text. */
+const BOLD = 1.1;
+/** The geometry of a command's chip, in ems. `ascent` is its height above the baseline. */
+const CHIP = { padding: 0.3, ascent: 0.98, height: 1.28, radius: 0.28 };
+/** `textWidth` errs on the wide side. This is the share of its estimate that a typical font needs. */
+const TYPICAL_WIDTH = 0.95;
+
+/** The style rules for groups whose classes are `entry` and a state. */
+export const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
+
+/**
+ * @typedef {object} Face
+ * @property {number} size
+ * @property {number} width
+ * @property {string} colour
+ * @property {boolean} [bold]
+ * @property {number} [most] the maximum number of lines
+ */
+
+/**
+ * A chip, or the plain text between chips if it has no state.
+ * @typedef {{ text: string, state?: EntryState | null }} Piece
+ */
+
+/**
+ * Splits a sentence at its spaces. An entry with a state is a chip, and is never split.
+ * @param {string | Part[]} sentence
+ * @returns {Piece[][]}
+ */
+function wordsOf(sentence) {
+  /** @type {Piece[][]} */
+  const found = [[]];
+  for (const { text, state } of /** @type {Piece[]} */ (
+    typeof sentence === "string" ? [{ text: sentence }] : sentence
+  )) {
+    const [first, ...others] = state ? [text] : text.split(/\s+/);
+    found.at(-1)?.push({ text: first, state });
+    found.push(...others.map((word) => [{ text: word }]));
+  }
+  return found.map(joined).filter((word) => word.length > 0);
+}
+
+/**
+ * Merges neighbouring pieces of plain text, and drops empty ones.
+ * @param {Piece[]} pieces
+ */
+function joined(pieces) {
+  /** @type {Piece[]} */
+  const merged = [];
+  for (const { text, state } of pieces) {
+    const last = merged.at(-1);
+    if (last && !last.state && !state) last.text += text;
+    else if (text) merged.push({ text, state });
+  }
+  return merged;
+}
+
+/** @param {Piece[]} line */
+const textOf = (line) => line.map(({ text }) => text).join("");
+
+/**
+ * @param {Piece} piece
+ * @param {Face} face
+ */
+function widthOf({ text, state }, { size, bold }) {
+  return textWidth(text, size) * (bold || state ? BOLD : 1) + (state ? 2 * CHIP.padding * size : 0);
+}
+
+/**
+ * Wraps a sentence to a width, truncating it with an ellipsis if it has too many lines.
+ * @param {string | Part[]} sentence
+ * @param {Face} face
+ */
+function linesOf(sentence, face) {
+  const { width, most = 8 } = face;
+  const isWide = (/** @type {Piece[]} */ line) =>
+    line.reduce((sum, piece) => sum + widthOf(piece, face), 0) > width;
+
+  /** @type {Piece[][]} */
+  const lines = [];
+  for (const word of wordsOf(sentence)) {
+    const last = lines.at(-1);
+    const longer = last && joined([...last, { text: " " }, ...word]);
+    if (longer && !isWide(longer)) lines[lines.length - 1] = longer;
+    else lines.push(cut(word, isWide));
+  }
+  if (lines.length <= most) return lines;
+
+  return [...lines.slice(0, most - 1), cut(joined([...lines[most - 1], { text: " …" }]), isWide)];
+}
+
+/**
+ * Returns the lines of plain text, wrapped as in a paragraph.
+ * @param {string} text
+ * @param {Face} face
+ */
+export function wrapped(text, face) {
+  return linesOf(text, face).map(textOf);
+}
+
+/**
+ * Replaces the end of a line with an ellipsis, if the line is too wide.
+ * @param {Piece[]} line
+ * @param {(line: Piece[]) => boolean} isWide
+ */
+function cut(line, isWide) {
+  let kept = line;
+  let short = line;
+  while (kept.length > 0 && isWide(short)) {
+    const last = kept[kept.length - 1];
+    kept = joined([...kept.slice(0, -1), { ...last, text: last.text.slice(0, -1).trimEnd() }]);
+    short = joined([...kept, { text: "…" }]);
+  }
+  return short;
+}
+
+/**
+ * Lays out a paragraph starting at `top`. Returns its shapes and its bottom edge.
+ * @param {string | Part[]} sentence
+ * @param {number} x
+ * @param {number} top
+ * @param {Face} face
+ */
+export function paragraph(sentence, x, top, face) {
+  const { size, colour, bold } = face;
+  const high = Math.round(size * 1.4);
+  const lines = linesOf(sentence, face);
+  const look = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})` };
+  const hasChips = lines.flat().some(({ state }) => state);
+  const shapes = lines.map((line, n) => {
+    const key = `${top} ${n}`;
+    const baseline = top + n * high + Math.round(size * 1.05);
+    return hasChips
+      ? group(key, look, lineWithChips(line, x, baseline, face))
+      : words(key, textOf(line), x, baseline, size, look);
+  });
+  return { shapes, bottom: top + lines.length * high };
+}
+
+/**
+ * Draws a line piece by piece. The viewer's font is unknown, so plain text gets a fixed length, which keeps it clear
+ * of the chips.
+ * @param {Piece[]} line
+ * @param {number} x
+ * @param {number} baseline
+ * @param {Face} face
+ * @returns {Shape[]}
+ */
+function lineWithChips(line, x, baseline, face) {
+  const lengthOf = (/** @type {string} */ text) => widthOf({ text }, face) * TYPICAL_WIDTH;
+  const shapes = [];
+  let left = x;
+  for (const [n, { text, state }] of line.entries()) {
+    const width = state ? widthOf({ text, state }, face) : lengthOf(text);
+    if (state) {
+      shapes.push(chipShape(`chip ${n}`, text, state, { left, baseline, width }, face.size));
+    } else if (text.trim()) {
+      // SVG ignores the spaces at either end of a `text` element.
+      const start = left + width - lengthOf(text.trimStart());
+      const fixed = { textLength: round(lengthOf(text.trim())), lengthAdjust: "spacingAndGlyphs" };
+      shapes.push(words(`text ${n}`, text.trim(), start, baseline, face.size, fixed));
+    }
+    left += width;
+  }
+  return styled(shapes, ENTRY_RULES);
+}
+
+/**
+ * @param {string} key
+ * @param {string} command
+ * @param {EntryState} state
+ * @param {{ left: number, baseline: number, width: number }} position
+ * @param {number} size the font size
+ */
+function chipShape(key, command, state, { left, baseline, width }, size) {
+  return group(key, { class: `entry ${state}` }, [
+    part("cell", "rect", {
+      x: round(left),
+      y: round(baseline - CHIP.ascent * size),
+      width: round(width),
+      height: round(CHIP.height * size),
+      rx: round(CHIP.radius * size),
+    }),
+    words("command", command, left + width / 2, baseline, size, {
+      "text-anchor": "middle",
+      "font-weight": 700,
+    }),
+  ]);
+}
+
+/**
+ * Returns a single line of small text.
+ * @param {string} key
+ * @param {number} x
+ * @param {number} y
+ * @param {string} text
+ * @param {string} colour
+ * @param {Shape["attrs"]} [look]
+ */
+export function note(key, x, y, text, colour, look = {}) {
+  return words(key, text, x, y, SMALL, { fill: `var(--${colour})`, ...look });
+}

@@ -1,0 +1,82 @@
+// Holds playback after each new story caption for long enough that the user can read it.
+
+/** @import { Caption, Frame, Info } from "../../engine/types" */
+/** @import { Player } from "./player.js" */
+
+/** Reading speed in characters per second, as used for subtitles. `MIN_MS` is the minimum display time. */
+const PER_SECOND = 17;
+const MIN_MS = 2_000;
+
+/**
+ * Returns the time needed to read a caption, in milliseconds.
+ * @param {string} text
+ */
+export function readingTime(text) {
+  return Math.max(MIN_MS, (1_000 * text.length) / PER_SECOND);
+}
+
+export const NAME = "Consensus Playground";
+
+/**
+ * Returns the page title: the story's title, followed by any caveats about the run.
+ * @param {string} title
+ * @param {Info} info
+ * @param {boolean} off
+ * @param {boolean} added
+ */
+export function pageTitle(title, { synthetic }, off, added) {
+  const marks = [synthetic ? "synthetic" : "", off ? "a rule is off" : "", added ? "a rule is added" : ""];
+  return [title, ...marks, NAME].filter(Boolean).join(" · ");
+}
+
+/**
+ * Describes how a run's rules differ from its protocol's, with one sentence for the rules that are off and
+ * one for the added rules.
+ * @param {Pick<Frame, "off" | "extra">} frame
+ */
+export function changedRules({ off, extra }) {
+  const describe = (/** @type {string} */ head, /** @type {Frame["off"]} */ rules) =>
+    rules.length > 0 ? [`${head} in this run: ${rules.map(({ words }) => words).join(" ")}`] : [];
+  return [...describe("Off", off), ...describe("Added", extra)];
+}
+
+/**
+ * The opening captions of a run with a rule off: a replay, or a continuation if the rule hasn't applied yet.
+ */
+export const WITHOUT = "Here's the same run again, without that rule.";
+export const AHEAD = "The story continues from here, but with one rule switched off.";
+/** The caption of such a run from its first violation to its ending, which gets the only headline. */
+export const UNFOLDING = "A guarantee has just been broken. Watch what that leads to.";
+
+export class Captions {
+  /**
+   * The story's latest caption.
+   * @type {Caption | null}
+   */
+  said = null;
+  /** True once a run with a rule off has started. */
+  hasForked = false;
+
+  /** @param {Player} player */
+  follow(player) {
+    const { frame, isPlaying, target } = player;
+    if (!frame) return;
+    const said = frame.caption?.authored ? frame.caption : null;
+    const isNew = !isSame(said, this.said);
+    this.said = said;
+    const forks = player.isWithoutRule && !this.hasForked;
+    this.hasForked = player.isWithoutRule;
+    if (!isPlaying || target)
+      player.toRead = 0; // playback is stopped or heading for a target, so there is no need to wait
+    else if (forks) player.toRead = Math.max(readingTime(WITHOUT), readingTime(AHEAD));
+    else if (isNew && !player.isWithoutRule) player.toRead = said ? readingTime(said.text) : 0;
+  }
+}
+
+/**
+ * @param {Caption | null} a
+ * @param {Caption | null} b
+ */
+function isSame(a, b) {
+  return a === b || (a?.position === b?.position && a?.text === b?.text);
+}

@@ -1,0 +1,49 @@
+// Renders a command inside a sentence as a chip, which looks like the command's entry in a log.
+
+import { css, html, nothing, unsafeCSS } from "../../ui/element.js";
+import { ENTRY_CSS } from "../draw/entry.js";
+import { partsOf } from "./commands.js";
+
+/** @import { EntryState } from "../draw/entry.js" */
+/** @import { CommandStates } from "./commands.js" */
+
+/** @type {Record<EntryState, string>} */
+const TOOLTIPS = {
+  committed: "Committed",
+  unlearned: "Committed",
+  uncommitted: "Not committed",
+  conflicts: "A different entry is committed here",
+  discarded: "Discarded",
+};
+
+/**
+ * Returns a chip's classes.
+ * @param {EntryState | null} state
+ */
+export const chipClasses = (state) => (state ? `chip entry ${state}` : "chip");
+
+/**
+ * @param {string} text
+ * @param {EntryState | null} state null for a neutral chip
+ */
+export function chip(text, state) {
+  return html`<span class=${chipClasses(state)} title=${state ? TOOLTIPS[state] : nothing}>${text}</span>`;
+}
+
+/**
+ * Renders plain text with a chip for each command in it.
+ * @param {string} sentence
+ * @param {CommandStates} stateOf
+ */
+export function withChips(sentence, stateOf) {
+  return partsOf(sentence, stateOf).map((part) =>
+    part.kind === "entry" ? chip(part.text, part.state) : part.text,
+  );
+}
+
+export const chipStyles = css`
+  ${unsafeCSS(ENTRY_CSS)}
+  .chip { padding: 0 0.2em; border-radius: 0.28em; font-weight: 700; white-space: nowrap; }
+  .chip:not(.entry) { border: solid var(--edge); background: var(--raised); color: var(--ink); }
+  .chip.entry, .chip:not(.entry) { border-width: max(1px, 0.06em); text-decoration-thickness: 0.07em; }
+`;

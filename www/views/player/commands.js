@@ -1,0 +1,98 @@
+// Finds the commands in plain text, such as an author's caption, and looks up what has become of them in a frame.
+// The engine's headlines and feed don't need this, because their typed parts say which entry each command means.
+
+import { stateOfEntry } from "../draw/entry.js";
+import { openAnswers } from "./story/picture-answers.js";
+
+/** @import { EntryState } from "../draw/entry.js" */
+/** @import { Cell, Frame, SentencePart } from "../../engine/types" */
+
+/**
+ * Returns the state of a command such as `x=1`, or null if it has none to show.
+ * @typedef {(command: string) => EntryState | null} CommandStates
+ */
+
+/**
+ * A piece of a sentence. A command whose state is unknown or ambiguous is an entry without a state.
+ * @typedef {Exclude<SentencePart, { kind: "entry" }> | { kind: "entry", text: string, state: EntryState | null }} Part
+ */
+
+/** Matches a write, as authors and the engine name it. */
+const COMMAND = /\b([a-z]\w*=\w+)/;
+
+/**
+ * Splits plain text into parts, with an entry for each command.
+ * @param {string} text
+ * @param {CommandStates} stateOf
+ * @returns {Part[]}
+ */
+export function partsOf(text, stateOf) {
+  return text
+    .split(COMMAND)
+    .map((piece, n) =>
+      n % 2 === 1 ? { kind: "entry", text: piece, state: stateOf(piece) } : { kind: "plain", text: piece },
+    );
+}
+
+/**
+ * Returns a sentence as text, whether or not it has parts.
+ * @param {string | Part[]} sentence
+ */
+export function plainText(sentence) {
+  return typeof sentence === "string" ? sentence : sentence.map(({ text }) => text).join("");
+}
+
+/**
+ * Returns the states of a frame's commands. A command has no state if it matches no entry, or entries in different
+ * states.
+ * @param {Frame | null | undefined} frame
+ * @param {SentencePart[]} [history] the engine's sentences, which still know about entries that no log has any more
+ * @returns {CommandStates}
+ */
+export function commandStates(frame, history = []) {
+  if (!frame) return () => null;
+  const sides = frame.sides ?? [frame];
+  return (command) => sharedState(sides.map((side) => stateIn(side, command, history)));
+}
+
+/** @param {(EntryState | null)[]} states */
+function sharedState([first = null, ...others]) {
+  return others.every((state) => state === first) ? first : null;
+}
+
+/**
+ * @param {Frame} frame
+ * @param {string} command
+ * @param {SentencePart[]} history
+ * @returns {EntryState | null}
+ */
+function stateIn(frame, command, history) {
+  const isIt = (/** @type {{ chip: string }} */ { chip }) => chip === command;
+  const requests = frame.clients.flatMap(({ ops }) => ops.filter(isIt));
+  // The sentence could mean any of several identical requests.
+  if (requests.length > 1 && requests.some(({ outcome }) => outcome !== "ok")) return null;
+
+  const copies = frame.nodes.flatMap(({ cells }) => cells.filter(isIt));
+  // Anything that no server knows yet could give away the answer to the story's question.
+  if (openAnswers(frame).length > 0)
+    return copies.some(({ chosen, committed }) => chosen && committed) ? "committed" : null;
+
+  const states = copies.map((copy) => stateOfEntry(isChosenLater(copy, copies) ? { chosen: true } : copy));
+  const removed = frame.nodes.flatMap(({ lost }) => lost?.cells.filter(isIt) ?? []);
+  // An entry that one server has removed isn't discarded while another still has it.
+  if (removed.some(({ index }) => copies.every((copy) => copy.index !== index))) states.push("discarded");
+  if (states.length > 0) return sharedState(states);
+
+  return sharedState(
+    history.flatMap((part) => (part.kind === "entry" && part.text === command ? part.state : [])),
+  );
+}
+
+/**
+ * Whether a copy is an earlier proposal of the value that was chosen for its slot. Both are the same entry.
+ * @param {Cell} copy
+ * @param {Cell[]} copies all copies of its command
+ */
+function isChosenLater({ index, conflicts }, copies) {
+  return !conflicts && copies.some((other) => other.index === index && other.chosen);
+}

@@ -1,0 +1,162 @@
+// Tracks log entries that a server held in the previous frame and has now lost, so that the stage and the
+// log grid can strike them out.
+
+/** @import { Engine } from "../../engine/engine.js" */
+/** @import { Cell, Feed, Frame, NodeFrame, PastActionView } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+
+/** How long lost entries stay visible: in microseconds, and in moments for manual mode. */
+const VISIBLE_MICROS = 100_000;
+const VISIBLE_MOMENTS = 2;
+/** How many of the latest key events are searched for losses when a link is opened. */
+export const RECENT_EVENTS = 100;
+
+/** @typedef {{ at: number, position: number, moment: number, lost: NonNullable<NodeFrame["lost"]> }} Loss */
+
+export class Losses {
+  /** @type {Frame | null} */
+  before = null;
+  /**
+   * Each server's most recent loss.
+   * @type {Map<string, Loss>}
+   */
+  known = new Map();
+
+  /** Clears the history, because the next frame belongs to a different run or branch. */
+  forget() {
+    this.before = null;
+    this.known.clear();
+  }
+
+  /**
+   * Forgets the losses that haven't happened yet at a position.
+   * @param {number} position
+   */
+  rewindTo(position) {
+    this.before = null;
+    for (const [name, loss] of this.known) if (loss.position > position) this.known.delete(name);
+  }
+
+  /**
+   * Returns the entries that each server has lost since the last action, and any that the frame marks as lost.
+   * @param {Frame} frame
+   * @param {PastActionView[]} [actions]
+   * @returns {Map<string, Loss["lost"]>}
+   */
+  recent({ position, nodes }, actions = []) {
+    const actedAt = actions.findLast((action) => action.position <= position)?.at ?? 0;
+    const recent = new Map();
+    for (const [name, { at, lost }] of this.known) if (at >= actedAt) recent.set(name, lost);
+    for (const { name, lost } of nodes) if (lost) recent.set(name, lost);
+    return recent;
+  }
+
+  /**
+   * Finds the losses before a frame that was reached without playback, by replaying the events that caused them.
+   * The engine's cursor ends up where it was.
+   * @param {Pick<Engine, "all">} engine
+   * @param {Frame} frame the frame at the cursor
+   * @param {boolean} slots
+   */
+  async restore(engine, { at, position }, slots) {
+    const [feed] = /** @type {Feed[]} */ (await engine.all([["feed", [position, RECENT_EVENTS]]]));
+    const stops = positionsToReplay(feed, position);
+    if (stops.length === 0) return;
+    const results = await engine.all(
+      stops.flatMap((stop) => /** @type {Call[]} */ ([["seek", [stop]], ["frame"]])),
+    );
+    const frames = /** @type {Frame[]} */ (results.filter((_, n) => n % 2 === 1));
+    if (frames[frames.length - 1].at < at) await engine.all([["seekTime", [at]]]);
+    this.forget();
+    for (const one of frames) this.follow(one, slots);
+  }
+
+  /**
+   * Annotates a frame with the entries its servers have lost since the previous frame.
+   * @param {Frame} frame
+   * @param {boolean} [slots] true if a slot can be refilled with the same command in a later term
+   */
+  follow(frame, slots = false) {
+    if (frame === this.before) return;
+    if (this.before && frame.position < this.before.position) this.rewindTo(frame.position);
+    const { before } = this;
+    this.before = frame;
+    const moment = frame.told?.moment ?? 0;
+    const from = Math.max(before?.log.from ?? 0, frame.log.from);
+    // Entries lost since the first violation are evidence of it, so they stay visible.
+    const violatedAt = Math.min(...frame.checks.broken.map(({ at }) => at));
+    frame.nodes = frame.nodes.map((node) => {
+      const old = before?.nodes.find(({ name }) => name === node.name);
+      const cells = old && old !== node ? goneFrom(old, node, from, slots) : [];
+      if (cells.length)
+        this.known.set(node.name, {
+          at: frame.at,
+          position: frame.position,
+          moment,
+          lost: { by: causeOf(node, frame), cells },
+        });
+      if (this.known.get(node.name)?.lost.cells.some((cell) => isBack(cell, node)))
+        this.known.delete(node.name);
+      const loss = this.known.get(node.name);
+      const isSeen =
+        loss &&
+        (frame.at < loss.at + VISIBLE_MICROS ||
+          moment <= loss.moment + VISIBLE_MOMENTS ||
+          loss.at >= violatedAt);
+      return isSeen ? { ...node, lost: loss.lost } : node; // copy the node, because other frames may share it
+    });
+  }
+}
+
+/**
+ * Returns the positions whose frames `follow` must see in order to find the losses before `end`. They finish with
+ * `end` itself, unless nothing was lost.
+ * @param {Feed} feed
+ * @param {number} end
+ */
+export function positionsToReplay({ events }, end) {
+  const discards = events.filter(({ kind }) => kind === "truncated");
+  // Only each server's latest loss is shown, and the feed starts with the newest event.
+  const latest = discards.filter(
+    (event) => event === discards.find(({ servers }) => servers[0] === event.servers[0]),
+  );
+  if (latest.length === 0) return [];
+  return [...latest.toReversed().flatMap(({ position }) => [position - 1, position]), end];
+}
+
+/**
+ * Returns the entries at or after `from` that have been overwritten or truncated. Entries covered by a
+ * snapshot don't count as lost.
+ * @param {NodeFrame} old
+ * @param {NodeFrame} now
+ * @param {number} from
+ * @param {boolean} slots
+ */
+function goneFrom(old, now, from, slots) {
+  const last = now.cells.at(-1)?.index ?? 0;
+  const isGone = (/** @type {Cell} */ { index, term, text }) => {
+    const here = now.cells.find((cell) => cell.index === index);
+    return here ? here.text !== text || (!slots && here.term !== term) : index > last;
+  };
+  const covered = now.cells.find(({ snapshotFrom }) => snapshotFrom)?.index ?? 0;
+  return old.cells.filter((cell) => cell.index >= from && cell.index > covered && isGone(cell));
+}
+
+/**
+ * True if an entry is back in the log, as when the leader resends it to a server with a damaged disk.
+ * @param {Cell} cell
+ * @param {NodeFrame} node
+ */
+function isBack({ index, term, text }, { cells }) {
+  return cells.some((cell) => cell.index === index && cell.term === term && cell.text === text);
+}
+
+/**
+ * Returns the leader that overwrote a server's entries, or null if they were lost in a crash.
+ * @param {NodeFrame} node
+ * @param {Frame} frame
+ */
+function causeOf({ name, up, term }, { nodes }) {
+  const leader = nodes.find((other) => other.kind === "leading" && other.up && other.term === term);
+  return up && leader && leader.name !== name ? leader.name : null;
+}

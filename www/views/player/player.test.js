@@ -1,0 +1,184 @@
+import { expect, test } from "vitest";
+import { Engine } from "../../engine/engine.js";
+import { transports } from "../../engine/testing/hosts.js";
+import { SAMPLE, SampleRun } from "../../engine/testing/sample-run.js";
+import { Player } from "./player.js";
+
+async function player(run = SampleRun, text = SAMPLE) {
+  const engine = new Engine(transports(run)["in the page"]);
+  await engine.open({ text });
+  const one = new Player(engine, () => {});
+  await one.begin();
+  return one;
+}
+
+async function ticks(one, count, ms = 16) {
+  for (let n = 0; n < count; n++) await one.tick(ms);
+}
+
+test("time only advances while playing and not held", async () => {
+  const one = await player();
+  await ticks(one, 3);
+  expect(one.at).toBe(0);
+  one.clock.send("play");
+  await ticks(one, 10);
+  const at = one.at;
+  expect(at).toBeGreaterThan(0);
+  one.clock.hold("menu");
+  await ticks(one, 10);
+  expect(one.at).toBe(at);
+  one.clock.release("menu");
+  await ticks(one, 1);
+  expect(one.at).toBeGreaterThan(at);
+});
+
+test("the speed setting scales playback", async () => {
+  const slow = await player();
+  const fast = await player();
+  fast.setSpeed(4);
+  for (const one of [slow, fast]) {
+    await one.go(["seekTime", [140_000]]);
+    one.clock.send("play");
+    await ticks(one, 10);
+  }
+  expect(fast.at - 140_000).toBeCloseTo(4 * (slow.at - 140_000), -2);
+});
+
+test("next and previous move between moments and stop playback", async () => {
+  const one = await player();
+  one.clock.send("play");
+  await one.next();
+  expect(one.isPlaying).toBe(false);
+  const first = one.at;
+  expect(first).toBeGreaterThan(0);
+  await one.next();
+  const furthest = one.at;
+  expect(furthest).toBeGreaterThan(first);
+  await one.previous();
+  expect(one.at).toBe(first);
+  await one.first();
+  expect(one.at).toBe(0);
+  await one.last();
+  expect(one.at).toBe(furthest);
+});
+
+test("playback stops where the run stops", async () => {
+  const one = await player(SampleRun, `${SAMPLE}stop\n`);
+  one.setSpeed(8);
+  one.clock.send("play");
+  await ticks(one, 400, 100);
+  expect(one.isPlaying).toBe(false);
+  expect(one.at).toBe(2_000_000);
+});
+
+test("an action keeps playback running and discards the visited future", async () => {
+  const one = await player();
+  await one.go(["seekTime", [900_000]]);
+  await one.go(["seekTime", [300_000]]);
+  expect(one.visited.time).toBe(900_000);
+  one.clock.send("play");
+  await one.act(["crash", ["n1"]]);
+  expect(one.isPlaying).toBe(true);
+  expect(one.visited.time).toBe(300_000);
+});
+
+test("pausing during a navigation leaves the run paused at the destination", async () => {
+  for (const halts of [false, true]) {
+    const one = await player();
+    if (one.info) one.info.story = []; // otherwise this run would already be at its end
+    const led = one.jumpAndPlay(() => [["seekTime", [300_000]]]);
+    if (halts) one.clock.send("stop");
+    await led;
+    expect(one.isPlaying).toBe(!halts);
+    expect(one.at).toBe(300_000);
+  }
+});
+
+test("a manual-mode run opens on the step scale", async () => {
+  class ByHand extends SampleRun {
+    info() {
+      return { ...super.info(), byHand: true };
+    }
+  }
+  const one = await player(ByHand);
+  expect(one.scale).toBe("steps");
+  one.clock.send("play");
+  await ticks(one, 20, 100);
+  expect(one.frame?.caption?.moment).toBeGreaterThan(0);
+});
+
+test("a link opens at the moment it specifies", async () => {
+  class Linked extends SampleRun {
+    static fromText(text) {
+      const run = SampleRun.fromText(text);
+      run.seekTime(330_000); // the engine opens a link at the moment it specifies
+      return run;
+    }
+  }
+  expect((await player(Linked)).at).toBe(330_000);
+});
+
+test("the story's pending action stays hidden on the timeline", () => {
+  const player = new Player(/** @type {any} */ ({}), () => {});
+  const until = () => /** @type {number[]} */ (player.windowCall()[1])[1];
+  const frame = (at, position, waits) =>
+    /** @type {any} */ ({
+      at,
+      position,
+      pause: waits ? {} : null,
+      nodes: [],
+      log: {},
+      checks: { broken: [] },
+    });
+  player.setFrame(frame(514_000, 16, true));
+  expect(until()).toBe(513_999);
+  player.setFrame(frame(489_000, 14, false));
+  expect(until()).toBe(513_999);
+  player.setFrame(frame(514_000, 17, false));
+  expect(until()).toBe(514_000);
+});
+
+test("End goes to the end of a manual-mode run, and otherwise to the last visited moment", async () => {
+  class Scripted extends SampleRun {
+    info() {
+      return { ...super.info(), byHand: true };
+    }
+    run(until) {
+      this.seek(12); // the whole script runs without any time passing
+      return until;
+    }
+  }
+  const byHand = await player(Scripted);
+  await byHand.last();
+  expect(byHand.frame?.position).toBe(12);
+  const timed = await player();
+  await timed.go(["seekTime", [300_000]]);
+  await timed.first();
+  await timed.last();
+  expect(timed.at).toBe(300_000);
+});
+
+test("leaving a branch of a run without a story offers no story to return to", async () => {
+  class Narrated extends SampleRun {
+    frame() {
+      return { ...super.frame(), onStory: false, storyWaits: true };
+    }
+  }
+  class Free extends Narrated {
+    info() {
+      return { ...super.info(), story: [] };
+    }
+  }
+  expect((await player(Free)).frame?.storyWaits).toBe(false);
+  expect((await player(Narrated)).frame?.storyWaits).toBe(true);
+});
+
+test("the cursor stays visible after a scale change while paused", async () => {
+  const one = await player();
+  one.views.steps.span = 3;
+  await one.go(["seekTime", [300_000]]);
+  await one.setScale("steps");
+  expect(one.cursor).toBeGreaterThan(3);
+  expect(one.view.from).toBeLessThanOrEqual(one.cursor);
+  expect(one.view.to).toBeGreaterThanOrEqual(one.cursor);
+});

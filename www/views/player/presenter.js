@@ -1,0 +1,258 @@
+// Connects the user to a run. It decides what the story bar says, follows up on the user's actions and
+// handles the story's buttons.
+//
+// After an action, playback continues until there is a result (see reaction.js): a new leader, a reply to a
+// client, a violated invariant, or a cluster in which nothing more can happen. The bar shows the headline
+// throughout. The cluster then keeps running, and pauses after 20 seconds without another action. Playback never
+// starts by itself after the user pauses it or after a host page calls a method.
+
+import { isManual } from "../../engine/manual-mode.js";
+import { track } from "../../ui/pending.js";
+import { Captions } from "./captions.js";
+import { goBack, goOn, proceed } from "./controls.js";
+import { FeedSource } from "./feed-source.js";
+import { Reaction } from "./reaction.js";
+import { contentOf } from "./story/content.js";
+import { offerOf } from "./story/offer.js";
+import { explainViolation } from "./violation.js";
+
+/** @import { Frame } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Player } from "./player.js" */
+/** @import { Offer } from "./story/offer.js" */
+/** @import { Story } from "./story/story.js" */
+
+export class Presenter {
+  /**
+   * @param {Player} player
+   * @param {Story} story
+   * @param {(doing: Promise<unknown>) => unknown} reportErrors
+   */
+  constructor(player, story, reportErrors) {
+    this.player = player;
+    this.story = story;
+    this.reportErrors = reportErrors;
+    this.captions = new Captions();
+    /** Follows the results of the user's actions. */
+    this.reaction = new Reaction(player);
+    /**
+     * The damage caused by a violated invariant.
+     * @type {import("./violation.js").Impact | null}
+     */
+    this.impact = null;
+    /**
+     * How a run with a rule off differed from the story, once that run has finished.
+     * @type {string | null}
+     */
+    this.difference = null;
+    /**
+     * The position from which the run continued with a rule off.
+     * @type {number | null}
+     */
+    this.without = null;
+    /**
+     * True if that run has reached its end and hasn't played since. The user is then looking back through it,
+     * so landing on one of its pauses must not start playback.
+     */
+    this.isReviewing = false;
+    /** How many times the user has restarted an unsolved puzzle. A hint appears after the second time. */
+    this.restarts = 0;
+  }
+
+  /** Resets the state for a new run. */
+  reset() {
+    const { player, story, reportErrors, reaction } = this;
+    reaction.forget();
+    Object.assign(this, new Presenter(player, story, reportErrors), { reaction });
+  }
+
+  /**
+   * Answers the story's question and continues.
+   * @param {number} choice
+   */
+  answer(choice) {
+    this.story.answer(choice);
+    return proceed(this.player);
+  }
+
+  /**
+   * Updates the story for a frame, and lets it continue automatically where it may.
+   * @param {Frame} frame
+   */
+  followStory(frame) {
+    const { story, player, reaction } = this;
+    story.update(frame);
+    this.isReviewing = player.isWithoutRule && !player.isPlaying && (this.isReviewing || frame.scriptDone);
+    // Keep going until the clients get their replies.
+    const isPlaying = player.isWithoutRule && !this.isReviewing && reaction.phase !== "tells";
+    const { state, holds } = player.clock;
+    if (isPlaying && frame.pause && state !== "leads") this.reportErrors(proceed(player));
+    story.watch(player.moving || holds.length > 0, () => this.reportErrors(proceed(player)));
+  }
+
+  /**
+   * Updates the captions for a frame and holds playback while they are being read.
+   * @param {Frame} frame
+   * @param {number} now screen time in milliseconds
+   */
+  follow(frame, now) {
+    const { player, captions, story } = this;
+    const isFree = story.isFree && !player.isFixed;
+    this.followImpact(frame);
+    captions.follow(player);
+    if (!isFree || player.target) this.reaction.forget();
+    else if (!player.clock.holds.includes("answer") && (this.reaction.phase || !player.isWithoutRule))
+      this.reaction.follow(frame, now);
+    if (this.isNarrating) this.refreshHeadline();
+  }
+
+  /** True if the headline describes the user's own run. A puzzle, a switched rule and a violation have their own text. */
+  get isNarrating() {
+    const { player, story, reaction } = this;
+    const { frame } = player;
+    if (!frame || frame.attempt || frame.harm || player.isFixed) return false;
+    return story.isFree && reaction.text !== "" && !reaction.seeksHarm;
+  }
+
+  /** Fetches the headline if it is out of date, and then redraws. */
+  refreshHeadline() {
+    const { player } = this;
+    const fetching = FeedSource.of(player).refresh();
+    // The player uses the same engine and reports its failures.
+    if (fetching) track(fetching.then(() => player.changed()).catch(() => {}));
+  }
+
+  /**
+   * True if a rule is off and the run continues from where the user left the story, rather than replaying it.
+   */
+  get isAhead() {
+    return this.without !== null && this.without >= (this.story.last?.position ?? Number.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Records a violation. If a run with a rule off ends without one, asks what difference the rule made.
+   * @param {Frame} frame
+   */
+  followImpact(frame) {
+    const { player } = this;
+    this.impact = explainViolation({ frame });
+    if (!player.isWithoutRule) {
+      this.without = null;
+      this.difference = null;
+      return;
+    }
+    this.without ??= frame.position;
+    if (frame.scriptDone && frame.storyWaits && !this.impact && this.difference === null) this.compare();
+  }
+
+  /** Asks the engine how the run differs from its story. */
+  async compare() {
+    const { player } = this;
+    this.difference = "";
+    const found = await player.engine.do("difference", "").catch(() => null); // the bar works without it
+    if (this.difference === "" && found) this.difference = found.text;
+    player.changed();
+  }
+
+  /**
+   * Returns the content of the story bar.
+   * @param {Omit<Parameters<typeof offerOf>[0], "story" | "frame" | "moving"> & { ending?: string,
+   *   title?: string, headline?: import("../../engine/types").Headline | null,
+   *   keyEvent?: import("../../engine/types").KeyEvent,
+   *   offer?: Offer | null, showsViolation?: boolean, searches?: boolean }} context the context;
+   *   `offer` lets a mode replace the button's default action
+   * @returns {import("./story/story-bar.js").Content | null}
+   */
+  content(context) {
+    const { player, story, impact, difference } = this;
+    const { frame, info, isPlaying: moving, scale } = player;
+    if (!frame || !info) return null;
+    const paused = player.clock.state === "paused";
+    const feed = this.isNarrating && !context.offer ? FeedSource.of(player).latest : null;
+    const here = {
+      headline: feed?.headline,
+      keyEvent: feed?.events[0],
+      ...context,
+      story,
+      frame,
+      moving,
+      paused,
+      reaction: context.offer ? null : this.shownReaction,
+    };
+    const offer = context.offer ?? offerOf({ ...here, byHand: isManual(frame) });
+    const isStepped = paused || scale === "steps";
+    return contentOf({ ...here, offer, isStepped, impact, difference, isAhead: this.isAhead });
+  }
+
+  /** The reaction to display. If the user has rewound to before it, this omits the result's caption. */
+  get shownReaction() {
+    const { reaction } = this;
+    if (reaction.isHere) return reaction;
+    const { phase, next, did, seeksHarm } = reaction;
+    return { phase, next, did, seeksHarm, text: "", about: "", saidAt: 0 };
+  }
+
+  /** The server changed by the event that solved the puzzle. */
+  get winner() {
+    const { frame } = this.player;
+    if (!frame?.attempt?.reached) return null;
+    return frame.attempt.place;
+  }
+
+  /** The number of actions the user has taken in this run. */
+  get tries() {
+    return this.reaction.acts.length;
+  }
+
+  /**
+   * Performs an action and plays until it has a result.
+   * @param {Call[]} calls
+   */
+  async act(...calls) {
+    const { player } = this;
+    const { frame: before, info } = player;
+    const isAct = calls.every(([method]) => method !== "switchBranch");
+    await player.act(
+      ["narrate"],
+      ...calls,
+      ...(isAct && player.clock.state !== "paused" ? releaseOf(before) : []),
+    );
+    if (!before || !isAct) return;
+    // Skip this if another run was opened in the meantime.
+    if (player.info === info) this.reaction.begin(before, calls);
+  }
+
+  /**
+   * Performs the action that the story button offers in the current run.
+   * @param {Offer["kind"]} kind
+   */
+  async goOn(kind) {
+    const { player, reaction } = this;
+    const act = reaction.next;
+    if (kind === "return" && player.frame?.attempt?.reached === false) this.restarts += 1;
+    if (kind === "act" && act)
+      await this.act(act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]]);
+    else if (kind === "rewatch") {
+      await player.go(["seek", [this.without ?? 0]]);
+      player.clock.send("play");
+    } else if (kind === "ahead") await reaction.skip();
+    else await goOn(player, kind);
+  }
+
+  /** Undoes the last action, or goes back one story step. */
+  async goBack() {
+    const isUndone = this.story.isFree && (await this.reaction.undo());
+    if (!isUndone) await goBack(this.player, this.story);
+  }
+}
+
+/**
+ * Returns the call that releases timers held by the story's author, since an action might otherwise have no
+ * effect. Timers stay held in manual mode and in puzzles.
+ * @param {Frame | null} frame
+ * @returns {Call[]}
+ */
+function releaseOf(frame) {
+  const isHeld = frame?.holds.includes("hold timers") && !isManual(frame) && !frame.attempt;
+  return isHeld ? [["act", ["release timers"]]] : [];
+}

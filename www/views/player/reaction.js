@@ -1,0 +1,303 @@
+// Shows how the cluster reacts to the user's actions. After each action, playback continues until there is a
+// result, and waits there for long enough to read the headline. The cluster then keeps running, and
+// pauses if the user is idle for a while.
+
+import { isManual } from "../../engine/manual-mode.js";
+import { readingTime } from "./captions.js";
+
+/** @import { Consequence, Frame, Outcomes } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Player } from "./player.js" */
+
+/**
+ * How long to wait for a result, in milliseconds of screen time. `QUIET_MS` applies if nothing more can
+ * happen in the cluster, and `MAX_MS` otherwise.
+ */
+const QUIET_MS = 2_800;
+const MAX_MS = 7_500;
+/** How long the cluster keeps running while the user is idle, in milliseconds. */
+const IDLE_MS = 20_000;
+/** The cap on one animation frame's duration, in milliseconds. A longer frame means the page was hidden. */
+const FRAME_MS = 100;
+/** The maximum number of moments to search for the result of an action. */
+const MAX_MOMENTS = 120;
+const NOTHING = { text: "", about: "" };
+
+/**
+ * The phase is `awaits` until the action has a result, `tells` while the result is being read, `runs`
+ * afterwards, `rests` once the user has been idle for a while, and `solved` when a puzzle's goal is reached.
+ * It is empty before the first action.
+ * @typedef {"" | "awaits" | "tells" | "runs" | "rests" | "solved"} Phase
+ */
+
+export class Reaction {
+  /** @param {Player} player */
+  constructor(player) {
+    this.player = player;
+    /** @type {Phase} */
+    this.phase = "";
+    /**
+     * The user's actions. Each has its calls, the moment before it, and the position after which it is
+     * visible.
+     * @type {{ calls: Call[], at: number, position: number, since: number }[]}
+     */
+    this.acts = [];
+    /**
+     * The frame from which to look for a result of the last action.
+     * @type {Frame | null}
+     */
+    this.from = null;
+    /** The caption for the result, and the subject for the *why?* link. */
+    this.text = "";
+    this.about = "";
+    /** Screen time since this phase began, and the timestamp of the last frame, in milliseconds. */
+    this.passed = 0;
+    this.last = 0;
+  }
+
+  /** Resets the reaction when another run is opened or the story resumes. */
+  forget() {
+    if (this.phase) Object.assign(this, new Reaction(this.player));
+  }
+
+  /** True if the cursor is at or after the latest caption. */
+  get isHere() {
+    return (this.player.frame?.position ?? 0) >= this.saidAt;
+  }
+
+  /** The position of the latest caption. */
+  get saidAt() {
+    return this.from?.position ?? 0;
+  }
+
+  /**
+   * The consequences of the user's actions, as reported by the engine.
+   * @returns {Outcomes | undefined}
+   */
+  get outcome() {
+    return this.player.frame?.outcome;
+  }
+
+  /** True if the last action switched a rule off, in which case the user is waiting for a violation. */
+  get seeksHarm() {
+    return isSwitch(this.acts.at(-1)) && this.outcome?.seeksHarm === true;
+  }
+
+  /** A description of the user's last action. */
+  get did() {
+    const { position = 0 } = this.player.frame ?? {};
+    return this.acts.some(({ since }) => since < position) ? (this.outcome?.did ?? "") : "";
+  }
+
+  /** The next action that the button offers. */
+  get next() {
+    return this.outcome?.next ?? null;
+  }
+
+  /**
+   * Records an action and starts playback, unless the user has paused it.
+   * @param {Frame} before
+   * @param {Call[]} calls
+   */
+  begin(before, calls) {
+    const { player } = this;
+    const { frame } = player;
+    if (!frame) return;
+    const { at, position } = before;
+    this.acts = this.acts.filter((act) => act.position < position);
+    // Switching a rule rewinds the run to an earlier moment.
+    const since = Math.min(position, frame.position - 1);
+    this.acts.push({ calls, at, position, since });
+    this.from = frame;
+    this.say({ text: frame.outcome?.watch ?? "", about: "" }, "awaits");
+    player.clock.send(isManual(frame) || isThinking(frame) ? "rest" : "act");
+    player.changed();
+  }
+
+  /**
+   * Starts following a freely running cluster. The initial caption stays until there is a result to report.
+   */
+  join() {
+    const { frame, info } = this.player;
+    this.from = frame;
+    const isNarrated = frame?.onStory && info?.story.length;
+    this.say(isNarrated ? NOTHING : eventIn(frame), "runs");
+    if (!this.outcome) this.player.engine.do("narrate").catch(() => {}); // the next call reports the error
+  }
+
+  /**
+   * @param {{ text: string, about: string }} said
+   * @param {Phase} phase
+   */
+  say({ text, about }, phase) {
+    Object.assign(this, { text, about, phase, passed: 0 });
+  }
+
+  /**
+   * Updates the phase for a frame that is being drawn.
+   * @param {Frame} frame
+   * @param {number} now milliseconds
+   */
+  follow(frame, now) {
+    const { player } = this;
+    const ms = Math.min(FRAME_MS, now - this.last);
+    this.last = now;
+    if (!this.phase && player.moving) this.join();
+    if (!this.phase || this.phase === "solved") return;
+    if (frame.attempt?.reached) return this.solve(frame);
+    // The engine may not have had this caption ready earlier.
+    if (this.phase === "awaits") this.text ||= frame.outcome?.watch ?? "";
+    // There is no next event.
+    const isStuck = player.clock.state === "rests" && !isManual(frame) && !isThinking(frame);
+    if (this.phase === "awaits" && isStuck) this.look(frame, true);
+    if (!player.moving) {
+      // Also report results while the user steps through the run.
+      if (this.phase === "awaits" && this.isHere) this.look(frame, false);
+      return;
+    }
+    this.passed += ms * player.speed;
+    const isQuiet = this.phase === "awaits" && this.passed > this.resultTimeout(frame);
+    if (this.phase === "tells" && player.toRead <= 0) this.say(this, "runs");
+    else if (this.phase === "awaits" || this.phase === "runs") this.look(frame, isQuiet);
+    if (this.phase === "runs" && this.passed > IDLE_MS * player.speed) this.rest();
+  }
+
+  /**
+   * Returns how long to wait for the action's result, in milliseconds.
+   * @param {Frame} frame
+   */
+  resultTimeout({ outcome }) {
+    return outcome?.stirs ? MAX_MS : QUIET_MS;
+  }
+
+  /**
+   * Reports the action's result, if there is one yet.
+   * @param {Frame} frame
+   * @param {boolean} isOver true if nothing more will happen
+   * @returns {boolean}
+   */
+  look(frame, isOver) {
+    const { from } = this;
+    const { outcome } = frame;
+    if (!from || !outcome) return false;
+    const isBroken = frame.checks.broken.length > from.checks.broken.length;
+    const said = firstResult(from, outcome) ?? (isOver ? outcome.rest : NOTHING);
+    if (!said.text && !isBroken) return false;
+    this.from = frame;
+    this.say(said, "tells");
+    this.player.toRead = readingTime(said.text);
+    if (frame.attempt || isBroken) this.player.clock.send("rest"); // give the user time to think
+    this.player.changed();
+    return true;
+  }
+
+  /**
+   * Skips to the action's result and resumes playback there, unless the user pauses it. A run with a story
+   * rule switched off stops at the violation instead.
+   */
+  skip() {
+    const { player } = this;
+    return player.lead(async () => {
+      if (this.phase === "awaits") await this.toResult();
+      else if (!this.phase) await this.skipToFailure();
+      await player.refresh();
+      return this.phase !== "";
+    });
+  }
+
+  /** Skips to the end of a run with a rule off. */
+  async skipToFailure() {
+    const { player } = this;
+    for (let n = 0; n < MAX_MOMENTS && !player.frame?.scriptDone; n += 1)
+      if (!(await player.next(true))) return;
+  }
+
+  /** Steps through moments until the action has a result or the user does something else. */
+  async toResult() {
+    const { player, from } = this;
+    for (let n = 0; n < MAX_MOMENTS && player.frame; n += 1) {
+      if (player.frame.attempt?.reached) return this.solve(player.frame);
+      if (this.look(player.frame, false)) return;
+      const [went, frame] = await player.engine.all([["nextMoment", [false]], ["frame"]]);
+      player.setFrame(/** @type {Frame} */ (frame));
+      if (player.clock.state !== "leads" || this.from !== from) return;
+      if (!went) break;
+    }
+    if (player.frame) this.look(player.frame, true);
+  }
+
+  /** Pauses the cluster until the idle user acts again. */
+  rest() {
+    this.phase = "rests";
+    this.player.clock.send("rest");
+  }
+
+  /**
+   * Stops playback because the puzzle's goal has been reached.
+   * @param {Frame} frame
+   */
+  solve(frame) {
+    this.phase = "solved";
+    this.from = frame;
+    this.player.clock.send("rest");
+  }
+
+  /**
+   * Undoes the last action.
+   * @returns {Promise<boolean>} false if there is none
+   */
+  async undo() {
+    const { player, acts } = this;
+    const { info } = player;
+    const position = player.frame?.position ?? 0;
+    const last = acts.findLast(({ since }) => since < position);
+    if (!last) return false;
+    const left = acts.slice(0, acts.indexOf(last));
+    if (left.length === 0 && player.frame?.storyWaits) await player.jump(["toStory"]);
+    else {
+      const [[, [key, on] = []]] = last.calls;
+      /** @type {Call[]} */
+      const back = isSwitch(last) ? [["switchRule", [key, !on]]] : [];
+      await player.jump(...back, ["seek", [last.position]], ["leave"], ["run", [last.at]]);
+    }
+    if (player.info !== info) return true; // another run was opened in the meantime
+    this.forget();
+    this.acts = left;
+    this.join();
+    return true;
+  }
+}
+
+/**
+ * True if the user has a puzzle move left. The clock stays stopped until they make it or start playback.
+ * @param {Pick<Frame, "attempt" | "nextAt">} frame
+ */
+function isThinking({ attempt, nextAt }) {
+  return !!attempt && !attempt.reached && attempt.moves < attempt.of && nextAt !== null;
+}
+
+/** @param {{ calls: Call[] } | undefined} act */
+function isSwitch(act) {
+  return act?.calls[0][0] === "switchRule";
+}
+
+/**
+ * Returns the caption for a frame's event, with the event itself as the subject for *why?*.
+ * @param {Pick<Frame, "told"> | null} frame
+ */
+function eventIn(frame) {
+  const { told } = frame ?? {};
+  return told ? { text: told.text, about: `event ${told.position}` } : NOTHING;
+}
+
+/**
+ * Returns the first new result since `from`: a reply to a client, a new leader, or servers agreeing again.
+ * @param {Frame} from
+ * @param {Outcomes} outcome
+ * @returns {Consequence | null}
+ */
+function firstResult(from, { answer, leader, agreement }) {
+  const isNew = (/** @type {Consequence | null} */ remark) => (remark?.since ?? 0) > from.position;
+  const event = [answer, leader].find(isNew);
+  return event ?? (from.outcome?.agreement ? null : agreement);
+}

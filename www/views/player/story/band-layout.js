@@ -1,0 +1,210 @@
+// The styles of the story bar as a band. See band.js.
+
+import { css } from "../../../ui/element.js";
+
+export const bandStyles = css`
+  :host {
+    padding: 10px 12px 8px 18px;
+    background: var(--raised);
+    font-size: var(--s1);
+    line-height: 1.42;
+    overflow-wrap: anywhere;
+  }
+
+  /* The samples set the height, and the current step covers them. */
+  .words {
+    position: relative;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: var(--least-words, 44px);
+    max-height: var(--most-words, 42cqh);
+    margin-right: 6px;
+  }
+  .sample,
+  .current {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 6px;
+  }
+  .sample {
+    grid-area: 1 / 1;
+    align-content: start;
+    overflow: hidden;
+    padding: 0 4px 1px 0; /* real text wraps a little earlier, because its chips can't break */
+    visibility: hidden;
+  }
+  .current {
+    position: absolute;
+    inset: 0;
+    grid-template-rows: minmax(0, 1fr);
+  }
+  i {
+    font-style: normal;
+  }
+  [data-text]::before {
+    content: attr(data-text);
+  }
+  .command {
+    padding: 0 calc(0.2em + 1px);
+    font-weight: 700;
+  }
+
+  .said {
+    overflow-y: auto;
+    scrollbar-width: thin;
+    color: var(--dim);
+  }
+  .words b {
+    display: block;
+    font-size: var(--s2);
+    font-weight: 600;
+    line-height: 1.4;
+    color: var(--ink);
+  }
+  .words b.long {
+    font-size: var(--s1);
+    line-height: inherit;
+  }
+  small {
+    font-size: inherit;
+  }
+  .verdict,
+  .verdict-line {
+    color: var(--ink);
+  }
+  .verdict button.plain {
+    min-height: 24px;
+  }
+  .verdict-line {
+    padding-bottom: 6px;
+  }
+
+  .answers,
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 5px 8px;
+  }
+  .answer,
+  .choice {
+    flex: 1 1 auto;
+    display: flex;
+    align-items: center;
+    gap: 8px;
+    min-height: 32px;
+    padding: 3px 10px;
+    border: 1px solid var(--ink);
+    border-radius: 8px;
+    line-height: 1.25;
+    text-align: left;
+  }
+  kbd,
+  .choice i:first-child {
+    font: inherit;
+    font-weight: 700;
+    color: var(--dim);
+  }
+
+  .acts {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    height: 36px;
+    white-space: nowrap;
+  }
+  .words + .acts {
+    margin-top: 4px;
+  }
+  playground-steps {
+    flex: 0 1 auto;
+    min-width: 48px;
+  }
+  .count {
+    color: var(--dim);
+    font-variant-numeric: tabular-nums;
+  }
+  .links {
+    flex: 1 0.01 auto;
+    display: flex;
+    align-items: center;
+    gap: 14px;
+    min-width: 0;
+    padding-left: 6px;
+    overflow: auto hidden;
+    scrollbar-width: none;
+  }
+  .links :focus-visible {
+    outline-offset: -2px;
+  }
+  .back {
+    flex: none;
+    display: grid;
+    place-items: center;
+    width: 36px;
+    height: 34px;
+    padding: 0;
+  }
+  .main {
+    flex: none;
+    display: grid;
+    grid-template-columns: minmax(0, auto);
+    max-width: 46%;
+    font-weight: 600;
+  }
+  .label,
+  .go {
+    grid-area: 1 / 1;
+    overflow: hidden;
+  }
+  .label {
+    padding: 0 29px 0 11px;
+    visibility: hidden;
+  }
+  .go {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 6px;
+    height: 34px;
+    padding: 0 10px;
+    line-height: 1.1;
+    white-space: normal;
+  }
+  .go.lit {
+    border-color: var(--ink);
+  }
+  svg {
+    flex: none;
+    width: 11px;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2.4;
+  }
+
+  /* A narrow band runs the title into the text, and gives the controls' room to a link while there is one. */
+  @container (width < 520px) {
+    :host {
+      --least-words: 58px;
+      padding: 8px 8px 6px 12px;
+    }
+    .words b {
+      display: inline;
+      font-size: var(--s1);
+      line-height: inherit;
+    }
+    .count,
+    [data-linked] :is(playground-steps, [name="out"]) {
+      display: none;
+    }
+  }
+  @media (pointer: coarse) {
+    .acts,
+    .back,
+    .go {
+      height: 40px;
+    }
+    .back {
+      width: 40px;
+    }
+  }
+`;

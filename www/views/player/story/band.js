@@ -1,0 +1,125 @@
+// Arranges the story bar as a band below a figure's picture: the caption, any answers, and one row of controls.
+//
+// The band is as high as its story's longest step, so that the picture doesn't move. It holds an invisible sample of
+// every step, and the browser works out which is the highest at the current width and in the current font.
+
+import { guard } from "lit/directives/guard.js";
+import { html, nothing, svg } from "../../../ui/element.js";
+import { partsOf, plainText } from "../commands.js";
+import { captionParts } from "./caption-parts.js";
+import "./step-track.js";
+
+/** @import { Content, StoryBar } from "./story-bar.js" */
+
+/**
+ * What a step needs room for.
+ * @typedef {object} Sample
+ * @property {string} text
+ * @property {string} headline
+ * @property {string} verdict the longest verdict that may precede the text
+ * @property {string[]} answers
+ * @property {string} button the label of the main button
+ */
+
+/**
+ * What the band needs besides the content.
+ * @typedef {object} Band
+ * @property {Sample[]} samples
+ * @property {{ line: number }[]} steps the steps of the slider, which emits `step` with the chosen one's line
+ * @property {number} now the index of the current step, or −1
+ * @property {boolean} isAway true if the user has left the steps
+ */
+
+const BACK = svg`<path d="M10 3L5 8l5 5"></path>`;
+
+/**
+ * @param {StoryBar} bar
+ * @param {Content} content
+ * @param {Band} band
+ */
+export function renderBand(bar, content, band) {
+  const { parts } = bar;
+  const answers = parts.has("transport") ? content.answers : [];
+  const words = html`
+    <div class="words">
+      ${guard([band.samples], () => band.samples.map(renderSample))}
+      <div class="current">
+        <div class="said">${bar.renderVerdict(content)}${parts.has("caption") ? bar.renderText(content) : nothing}</div>
+        ${answers.length > 0 ? bar.renderAnswers(answers) : nothing}
+      </div>
+    </div>`;
+
+  const hasWords = parts.has("caption") || band.samples.some((sample) => sample.answers.length > 0);
+  const hasControls = parts.has("transport") || (parts.has("story") && band.steps.length > 0);
+  return html`${hasWords ? words : nothing}${hasControls ? renderControls(bar, content, band) : nothing}`;
+}
+
+/**
+ * Renders a step's text as generated content, which takes up room but can't be found, selected or read aloud.
+ * @param {Sample} sample
+ */
+function renderSample({ text, headline, verdict, answers }) {
+  const { above, title, below, size } = captionParts({ text, headline, tone: "" });
+  const blank = (/** @type {string} */ words) =>
+    partsOf(words, () => null).map(
+      (part) => html`<i class=${part.kind === "entry" ? "command" : nothing} data-text=${part.text}></i>`,
+    );
+
+  return html`
+    <div class="sample" aria-hidden="true">
+      <div>
+        ${verdict ? html`<div class="verdict-line">${blank(verdict)}</div>` : nothing}
+        ${above ? html`<span>${blank(above)}</span> ` : nothing}<b class=${size}>${blank(plainText(title))}</b> <span>${blank(below)}</span>
+      </div>
+      ${answers.length > 0 ? html`<div class="choices">${answers.map((answer, n) => html`<div class="choice"><i data-text=${n + 1}></i><i data-text=${answer}></i></div>`)}</div>` : nothing}
+    </div>`;
+}
+
+/**
+ * @param {StoryBar} bar
+ * @param {Content} content
+ * @param {Band} band
+ */
+function renderControls(bar, content, band) {
+  const hasTransport = bar.parts.has("transport");
+  const links = hasTransport ? content.links : [];
+  return html`
+    <div class="acts" ?data-linked=${links.length > 0}>
+      <slot name="play"></slot>
+      ${bar.parts.has("story") && band.steps.length > 0 ? renderSteps(bar, band) : nothing}
+      <div class="links">
+        ${links.map(({ kind, words }) => html`<button class="plain link" @click=${() => bar.emit("go", kind)}>${words}</button>`)}
+        <slot name="tools"></slot>
+      </div>
+      <slot name="out"></slot>
+      ${hasTransport ? renderButtons(bar, content, band) : nothing}
+    </div>`;
+}
+
+/**
+ * @param {StoryBar} bar
+ * @param {Band} band
+ */
+function renderSteps(bar, { steps, now, isAway }) {
+  const choose = (/** @type {CustomEvent<number>} */ { detail }) => bar.emit("step", detail);
+  return html`
+    <playground-steps dots ?away=${isAway} .steps=${steps} .now=${now} @step=${choose}></playground-steps>
+    ${isAway || now < 0 ? nothing : html`<span class="count" aria-hidden="true">${now + 1} of ${steps.length}</span>`}`;
+}
+
+/**
+ * Renders the back button, and the main button at the width of its longest label.
+ * @param {StoryBar} bar
+ * @param {Content} content
+ * @param {Band} band
+ */
+function renderButtons(bar, { offer, lastAction }, { samples }) {
+  const back = lastAction ? "Undo" : "Back";
+  const labels = new Set(samples.map(({ button }) => button));
+  return html`
+    <button class="back" aria-label=${back} title="${back} (←)" @click=${() => bar.emit("back", null)}><svg viewBox="0 0 16 16" aria-hidden="true">${BACK}</svg></button>
+    <div class="main">
+      ${[...labels].map((label) => html`<i class="label" aria-hidden="true" data-text=${label}></i>`)}
+      ${bar.renderButton(offer, offer.lit ? "lit" : "")}
+    </div>`;
+}

@@ -1,0 +1,50 @@
+// The styles that every arrangement of the story bar shares: its glossary terms, its states and its guarded buttons.
+
+import { css } from "../../../ui/element.js";
+
+export const captionStyles = css`
+  [data-tone="solved"] b::before {
+    content: "✓ " / "";
+  }
+  /* On the way to the next step, the last caption no longer describes the picture. */
+  .text[data-past] b {
+    color: var(--dim);
+  }
+  .text[data-past] .chip {
+    filter: grayscale(1);
+  }
+  dfn {
+    font-style: normal;
+    text-decoration-line: underline;
+    text-decoration-style: dotted;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--edge);
+    text-underline-offset: 0.25em;
+    cursor: help;
+  }
+  #tip:not(:empty) {
+    inset: auto;
+    margin: 0;
+    padding: 8px 12px;
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    background: var(--raised);
+    color: var(--ink);
+    font-size: var(--s1);
+  }
+  #tip b {
+    display: inline-block;
+    margin-right: 4px;
+    font-size: inherit;
+    letter-spacing: 0;
+  }
+  #tip b::first-letter {
+    text-transform: uppercase;
+  }
+  :host([fresh]) :is(.go, .answer) {
+    pointer-events: none;
+  }
+  :host([fresh="pressed"]) .go {
+    opacity: 0.7;
+  }
+`;

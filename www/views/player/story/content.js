@@ -1,0 +1,269 @@
+// Builds the content of the story bar for each of its states (see bar-state.js). A second line is only added
+// when it explains the first.
+
+import { counted } from "../../../ui/format.js";
+import { AHEAD, UNFOLDING, WITHOUT } from "../captions.js";
+import { commandStates, partsOf, plainText } from "../commands.js";
+import { barStateOf, isUsersRun } from "./bar-state.js";
+
+/** @import { Frame, Headline } from "../../../engine/types" */
+/** @import { Impact } from "../violation.js" */
+/** @import { Reaction } from "../reaction.js" */
+/** @import { BarState } from "./bar-state.js" */
+/** @import { Offer } from "./offer.js" */
+/** @import { Story } from "./story.js" */
+/** @import { Content } from "./story-bar.js" */
+
+/**
+ * The defaults for a standalone message, which has no run, navigation or tools.
+ * @type {Content}
+ */
+export const ALONE = {
+  isAlone: true,
+  steps: [],
+  pastCaptions: [],
+  now: -1,
+  heading: "",
+  lastAction: "",
+  tone: "",
+  text: "",
+  headline: "",
+  about: "",
+  detail: "",
+  note: "",
+  violated: [],
+  answers: [],
+  verdict: null,
+  links: [],
+  stateOfCommand: commandStates(null),
+  offer: { kind: "", words: "", lit: true },
+};
+
+/** The subject for which `why` returns the causal chain of a violation. */
+export const VIOLATION = "violation";
+
+/**
+ * Everything that determines the content.
+ * @typedef {object} Context
+ * @property {Story} story
+ * @property {Frame} frame
+ * @property {boolean} moving true during playback
+ * @property {boolean} [paused] true if the user has paused playback
+ * @property {boolean} [isStepped] true if the user is stepping through events
+ * @property {Offer} offer
+ * @property {string} [ending] the lesson's one-sentence takeaway
+ * @property {string} [title] the title of a run without a story
+ * @property {Headline | null} [headline] the headline, wherever no caption applies
+ * @property {import("../../../engine/types").KeyEvent} [keyEvent] the latest key event, which comes with the headline
+ * @property {string} [away] the label of the back button, if the user came here from another run
+ * @property {Pick<Reaction, "phase" | "text" | "about" | "did" | "saidAt"> | null} [reaction]
+ * @property {Impact | null} [impact]
+ * @property {boolean} [searches] true if a search for violations is available
+ * @property {boolean} [showsViolation] true to describe the violation instead of showing the run's caption
+ * @property {string | null} [difference] how a finished run with a rule off differs from the story
+ * @property {boolean} [isAhead] true if a run with a rule off continues from where the user left the story
+ */
+
+/**
+ * The part of the content that depends on the bar's state.
+ * @typedef {Partial<Pick<Content, "text" | "headline" | "tone" | "detail" | "about" | "isCommandLost" | "isPast">>} Wording
+ */
+
+/** @type {Record<BarState, (context: Context) => Wording>} */
+const WORDINGS = {
+  solved: solvedWording,
+  result: (context) => actionWording(context.reaction?.text, context.reaction?.about, context),
+  "latest-event": (context) => actionWording(context.frame.told?.text, aboutOf(context.frame.told), context),
+  "rule-off": ruleOffWording,
+  violating: () => ({ text: UNFOLDING }),
+  "before-story": () => ({}),
+  step: stepWording,
+  "between-steps": ({ story }) => ({ text: story.words, isPast: true }),
+  headline: headlineWording,
+  violation: violationWording,
+  caption: captionWording,
+};
+
+/**
+ * @param {Context} context
+ * @returns {Content}
+ */
+export function contentOf(context) {
+  const { story, frame, offer, reaction, title = "" } = context;
+  const { steps, now, onStory, pause } = story;
+  return {
+    steps,
+    pastCaptions: steps.slice(0, Math.max(now, 0)).map((step) => story.textOf(step)),
+    now,
+    offer,
+    heading: steps.length > 0 ? headingOf(context) : title,
+    tone: "",
+    text: "",
+    headline: "",
+    lastAction: isUsersRun(context) ? (reaction?.did ?? "") : "",
+    links: linksOf(context),
+    detail: "",
+    violated: frame.checks.broken.map(({ name, words }) => ({ word: name, says: words })),
+    answers: onStory ? (pause?.answers ?? []) : [],
+    verdict: onStory ? story.verdict : null,
+    stateOfCommand: commandStates(frame),
+    ...WORDINGS[barStateOf(context)](context),
+  };
+}
+
+/**
+ * Returns the text that screen readers announce.
+ * @param {Pick<Content, "text" | "headline"> | null} content
+ */
+export function spokenOf(content) {
+  return [content?.text, plainText(content?.headline ?? "")].filter(Boolean).join(" ");
+}
+
+/**
+ * Returns the secondary links shown next to the main button.
+ * @param {Context} context
+ * @returns {Content["links"]}
+ */
+function linksOf({ story: { onStory, pause, end }, frame, offer, away = "", moving, impact, searches }) {
+  // A story that ends with its goal has no solution to show.
+  if (onStory && pause?.kind === "goal")
+    return pause.line === end ? [] : [{ kind: "proceed", words: "Show me one way" }];
+  if (offer.kind === "return" && impact && !moving && !away)
+    return [
+      { kind: "rewatch", words: "Watch it again" },
+      ...(searches ? [/** @type {const} */ ({ kind: "breaks", words: "What else can break?" })] : []),
+    ];
+  if (onStory || !frame.storyWaits || away || offer.kind === "return") return [];
+  return [{ kind: "return", words: frame.attempt ? "Back to the puzzle" : "Back to the story" }];
+}
+
+/**
+ * Returns the heading for a run that has left its story.
+ * @param {Context} context
+ */
+function headingOf({ story: { onStory }, frame: { storyWaits, off, attempt }, reaction }) {
+  if (onStory) return reaction?.phase ? "Your own run" : "";
+  if (attempt) return "Puzzle";
+  return storyWaits && off.length > 0 ? "The same run with one rule off" : "Your own run";
+}
+
+/**
+ * @param {Context} context
+ * @returns {Wording}
+ */
+function solvedWording({ frame: { attempt, told: latest } }) {
+  const headline = `Solved in ${counted(attempt?.moves ?? 0, "move")}.`;
+  return { tone: "solved", headline, detail: latest?.text ?? "", about: aboutOf(latest) };
+}
+
+/**
+ * Reports what followed a move in a puzzle, whose goal stays the title, or a rule that the user has switched.
+ * @param {string | undefined} report
+ * @param {string | undefined} about
+ * @param {Context} context
+ * @returns {Wording}
+ */
+function actionWording(report, about, { frame: { attempt } }) {
+  const text = report ?? "";
+  return {
+    ...(attempt ? { text, headline: attemptText(attempt) } : { headline: text }),
+    about: about ?? "",
+  };
+}
+
+/**
+ * Returns the subject that `why` needs to explain the event behind a caption.
+ * @param {{ position: number, authored?: boolean } | null | undefined} caption
+ */
+function aboutOf(caption) {
+  if (!caption) return "";
+  // An author's caption is often about an earlier event than the one that it follows.
+  return caption.authored ? "caption" : `event ${caption.position}`;
+}
+
+/**
+ * Describes the damage, ending with the name of the violated invariant.
+ * @param {Context} context
+ * @returns {Wording}
+ */
+function violationWording({ impact }) {
+  const { harm: damage, clients, how, promise: invariant, faults } = /** @type {Impact} */ (impact);
+  return {
+    tone: "failure",
+    headline: damage,
+    text: clients,
+    detail: `${how} That breaks ${invariant}.`,
+    about: VIOLATION,
+    // Unless a server is missing an entry, the headline may name the very entry that survives.
+    isCommandLost: faults.some(({ lacks }) => lacks),
+  };
+}
+
+/**
+ * @param {Context} context
+ * @returns {Wording}
+ */
+function ruleOffWording({ frame, moving, difference, isAhead }) {
+  const isOver = frame.scriptDone && !moving;
+  return { text: (isOver && difference) || (isAhead ? AHEAD : WITHOUT) };
+}
+
+/**
+ * @param {Context} context
+ * @returns {Wording}
+ */
+function stepWording({ story, frame, moving, ending, impact }) {
+  const { step, question, isOver } = story;
+  // The question stays visible until the run answers it.
+  const isUndecided = moving && step.kind !== "caption" && !question;
+  return {
+    text: isUndecided ? story.textOf(step) : story.words,
+    headline: isOver && !moving && ending ? ending : question,
+    about: impact ? VIOLATION : aboutOf(frame.caption),
+  };
+}
+
+/**
+ * Adds the latest event to the headline while playback is stopped on it, as it is after a step. The headline already
+ * describes a key event, but not the action that caused one.
+ * @param {Context} context
+ * @returns {Wording}
+ */
+function headlineWording({ headline, keyEvent, frame, moving, reaction, isStepped }) {
+  const { titleParts, body } = /** @type {Headline} */ (headline);
+  const { told: latest, position, at } = frame;
+  // Playback that stops by itself at a result has done so for what the headline says.
+  const isOnEvent =
+    !moving && (isStepped || !reaction?.text) && latest?.position === position && latest.at === at;
+  const isTold = keyEvent && keyEvent.position === position && keyEvent.kind !== "action";
+  const event = isOnEvent && !isTold ? partsOf(` ${latest.text}`, commandStates(frame)) : [];
+  return {
+    headline: titleParts,
+    detail: [...body, ...event],
+    about: isOnEvent ? aboutOf(latest) : (reaction?.about ?? ""),
+  };
+}
+
+/**
+ * Shows the author's caption, unless something has happened since.
+ * @param {Context} context
+ * @returns {Wording}
+ */
+function captionWording({ frame: { caption, told: latest, checks }, impact }) {
+  const shown = caption?.authored && latest && latest.position > caption.position ? latest : caption;
+  const isViolation =
+    impact && (shown?.authored || checks.broken.some(({ position }) => position === shown?.position));
+  return {
+    text: shown?.text ?? "Nothing has happened yet.",
+    about: isViolation ? VIOLATION : aboutOf(shown),
+  };
+}
+
+/**
+ * Describes the user's progress towards a goal.
+ * @param {NonNullable<Frame["attempt"]>} attempt
+ */
+function attemptText({ text, moves, of }) {
+  const left = of - moves;
+  return left > 0 ? `${text} ${left} of ${counted(of, "move")} left.` : `${text} No moves left.`;
+}

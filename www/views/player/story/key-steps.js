@@ -1,0 +1,123 @@
+// Chooses the few key events that tell what happened in a run.
+
+/** @import { KeyEvent, KeyEventKind, PastActionView } from "../../../engine/types" */
+
+export const MIN_STEPS = 4;
+export const MAX_STEPS = 8;
+
+/**
+ * The kinds of event in order of importance. The first group is the story itself, and the second explains it.
+ * Faults, repairs and committed writes belong to the first group too.
+ * @type {KeyEventKind[][]}
+ */
+const TIERS = [
+  ["violation", "truncated", "cannot-commit", "elected", "recovered"],
+  ["election", "split-vote", "stepped-down", "outbid", "stalled"],
+];
+/** Matches the scenario lines that are the run's input, rather than something that happens to the cluster. */
+const ROUTINE_ACTION = /^(submit|retry|deliver|fire|sync|hold|release|switch)\b/;
+
+/**
+ * Returns the events that deserve a step, oldest first: between four and eight, if the run has that many.
+ * @param {KeyEvent[]} events oldest first
+ * @param {Pick<PastActionView, "position" | "text">[]} actions
+ */
+export function keySteps(events, actions) {
+  const faults = new Set(
+    actions.filter(({ text }) => !ROUTINE_ACTION.test(text)).map(({ position }) => position),
+  );
+  /** @param {KeyEvent} event */
+  const tierOf = (event) => {
+    if (event.kind === "action") return faults.has(event.position) ? 0 : TIERS.length;
+    if (event.kind === "committed") return isWrite(event) ? 0 : TIERS.length;
+    const tier = TIERS.findIndex((kinds) => kinds.includes(event.kind));
+    return tier < 0 ? TIERS.length : tier;
+  };
+
+  const moments = onePerPosition(fromBeforeFirstAction(events), tierOf);
+  const ends = [moments[0], lastOf(moments, tierOf)].filter((event) => event !== undefined);
+  const between = moments.filter(
+    ({ position }) => position > ends[0].position && position < ends[1].position,
+  );
+  /** @param {number} tier */
+  const inTier = (tier) =>
+    withoutRepeats(
+      between.filter((event) => tierOf(event) === tier),
+      ends[1],
+    );
+
+  const chosen = new Set([...ends, ...spread(inTier(0), MAX_STEPS - ends.length)]);
+  if (chosen.size + inTier(1).length <= MAX_STEPS) for (const event of inTier(1)) chosen.add(event);
+  for (const event of [...inTier(1), ...moments]) if (chosen.size < MIN_STEPS) chosen.add(event);
+
+  return moments.filter((event) => chosen.has(event));
+}
+
+/**
+ * True if a commit is of a client's command, and not just of a new leader's no-op.
+ * @param {KeyEvent} commit
+ */
+export function isWrite({ sentence }) {
+  return sentence.some(({ kind, text }) => kind === "entry" && text !== "no-op");
+}
+
+/**
+ * Drops the cluster's start-up, except for the event that shows the state in which the first action found it.
+ * @param {KeyEvent[]} events
+ */
+function fromBeforeFirstAction(events) {
+  const firstAction = events.findIndex(({ kind }) => kind === "action");
+  return events.slice(Math.max(0, firstAction - 1));
+}
+
+/**
+ * Keeps the most important of the events that happen together.
+ * @param {KeyEvent[]} events
+ * @param {(event: KeyEvent) => number} tierOf
+ */
+function onePerPosition(events, tierOf) {
+  /** @type {Map<number, KeyEvent>} */
+  const best = new Map();
+  for (const event of events) {
+    const rival = best.get(event.position);
+    if (!rival || tierOf(event) < tierOf(rival)) best.set(event.position, event);
+  }
+  return [...best.values()];
+}
+
+/**
+ * Returns the event that the story ends on. A client's answer adds nothing after the commit that it reports.
+ * @param {KeyEvent[]} events
+ * @param {(event: KeyEvent) => number} tierOf
+ */
+function lastOf(events, tierOf) {
+  const [beforeLast, last] = [events.at(-2), events.at(-1)];
+  const isEcho = last?.kind === "answered" && beforeLast?.kind === "committed" && tierOf(beforeLast) === 0;
+  return isEcho ? beforeLast : last;
+}
+
+/**
+ * Keeps the last of several events of one kind in a row, such as each server's truncation. Every fault counts.
+ * @param {KeyEvent[]} events
+ * @param {KeyEvent} [end] the step that follows them
+ */
+function withoutRepeats(events, end) {
+  return events.filter(({ kind }, n) => kind === "action" || kind !== (events[n + 1] ?? end)?.kind);
+}
+
+/**
+ * Returns at most `count` events: any violation, and others at even distances.
+ * @param {KeyEvent[]} events
+ * @param {number} count
+ */
+function spread(events, count) {
+  if (events.length <= count) return events;
+
+  const violation = events.filter(({ kind }) => kind === "violation").slice(0, 1);
+  const room = count - violation.length;
+  const others = Array.from(
+    { length: room },
+    (_, n) => events[Math.round((n * (events.length - 1)) / (room - 1))],
+  );
+  return [...violation, ...others];
+}

@@ -1,0 +1,108 @@
+// Decides what the story's main button does. It always offers something: the next step, an action to try or
+// another lesson.
+
+/** @import { Frame } from "../../../engine/types" */
+/** @import { Reaction } from "../reaction.js" */
+/** @import { Story } from "./story.js" */
+
+/**
+ * @typedef {object} Offer
+ * @property {string} kind `proceed`, `play`, `halt`, `skip`, `ahead`, `moment`, `return`, `act`, `lesson`,
+ *   `again`, `rewatch`, `breaks`, `dare`, `cards`, or a kind defined by a mode's `acts`
+ * @property {string} words the button's label
+ * @property {boolean} lit true if the button is highlighted as the recommended action
+ * @property {boolean} [isDestructive] true if an accidental press would do damage
+ */
+
+/**
+ * The next lesson, or the question at the end of the chapter.
+ * @typedef {{ key: string, title: string, isQuestion?: boolean, words?: string }} NextLesson
+ */
+
+/**
+ * The state that determines the offer.
+ * @typedef {object} Place
+ * @property {Story} story
+ * @property {Pick<Frame, "storyWaits" | "attempt" | "off" | "ended">} frame
+ * @property {boolean} [byHand] true in manual mode
+ * @property {boolean} moving true during playback
+ * @property {boolean} [paused] true if the user has paused playback
+ * @property {string} [away] the label of the back button, if the user came here from another run
+ * @property {NextLesson | null} [next]
+ * @property {Pick<Reaction, "phase" | "next" | "seeksHarm"> | null} [reaction] the results of the user's
+ *   actions
+ * @property {boolean} [searches] true if a search for violations is available
+ */
+
+/**
+ * @param {Place} context
+ * @returns {Offer}
+ */
+export function offerOf(context) {
+  const { story, frame, moving, away = "", next = null } = context;
+  const { pause, onStory } = story;
+  const isOver = onStory && story.isOver;
+  if (!away && frame.attempt) return offerInPuzzle(context, frame.attempt);
+  if (away) return offer("return", away, !moving);
+  if (!onStory && frame.storyWaits && frame.off.length > 0 && !context.reaction?.phase)
+    return moving ? offer("ahead", "Skip to the damage", false) : offer("return", "Switch it on again", true);
+  if (isOver && next && !story.isFree)
+    return offer("lesson", next.words ?? (next.isQuestion ? "Go to the question" : "Next lesson"), true);
+  if (onStory && pause && !isOver) return offerAt(pause);
+  if (story.isFree || (!isOver && !story.hasMoreSteps)) return offerInOwnRun(context);
+  if (isOver) return offer("again", "Watch again", true);
+  return moving ? offer("skip", "Skip", false) : offer("play", "Next", true);
+}
+
+/**
+ * Returns the offer at a story pause. At a question, the button skips answering.
+ * @param {NonNullable<Frame["pause"]>} pause
+ * @returns {Offer}
+ */
+export function offerAt({ kind, text }) {
+  if (kind === "ask") return offer("proceed", "Just show me", false);
+  if (kind === "goal") return offer("play", "Let time run", false);
+  return offer("proceed", kind === "invite" ? text : "Next", true);
+}
+
+/**
+ * Returns the offer in a run that the user controls.
+ * @param {Place} context
+ * @returns {Offer}
+ */
+function offerInOwnRun({ frame, moving, byHand, paused, reaction, searches }) {
+  if (frame.ended) return offer("again", "Start again", true);
+  if (byHand) return moving ? offer("halt", "Pause", false) : offer("moment", "Next", true);
+  const act = reaction?.phase ? reaction.next : null;
+  if (!act || paused) return moving ? offer("halt", "Pause", false) : offer("play", "Let time run", true);
+  const { phase, seeksHarm } = reaction ?? {};
+  if (phase === "awaits") return offer("ahead", seeksHarm ? "Skip to the damage" : "Skip ahead", false);
+  if (seeksHarm && searches) return offer("breaks", "What breaks?", true);
+  return { ...offer("act", act.words, true), isDestructive: act.harms };
+}
+
+/**
+ * Returns the offer during a puzzle. It never suggests an action, since that would give the solution away.
+ * @param {Place} context
+ * @param {NonNullable<Frame["attempt"]>} attempt
+ * @returns {Offer}
+ */
+function offerInPuzzle({ moving, byHand, next }, { reached, moves, of }) {
+  if (reached)
+    return next
+      ? offer("lesson", next.words ?? "Next puzzle", true)
+      : offer("return", "Back to the puzzle", true);
+  if (moving) return offer("ahead", "Skip ahead", false);
+  if (moves >= of) return offer("return", "Try again", true);
+  return byHand ? offer("moment", "Next", true) : offer("play", "Let time run", true);
+}
+
+/**
+ * @param {Offer["kind"]} kind
+ * @param {string} words
+ * @param {boolean} lit
+ * @returns {Offer}
+ */
+function offer(kind, words, lit) {
+  return { kind, words, lit };
+}

@@ -1,0 +1,82 @@
+// Fits the story bar into the sandbox's slot for a headline. The caption is on the left
+// and scrolls if it must. The main button and the links are on the right.
+
+import { css } from "../../../ui/element.js";
+
+export const slotStyles = css`
+  @container (height < 120px) {
+    :host,
+    :host([asks]) {
+      grid-template: minmax(0, 1fr) / minmax(0, 1fr) fit-content(40%);
+      gap: 0 12px;
+      height: 100%;
+      padding: 0;
+      font-size: var(--s1);
+      line-height: 1.35;
+    }
+    .said,
+    .said[data-tight] {
+      align-self: stretch;
+      align-content: start;
+      gap: 0;
+      min-height: 0;
+      max-height: none;
+      padding: 0;
+      scrollbar-width: thin;
+    }
+    .said .text b,
+    .said[data-tight] .text b {
+      --s3: 20px;
+      margin: 0 0 2px;
+      font-size: var(--s3);
+      line-height: 1.2;
+      text-wrap: pretty;
+    }
+    .acts {
+      justify-content: end;
+      gap: 0 12px;
+      margin: 0 -5px;
+      scrollbar-width: thin;
+    }
+    .acts .go:not(.plain) {
+      flex: none;
+      gap: 8px;
+      max-width: 100%;
+      min-height: 38px;
+      padding: 2px 14px;
+      font-size: var(--s2);
+    }
+    hr {
+      display: block;
+      height: 0;
+    }
+    .links,
+    :host([asks]) .links {
+      display: contents;
+    }
+    .acts button.plain,
+    .note {
+      min-height: 26px;
+    }
+
+    /* Answers need the full width, so they follow the question. */
+    :host([asks]) {
+      display: block;
+      overflow: hidden auto;
+      scrollbar-width: thin;
+    }
+    :host([asks]) .acts {
+      justify-content: start;
+    }
+    .answers {
+      display: contents;
+    }
+    .answer {
+      gap: 8px;
+      min-height: 28px;
+      margin-bottom: 4px;
+      padding: 2px 10px;
+      border-radius: 8px;
+    }
+  }
+`;

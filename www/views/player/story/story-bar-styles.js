@@ -1,0 +1,282 @@
+// Styles for the story bar as a column. The caption sits above the button and grows upwards, so the button never moves.
+// In portrait layouts, such as a phone, the bar is at the bottom.
+
+import { css } from "../../../ui/element.js";
+import { chipStyles } from "../chips.js";
+import { captionStyles } from "./caption-styles.js";
+
+const columnStyles = css`
+  :host {
+    display: grid;
+    grid-template: minmax(0, var(--text-height, 53%)) minmax(0, 1fr) / minmax(0, 1fr);
+    min-height: 0;
+    padding: 0 12px 0 var(--edge-room, 34px);
+    line-height: 1.45;
+  }
+  :host([asks]) {
+    grid-template-rows: minmax(20%, 1fr) minmax(calc(100% - var(--text-height, 53%)), auto);
+  } /* long answers push the caption up */
+  .said {
+    align-self: end;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: 12px;
+    max-height: 100%;
+    padding-bottom: 26px;
+    overflow-y: auto;
+    overflow-wrap: anywhere;
+    color: var(--dim);
+  }
+  .lead:empty {
+    display: none;
+  }
+  .lead span + span::before {
+    content: " · ";
+  }
+  select {
+    appearance: none;
+    field-sizing: content;
+    max-width: 7.2em;
+    min-height: 24px;
+    padding: 0;
+    border: 0;
+    border-bottom: 1px solid var(--edge);
+    border-radius: 0;
+    background: none;
+  }
+  .text {
+    color: var(--dim);
+    text-wrap: pretty;
+  }
+  .takeaway {
+    padding-left: 12px;
+    border-left: 3px solid var(--ink);
+    color: var(--ink);
+  }
+  small {
+    font-size: inherit;
+  }
+  :is(span, small):has(+ slot) {
+    margin-right: 0.4em;
+  } /* a margin on the slotted links would overflow the line when they wrap */
+  b {
+    display: block;
+    margin: 12px 0;
+    font-size: var(--s4);
+    line-height: 1.2;
+    letter-spacing: -0.022em;
+    text-wrap: balance;
+    color: var(--ink);
+  }
+  .text b:first-child {
+    margin-top: 0;
+  }
+  .text b:last-of-type:nth-last-child(2) {
+    margin-bottom: 0;
+  }
+  b:has(.chip ~ .chip) {
+    line-height: 1.3;
+  } /* chips on neighbouring lines would touch */
+  b.long {
+    font-size: var(--s3);
+    line-height: 1.3;
+    letter-spacing: -0.01em;
+  }
+  .acts {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 22px;
+    align-content: start;
+    align-items: center;
+    min-height: 0;
+    margin: -5px -5px 0;
+    padding: 5px 5px 0;
+    overflow-y: auto;
+  }
+  slot[name="under"]::slotted(*) {
+    flex: 0 0 100%;
+    min-width: 0;
+  }
+  .answers {
+    flex: 0 0 100%;
+    display: grid;
+    gap: 8px;
+    margin-bottom: 6px;
+  }
+  .answer {
+    display: flex;
+    align-items: center;
+    gap: 12px;
+    min-height: 48px;
+    padding: 8px 14px;
+    border: 1.5px solid var(--ink);
+    border-radius: 12px;
+    line-height: 1.3;
+    text-align: left;
+  }
+  kbd {
+    font: inherit;
+    font-weight: 700;
+    color: var(--dim);
+  }
+  .go:not(.plain) {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 14px;
+    min-height: 56px;
+    padding: 4px clamp(16px, 1.7cqw, 26px);
+    border-radius: 12px;
+    border-color: var(--edge);
+    font-size: var(--s3);
+    font-weight: 650;
+    line-height: 1.15;
+    text-align: left;
+  }
+  .go svg {
+    flex: none;
+    width: 0.8em;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2.4;
+  }
+  :host([fresh="pressed"]) .go {
+    scale: 0.97;
+  }
+  hr {
+    flex: 0 0 100%;
+    height: 12px;
+    margin: 0;
+    border: 0;
+  }
+  .links {
+    display: contents;
+  }
+  .note {
+    min-height: 40px;
+    align-content: center;
+    color: var(--dim);
+  }
+  @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
+    :host,
+    :host([asks]) {
+      padding: 8px 16px calc(4px + env(safe-area-inset-bottom));
+      grid-template-rows: minmax(0, 1fr) auto;
+    }
+    .said {
+      gap: 6px;
+      min-height: 184px;
+      max-height: 40cqh;
+      padding-bottom: 14px;
+      align-content: end;
+    }
+    :host([asks]) .said {
+      min-height: 0;
+    }
+    :host([asks]) b {
+      font-size: var(--s3);
+    }
+    .answers {
+      gap: 6px;
+    }
+    .answer {
+      min-height: 44px;
+    }
+    b {
+      margin: 6px 0;
+    }
+    b.wide {
+      font-size: var(--s3);
+    }
+    .go:not(.plain) {
+      flex: 0 0 100%;
+    }
+    hr {
+      display: none;
+    }
+    .links {
+      flex: 1 0 100%;
+      display: flex;
+      gap: 20px;
+      align-items: center;
+      min-height: 40px;
+      overflow-x: auto;
+      white-space: nowrap;
+      scrollbar-width: none;
+      mask: linear-gradient(270deg, #0000, #000 20px);
+    }
+    :host([asks]) .links {
+      flex: 1 1 0;
+    }
+  }
+  @container (520px <= height < 760px) and (orientation: landscape) {
+    :host {
+      --text-height: 60%;
+    }
+    b.wide {
+      font-size: var(--s3);
+      line-height: 1.3;
+      letter-spacing: -0.01em;
+    }
+    .said {
+      gap: 6px;
+      padding-bottom: 16px;
+    }
+  }
+  @container (height < 520px) {
+    .said {
+      gap: 6px;
+      min-height: 0;
+      padding-bottom: 14px;
+    }
+    .go:not(.plain) {
+      min-height: 48px;
+      padding-inline: 20px;
+    }
+    :host([asks]) {
+      grid-template-rows: minmax(0, 1fr) auto;
+    }
+    :host([asks]) b {
+      font-size: var(--s3);
+    }
+    .answers {
+      gap: 6px;
+    }
+    .answer {
+      min-height: 38px;
+      padding: 4px 12px;
+      font-size: var(--s1);
+    }
+  }
+  @container (width < 760px) and (height < 520px) {
+    b {
+      font-size: var(--s3);
+    }
+  }
+  @container (520px <= width < 760px) and (height < 520px) {
+    .said {
+      gap: 2px;
+      padding-bottom: 10px;
+      font-size: var(--s1);
+    }
+    b {
+      margin: 6px 0;
+    }
+  }
+  .said[data-tight] {
+    gap: 2px;
+    padding-bottom: 10px;
+    font-size: var(--s1);
+    line-height: 1.3;
+  }
+  .said[data-tight] .text b {
+    font-size: var(--s3);
+  }
+  @container (height < 520px) {
+    .said[data-tight] .text b {
+      font-size: var(--s2);
+    }
+  }
+`;
+
+export const barStyles = css`${columnStyles}${chipStyles}${captionStyles}`;

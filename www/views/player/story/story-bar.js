@@ -1,0 +1,331 @@
+// The story bar: the current step, its caption, and either the main button or the answers to a question. It is a
+// column next to the picture on the site, and a band below it in a figure. The same element is used for the whole
+// story, so keyboard focus is preserved.
+
+import { addStyles, BaseElement, define, html, nothing, svg } from "../../../ui/element.js";
+import { counted } from "../../../ui/format.js";
+import { chosen } from "../../../ui/lists.js";
+import { delay, noteActivity } from "../../../ui/pending.js";
+import { base, controls } from "../../../ui/styles.js";
+import { chip, chipStyles, withChips } from "../chips.js";
+import { plainText } from "../commands.js";
+import { renderBand } from "./band.js";
+import { bandStyles } from "./band-layout.js";
+import { captionParts } from "./caption-parts.js";
+import { captionStyles } from "./caption-styles.js";
+import { slotStyles } from "./slot-styles.js";
+import { barStyles } from "./story-bar-styles.js";
+import { WordTip } from "./word-tip.js";
+
+/** @import { Offer } from "./offer.js" */
+/** @import { Part } from "../commands.js" */
+/** @import { Step, Verdict } from "./story.js" */
+
+/**
+ * The content of the bar.
+ * @typedef {object} Content
+ * @property {Step[]} steps
+ * @property {string[]} pastCaptions the captions of the earlier steps
+ * @property {number} now the index of the current step, or −1
+ * @property {unknown} heading replaces the step number when the user has left the story
+ * @property {string} lastAction the user's last action in a run they control
+ * @property {Pick<Offer, "kind" | "words">[]} links secondary navigation links
+ * @property {"" | "dare" | "solved" | "failure"} tone `dare` is a challenge to the user, which has no back button
+ * @property {boolean} [isPast] true if the text describes the step that the run has just left
+ * @property {boolean} [isCommandLost] true if the headline names a command that a server has lost
+ * @property {import("../commands.js").CommandStates} stateOfCommand colours the commands in plain text
+ * @property {string} text
+ * @property {string | Part[]} detail a second line that explains the first
+ * @property {string} [about] the subject that *why?* explains for the current caption
+ * @property {string | Part[]} headline a question, result or takeaway. If it is empty, `text` supplies the headline
+ * @property {import("../../../content/glossary.js").Entry[]} violated the violated invariants, with their
+ *   definitions
+ * @property {unknown} [more] extra content shown after the text
+ * @property {{ text: unknown, out?: string, more?: unknown }[]} answers `out` explains why an answer can no
+ *   longer be chosen
+ * @property {Verdict | null} verdict
+ * @property {string} [outcome] the correct answer, when it is revealed to an audience
+ * @property {string} [note] a note shown with the links
+ * @property {Offer} offer
+ * @property {boolean} [isAlone] true to hide the back button and the tools
+ */
+
+/**
+ * Presses are ignored for this many milliseconds after the button's label changes, because they were meant
+ * for the old label.
+ */
+const GUARD_MS = 300;
+/** The same delay for a button that would do damage. */
+const DESTRUCTIVE_GUARD_MS = 800;
+
+/** The maximum length of a step's text in the step list. */
+const MAX_STEP_LABEL = 64;
+
+const ALL = new Set(["caption", "transport", "story"]);
+
+const ON = svg`<path d="M6 3l5 5-5 5"></path>`;
+
+export class StoryBar extends BaseElement {
+  static properties = {
+    content: { attribute: false },
+    parts: { attribute: false },
+    protocol: { attribute: false },
+    band: { attribute: false },
+  };
+
+  static styles = [base, controls, barStyles, slotStyles];
+
+  measured = this;
+  tip = new WordTip(this);
+  /** The button's previous offer. */
+  offered = "";
+  /**
+   * The timer for the period in which presses are ignored.
+   * @type {import("../../../ui/pending.js").Delay | null}
+   */
+  freshness = null;
+  /** The time at which that period ends. */
+  freshUntil = 0;
+  /** True if the focus was inside the bar, on an element that rendering may remove. */
+  hadFocus = false;
+  /** The text that was last fitted into the bar. */
+  fitted = "";
+
+  constructor() {
+    super();
+    /** @type {Content | null} */
+    this.content = null;
+    /** The parts to show: the caption, the buttons and the step list. */
+    this.parts = ALL;
+    /** The key of the protocol whose glossary is used, or an empty string if none is needed. */
+    this.protocol = "";
+    /**
+     * Makes the bar a band. It must be set before the bar is first drawn.
+     * @type {import("./band.js").Band | null}
+     */
+    this.band = null;
+  }
+
+  connectedCallback() {
+    super.connectedCallback();
+    if (!this.hasAttribute("role")) this.setAttribute("role", "region");
+    this.setAttribute("aria-label", "Story");
+    // An ignored press must not move the focus either.
+    this.addEventListener("mousedown", (event) => this.isFresh && event.preventDefault());
+  }
+
+  /**
+   * True if the button's label has only just changed. The stylesheet blocks pointer events during this
+   * period. Key presses check the clock instead, because the timer can fire late on a busy machine.
+   */
+  get isFresh() {
+    return performance.now() < this.freshUntil;
+  }
+
+  /**
+   * Ignores presses for a short while.
+   * @param {"" | "pressed"} [why]
+   */
+  freshen(ms = GUARD_MS, why = "") {
+    this.freshness?.cancel();
+    this.freshUntil = performance.now() + ms;
+    this.setAttribute("fresh", why);
+    this.freshness = delay(() => {
+      this.freshUntil = 0;
+      this.removeAttribute("fresh");
+    }, ms);
+  }
+
+  willUpdate() {
+    if (this.band && !this.hasUpdated) {
+      this.renderRoot.adoptedStyleSheets = [];
+      addStyles(this.renderRoot, base, controls, bandStyles, chipStyles, captionStyles);
+    }
+
+    this.tip.learn(this.protocol);
+    const { text = "", headline = "", answers = [] } = this.content ?? {};
+    this.toggleAttribute("asks", answers.length > 0);
+    // The focused glossary term is about to disappear.
+    if (this.tip.follow(`${text} ${plainText(headline)}`)) this.focusButton();
+    this.hadFocus = this.renderRoot.activeElement !== null;
+  }
+
+  updated() {
+    const { content } = this;
+    if (!content) return;
+    if (this.hadFocus && !this.renderRoot.activeElement) this.focusButton();
+    const { offer, now, headline } = content;
+    // These offers mean the same at every step.
+    const isSame = ["return", "act", "ahead", "moment", "event"].includes(offer.kind);
+    const what = isSame ? offer.words : `${offer.words} ${now} ${plainText(headline)}`;
+    // The first label needs no delay, because it doesn't replace another.
+    if (this.offered && what !== this.offered)
+      this.freshen(offer.isDestructive ? DESTRUCTIVE_GUARD_MS : GUARD_MS);
+    this.offered = what;
+    this.fitText();
+  }
+
+  /** Refits the caption in the next frame, because fitting can resize the bar, which its observer must not do. */
+  measure() {
+    this.fitted = "";
+    noteActivity();
+    requestAnimationFrame(() => this.fitText());
+  }
+
+  /** Sets a new caption in smaller type if it would otherwise have to scroll. That depends on the user's fonts. */
+  fitText() {
+    const said = this.renderRoot.querySelector(".said");
+    if (this.band || !said || said.textContent === this.fitted) return;
+    this.fitted = said.textContent;
+    said.removeAttribute("data-tight");
+    said.toggleAttribute("data-tight", said.scrollHeight > said.clientHeight + 1);
+  }
+
+  /** Moves the focus to the main button. */
+  focusButton() {
+    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(".go"))?.focus();
+  }
+
+  /** Presses the main button, unless its label has only just changed. */
+  press() {
+    const { content } = this;
+    if (!content || this.isFresh) return;
+    // The label will change as soon as the engine responds.
+    if (content.offer.kind !== "moment") this.freshen(GUARD_MS, "pressed");
+    this.emit("go", content.offer.kind);
+  }
+
+  /** @param {number} answer */
+  answer(answer) {
+    if (this.isFresh) return;
+    this.focusButton(); // the answer buttons are about to disappear
+    this.emit("answer", answer);
+  }
+
+  render() {
+    const { content, parts } = this;
+    if (!content) return nothing;
+    if (this.band) return html`${renderBand(this, content, this.band)}${this.tip.render()}`;
+
+    return html`
+      <div class="said">
+        <div class="lead">${parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing}${content.lastAction ? html`<span>${content.lastAction}</span>` : nothing}${this.renderVerdict(content)}</div>
+        ${parts.has("caption") ? this.renderText(content) : nothing}
+      </div>
+      ${parts.has("transport") ? this.renderActs(content) : nothing}
+      ${this.tip.render()}`;
+  }
+
+  /**
+   * Renders the headline, with any remaining text above or below it.
+   * @param {Content} content
+   */
+  renderText({ text, headline, detail, tone, violated, more, isCommandLost, isPast, stateOfCommand }) {
+    const known = new Set();
+    const withTips = (/** @type {string} */ words) => this.tip.mark(words, known, violated);
+    const marked = (/** @type {string | Part[]} */ words, stateOf = stateOfCommand) =>
+      typeof words === "string"
+        ? withTips(words).map((piece) => (typeof piece === "string" ? withChips(piece, stateOf) : piece))
+        : words.map((part) => (part.kind === "entry" ? chip(part.text, part.state) : withTips(part.text)));
+
+    const { above, title, below, size } = captionParts({ text, headline, tone });
+    const heading = html`<b class=${size}>${marked(title, isCommandLost ? () => "discarded" : stateOfCommand)}</b>`;
+    return html`<p class="text" data-tone=${tone || nothing} ?data-past=${isPast}>${above ? html`<span>${marked(above)}</span> ` : nothing}${heading}${below ? html` <span>${marked(below)}</span>` : nothing}${detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing}<slot></slot></p>${more ?? nothing}`;
+  }
+
+  /**
+   * Renders the answers or the main button, followed by at most three secondary controls. The back button is
+   * the first to be dropped, because it has a keyboard shortcut.
+   * @param {Content} content
+   */
+  renderActs({ offer, lastAction, answers, links, note, tone, isAlone }) {
+    const go = answers.length ? "plain" : offer.lit ? "first" : "";
+    return html`
+      <div class="acts">
+        ${answers.length ? this.renderAnswers(answers) : nothing}
+        ${this.renderButton(offer, go)}
+        ${answers.length ? nothing : html`<hr>`}
+        <div class="links">
+        ${note ? html`<p class="note">${note}</p>` : nothing}
+        <slot name="play"></slot>
+        ${isAlone || tone === "dare" || links.length > 2 ? nothing : html`<button class="back plain" title=${lastAction ? "Undo (←)" : "Back (←)"} @click=${() => this.emit("back", null)}>${lastAction ? "Undo" : "Back"}</button>`}
+        ${links.map(({ kind, words }) => html`<button class="plain link" @click=${() => this.emit("go", kind)}>${words}</button>`)}
+        ${isAlone ? nothing : html`<slot name="tools"></slot>`}
+        </div>
+        <slot name="under"></slot>
+      </div>`;
+  }
+
+  /**
+   * Renders the main button.
+   * @param {Offer} offer
+   * @param {string} look its class
+   */
+  renderButton(offer, look) {
+    return html`<button class="go ${look}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace} @click=${() => this.press()}>${offer.words}${look === "plain" ? nothing : html`<svg viewBox="0 0 16 16" aria-hidden="true">${ON}</svg>`}</button>`;
+  }
+
+  /** @param {Content["answers"]} answers */
+  renderAnswers(answers) {
+    return html`
+      <div class="answers" role="group" aria-label="Answers">
+        ${answers.map(({ text, out, more }, n) => html`<button class="answer" ?disabled=${out !== undefined} @click=${() => this.answer(n)}><kbd aria-hidden="true">${n + 1}</kbd><span>${out === undefined ? text : html`<s>${text}</s> <small>${out}</small>`}</span></button>${more ?? nothing}`)}
+      </div>`;
+  }
+
+  /**
+   * Renders the verdict on the user's answer, or the outcome of the question.
+   * @param {Content} content
+   */
+  renderVerdict({ verdict, outcome }) {
+    if (outcome) return html`<p class="verdict" role="status">✓ ${outcome}</p>`;
+    if (!verdict) return nothing;
+    const { isRight, line, question, words, shown } = verdict;
+    const button = isRight ? "See it go wrong without the rule" : "See what would happen";
+    return html`
+      <p class="verdict" role="status" title=${question}>${isRight ? "✓ You were right." : html`Not quite. You said: ${words}`}
+        ${shown < 0 ? nothing : html`<button class="plain" @click=${() => this.emit("whatif", { line, answer: shown })}>${button}</button>`}</p>`;
+  }
+}
+
+/**
+ * Renders the step selector.
+ * @param {Content} content
+ * @param {(line: number) => void} go
+ */
+function renderStep({ steps, pastCaptions, now, heading }, go) {
+  if (heading || steps.length === 0) return heading ? html`<span class="heading">${heading}</span>` : nothing;
+  const nameOf = (/** @type {number} */ n) =>
+    n < now ? `${n + 1}. ${truncate(pastCaptions[n] ?? "")}` : `Step ${n + 1} of ${steps.length}`;
+  return html`
+    <select aria-label="Story step" @change=${(/** @type {Event} */ event) => go(Number(chosen(event)))}>
+      ${now < 0 ? html`<option value="" disabled .selected=${true}>${counted(steps.length, "step")}</option>` : nothing}
+      ${steps.map(({ line }, n) => html`<option value=${line} .selected=${n === now}>${nameOf(n)}</option>`)}
+    </select>`;
+}
+
+/**
+ * Truncates a text to fit on one line.
+ * @param {string} text
+ */
+function truncate(text) {
+  return text.length > MAX_STEP_LABEL ? `${text.slice(0, text.lastIndexOf(" ", MAX_STEP_LABEL))} …` : text;
+}
+
+/**
+ * Makes a held key count as a single press.
+ * @param {KeyboardEvent} event
+ */
+function onRepeat(event) {
+  if (event.repeat) event.preventDefault();
+}
+
+/**
+ * Space is the player's pause key, so it must not also activate the button.
+ * @param {KeyboardEvent} event
+ */
+function onSpace(event) {
+  if (event.key === " ") event.preventDefault();
+}
+
+define("playground-story", StoryBar);

@@ -1,0 +1,120 @@
+// Shows a tooltip that defines a glossary term in a caption when the user hovers over, taps or focuses the
+// term.
+
+import { explained, loadGlossary } from "../../../content/glossary.js";
+import { html, nothing } from "../../../ui/element.js";
+
+/** @import { Entry, Glossary } from "../../../content/glossary.js" */
+/** @import { BaseElement } from "../../../ui/element.js" */
+
+/** The tooltip's width, and its distance from the term and from the window's edge, in pixels. */
+const WIDTH = 320;
+const GAP = 6;
+const EDGE = 8;
+
+export class WordTip {
+  /** @param {BaseElement} bar the element that contains the caption */
+  constructor(bar) {
+    this.bar = bar;
+    /** @type {Glossary} */
+    this.glossary = new Map();
+    this.protocol = "";
+    /**
+     * The entry currently shown.
+     * @type {Entry | null}
+     */
+    this.entry = null;
+    /** The caption. */
+    this.words = "";
+  }
+
+  /**
+   * Loads a protocol's glossary.
+   * @param {string} protocol the protocol's key, or an empty string
+   */
+  async learn(protocol) {
+    if (protocol === this.protocol) return;
+    this.protocol = protocol;
+    // If the download fails, captions simply have no tooltips.
+    const glossary = protocol ? await loadGlossary(protocol).catch(() => new Map()) : new Map();
+    if (this.protocol !== protocol) return; // another protocol was requested in the meantime
+    this.glossary = glossary;
+    this.bar.requestUpdate();
+  }
+
+  /**
+   * Hides the tooltip when the caption changes.
+   * @param {string} words
+   * @returns {boolean} true if a term had the focus
+   */
+  follow(words) {
+    if (words === this.words) return false;
+    this.words = words;
+    if (this.entry) this.hide();
+    return this.bar.renderRoot.activeElement?.localName === "dfn";
+  }
+
+  /**
+   * Marks up the glossary terms in a caption.
+   * @param {string} text
+   * @param {Set<Entry>} known the entries that have already been marked
+   * @param {Entry[]} names extra entries with multi-word names
+   */
+  mark(text, known, names) {
+    return explained(text, this.glossary, known, names).map(({ text: part, entry }) => {
+      if (!entry) return part;
+      const show = (/** @type {Event} */ event) => this.show(entry, event);
+      return html`<dfn tabindex="0" aria-describedby="tip" @focus=${show} @blur=${this.hide} @pointermove=${show} @pointerleave=${this.onLeave} @keydown=${this.onKey}>${part}</dfn>`;
+    });
+  }
+
+  render() {
+    const { entry } = this;
+    return html`<div id="tip" role="tooltip" popover="manual">${entry ? html`<b>${entry.word}</b> ${entry.says}` : nothing}</div>`;
+  }
+
+  /**
+   * Shows a term's tooltip. It responds to pointer movement, not entry, because a new caption may appear
+   * under a resting pointer.
+   * @param {Entry} entry
+   * @param {Event} event
+   */
+  show(entry, { currentTarget }) {
+    if (this.entry === entry) return;
+    // This throws before Firefox 125 and Safari 17, so call it before changing any state.
+    this.element.showPopover();
+    this.entry = entry;
+    this.bar.renderNow();
+    const { style, currentCSSZoom: zoom = 1 } = this.element; // presentation mode zooms the page
+    const { x, y } = /** @type {HTMLElement} */ (currentTarget).getBoundingClientRect();
+    const room = innerWidth / zoom - 2 * EDGE;
+    const width = Math.min(WIDTH, room);
+    style.width = `${width}px`;
+    style.left = `${Math.max(EDGE, Math.min(x / zoom, EDGE + room - width))}px`;
+    style.bottom = `${(innerHeight - y) / zoom + GAP}px`;
+  }
+
+  hide = () => {
+    this.element.hidePopover();
+    this.entry = null;
+  };
+
+  /**
+   * Keeps the tooltip open while its term has the focus.
+   * @param {Event} event
+   */
+  onLeave = ({ currentTarget }) => {
+    if (this.bar.renderRoot.activeElement !== currentTarget) this.hide();
+  };
+
+  /** @param {KeyboardEvent} event */
+  onKey = (event) => {
+    if (event.key !== "Escape" || !this.entry) return;
+    event.stopPropagation(); // the host page may also use Escape to close something
+    this.hide();
+  };
+
+  get element() {
+    return /** @type {HTMLElement} */ (this.bar.renderRoot.querySelector("#tip"));
+  }
+}

@@ -1,0 +1,153 @@
+// The action menus. This module asks the engine which actions a target has, and performs the one that the
+// user chooses. Playback is paused while a menu is open.
+
+import "../../ui/menu.js";
+import { html, nothing } from "../../ui/element.js";
+import { submenu } from "../../ui/menu-item.js";
+import { messageText } from "../stage/message-text.js";
+
+/** @import { ActionView } from "../../engine/types" */
+/** @import { MenuView } from "../../ui/menu.js" */
+
+/**
+ * A menu item that the page handles itself. It goes below the engine's actions unless `isFirst` is set.
+ * @typedef {import("../../ui/menu.js").MenuItem & { open: () => unknown, isFirst?: boolean }} OwnItem
+ */
+
+/**
+ * A menu item that opens a submenu.
+ * @typedef {import("../../ui/menu.js").MenuItem & { more: Item[] }} MoreItem
+ */
+
+/** @typedef {ActionView | OwnItem | MoreItem | import("../../ui/menu.js").MenuItem} Item */
+
+/**
+ * @typedef
+ *   {{ target: string, at: import("../../ui/menu.js").MenuView["at"] | null, menu?: boolean, element: Element | null }}
+ *   Question
+ */
+
+/**
+ * Returns the element's own menu items for a target. With no target, they make up the whole menu.
+ * @typedef {(target: string) => OwnItem[]} OwnItems
+ */
+
+/**
+ * Orders a server's actions by their scenario lines. Common actions come first, and rare ones go under
+ * *More*.
+ */
+const FIRST = [/^(crash|restart) /, /^resume /, /^partition /, /^fire /];
+const RARE = /^(pause|transfer|sync|disk|damage|snapshot|remove|add|wipe) /;
+
+const MORE = "More";
+
+export class ActionMenus {
+  /**
+   * @param {import("./run-element.js").RunElement} owner
+   * @param {OwnItems | null} ownItems
+   */
+  constructor(owner, ownItems) {
+    this.owner = owner;
+    this.ownItems = ownItems;
+    /** @type {MenuView | null} */
+    this.view = null;
+  }
+
+  /** @param {Question} question */
+  ask({ target, at, element }) {
+    return this.view ? undefined : this.show(this.title(target), this.items(target), { at, element });
+  }
+
+  /**
+   * @param {string} title
+   * @param {Item[] | Promise<Item[]>} pending
+   * @param {Pick<Question, "at" | "element">} origin
+   */
+  async show(title, pending, { at, element }) {
+    const { owner } = this;
+    if (this.view) return;
+    owner.player.clock.hold("menu");
+    try {
+      const items = await pending;
+      const place = at ?? { x: innerWidth / 2 - 100, y: innerHeight / 3 };
+      this.view = { title, at: place, items, back: element };
+    } catch (error) {
+      owner.player.clock.release("menu");
+      throw error;
+    }
+    owner.requestUpdate();
+  }
+
+  /** @param {string} target */
+  title(target) {
+    if (!target) return "Break it";
+    const { frame } = this.owner.player;
+    const message = frame?.messages.find(({ id }) => `m${id}` === target);
+    if (message) return messageText(message);
+    if (target.includes("-")) return `Link between ${target.replace("-", " and ")}`;
+    const node = frame?.nodes.find(({ name }) => name === target);
+    return node ? `${node.name} · ${node.up ? node.role : "down"}` : `client ${target}`;
+  }
+
+  /**
+   * Returns the engine's actions for a target, plus the owner's own items.
+   * @param {string} target
+   * @returns {Promise<Item[]>}
+   */
+  async items(target) {
+    const { owner, ownItems } = this;
+    const own = ownItems?.(target) ?? [];
+    if (!target && own.length > 0) return own;
+    const actions = await owner.engine.do("actions", target);
+    const rank = (/** @type {ActionView} */ { line }) => FIRST.findIndex((kind) => kind.test(line));
+    const usual = actions.filter(({ line }) => !RARE.test(line)).sort((a, b) => rank(a) - rank(b));
+    const more = actions.filter(({ line }) => RARE.test(line));
+    const rest = more.length > 1 ? [submenu(MORE, more)] : more;
+    return [
+      ...own.filter(({ isFirst }) => isFirst),
+      ...usual,
+      ...own.filter(({ isFirst }) => !isFirst),
+      ...rest,
+    ];
+  }
+
+  close() {
+    const back = this.view?.back;
+    this.view = null;
+    this.owner.player.clock.release("menu");
+    this.owner.requestUpdate();
+    if (back instanceof HTMLElement || back instanceof SVGElement) back.focus();
+  }
+
+  /** @param {Item} item */
+  choose(item) {
+    if ("more" in item && item.more && this.view) {
+      this.view = {
+        ...this.view,
+        title: item.label === MORE ? this.view.title : item.label,
+        items: item.more,
+      };
+      return this.owner.requestUpdate();
+    }
+    this.close();
+    if ("open" in item) item.open();
+    else if ("line" in item) this.owner.act(...this.owner.placeClients([callOf(item.line)]));
+  }
+
+  render() {
+    if (!this.view) return nothing;
+    return html`<playground-menu .view=${this.view} @dismiss=${() => this.close()}
+      @choose=${(/** @type {CustomEvent<Item>} */ event) => this.choose(event.detail)}></playground-menu>`;
+  }
+}
+
+/**
+ * Returns the call that performs a scenario line. Isolating a server becomes a `partition` call, so that the
+ * owner can put clients on its sides.
+ * @param {string} line
+ * @returns {import("../../engine/worker-host.js").Call}
+ */
+function callOf(line) {
+  const [, server] = /^partition (n\d+)$/.exec(line) ?? [];
+  return server ? ["partition", [[[server]]]] : ["act", [line]];
+}

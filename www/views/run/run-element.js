@@ -1,0 +1,484 @@
+// The base class of the elements that show a run: the playground page, the embeddable figure and the cluster in
+// Write your own. It plays the run, draws it on the stage and handles the events of the views, so a subclass only
+// opens runs and lays the views out.
+
+import "../player/loading-line.js";
+import { Engine } from "../../engine/engine.js";
+import { BaseElement, css, html, nothing } from "../../ui/element.js";
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { idle, noteActivity, settled, track } from "../../ui/pending.js";
+import { testControls } from "../../ui/test-controls.js";
+import { MAX_FRAME_MS, Player } from "../player/player.js";
+import { Presenter } from "../player/presenter.js";
+import { Story } from "../player/story/story.js";
+
+/** @import { Call, Host } from "../../engine/worker-host.js" */
+/** @import { StoryBar } from "../player/story/story-bar.js" */
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { ActionMenus, Item, Question } from "./action-menus.js" */
+/** @import { Stage, StageView } from "../stage/stage.js" */
+
+/**
+ * The part of the sandbox that the element uses.
+ * @typedef {object} Sandbox
+ * @property {(calls: Call[]) => Call[]} placeClients
+ * @property {(target: string) => import("./action-menus.js").OwnItem[]} itemsFor
+ * @property {(calls: Call[]) => boolean} wouldBranch
+ * @property {(hasBranched: boolean) => void} noteBranch
+ * @property {{ marked: (frame: Frame) => Frame }} stepper
+ */
+
+/** Styles for the loading message and for notices. */
+export const noticeStyles = css`
+  .wait {
+    position: absolute;
+    inset: 0;
+    display: grid;
+    place-items: center;
+    color: var(--dim);
+    pointer-events: none;
+    animation: late 0.5s step-end;
+  }
+  @keyframes late {
+    from {
+      opacity: 0;
+    }
+  }
+  .notice {
+    display: flex;
+    gap: 12px;
+    align-items: start;
+    margin: 0 34px 8px 8px;
+    background: var(--raised);
+    border: 1px solid var(--red);
+    border-radius: 12px;
+    padding: 8px 8px 8px 20px;
+  }
+  .notice.quiet {
+    border-color: var(--line);
+  }
+  .notice p {
+    flex: 1;
+    margin: 3px 0;
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+    max-height: 180px;
+    overflow: auto;
+  }
+  .notice code {
+    display: inline-block;
+    padding: 0 0.25em;
+    border-radius: 4px;
+    background: var(--press);
+    font-size: var(--s1);
+  }
+  .notice a {
+    color: inherit;
+  }
+  .notice button {
+    border: 0;
+    background: none;
+    min-height: 30px;
+    width: 30px;
+    padding: 0;
+  }
+`;
+
+/** Matches the code in an engine's message, which is written between backticks. */
+const CODE = /`([^`\n]+)`/;
+
+/** @param {string} message */
+function withCode(message) {
+  return message.split(CODE).map((piece, n) => (n % 2 ? html`<code>${piece}</code>` : piece));
+}
+
+export class RunElement extends BaseElement {
+  /** @type {import("lit").PropertyDeclarations} */
+  static properties = {
+    stamp: { attribute: false },
+    notice: { attribute: false },
+  };
+
+  engine = new Engine((alone) => this.startHost(alone));
+  player = new Player(this.engine, () => this.onChange());
+  story = new Story();
+  presenter = new Presenter(this.player, this.story, (doing) => this.reportErrors(doing));
+  /** Whether an animation frame has been requested, and when the last one was drawn. */
+  isDue = false;
+  drawnAt = 0;
+  /** True while drawing is suspended because a run is still opening. */
+  isHeld = false;
+  /** True if the notice is information, not an error. */
+  quiet = false;
+  /** True if the element contained the focus before the last update. */
+  hadFocus = false;
+  /** @type {ActionMenus | null} */
+  menus = null;
+  /**
+   * The “Why?” box, created on first use.
+   * @type {import("./why-box.js").WhyBox | null}
+   */
+  why = null;
+
+  constructor() {
+    super();
+    /** Changes whenever the element needs to be redrawn. */
+    this.stamp = 0;
+    /** @type {string | import("lit").TemplateResult} */
+    this.notice = "";
+    /** @type {Sandbox | null} */
+    this.sandbox = null;
+    this.listenToViews();
+  }
+
+  /** Handles the events that bubble up from the stage, the logs and the timeline. */
+  listenToViews() {
+    const { player } = this;
+    /** @type {Record<string, (detail: any) => unknown>} */
+    const handlers = {
+      ask: (question) => this.during(this.ask(question)),
+      why: (about) => this.askWhy(about),
+      press: () => player.clock.hold("press"),
+      lift: () => player.clock.release("press"),
+      action: (line) => this.act(["act", [line]]),
+      slice: (links) => this.cut(links),
+      scrub: (to) => this.reportErrors(player.scrub(to)),
+    };
+    for (const [type, handle] of Object.entries(handlers))
+      this.renderRoot.addEventListener(type, (event) => handle(/** @type {CustomEvent} */ (event).detail));
+  }
+
+  /**
+   * Starts the host that runs the engine.
+   * @param {boolean} _alone
+   * @returns {Host}
+   */
+  startHost(_alone) {
+    throw new Error("Subclasses must implement startHost().");
+  }
+
+  /** @returns {StoryBar | null} */
+  get bar() {
+    return this.renderRoot.querySelector("playground-story");
+  }
+
+  /** False while the sandbox shows its own headline instead of the story bar. */
+  get hasStoryBar() {
+    return true;
+  }
+
+  /** @returns {Stage | null} */
+  get stage() {
+    return this.renderRoot.querySelector("playground-stage");
+  }
+
+  willUpdate() {
+    this.hadFocus = this.renderRoot.activeElement !== null;
+  }
+
+  /** The sandbox and the stories each have their own stage, and a new one is empty until it is drawn. */
+  updated() {
+    if (this.stage && !this.stage.view && this.player.frame && this.showsStage) this.requestFrame();
+  }
+
+  /** False while something else is shown in place of the stage. */
+  get showsStage() {
+    return !this.player.frame?.sides;
+  }
+
+  /** True if the last update removed the focused element. */
+  get hasLostFocus() {
+    return this.hadFocus && this.renderRoot.activeElement === null;
+  }
+
+  /** Called when the run has changed or time has passed. */
+  onChange() {
+    this.requestFrame();
+  }
+
+  /** Draws once per animation frame while there is something new, and advances the player's clock. */
+  requestFrame() {
+    if (this.isDue) return;
+    this.isDue = true;
+    noteActivity();
+    requestAnimationFrame((frameTime) => {
+      this.isDue = false;
+      if (this.isHeld) return;
+      const now = testControls?.screenTime ?? frameTime;
+      this.advance(now);
+      this.draw();
+      if (this.player.moving && !testControls) {
+        this.tick(now - this.drawnAt);
+        this.requestFrame();
+      }
+      this.drawnAt = now;
+    });
+  }
+
+  /**
+   * Advances the player's clock.
+   * @param {number} ms screen time
+   */
+  tick(ms) {
+    return this.player.tick(ms).catch((error) => this.fail("The run stopped", error));
+  }
+
+  /**
+   * Lets some screen time pass, for a test that has taken over the clock. Each tick waits for the engine, so the
+   * outcome doesn't depend on the machine's speed.
+   * @param {number} ms
+   */
+  async playFor(ms) {
+    if (!testControls) throw new Error("Animation frames are driving the clock.");
+    for (let left = ms; left > 0; left -= MAX_FRAME_MS) {
+      const frameMs = Math.min(left, MAX_FRAME_MS);
+      await idle();
+      testControls.screenTime += frameMs;
+      await this.tick(frameMs);
+      this.advance(testControls.screenTime);
+    }
+    this.requestFrame();
+  }
+
+  /** Resolves once the page's imports and requests have finished, and the screen and the address show the result. */
+  settled() {
+    return settled();
+  }
+
+  /**
+   * Called before each draw, so that subclasses can inspect the moment and decide whether playback continues.
+   * @param {number} _now
+   */
+  advance(_now) {}
+
+  /** Draws the current moment. */
+  draw() {
+    const { frame, info, at, scale } = this.player;
+    const view = frame && info && this.drawAround(frame, info);
+    if (!view) return;
+    const { winner: won } = this.presenter;
+    const still = prefersReducedMotion() || scale === "steps";
+    this.stage?.show({
+      frame: this.pictureOf(frame),
+      info,
+      at,
+      still,
+      won,
+      isMoving: this.player.moving,
+      ...view,
+    });
+  }
+
+  /**
+   * Returns a frame with its violation and the subject of a step marked, and with
+   * the cause that is selected in “Why?” highlighted.
+   * @param {Frame} frame
+   */
+  pictureOf(frame) {
+    const picture = this.why?.highlighted(frame) ?? this.presenter.impact?.picture ?? frame;
+    return this.sandbox?.stepper.marked(picture) ?? picture;
+  }
+
+  /**
+   * Draws the parts around the stage.
+   * @param {Frame} _frame
+   * @param {Info} _info
+   * @returns {Partial<StageView> | null} overrides for the stage's view, or null to skip drawing the stage
+   */
+  drawAround(_frame, _info) {
+    return {};
+  }
+
+  /**
+   * Updates the story and the user's state for a new frame.
+   * @param {Frame} frame
+   * @param {number} now
+   */
+  followRun(frame, now) {
+    const { presenter, story, player } = this;
+    presenter.followStory(frame);
+    // Without a story bar there is nothing to read, so playback doesn't wait for the user.
+    if (!this.hasStoryBar) return presenter.followImpact(frame);
+    if (story.hasJustEnded && story.endsFree)
+      // The cluster keeps running, now under the user's control.
+      player.clock.send("act");
+    else if (story.hasJustEnded && player.moving && !player.target) player.clock.send("rest");
+    presenter.follow(frame, now);
+  }
+
+  /**
+   * Starts showing the run that the engine has opened.
+   * @param {() => Promise<unknown>} seekToStart moves to the first moment to show; nothing is drawn until it
+   *   resolves
+   */
+  async beginRun(seekToStart) {
+    this.isHeld = true;
+    try {
+      this.presenter.reset();
+      this.why?.close();
+      await this.player.begin();
+      if (this.player.info) this.story.begin(this.player.info);
+      await seekToStart();
+    } finally {
+      this.isHeld = false;
+      this.onChange();
+    }
+  }
+
+  /**
+   * Reports a failure.
+   * @param {string} _what
+   * @param {unknown} _error
+   * @returns {any}
+   */
+  fail(_what, _error) {}
+
+  renderNotice() {
+    const { notice, quiet } = this;
+    if (!notice) return nothing;
+    return html`<div class="notice ${quiet ? "quiet" : ""}" role=${quiet ? "status" : "alert"}><p>${typeof notice === "string" ? withCode(notice) : notice}</p>
+      <button aria-label="Close this message" @click=${() => this.notify("")}>✕</button></div>`;
+  }
+
+  /**
+   * Shows a notice above the stage.
+   * @param {string | import("lit").TemplateResult} message
+   * @param {boolean} [quiet] true for information, false for an error
+   */
+  notify(message, quiet = false) {
+    this.notice = message;
+    this.quiet = quiet;
+  }
+
+  /**
+   * Awaits a promise, and shows the error if it rejects.
+   * @param {Promise<unknown>} doing
+   */
+  async reportErrors(doing) {
+    try {
+      await doing;
+    } catch (error) {
+      await this.fail("", error);
+    }
+  }
+
+  /**
+   * Shows a busy indicator until a promise settles. The base class doesn't have one.
+   * @param {Promise<void>} doing
+   */
+  during(doing) {
+    return doing;
+  }
+
+  /**
+   * Performs the user's actions. If they succeed, any earlier error notice is cleared.
+   * @param {Call[]} calls
+   * @returns {Promise<boolean>} whether they succeeded
+   */
+  async act(...calls) {
+    const isBranching = this.sandbox?.wouldBranch(calls) ?? false;
+    const acting = this.presenter.act(...calls).then(() => {
+      if (!this.quiet) this.notify("");
+      this.sandbox?.noteBranch(isBranching);
+    });
+    await this.reportErrors(acting);
+    return acting.then(
+      () => true,
+      () => false,
+    );
+  }
+
+  /**
+   * Lets the sandbox decide which side of a partition each client is on. Otherwise they reach every server.
+   * @param {Call[]} calls
+   */
+  placeClients(calls) {
+    return this.sandbox?.placeClients(calls) ?? calls;
+  }
+
+  /**
+   * Pauses playback and shows the chain of causes behind a value or an event.
+   * @param {string} about
+   */
+  async askWhy(about) {
+    this.player.clock.send("rest");
+    await this.reportErrors(
+      track(import("./why-box.js")).then(({ WhyBox }) => {
+        this.why ??= new WhyBox(this);
+        return this.why.ask(about);
+      }),
+    );
+  }
+
+  /** Renders the “Why?” box if it is open. */
+  renderWhy() {
+    return this.why?.why ? this.why : nothing;
+  }
+
+  /** Redraws the element even though the run hasn't changed. */
+  redraw() {
+    this.stamp += 1;
+    this.onChange();
+  }
+
+  /**
+   * Opens the menu for a server, client, message or link, unless the click answers the story's question.
+   * @param {Question} question
+   */
+  async ask(question) {
+    if (this.player.isFixed) return this.askOfFixed(question);
+    const answer = question.menu ? -1 : this.story.answerAt(question.target);
+    if (answer >= 0) return this.reportErrors(this.presenter.answer(answer));
+    await this.withMenus((menus) => menus.ask(question));
+  }
+
+  /**
+   * Opens a menu next to the button that was pressed.
+   * @param {string} title
+   * @param {Item[] | Promise<Item[]>} items
+   * @param {{ currentTarget: EventTarget | null }} press
+   */
+  openMenu(title, items, press) {
+    const element = /** @type {HTMLElement} */ (press.currentTarget);
+    const { x, top, bottom } = element.getBoundingClientRect();
+    const at = { x, y: bottom + 4, above: top - 4 };
+    return this.during(this.withMenus((menus) => menus.show(title, items, { at, element })));
+  }
+
+  /**
+   * Loads the menus, and reports any failure to open one.
+   * @param {(menus: ActionMenus) => unknown} open
+   */
+  async withMenus(open) {
+    try {
+      const [{ ActionMenus }, ownItems] = await Promise.all([
+        track(import("./action-menus.js")),
+        this.loadOwnItems(),
+      ]);
+      this.menus ??= new ActionMenus(this, ownItems);
+      await open(this.menus);
+    } catch (error) {
+      this.fail("Couldn't open the menu", error);
+    }
+  }
+
+  /**
+   * Handles a click in a read-only run.
+   * @param {Question} _question
+   */
+  askOfFixed(_question) {}
+
+  /**
+   * Loads the menu items that the element adds to the engine's.
+   * @returns {Promise<import("./action-menus.js").OwnItems>}
+   */
+  async loadOwnItems() {
+    return (target) => this.sandbox?.itemsFor(target) ?? [];
+  }
+
+  /** @param {[string, string][]} links the links that the user's stroke crossed */
+  async cut(links) {
+    const { cutsOf } = await track(import("../../engine/network-actions.js"));
+    if (this.player.frame) this.act(...this.placeClients(cutsOf(this.player.frame, links)));
+  }
+}

@@ -1,0 +1,220 @@
+// Draws an arrow for each message in flight, from its sender to its current position.
+
+import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
+import { curvePart, directionAt, pointAt, round } from "../draw/geometry.js";
+import { currentOp } from "./client-text.js";
+import { headOf } from "./layout.js";
+import { messageText } from "./message-text.js";
+import { linkOf } from "./routes.js";
+import { group, isFull, movedTo, part, pressable, silent } from "./scene.js";
+
+/** @import { MessageFrame } from "../../engine/types" */
+/** @import { Curve } from "../draw/geometry.js" */
+/** @import { Arrow } from "./arrow-progress.js" */
+/** @import { Scene, Shape } from "./scene.js" */
+
+/** With more messages than this, only the tip of each arrow is drawn, and the arrows share SVG paths. */
+const CROWD = 24;
+/** The length of a shortened arrow, as a fraction of its path. */
+const SHORT = 0.25;
+/** Half the width of the cross where a message is lost. */
+const ARM = 7;
+
+/**
+ * @param {Arrow[]} arrows
+ * @param {Scene} scene
+ * @returns {Shape[]}
+ */
+export function arrowShapes(arrows, scene) {
+  const own = (/** @type {Arrow} */ arrow, /** @type {number} */ reach) =>
+    arrowShape(arrow, scene, [trailShape(arrow, reach)]);
+  if (arrows.length <= CROWD) return [...falseAnswerShapes(scene), ...arrows.map((arrow) => own(arrow, 1))];
+  const shared = arrows.filter((arrow) => sharesPath(arrow, scene));
+  const others = arrows.filter((arrow) => !sharesPath(arrow, scene));
+  // Nobody can pick one of so many arrows while they move, so they only become buttons when playback stops.
+  const buttons = scene.isMoving ? [] : shared.map((arrow) => arrowShape(arrow, scene, []));
+  return [
+    ...falseAnswerShapes(scene),
+    ...sharedPaths(shared, scene),
+    ...buttons,
+    ...others.map((arrow) => own(arrow, SHORT)),
+  ];
+}
+
+/**
+ * Draws the last false reply to each client, which stays visible after it has arrived.
+ * @param {Scene} scene
+ * @returns {Shape[]}
+ */
+function falseAnswerShapes(scene) {
+  return scene.frame.clients.flatMap((client) => {
+    const { name, leader } = client;
+    if (!currentOp(client)?.isWrong || !leader) return [];
+    const { path } = linkOf(leader, name, scene.plan);
+    const points = cornersAt(PLAIN, path, 1, path.b, scene);
+    const children = [
+      part("trail", "path", { d: curvePart(path, 0, 1) }),
+      part("head", "polygon", { points }),
+    ];
+    return [group(`wrong ${name}`, silent("flight wrong"), children)];
+  });
+}
+
+/**
+ * Whether an arrow can share an SVG path with others. It can't if it fades, is marked or has the focus.
+ * @param {Arrow} arrow
+ * @param {Scene} scene
+ */
+function sharesPath({ message: { id, lost, waiting }, hasHead }, { frame, held }) {
+  const isMarked = lost || waiting || frame.looks.some((look) => look.kind === "message" && look.id === id);
+  return hasHead && !isMarked && (!held || held !== `m${id}`);
+}
+
+/**
+ * Draws the lines of many arrows, and their heads while they move, using one SVG path per style.
+ * @param {Arrow[]} arrows
+ * @param {Scene} scene
+ * @returns {Shape[]}
+ */
+function sharedPaths(arrows, scene) {
+  /** @type {Map<string, { trails: string, heads: string }>} */
+  const styles = new Map();
+  for (const arrow of arrows) {
+    const look = classesOf(arrow, scene);
+    const paths = styles.get(look) ?? { trails: "", heads: "" };
+    styles.set(look, paths);
+    paths.trails += trailOf(arrow, SHORT);
+    if (scene.isMoving) paths.heads += `M${cornersAt(PLAIN, arrow.path, arrow.t, arrow.head, scene)}Z`;
+  }
+  return [...styles].map(([look, { trails, heads }]) =>
+    group(`trails ${look}`, silent(`trails ${look}`), [
+      part("trail", "path", { d: trails }),
+      ...(heads ? [part("heads", "path", { d: heads })] : []),
+    ]),
+  );
+}
+
+/**
+ * Returns the CSS classes for an arrow's colour and style.
+ * @param {Arrow} arrow
+ * @param {Scene} scene
+ */
+function classesOf({ message, tone }, { pointOfView = null }) {
+  const form = `${message.reply ? " reply" : ""}${message.routine ? " routine" : ""}${message.waiting ? " waiting" : ""}`;
+  return `${tone}${form}${unseenClass(knowsMessage(pointOfView, message))}`;
+}
+
+/**
+ * The corners of an arrowhead that points right. The origin is the message's position, a third of the way
+ * back from the tip.
+ */
+const PLAIN = [
+  [-9, -5.5],
+  [4.5, 0],
+  [-9, 5.5],
+  [-6.5, 0],
+];
+const ROUTINE = [
+  [-4, -3],
+  [2, 0],
+  [-4, 3],
+];
+
+/**
+ * @param {Arrow} arrow
+ * @param {Scene} scene
+ * @param {Shape[]} trail the arrow's own line, unless it shares one
+ * @returns {Shape}
+ */
+function arrowShape(arrow, scene, trail) {
+  const { message, path, end, t, hasHead, head } = arrow;
+  const points = cornersAt(message.routine && !isFull(scene) ? ROUTINE : PLAIN, path, t, head, scene);
+  const key = `m${message.id}`;
+  const children = [...trail, part("head", "polygon", { points, class: hasHead ? "head" : "head hidden" })];
+  if (scene.focus === key || scene.held === key)
+    children.unshift(part("ring", "circle", { cx: head.x, cy: head.y, r: 15 }));
+  if (message.waiting) children.push(part("outline", "polygon", { points }));
+  if (message.lost && !scene.pointOfView) children.push(...lostShapes(path, t, end));
+  return group(key, flightAttrs(arrow, scene), children);
+}
+
+/**
+ * Returns the corners of an arrowhead at its current position. Browsers update these twice as fast as they
+ * translate and rotate a group.
+ * @param {number[][]} corners
+ * @param {Curve} path
+ * @param {number} t
+ * @param {import("../draw/geometry.js").Point} head the point at `t`
+ * @param {Scene} scene
+ */
+function cornersAt(corners, path, t, head, { plan }) {
+  const { x, y } = directionAt(path, t);
+  const size = headOf(plan) / 8;
+  const along = x * size;
+  const across = y * size;
+  return corners
+    .map(
+      ([on, aside]) =>
+        `${round(head.x + on * along - aside * across)} ${round(head.y + on * across + aside * along)}`,
+    )
+    .join(" ");
+}
+
+/**
+ * Caches each message's time-independent attributes, with the point of view and tone they were computed for.
+ * @type {WeakMap<MessageFrame, { pointOfView: Scene["pointOfView"], tone: string, attrs: Shape["attrs"] }>}
+ */
+const flights = new WeakMap();
+
+/**
+ * @param {Arrow} arrow
+ * @param {Scene} scene
+ */
+function flightAttrs(arrow, scene) {
+  const { message, tone } = arrow;
+  const { pointOfView } = scene;
+  const known = flights.get(message);
+  if (known && known.pointOfView === pointOfView && known.tone === tone) return known.attrs;
+  const look = `flight ${classesOf(arrow, scene)}`;
+  const attrs = pressable(`m${message.id}`, look, `${messageText(message)}. Actions`);
+  flights.set(message, { pointOfView, tone, attrs });
+  return attrs;
+}
+
+/**
+ * @param {Arrow} arrow
+ * @param {number} reach
+ * @returns {Shape}
+ */
+function trailShape(arrow, reach) {
+  // A routine message is drawn as a fading line.
+  const fades = arrow.hasHead ? null : { opacity: round(1 - 0.7 * arrow.t) };
+  return part("trail", "path", { d: trailOf(arrow, reach), ...fades });
+}
+
+/**
+ * Returns the path data for the line behind an arrowhead.
+ * @param {Arrow} arrow
+ * @param {number} reach
+ */
+function trailOf({ path, t }, reach) {
+  return curvePart(path, Math.max(0, t - reach), t);
+}
+
+/**
+ * Draws the cross where a message will be lost, and the remaining path to it.
+ * @param {Curve} path
+ * @param {number} t
+ * @param {number} end
+ * @returns {Shape[]}
+ */
+function lostShapes(path, t, end) {
+  const { x, y } = pointAt(path, end);
+  return [
+    part("rest", "path", { d: curvePart(path, t, end) }),
+    part("cross", "path", {
+      d: `M${-ARM} ${-ARM}l${2 * ARM} ${2 * ARM}m0 ${-2 * ARM}l${-2 * ARM} ${2 * ARM}`,
+      ...movedTo(x, y),
+    }),
+  ];
+}

@@ -1,0 +1,61 @@
+// Draws the commands that travel with a message in the plain picture, each in its entry's real state.
+
+import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
+import { stateOfEntry } from "../draw/entry.js";
+import { overlap, pointAt, round, squareAround } from "../draw/geometry.js";
+import { boxAt, isFree } from "../draw/labels.js";
+import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
+import { headOf } from "./layout.js";
+import { cargoOf } from "./message-text.js";
+import { group, isFull, movedTo, part, silent } from "./scene.js";
+
+/** @import { Box } from "../draw/geometry.js" */
+/** @import { Arrow } from "./arrow-progress.js" */
+/** @import { Scene, Shape } from "./scene.js" */
+
+/** The maximum number of commands on one message. The latest are shown. */
+const MAX_COMMANDS = 2;
+/** The maximum length of a command, in characters. */
+const MAX_LENGTH = 14;
+const GAP = 3;
+
+/**
+ * Places the commands at the middle of the line drawn so far, once that line is long enough. This way they never
+ * cover their own arrowhead.
+ * @param {Arrow[]} arrows
+ * @param {Scene} scene
+ * @param {Box[]} fixed the areas taken by stationary shapes
+ * @returns {Shape[]}
+ */
+export function cargoShapes(arrows, scene, fixed) {
+  if (isFull(scene)) return [];
+  const { plan, pointOfView = null } = scene;
+  const { small } = plan.sizes;
+  const boxOfHead = (/** @type {Arrow} */ { head }) => squareAround(head, headOf(plan));
+  // Moving arrowheads may pass under other messages' commands.
+  const heads = scene.still ? arrows.filter(({ message }) => !message.routine).map(boxOfHead) : [];
+  const taken = [...fixed, ...heads];
+  return arrows.flatMap((arrow) => {
+    const { message } = arrow;
+    const entries = cargoOf(message)
+      .slice(-MAX_COMMANDS)
+      .map((entry) => ({
+        // From one server's point of view, nothing is committed until that server learns it.
+        state: pointOfView ? /** @type {const} */ ("uncommitted") : stateOfEntry(entry),
+        text: entry.chip.length > MAX_LENGTH ? `${entry.chip.slice(0, MAX_LENGTH - 1)}…` : entry.chip,
+      }));
+    if (entries.length === 0) return [];
+    const widths = entries.map((entry) => entryWidth(entry, small));
+    const size = { w: widths.reduce((a, b) => a + GAP + b), h: entryHeight(small) };
+    const box = boxAt(size, pointAt(arrow.path, arrow.t / 2));
+    if (overlap(box, boxOfHead(arrow)) || !isFree(box, taken, plan)) return [];
+    taken.push(box);
+    const look = `label cargo${unseenClass(knowsMessage(pointOfView, message))}`;
+    return group(`label m${message.id}`, { ...movedTo(box.x, box.y), ...silent(look) }, [
+      part("moat", "rect", { width: round(box.w), height: box.h, rx: 6 }),
+      ...entries.map((entry, n) =>
+        entryShape(`command ${n}`, entry, { x: n && widths[0] + GAP, y: 0, w: widths[n] }, small),
+      ),
+    ]);
+  });
+}

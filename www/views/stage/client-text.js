@@ -1,0 +1,89 @@
+// Describes a client's operations and what has become of them.
+
+import { answerText, operationText } from "../../ui/format.js";
+
+/** @import { ClientFrame, Frame, Info, OpView } from "../../engine/types" */
+
+const WORDS = { pending: "waiting", ok: "OK", failed: "failed", unknown: "unknown" };
+const SIGNS = { pending: "…", ok: "✓", failed: "×", unknown: "?" };
+
+/**
+ * Returns a client's completed operations, followed by the one in progress. Queued operations are left out.
+ * @param {Pick<ClientFrame, "ops">} client
+ */
+export function startedOps({ ops }) {
+  const waits = ops.findIndex(({ outcome }) => outcome === "pending");
+  return waits < 0 ? ops : ops.slice(0, waits + 1);
+}
+
+/**
+ * Returns the operation that a client is waiting for, or else its last one.
+ * @param {Pick<ClientFrame, "ops">} client
+ */
+export function currentOp(client) {
+  return startedOps(client).at(-1);
+}
+
+/**
+ * Formats an operation and its outcome, such as `set x=1: OK (stored)` or `get x → 1: OK`.
+ * @param {OpView} op
+ */
+export function opText(op) {
+  const text = operationText(op);
+  const reply = op.reply && op.replyKind === "done" ? ` (${op.reply})` : "";
+  return `${text}: ${WORDS[op.outcome]}${reply}`;
+}
+
+/**
+ * Returns the sign for an operation's outcome.
+ * @param {OpView} op
+ */
+export const signOf = ({ isWrong, outcome }) => SIGNS[isWrong ? "failed" : outcome];
+
+/**
+ * Describes an operation and its result in several lengths, longest first: `x=1 is saved`, `x=1`.
+ * @param {OpView} op
+ */
+export function answersOf(op) {
+  const { text, chip, key, kind, outcome, reply, replyKind } = op;
+  if (outcome !== "ok" || replyKind === "done") return [answerText(op) || text, chip];
+  return [answerText(op), replyKind === "missing" ? `no ${key}` : `${kind === "get" ? key : chip}→${reply}`];
+}
+
+/**
+ * Describes an operation's state in several lengths, longest first.
+ * @param {OpView | undefined} op
+ * @param {Pick<Frame, "off" | "extra">} frame
+ * @param {Pick<Info, "protocol">} info
+ * @returns {string[]}
+ */
+export function statesOf(op, { off, extra }, { protocol }) {
+  if (!op) return ["no requests yet", "idle"];
+  const { kind, outcome, replyKind, tries, isWrong } = op;
+  const sign = signOf(op);
+  if (outcome === "pending")
+    return tries > 1 ? [`pending · attempt ${tries}`, "retrying…", sign] : ["pending", sign];
+  if (outcome === "failed") return [`failed ${sign}`, sign];
+  if (outcome === "unknown") return ["outcome unknown", "unknown", sign];
+  if (replyKind !== "done" && isWrong) return [`wrong: ${answerText(op)}`, "wrong answer", sign];
+  if (replyKind !== "done") return [`${answerText(op)} ${sign}`, `→ ${op.reply} ${sign}`, sign];
+  // If the rules have been changed, a reply doesn't prove that anything was committed.
+  const isProof = !isWrong && off.length + extra.length === 0 && kind === "set";
+  const done = `${isProof ? protocol.committed : "acknowledged"} ${sign}`;
+  return [...(tries > 1 ? [`${done} attempt ${tries}`] : []), done, `OK ${sign}`, sign];
+}
+
+/**
+ * Lists servers in several lengths, longest first: `n1, n2, n3, n5`, `n1–n3, n5`, `n1–3,5` and `n1 +3`.
+ * @param {string[]} names in numerical order
+ */
+export function serverLists(names) {
+  const numbers = names.map((name) => Number(name.slice(1)));
+  const firsts = numbers.filter((number) => !numbers.includes(number - 1));
+  const lasts = numbers.filter((number) => !numbers.includes(number + 1));
+  const ranges = firsts.map((first, n) => (first === lasts[n] ? `n${first}` : `n${first}–n${lasts[n]}`));
+
+  const terse = `n${ranges.join(",").replaceAll("n", "")}`;
+  const counted = names.length > 1 ? `${names[0]} +${names.length - 1}` : names[0];
+  return [names.join(", "), ranges.join(", "), terse, counted];
+}

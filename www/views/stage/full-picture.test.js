@@ -1,0 +1,211 @@
+import { describe, expect, test } from "vitest";
+import { clashes, lostIn, thingsOf, wordsOf } from "../../../tests/unit/boxes.js";
+import { Run } from "../../../tests/unit/engines.js";
+import { termsOf } from "../../engine/terms.js";
+import { STALE_LEADER, TWO_LEADERS } from "../../engine/testing/stale-leader.js";
+import { pointAt } from "../draw/geometry.js";
+import { distanceToBorder } from "./border.js";
+import { serverLists, statesOf } from "./client-text.js";
+import { quorumOf } from "./islands.js";
+import { layout, layoutKey } from "./layout.js";
+import { nextTimer } from "./notes.js";
+import { picture } from "./picture.js";
+import { SANDBOX } from "./presets.js";
+import { routesOf } from "./routes.js";
+
+const SIZES = [
+  [790, 610],
+  [489, 366],
+  [366, 209],
+];
+
+function sceneAt(text, at, [width, height] = SIZES[0]) {
+  const run = Run.fromText(text);
+  run.seekTime(at);
+  const frame = run.frame();
+  return {
+    frame,
+    info: run.info(),
+    at,
+    plan: layout(frame, SANDBOX, width, height),
+    still: false,
+    focus: null,
+  };
+}
+
+const textOf = ({ text, children = [] }) => [text?.trim(), ...children.map(textOf)].filter(Boolean).join(" ");
+const find = (shapes, key) => shapes.find((shape) => shape.key === key);
+const labelsOf = (shapes) => shapes.filter(({ key }) => key.startsWith("label ")).map(textOf);
+
+describe("with a leader on each side of a partition", () => {
+  const scene = sceneAt(STALE_LEADER, TWO_LEADERS);
+  const shapes = picture(scene);
+  const texts = (...keys) => keys.map((key) => textOf(find(shapes, key)));
+
+  test("every server shows its role and term, and only the old leader is stale", () => {
+    expect(texts("n2", "n4", "n5")).toEqual([
+      "n2 leader term 2",
+      "n4 follower term 1",
+      "n5 stale leader term 1",
+    ]);
+    expect(find(shapes, "n2").attrs.class).toBe("server leading current");
+    expect(find(shapes, "n5").attrs.class).toBe("server leading old");
+  });
+
+  test("the sides and the clients are labelled", () => {
+    expect(texts("side 0", "side 1")).toEqual(["3 of 5 quorum", "2 of 5 no quorum"]);
+    expect(texts("c1", "c2")).toEqual([
+      "client c1 set x=2 pending · attempt 2",
+      "client c2 set x=3 committed ✓",
+    ]);
+  });
+
+  test("a timer only counts down for the server under the pointer", () => {
+    expect(find(shapes, "timeout")).toBeUndefined();
+    expect(textOf(find(picture({ ...scene, focus: "n4" }), "timeout"))).toMatch(
+      /^election timeout in \d+ ms$/,
+    );
+  });
+
+  test("a heartbeat is only named while it is under the pointer or has the focus", () => {
+    const { id } = scene.frame.messages.find(({ routine, reply, lost }) => routine && !reply && !lost);
+    expect(labelsOf(shapes)).toEqual([]);
+    for (const picked of [{ focus: `m${id}` }, { held: `m${id}` }])
+      expect(labelsOf(picture({ ...scene, ...picked }))).toContain("AppendEntries heartbeat");
+  });
+
+  test("a server's accessible name says everything once", () => {
+    expect(find(shapes, "n1").attrs["aria-label"]).toBe("n1 follower, term 2, follows n2. Actions");
+  });
+
+  test("a client's accessible name contains its visible text, even if that is abbreviated", () => {
+    const labelAt = (size) =>
+      find(picture(sceneAt(STALE_LEADER, TWO_LEADERS, size)), "c1").attrs["aria-label"];
+    expect(labelAt(SIZES[0])).toBe("client c1 set x=2, pending · attempt 2. Actions");
+    expect(labelAt(SIZES[1])).toBe("client c1 set x=2 retrying…: set x=2, pending · attempt 2. Actions");
+  });
+
+  test("a small server leaves out “follower” but keeps its other roles", () => {
+    const small = picture(sceneAt(STALE_LEADER, TWO_LEADERS, SIZES[2]));
+    expect(["n1", "n2", "n5"].map((name) => textOf(find(small, name)))).toEqual([
+      "n1 term 2",
+      "n2 leader term 2",
+      "n5 stale term 1",
+    ]);
+    expect(find(small, "n1").attrs["aria-label"]).toBe("n1 term 2, follower, follows n2. Actions");
+  });
+
+  test("a dropped message ends on the red line", () => {
+    const { path, end } = routesOf(scene, termsOf(scene.frame)).find(({ message }) => message.lost);
+    expect(distanceToBorder(scene.plan.border, pointAt(path, end))).toBeLessThan(1);
+  });
+
+  test("a crashed server doesn't count towards a quorum", () => {
+    const nodes = scene.frame.nodes.map((node) => ({ ...node, up: node.name !== "n1" }));
+    const frame = { ...scene.frame, nodes, meter: { connected: false } };
+    expect(quorumOf(frame.groups[0], frame)).toEqual({ count: "2 of 5", status: "no quorum" });
+  });
+});
+
+test("a leader that has only just been cut off isn't stale yet", () => {
+  expect(textOf(find(picture(sceneAt(STALE_LEADER, 1_600_000)), "n5"))).toBe("n5 leader term 1");
+});
+
+test("a step names the heartbeats that it sends, and counts down a timer that is about to expire", () => {
+  const run = Run.fromText(STALE_LEADER);
+  const stepUntil = (isThere) => {
+    do run.step();
+    while (!isThere(run.frame()));
+    const frame = run.frame();
+    const plan = layout(frame, SANDBOX, ...SIZES[0]);
+    const looks = [{ kind: "place", place: "n5" }];
+    return picture({ frame: { ...frame, looks }, info: run.info(), at: frame.at, plan, focus: null });
+  };
+
+  const sent = stepUntil(({ at, messages }) =>
+    messages.some((one) => one.routine && !one.reply && one.sentAt === at),
+  );
+  expect(labelsOf(sent)).toContain("AppendEntries heartbeat");
+  expect(find(sent, "timeout")).toBeUndefined();
+
+  const due = stepUntil((frame) => nextTimer(frame)?.timer.dueAt === frame.nextAt);
+  expect(textOf(find(due, "timeout"))).toMatch(/timeout in/);
+});
+
+test("a client that sits on the wrong side of the border says whom it reaches", () => {
+  const text = "consensus 1\nprotocol raft\nservers 5\nclients 2\npartition n1 n3 c1 | n2 n4 n5 c2\nrun 1s\n";
+  const clientsAt = (size) =>
+    ["c1", "c2"].map((name) => textOf(find(picture(sceneAt(text, 1000, size)), name)));
+  expect(clientsAt(SIZES[0])).toEqual(["c1 reaches n1, n3 no requests yet", "client c2 no requests yet"]);
+  expect(clientsAt(SIZES[2])).toEqual(["c1 → n1, n3", "c2 idle"]);
+  expect(serverLists(["n1", "n2", "n3", "n5"])).toEqual(["n1, n2, n3, n5", "n1–n3, n5", "n1–3,5", "n1 +3"]);
+});
+
+test("a broadcast to eight peers has one label", () => {
+  const text = "consensus 1\nprotocol raft\nservers 9\nfire n9 election\nrun 100ms\n";
+  const run = Run.fromText(text);
+  while (run.frame().messages.length < 8) run.step();
+  expect(labelsOf(picture(sceneAt(text, run.frame().at)))).toEqual(["RequestVote term 1 · n9 to all"]);
+});
+
+test("a candidate has a mark for each vote", () => {
+  const run = Run.fromText("consensus 1\nprotocol raft\nservers 5\nfire n1 election\nrun 100ms\n");
+  while ((run.frame().nodes[0].supporters?.length ?? 0) < 2) run.step();
+  const frame = run.frame();
+  const plan = layout(frame, SANDBOX, ...SIZES[0]);
+  const { children } = find(picture({ frame, info: run.info(), at: frame.at, plan }), "n1");
+  expect(children.filter(({ attrs }) => attrs.class === "vote")).toHaveLength(2);
+});
+
+test("a client whose request has timed out has a Retry button, unless the run is read-only", () => {
+  const scene = sceneAt(STALE_LEADER, TWO_LEADERS);
+  scene.frame.clients[0].retry = "retry c1";
+  expect(find(picture(scene), "c1 retry").attrs["data-action"]).toBe("retry c1");
+  expect(find(picture({ ...scene, isFixed: true }), "c1 retry")).toBeUndefined();
+});
+
+test("a client's card only says committed if the reply proves it", () => {
+  const state = (op, off = []) =>
+    statesOf(
+      { text: "set x=1", kind: "set", outcome: "ok", reply: "stored", replyKind: "done", tries: 1, ...op },
+      { off, extra: [] },
+      { protocol: { committed: "chosen" } },
+    )[0];
+  expect(state({})).toBe("chosen ✓");
+  expect(state({}, [{ key: "a rule" }])).toBe("acknowledged ✓");
+  expect(state({ isWrong: true })).toBe("acknowledged ×");
+  expect(state({ text: "get x", kind: "get", key: "x", reply: "1", replyKind: "value" })).toBe("x is 1 ✓");
+});
+
+describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
+  test.each([3, 5, 9])(
+    "%i servers keep their seats and show their terms, and no label covers anything",
+    (servers) => {
+      const run = Run.fromText(`consensus 1\nprotocol ${protocol}\nservers ${servers}\nclients 2\nseed 3
+at 900ms submit c1 -> n1 set x=1\nat 1200ms partition n1 n3 c1\nat 1300ms submit c2 -> n2 set x=2
+at 1600ms partition n2 c2\nat 1900ms crash n2\nat 2200ms heal\nrun 500ms\n`);
+      const info = run.info();
+      const plans = new Map();
+      const starts = SIZES.map((size) => layout(run.frame(), SANDBOX, ...size));
+      for (let at = 0; at < 2_700_000; at += 47_000) {
+        run.seekTime(at);
+        const frame = run.frame();
+        for (const [n, size] of SIZES.entries()) {
+          const key = `${size} ${layoutKey(frame, SANDBOX)}`;
+          const plan = plans.get(key) ?? layout(frame, SANDBOX, ...size);
+          plans.set(key, plan);
+          expect([plan.positions, plan.radius]).toEqual([starts[n].positions, starts[n].radius]);
+
+          const shapes = picture({ frame, info, at, plan, still: false, focus: null });
+          expect(
+            [...lostIn(shapes), ...clashes(wordsOf(shapes), thingsOf(shapes, plan, false), plan)],
+            `${key} at ${at}`,
+          ).toEqual([]);
+          expect(new Set(shapes.map((shape) => shape.key)).size).toBe(shapes.length);
+          for (const { name, term } of frame.nodes)
+            expect(textOf(find(shapes, name))).toMatch(new RegExp(`^${name} [a-z -]+${term}$`));
+        }
+      }
+    },
+  );
+});

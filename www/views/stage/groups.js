@@ -1,0 +1,276 @@
+// Outlines groups of servers: a majority, as a band labelled with its count, and any groups that the story
+// names. A band is grey until it is a quorum. Then it is blue, or gold if it holds a committed entry.
+
+import { knowsMajority, unseenClass } from "../../engine/point-of-view.js";
+import {
+  distance,
+  distanceBetween,
+  distanceOutside,
+  hull,
+  outline,
+  pointsAlong,
+  round,
+  squareAround,
+} from "../draw/geometry.js";
+import { boxAt, isFree, textWidth } from "../draw/labels.js";
+import { labelShape } from "./labels.js";
+import { headOf, positionOf } from "./layout.js";
+import { group, isFull, part, silent } from "./scene.js";
+
+/** @import { Box, Point } from "../draw/geometry.js" */
+/** @import { Majority } from "../../engine/answers" */
+/** @import { Label } from "./labels.js" */
+/** @import { Layout } from "./layout.js" */
+/** @import { Route } from "./routes.js" */
+/** @import { Scene, Shape } from "./scene.js" */
+
+/**
+ * A label with its size and the possible positions of its centre, best first.
+ * @typedef {Label & { w: number, h: number, candidates: Point[] }} GroupLabel
+ */
+
+/** How far a band extends from its servers' centres, in server radii. */
+const BAND = 1.24;
+/** How far a band around a single server extends beyond its timer, in pixels. */
+const RIM = 6;
+/** With more messages than this, labels don't try to avoid their paths. */
+const MAX_AVOIDED = 24;
+
+/**
+ * Returns the majority to draw. A count only gets a band once it includes two servers. The full picture leaves
+ * this to the log grid, and during a partition the islands already show who can form a quorum.
+ * @param {Scene} scene
+ */
+function bandOf(scene) {
+  const { majority } = scene.frame;
+  if (!majority || majority.nodes.length < 2 || isFull(scene)) return null;
+  return scene.plan.sides.length === 0 || (majority.data && isEnough(majority)) ? majority : null;
+}
+
+/**
+ * Whether the majority's label already counts exactly these servers.
+ * @param {string[]} names
+ * @param {Scene} scene
+ */
+export function isCounted(names, scene) {
+  const majority = namedGroups(scene.frame).length === 0 && bandOf(scene);
+  const counted = majority ? namesOf(majority) : [];
+  return counted.length === names.length && names.every((name) => counted.includes(name));
+}
+
+/** @param {Majority} majority */
+const isEnough = ({ reached, nodes, need }) => reached && nodes.length >= need;
+
+/**
+ * Returns the classes of a majority's band.
+ * @param {Majority} majority
+ */
+export function bandClass(majority) {
+  if (!isEnough(majority)) return "majority";
+  return majority.data ? "majority committed" : "majority quorum";
+}
+
+/**
+ * Draws the outlines. Outlines that would cross are omitted, because it would be unclear which servers each
+ * one contains. Their labels are still drawn.
+ * @param {Scene} scene
+ * @returns {Shape[]}
+ */
+export function groupShapes(scene) {
+  const { frame, pointOfView = null } = scene;
+  const named = namedGroups(frame).map(({ places }) => places);
+  if (named.length > 0)
+    return named.flatMap((members, n) => {
+      // Groups that share a server are meant to overlap.
+      const strangers = named.filter((other) => !other.some((place) => members.includes(place)));
+      const isClear = strangers.every((other) => !doCross(members, other, scene));
+      return isClear
+        ? [bandShape(`named ${n}`, n % 2 ? "named second" : "named", members, scene, 5 * n)]
+        : [];
+    });
+  const majority = bandOf(scene);
+  if (!majority) return [];
+  const look = `${bandClass(majority)}${unseenClass(knowsMajority(pointOfView, frame))}`;
+  return [bandShape("majority", look, namesOf(majority), scene)];
+}
+
+/** @param {{ nodes: number[] }} majority */
+const namesOf = ({ nodes }) => nodes.map((id) => `n${id}`);
+
+/**
+ * @param {string} key
+ * @param {string} look
+ * @param {string[]} members
+ * @param {Scene} scene
+ * @param {number} [pad] extra padding, in pixels
+ */
+function bandShape(key, look, members, scene, pad = 0) {
+  const d = outlineOf(members, scene, scene.plan.radius * BAND + pad);
+  return group(key, silent(look), [part("body", "path", { d })]);
+}
+
+/**
+ * Whether the outlines of two groups would cross.
+ * @param {string[]} a
+ * @param {string[]} b
+ * @param {Scene} scene
+ */
+function doCross(a, b, scene) {
+  const [one, other] = [a, b].map((members) => hullOf(members, scene));
+  const areWhole = one.room > 0 && other.room > 0;
+  return areWhole && distanceBetween(one.corners, other.corners) < 2 * BAND * scene.plan.radius;
+}
+
+/**
+ * Returns the groups that the story highlights. They replace the majority band, to keep the picture readable.
+ * @param {Scene["frame"]} frame
+ */
+function namedGroups({ looks }) {
+  return looks.flatMap((look) => (look.kind === "group" ? [look] : []));
+}
+
+/**
+ * Returns one outline around all members, or a separate one for each if a single outline would touch other
+ * servers.
+ * @param {string[]} members
+ * @param {Scene} scene
+ * @param {number} pad
+ */
+function outlineOf(members, scene, pad) {
+  const { corners, room } = hullOf(members, scene);
+  if (room) return outline(corners, Math.min(pad, room));
+  return members.map((name) => outline([positionOf(scene.plan, name)], scene.plan.halo + RIM)).join("");
+}
+
+/**
+ * Returns the convex hull of some servers and the free space around it, which is 0 if an outline would touch
+ * other servers.
+ * @param {string[]} members
+ * @param {Scene} scene
+ */
+function hullOf(members, { frame, plan }) {
+  const corners = hull(members.map((name) => positionOf(plan, name)));
+  const others = frame.nodes.filter(({ name }) => !members.includes(name));
+  const away = others.map(({ name }) => distanceOutside(positionOf(plan, name), corners));
+  const room = Math.min(...away) - plan.radius - 4;
+  return { corners, room: room > plan.radius + 3 ? room : 0 };
+}
+
+/**
+ * The previous positions of the labels, by layout. A label stays in place for as long as it doesn't cover
+ * anything.
+ * @type {WeakMap<Layout, Map<string, Point>>}
+ */
+const lastSpots = new WeakMap();
+
+/**
+ * Places the groups' labels where they don't cover anything and, if possible, away from the paths of messages.
+ * @param {Scene} scene
+ * @param {Route[]} routes
+ * @param {Box[]} taken the labels' boxes are added to it
+ * @returns {Shape[]}
+ */
+export function groupLabels(scene, routes, taken) {
+  const { plan } = scene;
+  const last = lastSpots.get(plan);
+  const spots = new Map();
+  lastSpots.set(plan, spots);
+  const labels = labelsOf(scene);
+  const avoided = labels.length > 0 && routes.length <= MAX_AVOIDED ? routes : [];
+  const busy = avoided
+    .filter(({ message }) => !message.routine)
+    .flatMap(({ path }) => pointsAlong(path).map((point) => squareAround(point, headOf(plan))));
+  return labels.flatMap((label) => {
+    // The first candidate changes when the label belongs to different servers.
+    const key = `${label.key} ${label.candidates[0]?.x} ${label.candidates[0]?.y}`;
+    const candidates = [last?.get(key) ?? [], label.candidates].flat();
+    const free = candidates.filter((spot) => isFree(boxAt(label, spot), taken, plan));
+    const spot = free.find((one) => isFree(boxAt(label, one), busy, plan)) ?? free[0];
+    if (!spot) return [];
+    spots.set(key, spot);
+    taken.push(boxAt(label, spot));
+    return [labelShape(label, boxAt(label, spot))];
+  });
+}
+
+/**
+ * Returns the labels for the groups: the majority's count, or the story's name for each group.
+ * @param {Scene} scene
+ * @returns {GroupLabel[]}
+ */
+function labelsOf(scene) {
+  const { frame, plan, pointOfView = null } = scene;
+  const { small, text } = plan.sizes;
+  const names = namedGroups(frame).map((one, n, all) => {
+    const isShared = (/** @type {string} */ place) =>
+      all.some((other) => other !== one && other.places.includes(place));
+    const own = one.places.filter((place) => !isShared(place));
+    return labelAt(own.length ? own : one.places, scene, {
+      key: `group ${n}`,
+      class: "plain named",
+      text: one.text,
+      size: small,
+    });
+  });
+  const majority = bandOf(scene);
+  if (names.length > 0 || !majority) return names;
+  const { nodes, need, of, groups, what, data } = majority;
+  const more = !isEnough(majority) ? `${need} needed` : data ? "is enough" : what;
+  const look = `plain count${unseenClass(knowsMajority(pointOfView, frame))}`;
+  const words = { key: "count", class: look, text: groups ?? `${nodes.length} of ${of}`, more, size: text };
+  return [labelAt(namesOf(majority), scene, words)];
+}
+
+/**
+ * Finds candidate positions for a group's label: next to a line between two members, or else next to one
+ * member.
+ * @param {string[]} members
+ * @param {Scene} scene
+ * @param {Label} words
+ * @returns {GroupLabel}
+ */
+function labelAt(members, { plan }, words) {
+  const { small } = plan.sizes;
+  const w = Math.max(textWidth(words.text, words.size), textWidth(words.more ?? "", small)) * 1.08 + 6;
+  const h = words.size * 1.25 + (words.more ? small * 1.25 : 0);
+  const spots = members.map((name) => positionOf(plan, name));
+  const away = headOf(plan) + 8;
+  const inside = spots.flatMap((a, n) =>
+    spots.slice(n + 1).flatMap((b) => {
+      const long = distance(a, b) || 1;
+      const x = (b.y - a.y) / long;
+      const y = (a.x - b.x) / long;
+      const off = away + (Math.abs(x) * w + Math.abs(y) * h) / 2;
+      return [0.5, 0.4, 0.6].flatMap((t) =>
+        [1, -1].map((side) => ({
+          x: a.x + (b.x - a.x) * t + side * off * x,
+          y: a.y + (b.y - a.y) * t + side * off * y,
+        })),
+      );
+    }),
+  );
+  const outside = spots.flatMap(({ x, y }) => [
+    ...[1, -1].map((side) => ({ x: x + side * (plan.halo + 8 + w / 2), y })),
+    { x, y: y - plan.halo - h / 2 - 4 },
+  ]);
+  const middle = { x: average(spots.map(({ x }) => x)), y: average(spots.map(({ y }) => y)) };
+  const candidates = [...(spots.length > 2 ? [middle] : []), ...inside, ...outside];
+  return { ...words, small, w, h, candidates: candidates.map(({ x, y }) => onStage({ x, y }, w, h, plan)) };
+}
+
+/** @param {number[]} values */
+const average = (values) => values.reduce((sum, value) => sum + value, 0) / values.length;
+
+/**
+ * Returns the nearest position at which a label fits on the stage.
+ * @param {Point} centre
+ * @param {number} w
+ * @param {number} h
+ * @param {Layout} plan
+ * @returns {Point}
+ */
+function onStage({ x, y }, w, h, { width, height }) {
+  const within = (/** @type {number} */ value, /** @type {number} */ least, /** @type {number} */ long) =>
+    round(Math.max(least, Math.min(long - least, value)));
+  return { x: within(x, 4 + w / 2, width), y: within(y, 4 + h / 2, height) };
+}

@@ -1,0 +1,170 @@
+// Draws a partition: an island under each side, the red line between the islands, and a label on each side
+// that says whether it has a quorum.
+
+import { unseenClass } from "../../engine/point-of-view.js";
+import { isQuorum } from "../../engine/quorums.js";
+import { distance, distanceOutside, distanceToSegment, hull, lerp, round } from "../draw/geometry.js";
+import { boxAt, isFree, textWidth } from "../draw/labels.js";
+import { crosses, distanceToBorder, isOnSide } from "./border.js";
+import { isCounted } from "./groups.js";
+import { labelShape } from "./labels.js";
+import { positionOf } from "./layout.js";
+import { group, part, silent } from "./scene.js";
+
+/** @import { Frame } from "../../engine/types" */
+/** @import { Box, Point } from "../draw/geometry.js" */
+/** @import { Scene, Shape } from "./scene.js" */
+/** @import { Layout } from "./layout.js" */
+
+/** The distance between the positions that are tried for a label, in pixels. */
+const STEP = 8;
+/** The maximum distance from an island's server to the centre of its label, beyond the shore, in pixels. */
+const MAX_GAP = 110;
+
+/**
+ * Counts the voting servers that are running on one side.
+ * @param {string[]} side
+ * @param {Pick<Frame, "nodes" | "groups" | "meter" | "quorums">} frame
+ * @returns {{ count: string, status: "quorum" | "no quorum" | "" }} the status is empty if counting doesn't
+ *   settle it, as during a membership change
+ */
+export function quorumOf(side, { nodes, groups, meter, quorums }) {
+  const voters = nodes.filter(({ membership }) => !membership);
+  const running = (/** @type {string[]} */ names) =>
+    voters.filter(({ name, up, paused }) => up && !paused && names.includes(name));
+  const isEnough = (/** @type {string[]} */ names) => isQuorum(running(names), { nodes, quorums });
+  const count = `${running(side).length} of ${voters.length}`;
+  // The engine knows whether any side has a quorum, even if that takes two majorities.
+  if (!meter.connected) return { count, status: "no quorum" };
+  return { count, status: isEnough(side) ? "quorum" : groups.some(isEnough) ? "no quorum" : "" };
+}
+
+/** @param {Point[]} points */
+const through = (points) => `M${points.map(({ x, y }) => `${round(x)} ${round(y)}`).join("L")}`;
+
+/**
+ * Draws the islands and the line between them.
+ * @param {Scene} scene
+ * @returns {Shape[]}
+ */
+export function islandShapes({ frame, plan, pointOfView }) {
+  if (plan.sides.length === 0) return [];
+
+  const isEnclosed = plan.sides.some(({ enclosure }) => enclosure);
+  const islands = plan.sides.map(({ servers, enclosure }, n) => {
+    const look = { class: quorumOf(servers, frame).status === "quorum" ? "island quorum" : "island" };
+    if (enclosure) return part(`island ${n}`, "path", { ...look, d: `${through(enclosure)}Z` });
+
+    const points = servers.map((name) => positionOf(plan, name));
+    // An island that wraps round a curved border is drawn in towards the centre.
+    const isDented = !isEnclosed && plan.border.length > 1 && servers.length * 2 > frame.nodes.length;
+    const mouth = lerp(points[0], points[points.length - 1], 0.5);
+    const corners = isDented ? [...points, lerp(plan.centre, mouth, 0.2)] : points;
+    const d = `${through([...corners, corners[0]])}Z`;
+    return part(`island ${n}`, "path", { ...look, d, "stroke-width": 2 * plan.shore });
+  });
+  // An enclosed island lies on top of the one that it crosses.
+  const below = islands.filter((_, n) => !plan.sides[n].enclosure);
+  const above = islands.filter((_, n) => plan.sides[n].enclosure);
+
+  const d = plan.border.map(through).join("");
+  const shapes = [...below, part("channel", "path", { d }), ...above, part("border", "path", { d })];
+  return [group("partition", silent(`partition${unseenClass(!pointOfView)}`), shapes)];
+}
+
+/**
+ * Draws each side's quorum status. Servers can't know it, so it is left out from a point of view.
+ * @param {Scene} scene
+ * @param {Box[]} taken the labels' boxes are added to it
+ * @returns {Shape[]}
+ */
+export function islandLabels(scene, taken) {
+  const { frame, plan, pointOfView } = scene;
+  const boxes = labelBoxes.get(plan) ?? placeLabels(plan);
+  labelBoxes.set(plan, boxes);
+  return plan.sides.flatMap(({ servers: side }, n) => {
+    const box = boxes[n];
+    if (!box || pointOfView || isCounted(side, scene) || !isFree(box, taken, plan)) return [];
+    taken.push(box);
+    const { count: text, status: more } = quorumOf(side, frame);
+    const { small } = plan.sizes;
+    const size = plan.isCompact ? small : plan.sizes.text;
+    const label = { key: `side ${n}`, class: "plain side", text, more, size, small };
+    return [labelShape(label, box)];
+  });
+}
+
+/**
+ * Returns the distance from a point to the nearest of some servers.
+ * @param {Point} point
+ * @param {Point[]} servers
+ */
+function nearest({ x, y }, servers) {
+  let least = Number.POSITIVE_INFINITY;
+  for (const server of servers) least = Math.min(least, (server.x - x) ** 2 + (server.y - y) ** 2);
+  return Math.sqrt(least);
+}
+
+/** @type {WeakMap<Layout, (Box | undefined)[]>} */
+const labelBoxes = new WeakMap();
+
+/**
+ * Finds a free place for each side's label: near the border and its own servers, and away from their links.
+ * @param {Layout} plan
+ */
+function placeLabels(plan) {
+  const { small, text } = plan.sizes;
+  const size = {
+    w: textWidth("no quorum", small) + 4,
+    h: (plan.isCompact ? small : text) * 1.25 + small * 1.2,
+  };
+  const taken = [...plan.taken];
+  const isEnclosed = plan.sides.some(({ enclosure }) => enclosure);
+
+  /** @type {{ spot: Point, toBorder: number }[]} */
+  const spots = [];
+  for (let x = size.w / 2 + 2; plan.sides.length > 0 && x < plan.width; x += STEP)
+    for (let y = size.h / 2 + 2; y < plan.height; y += STEP)
+      if (isFree(boxAt(size, { x, y }), taken, plan))
+        spots.push({ spot: { x, y }, toBorder: isEnclosed ? 0 : distanceToBorder(plan.border, { x, y }) });
+  /** @type {Point | null} */
+  let previous = null;
+  const everyone = plan.sides.flatMap(({ servers }) => servers.map((name) => positionOf(plan, name)));
+  const open = plan.sides.flatMap(({ servers, enclosure }) => (enclosure ? [] : servers));
+  const mainland = hull(open.map((name) => positionOf(plan, name)));
+
+  return plan.sides.map((side) => {
+    const servers = side.servers.map((name) => positionOf(plan, name));
+    const others = everyone.filter((server) => !servers.includes(server));
+    // An enclosure rarely has room inside, so the nearest server shows which side a label is about.
+    const isOwn = (/** @type {Point} */ spot) => {
+      const isNearest = nearest(spot, servers) * 1.15 < nearest(spot, others);
+      const isOffshore = isNearest && distanceOutside(spot, mainland) > plan.radius;
+      if (side.enclosure) return isOffshore || isOnSide(plan.border, spot, servers);
+      return isOnSide(plan.border, spot, servers) && (isNearest || !isEnclosed);
+    };
+    const cost = (/** @type {(typeof spots)[number]} */ { spot, toBorder }) => {
+      const toServer = nearest(spot, servers);
+      const isOnLink = servers.some((a, n) =>
+        servers.slice(n + 1).some((b) => distanceToSegment(spot, a, b) < size.w * 0.6),
+      );
+      // Two labels are easiest to compare if they face each other across the line.
+      const toOther = previous && plan.sides.length === 2 ? distance(spot, previous) : 0;
+      const cost = isEnclosed ? toServer : toBorder + toServer * 0.5 + toOther * 0.4;
+      return cost + (isOnLink ? 120 : 0) - spot.y * 0.05;
+    };
+    // A label that is far from its servers wouldn't seem to be about them.
+    const nearby = spots.filter(({ spot }) => nearest(spot, servers) < plan.shore + MAX_GAP);
+    const ranked = nearby.map((one) => ({ ...one, cost: cost(one) })).sort((a, b) => a.cost - b.cost);
+    const best = ranked.find(
+      ({ spot }) =>
+        isFree(boxAt(size, spot), taken, plan) &&
+        isOwn(spot) &&
+        !crosses(plan.border, boxAt({ w: size.w + 8, h: size.h + 6 }, spot)),
+    );
+    if (!best) return undefined;
+    previous = best.spot;
+    taken.push(boxAt(size, best.spot));
+    return taken.at(-1);
+  });
+}

@@ -1,0 +1,131 @@
+// Lays out the cluster picture: a ring of servers that fills the stage, with the clients in its corners.
+//
+// Positions and sizes depend only on the stage's size and the run's seats. A partition adds a border between the
+// servers, and doesn't move anything.
+
+import { usualSeats } from "../../engine/seats.js";
+import { SIZES } from "../../ui/colour.js";
+import { boxAt } from "../draw/labels.js";
+import { borderOf, sidesOf } from "./border.js";
+import { fittedRing, homeOf } from "./ring-fit.js";
+
+/** @import { Box, Point } from "../draw/geometry.js" */
+/** @import { Seats } from "../../engine/seats.js" */
+/** @import { Frame } from "../../engine/types" */
+/** @import { Preset } from "./presets.js" */
+
+/**
+ * @typedef {object} Layout
+ * @property {number} width
+ * @property {number} height
+ * @property {Preset} preset
+ * @property {boolean} isCompact true on a phone, where labels have a single line
+ * @property {Sizes} sizes
+ * @property {number} radius of a server
+ * @property {number} halo the radius of an outline around a single server
+ * @property {number} shore how far an island extends from its servers' centres
+ * @property {number} apart the smallest distance between two servers
+ * @property {Point} centre of the ring
+ * @property {Map<string, Point>} positions by name: n1 …, c1 …
+ * @property {Attachment | null} term the space for a server's term, if terms are shown
+ * @property {Attachment | null} log the space that is kept for a server's log, if logs are shown
+ * @property {{ w: number, h: number, lines: number }} client the size of a client's card
+ * @property {number} perRow the number of clients in each row above the ring, or 0 if they are in the corners
+ * @property {number} inset the space between the clients and the sides of the stage
+ * @property {import("./border.js").Side[]} sides the sides of the partition; empty if there is none
+ * @property {import("./border.js").Border} border
+ * @property {Box[]} taken the areas covered by servers and clients
+ */
+/**
+ * A box with text, centred `y` pixels below a server's centre.
+ * @typedef {{ w: number, h: number, y: number, size: number }} Attachment
+ */
+/**
+ * The four font sizes.
+ * @typedef {{ small: number, text: number, strong: number, title: number }} Sizes
+ */
+/** @typedef {Pick<Frame, "nodes" | "clients" | "groups" | "cuts">} Cluster */
+
+/** A standalone picture uses the page's font sizes if it is at least this wide and high. */
+const LARGE = 560;
+
+/**
+ * Returns a string that changes whenever a frame needs a new layout.
+ * @param {Cluster} frame
+ * @param {Preset} preset
+ * @param {Seats} [seats]
+ */
+export function layoutKey(frame, { detail, terms, logs }, { servers, clients } = usualSeats(frame)) {
+  const reached = frame.clients.map(({ name }) => sidesReached(name, frame));
+  return [detail, terms, logs, servers, clients, frame.groups.join("|"), reached.length, ...reached].join(
+    " ",
+  );
+}
+
+/**
+ * Returns the indexes of the sides of the partition that a client can send to.
+ * @param {string} client
+ * @param {Pick<Frame, "groups" | "cuts">} frame
+ */
+export function sidesReached(client, { groups, cuts }) {
+  const isOpen = (/** @type {string} */ server) =>
+    !cuts.some(({ from, to }) => from === client && to === server);
+  return groups.flatMap((group, side) => (group.some(isOpen) ? [side] : []));
+}
+
+/**
+ * @param {Cluster} frame
+ * @param {Preset} preset
+ * @param {number} width
+ * @param {number} height
+ * @param {{ type?: number[], seats?: Seats }} [options] the four font sizes of the surrounding page, and the
+ *   run's seats if it has its own
+ * @returns {Layout}
+ */
+export function layout(frame, preset, width, height, { type, seats = usualSeats(frame) } = {}) {
+  const [small, text, strong, title] = type ?? SIZES[Math.min(width, height) < LARGE ? "small" : "page"];
+  const counts = { servers: frame.nodes.length, clients: frame.clients.length };
+  const { points, ...ring } = fittedRing(counts, width, height, { small, text, strong, title }, preset);
+
+  const positions = new Map(seats.servers.map((name, n) => [name, points[n]]));
+  const taken = [...ring.taken];
+  const clients = frame.clients.map(({ name }) => {
+    const home = homeOf(seats.clients.indexOf(name), ring);
+    positions.set(name, home);
+    taken.push(boxAt({ w: ring.client.w + 4, h: ring.client.h + 4 }, home));
+    return { home, sides: sidesReached(name, frame) };
+  });
+
+  const sides = sidesOf(frame.groups, seats.servers, points, ring);
+  const border = borderOf(sides, seats.servers, points, clients, ring);
+  return { ...ring, positions, sides, border, taken };
+}
+
+/** @param {string} place the name of a server or a client */
+export const isServer = (place) => place.startsWith("n");
+
+/**
+ * Returns the bounding box of a server or client.
+ * @param {Layout} plan
+ * @param {string} place
+ * @returns {Box}
+ */
+export function boxOf(plan, place) {
+  const side = 2 * plan.radius + 12;
+  return boxAt(isServer(place) ? { w: side, h: side } : plan.client, positionOf(plan, place));
+}
+
+/**
+ * @param {Pick<Layout, "positions" | "centre">} plan
+ * @param {string} place
+ * @returns {Point}
+ */
+export function positionOf(plan, place) {
+  return plan.positions.get(place) ?? plan.centre;
+}
+
+/**
+ * Returns half the size of an arrowhead, with a small margin.
+ * @param {Pick<Layout, "radius">} plan
+ */
+export const headOf = ({ radius }) => Math.max(8, Math.min(14, radius * 0.17 + 2));

@@ -1,0 +1,112 @@
+// Draws the links between servers as faint lines, dotted and red when cut. Links can be focused and cut with
+// the keyboard.
+
+import { unseenClass } from "../../engine/point-of-view.js";
+import { curvePart, directionAt, distance, lerp, pointAt } from "../draw/geometry.js";
+import { positionOf } from "./layout.js";
+import { group, isFull, part, pressable } from "./scene.js";
+
+/** @import { Layout } from "./layout.js" */
+/** @import { Scene, Shape } from "./scene.js" */
+
+/**
+ * With more servers than this, there are too many working links to tab through. They can still be cut from
+ * the *Break it* menu.
+ */
+const MAX_REACHABLE = 5;
+/** With more servers than this, the links are fainter. */
+const DENSE = 6;
+
+/**
+ * Caches the shapes for each layout, since links rarely change.
+ * @type {WeakMap<Layout, { cuts: string, shape: Shape }>}
+ */
+const made = new WeakMap();
+
+/**
+ * A partition's red line stands for all the links that it cuts, so those only appear on focus.
+ * @param {Scene} scene
+ * @returns {Shape}
+ */
+export function linksShape(scene) {
+  const { frame, plan, pointOfView, crossed = "" } = scene;
+  const cuts = `${!pointOfView} ${crossed} ${frame.cuts.map(({ from, to }) => `${from}-${to}`)}`;
+  const last = made.get(plan);
+  if (last?.cuts === cuts) return last.shape;
+  const servers = frame.nodes.map((node) => node.name);
+  const cut = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
+  const shapes = servers.flatMap((a, n) =>
+    servers.slice(n + 1).map((b) => {
+      const there = cut.has(`${a}-${b}`);
+      const back = cut.has(`${b}-${a}`);
+      const shape = linkShape(a, b, there, back, plan, !pointOfView);
+      if (crossed.split(" ").includes(shape.key)) shape.attrs.class += " crossed";
+      if (servers.length > MAX_REACHABLE && !there && !back) shape.attrs.tabindex = -1;
+      return shape;
+    }),
+  );
+  const looks = [
+    "links",
+    isFull(scene) && "faint",
+    servers.length > DENSE && "dense",
+    plan.sides.length > 0 && "parted",
+  ];
+  const shape = group("links", { class: looks.filter(Boolean).join(" ") }, shapes);
+  made.set(plan, { cuts, shape });
+  return shape;
+}
+
+/**
+ * @param {string} a
+ * @param {string} b
+ * @param {boolean} there true if a cannot reach b
+ * @param {boolean} back true if b cannot reach a
+ * @param {Layout} plan
+ * @param {boolean} isKnown false if the current point of view can't see cuts
+ * @returns {Shape}
+ */
+function linkShape(a, b, there, back, plan, isKnown) {
+  const path = straightBetween(a, b, plan);
+  const d = curvePart(path, 0, 1);
+  const isOpen = !there && !back;
+  const line = part("line", "path", { d, class: isOpen ? "open" : there && back ? "cut" : "open half" });
+  const children = [line, part("hit", "path", { d })];
+  if (there !== back) children.push(barShape(path, there ? 0.62 : 0.38, there ? 1 : -1));
+  const words = isOpen
+    ? ". Cut it"
+    : there && back
+      ? ", cut both ways. Actions"
+      : `, cut from ${there ? a : b} to ${there ? b : a}. Actions`;
+  const look = `link${isOpen ? "" : unseenClass(isKnown)}`;
+  return group(
+    `${a}-${b}`,
+    pressable(`${a}-${b}`, look, `Link between ${a} and ${b}${words}`, !isOpen),
+    children,
+  );
+}
+
+/**
+ * @param {string} a
+ * @param {string} b
+ * @param {Layout} plan
+ */
+function straightBetween(a, b, plan) {
+  const p = positionOf(plan, a);
+  const q = positionOf(plan, b);
+  const off = (plan.halo + 2) / (distance(p, q) || 1);
+  return { a: lerp(p, q, off), c: lerp(p, q, 0.5), b: lerp(p, q, 1 - off) };
+}
+
+/**
+ * Draws the marker for a one-way cut, open towards the side that receives nothing.
+ * @param {import("../draw/geometry.js").Curve} path
+ * @param {number} t the position along the path
+ * @param {number} way 1, or −1 if it points back
+ * @returns {Shape}
+ */
+function barShape(path, t, way) {
+  const at = pointAt(path, t);
+  const { x, y } = directionAt(path, t);
+  const transform = `matrix(${way * x} ${way * y} ${-way * y} ${way * x} ${at.x} ${at.y})`;
+  return part("bar", "path", { d: "M0 -9V9M-7 -5L0 0L-7 5", transform });
+}

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { Run } from "../../../tests/unit/engines.js";
+import { cargoOf, detailOf, plainTextOf } from "./message-text.js";
+
+const MAX_EVENTS = 150;
+
+/** Plays a run with one write, and returns what a function says about the first message of each kind. */
+function saidIn(protocol, say) {
+  const run = Run.fromText(
+    `consensus 1\nprotocol ${protocol}\nat 900ms submit c1 -> n1 set x=1\nrun 300ms\n`,
+  );
+  const info = run.info();
+  const said = {};
+  for (let events = 0; events < MAX_EVENTS; events += 1) {
+    for (const message of run.frame().messages)
+      if (!message.routine && message.entries.every(({ kind }) => kind === "set"))
+        said[message.kind] = say(message, info);
+    run.step();
+  }
+  return said;
+}
+
+test("the plain picture labels vote requests, votes and acknowledgements in everyday words", () => {
+  expect(saidIn("raft", plainTextOf)).toMatchObject({ RequestVote: "may I lead?", RequestVoteReply: "vote" });
+  expect(saidIn("paxos", plainTextOf)).toMatchObject({
+    Prepare: "may I propose?",
+    Promise: "promise",
+    Accepted: "stored",
+  });
+});
+
+test("a promise that reports an accepted value keeps saying so", () => {
+  const label = "Promise 2.2, accepted 1.1: set x=1";
+  const promise = { kind: "Promise", label, detail: "accepted 1.1: set x=1", family: "support", reply: true };
+  expect(plainTextOf({ ...promise, entries: [] }, { kinds: [], protocol: {} })).toBe(label);
+});
+
+test("only messages that take a write to a server carry it", () => {
+  const chips = (message) => cargoOf(message).map(({ chip }) => chip);
+  expect(saidIn("paxos", chips)).toMatchObject({ ClientRequest: ["x=1"], Accept: ["x=1"], Accepted: [] });
+});
+
+test("a label's second line doesn't repeat the message's name", () => {
+  expect(saidIn("raft", detailOf)).toMatchObject({ RequestVote: "term 1", AppendEntries: "entry 2: x=1" });
+  expect(saidIn("paxos", detailOf)).toMatchObject({ Prepare: "ballot 1.1", Accept: "set x=1" });
+});

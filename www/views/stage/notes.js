@@ -1,0 +1,173 @@
+// Writes short notes next to servers: a fault, a candidate's votes, what a point of view has heard, the
+// state of the server under the pointer, and the time left on its timer.
+
+import { isManual } from "../../engine/manual-mode.js";
+import { lastHeardFrom } from "../../engine/point-of-view.js";
+import { formatMoment, formatTime } from "../../ui/format.js";
+import { distance } from "../draw/geometry.js";
+import { boxAt, isFree, textWidth } from "../draw/labels.js";
+import { crosses } from "./border.js";
+import { labelShape } from "./labels.js";
+import { isServer, positionOf } from "./layout.js";
+import { lossWords } from "./lost-entries.js";
+import { isFull } from "./scene.js";
+import { showsLack } from "./server-logs.js";
+
+/** @import { Frame, NodeFrame, TimerView } from "../../engine/types" */
+/** @import { Box } from "../draw/geometry.js" */
+/** @import { Scene, Shape } from "./scene.js" */
+/** @import { Layout } from "./layout.js" */
+
+/** The number of directions in which to look for room around a server. */
+const DIRECTIONS = 24;
+/** A note that is longer than this, in characters, is broken into two lines. */
+const ONE_LINE = 14;
+/** With more candidates than this, only the marks on them count their votes. */
+const MAX_COUNTS = 3;
+
+/** @param {NodeFrame} node */
+const isCandidate = ({ up, kind }) => up && kind === "seeking";
+
+/**
+ * Places the notes that only change with an event. Their boxes are added to `taken`.
+ * @param {Scene} scene
+ * @param {Box[]} taken
+ * @returns {Shape[]}
+ */
+export function noteShapes(scene, taken) {
+  const { frame, plan } = scene;
+  return frame.nodes.flatMap((node) => {
+    const note = noteOf(node, scene);
+    if (!note?.text) return [];
+    const [text, more] = note.more ? [note.text, note.more] : twoLines(note.text);
+    const box = boxNextTo(node.name, text, more, plan, taken, note.isRed);
+    if (!box) return [];
+    const look = note.isRed ? "plain remark red" : "plain remark";
+    return [labelShape({ key: `${node.name} note`, class: look, text, more, size: plan.sizes.small }, box)];
+  });
+}
+
+/**
+ * @param {NodeFrame} node
+ * @param {Scene} scene
+ * @returns {{ text: string, more?: string, isRed?: boolean } | null}
+ */
+function noteOf(node, scene) {
+  const { frame, info, still, plan, focus, pointOfView } = scene;
+  if (pointOfView && pointOfView.place !== node.name) {
+    const when = (/** @type {import("../../engine/types").Heard} */ { sentAt, sentIn }) =>
+      formatMoment({ position: sentIn, at: Math.floor(sentAt / 1000) * 1000 }, still && info.byHand);
+    const { role, note } = lastHeardFrom(pointOfView, node.name, info.protocol.term, when);
+    return { text: role, more: plan.isCompact ? "" : note };
+  }
+  if (node.fault) return showsLack(node, plan) ? null : { text: node.fault.text, isRed: true };
+  if (node.twinOf) return { text: `poses as ${node.twinOf}`, isRed: true };
+  if (focus === node.name || node.disk?.faulty)
+    return { text: lossWords(node, frame) || node.note, isRed: node.lost !== undefined };
+  if (!isCandidate(node) || !isFull(scene) || plan.isCompact || pointOfView) return null;
+  return frame.nodes.filter(isCandidate).length <= MAX_COUNTS ? { text: node.note } : null;
+}
+
+/**
+ * Breaks a long note after its first comma, or else at the space nearest its middle.
+ * @param {string} text
+ */
+function twoLines(text) {
+  const spaces = [...text.matchAll(/ /g)].map(({ index }) => index);
+  if (text.length <= ONE_LINE || spaces.length === 0) return [text, ""];
+  const off = (/** @type {number} */ at) => Math.abs(at - text.length / 2);
+  const at = spaces.find((n) => text[n - 1] === ",") ?? spaces.reduce((a, b) => (off(b) < off(a) ? b : a));
+  return [text.slice(0, at), text.slice(at + 1)];
+}
+
+/**
+ * Returns the timer that will expire first, among those drawn as arcs.
+ * @param {Pick<Frame, "nodes">} frame
+ * @returns {{ node: NodeFrame, timer: TimerView } | undefined}
+ */
+export function nextTimer({ nodes }) {
+  const running = nodes.flatMap((node) => {
+    const timer = node.timers.find(({ ring, dueAt, setAt }) => ring && dueAt > setAt);
+    return timer && !timer.held ? [{ node, timer }] : [];
+  });
+  return running.sort((a, b) => a.timer.dueAt - b.timer.dueAt)[0];
+}
+
+/**
+ * Returns the timer to count down: that of the server that the user points at or, while they step through a run,
+ * the one that will expire in the next step.
+ * @param {Scene} scene
+ */
+function countedTimer({ frame, focus }) {
+  const pointedAt = frame.nodes.filter(({ name }) => name === focus);
+  if (pointedAt.length > 0) return nextTimer({ nodes: pointedAt });
+  if (!frame.looks.some(({ kind }) => kind === "place")) return undefined;
+
+  const next = nextTimer(frame);
+  return next?.timer.dueAt === frame.nextAt ? next : undefined;
+}
+
+/**
+ * Reserves room for a timer's countdown, and adds it to `taken`.
+ * @param {Scene} scene
+ * @param {Box[]} taken
+ * @returns {(at: number) => Shape[]} draws the label at a given time
+ */
+export function timerLabel(scene, taken) {
+  const { frame, info, plan, pointOfView } = scene;
+  const next = isFull(scene) ? countedTimer(scene) : undefined;
+  if (!next || pointOfView || info.byHand || isManual(frame)) return () => [];
+  const { node, timer } = next;
+  const left = (/** @type {number} */ at) =>
+    formatTime(Math.ceil(Math.max(0, timer.dueAt - at) / 1000) * 1000);
+  const longest = `in ${left(timer.setAt)}`;
+  // The short form is for stages that have little room between the servers.
+  for (const text of [timer.name.replace(/timer$/, "timeout"), "timeout"]) {
+    const box = boxNextTo(node.name, text, longest, plan, taken, true);
+    if (!box) continue;
+    const label = { key: "timeout", class: "plain remark", text, size: plan.sizes.small };
+    return (at) => [labelShape({ ...label, more: `in ${left(at)}` }, box)];
+  }
+  return () => [];
+}
+
+/**
+ * Finds room for one or two lines of text next to a server, preferably outside the ring, and adds it to
+ * `taken`.
+ * @param {string} name
+ * @param {string} text
+ * @param {string} more
+ * @param {Layout} plan
+ * @param {Box[]} taken
+ * @param {boolean} [isUrgent] true if it may cover the paths of messages and the border
+ */
+function boxNextTo(name, text, more, plan, taken, isUrgent = false) {
+  const { small } = plan.sizes;
+  const size = { w: Math.max(textWidth(text, small), textWidth(more, small)), h: small * (more ? 2.5 : 1.3) };
+  const centre = positionOf(plan, name);
+  const spots = Array.from({ length: DIRECTIONS }, (_, n) => {
+    const angle = (2 * Math.PI * n) / DIRECTIONS;
+    const x = Math.cos(angle);
+    const y = Math.sin(angle);
+    const far =
+      plan.halo * (1 + 0.2 * Math.abs(2 * x * y)) + 5 + (Math.abs(x) * size.w + Math.abs(y) * size.h) / 2;
+    return { x: centre.x + x * far, y: centre.y + y * far };
+  });
+  // A note can also go beyond the server's log or term.
+  for (const { y, h } of [plan.log, plan.term].flatMap((space) => space ?? []))
+    spots.push({ x: centre.x, y: centre.y + y + Math.sign(y) * (h / 2 + size.h / 2 + 5) });
+  const others = [...plan.positions].filter(([other]) => other !== name && isServer(other));
+  const box = spots
+    // A note that is nearer to another server would seem to be about that one.
+    .filter((spot) => others.every(([, other]) => distance(spot, other) > distance(spot, centre) * 1.15))
+    // On a phone, the inside of the ring is needed for arrows.
+    .filter(
+      (spot) =>
+        isUrgent || !plan.isCompact || distance(spot, plan.centre) > distance(centre, plan.centre) * 0.8,
+    )
+    .sort((a, b) => distance(b, plan.centre) - distance(a, plan.centre))
+    .map((spot) => boxAt(size, spot))
+    .find((one) => isFree(one, taken, plan) && (isUrgent || !crosses(plan.border, one)));
+  if (box) taken.push(box);
+  return box;
+}

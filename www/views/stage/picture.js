@@ -1,0 +1,120 @@
+// Turns a frame, a time and a layout into the shapes of the cluster picture. Stories, lessons, games, figures,
+// the sandbox and exported pictures all use it, with different presets.
+//
+// Only arrows and timers move between two events, so everything else is built once per frame.
+
+import { termsOf } from "../../engine/terms.js";
+import { isEqual } from "../draw/equal.js";
+import { arrowsOn } from "./arrow-progress.js";
+import { arrowShapes } from "./arrows.js";
+import { cargoShapes } from "./cargo.js";
+import { clientShapes } from "./clients.js";
+import { groupLabels, groupShapes } from "./groups.js";
+import { highlighted } from "./highlights.js";
+import { islandLabels, islandShapes } from "./islands.js";
+import { linksShape } from "./links.js";
+import { messageLabelShapes } from "./message-labels.js";
+import { noteShapes, timerLabel } from "./notes.js";
+import { routesOf } from "./routes.js";
+import { sameButClock, sameButFrame } from "./scene.js";
+import { strokeShapes } from "./scissors.js";
+import { serverLogs } from "./server-logs.js";
+import { cutOff, serverShape, timerRing } from "./servers.js";
+
+/** @import { Terms } from "../../engine/terms.js" */
+/** @import { Layout } from "./layout.js" */
+/** @import { Scene, Shape } from "./scene.js" */
+
+/**
+ * The time-independent parts of the last scene that was drawn with each layout.
+ * @type {WeakMap<Layout, ReturnType<typeof buildFixedParts>>}
+ */
+const lastParts = new WeakMap();
+
+/**
+ * @param {Scene} scene
+ * @returns {Shape[]}
+ */
+export function picture(scene) {
+  const { below, timers, servers, routes, above, taken, timeout } = fixedParts(scene);
+  const arrows = arrowsOn(routes, scene);
+  const shapes = [
+    ...below,
+    ...timers.map((drawAt) => drawAt(scene.at)),
+    ...servers,
+    ...arrowShapes(arrows, scene),
+    ...above,
+    ...cargoShapes(arrows, scene, taken),
+    ...timeout(scene.at),
+    ...strokeShapes(scene),
+  ];
+  return highlighted(shapes, scene.frame);
+}
+
+/**
+ * Returns everything that doesn't depend on the time, including the areas that it covers.
+ * @param {Scene} scene
+ */
+export function fixedParts(scene) {
+  const last = lastParts.get(scene.plan);
+  if (last && sameButClock(last.scene, scene)) return last;
+  const parts = buildFixedParts(scene, last && sameButFrame(last.scene, scene) ? last : undefined);
+  lastParts.set(scene.plan, parts);
+  return parts;
+}
+
+/**
+ * Whether everything that a server's shape takes from the rest of the cluster is unchanged.
+ * @param {{ scene: Scene, terms: Terms }} last
+ * @param {Scene["frame"]} frame
+ * @param {Terms} terms
+ */
+function hasSameContext(last, frame, terms) {
+  const contextOf = (/** @type {Scene["frame"]} */ one, /** @type {Terms} */ { current, stale }) => [
+    cutOff(one),
+    [...current],
+    [...stale],
+  ];
+  return isEqual(contextOf(last.scene.frame, last.terms), contextOf(frame, terms));
+}
+
+/**
+ * Labels are placed in order of importance, and each adds its box to `taken`.
+ * @param {Scene} scene
+ * @param {{ scene: Scene, terms: Terms, servers: Shape[] }} [last] the previous frame's parts
+ */
+function buildFixedParts(scene, last) {
+  const { frame, plan } = scene;
+  const terms = termsOf(frame);
+  // An event changes one server at most, and the frame keeps the objects of the others.
+  const kept = last && hasSameContext(last, frame, terms) ? last : undefined;
+  const routes = routesOf(scene, terms);
+  const logs = serverLogs(scene);
+  const taken = [...plan.taken, ...logs.boxes];
+  const above = [
+    ...logs.shapes,
+    ...islandLabels(scene, taken),
+    ...noteShapes(scene, taken),
+    ...groupLabels(scene, routes, taken),
+    ...messageLabelShapes(routes, scene, taken),
+  ];
+  return {
+    scene,
+    terms,
+    routes,
+    below: [
+      ...islandShapes(scene),
+      ...groupShapes(scene),
+      linksShape(scene),
+      ...frame.clients.flatMap((client) => clientShapes(client, scene)),
+    ],
+    timers: frame.nodes.flatMap((node) => timerRing(node, scene, terms) ?? []),
+    servers: frame.nodes.map((node, n) =>
+      kept?.scene.frame.nodes[n] === node ? kept.servers[n] : serverShape(node, scene, terms),
+    ),
+    above,
+    timeout: timerLabel(scene, taken),
+    taken,
+    showsAllLogs: logs.isComplete,
+  };
+}

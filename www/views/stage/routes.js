@@ -1,0 +1,172 @@
+// Computes the route of each message. A route avoids the servers' terms and logs, and
+// a message that the partition drops ends on the red line.
+
+import {
+  curveBetween,
+  distance,
+  lerp,
+  overlap,
+  pointAt,
+  pointsAlong,
+  squareAround,
+} from "../draw/geometry.js";
+import { boxAt, isFree } from "../draw/labels.js";
+import { crossingAt } from "./border.js";
+import { boxOf, headOf, isServer, positionOf } from "./layout.js";
+
+/** @import { MessageFrame } from "../../engine/types" */
+/** @import { Terms } from "../../engine/terms.js" */
+/** @import { Curve, Point } from "../draw/geometry.js" */
+/** @import { Layout } from "./layout.js" */
+/** @import { Scene } from "./scene.js" */
+
+/**
+ * @typedef {object} Route
+ * @property {MessageFrame} message
+ * @property {Curve} path
+ * @property {number} end the fraction of the path that the message will cover
+ * @property {string} tone the class for its colour
+ */
+
+/** The number of straight pieces that approximate a path. */
+const PIECES = 32;
+/** How far to pull a path towards the centre of the ring, straightest first. */
+const BENDS = [0, 0.3, 0.6, 0.9, 1.2];
+
+/** The curvatures to try for a path to or from a client, straightest first. */
+const BOWS = [0, 40, -40, 80, -80, 125, -125, 180, -180, 240, -240];
+/** How far along its path a lost message disappears, on a cut link and on a lossy one. */
+const LOST_AT = { cut: 0.5, loss: 0.74 };
+/** How far a message gets if the border is right next to its sender. A shorter arrow would have no direction. */
+const MIN_FLIGHT = 0.15;
+/** The space between a server's halo and an arrow, in pixels. */
+const CLEARANCE = 4;
+
+/**
+ * Caches each link's path, and how far along it the border is.
+ * @type {WeakMap<Layout, Map<string, { path: Curve, border: number | null }>>}
+ */
+const known = new WeakMap();
+
+/**
+ * @param {Scene} scene
+ * @param {Terms} terms
+ * @returns {Route[]}
+ */
+export function routesOf({ frame, plan }, terms) {
+  const cut = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
+  return frame.messages.map((message) => {
+    const { from, to, lost, family, term } = message;
+    const { path, border } = linkOf(from, to, plan);
+    const lostAt = lost && cut.has(`${from}-${to}`) ? (border ?? LOST_AT.cut) : LOST_AT.loss;
+    const tone = family === "client" ? "request" : terms.current.has(term) ? "current" : "old";
+    return { message, path, end: lost ? lostAt : 1, tone };
+  });
+}
+
+/**
+ * Returns the path between two servers or clients, and how far along it the border is.
+ * @param {string} from
+ * @param {string} to
+ * @param {Layout} plan
+ */
+export function linkOf(from, to, plan) {
+  const links = known.get(plan) ?? new Map();
+  if (links.size === 0) known.set(plan, links);
+  const key = `${from}-${to}`;
+  /** @type {ReturnType<typeof newLink>} */
+  const link = links.get(key) ?? newLink(from, to, plan);
+  links.set(key, link);
+  return link;
+}
+
+/**
+ * @param {string} from
+ * @param {string} to
+ * @param {Layout} plan
+ */
+function newLink(from, to, plan) {
+  const attached = [from, to].filter(isServer).flatMap((name) => {
+    const { x, y } = positionOf(plan, name);
+    const spaces = [plan.term, plan.log].flatMap((space) => space ?? []);
+    return spaces.map((space) =>
+      boxAt({ w: Math.min(space.w * 0.8, space.size * 5), h: space.h }, { x, y: y + space.y }),
+    );
+  });
+  const whole =
+    isServer(from) && isServer(to) ? pathPastServers(from, to, plan) : pathOfClient(from, to, plan);
+  const steps = Array.from({ length: PIECES + 1 }, (_, n) => n / PIECES);
+  const clear = steps.filter(
+    (t) => !attached.some((box) => overlap(squareAround(pointAt(whole, t), CLEARANCE), box)),
+  );
+  const path = clear.length > PIECES / 3 ? section(whole, clear[0], clear[clear.length - 1]) : whole;
+  for (const t of steps.slice(1)) {
+    const share = crossingAt(plan.border, pointAt(path, t - 1 / PIECES), pointAt(path, t));
+    if (share !== null) return { path, border: Math.max(t - (1 - share) / PIECES, MIN_FLIGHT) };
+  }
+  return { path, border: null };
+}
+
+/**
+ * Returns the path between two servers. On a crowded ring it bends inwards, to get past the servers between.
+ * @param {string} from
+ * @param {string} to
+ * @param {Layout} plan
+ */
+function pathPastServers(from, to, plan) {
+  const gap = plan.halo + CLEARANCE;
+  const straight = curveBetween(positionOf(plan, from), positionOf(plan, to), gap, gap);
+  const others = [...plan.positions].filter(([name]) => isServer(name) && name !== from && name !== to);
+  const isClear = (/** @type {Curve} */ path) =>
+    pointsAlong(path).every((point) => others.every(([, server]) => distance(point, server) > plan.halo));
+  const bent = BENDS.map((bend) => ({ ...straight, c: lerp(straight.c, plan.centre, bend) }));
+  return bent.find(isClear) ?? straight;
+}
+
+/**
+ * Returns the path to or from a client. It curves around the other servers and clients.
+ * @param {string} from
+ * @param {string} to
+ * @param {Layout} plan
+ */
+function pathOfClient(from, to, plan) {
+  const head = headOf(plan);
+  const others = [...plan.positions.keys()].filter((name) => name !== from && name !== to);
+  const obstacles = others.map((name) => boxOf(plan, name));
+  const isHit = (/** @type {Point} */ point) => !isFree(squareAround(point, head), obstacles, plan);
+  const start = positionOf(plan, from);
+  const end = positionOf(plan, to);
+  const paths = BOWS.map((bow) =>
+    curveBetween(start, end, gapAt(from, to, plan), gapAt(to, from, plan), bow),
+  );
+  const hits = paths.map((path) => pointsAlong(path).filter(isHit).length);
+  return paths[hits.indexOf(Math.min(...hits))];
+}
+
+/**
+ * Returns the distance from the centre of a server or client to where a path starts or ends.
+ * @param {string} place
+ * @param {string} other
+ * @param {Layout} plan
+ */
+function gapAt(place, other, plan) {
+  if (isServer(place)) return plan.halo + CLEARANCE;
+  const here = positionOf(plan, place);
+  const there = positionOf(plan, other);
+  const long = distance(here, there) || 1;
+  const across = ((plan.client.w / 2 + 6) * long) / Math.abs(there.x - here.x);
+  const down = ((plan.client.h / 2 + 6) * long) / Math.abs(there.y - here.y);
+  return Math.min(across, down, long / 2.5);
+}
+
+/**
+ * Returns the part of a curve from t0 to t1.
+ * @param {Curve} curve
+ * @param {number} t0
+ * @param {number} t1
+ * @returns {Curve}
+ */
+function section(curve, t0, t1) {
+  const c = lerp(lerp(curve.a, curve.c, t0), lerp(curve.c, curve.b, t0), t1);
+  return { a: pointAt(curve, t0), c, b: pointAt(curve, t1) };
+}

@@ -1,0 +1,351 @@
+// The stage element, which shows the servers on a ring, the clients outside it, and messages as arrows. It
+// emits events when the user clicks something or drags across links to cut them.
+
+import { BaseElement, css, define, html } from "../../ui/element.js";
+import { base } from "../../ui/styles.js";
+import { isEqual } from "../draw/equal.js";
+import { distance, segmentsCross } from "../draw/geometry.js";
+import { isAnswer } from "../player/story/picture-answers.js";
+import { layout, layoutKey, positionOf } from "./layout.js";
+import { fixedParts, picture } from "./picture.js";
+import { STORY } from "./presets.js";
+import { stageStyles } from "./stage-styles.js";
+import { draw } from "./svg.js";
+
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Layout } from "./layout.js" */
+/** @import { Point } from "../draw/geometry.js" */
+
+/**
+ * @typedef
+ *   {{ frame: Frame, info: Info, at: number, still: boolean, pointOfView?: import("../../engine/point-of-view.js").PointOfView | null, won?: string | null, hintsAtCuts?: boolean, isMoving?: boolean }}
+ *   StageView `won` is the server that a solved puzzle is about
+ */
+
+/** A pointer that moves less than this many pixels counts as a click. */
+const DRAG = 8;
+
+export class Stage extends BaseElement {
+  static properties = {
+    preset: {
+      attribute: false,
+      hasChanged: (/** @type {unknown} */ a, /** @type {unknown} */ b) => !isEqual(a, b),
+    },
+  };
+
+  static styles = [
+    base,
+    css`
+      :host {
+        position: relative;
+        overflow: hidden;
+        contain: paint;
+      }
+      /* A figure dims what its host page isn't pointing at, and hides idle clients until somebody may want one. */
+      :host([dims]) #shapes > :not(.looked, :has(.looked)) {
+        opacity: 0.35;
+      }
+      :host([dims]) #shapes .server.looked .halo {
+        stroke-dasharray: none;
+      }
+      :host([quiet]:not(:hover, :focus-within)) #shapes .client.unused:not(.looked) {
+        opacity: 0;
+      }
+      /* Forced colours don't apply to shapes, so they keep the background that their colours were chosen for. */
+      @media (forced-colors: active) {
+        :host {
+          forced-color-adjust: none;
+          background: var(--ground);
+        }
+      }
+    `,
+    stageStyles,
+  ];
+
+  /** @type {StageView | null} */
+  view = null;
+  /** @type {import("./scene.js").Scene | null} what was drawn last */
+  scene = null;
+  /** @type {Layout | null} */
+  plan = null;
+  /** What `plan` depends on, other than the size. */
+  planKey = "";
+  size = { width: 0, height: 0 };
+  /** True if the run is read-only, so that links can't be cut. */
+  fixed = false;
+  /** @type {string | null} */
+  pointedAt = null;
+  /**
+   * The line that the user is drawing to cut the network.
+   * @type {Point[]}
+   */
+  stroke = [];
+  drawing = false;
+  /** False if any log doesn't fit next to its server. */
+  showsAllLogs = true;
+  /**
+   * The font sizes of the surrounding page.
+   * @type {number[] | undefined}
+   */
+  type = undefined;
+  measured = /** @type {Element} */ (this);
+
+  constructor() {
+    super();
+    this.preset = STORY;
+  }
+
+  render() {
+    return html`
+      <svg translate="no" role="group" aria-label="Servers, clients and messages in flight"
+        @click=${this.onClick} @keydown=${this.onKey} @contextmenu=${this.onContext}
+        @pointerdown=${this.onPress} @pointermove=${this.onMove} @pointerup=${this.onRelease} @pointercancel=${this.onCancel}
+        @focusin=${this.onPoint} @focusout=${this.onPoint} @pointerover=${this.onPoint} @pointerleave=${this.onPoint}>
+        <g id="shapes"></g>
+      </svg>`;
+  }
+
+  updated() {
+    this.measure();
+  }
+
+  measure() {
+    this.plan = null;
+    this.size = { width: this.clientWidth, height: this.clientHeight };
+    const look = getComputedStyle(this);
+    const type = [1, 2, 3, 4].map((n) => Number.parseFloat(look.getPropertyValue(`--s${n}`)));
+    // Fall back to the layout's defaults if the page doesn't define font sizes.
+    this.type = type[3] ? type : undefined;
+    const { width, height } = this.size;
+    this.renderRoot.querySelector("svg")?.setAttribute("viewBox", `0 0 ${width} ${height}`);
+    this.draw();
+  }
+
+  /** @param {StageView} view */
+  show(view) {
+    if (this.view && isSameView(view, this.view)) return;
+    this.view = view;
+    this.toggleAttribute("violated", view.frame.isHarmed === true);
+    this.draw();
+  }
+
+  draw() {
+    const ground = this.renderRoot.querySelector("#shapes");
+    const { view } = this;
+    // Use the cached size, because measuring the element would force a layout.
+    const { width, height } = this.size;
+    if (!ground || !view || width < 40 || height < 40) return;
+    const plan = this.planFor(view);
+    this.plan = plan;
+    // Removing the focused shape fires an event that would re-enter this method.
+    if (this.drawing) return;
+    this.drawing = true;
+    const { activeElement } = this.renderRoot;
+    const held = activeElement?.getAttribute("data-target") ?? null;
+    const { pointedAt: focus } = this;
+    const stroke = this.isStroke ? this.stroke : [];
+    const crossed = linksCrossed(plan, view.frame, stroke);
+    const scene = {
+      ...view,
+      plan,
+      focus,
+      held,
+      stroke,
+      crossed: crossed.join(" "),
+      isFixed: this.fixed || this.inert,
+    };
+    const { messages = [] } = this.scene?.frame ?? {};
+    this.scene = scene;
+    const shapes = picture(scene);
+    this.showsAllLogs = !this.preset.logs || fixedParts(scene).showsAllLogs;
+    this.texts.during(() => draw(ground, shapes));
+    this.drawing = false;
+
+    // The focus passes from a message that has arrived to its recipient, and from Retry to its client.
+    if (activeElement?.isConnected === false)
+      this.focusOn(
+        activeElement.getAttribute("data-client") ?? messages.find(({ id }) => `m${id}` === held)?.to,
+      );
+  }
+
+  /**
+   * @param {StageView} view
+   * @returns {Layout}
+   */
+  planFor({ frame, info: { seats } }) {
+    const key = layoutKey(frame, this.preset, seats);
+    if (this.plan && key === this.planKey) return this.plan;
+
+    this.planKey = key;
+    return layout(frame, this.preset, this.size.width, this.size.height, { type: this.type, seats });
+  }
+
+  /** @param {string} [endpoint] a server or a client */
+  focusOn(endpoint) {
+    const shape = endpoint ? this.renderRoot.querySelector(`[data-target="${endpoint}"]`) : null;
+    if (shape instanceof SVGElement) shape.focus();
+  }
+
+  /** @param {Event} event */
+  targetOf(event) {
+    const element = event.target instanceof Element ? event.target.closest("[data-target]") : null;
+    return element?.getAttribute("data-target") ?? null;
+  }
+
+  /** @param {Event} event */
+  onPoint(event) {
+    const target = ["focusout", "pointerleave"].includes(event.type) ? null : this.targetOf(event);
+    if (target === this.pointedAt) return;
+    this.pointedAt = target;
+    this.draw();
+  }
+
+  /**
+   * Requests the action of a button such as Retry. Returns false if the event isn't on one.
+   * @param {Event} event
+   */
+  pressButton({ target }) {
+    const line =
+      target instanceof Element ? target.closest("[data-action]")?.getAttribute("data-action") : null;
+    if (line) this.dispatchEvent(new CustomEvent("action", { detail: line, bubbles: true }));
+    return Boolean(line);
+  }
+
+  /** @param {MouseEvent} event */
+  onClick(event) {
+    if (this.pressButton(event)) return;
+    const target = this.targetOf(event);
+    if (target && event.target instanceof Element && event.target.closest(".hint")) this.slice([target]);
+    else if (target)
+      this.ask(target, event.target, event.detail === 0 ? null : { x: event.clientX, y: event.clientY });
+  }
+
+  /** @param {MouseEvent} event */
+  onContext(event) {
+    event.preventDefault();
+    const target = this.targetOf(event) ?? "";
+    // Log entries don't have a menu.
+    const place = isAnswer(target) ? "" : target;
+    this.ask(place, event.target, { x: event.clientX, y: event.clientY }, true);
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey(event) {
+    const target = this.targetOf(event);
+    if ((event.key !== "Enter" && event.key !== " ") || !(target || this.pressButton(event))) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (!target) return;
+    const isCut = this.view?.frame.cuts.some(({ from, to }) =>
+      [`${from}-${to}`, `${to}-${from}`].includes(target),
+    );
+    if (target.includes("-") && !isCut && !this.fixed) this.slice([target]);
+    else this.ask(target, event.target, null);
+  }
+
+  /**
+   * Requests the menu for a target.
+   * @param {string} target
+   * @param {EventTarget | null} origin
+   * @param {Point | null} point null for the keyboard, which opens the menu below the element
+   * @param {boolean} [menu] true to open the menu even if the target is an answer
+   */
+  ask(target, origin, point, menu = false) {
+    const element = origin instanceof Element ? (origin.closest("[data-target]") ?? origin) : this;
+    const box = element.getBoundingClientRect();
+    const at = point ?? { x: box.x + box.width / 2, y: box.y + box.height * 0.8 };
+    // Focus only needs restoring if the menu was opened with the keyboard.
+    const detail = { target, at, menu, element: target && !point ? element : null };
+    this.dispatchEvent(new CustomEvent("ask", { detail, bubbles: true, composed: true }));
+  }
+
+  /**
+   * @param {PointerEvent} event
+   * @returns {Point}
+   */
+  pointOf(event) {
+    const box = this.getBoundingClientRect();
+    // The stage may be scaled up, for example on a slide.
+    const scale = this.size.width / box.width;
+    return { x: (event.clientX - box.x) * scale, y: (event.clientY - box.y) * scale };
+  }
+
+  /** True if the pointer has moved too far to count as a click. */
+  get isStroke() {
+    const [start] = this.stroke;
+    return this.stroke.some((point) => distance(start, point) > DRAG);
+  }
+
+  /** @param {PointerEvent} event */
+  onPress(event) {
+    if (this.fixed || event.button !== 0 || (this.targetOf(event) && !this.targetOf(event)?.includes("-")))
+      return;
+    this.stroke = [this.pointOf(event)];
+    this.dispatchEvent(new CustomEvent("press", { bubbles: true, composed: true }));
+  }
+
+  /** @param {PointerEvent} event */
+  onMove(event) {
+    if (!this.stroke.length) return;
+    this.stroke.push(this.pointOf(event));
+    if (!this.isStroke) return;
+    if (event.target instanceof Element && !event.target.hasPointerCapture(event.pointerId))
+      this.renderRoot.querySelector("svg")?.setPointerCapture(event.pointerId);
+    // Redraw, so that crossed links turn red before the user lets go.
+    this.draw();
+  }
+
+  /** @param {PointerEvent} event */
+  onRelease(event) {
+    if (this.stroke.length) this.stroke.push(this.pointOf(event));
+    const { plan, view } = this;
+    const links = plan && view && this.isStroke ? linksCrossed(plan, view.frame, this.stroke) : [];
+    this.onCancel();
+    this.slice(links);
+  }
+
+  onCancel() {
+    if (!this.stroke.length) return;
+    this.stroke = [];
+    this.draw();
+    this.dispatchEvent(new CustomEvent("lift", { bubbles: true, composed: true }));
+  }
+
+  /**
+   * Requests that links be cut.
+   * @param {string[]} links
+   */
+  slice(links) {
+    const detail = links.map((link) => link.split("-"));
+    if (links.length) this.dispatchEvent(new CustomEvent("slice", { detail, bubbles: true, composed: true }));
+  }
+}
+
+/**
+ * Whether two views would be drawn alike. Frames are never changed in place.
+ * @param {StageView} a
+ * @param {StageView} b
+ */
+function isSameView(a, b) {
+  const keys = /** @type {(keyof StageView)[]} */ (Object.keys({ ...a, ...b }));
+  return keys.every((key) => a[key] === b[key]);
+}
+
+/**
+ * Returns the links that a stroke crosses, such as `n1-n2`.
+ * @param {Layout} plan
+ * @param {Pick<Frame, "nodes">} frame
+ * @param {Point[]} stroke
+ */
+export function linksCrossed(plan, { nodes }, stroke) {
+  const isCut = (/** @type {Point} */ a, /** @type {Point} */ b) =>
+    stroke.some((point, n) => n > 0 && segmentsCross(a, b, stroke[n - 1], point));
+  return nodes.flatMap(({ name: a }, n) =>
+    nodes
+      .slice(n + 1)
+      .filter(({ name: b }) => isCut(positionOf(plan, a), positionOf(plan, b)))
+      .map(({ name: b }) => `${a}-${b}`),
+  );
+}
+
+define("playground-stage", Stage);

@@ -1,0 +1,553 @@
+// The timeline by server, which shows the whole run to scale: who led when, the commits, a pin for every action, and the
+// partitions. Dragging across it moves through time.
+//
+// With the `compact` attribute, it only shows leaders and crashes, and labels the latest moments instead of an axis.
+
+import { guard } from "lit/directives/guard.js";
+import { drag } from "../../ui/drag.js";
+import { BaseElement, css, define, html, nothing, svg } from "../../ui/element.js";
+import { formatPosition, formatSeconds } from "../../ui/format.js";
+import { base } from "../../ui/styles.js";
+import { textWidth } from "../draw/labels.js";
+import { stepOf } from "./axis.js";
+import { momentsOf, PACE, placeOfMoment, positionOf, timeAt } from "./moments.js";
+import { commitsOf, extentOf, mergeLabels, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
+import { lanesOf, rankOf, termText } from "./window.js";
+
+/** @import { Info, TimelineWindow } from "../../engine/types" */
+/** @import { Player, Scale } from "../player/player.js" */
+/** @import { Moment } from "./moments.js" */
+
+/**
+ * The timeline's geometry. `x` converts a time or event number to pixels, and `y` gives the middle of a lane.
+ * @typedef {object} Geometry
+ * @property {Scale} scale
+ * @property {number} extent
+ * @property {number} count the number of lanes
+ * @property {number} row the height of a lane
+ * @property {number} top
+ * @property {number} bottom
+ * @property {number} left where the lanes begin, after their names
+ * @property {number} right
+ * @property {string[]} names each lane's server
+ * @property {number} bar the thickness of a leader's bar
+ * @property {Moment[]} moments the moments on a compact timeline
+ * @property {(at: number) => number} x
+ * @property {(share: number) => number} at the time or event number at a fraction of the lanes' width
+ * @property {(lane: number) => number} y
+ */
+
+/**
+ * @typedef {object} Marks
+ * @property {{ x: number, lane: number }[]} commits
+ * @property {(ReturnType<typeof pinOf> & { x: number })[]} pins
+ */
+
+/** The minimum room for the servers' names, and the room for the pins' labels and the axis, in pixels. */
+const LEFT = 26;
+const TOP = 24;
+const AXIS = 22;
+/** The height that a lane needs for its name, and its maximum height, in pixels. */
+const NAMED_ROW = 12;
+const MAX_ROW = 48;
+/** The maximum thickness of a leader's bar, and the thickness that it needs for a label, in pixels. */
+const BAR = { full: 15, compact: 9, labelled: 14 };
+/** The share of a compact lane that a leader's bar may fill. */
+const COMPACT_BAR_SHARE = 0.6;
+/** How far the playhead extends above the lanes, in pixels. */
+const PLAYHEAD_RISE = { full: 4, compact: 8 };
+/** The height of a compact timeline's lanes: normally, and for a large cluster. In pixels. */
+const COMPACT_HEIGHT = { small: 60, large: 75 };
+const LARGE_CLUSTER = 5;
+const FONT = 14;
+/** The role number of a server that is trying to become leader. */
+const SEEKING = 1;
+/** The room after a server's name, in pixels. It also allows for the name's bold type. */
+const NAME_GAP = 12;
+
+const styles = css`
+  :host {
+    font-size: var(--s1);
+  }
+  :host(:not([compact])) {
+    align-content: center;
+  }
+  svg {
+    display: block;
+    width: 100%;
+    overflow: visible;
+  }
+  div {
+    cursor: ew-resize;
+    touch-action: pan-y;
+    border-radius: 4px;
+    user-select: none;
+    -webkit-user-select: none;
+  }
+  text {
+    fill: var(--ink);
+    font-weight: 650;
+    text-anchor: middle;
+    font-variant-numeric: tabular-nums;
+  }
+  .name,
+  .term {
+    text-anchor: start;
+    dominant-baseline: central;
+  }
+  .term {
+    fill: var(--on-now);
+  }
+  .tick {
+    fill: var(--dim);
+    font-weight: 400;
+  }
+  .lane {
+    stroke: var(--line);
+    stroke-width: 1.5;
+  }
+  .played {
+    stroke: var(--edge);
+    stroke-width: 1.5;
+  }
+  .led {
+    fill: var(--past);
+  }
+  .leads {
+    fill: var(--now);
+  }
+  .seeks {
+    stroke: var(--past);
+    stroke-dasharray: 2 2;
+  }
+  .gap {
+    stroke: var(--ground);
+    stroke-width: 3;
+  }
+  .down {
+    stroke: var(--red);
+    stroke-width: 2;
+    stroke-dasharray: 2 4;
+  }
+  .partition {
+    fill: var(--red);
+    opacity: 0.07;
+  }
+  .partition.minority {
+    opacity: 0.13;
+  }
+  .divide {
+    stroke: var(--red);
+    stroke-width: 1.3;
+    stroke-dasharray: 3 4;
+  }
+  .commit {
+    fill: var(--data);
+    stroke: var(--data-edge);
+  }
+  .pin {
+    stroke: var(--ink);
+    stroke-width: 1.2;
+  }
+  .pin circle {
+    fill: var(--ink);
+    stroke: var(--ground);
+  }
+  .pin.fault {
+    stroke: var(--red);
+  }
+  .fault circle,
+  text.fault {
+    fill: var(--red);
+  }
+  .playhead line {
+    stroke: var(--ink);
+    stroke-width: 2;
+  }
+  .playhead circle {
+    fill: var(--ink);
+  }
+
+  :host([compact]) {
+    position: relative;
+  } /* the playhead overlaps the stage */
+  :host([compact]) svg {
+    height: var(--height);
+  }
+  .moment line {
+    stroke: var(--line);
+    stroke-width: 1.5;
+  }
+  .moment text {
+    font-weight: 400;
+    text-anchor: start;
+  }
+  .moment .later {
+    fill: var(--dim);
+  }
+  .moment text.fault {
+    font-weight: 650;
+  }
+  @container (width < 520px) or (height < 520px) or ((width < 900px) and (orientation: portrait)) {
+    :host([compact]) svg {
+      height: 45px;
+    }
+    .moment text {
+      display: none;
+    }
+    /* Unlike a figure, the page has room for five names and for every third label. */
+    :host([labelled]) {
+      padding-bottom: 12px;
+    }
+    :host([compact][labelled]) svg {
+      height: calc(min(var(--lanes), 5) * 12px);
+    }
+    :host([labelled]) .moment .spaced {
+      display: initial;
+    }
+  }
+`;
+
+export class Overview extends BaseElement {
+  static properties = {
+    player: { attribute: false },
+    stamp: { attribute: false },
+    width: { attribute: false },
+    height: { attribute: false },
+    clock: { attribute: false },
+    compact: { type: Boolean },
+  };
+
+  static styles = [base, styles];
+
+  measured = /** @type {Element} */ (this);
+  /** The number of lanes at the last measurement. */
+  measuredLanes = 0;
+
+  constructor() {
+    super();
+    /** @type {Player | null} */
+    this.player = null;
+    this.stamp = 0;
+    this.width = 0;
+    /** The height that the styles give to the element, or to the lanes of a compact timeline. */
+    this.height = 0;
+    this.compact = false;
+    /**
+     * Formats a moment's wall-clock time, for runs that can be compared with other records.
+     * @type {((at: number) => string) | null}
+     */
+    this.clock = null;
+  }
+
+  /** @returns {HTMLElement | null} */
+  get slider() {
+    return this.renderRoot.querySelector("[role=slider]");
+  }
+
+  measure() {
+    const { clientWidth = 0, clientHeight = 0 } = this.slider ?? {};
+    this.width = clientWidth;
+    this.height = this.compact ? clientHeight : this.clientHeight;
+  }
+
+  updated() {
+    const lanes = this.slider ? (this.player?.frame?.nodes.length ?? 0) : 0;
+    if (lanes !== this.measuredLanes) this.measure();
+    this.measuredLanes = lanes;
+  }
+
+  /** @returns {import("./futures-curve.js").Axis} */
+  get axis() {
+    const { x } = this.geometryOf(/** @type {Player} */ (this.player));
+    return { lanes: this.slider, placeOf: (at) => x(at) / Math.max(1, this.width) };
+  }
+
+  /**
+   * @param {Player} player
+   * @returns {Geometry}
+   */
+  geometryOf(player) {
+    const { compact, width } = this;
+    const { scale, visited, frame } = player;
+    const count = frame?.nodes.length ?? 1;
+    const end = visited[scale];
+    const extent = extentOf(scale, end);
+    const moments = compact ? momentsOf(player) : [];
+    const shareOf = (/** @type {number} */ at) =>
+      compact ? positionOf(moments, at, PACE[scale], end) : at / extent;
+    const top = compact ? 0 : TOP;
+    const row = this.rowHeight(count);
+    // A real cluster's servers have their own names, which need more room.
+    const labels = player.info?.labels ?? [];
+    const names = Array.from({ length: count }, (_, lane) => labels[lane] ?? `n${lane + 1}`);
+    const left = Math.max(LEFT, ...labels.map((label) => Math.ceil(textWidth(label, FONT)) + NAME_GAP));
+    return {
+      scale,
+      extent,
+      count,
+      row,
+      top,
+      moments,
+      bottom: top + count * row,
+      left,
+      right: width,
+      names,
+      bar: compact ? Math.min(BAR.compact, row * COMPACT_BAR_SHARE) : Math.min(BAR.full, row - 1),
+      x: (at) => left + Math.round(shareOf(at) * (width - left) * 2) / 2,
+      at: (share) => (compact ? timeAt(moments, share, PACE[scale], end) : share * extent),
+      y: (lane) => top + (lane + 0.5) * row,
+    };
+  }
+
+  /** @param {number} count the number of lanes */
+  rowHeight(count) {
+    if (this.compact) return this.height / count;
+    return Math.max(1, Math.min(MAX_ROW, (this.height - TOP - AXIS) / count));
+  }
+
+  render() {
+    const { player, width, compact } = this;
+    if (!player?.frame || !player.window || !player.info) return nothing;
+    const { cursor, scale, window, info } = player;
+    const geometry = this.geometryOf(player);
+    const { count } = geometry;
+    // Clock times add a second row of labels, which uses the space that taller lanes would need.
+    const height = count >= LARGE_CLUSTER && !this.clock ? COMPACT_HEIGHT.large : COMPACT_HEIGHT.small;
+    const parts = () => [
+      compact
+        ? this.renderCompact(geometry, player, window, info)
+        : this.renderFull(geometry, player, window, info),
+      renderPlayhead(geometry, cursor, compact ? PLAYHEAD_RISE.compact : PLAYHEAD_RISE.full),
+    ];
+    return html`
+      <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move between ${compact ? "moments" : "events"}" aria-valuemin="0" aria-valuemax=${Math.max(1, player.visited[scale])}
+        aria-valuenow=${cursor} aria-valuetext=${formatPosition(scale, cursor)} .style=${`--lanes:${count};--height:${height}px`} @pointerdown=${this.onPress}>
+        <svg height=${compact ? nothing : geometry.bottom + AXIS} aria-hidden="true" translate="no">${width > 0 ? parts() : nothing}</svg>
+      </div>`;
+  }
+
+  /**
+   * @param {Geometry} geometry
+   * @param {Player} player
+   * @param {TimelineWindow} window
+   * @param {Info} info
+   */
+  renderFull(geometry, { visited, scale, cursor, moving, edition }, window, info) {
+    const { width, height } = this;
+    const end = visited[scale];
+    // During playback most frames move the run's end by less than a pixel, so only the playhead is redrawn.
+    const version = moving ? `${Math.round(geometry.x(end))} ${window.actions.length}` : `${edition}`;
+    return [
+      guard([version, geometry.extent, width, height], () => renderHistory(geometry, window, info, end)),
+      renderAxis(geometry, cursor),
+    ];
+  }
+
+  /**
+   * @param {Geometry} geometry
+   * @param {Player} player
+   * @param {TimelineWindow} window
+   * @param {Info} info
+   */
+  renderCompact(geometry, { visited, scale, cursor }, window, info) {
+    const end = visited[scale];
+    return [
+      renderMoments(geometry, cursor, this.clock),
+      renderLanes(geometry, end),
+      renderRoles(geometry, window, info, end, null),
+    ];
+  }
+
+  /** @param {PointerEvent} press */
+  onPress(press) {
+    const { player, slider } = this;
+    if (!player || !slider) return;
+    const box = slider.getBoundingClientRect();
+    // The axis stays fixed during the drag.
+    const { at, scale, left: inset } = this.geometryOf(player);
+    const left = box.x + (inset * box.width) / this.width; // the page may be zoomed
+    drag(press, ({ clientX }) =>
+      this.bubble("scrub", Math.min(player.visited[scale], at((clientX - left) / (box.right - left)))),
+    );
+  }
+}
+
+/**
+ * Renders a line and a label for each moment of a compact timeline.
+ * @param {Geometry} geometry
+ * @param {number} cursor
+ * @param {Overview["clock"]} clock
+ */
+function renderMoments({ moments, bottom, left, right }, cursor, clock) {
+  return moments.map(({ at, text, isFailure }, n) => {
+    const x = left + placeOfMoment(n) * (right - left);
+    const look = at > cursor ? "later" : isFailure ? "fault" : "";
+    // A narrow timeline only shows the last label, and the one three steps before it if that doesn't run into it.
+    const hasRoom =
+      textWidth(text, FONT) + NAME_GAP <= (placeOfMoment(3) - placeOfMoment(0)) * (right - left);
+    const isSpaced = n === moments.length - 1 || (n === moments.length - 4 && hasRoom);
+    return svg`
+      <g class="moment">
+        <line x1=${x} x2=${x} y1="-4" y2=${bottom}></line>
+        <text class="${look} ${isSpaced ? "spaced" : ""}" x=${x} y=${bottom} dy="1.3em">${text}</text>
+        ${clock ? svg`<text class="later" x=${x} y=${bottom} dy="2.6em">${clock(at)}</text>` : nothing}
+      </g>`;
+  });
+}
+
+/**
+ * Renders everything but the playhead and the axis.
+ * @param {Geometry} geometry
+ * @param {TimelineWindow} window
+ * @param {Info} info
+ * @param {number} end how far the run has been played
+ */
+function renderHistory(geometry, window, info, end) {
+  const marks = { commits: commitsOf(window, geometry.x), pins: pinsOf(geometry, window) };
+  return [
+    renderPartitions(geometry, window, end),
+    renderLanes(geometry, end),
+    renderRoles(geometry, window, info, end, marks),
+    renderCommits(geometry, marks),
+    renderPins(geometry, marks),
+  ];
+}
+
+/**
+ * @param {Geometry} geometry
+ * @param {number} end how far the run has been played
+ */
+function renderLanes({ count, row, right, names, x, y }, end) {
+  const namedEvery = Math.ceil(NAMED_ROW / row);
+  return Array.from({ length: count }, (_, lane) => {
+    const hasName = lane % namedEvery === 0;
+    return svg`
+      <text class="name" y=${y(lane)}>${hasName ? names[lane] : ""}</text>
+      <line class="lane" x1=${x(end)} x2=${right} y1=${y(lane)} y2=${y(lane)}></line>
+      <line class="played" x1=${x(0)} x2=${x(end)} y1=${y(lane)} y2=${y(lane)}></line>`;
+  });
+}
+
+/**
+ * Renders the periods in which each server was leading, trying to lead, or down.
+ * @param {Geometry} geometry
+ * @param {TimelineWindow} window
+ * @param {Info} info
+ * @param {number} end
+ * @param {Marks | null} marks null on a compact timeline, which has no labels and doesn't show elections
+ */
+function renderRoles({ count, bar: height, x, y }, window, { protocol }, end, marks) {
+  const segments = lanesOf(window, end).filter(({ lane }) => lane < count);
+  const newest = segments.reduce((most, one) => (one.leads ? Math.max(most, rankOf(one)) : most), 0);
+  return segments.map(({ lane, from, to, term, owner, role, leads, isDown }) => {
+    const left = x(from);
+    const right = x(Math.min(to, end));
+    const middle = y(lane);
+    const across = (/** @type {string} */ look, thickness = 0) =>
+      svg`<line class=${look} stroke-width=${thickness || nothing} x1=${left} x2=${right} y1=${middle} y2=${middle}></line>`;
+    if (isDown) return [across("gap"), across("down")];
+    if (!leads) return marks && role === SEEKING ? across("seeks", height * 0.6) : nothing;
+    const label = `${protocol.term} ${termText(term, owner)}`;
+    const { commits = [], pins = [] } = marks ?? {};
+    const obstacles = [...commits, ...pins.filter((pin) => pin.lane === lane || pin.lane < 0)];
+    const places = obstacles.map((mark) => mark.x).sort((a, b) => a - b);
+    const start = height >= BAR.labelled ? roomOn([left, right], places, textWidth(label, FONT)) : null;
+    return svg`
+      <rect class=${rankOf({ term, owner }) === newest ? "leads" : "led"} x=${left} y=${middle - height / 2} width=${Math.max(1, right - left)} height=${height}></rect>
+      ${start === null ? nothing : svg`<text class="term" x=${start} y=${middle}>${label}</text>`}`;
+  });
+}
+
+/**
+ * Shades the lanes during each partition, more strongly on the smaller sides, with a line between neighbouring
+ * lanes that were separated.
+ * @param {Geometry} geometry
+ * @param {TimelineWindow} window
+ * @param {number} end
+ */
+function renderPartitions({ scale, count, row, x }, { actions }, end) {
+  return partitionsOf(actions, scale).map(({ from, to, groups }) => {
+    const left = x(from);
+    const right = x(to ?? end);
+    const sideOf = (/** @type {number} */ lane) => groups.find((group) => group.includes(`n${lane + 1}`));
+    return Array.from({ length: count }, (_, lane) => {
+      const top = TOP + lane * row;
+      const isMinority = 2 * (sideOf(lane)?.length ?? 0) <= count;
+      const isDivided = lane > 0 && sideOf(lane) !== sideOf(lane - 1);
+      return svg`
+        <rect class="partition ${isMinority ? "minority" : ""}" x=${left} y=${top} width=${Math.max(0, right - left)} height=${row}></rect>
+        ${isDivided ? svg`<line class="divide" x1=${left} x2=${right} y1=${top} y2=${top}></line>` : nothing}`;
+    });
+  });
+}
+
+/**
+ * @param {Geometry} geometry
+ * @param {TimelineWindow} window
+ */
+function pinsOf({ scale, x }, { actions }) {
+  const performed = actions.filter(({ refused }) => !refused);
+  return performed.map((action) => ({ ...pinOf(action), x: x(placeOf(action, scale)) }));
+}
+
+/**
+ * @param {Geometry} geometry
+ * @param {Marks} marks
+ */
+function renderCommits({ row, y }, { commits }) {
+  const size = Math.min(6, row / 2);
+  const sides = `l${size} ${size}l${-size} ${size}l${-size} ${-size}z`;
+  return svg`<path class="commit" d=${commits.map(({ x, lane }) => `M${x} ${y(lane) - size}${sides}`).join("")}></path>`;
+}
+
+/**
+ * @param {Geometry} geometry
+ * @param {Marks} marks
+ */
+function renderPins({ count, bottom, y }, { pins }) {
+  const distinct = new Map(pins.map((pin) => [`${Math.round(pin.x / 2)} ${pin.lane}`, pin]));
+  const labels = mergeLabels(pins, (text) => textWidth(text, FONT));
+  return [
+    Array.from(distinct.values(), ({ x, lane, isFault, spansLanes }) => {
+      const hasLane = lane >= 0 && lane < count;
+      return svg`
+        <g class="pin ${isFault ? "fault" : ""}">
+          <line x1=${x} x2=${x} y1=${TOP - 7} y2=${hasLane ? y(lane) : spansLanes ? bottom : TOP - 1}></line>
+          ${hasLane ? svg`<circle cx=${x} cy=${y(lane)} r="3.5"></circle>` : nothing}
+        </g>`;
+    }),
+    labels.map(
+      ({ x, label, isFault }) =>
+        svg`<text class=${isFault ? "fault" : ""} x=${x} y=${TOP - 11}>${label}</text>`,
+    ),
+  ];
+}
+
+/**
+ * Renders the axis, leaving out the ticks that the playhead's label would cover.
+ * @param {Geometry} geometry
+ * @param {number} cursor
+ */
+function renderAxis({ scale, extent, bottom, x }, cursor) {
+  const now = scale === "time" ? formatSeconds(cursor) : formatPosition(scale, cursor);
+  const half = textWidth(now, FONT) / 2;
+  const here = Math.max(half, Math.min(x(cursor), x(extent) - half));
+  const step = stepOf(scale, (extent * 100) / (x(extent) - x(0)));
+  const ticks = Array.from({ length: Math.floor((extent * 0.97) / step) + 1 }, (_, n) => n * step);
+  const labelOf = (/** @type {number} */ at) => (scale === "time" && at > 0 ? `${at / 1e6} s` : String(at));
+  return svg`
+    ${ticks.map((at) => svg`<text class="tick" x=${x(at)} y=${bottom + 17}>${Math.abs(x(at) - here) > half + 22 ? labelOf(at) : ""}</text>`)}
+    <text class="clock" x=${here} y=${bottom + 17}>${now}</text>`;
+}
+
+/**
+ * @param {Geometry} geometry
+ * @param {number} cursor
+ * @param {number} rise how far it extends above the lanes
+ */
+function renderPlayhead({ top, bottom, x }, cursor, rise) {
+  return svg`<g class="playhead" transform="translate(${x(cursor)})"><line y1=${top - rise} y2=${bottom + 3}></line><circle cy=${top - rise} r="4.5"></circle></g>`;
+}
+
+define("playground-overview", Overview);

@@ -1,0 +1,141 @@
+// The `attack` command, which searches for runs that break users' programs and prints a verdict for each.
+// Submissions are attacked one after another, each on all cores, and every result is written as soon as it's
+// known. Whatever happens to one submission, the others still get theirs.
+
+import { print, printError, printJsonItem } from "../../package/cli/output.js";
+import { createCsv } from "./csv.js";
+import { grade, unfinished } from "./grade.js";
+import { Journal } from "./journal.js";
+import { defaultTimeLimit, HELP, readOptions } from "./options.js";
+import { readSubmissions } from "./submissions.js";
+import { printReport, printTotals, progressOf, showProgress } from "./text.js";
+import { THREADS } from "./threads.js";
+
+/** @import { Grade, Settings } from "./grade.js" */
+/** @import { Options } from "./options.js" */
+/** @import { Submission } from "./submissions.js" */
+/** @import { Report } from "./text.js" */
+
+/**
+ * @typedef {object} Grading
+ * @property {Settings} settings
+ * @property {number} timeLimit the seconds that each submission gets, or 0
+ * @property {Journal | null} journal
+ * @property {AbortSignal} interruption
+ */
+
+const EXIT_CODES = { passed: 0, broken: 1, invalid: 2, unfinished: 2 };
+const SIGNALS = ["SIGINT", "SIGTERM"];
+
+/**
+ * Attacks each submission in turn. Returns the highest exit code.
+ * @param {string[]} args
+ * @param {string} version the package's version
+ */
+export async function attack(args, version) {
+  const options = readOptions(args);
+  if (!options) {
+    console.log(HELP);
+    return 0;
+  }
+  const { settings } = options;
+  const submissions = await readSubmissions(options.inputs, options.column);
+  const isClass = submissions.length > 1;
+  const timeLimit = options.timeLimit ?? (isClass ? defaultTimeLimit(settings) : 0);
+  const journal = options.resume === undefined ? null : new Journal(options.resume, settings, version);
+  const addRow = options.csv === undefined ? null : createCsv(options.csv, settings.findsHighest);
+  // A link has thousands of characters, which would bury a class's verdicts.
+  const showsLink = !isClass || !(addRow || process.stdout.isTTY);
+  warnAboutStages(options, submissions);
+
+  /** @type {Report[]} */
+  const reports = [];
+  const endedBy = await interruptibly(async (interruption) => {
+    for (const [n, submission] of submissions.entries()) {
+      const { file, name, isLink, remark } = submission;
+      const wasReached = !interruption.aborted;
+      const result = await gradeSubmission(submission, { settings, timeLimit, journal, interruption });
+      const report = { file, name, ...result, link: result.link && options.page + result.link };
+      if (remark) report.warnings = [{ line: 0, column: 0, message: `${remark}.` }, ...report.warnings];
+      showProgress("");
+      reports.push(report);
+      addRow?.(report);
+      if (options.json) printJsonItem(report, n, submissions.length);
+      else if (wasReached) printReport(report, { isLink, showsLink });
+    }
+  });
+  if (isClass && !options.json) printSummary(reports, options, showsLink);
+  // A shell only stops its own loop if the command dies of the signal.
+  if (endedBy) process.once("beforeExit", () => process.kill(process.pid, endedBy));
+  return reports.reduce((code, { verdict }) => Math.max(code, EXIT_CODES[verdict]), 0);
+}
+
+/**
+ * @param {Submission} submission
+ * @param {Grading} grading
+ * @returns {Promise<Grade>}
+ */
+async function gradeSubmission({ name, source, mistake }, { settings, timeLimit, journal, interruption }) {
+  if (source === undefined) return { ...unfinished(settings), verdict: "invalid", mistake };
+  const recorded = journal?.find(source);
+  if (recorded) return recorded;
+  if (interruption.aborted) return unfinished(settings);
+  const controller = new AbortController();
+  const stop = () => controller.abort();
+  const timer = timeLimit > 0 ? setTimeout(stop, 1000 * timeLimit) : undefined;
+  interruption.addEventListener("abort", stop);
+  const result = await grade(THREADS, source, settings, {
+    signal: controller.signal,
+    onProgress: progressOf(name),
+  });
+  interruption.removeEventListener("abort", stop);
+  clearTimeout(timer);
+  journal?.record(source, result);
+  return result;
+}
+
+/**
+ * Does some work, and lets it wind down if the user interrupts it. Returns the signal that did, if any.
+ * @param {(interruption: AbortSignal) => Promise<void>} work
+ * @returns {Promise<string | undefined>}
+ */
+async function interruptibly(work) {
+  const controller = new AbortController();
+  const interrupt = (/** @type {string} */ signal) => controller.abort(signal);
+  for (const signal of SIGNALS) process.once(signal, interrupt);
+  try {
+    await work(controller.signal);
+  } finally {
+    for (const signal of SIGNALS) process.off(signal, interrupt);
+  }
+  return controller.signal.reason;
+}
+
+/**
+ * Says which stage applies if the user may have expected another. A link's own stage is never used, because
+ * the student chose it.
+ * @param {Options} options
+ * @param {Submission[]} submissions
+ */
+function warnAboutStages({ stages, settings: { stage, findsHighest } }, submissions) {
+  if (stages > 1)
+    printError(`Only the last --stage counts, which is ${stage}. To try several, use --highest.`);
+  const other = submissions.find((submission) => submission.stage && submission.stage !== stage);
+  if (other && stages === 0 && !findsHighest)
+    printError(
+      `Attacking at stage ${stage}, although ${other.name} was made at ${other.stage}. Use --stage to choose.`,
+    );
+}
+
+/**
+ * @param {Report[]} reports
+ * @param {Options} options
+ * @param {boolean} showsLink
+ */
+function printSummary(reports, { csv, resume }, showsLink) {
+  printTotals(reports);
+  if (csv) print(`The results and their links are in ${csv}.`);
+  else if (!showsLink) print("For each submission's link, add --csv FILE.csv or --json.");
+  if (resume && reports.some(({ verdict }) => verdict === "unfinished"))
+    print("Run the same command again to continue, with a larger --time-limit if necessary.");
+}

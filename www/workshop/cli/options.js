@@ -1,0 +1,141 @@
+// Parses and checks the arguments of `attack`.
+
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { parseArgs } from "node:util";
+import { STAGE_KEYS } from "../../package/cli/files.js";
+import { DEFAULT_SCHEDULES, DEFAULT_SEED } from "../program/coordinator.js";
+import { WORKSHOP_STAGES } from "../program/stages.js";
+import { expandWildcards } from "./paths.js";
+
+/** @import { Settings } from "./grade.js" */
+
+/**
+ * @typedef {object} Options
+ * @property {string[]} inputs the files, folders and links
+ * @property {string} [column] the heading of the column that identifies the students in a list
+ * @property {Settings} settings
+ * @property {number} stages how often `--stage` was given
+ * @property {number} [timeLimit] in seconds, where 0 means none
+ * @property {string} page
+ * @property {boolean} json
+ * @property {string} [csv]
+ * @property {string} [resume]
+ */
+
+const DEFAULT_STAGE = "retries";
+const MAX_UINT32 = 2 ** 32 - 1;
+const MAX_SERVERS = 12;
+/** The longest delay that a timer can have, in seconds. */
+const MAX_TIME_LIMIT = Math.floor((2 ** 31 - 1) / 1000);
+
+/** In a class, each submission gets this long for the default budget, and at least a minute for any other. */
+const DEFAULT_TIME_LIMIT = 1_200;
+const MIN_DEFAULT_TIME_LIMIT = 60;
+
+const OPTIONS = {
+  stage: { type: "string" },
+  highest: { type: "boolean" },
+  seed: { type: "string" },
+  schedules: { type: "string" },
+  servers: { type: "string" },
+  "time-limit": { type: "string" },
+  column: { type: "string" },
+  page: { type: "string" },
+  json: { type: "boolean" },
+  csv: { type: "string" },
+  resume: { type: "string" },
+  help: { type: "boolean", short: "h" },
+};
+
+export const HELP = `usage: consensus-playground attack FILE|FOLDER|LINK... [OPTIONS]
+
+Searches for a run that breaks each program, and prints its verdict. A file holds a program, a link to one, or a
+class list with a link in each row. A folder holds one student's program.
+
+  --stage NAME          ${STAGE_KEYS.join(", ")} (default: ${DEFAULT_STAGE})
+  --highest             find the highest stage that each program passes, up to --stage
+  --seed N              selects the schedules; the same seed gives the same result (default: ${DEFAULT_SEED})
+  --schedules N         how many schedules to try (default: ${DEFAULT_SCHEDULES})
+  --servers N           a fixed cluster size (default: the stage's sizes)
+  --time-limit SECONDS  leave a program unfinished after this long, or never if 0
+                        (default: ${DEFAULT_TIME_LIMIT} per ${DEFAULT_SCHEDULES} schedules if there are several programs)
+  --column HEADING      the column that identifies the students in a class list (default: their names)
+  --page ADDRESS        the playground's URL, to print complete links
+  --json                print the results as a JSON array
+  --csv FILE.csv        also write the results to a spreadsheet
+  --resume FILE         record each result in FILE, and skip the programs that it already has
+
+Exits with 0 if no failure was found, 1 if a program is broken, and 2 if one doesn't load or isn't finished.`;
+
+/**
+ * Returns the options, or null if the user asked for help.
+ * @param {string[]} args
+ * @returns {Options | null}
+ */
+export function readOptions(args) {
+  const { values, positionals, tokens } = parsed(args);
+  if (values.help) return null;
+  const inputs = positionals.flatMap(expandWildcards);
+  const { stage = DEFAULT_STAGE, highest = false, page = "", json = false, csv, resume, column } = values;
+  const allowed = highest ? WORKSHOP_STAGES : STAGE_KEYS;
+  if (!allowed.includes(stage))
+    throw new Error(
+      `--stage ${stage}: ${highest ? "--highest needs" : "expected"} one of ${allowed.join(", ")}`,
+    );
+  const number = (name, min, max) => {
+    const text = values[name];
+    if (text === undefined) return undefined;
+    if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
+    throw new Error(`--${name} ${text}: expected a whole number from ${min} to ${max}`);
+  };
+  const settings = {
+    stage,
+    findsHighest: highest,
+    seed: number("seed", 0, MAX_UINT32) ?? DEFAULT_SEED,
+    schedules: number("schedules", 1, MAX_UINT32) ?? DEFAULT_SCHEDULES,
+    servers: number("servers", 1, MAX_SERVERS),
+  };
+  const timeLimit = number("time-limit", 0, MAX_TIME_LIMIT);
+  if (inputs.length === 0) throw new Error(`attack needs at least one file or link\n\n${HELP}`);
+  if (csv !== undefined) checkCsvPath(csv, [...inputs, resume ?? ""]);
+  const stages = tokens.filter(({ name }) => name === "stage").length;
+  return { inputs, column, settings, stages, timeLimit, page: page.replace(/#.*/s, ""), json, csv, resume };
+}
+
+/**
+ * Returns the seconds that each submission of a class gets by default.
+ * @param {Settings} settings
+ */
+export function defaultTimeLimit({ schedules }) {
+  const seconds = Math.ceil((DEFAULT_TIME_LIMIT * schedules) / DEFAULT_SCHEDULES);
+  return Math.min(MAX_TIME_LIMIT, Math.max(MIN_DEFAULT_TIME_LIMIT, seconds));
+}
+
+/**
+ * Refuses to overwrite a submission, as `--csv *.js` would.
+ * @param {string} csv
+ * @param {string[]} others the other files that the command uses
+ */
+function checkCsvPath(csv, others) {
+  const isInput = others.some((other) => path.resolve(other) === path.resolve(csv));
+  if (isInput) throw new Error(`--csv ${csv}: the command also reads this file, so choose another name`);
+  if (existsSync(csv) && !/\.csv$/i.test(csv))
+    throw new Error(`--csv ${csv}: this file exists and doesn't end in .csv, so it won't be overwritten`);
+}
+
+/**
+ * Parses the arguments, with shorter errors than those of `parseArgs`.
+ * @param {string[]} args
+ */
+function parsed(args) {
+  const result = parseArgs({ args, options: OPTIONS, strict: false, tokens: true });
+  for (const { kind, name, rawName, value, inlineValue } of result.tokens) {
+    if (kind !== "option") continue;
+    if (!Object.hasOwn(OPTIONS, name)) throw new Error(`unknown option \`${rawName}\`\n\n${HELP}`);
+    const isMissing = value === undefined || (!inlineValue && value.startsWith("--"));
+    if (OPTIONS[name].type === "string" && isMissing) throw new Error(`${rawName} needs a value`);
+    if (OPTIONS[name].type === "boolean" && !isMissing) throw new Error(`${rawName} doesn't take a value`);
+  }
+  return result;
+}

@@ -1,0 +1,132 @@
+// The controls around the editor: the bar with the program's name and menus, the API reference, and the row
+// with the Attack button.
+
+import { icon } from "../../playground/sandbox/icons.js";
+import { html, nothing } from "../../ui/element.js";
+import { grouped } from "../../ui/format.js";
+import { API } from "../program/api.js";
+import { STAGES } from "../program/stages.js";
+import { download } from "./files.js";
+import { exampleItems, fileItems } from "./menus.js";
+import { prose } from "./prose.js";
+
+/** @import { StageKey } from "../program/types" */
+/** @import { Draft, SaveOutcome } from "./drafts.js" */
+/** @import { WritePage } from "./page.js" */
+/** @import { Attacking } from "./workbench.js" */
+
+/**
+ * What the attack tries at each stage.
+ * @type {Record<StageKey, string>}
+ */
+export const STAGE_NAMES = {
+  elect: "elections only",
+  replicate: "with clients",
+  crashes: "with crashes",
+  partitions: "with partitions",
+  retries: "with every fault",
+  safety: "safety only",
+  byzantine: "with a liar",
+};
+
+/** @type {Record<SaveOutcome, string>} */
+const SAVING = { saved: "saved", forked: "saved as a copy", failed: "not saved" };
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+export function renderFileBar(page, draft) {
+  const { saving } = page.workbench;
+  const menu = (/** @type {string} */ title, /** @type {() => import("./menus.js").Item[]} */ items) =>
+    html`<button aria-haspopup="menu" @click=${(/** @type {Event} */ event) => page.openMenu(title, items(), event)}>${title}${icon("down")}</button>`;
+  return html`
+    <div slot="bar" class="file">
+      <p><b>${draft.name}</b> <span class=${saving === "failed" ? "red" : "dim"}>${saving ? SAVING[saving] : ""}</span></p>
+      ${menu("Examples", () => exampleItems(page))}
+      ${menu("Drafts", () => fileItems(page, draft))}
+      <button aria-expanded=${page.hasReference} @click=${() => (page.hasReference = !page.hasReference)}>API</button>
+    </div>
+    ${saving === "failed" ? html`<p slot="bar" class="warning" role="alert">This browser's storage is full or switched off, so your changes aren't being saved. <button class="plain" @click=${() => download(draft)}>Download the program</button></p>` : nothing}
+    ${saving === "forked" ? html`<p slot="bar" class="warning" role="status">Another tab changed this draft, so your version was saved as a copy. Both are under Drafts.</p>` : nothing}`;
+}
+
+/**
+ * Says which variables are read as the role and the term. It's empty until the program has loaded.
+ * @param {WritePage} page
+ */
+function readingsOf({ workbench: { running, inspection } }) {
+  if (!running || !inspection) return "";
+  const nameOf = (/** @type {string | null} */ name) => (name ? `\`${name}\`` : "not found");
+  return `Role: ${nameOf(inspection.role)} · Term: ${nameOf(inspection.term)}`;
+}
+
+/** @param {WritePage} page */
+export function renderReference(page) {
+  return html`
+    <section class="reference" aria-label="API reference" tabindex="0">
+      <p>The picture and the checks read two of your variables. ${prose(readingsOf(page))}</p>
+      <dl>${API.map(({ signature, summary }) => html`<dt translate="no">${signature}</dt><dd>${prose(summary)}</dd>`)}</dl>
+    </section>`;
+}
+
+/**
+ * The main button keeps the keyboard focus as it changes between Run, Attack and Cancel.
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+export function renderActions(page, draft) {
+  const { workbench } = page;
+  const { attacking, failure, passed } = workbench;
+  const [label, press] = attacking
+    ? ["Cancel", () => workbench.cancel()]
+    : draft.isTrusted
+      ? [failure || passed ? "Attack again" : "Attack", () => page.attack()]
+      : ["Run", () => workbench.trust()];
+  const rest = html`
+    ${draft.isWorkshop || !draft.isTrusted ? nothing : renderStageChoice(page, draft)}
+    <button class="plain copy" @click=${() => page.copyLink()}>${page.isCopied ? "Copied" : "Copy link"}</button>`;
+  return html`
+    <div class="actions">
+      <button class="go ${attacking ? "" : "first"}" title=${draft.isTrusted && !attacking ? "Search for a run that breaks the program (Ctrl+Enter)" : nothing} @click=${press}>${label}</button>
+      ${attacking ? renderProgress(attacking) : rest}
+    </div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+function renderStageChoice({ workbench }, draft) {
+  const choose = (/** @type {Event} */ { target }) =>
+    workbench.setStage(/** @type {StageKey} */ (/** @type {HTMLSelectElement} */ (target).value));
+  return html`
+    <select aria-label="What the attack tries" @change=${choose}>
+      ${STAGES.map(({ key }) => html`<option value=${key} .selected=${key === draft.stage}>${STAGE_NAMES[key]}</option>`)}
+    </select>`;
+}
+
+/** @param {Attacking} attacking */
+function renderProgress({ progress, startedAt }) {
+  const { phase = "searching", schedules = 0, of = 1 } = progress ?? {};
+  const searching = progress
+    ? `${grouped(schedules)} of ${grouped(of)} schedules tried${timeLeft(performance.now() - startedAt, schedules / of)}`
+    : "Starting the attack…";
+  const text = phase === "shrinking" ? "Found a failure. Making it shorter…" : searching;
+  return html`
+    <div class="progress">
+      <span aria-hidden="true">${text}</span>
+      <progress aria-label="Attack" aria-valuetext=${text} max=${of} value=${phase === "shrinking" ? of : schedules}></progress>
+    </div>`;
+}
+
+/**
+ * Estimates how long an attack will take if it finds nothing. It's empty until the estimate has settled.
+ * @param {number} elapsed in milliseconds
+ * @param {number} done the fraction of the schedules that have been tried
+ */
+function timeLeft(elapsed, done) {
+  if (elapsed < 5_000 || done === 0) return "";
+  const minutes = Math.round((elapsed * (1 - done)) / done / 60_000);
+  return minutes > 0 ? ` · about ${minutes} min left` : " · under a minute left";
+}

@@ -1,0 +1,351 @@
+// <program-cluster> shows a user's program running in the sandbox. It opens runs, replays them when the
+// program changes, and reports what the program did in the event on screen.
+
+import { adoptStyles, renderChecks } from "../../playground/sandbox/screen.js";
+import { withActorMarked } from "../../playground/sandbox/stepper.js";
+import { css, define, html, nothing } from "../../ui/element.js";
+import { errorMessage } from "../../ui/failure.js";
+import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { checkboxItem } from "../../ui/menu-item.js";
+import { base, controls } from "../../ui/styles.js";
+import { goOn, toFirstStep, toStep } from "../../views/player/controls.js";
+import { stepsOf } from "../../views/player/story/story.js";
+import { noticeStyles, RunElement } from "../../views/run/run-element.js";
+import { startProgramHost } from "../program/host.js";
+import { ProgramError } from "../program/mistake.js";
+import { freshProgramCluster } from "../program/stages.js";
+import { EditorSandbox } from "./editor-sandbox.js";
+import { placeholderStyles, renderPlaceholder } from "./placeholder.js";
+import { flagsOf, reviewRun, withoutExpectations } from "./review.js";
+import { describeEvent, withOwnMessages } from "./shown-event.js";
+
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Program } from "../program/types" */
+/** @import { Question } from "../../views/run/action-menus.js" */
+/** @import { Flag } from "../../views/timeline/track-model.js" */
+/** @import { Place, Review } from "./review.js" */
+/** @import { ShownEvent } from "./shown-event.js" */
+/** @import { Start } from "./workbench.js" */
+
+/** A failing run with at most this many events is laid out by event, because its steps take no time. */
+const MAX_BY_EVENT = 150;
+
+/** The Task tab ends with the state of the invariants, for which the toolbar has no room beside the code. */
+const taskTabStyles = css`
+  .sandbox [slot="task"] {
+    display: flex;
+    flex-direction: column;
+    justify-content: space-between;
+    gap: 12px;
+    min-height: 100%;
+  }
+  .sandbox [slot="task"] .checks {
+    justify-items: start;
+    width: auto;
+  }
+`;
+
+export class ProgramCluster extends RunElement {
+  static styles = [base, controls, noticeStyles, taskTabStyles, placeholderStyles];
+
+  /** @type {Program | null} */
+  program = null;
+  /**
+   * The moments marked on the timeline, or null unless this run is, or was, a failing one.
+   * @type {Flag[] | null}
+   */
+  flags = null;
+  /**
+   * Null during playback, which is too fast to follow in the code.
+   * @type {ShownEvent | null}
+   */
+  event = null;
+  /**
+   * The frame for which `event` was last requested, and whether that request is still in flight.
+   * @type {Frame | null}
+   */
+  described = null;
+  isDescribing = false;
+  /** True if a failing run shows every message in flight, and not just those of the event on screen. */
+  showsAllMessages = false;
+  /** The positions at which an edit was replayed and at which a violation stopped playback, or −1. */
+  replayedAt = -1;
+  interruptedAt = -1;
+  /** The run's scenario when it was opened, and whether the user has changed it since. */
+  script = "";
+  isChanged = false;
+  /**
+   * The engine's source when the scenario was last compared. Any call that may change the run replaces it.
+   * @type {unknown}
+   */
+  compared = null;
+  /** The player's edition at the last draw. */
+  edition = -1;
+
+  sandbox = new EditorSandbox(this, {
+    start: (text) => this.start(text),
+    fresh: (servers) => freshProgramCluster(this.program?.stage ?? "retries", servers),
+    isWanted: () => this.program !== null,
+    renderStory: () => null, // a lesson is told in the Task tab
+    renderTask: () => this.renderTask(),
+    flags: () => (this.isFailure && this.flags) || undefined,
+    options: () => this.messageItems(),
+    changesAt: (position) =>
+      this.event?.position === position ? this.event.notes.flatMap(({ changes }) => changes) : [],
+  });
+
+  constructor() {
+    super();
+    adoptStyles(this.renderRoot);
+  }
+
+  startHost() {
+    return startProgramHost();
+  }
+
+  get hasStoryBar() {
+    return this.program !== null && this.story.steps.length > 0;
+  }
+
+  /**
+   * Opens a run. A fresh cluster starts playing, and a link opens at the moment that it names.
+   * @param {Program} program
+   * @param {Start} start
+   */
+  async open(program, start) {
+    const { engine, player, sandbox } = this;
+    const review = await this.whileHeld(async () => {
+      await engine.open({ program, ...(start ?? { text: freshProgramCluster(program.stage) }) });
+      const [info, { at, position }] = /** @type {[Info, Frame]} */ (await engine.all([["info"], ["frame"]]));
+      const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(engine) : null;
+      if (review) await engine.do("seek", 0);
+      await this.show(program, review?.violation ? review : null, async () => {
+        if (info.openAt) await player.goTo({ at, position });
+        else
+          await (review?.violation
+            ? player.goTo(review.lastWorking ?? review.sign ?? review.end)
+            : toFirstStep(player));
+        await sandbox.arrive();
+      });
+      return review;
+    });
+    if (!start && !prefersReducedMotion()) await goOn(player, "play");
+    return review;
+  }
+
+  /**
+   * Shows the same moment of the same scenario with another version of the program.
+   * @param {Program} program
+   * @param {boolean} isWhole true to review the whole script, and not just the part up to this moment
+   */
+  async replay(program, isWhole) {
+    const { engine, player, story } = this;
+    const { at = 0, position = 0, pause = null } = player.frame ?? {};
+    // The new code may send more or fewer messages, so positions only matter where time doesn't pass.
+    const place = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
+    const stepNumber = pause ? story.now : -1;
+    const wasPlaying = player.clock.state === "passes" || position === this.interruptedAt;
+    try {
+      const review = await this.whileHeld(async () => {
+        await engine.open({ program, text: withoutExpectations(await engine.do("text")) });
+        const review = await reviewRun(engine, isWhole ? undefined : place);
+        await this.show(program, isWhole ? review : null, async () => {
+          const step = story.steps[stepNumber];
+          await (step ? toStep(player, step.line) : player.goTo(place));
+          this.sandbox.violations = player.frame?.checks.broken.length ?? 0;
+          this.replayedAt = player.frame?.position ?? -1;
+        });
+        return review;
+      });
+      if (wasPlaying) await goOn(player, "play");
+      return review;
+    } catch (error) {
+      if (error instanceof ProgramError) throw error;
+      await this.open(program, null);
+      this.notify("That run doesn't fit the new code, so a fresh cluster has started.", true);
+      return null;
+    }
+  }
+
+  /**
+   * Keeps the last picture on screen, and time still, while another run is being prepared.
+   * @template T
+   * @param {() => Promise<T>} prepare
+   */
+  async whileHeld(prepare) {
+    this.isHeld = true;
+    try {
+      return await prepare();
+    } finally {
+      this.isHeld = false;
+      this.redraw();
+    }
+  }
+
+  /**
+   * Starts showing the run that the engine has opened.
+   * @param {Program} program
+   * @param {Review | null} failure the review of a failing run, which the timeline then shows in full
+   * @param {() => Promise<void>} seek moves to the first moment to show
+   */
+  async show(program, failure, seek) {
+    const { engine, player } = this;
+    const flags = failure && flagsOf(failure);
+    Object.assign(this, { program, flags, event: null, isChanged: false, replayedAt: -1, interruptedAt: -1 });
+    this.notify("");
+    this.script = await engine.do("text");
+    await this.beginRun(async () => {
+      if (failure && player.info && failure.end.position <= MAX_BY_EVENT) {
+        player.info.byHand = true;
+        await player.setScale("steps");
+      }
+      if (failure) await player.goTo(failure.end);
+      await seek();
+    });
+  }
+
+  /**
+   * Opens a scenario at the sandbox's request, such as a cluster of another size.
+   * @param {string} text
+   */
+  async start(text) {
+    if (!this.program) return;
+    await this.open(this.program, { text });
+    this.emit("restart");
+  }
+
+  inspect() {
+    return this.engine.do("inspect");
+  }
+
+  pause() {
+    if (this.player.isPlaying) this.reportErrors(goOn(this.player, "halt"));
+  }
+
+  /** Stops showing the run, because it belongs to another program. */
+  close() {
+    this.pause();
+    Object.assign(this, { program: null, event: null });
+    this.redraw();
+  }
+
+  /** @param {Place} place */
+  visit({ position }) {
+    return this.reportErrors(this.player.go(["seek", [position]]));
+  }
+
+  /** @param {number} now */
+  advance(now) {
+    const { player, sandbox } = this;
+    const { frame } = player;
+    if (!frame || !this.program) return;
+    const [violation] = frame.checks.broken;
+    const isNew = player.moving && violation && sandbox.violations === 0 && !this.flags;
+    if (this.hasStoryBar) sandbox.violations = frame.checks.broken.length; // a lesson doesn't stop for one
+    this.followRun(frame, now);
+    sandbox.follow(frame, now);
+    // Playback stops a little after a violation, but the code should show the event that caused it.
+    if (isNew && !player.moving && !this.hasStoryBar) {
+      this.interruptedAt = violation.position;
+      this.visit(violation);
+    }
+    this.followEvent(frame);
+    if (this.compared !== this.engine.source) this.compareScript();
+  }
+
+  /**
+   * Keeps `event` up to date.
+   * @param {Frame} frame
+   */
+  async followEvent(frame) {
+    const { player, engine } = this;
+    const wanted = player.clock.state === "passes" && player.scale === "time" ? null : frame;
+    if (wanted === this.described) return;
+    Object.assign(this, { described: wanted, isDescribing: wanted !== null });
+    if (frame.position !== this.replayedAt) this.replayedAt = -1;
+    // The player reports the engine's failures.
+    const event =
+      wanted && player.info && (await describeEvent(engine, wanted, player.info).catch(() => null));
+    if (wanted !== this.described) return;
+    this.event = event && { ...event, isReplayed: event.position === this.replayedAt };
+    this.isDescribing = false;
+    this.emit("change");
+    this.redraw();
+  }
+
+  /** True while the run on screen is the one that failed. */
+  get isFailure() {
+    return this.flags !== null && !this.isChanged;
+  }
+
+  async compareScript() {
+    const { engine, script } = this;
+    this.compared = engine.source;
+    const text = await engine.do("text").catch(() => script);
+    if (script !== this.script || this.isHeld || this.isChanged === (text !== script)) return;
+    this.isChanged = text !== script;
+    this.emit("change");
+    this.redraw();
+  }
+
+  /** @param {Frame} frame */
+  drawAround(frame) {
+    const { event, player } = this;
+    if (!this.program) return null;
+    this.stamp += 1;
+    if (player.edition !== this.edition) this.emit("change");
+    this.edition = player.edition;
+    if (this.isDescribing && this.isFailure) return null; // every message would flash up for a moment
+    const picture = this.pictureOf(frame);
+    if (event?.position !== frame.position || this.hasStoryBar) return { frame: picture };
+    const marked = withActorMarked(picture, event.notes.length === 1 ? event.notes[0].server : null);
+    return { frame: this.isFailure ? withOwnMessages(marked, event, this.showsAllMessages) : marked };
+  }
+
+  /**
+   * The stage may still show a message that has arrived, which has no actions.
+   * @param {Question} question
+   */
+  async ask(question) {
+    if (!this.event?.received.some(({ id }) => `m${id}` === question.target)) await super.ask(question);
+  }
+
+  /**
+   * @param {string} what
+   * @param {unknown} error
+   */
+  fail(what, error) {
+    this.notify(errorMessage(error, what));
+  }
+
+  shouldUpdate() {
+    return !this.isHeld; // the player has no frame while a run is opening
+  }
+
+  /** The page supplies the task, and the message to show until a program is running. */
+  render() {
+    return this.sandbox.isOpen ? this.sandbox.render() : renderPlaceholder(this.sandbox);
+  }
+
+  renderTask() {
+    const { sandbox, player } = this;
+    const checks = sandbox.size === "beside" && player.frame ? renderChecks(sandbox, player.frame) : nothing;
+    return html`<slot name="task"></slot>${checks}`;
+  }
+
+  updated() {
+    super.updated();
+    this.emit("render");
+  }
+
+  /** Returns the switch for the messages that a failing run hides. */
+  messageItems() {
+    const set = (/** @type {boolean} */ isOn) => {
+      this.showsAllMessages = isOn;
+      this.redraw();
+    };
+    return this.isFailure ? [checkboxItem("Show all messages", this.showsAllMessages, set)] : [];
+  }
+}
+
+define("program-cluster", ProgramCluster);

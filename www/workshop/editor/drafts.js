@@ -1,0 +1,151 @@
+// Stores the user's programs and workshop progress in the browser. Each draft has its own storage key, and a
+// draft that another tab has changed is never overwritten, so two tabs can't destroy each other's work.
+
+import { storedText, storeText } from "../../ui/storage.js";
+
+/** @import { StageKey } from "../program/types" */
+
+/**
+ * A program in the editor.
+ * @typedef {object} Draft
+ * @property {string} id empty until the user edits the program and it is saved
+ * @property {string} name
+ * @property {string} source
+ * @property {StageKey} stage
+ * @property {string} example the key of the example that it started from, if any
+ * @property {boolean} isWorkshop
+ * @property {boolean} isTrusted false for code from a link, until the user agrees to run it
+ * @property {StageKey[]} starters the workshop stages whose starter code has been added
+ * @property {number} savedAt when it was last edited, in milliseconds since 1970
+ * @property {number} storedAt the `savedAt` of the last version that reached the browser's storage
+ */
+
+/** @typedef {"saved" | "forked" | "failed"} SaveOutcome */
+
+const PREFIX = "consensus-playground.program.";
+const PASSED = "consensus-playground.workshop";
+
+/**
+ * The drafts that the browser refused to store, by ID. They last as long as the page.
+ * @type {Map<string, Draft>}
+ */
+const unsaved = new Map();
+
+/**
+ * Returns a program that hasn't been saved.
+ * @param {Pick<Draft, "name" | "source" | "stage"> & Partial<Draft>} fields
+ * @returns {Draft}
+ */
+export function newDraft(fields) {
+  return {
+    id: "",
+    example: "",
+    isWorkshop: false,
+    isTrusted: true,
+    starters: [],
+    savedAt: 0,
+    storedAt: 0,
+    ...fields,
+  };
+}
+
+/**
+ * Returns a saved draft, or null if it is missing or damaged.
+ * @param {string} id
+ */
+export function readDraft(id) {
+  return unsaved.get(id) ?? readStored(id);
+}
+
+/** @param {string} id */
+function readStored(id) {
+  try {
+    const stored = JSON.parse(storedText(PREFIX + id));
+    const isValid = [stored.name, stored.source, stored.stage].every((field) => typeof field === "string");
+    return isValid ? newDraft({ ...stored, id }) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the saved drafts, most recently edited first. */
+export function savedDrafts() {
+  const stored = storedKeys().flatMap((key) => (key.startsWith(PREFIX) ? [key.slice(PREFIX.length)] : []));
+  return [...new Set([...stored, ...unsaved.keys()])]
+    .flatMap((id) => readDraft(id) ?? [])
+    .sort((a, b) => b.savedAt - a.savedAt);
+}
+
+function storedKeys() {
+  try {
+    return Array.from({ length: localStorage.length }, (_, n) => localStorage.key(n) ?? "");
+  } catch {
+    return [];
+  }
+}
+
+/**
+ * Saves a draft. If another tab has saved it in the meantime, this version becomes a new draft instead.
+ * @param {Draft} draft
+ * @returns {{ draft: Draft, outcome: SaveOutcome }}
+ */
+export function saveDraft(draft) {
+  const stored = readStored(draft.id);
+  const isForked = stored !== null && stored.savedAt !== draft.storedAt;
+  // The time also serves as the version number, so it must change with every save.
+  const savedAt = Math.max(Date.now(), (stored?.savedAt ?? 0) + 1);
+  const edited = { ...draft, savedAt, ...(draft.id && !isForked ? {} : unusedIdentity(draft.name, savedAt)) };
+  const saved = { ...edited, storedAt: savedAt };
+  const text = JSON.stringify(saved);
+  storeText(PREFIX + saved.id, text);
+  unsaved.delete(draft.id);
+  if (storedText(PREFIX + saved.id) !== text) {
+    unsaved.set(edited.id, edited);
+    return { draft: edited, outcome: "failed" };
+  }
+  return { draft: saved, outcome: isForked ? "forked" : "saved" };
+}
+
+/**
+ * Returns an ID and a name that no other draft has.
+ * @param {string} wanted
+ * @param {number} now
+ */
+function unusedIdentity(wanted, now) {
+  const drafts = savedDrafts();
+  let id = now;
+  let name = wanted;
+  while (drafts.some((draft) => draft.id === String(id))) id += 1;
+  for (let copy = 2; drafts.some((draft) => draft.name === name); copy += 1)
+    name = `${wanted.replace(/ \(\d+\)$/, "")} (${copy})`;
+  return { id: String(id), name };
+}
+
+/** @param {string} id */
+export function deleteDraft(id) {
+  unsaved.delete(id);
+  storeText(PREFIX + id, "");
+}
+
+/**
+ * True if closing the page would lose a draft, because the browser refused to store it.
+ * @param {Draft} [draft] defaults to any draft
+ */
+export function isUnsaved(draft) {
+  return draft ? unsaved.has(draft.id) : unsaved.size > 0;
+}
+
+/** Returns the keys of the workshop stages that the user's own code has passed. */
+export function passedStages() {
+  return storedText(PASSED).split(" ").filter(Boolean);
+}
+
+/**
+ * Gives a workshop stage its tick, or takes it away.
+ * @param {StageKey} stage
+ * @param {boolean} isPassed
+ */
+export function markStage(stage, isPassed) {
+  const others = passedStages().filter((key) => key !== stage);
+  storeText(PASSED, [...others, ...(isPassed ? [stage] : [])].join(" "));
+}

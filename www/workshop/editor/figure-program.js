@@ -1,0 +1,260 @@
+// A user's program in a figure. A program from a link is untrusted, so the figure shows its source as text
+// and executes none of it until the user presses Run. This module is only loaded by figures with a program
+// link.
+
+import { Superseded } from "../../engine/errors.js";
+import { css, html, nothing } from "../../ui/element.js";
+import { counted } from "../../ui/format.js";
+import { writeAt } from "../../ui/urls.js";
+import { startProgramHost } from "../program/host.js";
+import { decodeProgramLink, encodeProgramLink } from "../program/link.js";
+import { ProgramError } from "../program/mistake.js";
+import { freshProgramCluster } from "../program/stages.js";
+
+/** @import { Source } from "../../engine/engine.js" */
+/** @import { Program, ProgramLink } from "../program/types" */
+/** @import { Figure } from "../../playground/embed/figure.js" */
+
+/** Matches a scenario that runs the current program instead of a built-in protocol. */
+const FOR_PROGRAM = /^\s*protocol\s+program\s*(#.*)?$/m;
+
+const styles = css`
+  .figure.gate {
+    grid-template: minmax(0, 1fr) / min(41%, 420px) minmax(0, 1fr);
+  }
+  .gate .invitation {
+    display: grid;
+    gap: 12px;
+    align-content: safe center;
+    justify-items: start;
+    padding: 20px 24px;
+    overflow: auto;
+    overflow-wrap: anywhere;
+  }
+  .gate h2 {
+    font-size: var(--s3);
+    line-height: 1.25;
+    letter-spacing: -0.01em;
+  }
+  .gate .choices {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 18px;
+    align-items: center;
+    margin-top: 4px;
+  }
+  .gate .first {
+    min-height: 44px;
+    padding: 4px 26px;
+    border-radius: 12px;
+  }
+  .gate .first[aria-disabled="true"] {
+    opacity: 0.6;
+    cursor: progress;
+  }
+  .gate .invitation p {
+    font-size: var(--s1);
+  }
+  .gate pre {
+    margin: 0;
+    padding: 16px 20px;
+    overflow: auto;
+    border-left: 1px solid var(--line);
+    background: var(--raised);
+    font:
+      var(--s1) / 1.5 ui-monospace,
+      "SF Mono",
+      Menlo,
+      Consolas,
+      monospace;
+    tab-size: 2;
+    outline-offset: -3px;
+    scrollbar-width: thin;
+  }
+  a.editor {
+    padding: 8px 0;
+    color: inherit;
+    font-size: var(--s1);
+    white-space: nowrap;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--edge);
+    text-underline-offset: 0.28em;
+  }
+  .frame > a.editor {
+    position: absolute;
+    top: 14px;
+    left: clamp(16px, 2.4cqw, 34px);
+  } /* in place of the protocol switcher */
+  playground-story a.editor {
+    font-size: inherit;
+  }
+  a.editor:hover {
+    text-decoration-color: currentColor;
+  }
+  @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
+    .figure.gate {
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
+    }
+    .gate pre {
+      border: 0;
+      border-top: 1px solid var(--line);
+    }
+  }
+`;
+
+/**
+ * Returns the URL that opens a program link in the editor. It's empty in the npm package, which has no pages.
+ * @param {string} link
+ */
+function editorAddress(link) {
+  if (import.meta.env.IS_PACKAGE) return "";
+  const { url } = import.meta; // with `import.meta.url` inline, the bundler would look for a file
+  return new URL(writeAt(link), new URL("..", url)).href;
+}
+
+export class FigureProgram {
+  styles = styles;
+  startHost = startProgramHost;
+  /**
+   * `waiting` for the user, `starting` once they have pressed Run, and then `running` or `failed`.
+   * @type {"waiting" | "starting" | "running" | "failed"}
+   */
+  state = "waiting";
+  /**
+   * Settles the promise that `permission` returned.
+   * @type {{ resolve: (value: void) => void, reject: (error: Error) => void } | null}
+   */
+  asked = null;
+
+  /**
+   * Throws if the link is damaged.
+   * @param {Figure} figure
+   * @param {string} link
+   */
+  constructor(figure, link) {
+    this.figure = figure;
+    /** The program's link, with the most recently fetched run. */
+    this.link = link;
+    /** @type {ProgramLink} */
+    this.contents = decodeProgramLink(link);
+  }
+
+  /** @returns {Program} */
+  get program() {
+    const { source, stage } = this.contents;
+    return { source, stage };
+  }
+
+  /**
+   * The run that the link opens.
+   * @returns {Source}
+   */
+  get source() {
+    const { program, contents } = this;
+    return contents.run ? { program, link: contents.run } : { program, text: this.freshCluster() };
+  }
+
+  /**
+   * Returns the scenario of a cluster in which nothing has happened yet.
+   * @param {number} [servers]
+   */
+  freshCluster(servers) {
+    return freshProgramCluster(this.contents.stage, servers);
+  }
+
+  /**
+   * Returns a scenario as a run of this program, or null if it's for a built-in protocol.
+   * @param {Source} source
+   * @returns {Source | null}
+   */
+  adopt(source) {
+    const isOurs = this.state === "running" && "text" in source && FOR_PROGRAM.test(source.text);
+    return isOurs ? { ...source, program: this.program } : null;
+  }
+
+  /**
+   * Resolves when the user presses Run.
+   * @returns {Promise<void>}
+   */
+  permission() {
+    return new Promise((resolve, reject) => {
+      this.asked = { resolve, reject };
+    });
+  }
+
+  /** Stops waiting for the user, because another run is being opened or the figure has been removed. */
+  withdraw() {
+    this.asked?.reject(new Superseded("The program was replaced or removed before the visitor ran it."));
+  }
+
+  /** @param {FigureProgram["state"]} state */
+  setState(state) {
+    this.state = state;
+    this.figure.requestUpdate();
+  }
+
+  onRun() {
+    if (this.state !== "waiting") return;
+    this.setState("starting");
+    this.asked?.resolve();
+  }
+
+  /**
+   * Reports that the program couldn't be started.
+   * @param {unknown} error
+   */
+  fail(error) {
+    const line = error instanceof ProgramError && error.line > 0 ? ` (line ${error.line})` : "";
+    this.figure.fail(`This program can't be run${line}`, error);
+    this.setState("failed");
+  }
+
+  /**
+   * Adds the program to any links in the result of an engine method.
+   * @param {string} method
+   * @param {any} result
+   */
+  withProgram(method, result) {
+    const wrap = (/** @type {string} */ run) => encodeProgramLink({ ...this.contents, run });
+    if (method === "link") return wrap(result);
+    return method === "shared" ? { ...result, here: wrap(result.here), whole: wrap(result.whole) } : result;
+  }
+
+  /** Points the editor link at the current moment, just before the user is likely to follow it. */
+  async refreshLink() {
+    if (this.state !== "running") return;
+    // If the run has grown too long for a link, keep the last one that worked.
+    this.link = await this.figure.call("ask", "link", [true]).then(String, () => this.link);
+    this.figure.requestUpdate();
+  }
+
+  renderLink() {
+    const href = editorAddress(this.link);
+    const refresh = () => this.refreshLink();
+    return href
+      ? html`<a class="editor" slot="tools" href=${href} target="_blank" rel="noopener" @pointerenter=${refresh} @focus=${refresh}>Open in the editor</a>`
+      : nothing;
+  }
+
+  /** Renders what the figure shows until the program is running. */
+  renderGate() {
+    const { source } = this.contents;
+    const { state, figure } = this;
+    const lines = counted(source.trimEnd().split("\n").length, "line");
+    const run = html`<button class="first" aria-disabled=${state === "starting"} @click=${() => this.onRun()}>${state === "starting" ? "Starting…" : "Run"}</button>`;
+    return html`
+      <div class="figure gate" role="group" aria-label="A user-written protocol" tabindex="-1">
+        <div class="invitation">
+          <h2>A protocol in ${lines} of JavaScript</h2>
+          ${
+            state === "failed"
+              ? html`<p class="red" role="alert">${figure.notice}</p>`
+              : html`<p class="dim">This code comes from a link. It runs on simulated servers, and can't reach this page, your files or the network.</p>`
+          }
+          <div class="choices">${state === "failed" ? nothing : run}${this.renderLink()}</div>
+          ${state === "starting" ? html`<playground-loading role="status"><span></span></playground-loading>` : nothing}
+        </div>
+        <pre tabindex="0" role="region" aria-label="The program's source" translate="no">${source}</pre>
+      </div>`;
+  }
+}

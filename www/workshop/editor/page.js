@@ -1,0 +1,378 @@
+// <write-page> is the Write your own page: the editor on the left, and on the right the sandbox that runs its
+// program, with the task in its first tab. The state is in workbench.js. This element connects it to the editor, the
+// cluster and the address bar.
+
+import "../../ui/menu.js";
+import { render } from "lit";
+import { iconStyles } from "../../playground/sandbox/icons.js";
+import { copyText } from "../../ui/copy.js";
+import { BaseElement, define, html, nothing } from "../../ui/element.js";
+import { errorMessage, watchParts } from "../../ui/failure.js";
+import { capital, grouped } from "../../ui/format.js";
+import { base, controls } from "../../ui/styles.js";
+import { chipStyles } from "../../views/player/chips.js";
+import { answerKey, isTaken, moveOf } from "../../views/player/keys.js";
+import { VIOLATION } from "../../views/player/story/content.js";
+import { attack } from "../program/attack.js";
+import { checkSyntax } from "../program/compile.js";
+import { encodeProgramLink } from "../program/link.js";
+import { renderActions } from "./actions.js";
+import { AddressBar, addressOf } from "./address-bar.js";
+import { ProgramCluster } from "./cluster.js";
+import { isUnsaved, newDraft } from "./drafts.js";
+import { sideBySide } from "./editor-sandbox.js";
+import { readProgram, watchDrops } from "./files.js";
+import { ClusterControl } from "./header-control.js";
+import { renderClusterStatus, renderCodePane } from "./panes.js";
+import { defaultOpening, openingAt } from "./routes.js";
+import { pageStyles } from "./styles.js";
+import { renderTask } from "./task.js";
+import { taskStyles } from "./task-styles.js";
+import { Workbench } from "./workbench.js";
+
+/** @import { MenuView } from "../../ui/menu.js" */
+/** @import { ProgramEditor } from "./editor.js" */
+/** @import { Item } from "./menus.js" */
+/** @import { Place } from "./review.js" */
+/** @import { Opening } from "./routes.js" */
+
+/** How long the Copy link button says that it has copied, in milliseconds. */
+const COPIED_MS = 2_000;
+
+export class WritePage extends BaseElement {
+  static properties = {
+    pane: { state: true },
+    hasReference: { state: true },
+    isCopied: { state: true },
+    notice: { state: true },
+    menu: { state: true },
+  };
+
+  static styles = [base, controls, iconStyles, chipStyles, pageStyles, taskStyles];
+
+  cluster = new ProgramCluster();
+  control = Object.assign(new ClusterControl(), { sandbox: this.cluster.sandbox });
+  workbench = new Workbench({
+    runner: this.cluster,
+    attack,
+    checkSyntax,
+    onchange: () => this.onChange(),
+    onerror: (what, error) => this.fail(what, error),
+  });
+  address = new AddressBar(
+    () => this.link(),
+    () => this.openAddress(),
+  );
+  /** @type {Opening | null} */
+  opening = null;
+  /** The ID of the draft that was open before this program, to which a workshop solution leads back. */
+  previousId = "";
+  /** False until the user does something that the address they opened doesn't describe. */
+  isTouched = false;
+  /** The task's heading at the last update, so that a new one can be scrolled into view. */
+  heading = "";
+
+  constructor() {
+    super();
+    /**
+     * The pane that shows where the two take turns.
+     * @type {"code" | "cluster"}
+     */
+    this.pane = "code";
+    this.hasReference = false;
+    this.isCopied = false;
+    /** @type {unknown} */
+    this.notice = "";
+    /** @type {MenuView | null} */
+    this.menu = null;
+    this.cluster.addEventListener("change", () => this.onChange(this.cluster.player.moving));
+    this.cluster.addEventListener("restart", () => this.workbench.forgetFailure());
+    this.cluster.addEventListener("render", () => this.control.requestUpdate());
+    // The task is slotted into the cluster, but pressing it doesn't change the run.
+    this.cluster.addEventListener("pointerdown", ({ target }) => target === this.cluster && this.touch());
+    this.control.addEventListener("click", () => this.showCluster());
+    sideBySide.addEventListener("change", () => this.onResize());
+    addEventListener("keydown", (event) => this.onKey(event));
+    addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
+    watchDrops((file) => this.openFile(file));
+    watchParts((error) => this.fail("", error));
+  }
+
+  get engine() {
+    return this.cluster.engine;
+  }
+
+  get editor() {
+    return /** @type {ProgramEditor} */ (this.renderRoot.querySelector("program-editor"));
+  }
+
+  /** True if the cluster is on screen, and so has the task in its first tab. */
+  get showsCluster() {
+    return sideBySide.matches || this.pane === "cluster";
+  }
+
+  showCluster() {
+    this.pane = "cluster";
+    this.touch();
+  }
+
+  onResize() {
+    this.cluster.redraw();
+    this.requestUpdate();
+  }
+
+  firstUpdated() {
+    document.querySelector("header.site .space")?.after(this.control);
+    this.openAddress();
+  }
+
+  /** Opens what the address bar names. If that fails, the user's own program stays or is opened instead. */
+  openAddress() {
+    const { address } = this;
+    try {
+      this.open(openingAt(address.fragment, address.draftId));
+    } catch (error) {
+      if (!this.opening) this.open(defaultOpening());
+      address.cancel();
+      address.isProtected = true;
+      this.isTouched = false;
+      this.fail("This link can't be opened", error);
+    }
+  }
+
+  /** @param {string} fragment */
+  navigate(fragment) {
+    this.address.push(fragment);
+    this.openAddress();
+  }
+
+  /**
+   * Opens a program that has no address of its own yet.
+   * @param {Opening} opening
+   */
+  switchTo(opening) {
+    this.address.push("", opening.draft.id);
+    this.open(opening);
+    this.touch();
+  }
+
+  /** @param {Opening} opening */
+  open(opening) {
+    const { workbench } = this;
+    const { draft, start, claim } = opening;
+    Object.assign(this, {
+      opening,
+      previousId: workbench.draft?.id ?? "",
+      notice: "",
+    });
+    this.isTouched = false;
+    this.pane = start && "text" in start ? "cluster" : "code"; // a lesson is about the picture
+    this.editor.open(draft.source);
+    this.showTask();
+    workbench.open(draft, start, claim);
+  }
+
+  /** @param {File} file */
+  async openFile(file) {
+    try {
+      const source = await readProgram(file);
+      this.switchTo({
+        draft: newDraft({ name: file.name, source, stage: this.workbench.draft?.stage ?? "retries" }),
+      });
+    } catch (error) {
+      this.fail(`${file.name} can't be opened`, error);
+    }
+  }
+
+  touch() {
+    this.isTouched = true;
+    this.onChange();
+  }
+
+  /** @param {boolean} [isPlayback] true if only time has passed */
+  onChange(isPlayback = false) {
+    const { workbench, address, cluster } = this;
+    this.requestUpdate();
+    if (!workbench.draft) return;
+    const isOnLesson = cluster.hasStoryBar && cluster.story.onStory && !workbench.saving;
+    const isOwn = workbench.draft.id !== "" && !address.isProtected;
+    if (isOnLesson || !(this.isTouched || isOwn)) return;
+    address.draftId = workbench.draft.id;
+    address.writeSoon(isPlayback);
+  }
+
+  /** Returns the fragment of a link to the program and the moment on screen. */
+  async link() {
+    const { workbench, cluster } = this;
+    await workbench.queue;
+    const { program, running, start, passed, claim } = workbench;
+    if (!program) return "";
+    const waiting = start && "link" in start ? start.link : "";
+    const run = running ? await cluster.engine.do("link", true) : waiting;
+    return encodeProgramLink({ ...program, run, passed: passed ?? claim });
+  }
+
+  async copyLink() {
+    try {
+      const fragment = await this.link();
+      if (!(await copyText(addressOf(fragment)))) {
+        this.address.write(fragment, this.address.draftId);
+        throw new Error("the browser didn't allow it. Copy the link from the address bar instead.");
+      }
+      this.isCopied = true;
+      setTimeout(() => (this.isCopied = false), COPIED_MS);
+    } catch (error) {
+      this.fail("The link wasn't copied", error);
+    }
+  }
+
+  /** Returns the fingerprint of the run on screen, which is the same in every browser. */
+  async fingerprint() {
+    await this.workbench.queue;
+    return this.engine.do("fingerprint");
+  }
+
+  async attack() {
+    const { workbench } = this;
+    if (!workbench.draft?.isTrusted) return;
+    this.touch();
+    this.showTask();
+    await workbench.attack();
+    const [mistake] = workbench.mistakes;
+    if (mistake) await this.goTo(mistake);
+  }
+
+  showTask() {
+    this.cluster.sandbox.openTab("task");
+  }
+
+  /**
+   * Shows the chain of causes of a failure.
+   * @param {Place} end where it happens
+   */
+  async explain(end) {
+    await this.visit(end);
+    this.showCluster();
+    await this.cluster.askWhy(VIOLATION);
+    await this.cluster.reportErrors(this.cluster.sandbox.reveal());
+  }
+
+  /** @param {import("../program/types").Mistake} mistake */
+  async goTo(mistake) {
+    this.pane = "code";
+    await this.updateComplete;
+    this.editor.goTo(mistake);
+  }
+
+  /**
+   * Goes to a moment of the failing run, reopening that run if the user has changed it.
+   * @param {Place} place
+   */
+  async visit(place) {
+    if (this.cluster.isChanged) await this.workbench.showFailure();
+    await this.cluster.visit(place);
+  }
+
+  /**
+   * @param {string} what
+   * @param {unknown} error
+   */
+  fail(what, error) {
+    this.notice = errorMessage(error, what);
+  }
+
+  /** @param {KeyboardEvent} event */
+  onKey(event) {
+    const path = event.composedPath();
+    if (event.key === "Escape") this.notice = "";
+    // The editor keeps its own keys, and text that scrolls needs the space bar and the arrows.
+    const isElsewhere = path.some(
+      (one) => one instanceof Element && one.matches("header, dialog, .reference, .aside"),
+    );
+    if (isElsewhere || event.defaultPrevented || isTaken(event.key, path[0])) return;
+    const bar = /** @type {import("../../views/player/story/story-bar.js").StoryBar | null} */ (
+      this.renderRoot.querySelector("lesson-bar")
+    );
+    const answer = answerKey(event, bar?.content?.answers.length ?? 0);
+    const name = moveOf(event);
+    if (bar && answer >= 0) bar.answer(answer);
+    else if (bar && name === "go") bar.press();
+    else if (bar && name === "back") bar.emit("back");
+    else if (!this.cluster.sandbox.onKey(event)) return;
+    event.preventDefault();
+    this.touch();
+  }
+
+  /**
+   * Opens a menu below the button that was pressed.
+   * @param {string} title
+   * @param {Item[]} items
+   * @param {Event} press
+   */
+  openMenu(title, items, press) {
+    const back = /** @type {HTMLElement} */ (press.currentTarget);
+    const { x, bottom } = back.getBoundingClientRect();
+    this.menu = { title, items, back, at: { x, y: bottom + 4 } };
+  }
+
+  /** @param {Item | null} item null if the menu was dismissed */
+  onChoice(item) {
+    if (item?.more && this.menu) {
+      this.menu = { ...this.menu, items: item.more };
+      return;
+    }
+    /** @type {HTMLElement | undefined} */ (this.menu?.back)?.focus();
+    this.menu = null;
+    item?.open?.();
+  }
+
+  render() {
+    const { pane, menu, notice } = this;
+    const { draft } = this.workbench;
+    const tab = (/** @type {WritePage["pane"]} */ key) =>
+      html`<button aria-pressed=${pane === key} @click=${() => (this.pane = key)}>${capital(key)}</button>`;
+    return html`
+      <div class="page" data-pane=${pane}>
+        ${notice ? this.renderNotice() : nothing}
+        <div class="panes switch" role="group" aria-label="Show">${tab("code")}${tab("cluster")}</div>
+        ${this.showsCluster ? nothing : html`<section class="aside" aria-label="Task" tabindex="0">${renderTask(this)}</section>`}
+        ${renderCodePane(this)}
+        ${draft ? renderActions(this, draft) : nothing}
+        <section class="run" aria-label="Cluster">${this.cluster}</section>
+      </div>
+      <p class="sr" role="status">${this.announcement}</p>
+      ${menu ? html`<playground-menu .view=${menu} @dismiss=${() => this.onChoice(null)} @choose=${(/** @type {CustomEvent<Item>} */ { detail }) => this.onChoice(detail)}></playground-menu>` : nothing}`;
+  }
+
+  renderNotice() {
+    return html`
+      <div class="notice" role="alert">
+        <p>${this.notice}</p>
+        <button aria-label="Close this message" @click=${() => (this.notice = "")}>✕</button>
+      </div>`;
+  }
+
+  /** The cluster is created before the page renders, so its slotted content is rendered separately. */
+  updated() {
+    render(html`${renderClusterStatus(this)}${this.showsCluster ? renderTask(this) : nothing}`, this.cluster);
+
+    const task = this.renderRoot.querySelector(".task");
+    const heading = task?.querySelector("h1")?.textContent ?? "";
+    if (heading !== this.heading) task?.firstElementChild?.scrollIntoView({ block: "nearest" });
+    this.heading = heading;
+  }
+
+  /** What screen readers are told about the attack and the link. */
+  get announcement() {
+    const { attacking, passed, failure } = this.workbench;
+    if (this.isCopied) return "The link was copied.";
+    if (attacking?.clean)
+      return `No failure in ${grouped(attacking.clean)} schedules so far. The attack continues.`;
+    if (attacking) return "The attack is running.";
+    if (passed) return `No failure in ${grouped(passed.schedules)} schedules.`;
+    if (!failure) return "";
+    return failure.violation ? `Broken: ${failure.violation.text}.` : "This run no longer fails.";
+  }
+}
+
+define("write-page", WritePage);

@@ -1,0 +1,83 @@
+// The page's two panes: the editor, with what the workbench and the cluster have to show in it, and the
+// cluster.
+
+import "../../views/player/loading-line.js";
+import "./editor.js";
+import { html, nothing } from "../../ui/element.js";
+import { capital, formatMoment, grouped } from "../../ui/format.js";
+import { move } from "../../views/player/controls.js";
+import { renderFileBar, renderReference } from "./actions.js";
+import { deletedLines } from "./deletions.js";
+
+/** @import { Mistake } from "../program/types" */
+/** @import { WritePage } from "./page.js" */
+
+/** @type {Mistake[]} */
+const NO_MISTAKES = [];
+
+/** @param {WritePage} page */
+export function renderCodePane(page) {
+  const { workbench, cluster } = page;
+  const { draft } = workbench;
+  const event = workbench.isCurrent ? cluster.event : null;
+  const { position = -1, at = 0 } = event ?? {};
+  const failure = cluster.isFailure ? workbench.failure : null;
+  const isTrouble = Boolean(failure && cluster.flags?.some((flag) => flag.position === position));
+  const label =
+    failure && position <= failure.end.position
+      ? `Event ${position} of ${grouped(failure.end.position)}`
+      : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
+  const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
+    workbench.edit(detail);
+    page.touch();
+  };
+  const onStep = (/** @type {CustomEvent<number>} */ { detail }) => {
+    page.touch();
+    cluster.reportErrors(move(cluster.player, detail > 0 ? "step" : "stepBack"));
+  };
+  return html`
+    <program-editor .mistakes=${mistakesOf(page)} .warnings=${workbench.warnings} .remark=${remarkOf(page)} .deleted=${draft ? deletedLines(draft) : []}
+      .event=${event} .label=${label} .isTrouble=${isTrouble} .canStep=${cluster.program !== null}
+      @edit=${onEdit} @attack=${() => page.attack()} @step=${onStep}>
+      ${draft ? renderFileBar(page, draft) : nothing}
+      ${page.hasReference ? renderReference(page) : nothing}
+    </program-editor>`;
+}
+
+/**
+ * Returns the mistakes to show in the editor. A replay may have passed an exception that the user never saw.
+ * @param {WritePage} page
+ */
+function mistakesOf({ workbench, cluster }) {
+  const { mistakes, exceptions, isCurrent, failure } = workbench;
+  if (mistakes.length > 0) return mistakes;
+  const { position = 0, checks } = cluster.player.frame ?? {};
+  const isPast = checks?.broken.some((violation) => violation.position < position);
+  return isCurrent && !failure && isPast && !cluster.event ? exceptions : NO_MISTAKES;
+}
+
+/**
+ * Returns what the strip below the code says if there is no event to describe.
+ * @param {WritePage} page
+ */
+function remarkOf(page) {
+  const { mistakes, running, draft, isCurrent } = page.workbench;
+  if (mistakes.length > 0 && isCurrent) return "The attack can't check the program until this is fixed.";
+  if (mistakes.length > 0) return running ? "The last version that loaded is still running." : "";
+  if (mistakesOf(page).length > 0) return "The program threw this earlier in the run.";
+  if (!draft?.isTrusted) return "This program hasn't run yet.";
+  return "Edit the code and the cluster follows. Step through the run to see which lines ran and what they changed.";
+}
+
+/**
+ * Renders what the cluster says until a program is running.
+ * @param {WritePage} page
+ */
+export function renderClusterStatus({ workbench: { draft, mistakes }, cluster }) {
+  if (cluster.program) return nothing;
+
+  const loading =
+    mistakes.length > 0 ? "The cluster will start as soon as the program loads." : "Starting the servers…";
+  const status = draft?.isTrusted === false ? "Press Run to start this program's cluster." : loading;
+  return html`<playground-loading slot="status" role="status">${status}</playground-loading>`;
+}

@@ -1,0 +1,103 @@
+// Plays a run ahead of the user to find out whether it fails and where the trouble starts. The page describes
+// a failure from this review and not from the attack's report, so the description stays true after an edit.
+
+import { lastWorkingStep } from "../program/failure.js";
+
+/** @import { Engine } from "../../engine/engine.js" */
+/** @import { Frame, Harm, Violation } from "../../engine/types" */
+/** @import { Call } from "../../engine/worker-host.js" */
+/** @import { Mistake, StepNotes } from "../program/types" */
+
+/** @typedef {{ at: number, position: number }} Place */
+
+/**
+ * @typedef {object} Review
+ * @property {Violation | null} violation the run's first violation
+ * @property {Harm | null} impact
+ * @property {Violation | null} sign the first sign of trouble, if there is one before the violation
+ * @property {Place | null} lastWorking the last step that worked, if the violation is a stall
+ * @property {Mistake | null} exception what the program threw, if anything
+ * @property {Place} end where the violation happens, or else where the review stopped
+ * @property {number} steps how many of the script's steps lead there
+ * @property {Place | null} lastStep the last of those steps, if several more events follow it
+ * @property {number} skipped how many steps were impossible, such as delivering a message that was never sent
+ */
+
+/** How far each request advances a script that waits, and how long it may wait in total, in microseconds. */
+const STRIDE = 500_000;
+const MAX_WAIT = 120_000_000;
+/** Matches the actions that only switch manual mode on or off. */
+const SETUP = /^(hold|release) /;
+
+/**
+ * Reviews the open run, and leaves the engine's cursor at the review's end.
+ * @param {Engine} engine
+ * @param {Place} [until] where to stop; defaults to the end of the script
+ * @returns {Promise<Review>}
+ */
+export async function reviewRun(engine, until) {
+  const last = until ? await frameAfter(engine, ["seekTime", [until.at]]) : await playScript(engine);
+  const violations = last.checks.broken.toSorted((a, b) => a.position - b.position);
+  const violation = violations[0] ?? null;
+  const { at, position } = violation ?? last;
+  const frame = violation ? await frameAfter(engine, ["seek", [position]]) : last;
+  const window = await engine.do("window", 0, position, 1, "steps");
+  // Notes are slow to make, and most reviews follow an edit and find nothing.
+  const [notes = [], hints = []] = /** @type {[StepNotes[]?, Violation[]?]} */ (
+    violation ? await engine.all([["notes"], ["hints"]]) : []
+  );
+  const actions = window.actions.filter((action) => action.position <= position && !SETUP.test(action.text));
+  const lastStep = actions.at(-1);
+  return {
+    violation: frame.checks.broken[0] ?? violation,
+    impact: frame.harm ?? last.harm ?? null,
+    sign: hints.find((hint) => hint.position < position) ?? null,
+    lastWorking: violation && lastWorkingStep(violation),
+    exception: notes.find(({ error }) => error)?.error ?? null,
+    end: { at, position },
+    steps: actions.length,
+    lastStep:
+      lastStep && lastStep.position + 1 < position ? { at: lastStep.at, position: lastStep.position } : null,
+    skipped: actions.filter(({ refused }) => refused).length,
+  };
+}
+
+/**
+ * Plays until the script ends, pauses or violates an invariant, and returns that frame.
+ * @param {Engine} engine
+ */
+async function playScript(engine) {
+  for (let at = 0; ; at += STRIDE) {
+    const frame = await frameAfter(engine, ["seekTime", [at]]);
+    const isOver = frame.scriptDone || frame.ended || frame.pause || frame.checks.broken.length > 0;
+    if (isOver || at >= MAX_WAIT) return frame;
+  }
+}
+
+/**
+ * @param {Engine} engine
+ * @param {Call} call
+ */
+async function frameAfter(engine, call) {
+  const [, frame] = await engine.all([call, ["frame"]]);
+  return /** @type {Frame} */ (frame);
+}
+
+/**
+ * Removes a scenario's expectations, which were written for another version of the program.
+ * @param {string} text
+ */
+export function withoutExpectations(text) {
+  return text.replace(/^expect .*\n?/gm, "");
+}
+
+/**
+ * Returns the moments to mark on a run's timeline.
+ * @param {Review} review
+ * @returns {import("../../views/timeline/track-model.js").Flag[]}
+ */
+export function flagsOf({ violation, sign, lastWorking, end }) {
+  const first = sign ? [{ at: sign.at, position: sign.position, label: "first sign of trouble" }] : [];
+  const last = lastWorking ? [{ ...lastWorking, label: "last step that worked" }] : [];
+  return violation ? [...(lastWorking ? last : first), { ...end, label: "failure" }] : [];
+}

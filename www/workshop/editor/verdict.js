@@ -1,0 +1,164 @@
+// Reports what an attack found. A pass only says how many schedules were tried, because an attack can't prove
+// that a program is correct.
+
+import { html, nothing } from "../../ui/element.js";
+import { capital, counted, grouped } from "../../ui/format.js";
+import { withChips } from "../../views/player/chips.js";
+import { commandStates } from "../../views/player/commands.js";
+import { EXAMPLES } from "../program/examples.js";
+import { STAGE_NAMES } from "./actions.js";
+import { prose } from "./prose.js";
+import { enterStage, workshopStep } from "./workshop.js";
+
+/** @import { Violation } from "../../engine/types" */
+/** @import { Draft } from "./drafts.js" */
+/** @import { WritePage } from "./page.js" */
+/** @import { Place, Review } from "./review.js" */
+/** @import { Pass } from "./workbench.js" */
+
+/**
+ * Returns the headline and details of the current result, or null if there is none.
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {unknown} restore the button that undoes a suggested deletion
+ */
+export function renderVerdict(page, draft, restore) {
+  const { attacking, passed, claim, failure } = page.workbench;
+  if (attacking?.clean && attacking.progress?.phase !== "shrinking")
+    return renderFirstResult(page, draft, attacking.clean);
+  if (passed) return renderPass(page, draft, passed);
+  if (claim) return renderClaim(page, claim);
+  if (!failure) return null;
+  return failure.violation
+    ? renderFailure(page, failure, failure.violation, restore)
+    : renderFixed(page, failure);
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {Pass} pass
+ */
+function renderPass(page, draft, { schedules }) {
+  const isLast = workshopStep(draft) && !workshopStep(draft, 1);
+  return html`
+    <h1>No failure in ${grouped(schedules)} schedules.</h1>
+    <p>${isLast ? "That was the last stage. " : ""}This is evidence, not proof. The link has your code and this result, so a teacher can repeat the attack.</p>
+    ${renderWarning(page)}
+    <div class="choices">
+      ${renderNextStage(page, draft)}
+      <button @click=${() => page.copyLink()}>${page.isCopied ? "Link copied" : "Copy a link to this result"}</button>
+    </div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {number} schedules
+ */
+function renderFirstResult(page, draft, schedules) {
+  const next = renderNextStage(page, draft);
+  const advice =
+    next === nothing
+      ? ""
+      : " You can go on in the meantime: the stage gets its tick if the search finds nothing.";
+  return html`
+    <h1 class="long">No failure in ${grouped(schedules)} schedules. Still searching…</h1>
+    <p>Most bugs have shown up by now, but some take longer.${page.workbench.attacking?.isGraded ? advice : ""}</p>
+    <div class="choices">${next}</div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+function renderNextStage(page, draft) {
+  const next = workshopStep(draft, 1);
+  if (!next) return nothing;
+  return html`<button class="first" @click=${() => enterStage(page, next.stage)}>Next stage: ${capital(next.stage)}</button>`;
+}
+
+/**
+ * Renders the first likely mistake, which is often the cause of a failure. The editor marks the others.
+ * @param {WritePage} page
+ */
+function renderWarning(page) {
+  const { warnings } = page.workbench;
+  const warning = warnings.find(({ line }) => line > 0) ?? warnings[0];
+  if (!warning) return nothing;
+  const where = html`<button class="plain" @click=${() => page.goTo(warning)}>Line ${warning.line}</button>: `;
+  return html`<p class="note">${warning.line > 0 ? where : nothing}${prose(warning.message)}</p>`;
+}
+
+/**
+ * Renders a pass that a link reports. Anyone can write such a link, so it's only the sender's word.
+ * @param {WritePage} page
+ * @param {Pass} claim
+ */
+export function renderClaim({ workbench }, claim) {
+  const stage = workbench.draft?.stage ?? "retries";
+  return html`
+    <h1 class="long">The sender says this program passed ${grouped(claim.schedules)} schedules.</h1>
+    <p>That was at stage <b>${stage}</b> (${STAGE_NAMES[stage]}), with seed ${claim.seed}. A link can claim anything, so repeat the attack to check it.</p>
+    <div class="choices"><button @click=${() => workbench.attack(claim)}>Repeat this attack</button></div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Review} review
+ * @param {Violation} violation
+ * @param {unknown} restore
+ */
+function renderFailure(page, { impact, sign, lastWorking, end, lastStep }, violation, restore) {
+  const { cluster, workbench } = page;
+  const what = impact?.harm ?? `${violation.text}.`;
+  const position = cluster.isChanged ? -1 : cluster.player.frame?.position;
+  const states = commandStates(cluster.isChanged ? null : cluster.player.frame);
+  const jump = (/** @type {string} */ label, /** @type {Place} */ place) =>
+    html`<button class="moment" aria-pressed=${position === place.position} @click=${() => page.visit(place)}>${label}</button>`;
+  const effects = [impact?.how, impact?.clients, `That violates “${violation.name}”.`];
+  const isAtSign = sign && !lastWorking && position !== end.position;
+  const details = [
+    ...(isAtSign ? [`The trouble starts at event ${sign.position}: ${sign.text}.`] : effects),
+    lastStep && !lastWorking && `After event ${lastStep.position}, the cluster runs by itself.`,
+  ];
+  const [verb, stillVerb] = lastWorking ? ["Stalled", "Still stalled"] : ["Broken", "Still broken"];
+  const when = lastWorking
+    ? `after event ${grouped(lastWorking.position)}`
+    : `at event ${grouped(end.position)}`;
+  const opening = `${workbench.isReplayed ? stillVerb : verb} ${when}.`;
+  const [label, trouble] = lastWorking
+    ? ["Last step that worked", lastWorking]
+    : sign
+      ? ["First sign of trouble", sign]
+      : ["Last action", lastStep];
+  // An example's note only explains the attack at its own stage.
+  const { draft } = workbench;
+  const { note } =
+    EXAMPLES.find(({ source, stage }) => source === draft?.source && stage === draft.stage) ?? {};
+
+  // The details change with the moment on screen, so they come last, where they can't move the buttons.
+  return html`
+    <h1 class="long"><span class="red">${opening}</span> ${withChips(what, states)}</h1>
+    <div class="choices" role="group" aria-label="Moments of the failing run">
+      ${jump("Start", { at: 0, position: 1 })}
+      ${trouble ? jump(label, trouble) : nothing}
+      ${jump("Failure", end)}
+      <button class="plain" @click=${() => page.explain(end)}>Why?</button>
+      ${restore}
+    </div>
+    <p>${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons above go back to it." : withChips(details.filter(Boolean).join(" "), states)}</p>
+    ${note ? html`<p class="note">${note}</p>` : renderWarning(page)}`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Review} review
+ */
+function renderFixed({ workbench }, { skipped, steps }) {
+  const differs = `Your servers now behave differently, so ${skipped} of its ${counted(steps, "action")} no longer ${skipped === 1 ? "happens" : "happen"}. `;
+  return html`
+    <h1>This run no longer fails.</h1>
+    <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>
+    <div class="choices"><button @click=${() => workbench.startFresh()}>Start a fresh cluster</button></div>`;
+}

@@ -1,0 +1,117 @@
+// The workshop's parts of the page: the stage bar, and each stage's goal, explanation, starter code and
+// solution.
+
+import { icon } from "../../playground/sandbox/icons.js";
+import { html, nothing } from "../../ui/element.js";
+import { capital } from "../../ui/format.js";
+import { withStarter } from "../program/starter.js";
+import { WORKSHOP } from "../program/workshop.js";
+import { passedStages, savedDrafts } from "./drafts.js";
+import { prose } from "./prose.js";
+import { solutionDraft, workshopDraft } from "./routes.js";
+
+/** @import { StageKey } from "../program/types" */
+/** @import { Draft } from "./drafts.js" */
+/** @import { WritePage } from "./page.js" */
+
+/** @typedef {(typeof WORKSHOP)[number]} WorkshopStep */
+
+/**
+ * Returns the workshop stage that a draft is at, or one that many stages later.
+ * @param {Draft} draft
+ * @returns {WorkshopStep | undefined}
+ */
+export function workshopStep({ isWorkshop, stage }, offset = 0) {
+  const index = isWorkshop ? WORKSHOP.findIndex((step) => step.stage === stage) : -1;
+  return index < 0 ? undefined : WORKSHOP[index + offset];
+}
+
+/**
+ * Moves to another stage with the same file.
+ * @param {WritePage} page
+ * @param {StageKey} stage
+ */
+export function enterStage(page, stage) {
+  page.workbench.setStage(stage);
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+export function renderStageBar(page, draft) {
+  const passed = passedStages();
+  const markOf = (/** @type {StageKey} */ stage, /** @type {number} */ index) => {
+    if (page.workbench.background.has(stage))
+      return html`<span title="Still searching">…<span class="sr">Still searching:</span></span>`;
+    return passed.includes(stage) ? html`${icon("tick")}<span class="sr">Passed:</span>` : index + 1;
+  };
+  const button = (/** @type {WorkshopStep} */ { stage, title }, /** @type {number} */ index) => html`
+    <button title=${title} aria-current=${stage === draft.stage ? "step" : nothing} @click=${() => enterStage(page, stage)}>
+      ${markOf(stage, index)} <span class="sr">${capital(stage)}</span>
+    </button>`;
+  return html`
+    <div class="stages">
+      <nav aria-label="Workshop stages">${WORKSHOP.map(button)}</nav>
+      ${renderSolutionButton(page, draft)}
+    </div>`;
+}
+
+/**
+ * Renders the news that an earlier stage has failed after all, if it has.
+ * @param {WritePage} page
+ */
+export function renderSetback({ workbench }) {
+  const number = WORKSHOP.findIndex(({ stage }) => stage === workbench.setback?.stage) + 1;
+  if (number === 0) return nothing;
+  return html`
+    <div class="notice" role="alert">
+      <p>The search went on, and your code from stage ${number} didn't pass after all. <button class="plain" @click=${() => workbench.revisitSetback()}>Attack stage ${number} again</button></p>
+    </div>`;
+}
+
+/**
+ * A solution opens as a program of its own, so the user's file stays as it is.
+ * @param {WritePage} page
+ * @param {Draft} draft
+ */
+function renderSolutionButton(page, { stage }) {
+  const open = () => page.switchTo({ draft: solutionDraft(stage), isSolution: true });
+  const goBack = () => {
+    const own = savedDrafts().filter(({ isWorkshop }) => isWorkshop);
+    const draft = own.find(({ id }) => id === page.previousId) ?? own[0] ?? workshopDraft(stage);
+    page.switchTo({ draft: { ...draft, stage } });
+  };
+  const isOpen = page.opening?.isSolution && !page.workbench.saving;
+  return html`<button class="plain" title=${isOpen ? nothing : "Your own code stays saved"} @click=${isOpen ? goBack : open}>${isOpen ? "Back to my code" : "Solution"}</button>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @param {WorkshopStep} step
+ * @param {boolean} isBelowVerdict true if a verdict has the main heading
+ */
+export function renderInstructions(
+  page,
+  draft,
+  { stage, title, explanation, goal, starter },
+  isBelowVerdict,
+) {
+  const { workbench } = page;
+  const addStarter = () => {
+    page.editor.change(withStarter(draft.source, starter, workbench.inspection?.handled));
+    workbench.amend({ starters: [...draft.starters, stage] });
+    page.pane = "code";
+    page.updateComplete.then(() => page.editor.view.focus()); // the button is about to disappear
+  };
+  const isDone = draft.starters.includes(stage) || workbench.passed || workbench.attacking?.clean;
+  const offer = html`<div class="choices"><button @click=${addStarter}>Add this stage's starter code</button></div>`;
+  return html`
+    <section class="instructions" aria-label="Instructions">
+      ${isBelowVerdict ? html`<h2>${title}</h2>` : html`<h1>${title}</h1>`}
+      <p class="goal"><b>Goal:</b> ${prose(goal)}</p>
+      ${isDone ? nothing : offer}
+      ${explanation.map((paragraph) => html`<p>${prose(paragraph)}</p>`)}
+    </section>`;
+}

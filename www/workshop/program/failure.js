@@ -1,0 +1,126 @@
+// Replays a failing scenario with the program that the engine holds, either to check whether it still fails
+// after an edit or to find the moment at which its link should open, and the warnings on the way.
+
+/** @import { Violation } from "../../engine/answers" */
+/** @import { Failure, Mistake, ProgramEngine, ProgramRun, StageKey, StepNotes } from "./types" */
+
+/** How far a run advances between two looks at its invariants, in microseconds. */
+const STRIDE = 500_000;
+
+/** Notes are slow to make, so warnings are only collected from this many events, and from the last one. */
+const MAX_REVIEWED_EVENTS = 100;
+const MAX_WARNINGS = 5;
+
+/** Matches a script line that the simulator may refuse. */
+const ACTION =
+  /^(submit|crash|restart|pause|resume|cut|mend|restore|partition|heal|fire|hold|release|deliver(?! all)|drop|duplicate|delay)\b/;
+
+/**
+ * Replays an earlier failure's scenario. Returns null if it no longer parses or violates an invariant.
+ * @param {ProgramEngine} engine
+ * @param {StageKey} stage
+ * @param {string} earlier
+ * @param {(run: ProgramRun) => StepNotes[]} notesOf
+ * @returns {Failure | null}
+ */
+export function replayFailure({ Program, Run }, stage, earlier, notesOf) {
+  const lines = earlier
+    .trim()
+    .split("\n")
+    .map((line) => line.trim());
+  const script = lines.filter((line) => !/^expect\b/.test(line));
+  const invariants = Program.stages().find(({ key }) => key === stage)?.invariants ?? [];
+  // Expect every invariant to be violated, and see which of those expectations come true.
+  const expectations = invariants.map(({ key }) => `expect violation ${key}`);
+  const { remarks } = Program.verify([...script, ...expectations].join("\n"));
+  if (remarks.some(({ kind }) => kind === "error")) return null;
+  const failed = new Set(remarks.filter(({ kind }) => kind === "failure").map(({ line }) => line - 1));
+  const violated = invariants.filter((_, n) => !failed.has(script.length + n)).map(({ key }) => key);
+  if (violated.length === 0) return null;
+
+  const tolerant = script.map((line, n) => (failed.has(n) && ACTION.test(line) ? `try ${line}` : line));
+  const run = Run.fromText(tolerant.join("\n"));
+  try {
+    const violation = playToViolation(run, violated);
+    if (!violation) return null;
+    return {
+      invariant: violation.key,
+      name: violation.name,
+      words: violation.text.replace(/\.$/, ""),
+      line: notesOf(run).find(({ error }) => error)?.error?.line ?? 0,
+      text: [...tolerant, `expect violation ${violation.key}`, ""].join("\n"),
+      steps: script.filter((line) => ACTION.test(line.replace(/^try /, "")) || /^run\b/.test(line)).length,
+    };
+  } finally {
+    run.free();
+  }
+}
+
+/**
+ * Returns a failing run's link, and the warnings that its events raise. The link opens at the last step that
+ * worked before a stall. Other failures open at the first hint before them, if there is one.
+ * @param {ProgramEngine} engine
+ * @param {Failure} failure
+ * @param {(run: ProgramRun) => StepNotes[]} notesOf
+ * @returns {{ run: string, warnings: Mistake[] }}
+ */
+export function reviewFailure({ Run }, { text, invariant }, notesOf) {
+  const run = Run.fromText(text);
+  try {
+    const violation = playToViolation(run, [invariant]);
+    if (!violation) return { run: run.link(true), warnings: [] };
+    const warnings = warningsUntil(violation.position, run, notesOf);
+    const hint = run.hints().find(({ position }) => position < violation.position);
+    run.seek((lastWorkingStep(violation) ?? hint ?? violation).position);
+    return { run: run.link(true), warnings };
+  } finally {
+    run.free();
+  }
+}
+
+/**
+ * Returns the event after which a stalled run stopped getting anywhere, or null for any other violation.
+ * @param {Violation} violation
+ */
+export function lastWorkingStep({ key, position: end, witnesses }) {
+  const { position, at } = witnesses[1];
+  return key === "progress" && position !== null && at !== null && position < end ? { position, at } : null;
+}
+
+/**
+ * Returns the first warning for each line that raises one.
+ * @param {number} end
+ * @param {ProgramRun} run
+ * @param {(run: ProgramRun) => StepNotes[]} notesOf
+ */
+function warningsUntil(end, run, notesOf) {
+  const early = Array.from({ length: Math.min(end - 1, MAX_REVIEWED_EVENTS) }, (_, n) => n + 1);
+  const all = [...early, end].flatMap((position) => {
+    run.seek(position);
+    return notesOf(run).flatMap(({ warnings }) => warnings);
+  });
+  const isFirst = (/** @type {Mistake} */ warning) =>
+    all.find(({ line }) => line === warning.line) === warning;
+  return all.filter(isFirst).slice(0, MAX_WARNINGS);
+}
+
+/**
+ * Moves the cursor to the first violation of any of the given invariants, and returns that violation.
+ * @param {ProgramRun} run
+ * @param {string[]} keys
+ * @returns {Violation | null}
+ */
+export function playToViolation(run, keys) {
+  for (let at = 0; ; at += STRIDE) {
+    const isStuck = run.run(at) < at;
+    const { checks, scriptDone } = run.frame();
+    const [first] = checks.broken
+      .filter(({ key }) => keys.includes(key))
+      .sort((a, b) => a.position - b.position);
+    if (first) {
+      run.seek(first.position);
+      return first;
+    }
+    if (scriptDone || isStuck) return null;
+  }
+}
