@@ -7,6 +7,7 @@ use std::{env, fs, io};
 fn main() -> io::Result<()> {
     let www = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../www");
     let mut entries = String::new();
+
     for (folder, name) in [
         ("lessons/puzzles", ""),
         ("playground/games/paxos", "build-paxos"),
@@ -17,6 +18,7 @@ fn main() -> io::Result<()> {
         let mut files =
             fs::read_dir(&folder)?.map(|file| Ok(file?.path())).collect::<io::Result<Vec<_>>>()?;
         files.sort();
+
         for file in files {
             let stem = file.file_stem().unwrap_or_default().to_string_lossy();
             let key = match file.extension().and_then(|ending| ending.to_str()) {
@@ -28,6 +30,7 @@ fn main() -> io::Result<()> {
             entries += &format!("({key:?}, include_str!({:?})),\n", file.display().to_string());
         }
     }
+
     let moved = www.join("lessons/moved.txt").canonicalize()?.display().to_string();
     let table = format!(
         "static COURSE: &[(&str, &str)] = &[\n{entries}];\nstatic MOVED: &str = include_str!({moved:?});\n"

@@ -48,9 +48,11 @@ pub(crate) fn assign(arguments: &Arguments) -> Result<bool, String> {
     if matches!(address(puzzle), Some(Address::Game { .. })) {
         return Err(format!("{puzzle}: only puzzles have variants, and this is a game"));
     }
+
     let assignment = Assignment::of(open_puzzle(puzzle)?.run.as_ref(), secret)
         .map_err(|error| format!("{puzzle}: {error}"))?;
     let page = page.split('#').next().unwrap_or_default();
+
     let mut records = vec![["name", "link", "solution"].map(str::to_owned).to_vec()];
     for (location, name) in students(arguments)? {
         let variant = assignment.variant(&name).map_err(|error| format!("{location}: {error}"))?;
@@ -59,6 +61,7 @@ pub(crate) fn assign(arguments: &Arguments) -> Result<bool, String> {
     if !solutions {
         records.iter_mut().for_each(|record| record.truncate(2));
     }
+
     print_csv(&records);
     Ok(true)
 }
@@ -88,6 +91,7 @@ fn students(Arguments { students, column, .. }: &Arguments) -> Result<Vec<(Strin
             all.push((format!("student {number}"), class_lists::composed(argument.trim())));
         }
     }
+
     let mut seen = BTreeMap::new();
     for (location, name) in all.iter().filter(|(_, name)| !name.is_empty()) {
         if let Some(first) = seen.insert(student_key(name), location) {
@@ -97,5 +101,6 @@ fn students(Arguments { students, column, .. }: &Arguments) -> Result<Vec<(Strin
             ));
         }
     }
+
     if all.is_empty() { Err("there are no students in the list".to_owned()) } else { Ok(all) }
 }

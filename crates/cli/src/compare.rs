@@ -30,6 +30,7 @@ pub(crate) fn compare(arguments: &Arguments) -> Result<bool, String> {
         ComparisonSession::of_link(&PROTOCOLS, not_a_lesson(what)?)
             .map_err(|error| not_a_link(what, error))?
     };
+
     let comparison = session.comparison();
     if arguments.json {
         print_json(serde_json::to_string_pretty(comparison));
@@ -42,15 +43,18 @@ pub(crate) fn compare(arguments: &Arguments) -> Result<bool, String> {
 fn format_text(comparison: &Comparison) -> String {
     let Comparison { sentence, terms, sides, difference, faults, .. } = comparison;
     let mut text = format!("{sentence}\n{terms}\n");
+
     for fault in faults {
         text += &format!("\n{:>9}  {}", time(fault.at), fault.text);
     }
     if !faults.is_empty() {
         text += "\n";
     }
+
     if let Some(difference) = difference {
         text += &format!("\nfirst difference at {}: {}\n", time(difference.at), difference.text);
     }
+
     for side in sides {
         for GapView { lost, again, answer } in &side.gaps {
             text += &format!("\n{}: leader lost at {}, ", side.name, time(*lost));
@@ -61,6 +65,7 @@ fn format_text(comparison: &Comparison) -> String {
             text += &format!("\n{}: skipped or had no effect: {lack}", side.name);
         }
     }
+
     let names: Vec<String> = sides.iter().map(|side| side.name.to_owned()).collect();
     let counters: Vec<Row> =
         comparison.counters.iter().map(|counter| (counter.name, counter.values.as_slice())).collect();
@@ -83,9 +88,11 @@ fn table(names: &[String], rows: &[Row<'_>]) -> String {
         None => row.0.to_owned(),
         Some(column) => row.1.get(column).cloned().unwrap_or_default(),
     };
+
     let columns = names.len() + 1;
     let width = |column: usize| whole.iter().map(|row| cell(row, column).chars().count()).max().unwrap_or(0);
     let widths: Vec<usize> = (0..columns).map(width).collect();
+
     let line = |row: &Row<'_>| {
         let cells = widths.iter().enumerate().map(|(column, width)| format!("{:<width$}", cell(row, column)));
         cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()

@@ -26,6 +26,7 @@ pub(crate) fn address(what: &str) -> Option<Address> {
 /// Fails if there is no such puzzle, or the file or link is invalid.
 pub(crate) fn open_puzzle(what: &str) -> Result<Opened, String> {
     let Some(Address::Lesson { name, .. }) = address(what) else { return open(what) };
+
     let mut moves = MOVED.lines().filter_map(|line| line.split_once(' '));
     let current = moves.find(|(former, _)| *former == name).and_then(|(_, target)| target.split('/').next());
     let Some(text) = file(current.unwrap_or(&name)) else {
@@ -36,5 +37,6 @@ pub(crate) fn open_puzzle(what: &str) -> Result<Opened, String> {
             if near.is_empty() { format!("; the puzzles are:\n  {}", puzzles.join("\n  ")) } else { near };
         return Err(format!("there is no puzzle `{name}`{help}"));
     };
+
     PROTOCOLS.open_text(text).map_err(|error| format!("{what}: {error}"))
 }

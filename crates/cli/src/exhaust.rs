@@ -105,6 +105,7 @@ pub(crate) fn exhaust(
     if let Some(members) = arguments.members {
         request = request.with_members(members);
     }
+
     let progress = Progress::of_search(json);
     let view = search(EXHAUSTIBLE, &request, &arguments.bounds(), &mut |view| {
         let ExhaustView { states, waiting, depth, bytes, .. } = view;
@@ -114,6 +115,7 @@ pub(crate) fn exhaust(
         }
     })?;
     drop(progress);
+
     match &view.found {
         _ if json => print_json(serde_json::to_string(&view)),
         None => {
@@ -129,5 +131,6 @@ pub(crate) fn exhaust(
             ));
         }
     }
+
     Ok(view.found.is_none())
 }

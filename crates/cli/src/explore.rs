@@ -67,6 +67,7 @@ pub(crate) fn explore(arguments: &Arguments) -> Result<bool, String> {
     if !arguments.merge.is_empty() {
         return merge(&arguments.merge, arguments.json);
     }
+
     let mut request = request(arguments)?;
     if let Some(Shard { number, of }) = arguments.shard {
         request = request.part(number, of)?;
@@ -74,6 +75,7 @@ pub(crate) fn explore(arguments: &Arguments) -> Result<bool, String> {
     if arguments.exhaustive.exhaustive {
         return exhaust(&arguments.exhaustive, request, arguments.invariant.first(), arguments.json);
     }
+
     let progress = Progress::of_search(arguments.json);
     let view = search(&request, arguments.threads.into(), &mut |view| {
         let SearchView { stand, runs, of, events, .. } = view;
@@ -83,6 +85,7 @@ pub(crate) fn explore(arguments: &Arguments) -> Result<bool, String> {
         }
     });
     drop(progress);
+
     match &view.found {
         _ if arguments.shard.is_some() => print_json(arguments.shard_line(&view)),
         _ if arguments.json => print_json(serde_json::to_string(&view)),
@@ -98,6 +101,7 @@ pub(crate) fn explore(arguments: &Arguments) -> Result<bool, String> {
             ));
         }
     }
+
     Ok(view.found.is_none())
 }
 
@@ -127,6 +131,7 @@ fn request(
     } else {
         SearchRequest::of_protocol(SEARCHABLE, what, &without, *seed, *runs)?
     };
+
     match &invariant[..] {
         [] => Ok(request),
         [invariant] => request.that_breaks(invariant),

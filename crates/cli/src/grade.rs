@@ -133,9 +133,11 @@ impl Task {
                 None => Ok(Task::Game(game)),
             };
         }
+
         let run = open_puzzle(what)?.run;
         let puzzle = Puzzle::of(run.scenario())
             .ok_or_else(|| located("this isn't a puzzle because it has no goal".to_owned()))?;
+
         let Some(secret) = secret else { return Ok(Task::Puzzle(Box::new(puzzle))) };
         let assignment = Assignment::of(run.as_ref(), secret).map_err(located)?;
         Ok(Task::Variants(Box::new((assignment, puzzle))))
@@ -234,6 +236,7 @@ fn read_list(Arguments { links, column, .. }: &Arguments, task: &Task) -> Result
             _ => all.rows.extend(class_lists::of_argument(argument, &recognise)),
         }
     }
+
     if all.rows.is_empty() { Err("there are no links to grade".to_owned()) } else { Ok(all) }
 }
 
@@ -245,10 +248,12 @@ fn read_list(Arguments { links, column, .. }: &Arguments, task: &Task) -> Result
 pub(crate) fn grade(arguments: &Arguments) -> Result<bool, String> {
     let task = Task::of(&arguments.puzzle, arguments.secret.as_deref())?;
     let List { rows, doubt, .. } = read_list(arguments, &task)?;
+
     let class = Class::of(&rows);
     let invalid = |error: String| Grade::failed(error.lines().next().unwrap_or_default());
     let grades: Vec<Grade> = rows.iter().map(|row| task.grade(row, &class).unwrap_or_else(invalid)).collect();
     let owners: Vec<&Owner> = grades.iter().filter_map(|grade| grade.owner.as_ref()).collect();
+
     if let Some(doubt) = doubt {
         // Whole rows serve as names if they're only labels, or if the variants were assigned to them.
         if !owners.is_empty() && !owners.iter().any(|owner| matches!(owner, Owner::Own(_))) {
@@ -256,6 +261,7 @@ pub(crate) fn grade(arguments: &Arguments) -> Result<bool, String> {
         }
         print_stderr(&doubt);
     }
+
     for (number, (row, grade)) in (1..).zip(rows.iter().zip(&grades)) {
         // A variant is credited to the name that it was assigned to, so that nobody gains from copying a
         // classmate's number along with their link.
@@ -267,10 +273,12 @@ pub(crate) fn grade(arguments: &Arguments) -> Result<bool, String> {
         let remark = row.remark.as_ref().map_or(String::new(), |remark| format!("; {remark}"));
         print(&format!("{}  {name:<20}  {}{remark}", grade.mark(), grade.summary));
     }
+
     if matches!(task, Task::Variants(_)) && owners.is_empty() {
         print_stderr(
             "None of these links is a variant. Use the same puzzle and secret as for `consensus assign`.",
         );
     }
+
     Ok(grades.iter().all(Grade::is_pass))
 }

@@ -41,13 +41,16 @@ pub(crate) fn history(arguments: &Arguments) -> Result<ExitCode, String> {
     let progress = Progress::new(&format!("reading {file}"));
     let mut history = read(file)?;
     progress.update(format!("checking {file} for linearizability"));
+
     if *in_use {
         history.judge_in_use(*budget);
     } else {
         history.judge(first.as_deref(), *budget);
     }
+
     let report = history.report();
     drop(progress);
+
     print_words(&report.text);
     match &report.first {
         Some(_) if report.in_use => {
@@ -56,12 +59,14 @@ pub(crate) fn history(arguments: &Arguments) -> Result<ExitCode, String> {
         Some(first) => print_stderr(&format!("if so, use --initial {first}")),
         None => {}
     }
+
     if report.was_given_up {
         print_stderr(&format!(
             "a larger budget may give a result; try --budget {}",
             budget.saturating_mul(10)
         ));
     }
+
     Ok(match report.judgement {
         Judgement::Linearizable => ExitCode::SUCCESS,
         Judgement::NotLinearizable => ExitCode::from(1),
@@ -73,6 +78,7 @@ fn read(file: &str) -> Result<History, String> {
     if size_of(file).is_some_and(|size| size > MAX_BYTES) {
         return Err(format!("{file}: {}", too_large()));
     }
+
     let mut reading = Reading::default();
     let mut beginning = Vec::new();
     let with_file_name = |why: String| format!("{file}: {why}");
@@ -82,6 +88,7 @@ fn read(file: &str) -> Result<History, String> {
         }
         reading.push(bytes).map_err(with_file_name)
     });
+
     read.and_then(|()| reading.end().map_err(with_file_name)).map_err(|why| {
         if beginning.is_empty() { why } else { way_on(file, &beginning, Kind::History).unwrap_or(why) }
     })

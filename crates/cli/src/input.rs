@@ -25,12 +25,14 @@ pub(crate) fn open(what: &str) -> Result<Opened, String> {
             });
             messages.collect::<Vec<_>>().join("\n")
         };
+
         let source = reading.source.as_ref().map_err(|_| format_mistakes(""))?;
         if !reading.mistakes.is_empty() {
             print_stderr(&format_mistakes("warning: "));
         }
         return PROTOCOLS.open_source(source.clone()).map_err(|error| format!("{what}: {error}"));
     }
+
     let mut opened = PROTOCOLS.open_link(not_a_lesson(what)?).map_err(|error| not_a_link(what, error))?;
     // Report failures by their line numbers in the output of `consensus text`.
     opened.places = PROTOCOLS.open_text(&opened.run.text()).map(|same| same.places).unwrap_or_default();
@@ -77,12 +79,14 @@ pub(crate) fn read_text(file: &str) -> Result<(Kind, String), String> {
             Err(format!("{name}: this file is too large; the limit is {} MB", MAX_BYTES / 1_000_000))
         }
     })?;
+
     let max_bytes = usize::try_from(MAX_BYTES).unwrap_or(usize::MAX);
     let files::Opened { kind, text, damage, .. } =
         files::open(name, &bytes, max_bytes).map_err(|why| format!("{name}: {why}"))?;
     if let Some((line, column)) = damage {
         return Err(format!("{name}:{line}:{column}: invalid UTF-8; save the file as UTF-8"));
     }
+
     Ok((kind, text))
 }
 
@@ -102,10 +106,12 @@ pub(crate) fn pieces(file: &str, take: &mut dyn FnMut(&[u8]) -> Result<(), Strin
         std::io::ErrorKind::NotFound => no_such_file(name),
         _ => format!("{name}: {error}"),
     };
+
     let mut source: Box<dyn Read> = match file {
         "-" => Box::new(std::io::stdin()),
         _ => Box::new(std::fs::File::open(file).map_err(describe)?),
     };
+
     let mut piece = vec![0; CHUNK_SIZE];
     loop {
         match source.read(&mut piece) {

@@ -94,10 +94,12 @@ fn main() -> ExitCode {
         ));
         return ExitCode::from(2);
     }
+
     // Usage errors echo the arguments, so escape any control characters and parse them again.
     let program = Program::try_parse().unwrap_or_else(|_| {
         Program::parse_from(std::env::args_os().map(|word| visible(&word.to_string_lossy())))
     });
+
     let result = match &program.command {
         Command::Run(arguments) => run::run(arguments),
         Command::Verify(arguments) => Ok(verify::verify(arguments)),
@@ -114,6 +116,7 @@ fn main() -> ExitCode {
         Command::Trace(arguments) => trace::trace(arguments),
         Command::Completions(arguments) => completions::completions(arguments).map(code),
     };
+
     result.unwrap_or_else(|error| {
         print_stderr(&error);
         ExitCode::from(2)

@@ -43,6 +43,7 @@ fn wrapped(text: &str, is_terminal: bool) -> Cow<'_, str> {
     if !is_terminal {
         return text.into();
     }
+
     let width = termwidth();
     let fit = |line: &str| {
         let indent = &line[..line.len() - line.trim_start_matches(' ').len()];

@@ -46,11 +46,13 @@ pub(crate) fn plan(arguments: &Arguments) -> Result<ExitCode, String> {
         print_choices();
         return Ok(ExitCode::SUCCESS);
     }
+
     let file = read(&arguments.plan)?;
     let mut study = Study::new(file.plan.clone(), &RAFT_TRIALS);
     while !study.work(1_000) {}
     let answer = study.answer();
     let verdicts = file.check(&study);
+
     if arguments.worst {
         print(&study.worst().ok_or(
             "there's no crash to replay: that needs at least three servers, a timeout that can work, and \
@@ -62,12 +64,14 @@ pub(crate) fn plan(arguments: &Arguments) -> Result<ExitCode, String> {
         print_answer(&answer);
         print_verdicts(&verdicts);
     }
+
     Ok(code(verdicts.iter().all(|verdict| verdict.holds)))
 }
 
 fn read(arguments: &[String]) -> Result<PlanFile, String> {
     let (first, rest) = arguments.split_first().ok_or("name a system, a plan file or a link")?;
     let overrides = rest.join(" ");
+
     if is_url(first) && !Path::new(first).is_file() {
         return match Address::parse(first) {
             Ok(Address::Plan(words)) => Plan::read_with(&words, &overrides),
@@ -75,9 +79,11 @@ fn read(arguments: &[String]) -> Result<PlanFile, String> {
         }
         .map(PlanFile::of);
     }
+
     if !names_a_file(first)? {
         return Plan::read_with(first, &overrides).map(PlanFile::of);
     }
+
     let (_, text) = read_text(first)?;
     PlanFile::read(&text, &overrides).map_err(|errors| {
         let located = |(line, error)| if line == 0 { error } else { format!("{first}:{line}: {error}") };
@@ -99,6 +105,7 @@ fn print_choices() {
     for system in SYSTEMS {
         print_styled(&[(NAME, &format!("{:<19}", system.key)), (PLAIN, system.name)]);
     }
+
     print("");
     for place in PLACES {
         let name =
@@ -117,12 +124,15 @@ fn print_answer(answer: &Answer) {
     for warning in &answer.warnings {
         print_styled(&[(WARNING, "Warning: "), (PLAIN, warning)]);
     }
+
     print_configuration(&answer.configuration);
     print_values(answer);
     print_regions(answer);
+
     print("");
     print_words(&answer.validation.text);
     print_words(format!("Load, full disks and slow clients aren't simulated. {}", answer.note).trim_end());
+
     print("\nSources");
     for source in &answer.sources {
         print(&format!("  {} ({}): {}", source.fact, source.version, source.address));
@@ -139,6 +149,7 @@ fn print_configuration(configuration: &Configuration) {
             print(&format!("\n{text}"));
         }
     }
+
     if !configuration.caution.is_empty() {
         print_styled(&[(PLAIN, "\n"), (WARNING, "Warning: "), (PLAIN, configuration.caution)]);
     }
@@ -149,13 +160,16 @@ fn print_values(answer: &Answer) {
     if answer.rows.iter().all(|row| row.median.is_empty()) {
         return;
     }
+
     if !answer.detail.is_empty() {
         print_words(&format!("\n{}", answer.detail));
     }
+
     let stall = format!("deposed by {} stall", answer.pause);
     let width = answer.heads.len();
     let stall_width = stall.len();
     print(&format!("\n  {}  median  p95     crashes  {stall}", answer.heads));
+
     for row in &answer.rows {
         let mark = if row.is_chosen { '>' } else { ' ' };
         let [crashes, stalls, deposed] = row.trials;
@@ -175,12 +189,14 @@ fn print_regions(answer: &Answer) {
         let latencies: Vec<String> = answer.places.iter().map(from).collect();
         print_words(&format!("  Leader in {}: {}", leader.name, latencies.join(", ")));
     }
+
     print("\nFailure domains");
     let width = answer.places.iter().map(|place| place.name.chars().count()).max().unwrap_or_default();
     for place in &answer.places {
         let style = if place.is_vital { BAD } else { PLAIN };
         print_styled(&[(PLAIN, &format!("  {:<width$}  ", place.name)), (style, &place.fate)]);
     }
+
     if !answer.hint.is_empty() {
         print_words(&format!("  {}", answer.hint));
     }

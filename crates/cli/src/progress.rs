@@ -39,9 +39,11 @@ impl Progress {
         let status = Arc::new(Mutex::new(doing.to_owned()));
         let (end, ended) = channel::<()>();
         let stop = Arc::new(AtomicBool::new(false));
+
         // A second Ctrl+C always kills the process immediately. If registration fails, so does the first.
         let _ = flag::register_conditional_default(SIGINT, Arc::clone(&stop))
             .and_then(|_| flag::register(SIGINT, Arc::clone(&stop)));
+
         let text = Arc::clone(&status);
         let reporter = spawn(move || {
             let begun = Instant::now();
@@ -59,10 +61,12 @@ impl Progress {
                     line.write(&format!("{seconds} s: {}", text()));
                 }
             }
+
             line.clear();
             // From now on, Ctrl+C has its default effect.
             stop.store(true, Ordering::Relaxed);
         });
+
         Progress { status, end: Some(end), reporter: Some(reporter) }
     }
 

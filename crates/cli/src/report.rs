@@ -41,6 +41,7 @@ pub(crate) fn of(opened: &mut Opened, end: u32, remarks: &[String]) -> Report {
     if !synthetic.is_empty() {
         lines.push((PLAIN, synthetic));
     }
+
     for node in &frame.nodes {
         let log: Vec<String> = node.cells.iter().map(|cell| format!("{}:{}", cell.mark, cell.text)).collect();
         let line = format!(
@@ -55,11 +56,13 @@ pub(crate) fn of(opened: &mut Opened, end: u32, remarks: &[String]) -> Report {
         );
         lines.push((PLAIN, line));
     }
+
     for client in &frame.clients {
         for op in &client.ops {
             lines.push((PLAIN, format!("{:<4} {} → {} {}", client.name, op.text, op.outcome, op.reply)));
         }
     }
+
     let expected = run.expects_violations();
     let violations = run.violations();
     for (invariant, at, words) in &violations {
@@ -69,14 +72,17 @@ pub(crate) fn of(opened: &mut Opened, end: u32, remarks: &[String]) -> Report {
     }
     lines.extend(remarks.iter().map(|remark| (BAD, remark.clone())));
     lines.extend(run.stuck().map(|stuck| (WARNING, stuck.to_string())));
+
     let unexpected = violations.iter().any(|(invariant, ..)| !expected.iter().any(|name| name == invariant));
     let unexpected = unexpected && expected.is_empty();
+
     let Checks { holds, of, unjudged, promises: invariants, .. } = &frame.checks;
     for (key, doubt) in
         invariants.iter().filter_map(|invariant| Some((invariant.key, invariant.doubt.as_ref()?)))
     {
         lines.push((WARNING, format!("could not be checked: {key}: {doubt}")));
     }
+
     let passed = run.failures().is_empty() && !unexpected;
     let inconclusive =
         if *unjudged > 0 { format!(", {unjudged} could not be checked") } else { String::new() };
@@ -85,5 +91,6 @@ pub(crate) fn of(opened: &mut Opened, end: u32, remarks: &[String]) -> Report {
         "{end} events, {holds} of {of} invariants hold{inconclusive}, fingerprint {fingerprint:016x}"
     );
     lines.push((if passed { GOOD } else { BAD }, end));
+
     Report { lines, passed, is_conclusive: *unjudged == 0 }
 }

@@ -45,6 +45,7 @@ pub(crate) fn rules(arguments: &Arguments) -> Result<ExitCode, String> {
     } else {
         infos.retain(|info| arguments.all || info.kind != "extra");
     }
+
     if arguments.json {
         print_json(serde_json::to_string_pretty(&infos));
     } else {
@@ -64,5 +65,6 @@ fn print_info(info: &RuleInfoView) {
     if !info.shape.is_empty() {
         text += &format!("\n  searched with: {}", info.shape.join("; "));
     }
+
     print_styled(&[(PLAIN, info.protocol), (PLAIN, " "), (NAME, info.name), (PLAIN, &text)]);
 }

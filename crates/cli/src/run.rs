@@ -35,12 +35,14 @@ pub(crate) fn run(arguments: &Arguments) -> Result<ExitCode, String> {
     if let Some(differs) = &opened.differs {
         print_stderr(differs);
     }
+
     let end = opened.run.ahead_to_script_end();
     if arguments.trace {
         for line in opened.run.lines(0, end) {
             print(&line);
         }
     }
+
     let failures = report::failures(&arguments.what, &opened);
     let report = report::of(&mut opened, end, &failures);
     if arguments.history {
@@ -50,5 +52,6 @@ pub(crate) fn run(arguments: &Arguments) -> Result<ExitCode, String> {
     } else {
         report.lines.iter().for_each(|(style, line)| print_styled(&[(*style, line)]));
     }
+
     Ok(if report.passed && !report.is_conclusive { ExitCode::from(3) } else { code(report.passed) })
 }

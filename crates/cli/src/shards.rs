@@ -42,9 +42,11 @@ impl Shards {
         if matches!(value["stand"].as_str(), Some("searching" | "shrinking")) {
             return Ok(());
         }
+
         let (Some(number), Some(of)) = (value["shard"][0].as_u64(), value["shard"][1].as_u64()) else {
             return Err("this isn't output from `consensus explore --shard`".to_owned());
         };
+
         if self.shards.is_empty() {
             (self.search, self.of) = (value["search"].clone(), of);
         } else if (&self.search, self.of) != (&value["search"], of) {
@@ -53,6 +55,7 @@ impl Shards {
                 value["search"]
             ));
         }
+
         self.shards.insert(number, value);
         Ok(())
     }
@@ -95,11 +98,13 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
             }
         }
     }
+
     let best = shards.best();
     let missing = shards.missing();
     let seed = &shards.search["seed"];
     let [runs, schedules, events] = ["runs", "schedules", "events"].map(|name| shards.sum(name));
     let tried = format!("{runs} runs from seed {seed}: {schedules} schedules, {events} events in total");
+
     if best.is_none() && !missing.is_empty() {
         return Err(format!(
             "no violations found in {tried}, but {} of {} shards are missing: {}",
@@ -108,6 +113,7 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
             few(&missing)
         ));
     }
+
     let word = |found: &Value, name: &str| found[name].as_str().unwrap_or_default().to_owned();
     match best {
         _ if as_json => print_json(serde_json::to_string(&json!({
@@ -127,6 +133,7 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
             ));
         }
     }
+
     Ok(best.is_none())
 }
 

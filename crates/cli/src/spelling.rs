@@ -12,6 +12,7 @@ pub(crate) fn is_similar(one: &str, other: &str) -> bool {
     if one.contains('@') || other.contains('@') {
         return false;
     }
+
     let mut names = [words(one), words(other)];
     names.sort_by_key(Vec::len);
     let [fewer, mut unmatched] = names;

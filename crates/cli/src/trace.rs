@@ -47,11 +47,13 @@ fn beginning(file: &str) -> Option<Vec<u8>> {
 pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
     let progress = Progress::new(&format!("reading {}", arguments.files.join(", ")));
     let mut logs = Logs::new(arguments.group.as_deref());
+
     // If nothing is recognised, the first chunk may show that the file is meant for another command.
     let mut first_chunk = Vec::new();
     for file in &arguments.files {
         logs.preview(file, &beginning(file).unwrap_or_default());
     }
+
     let order = logs.reading_order();
     for file in order.iter().map(|index| &arguments.files[*index]) {
         logs.begin(file);
@@ -63,9 +65,11 @@ pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
         })?;
         logs.end()?;
     }
+
     let observed = Observed::of(logs)
         .map_err(|error| way_on(&arguments.files[order[0]], &first_chunk, Kind::Log).unwrap_or(error))?;
     drop(progress);
+
     if arguments.json {
         print_json(serde_json::to_string_pretty(&observed.summary()));
     } else {
@@ -74,6 +78,7 @@ pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
     if arguments.invariants {
         print_words(&format!("\n{}", observed.invariants_report()));
     }
+
     Ok(if !observed.verdict.violations.is_empty() {
         ExitCode::from(1)
     } else if observed.is_partly_understood() {

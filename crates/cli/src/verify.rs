@@ -36,13 +36,16 @@ fn verify_file(file: &str) -> u8 {
             return 2;
         }
     };
+
     let passed = remarks.iter().all(|remark| remark.kind == "hint");
     let messages: Vec<String> = remarks.iter().map(|remark| format_remark(file, remark)).collect();
     remarks.iter().for_each(|remark| annotate(file, remark));
+
     let Some(mut opened) = played else {
         print_stderr(&messages.join("\n"));
         return 2;
     };
+
     if passed {
         let stuck = opened.run.stuck().map_or(String::new(), |stuck| format!(" ({stuck})"));
         print_styled(&[(GOOD, "ok"), (PLAIN, &format!("    {file}")), (WARNING, &stuck)]);

@@ -18,6 +18,7 @@ fn main() -> ExitCode {
         ["bindgen", module, folder, name] => bindgen(Path::new(module), Path::new(folder), name),
         _ => Err(USAGE.to_owned()),
     };
+
     match done {
         Ok(()) => ExitCode::SUCCESS,
         Err(why) => {

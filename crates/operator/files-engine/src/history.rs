@@ -32,11 +32,13 @@ impl History {
             Some(history) => history,
             None => std::mem::take(&mut self.reading).end().map_err(fault)?,
         };
+
         if asked.is_some_and(|report| report.in_use && report.first == first) {
             history.judge_in_use(BUDGET);
         } else {
             history.judge(first.as_deref(), BUDGET);
         }
+
         to_js(&self.history.insert(history).view())
     }
 

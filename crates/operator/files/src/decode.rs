@@ -66,17 +66,20 @@ impl Decoder {
         if !self.is_begun {
             self.begin(text)?;
         }
+
         if let Some(mut decompressor) = self.decompressor.take() {
             self.is_truncated |= decompressor.try_finish().is_err();
             let last = std::mem::take(decompressor.get_mut());
             self.decode(&last, text)?;
         }
+
         if self.encoding.is_none() {
             self.detect_encoding(text)?;
         }
         if !self.buffer.is_empty() {
             text.push(char::REPLACEMENT_CHARACTER); // the file ends mid-character
         }
+
         Ok(())
     }
 
@@ -94,6 +97,7 @@ impl Decoder {
         if self.decompressor.is_none() {
             return self.decode(bytes, text);
         }
+
         // A small chunk can decompress to a lot of text, so work through it in small steps.
         for chunk in bytes.chunks(SAMPLE_SIZE) {
             let Some(decompressor) = self.decompressor.as_mut().filter(|_| !self.is_truncated) else { break };
@@ -127,16 +131,19 @@ impl Decoder {
         if bytes.starts_with(&LEADING_ZEROS) {
             bytes.drain(..LEADING_ZEROS.len());
         }
+
         let is_tar = bytes.get(TAR.0..).is_some_and(|rest| rest.starts_with(TAR.1));
         let known = BINARY_FORMATS.iter().find(|(c, _)| bytes.starts_with(c)).map(|(_, why)| *why);
         let archive = "a tar archive; extract it with “tar -xf FILE” and use the files inside";
         if let Some(why) = known.or(is_tar.then_some(archive)) {
             return Err(Refused(format!("this is {why}")));
         }
+
         let zeros = |from: usize| bytes.iter().skip(from).step_by(2).filter(|byte| **byte == 0).count();
         let even = zeros(0);
         let odd = zeros(1);
         let half = bytes.len() / 2;
+
         let (encoding, mark) = match bytes.as_slice() {
             [0xff, 0xfe, ..] => (Encoding::Utf16LittleEndian, 2),
             [0xfe, 0xff, ..] => (Encoding::Utf16BigEndian, 2),
@@ -149,6 +156,7 @@ impl Decoder {
             }
             _ => (Encoding::Utf8, 0),
         };
+
         self.encoding = Some(encoding);
         self.buffer = read(encoding, &bytes[mark..], text);
         Ok(())
@@ -162,12 +170,14 @@ fn read(encoding: Encoding, bytes: &[u8], text: &mut String) -> Vec<u8> {
         Encoding::Utf16LittleEndian => u16::from_le_bytes,
         Encoding::Utf16BigEndian => u16::from_be_bytes,
     };
+
     let (pairs, odd) = bytes.as_chunks::<2>();
     let is_first_half = |pair: &[u8; 2]| (0xd800..0xdc00).contains(&word(*pair));
     let (pairs, late) = match pairs.split_last() {
         Some((last, before)) if is_first_half(last) => (before, &last[..]),
         _ => (pairs, &[][..]),
     };
+
     let chars = char::decode_utf16(pairs.iter().map(|pair| word(*pair)));
     text.extend(chars.map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER)));
     [late, odd].concat()
@@ -179,6 +189,7 @@ fn read_utf8(bytes: &[u8], text: &mut String) -> Vec<u8> {
         std::str::from_utf8(&bytes[*at..])
             .is_err_and(|error| error.valid_up_to() == 0 && error.error_len().is_none())
     };
+
     let (whole, begun) =
         bytes.split_at((bytes.len().saturating_sub(3)..bytes.len()).find(is_begun).unwrap_or(bytes.len()));
     // Try strict decoding first, as it's several times faster.

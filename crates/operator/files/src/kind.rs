@@ -39,6 +39,7 @@ pub(crate) fn kind<'a>(lines: impl Iterator<Item = &'a str> + Clone) -> Kind {
     if content.clone().next().is_some_and(is_table_of_operations) {
         return Kind::History;
     }
+
     let [histories, logs] =
         [is_history_line, is_log_line].map(|is| content.clone().filter(|line| is(line)).count());
     match () {

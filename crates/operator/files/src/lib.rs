@@ -80,6 +80,7 @@ const MAX_LINE: usize = 1_000_000;
 pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refused> {
     let too_large =
         || Refused(format!("more than {} MB of text, which is too much to open here", max_bytes / 1_000_000));
+
     let mut decoder = Decoder::default();
     let mut text = String::new();
     for chunk in bytes.chunks(SAMPLE_SIZE) {
@@ -89,11 +90,13 @@ pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refuse
         }
     }
     decoder.end(&mut text)?;
+
     let mut notes = Notes { whole: conversions(&decoder), ..Notes::default() };
     let damage = text.split_once(char::REPLACEMENT_CHARACTER).map(|(before, _)| {
         let line = before.rsplit('\n').next().unwrap_or_default();
         (before.split('\n').count(), line.chars().count() + 1)
     });
+
     let kind = kind_of(name, &text);
     if kind == Kind::History {
         text = unwrapped(&text, &mut notes);
@@ -101,6 +104,7 @@ pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refuse
         text = inside;
         notes.count(Wrapping::Quote);
     }
+
     Ok(Opened { kind, text, notes: notes.say(), damage })
 }
 
@@ -116,10 +120,12 @@ pub fn size_inside(file: &mut (impl Read + Seek)) -> io::Result<u64> {
     if length < 18 {
         return Ok(length); // too short to be a gzip file
     }
+
     file.rewind()?;
     file.read_exact(&mut beginning)?;
     file.seek(SeekFrom::End(-4))?;
     file.read_exact(&mut end)?;
+
     let decompressed = if beginning == decode::GZIP_MAGIC { u32::from_le_bytes(end).into() } else { 0 };
     Ok(length.max(decompressed))
 }
@@ -150,6 +156,7 @@ fn kind_of(name: &str, text: &str) -> Kind {
     if is_scenario {
         return Kind::Scenario;
     }
+
     let lines = beginning(text);
     let is_payload = |fields: &Fields| is_operation(fields) || fields.contains_key("server");
     let inside = |line: &String| unwrap(line, &is_payload, &mut |_| {}).text.into_owned();
@@ -179,6 +186,7 @@ fn unwrapped(text: &str, notes: &mut Notes) -> String {
     };
     // Most files have no wrapping, so avoid parsing their lines twice.
     let is_wrapped = beginning(text).iter().any(|line| strip(line, &mut Notes::default()) != *line);
+
     let mut lines = String::with_capacity(text.len());
     let mut written = 0;
     let mut splitter = Splitter::new(usize::MAX);
@@ -197,6 +205,7 @@ fn unwrapped(text: &str, notes: &mut Notes) -> String {
     };
     splitter.push(text, &mut take);
     splitter.end(&mut take);
+
     notes.whole.extend(splitter.conversions());
     lines
 }
@@ -208,6 +217,7 @@ fn unquoted(text: &str) -> Option<String> {
     if !is_quoted && !content().next().is_some_and(is_fence) {
         return None;
     }
+
     let inside = |line: &str| match line.strip_prefix('>').filter(|_| is_quoted) {
         _ if is_fence(line) => String::new(),
         Some(inside) => inside.strip_prefix(' ').unwrap_or(inside).to_owned(),
@@ -261,6 +271,7 @@ impl Reader {
         self.decoder.end(&mut self.text)?;
         self.splitter.push(&self.text, take);
         self.splitter.end(take);
+
         let mut whole = conversions(&self.decoder);
         whole.extend(self.splitter.conversions());
         Ok(Notes { whole, ..Notes::default() })

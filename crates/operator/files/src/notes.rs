@@ -30,6 +30,7 @@ impl Notes {
         let removed = removed.map(|((_, name), count)| {
             format!("removed {name} from {count} {}", if count == 1 { "line" } else { "lines" })
         });
+
         let all: Vec<String> =
             self.whole.iter().map(|conversions| (*conversions).to_owned()).chain(removed).collect();
         let mut text = all.join("; ");

@@ -30,6 +30,7 @@ fn without_date(name: &str) -> Option<&str> {
         (digits >= MIN_DATE_DIGITS || (is_iso && text.len() >= "2026-03-01".len()))
             && text.chars().all(|c| c.is_ascii_digit() || "-_.:TZ".contains(c))
     };
+
     let mut separators = name.match_indices(['.', '-', '_']).map(|(at, _)| at);
     separators.find(|at| is_date(&name[at + 1..])).map(|at| &name[..at])
 }

@@ -45,6 +45,7 @@ impl Splitter {
         if self.ends_in_return.is_none() && !text.is_empty() {
             self.ends_in_return = Some(returns());
         }
+
         let end = if self.ends_in_return == Some(true) { '\r' } else { '\n' };
         let mut rest = text;
         while let Some((line, after)) = rest.split_once(end) {
@@ -74,10 +75,12 @@ impl Splitter {
         if self.is_skipping {
             return;
         }
+
         self.buffer.push_str(text);
         if self.buffer.len() <= self.max_bytes {
             return;
         }
+
         // A JSON array can be on a single line of any length.
         let buffer = std::mem::take(&mut self.buffer);
         if self.objects.is_some() || opens(&buffer) == Some(true) {
@@ -94,9 +97,11 @@ impl Splitter {
         let buffer = std::mem::take(&mut self.buffer);
         self.line(buffer.strip_suffix('\r').unwrap_or(&buffer), take);
         self.lines += 1;
+
         if let Some(objects) = self.objects.as_mut().filter(|objects| !objects.text.is_empty()) {
             objects.text.push('\n');
         }
+
         self.buffer = buffer; // reuse the allocation
         self.buffer.clear();
     }
@@ -105,6 +110,7 @@ impl Splitter {
         if self.objects.is_some() && !continues_json(text) {
             self.flush_unparsed(take);
         }
+
         if self.objects.is_none() {
             let Some(is_array) = opens(text) else {
                 // This may be an object copied out of an array, with its trailing comma.
@@ -116,6 +122,7 @@ impl Splitter {
             self.had_layout |= !is_array;
             self.objects = Some(Objects { is_array, ..Objects::default() });
         }
+
         let line = self.lines + 1;
         if self.objects.as_mut().is_some_and(|objects| objects.read(text, line, take)) {
             self.objects = None;
@@ -138,6 +145,7 @@ fn opens(line: &str) -> Option<bool> {
     if line == "{" {
         return Some(false);
     }
+
     let inside = line.strip_prefix('[')?.trim_start();
     // JSON keys start with a quote, whereas EDN keys start with a colon.
     let is_object = |object: &str| {
@@ -191,6 +199,7 @@ impl Objects {
                 _ => {}
             }
         }
+
         if self.depth > 0 {
             self.text.push_str(&text[start..]);
         }

@@ -79,6 +79,7 @@ pub fn better(outer: Option<Time>, inner: Option<Time>) -> Option<Time> {
 pub fn following(before: Option<Time>, own: Option<Time>) -> (Option<Time>, i64) {
     let mixed = before.zip(own).filter(|(before, own)| before.is_dated != own.is_dated);
     let Some((before, own)) = mixed else { return (own.or(before), 0) };
+
     let later = (own.micros + own.ahead - before.micros - before.ahead + DAY / 2).rem_euclid(DAY) - DAY / 2;
     match (later.abs() < NEAR, own.is_dated) {
         (true, true) => (Some(own), own.micros - later - before.micros),
@@ -157,6 +158,7 @@ fn date(text: &str) -> Option<(i64, &str)> {
 /// `March 1st 2026, `.
 fn month_and_day<'a>(text: &'a str) -> Option<(i64, &'a str)> {
     let text = WEEKDAYS.iter().find_map(|day| text.strip_prefix(day)).unwrap_or(text);
+
     if let Some(rest) = text.strip_prefix(['I', 'W', 'E', 'F']).filter(|_| !text.starts_with("Feb")) {
         let (month, rest) = digits(rest, 2)?;
         let (day, rest) = digits(rest, 2)?;
@@ -167,12 +169,14 @@ fn month_and_day<'a>(text: &'a str) -> Option<(i64, &'a str)> {
         let is_day = (1..=12).contains(&month) && (1..=31).contains(&day);
         return is_day.then(|| (days(year, month, day), rest.trim_start()));
     }
+
     // In some locales, the journal writes month names in lowercase.
     let is_named = |name: &&str| text.get(..3).is_some_and(|it| it.eq_ignore_ascii_case(name));
     let named = MONTHS.iter().zip(1..).find(|it| is_named(it.0)).map(|(_, month)| (month, &text[3..]));
     let counted = || [2, 1].into_iter().find_map(|count| digits(text, count));
     let (month, rest) =
         named.or_else(|| counted().and_then(|(it, rest)| Some((it, rest.strip_prefix(MONTH)?))))?;
+
     let skip = |rest: &'a str| rest.trim_start_matches(|c: char| c.is_ascii_lowercase() || " ,@".contains(c));
     let rest = skip(rest);
     let (day, rest) = digits(rest, 2).or_else(|| digits(rest, 1))?;
@@ -194,6 +198,7 @@ fn clock(text: &str) -> Option<(i64, &str)> {
     let (minute, rest) = digits(rest.strip_prefix(':')?, 2)?;
     let (second, rest) = digits(rest.strip_prefix(':')?, 2)?;
     let seconds = (hour * 60 + minute) * 60 + second;
+
     let begins = |rest: &&str| rest.starts_with(|c: char| c.is_ascii_digit());
     let Some(fraction) = rest.strip_prefix(['.', ',']).filter(begins) else {
         return Some((seconds * SECOND, rest));

@@ -108,6 +108,7 @@ pub fn unwrap<'a>(
             found(Wrapping::Colours);
         }
     }
+
     for _ in 0..MAX_LAYERS {
         let layer = match &unwrapped.text {
             Cow::Borrowed(text) => peel(text),
@@ -126,6 +127,7 @@ pub fn unwrap<'a>(
                 None => break,
             },
         };
+
         if let Some(wrapping) = layer.wrapping {
             found(wrapping);
         }
@@ -135,6 +137,7 @@ pub fn unwrap<'a>(
         unwrapped.text =
             if layer.text.contains('\u{1b}') { Cow::Owned(plain(&layer.text)) } else { layer.text };
     }
+
     if unwrapped.object.is_none() {
         unwrapped.at = time::better(unwrapped.at, time::leading(&unwrapped.text).0);
         // A line embedded in another line's field has escaped quotes.
@@ -142,6 +145,7 @@ pub fn unwrap<'a>(
             unwrapped.text = Cow::Owned(unwrapped.text.replace("\\\"", "\""));
         }
     }
+
     unwrapped
 }
 
@@ -201,12 +205,14 @@ fn file(text: &str) -> Option<Layer<'_>> {
     let word = text.split([' ', ':']).next()?;
     let matched =
         text[word.len()..].strip_prefix(':').filter(|_| is_log_file(word)).map(|inside| (word, inside));
+
     let context = || {
         let rest = &text[word.find(".log")? + ".log".len()..];
         let rest = rest.trim_start_matches(|c: char| c == '.' || c.is_ascii_digit());
         Some((&text[..text.len() - rest.len()], rest.strip_prefix([':', '-'])?))
     };
     let (name, inside) = matched.or_else(context)?;
+
     // Rotated files belong to the same server.
     let layer = Layer::named(&crate::original_name(name), inside);
     Some(Layer { wrapping: Some(Wrapping::Match), file: Some(name.to_owned()), ..layer })
@@ -255,22 +261,27 @@ fn name(text: &str) -> Option<Layer<'_>> {
     if let Some((name, inside)) = text.strip_prefix("[pod/").and_then(|text| text.split_once("] ")) {
         return Some(Layer::named(name.split('/').next()?, inside));
     }
+
     // Test harnesses that run several processes write `[ts-2] I0301 …`.
     let is_timed = |(name, inside): &(&str, &str)| is_machine(name) && time::leading(inside).0.is_some();
     let bracket = text.strip_prefix('[').and_then(|text| text.split_once("] "));
     let bracket = bracket.filter(|(_, inside)| inside.starts_with(['I', 'W', 'E', 'F'])).filter(is_timed);
+
     // Tables have the host in their first or last column.
     let cell =
         text.split_once(",\"").map(|(name, inside)| (name, inside.strip_suffix('"').unwrap_or(inside)));
+
     // Tools that tail several pods put the container name after the pod name.
     let pod = text.split_once(' ').and_then(|(name, rest)| {
         Some((name, rest.trim_start_matches(|c: char| c.is_ascii_lowercase() || c == '-').strip_prefix(' ')?))
     });
+
     let first = [text.split_once([' ', ',', '\t']), cell, pod].into_iter().flatten().find(is_host);
     let last = text.rsplit_once('\t').map(|(inside, name)| (name, inside)).filter(is_timed);
     if let Some((name, inside)) = bracket.or(first).or(text.split_once(": ").filter(is_timed)).or(last) {
         return Some(Layer::named(name, inside));
     }
+
     let (before, inside) = text.split_once('|')?;
     let (at, rest) = time::leading(before);
     let name = rest.trim();
@@ -285,9 +296,11 @@ fn journal(text: &str) -> Option<Layer<'_>> {
     let (head, inside) = rest.split_once("]: ").filter(|_| at.is_some())?;
     let (host, program) = head.split_once(' ')?;
     let (program, process) = program.split_once('[')?;
+
     let is_word = |word: &str| !word.is_empty() && !word.contains([' ', '"', '{', '[']);
     let is_number = !process.is_empty() && process.bytes().all(|digit| digit.is_ascii_digit());
     let is_journal = is_word(host) && is_word(program) && is_number;
+
     // Keep the host name, since several machines may write to one journal.
     is_journal.then(|| Layer { at, wrapping: Some(Wrapping::Journal), ..Layer::named(host, inside) })
 }
@@ -315,9 +328,11 @@ fn object<'a>(line: &str, is_payload: &dyn Fn(&Fields) -> bool) -> Option<Object
     let end = line.rfind('}')?;
     let text = line.get(start..=end)?;
     let fields: Fields = serde_json::from_str(text).ok()?;
+
     if is_payload(&fields) {
         return Some(Object::Payload(text.to_owned(), fields));
     }
+
     let (mut text, is_nested) = record(&fields)?;
     let before = line[..start].trim();
     let at = time::better(time::leading(before).0, stamp(&fields));
@@ -329,9 +344,11 @@ fn object<'a>(line: &str, is_payload: &dyn Fn(&Fields) -> bool) -> Option<Object
             &mut text,
         );
     }
+
     if fields.get("level").is_some_and(|level| level == "fatal" || level == "panic") {
         text.insert_str(0, "[FATAL] ");
     }
+
     let wrapping = Some(if is_table { Wrapping::Table } else { Wrapping::Record });
     let wrapping = wrapping.filter(|_| is_table || is_nested || !fields.contains_key("msg"));
     Some(Object::Wrapper(Layer { wrapping, at, source: source(&fields), file: None, text: Cow::Owned(text) }))
@@ -382,6 +399,7 @@ fn stamp(fields: &Fields) -> Option<Time> {
     if let (Some(seconds), Some(nanos)) = (fields.get("timestampSeconds"), fields.get("timestampNanos")) {
         return time::count(&format!("{seconds}.{:09}", nanos.as_u64()?));
     }
+
     let mongodb = || fields.get("t")?.get("$date");
     let found = TIMES.into_iter().find_map(|name| fields.get(name)).or_else(mongodb)?;
     match found {

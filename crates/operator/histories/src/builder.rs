@@ -69,11 +69,13 @@ impl Builder {
             },
             Err((why, process)) => (why, process.map(|process| (process, true))),
         };
+
         // If an invocation is invalid, its completion counts as invalid too.
         if let Some((process, true)) = process {
             let process = self.process(&process);
             self.busy[process] = Busy::Unknown;
         }
+
         self.odd.count += 1;
         self.odd.first.get_or_insert((number, why));
     }
@@ -88,6 +90,7 @@ impl Builder {
         if let Some(process) = self.by_process.get(name) {
             return *process;
         }
+
         let name: Arc<str> = name.into();
         self.processes.push(name.clone());
         self.busy.push(Busy::No);
@@ -114,6 +117,7 @@ impl Builder {
         if line.kind == Kind::Invoke {
             return self.invoke(number, line, process);
         }
+
         let (key, position) = match std::mem::replace(&mut self.busy[process], Busy::No) {
             Busy::With(key, position) => (key, position),
             Busy::Unknown => {
@@ -124,6 +128,7 @@ impl Builder {
                 return Err(format!("expected an invoke from {} before this response", named(&line.process)));
             }
         };
+
         let request = &self.keys[key].operations[position];
         if !repeats(request, line) {
             let op = &request.op;
@@ -131,6 +136,7 @@ impl Builder {
             let who = named(&line.process);
             return Err(format!("expected the response to `{op}`, which {who} invoked on line {from}"));
         }
+
         let response = match line.kind {
             Kind::Ok => Some(response(request, line, &mut self.ignored)?),
             _ => None,
@@ -152,6 +158,7 @@ impl Builder {
                 "expected ok, fail or info for the operation that {who} invoked on line {before}, but found another invoke"
             ));
         }
+
         let (key, op, tupled) = self.parse_invocation(number, line)?;
         if let Some(seq) = line.seq
             && let Some((key, position)) = self.counted.get(&(process, seq)).copied()
@@ -172,6 +179,7 @@ impl Builder {
             self.busy[process] = Busy::With(key, position);
             return Ok(());
         }
+
         let from = self.position(number, line);
         let key_history = &mut self.keys[key].operations;
         let position = key_history.len();
@@ -184,6 +192,7 @@ impl Builder {
             from,
             end: End::Open,
         });
+
         self.operations += 1;
         self.busy[process] = Busy::With(key, position);
         if let Some(seq) = line.seq {
@@ -203,6 +212,7 @@ impl Builder {
         if line.invalid {
             return Err("`invalid` is only allowed in an ok entry".into());
         }
+
         let (key, value, tupled) = key_and_value(line, f);
         let (keyed, first) = *self.keyed.get_or_insert((key.is_some(), number));
         match (keyed, &key) {
@@ -212,10 +222,12 @@ impl Builder {
             (false, Some(key)) => return Err(format!("expected no key, as on line {first}; found {key:?}")),
             _ => {}
         }
+
         let name = key.as_deref().unwrap_or(REGISTER);
         let known = self.by_name.get_key_value(name).map(|(name, position)| (name.clone(), *position));
         let (name, position) = known.unwrap_or_else(|| (name.into(), self.keys.len()));
         let op = operation(f, name.clone(), value.as_ref(), &mut self.ignored)?;
+
         if position == self.keys.len() {
             self.keys.push(KeyHistory { name: name.clone(), operations: Vec::new() });
             self.by_name.insert(name, position);
@@ -232,6 +244,7 @@ impl Builder {
         if stamps.len() != self.lines.len() || stamps.is_sorted() {
             return None;
         }
+
         let mut all: Vec<usize> = (0..stamps.len()).collect();
         all.sort_by_key(|position| stamps[*position]);
         let mut places = vec![0; all.len()];

@@ -44,6 +44,7 @@ impl Forms {
         if is_operation(line) {
             self.end(take);
         }
+
         let mut chars = line.chars();
         while let Some(c) = chars.next() {
             let is_free = self.text.is_empty();
@@ -76,11 +77,13 @@ impl Forms {
                 _ if is_free && (c.is_whitespace() || c == ',') => continue,
                 _ => {}
             }
+
             if is_free {
                 self.from = number;
             }
             self.text.push(c);
         }
+
         if !self.text.is_empty() {
             self.text.push('\n');
         }
@@ -135,11 +138,13 @@ pub(crate) fn row(line: &str) -> Option<Datum> {
             && line[at + kind.len()..].starts_with(char::is_whitespace);
         is_word.then_some((at, kind))
     })?;
+
     let process = line[..at].split_whitespace().last()?;
     let rest = line[at + kind.len()..].trim_start();
     let (f, value) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
     let value = if value.trim().is_empty() { Datum::Nothing } else { read(value).unwrap_or(Datum::Other) };
     let process = read(process).ok()?;
+
     let word = |word: &str| Datum::Text(word.trim_start_matches(':').to_owned());
     let fields = [("type", word(kind)), ("process", process), ("f", word(f)), ("value", value)];
     Some(Datum::Map(fields.into_iter().map(|(name, value)| (name.to_owned(), value)).collect()))

@@ -136,15 +136,18 @@ impl Reading {
         let Reading { lines, source, builder, size } = &mut self;
         let notes =
             std::mem::take(lines).end(&mut line(source, builder, size)).map_err(|refused| refused.0)?;
+
         source.end(&mut |number, entry| builder.take(number, entry));
         if builder.operations == 0 {
             return Err(no_operations_error(builder));
         }
+
         let sorted = builder.order();
         let Builder { mut keys, processes, lines, operations, ignored, odd, .. } = self.builder;
         let (sorted_by, ranks) = sorted.unzip();
         let notes = [notes.say(), self.source.notes.say()].into_iter().flatten().collect();
         let facts = Facts { operations, ignored, odd, sorted_by, notes };
+
         let mut history = History { processes, lines, ranks, facts, ..History::default() };
         keys.iter_mut().for_each(|key| key.operations.sort_by_key(|request| history.invoked_at(request)));
         keys.sort_by(|one, other| one.name.cmp(&other.name));
@@ -235,6 +238,7 @@ impl History {
         for key in 0..self.keys.len() {
             let calls = self.calls(key).1;
             let mut verdict = self.check_key(first, &calls);
+
             let other = verdict
                 .misfit()
                 .filter(|_| first.is_none())
@@ -244,6 +248,7 @@ impl History {
                 verdict = self.check_key(Some(&other), &calls);
                 self.initial_values[key] = Some(other);
             }
+
             self.verdicts.push(verdict);
         }
     }

@@ -103,10 +103,12 @@ pub(crate) fn read(datum: Datum, ignored: &mut Ignored) -> Result<Option<Line>, 
         let found = process.map_or(String::new(), |other| format!("; found {other}"));
         return Err((format!("expected process: a number or a name{found}"), None));
     };
+
     if process == NEMESIS {
         ignored.others += 1;
         return Ok(None);
     }
+
     match fields_of(fields, ignored) {
         Ok(line) => Ok(Some(Line { process, ..line })),
         Err(why) => Err((why, Some(process))),
@@ -134,13 +136,16 @@ fn fields_of(fields: Vec<(String, Datum)>, ignored: &mut Ignored) -> Result<Line
             _ => drop(ignored.fields.insert(name)),
         }
     }
+
     line.kind = word("type", &KINDS, &kind.ok_or("expected type: invoke, ok, fail or info")?)?;
+
     let transaction = line.value.as_ref().is_some_and(is_transaction).then_some(TRANSACTIONS);
     let unsupported = UNSUPPORTED.iter().find(|(name, _)| matches!(&f, Some(Datum::Text(f)) if f == name));
     if let Some(what) = transaction.or(unsupported.map(|(_, what)| *what)) {
         let other = if what == TRANSACTIONS { "; use Elle to check transactions" } else { "" };
         return Err(format!("this operation involves {what}, but {SUPPORTED}{other}"));
     }
+
     line.f = f.map(|f| word("f", &FUNCTIONS, &f)).transpose()?;
     if line.f == Some(Function::Cas) && line.key.is_none() {
         line.value = line.value.map(nested);

@@ -82,6 +82,7 @@ pub(crate) fn response(request: &Request, line: &Line, ignored: &mut Ignored) ->
             _ => Err("`invalid` is only allowed for append and incr".into()),
         };
     }
+
     let mut result = line.value.as_ref();
     if request.tupled
         && let Some(both) = result
@@ -89,6 +90,7 @@ pub(crate) fn response(request: &Request, line: &Line, ignored: &mut Ignored) ->
         let value = both.pair().filter(|(key, _)| key.text().as_deref() == Some(&**op.key()));
         result = Some(value.ok_or_else(|| format!("expected value: [{}, …], found {both}", op.key()))?.1);
     }
+
     let is_cas = matches!(op, Op::Cas { .. });
     let result =
         result.map(|value| without_version(value, is_cas, ignored)).filter(|value| **value != Datum::Nothing);

@@ -114,12 +114,14 @@ impl History {
         };
         let mut keys: Vec<usize> = (0..self.keys.len()).collect();
         keys.sort_by_key(|key| (verdict(key).0, usize::MAX - self.keys[*key].operations.len()));
+
         let listed = keys.iter().take(KEYS).map(|key| HistoryKey {
             number: *key,
             name: clipped(&self.keys[*key].name),
             operations: self.keys[*key].operations.len(),
             verdict: verdict_name(verdict(key).1),
         });
+
         let [operations, clients, keys] =
             [(self.facts.operations, "operation"), (self.processes.len(), "client"), (keys.len(), "key")]
                 .map(|(number, what)| count(number, what));
@@ -146,14 +148,17 @@ impl History {
         } else {
             misfit.map_or(&[][..], |it| &it.order)
         };
+
         let operations = &key_history.operations;
         let last = operations.len().saturating_sub(BARS);
         let from = from.or(misfit.map(|misfit| window_start(&calls.0, misfit))).unwrap_or(0).min(last);
         let until = (from + BARS).min(operations.len());
+
         let took_effect: BTreeSet<usize> = order.iter().map(|call| calls.0[*call]).collect();
         let mut drawn = Drawn::new(self, operations, from..until, &took_effect);
         let values = drawn.effects(self.initial_values[key].as_deref(), &calls, order);
         drawn.bars.retain(|(place, bar)| *place >= from || bar.to.is_some() || bar.effect.is_some());
+
         let roles = misfit.map(|misfit| roles(&calls.0, misfit)).unwrap_or_default();
         let mut clients: Vec<u32> = Vec::new();
         let mut bars = Vec::new();
@@ -168,6 +173,7 @@ impl History {
                 End::Open => "open",
                 End::Failed(_) => "failed",
             });
+
             bars.push(HistoryBar {
                 client,
                 text: short(request),
@@ -177,6 +183,7 @@ impl History {
                 ..bar
             });
         }
+
         Some(HistoryPicture {
             why: misfit.map(|misfit| why(self, key_history, &calls, misfit)),
             clients: clients.iter().map(|client| named(&self.processes[*client as usize])).collect(),
@@ -233,12 +240,14 @@ impl Drawn {
         let lasts = |it: &usize| until(&operations[*it]).map_or(took_effect.contains(it), |at| at > begins);
         let is_drawn = |place: &usize| range.contains(place) || lasts(place);
         let places: Vec<usize> = (0..range.end).filter(is_drawn).collect();
+
         let mut events: Vec<u64> = Vec::new();
         for place in &places {
             events.extend(until(&operations[*place]));
             events.extend(Some(history.invoked_at(&operations[*place])).filter(|at| *at >= begins));
         }
         events.sort_unstable();
+
         let place_of = |at: u64| events.partition_point(|event| *event <= at);
         let bar = |place: usize| HistoryBar {
             from: place_of(history.invoked_at(&operations[place])),
@@ -266,6 +275,7 @@ impl Drawn {
         // one.
         let mut effects: Vec<(usize, usize, Option<Option<String>>)> = Vec::new();
         let mut values = vec![HistoryValue { from: 0, value: value.as_deref().map(clipped) }];
+
         for call in order {
             now = calls[*call].from.max(now);
             let changes = apply(&mut value, &calls[*call]);
@@ -277,6 +287,7 @@ impl Drawn {
                 values[0].value = shown();
             }
         }
+
         // Drop the effects that come after the last event in the window.
         effects.retain(|(_, gap, _)| *gap < self.events.len());
         for together in effects.chunk_by(|one, other| one.1 == other.1) {
@@ -288,6 +299,7 @@ impl Drawn {
                 values.extend(after.clone().map(|value| HistoryValue { from: at, value }));
             }
         }
+
         values
     }
 }

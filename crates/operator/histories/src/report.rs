@@ -77,6 +77,7 @@ impl History {
             keys.clone().filter_map(|(key, it)| Some((key, it.misfit()?))).collect();
         let given_up: Vec<usize> =
             keys.filter(|it| matches!(it.1, KeyVerdict::Unknown)).map(|it| it.0).collect();
+
         let mut first = None;
         let (mut judgement, mut text) = match (misfits.is_empty(), given_up.is_empty()) {
             (true, true) => (Judgement::Linearizable, self.linearizable()),
@@ -84,6 +85,7 @@ impl History {
             (false, _) => (Judgement::NotLinearizable, self.not_linearizable(&misfits, &mut first)),
         };
         let was_given_up = judgement == Judgement::Unknown;
+
         if let Some(odd) = self.odd() {
             text = format!("unknown: {odd}\nignoring those entries: {text}");
             judgement = Judgement::Unknown;
@@ -91,6 +93,7 @@ impl History {
         for note in self.notes() {
             text += &format!("\n{note}");
         }
+
         let in_use = first.is_some() && self.has_other_initial_values(&misfits, first.as_deref());
         HistoryReport { judgement, text, was_given_up, first, in_use }
     }
@@ -106,6 +109,7 @@ impl History {
         let operations = count(self.facts.operations, "operation");
         let keys = count(self.keys.len(), "key");
         let text = format!("linearizable: one order explains all responses ({operations}, {keys})");
+
         let held = self.keys.iter().zip(&self.initial_values).filter(|_| self.is_in_use);
         let held = held
             .filter_map(|(key, first)| Some(format!("{} {}", clipped(&key.name), value(first.as_ref()?))));
@@ -144,6 +148,7 @@ impl History {
     fn given_up(&self, given_up: &[usize]) -> String {
         let keys = count(self.keys.len(), "key");
         let mut text = format!("unknown: the search gave up on {} of {keys}", given_up.len());
+
         for key in given_up.iter().take(NAMED).map(|key| &self.keys[*key]) {
             let (peak, line) = self.overlap(&key.operations);
             let name = clipped(&key.name);
@@ -153,6 +158,7 @@ impl History {
         if given_up.len() > NAMED {
             text += &format!("\n  … and {} more", given_up.len() - NAMED);
         }
+
         text + "\nno violation was found on any key"
     }
 
@@ -164,6 +170,7 @@ impl History {
             ends.extend(request.answer().map(|(until, _)| (self.at(until), true, until)));
         }
         ends.sort_unstable();
+
         let mut open = 0;
         let mut peak = (0, 0);
         for (_, is_end, entry) in ends {
@@ -182,10 +189,12 @@ impl History {
             request.answer().map_or(u64::MAX, |(entry, _)| self.at(entry))
         };
         let Some((place, misfit)) = misfits.iter().min_by_key(answered) else { return String::new() };
+
         let key = &self.keys[*place];
         let calls = self.calls(*place);
         let name = clipped(&key.name);
         let request = |call: &usize| &key.operations[calls.0[*call]];
+
         let mut text =
             format!("not linearizable: no order of the operations on {name} explains all responses\n");
         text += &format!("{}\n", why(self, key, &calls, misfit));
@@ -193,6 +202,7 @@ impl History {
             text +=
                 &format!("this order of {count} of the {all} operations explains all earlier responses:\n");
         }
+
         let skipped = misfit.order.len().saturating_sub(SHOWN);
         if skipped > 0 {
             text += &format!("  … {skipped} earlier\n");
@@ -200,16 +210,19 @@ impl History {
         for call in &misfit.order[skipped..] {
             text += &format!("  {}\n", self.describe(request(call)));
         }
+
         let there =
             misfit.value.as_deref().map_or("nothing".to_owned(), |value| format!("{:?}", clipped(value)));
         let culprit = self.describe(request(&misfit.call));
         text += &format!("{name} then holds {there}, so this operation can't follow:\n  {culprit}");
+
         if let Some(read) =
             self.likely_initial_value(&calls.1, misfit).filter(|_| self.initial_values[*place].is_none())
         {
             text += &format!("\n{} was read but never written; was it the initial value?", value(&read));
             *first = Some(read.to_string());
         }
+
         if misfits.len() > 1 {
             text += &format!("\nalso not linearizable on {}", count(misfits.len() - 1, "other key"));
         }

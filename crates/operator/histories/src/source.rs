@@ -32,6 +32,7 @@ impl Source {
         if self.is_over {
             return;
         }
+
         if self.forms.is_open() || edn::begins(line) {
             self.forms.line(number, line, take);
         } else if let Some(entry) = self.entry(line) {
@@ -64,6 +65,7 @@ impl Source {
             (self.header, self.begins) = (Some(header), true);
             return None;
         }
+
         let inside = files::unwrap(text, &is_entry, &mut |wrapping| self.notes.count(wrapping)).text;
         match inside.trim() {
             inside if inside == text && text.starts_with(['{', '[']) => Some(of_json(text)),

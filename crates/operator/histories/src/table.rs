@@ -27,6 +27,7 @@ impl Header {
         if found != expected {
             return Err(format!("expected {expected} cells, as in the header; found {found}"));
         }
+
         let fields = self.names.iter().cloned().zip(cells.iter().map(|cell| datum(cell)));
         Ok(Datum::Map(fields.filter(|(name, _)| !name.is_empty()).collect()))
     }

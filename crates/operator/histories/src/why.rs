@@ -16,6 +16,7 @@ pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, misfit: &B
     let culprit = who(misfit.call);
     let call = &calls[misfit.call];
     let what = found(call).flatten().map(value);
+
     match misfit.conflict {
         Some(Conflict::NeverWritten) => {
             let Some(what) = what else {

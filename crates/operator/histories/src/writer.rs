@@ -18,18 +18,22 @@ pub fn history_of(presets: &[Preset], operations: Vec<Operation>) -> String {
             }
         }
     }
+
     let mut free = (ClientId::EARLIER, Some((0, Time(0))));
     for operation in operations {
         let Operation { command, invoked_at, invoked_in, ended_at, ended_in, outcome, .. } = operation;
         let op = command.op();
         let client = command.client();
+
         // A client has one request in flight at a time, so queued requests start when the last one ends.
         let before = if free.0 == client { free.1 } else { Some((0, Time(0))) };
         let Some(before) = before else { continue };
         let (event, at) = before.max((invoked_in, invoked_at));
         free = (client, ended_in.zip(ended_at));
+
         let process = u32::from(client.0);
         lines.push((event, true, line("invoke", process, at, op, &request(op))));
+
         let kind = match outcome {
             Outcome::Pending => continue,
             Outcome::Done(_) => "ok",
@@ -40,6 +44,7 @@ pub fn history_of(presets: &[Preset], operations: Vec<Operation>) -> String {
             lines.push((event, false, line(kind, process, at, op, &response(op, &outcome))));
         }
     }
+
     // A client sends its next request in the same event that delivers a response, so sort responses first.
     lines.sort_by_key(|(event, asks, _)| (*event, *asks));
     lines.into_iter().map(|(.., line)| line + "\n").collect()

@@ -96,10 +96,12 @@ impl Server {
     pub(crate) fn apply(&mut self, line: &Line, position: usize) -> Change {
         let Server { vote, leader, term, role, commit, log: Log { end, .. }, .. } = *self;
         let mut change = Change { position, vote, leader, term, role, commit, end, ..Change::default() };
+
         self.is_observed = true;
         self.is_silent = false;
         self.reports_log |= !line.is_sparse && (line.last.is_some() || !line.entries.is_empty());
         self.is_down &= line.lifecycle.is_none() && !shows_running(line, self.stopped_at);
+
         match line.lifecycle {
             Some(Lifecycle::Stopped) => self.stop(line),
             Some(Lifecycle::Started) => {
@@ -109,8 +111,10 @@ impl Server {
             }
             None => {}
         }
+
         self.update_role(line, &mut change);
         self.members = line.members.clone().or(self.members.take());
+
         match (&line.symptom, line.received()) {
             (Some(Symptom::Unreachable(peer, _)), _) => {
                 self.unreachable.insert(*peer);
@@ -120,12 +124,14 @@ impl Server {
             }
             _ => {}
         }
+
         // A text log only mentions the last entry in passing, and says nothing when more are appended or
         // replaced. So what it said about the Raft log expires with the term, or with the next mention.
         if line.is_sparse && !self.reports_log && (self.term != change.term || line.last.is_some()) {
             self.log = Log::default();
         }
         self.write(line, &mut change);
+
         self.commit = line.commit.or(self.commit);
         change
     }
@@ -137,6 +143,7 @@ impl Server {
         if line.is_sparse && is_higher_term && self.role == Some(Role::Leader) {
             self.role = Some(Role::Follower);
         }
+
         // Likewise, a follower can only become a candidate or a leader in a new term.
         let is_contender = |role| matches!(role, Some(Role::Candidate | Role::Leader));
         let may_be_new_term =
@@ -147,12 +154,14 @@ impl Server {
             self.leader = None;
         }
         self.role = line.role.or(self.role);
+
         // A candidate whose election times out starts another in the next term, without changing its role.
         let is_retry =
             !line.is_sparse && line.term.is_some() && line.term != change.term && line.message.is_none();
         change.starts_election = self.role == Some(Role::Candidate) && (line.role.is_some() || is_retry);
         self.vote =
             line.voted_for.unwrap_or(if change.starts_election { Some(line.server) } else { self.vote });
+
         self.leader =
             if self.role == Some(Role::Leader) { Some(line.server) } else { line.leader.or(self.leader) };
         if self.role.is_none() {
@@ -187,6 +196,7 @@ impl Server {
             self.snapshot = self.snapshot.max(index);
             self.log.end = self.log.end.max(Some(index));
         }
+
         self.infer_previous_entry(line, change.position);
         // A conflicting entry is deleted along with all that follow it (Fig. 2, AppendEntries 3), unless the
         // line gives the end of the log.
@@ -197,12 +207,14 @@ impl Server {
             }
             self.log.end = self.log.end.max(Some(entry.index));
         }
+
         let Some(last) = line.last else { return };
         self.truncate(last.index, change);
         self.confirm_tail(last.index, change);
         if self.role == Some(Role::Leader) && line.entries.is_empty() && last.term.is_none() {
             self.append(last.index, change);
         }
+
         self.log.end = Some(last.index);
         if let Some(term) = last.term.filter(|_| last.index > 0) {
             let command = self.log.entries.get(&last.index).and_then(|entry| entry.command.clone());
@@ -220,11 +232,13 @@ impl Server {
         else {
             return;
         };
+
         let is_new = match kind {
             Kind::InstallSnapshot => line.snapshot.is_some() && self.log.term(index) != Some(term),
             Kind::AppendEntries => index > 0 && self.log.term(index).is_none() && self.log.end.is_none(),
             _ => false,
         };
+
         if is_new {
             if kind == Kind::InstallSnapshot {
                 self.log.entries.clear();
@@ -266,6 +280,7 @@ impl Server {
             Some((false, true, old)) => record_deletion(change, *index, old),
             _ => {}
         }
+
         entries.insert(*index, LogEntry { term: *term, command: command.clone(), since, is_confirmed: true });
         change.written.push(*index);
     }
@@ -294,6 +309,7 @@ pub(crate) fn infer_candidates_logs(lines: &mut [Line]) {
             last.insert((message.from, term), after);
         }
     }
+
     for line in lines.iter_mut().filter(|line| line.last.is_none() && line.entries.is_empty()) {
         // A full trace may omit the role when a candidate retries, but a text log always repeats it.
         let is_candidate = line.role.map_or(!line.is_sparse, |role| role == Role::Candidate);

@@ -49,6 +49,7 @@ pub(crate) fn select(logs: &mut Logs) -> Result<Selection, String> {
     let mut groups = std::mem::take(&mut logs.groups);
     let weight =
         |group: &GroupLines| group.weight.max(usize::from(group.files.iter().any(|lines| !lines.is_empty())));
+
     // The lines that don't name a group are filed under an empty name.
     let name = match &wanted {
         Some(wanted) => groups.contains_key(wanted).then(|| wanted.clone()),
@@ -58,9 +59,11 @@ pub(crate) fn select(logs: &mut Logs) -> Result<Selection, String> {
             .map(|(name, _)| name.clone()),
     };
     let name = name.unwrap_or_default();
+
     let GroupLines { mut names, mut files, members, .. } = groups.remove(&name).unwrap_or_default();
     crate::resolve::resolve(&mut files, &mut names, logs);
     let mut selection = Selection { files, names, members, ..Selection::default() };
+
     if name.is_empty() {
         let wanted = wanted.filter(|wanted| !wanted.is_empty());
         selection.select_unnamed(wanted.as_deref(), &logs.sources)?;
@@ -74,6 +77,7 @@ pub(crate) fn select(logs: &mut Logs) -> Result<Selection, String> {
         let (others_with_leader, others_without_leader) = count_states(&groups);
         selection.group = Some(Group { name, others, others_with_leader, others_without_leader });
     }
+
     selection.limit_servers();
     Ok(selection)
 }
@@ -83,6 +87,7 @@ fn count_states(groups: &BTreeMap<String, GroupLines>) -> (usize, usize) {
     let end = groups.values().flat_map(|group| group.files.iter().flatten()).filter_map(|line| line.at).max();
     let mut with_leader = 0;
     let mut without_leader = 0;
+
     for group in groups.values() {
         let relevant = group.files.iter().flatten().filter(|line| {
             line.shows_leader() || line.shows_no_leader() || line.lifecycle == Some(Lifecycle::Stopped)
@@ -97,6 +102,7 @@ fn count_states(groups: &BTreeMap<String, GroupLines>) -> (usize, usize) {
             without_leader += 1;
         }
     }
+
     (with_leader, without_leader)
 }
 
@@ -115,6 +121,7 @@ impl Selection {
         let partition = self
             .by_container(wanted.is_some(), sources)
             .unwrap_or_else(|| self.by_connection(wanted.is_some()));
+
         let line = |&(file, index): &(usize, usize)| &self.files[file][index];
         let selected = if let Some(wanted) = wanted {
             let has_server =
@@ -136,6 +143,7 @@ impl Selection {
                 .iter()
                 .max_by_key(|(name, lines)| (is_current(lines), standing(lines), lines.len(), Reverse(*name)))
         };
+
         let Some((name, selected)) = selected.filter(|_| partition.len() > 1) else { return Ok(()) };
         let others = partition
             .iter()
@@ -146,10 +154,12 @@ impl Selection {
             self.group =
                 Some(Group { name: name.clone(), others: busiest_first(others), ..Group::default() });
         }
+
         for (file, lines) in self.files.iter_mut().enumerate() {
             let mut indexes = 0..;
             lines.retain(|_| indexes.next().is_some_and(|index| selected.contains(&(file, index))));
         }
+
         if let Some((member, line)) = foreigner {
             // Only one of its lines is kept, to show that its log was read. The rest is about another cluster.
             self.names.copy_name(line.server, member);
@@ -159,6 +169,7 @@ impl Selection {
             let lines = &mut self.files[location.file];
             lines.insert(lines.partition_point(|other| other.location < location), line);
         }
+
         Ok(())
     }
 
@@ -182,6 +193,7 @@ impl Selection {
         let complaint = self.lines(other).filter(|line| mismatched_peer(line).is_some()).last()?;
         let mismatched: BTreeSet<NodeId> = self.lines(selected).filter_map(mismatched_peer).collect();
         let without_log = &mismatched - &self.authors(selected);
+
         let member =
             without_log.first().filter(|_| without_log.len() == 1 && self.authors(other).len() == 1)?;
         Some((*member, complaint.clone()))
@@ -204,6 +216,7 @@ impl Selection {
         for line in self.files.iter().flatten().filter(|line| line.source > 0) {
             sources_by_server.entry(line.server).or_default().insert(source(line));
         }
+
         // One server may have a log file for each day.
         let without_date = |name: &&str| {
             name.replace(|c: char| !is_requested && c.is_numeric() && name.contains(".log"), "")
@@ -213,6 +226,7 @@ impl Selection {
         if !sources_by_server.values().any(is_shared) {
             return None;
         }
+
         let are_services_enough = sources_by_server.values().all(|sources| {
             sources.iter().map(|source| service(source)).collect::<BTreeSet<_>>().len() == sources.len()
         });
@@ -229,6 +243,7 @@ impl Selection {
         if self.members.is_some() || self.files.iter().flatten().any(joins_all) {
             return Partition::new();
         }
+
         let clusters = connected_clusters(self.files.iter().flatten());
         self.partition(|line| self.names.id(clusters[&line.server]))
     }
@@ -249,6 +264,7 @@ impl Selection {
                 true
             });
         }
+
         let numbers = self.names.retain(&servers);
         let mentioned = self.files.iter_mut().flatten().flat_map(Line::servers);
         for server in mentioned.chain(self.members.iter_mut().flatten().flatten()) {
@@ -286,6 +302,7 @@ fn connected_clusters<'a>(lines: impl Iterator<Item = &'a Line>) -> BTreeMap<Nod
             }
         }
     }
+
     let size = |root: NodeId| roots.values().filter(|other| **other == root).count();
     let largest = roots.values().copied().max_by_key(|root| (size(*root), Reverse(*root)));
     let cluster = |(&server, &root): (&NodeId, &NodeId)| {

@@ -29,6 +29,7 @@ pub(crate) fn retract_failed(lines: &mut [Line], times: &[u64]) {
 fn retract_around_failures(lines: &mut [Line], times: &[u64], is_confirmed: bool) {
     let failures = lines.iter().zip(times).filter(|(line, _)| line.join == Some(Join::Failed));
     let failures: BTreeSet<u64> = failures.map(|(_, time)| *time).collect();
+
     let mut searching_later: BTreeSet<NodeId> = BTreeSet::new();
     for (line, time) in lines.iter_mut().zip(times).rev() {
         let is_last_attempt = !searching_later.contains(&line.server);

@@ -117,6 +117,7 @@ impl Observed {
         for file in files {
             logs.preview(file.name, file.text.as_bytes());
         }
+
         for file in logs.reading_order().into_iter().map(|index| &files[index]) {
             logs.begin(file.name);
             logs.push(file.text.as_bytes())?;
@@ -141,6 +142,7 @@ impl Observed {
         if logs.is_other_protocol {
             return Err(render::nothing_recognised(&logs));
         }
+
         logs.skipped_count += skipped.len();
         logs.skipped.extend(skipped);
         files.resize_with(logs.files.len(), Vec::new);
@@ -171,11 +173,13 @@ impl Observed {
             survivors: &logs.survivors,
             clocks: &clocks,
         };
+
         let diagnosis = diagnosis::diagnose(input, &logs.errors);
         if let Some(from) = diagnosis.unjoined {
             // The picture mustn't show a leader that the answer doesn't.
             lines[from..].iter_mut().for_each(joins::retract);
         }
+
         Ok(Observed {
             diagnosis,
             verdict: check::check(&lines, servers.len(), members.as_ref()),

@@ -459,6 +459,7 @@ impl Line {
             ) => Some(server),
             _ => None,
         };
+
         let voters = self.members.iter_mut().flatten().flatten().chain(&mut self.listed_voters);
         let own = std::iter::once(&mut self.server);
         own.chain(message)

@@ -112,6 +112,7 @@ impl Names {
     /// Records a member of a HashiCorp Raft cluster. Its ID may be a name that the operator chose.
     pub(crate) fn add_member(&mut self, id: &str, address: &str) {
         self.add_alias(id, address);
+
         let is_generated = id.len() >= 32 || id.contains(':') || !id.contains(char::is_alphabetic);
         if !is_generated && !self.configured.contains_key(address) {
             self.set_name(address, id);
@@ -166,6 +167,7 @@ impl Names {
     pub(crate) fn author_at(&mut self, address: &str) -> Result<NodeId, String> {
         let members = self.state().initial_members.take().unwrap_or_default();
         let is_member = |id: &str| self.find(id).is_some_and(|server| members.contains(&server));
+
         if !is_member(address) && self.writer_id().is_some_and(is_member) {
             self.add_writer_alias(address);
         }
@@ -243,11 +245,13 @@ impl Names {
             if self.identified.contains_key(writer) {
                 continue;
             }
+
             let possible = self.states.get(writer).and_then(|state| state.possible_ids.as_ref());
             if let Some(only) = possible.filter(|possible| possible.len() == 1) {
                 self.identified.insert(*writer, only.clone());
                 continue;
             }
+
             let (file, source) = *writer;
             let id = source.checked_sub(1).map_or(&files[file], |source| &sources[source]);
             // Other lines may use a container's name for the server in it.
@@ -255,6 +259,7 @@ impl Names {
                 self.identified.insert(*writer, BTreeSet::from([node(index)]));
                 continue;
             }
+
             if let Some(name) = self.configured.remove(&self.ids[placeholder.slot()]) {
                 self.configured.insert(id.clone(), name);
             }
@@ -281,15 +286,18 @@ impl Names {
                 .find_map(|id| self.find_exact(id))
                 .unwrap_or(server)
         };
+
         // Two steps are needed if a writer is known by its ID, and that ID by an address.
         let mut resolved: Vec<_> =
             (0..self.ids.len()).map(|index| Some(follow_alias(follow_alias(node(index))))).collect();
+
         for (writer, placeholder) in &self.placeholders {
             let servers = resolve_all(self.identified.get(writer).into_iter().flatten(), &resolved);
             if !servers.is_empty() {
                 resolved[placeholder.slot()] = servers.first().copied().filter(|_| servers.len() == 1);
             }
         }
+
         self.resolve_by_elimination(&mut resolved);
         resolved
     }
@@ -309,6 +317,7 @@ impl Names {
                 let only = candidates.next().filter(|_| candidates.next().is_none())?;
                 Some((*placeholder, *only))
             });
+
             let Some((placeholder, server)) = found else { return };
             resolved[placeholder.slot()] = Some(server);
             taken.insert(server);
@@ -348,6 +357,7 @@ impl Names {
             is_file_name: self.file_names.contains(id),
         };
         let identities: Vec<Identity> = self.ids.iter().map(identity).collect();
+
         let slots = slots_from_ids(&self.ids).filter(|_| self.configured.is_empty()).unwrap_or_else(|| {
             let mut order: Vec<usize> = (0..identities.len()).collect();
             match ordinals(&identities) {
@@ -360,6 +370,7 @@ impl Names {
             }
             slots
         });
+
         let count = slots.iter().max().map_or(0, |last| last + 1);
         let filler = |slot| Identity { id: node(slot).to_string(), name: None, is_file_name: false };
         let mut ordered: Vec<Identity> = (0..count).map(filler).collect();
@@ -378,6 +389,7 @@ fn slots_from_ids(ids: &[String]) -> Option<Vec<usize>> {
         (id.len() - digits.len() <= 4 && (1..=MAX_SERVERS).contains(&number)).then(|| number - 1)
     };
     let slots: Vec<usize> = ids.iter().map(slot).collect::<Option<_>>()?;
+
     let distinct: BTreeSet<usize> = slots.iter().copied().collect();
     // Each gap is drawn as a server, so more than a few would invent a larger cluster.
     let gaps = distinct.last()? + 1 - distinct.len();

@@ -16,6 +16,7 @@ pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) {
     names.name_writers(&logs.files, &logs.sources);
     let resolved = names.resolved();
     names.resolve_configured_names(&resolved);
+
     let resolver = Resolver::new(files, names, &resolved);
     for lines in files {
         lines.retain_mut(|line| resolver.apply(line));
@@ -27,11 +28,13 @@ fn identify_leaders(files: &[Vec<Line>], names: &mut Names) {
     let all = || files.iter().flatten();
     let reliable = || all().filter(|line| !line.is_ambiguous);
     let by_term: BTreeMap<u64, NodeId> = reliable().filter_map(|line| line.term.zip(line.leader)).collect();
+
     // Without a term, match by time: another server names a leader that has no lines under that name.
     let authors: BTreeSet<NodeId> = all().map(|line| line.server).collect();
     let named_leader =
         |line: &Line| line.leader.or(line.transfer_target()).filter(|leader| !authors.contains(leader));
     let by_time: BTreeMap<i64, NodeId> = all().filter_map(|line| line.at.zip(named_leader(line))).collect();
+
     for line in reliable().filter(|line| line.role == Some(Role::Leader)) {
         let around = |at: i64| {
             by_time.range(at.saturating_sub(ANNOUNCEMENT.0)..at.saturating_add(ANNOUNCEMENT.1)).next()
@@ -41,6 +44,7 @@ fn identify_leaders(files: &[Vec<Line>], names: &mut Names) {
             names.infer_writer(line.server, *leader);
         }
     }
+
     // A writer that acts as leader throughout names itself when it rejects a vote on behalf of the leader.
     let authors_of = |is: fn(&Line) -> bool| {
         reliable().filter(|line| is(line)).map(|line| line.server).collect::<BTreeSet<_>>()
@@ -80,6 +84,7 @@ impl<'a> Resolver<'a> {
         let named = authors
             .iter()
             .filter(|server| !is_address(server) && names.unidentified_writer(**server).is_none());
+
         Resolver {
             names,
             resolved,
@@ -121,20 +126,24 @@ impl<'a> Resolver<'a> {
             line.leader = Some(leader);
             line.unresolved_leader = None;
         }
+
         if let Some(Symptom::Unreachable(peer, error)) = &line.symptom
             && self.may_be_duplicate(*peer)
         {
             let error = error.clone();
             line.symptom = Some(Symptom::UnreachableAddress(names.id(*peer).to_owned(), error));
         }
+
         // The writer is one of the voters it lists, and would be counted twice.
         if names.is_unidentified_voter(line.server) {
             line.listed_voters.clear();
         }
+
         for server in line.servers() {
             let Some(resolved) = self.resolved[server.slot()] else { return false };
             *server = resolved;
         }
+
         // A server doesn't fail to reach itself, so such a line was attributed to the wrong writer.
         line.unreachable_peer() != Some(line.server)
     }

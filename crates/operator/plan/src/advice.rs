@@ -119,6 +119,7 @@ impl Study {
         let plan = &self.plan;
         let chosen = self.chosen();
         let is_enough = |row: &Row| self.shortfall(row).is_none();
+
         if !plan.errors.is_empty() {
             return Advice::Undecided;
         }
@@ -128,16 +129,19 @@ impl Study {
         if !self.has_all_stalls() {
             return Advice::Undecided;
         }
+
         if let Some(shortfall) = self.shortfall(chosen) {
             let enough = self.rows.iter().find(|row| row.value > chosen.value && is_enough(row));
             return Advice::Raise(enough.map(|row| row.value), shortfall);
         }
+
         // The simulation leaves out load, so it never justifies going below the vendor's value. The vendor's
         // production value assumes a cluster within its limit on distance.
         let floor = match plan.system.guidance {
             Guidance::Production(value) if plan.exceeded_limit().is_none() => value,
             _ => plan.system.default,
         };
+
         let lower = self.rows.iter().find(|row| (floor..chosen.value).contains(&row.value) && is_enough(row));
         let is_default = chosen.value == plan.system.default;
         match lower.map(|row| row.value) {

@@ -226,6 +226,7 @@ impl Study {
         let validation = wording::validation(system);
         let warnings = [plan.warnings.clone(), wording::estimates(plan)].concat();
         let summary = wording::summary(plan);
+
         let recommendation = |value| Recommendation {
             setting: system.assignment(value),
             label: system.label(value),
@@ -237,6 +238,7 @@ impl Study {
         };
         let source =
             |source: &Source| SourceView { fact: source.fact, address: source.url, version: source.version };
+
         Answer {
             words: plan.words(),
             paragraph: wording::paragraph(&[
@@ -291,6 +293,7 @@ impl Study {
             None if row.obstacle.is_some() && self.plan.survives_losing(1) => "n/a".to_owned(),
             None => String::new(),
         };
+
         RowView {
             setting: self.plan.system.assignment(row.value),
             label: self.plan.system.label(row.value),
@@ -336,12 +339,14 @@ impl Study {
         let (Some(value), [template, alternatives @ ..]) = (advice.value(), system.templates) else {
             return Configuration::default();
         };
+
         let snippet = |template: &Template| Snippet {
             question: template.question,
             file: template.instruction.to_owned(),
             text: system.render(template, value),
         };
         let Snippet { file, text, .. } = snippet(template);
+
         let stays_default = value == system.default && value == self.plan.value;
         let remark = if stays_default && system.has_defaults {
             "You can skip this if you use the defaults."

@@ -73,6 +73,7 @@ impl Lines {
         let (keyword, rest) = line.split_once(is_separator).unwrap_or((line, ""));
         let keyword = keyword.to_ascii_lowercase();
         let rest = rest.trim_start_matches(is_separator);
+
         let mut add_entries = |words: &[String]| {
             self.entries.extend(input::entries(words).into_iter().map(|entry| (number, entry)));
         };
@@ -124,10 +125,12 @@ impl PlanFile {
         let numbered = (1..).zip(text.split(['\n', '\r']));
         let mut errors: Vec<Located<String>> =
             numbered.filter_map(|(number, line)| Some((number, lines.add(number, line).err()?))).collect();
+
         let Some((system_line, system)) = lines.system.filter(|_| lines.has_sites) else {
             errors.push((1, "a plan file needs a “system” line and at least one “place” line".to_owned()));
             return Err(errors);
         };
+
         let (plan, plan_errors) = input::build((system_line, &system), lines.entries, overrides);
         errors.extend(plan_errors);
         let mut expectations = Vec::new();
@@ -137,6 +140,7 @@ impl PlanFile {
                 Err(error) => errors.push((line, error)),
             }
         }
+
         errors.sort_by_key(|(line, _)| *line);
         if errors.is_empty() { Ok(PlanFile { plan, expectations }) } else { Err(errors) }
     }
@@ -159,6 +163,7 @@ impl Requirement {
             duration(bound)
                 .ok_or_else(|| format!("“expect {text}” must end with a duration, as in < 3s or < 200ms"))
         };
+
         let words = input::words(subject);
         Ok(match words.iter().map(String::as_str).collect::<Vec<_>>()[..] {
             ["failover"] | ["failover", "p95"] => Requirement::Failover { percentile: 95, bound: bound()? },
@@ -184,6 +189,7 @@ impl Requirement {
             Some(name) => (false, format!("losing {name} stops the cluster"), None),
             None => (true, "a quorum always remains".to_owned(), None),
         };
+
         match *self {
             Requirement::Failover { percentile, bound } => {
                 let time = row.percentile(percentile);

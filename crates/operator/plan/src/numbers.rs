@@ -53,6 +53,7 @@ fn two_digits(span: Span, seconds_from: u64) -> String {
     // Rounding can add a digit: 9.97 s becomes 10 s.
     let step = last_digit(rounded);
     let (unit, symbol) = if rounded < seconds_from { (MILLISECOND, "ms") } else { (SECOND, "s") };
+
     if step >= unit {
         return format!("{} {symbol}", rounded / unit);
     }

@@ -92,6 +92,7 @@ impl Plan {
         let sites: Vec<String> =
             self.sites.iter().map(|site| format!("{}={}", site.key, site.servers)).collect();
         let mut parts = vec![self.system.key.to_owned(), sites.join(",")];
+
         if self.value != self.system.default {
             parts.push(self.system.assignment(self.value));
         }
@@ -105,6 +106,7 @@ impl Plan {
             let round_trips: Vec<String> = self.round_trips.iter().copied().map(milliseconds).collect();
             parts.push(format!("rtt={}", round_trips.join(",")));
         }
+
         parts.join("/")
     }
 

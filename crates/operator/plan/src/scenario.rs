@@ -18,15 +18,18 @@ pub(crate) fn write(trials: &Trials, plan: &Plan, seed: u64, time: Option<Span>,
     let crash_point = (trials.crash_point)(plan, plan.value, seed);
     let until_leader = format!("until leader within {}", election_deadline(plan, plan.value));
     let mut lines = header(trials, plan, seed, crashes);
+
     lines.extend(crash_point.map(|(at, _)| format!("open at {at}")));
     lines.push(format!("\nfire n{} election", plan.first_server(plan.leader_site)));
     lines.push(until_leader.clone());
     lines.push(format!("run {}", settling_time(plan, plan.value, seed)));
+
     for (index, site) in plan.sites.iter().enumerate().filter(|_| plan.sites.len() > 1) {
         let first = plan.first_server(index);
         let servers: Vec<String> = (first..first + site.servers).map(|n| format!("n{n}")).collect();
         lines.push(format!("look group \"{}\" {}", site.name(), servers.join(" ")));
     }
+
     lines.push("caption \"The leader crashes. Writes stop until a new one is elected.\"".to_owned());
     lines.push("crash leader".to_owned());
     if let Some((candidate, delay)) =
@@ -35,10 +38,12 @@ pub(crate) fn write(trials: &Trials, plan: &Plan, seed: u64, time: Option<Span>,
         lines
             .push(format!("hold timers\nrun {delay}\nfire {candidate} election\nrelease timers {candidate}"));
     }
+
     lines.push(until_leader);
     if plan.system.takeover_delay > Span(0) {
         lines.push(format!("run {}", plan.system.takeover_delay));
     }
+
     match time {
         Some(time) => {
             lines.push(format!("submit c1 -> leader set x=1\nuntil c1.last == ok within {WRITE_TIMEOUT}"));
@@ -49,6 +54,7 @@ pub(crate) fn write(trials: &Trials, plan: &Plan, seed: u64, time: Option<Span>,
         }
         None => lines.push("caption \"The cluster hasn't recovered.\"".to_owned()),
     }
+
     lines.push("stop\n".to_owned());
     lines.join("\n")
 }

@@ -63,6 +63,7 @@ impl Row {
             Some(time) => self.failovers.insert(self.failovers.partition_point(|other| *other <= time), time),
             None => self.failures += 1,
         }
+
         self.leaderless += u32::from(crash == Crash::Leaderless);
         let badness = |time: Option<Span>| time.unwrap_or(Span(u64::MAX));
         if self.worst.is_none_or(|(_, worst)| badness(time) > badness(worst)) {
@@ -138,10 +139,12 @@ impl Study {
         if can_fail_over && self.crash(chosen, MAIN_CRASHES.first) {
             return true;
         }
+
         if self.writes.len() < self.plan.sites.len() {
             self.writes.push((self.trials.writes)(&self.plan, self.writes.len()));
             return true;
         }
+
         can_fail_over
             && (self.crash(None, OTHER_CRASHES.first)
                 || self.stall(STALLS.first)
@@ -194,6 +197,7 @@ fn values_to_compare(plan: &Plan) -> Vec<u32> {
     let mut values: Vec<u32> = system.round_values().chain([system.default, plan.value]).collect();
     values.sort_unstable();
     values.dedup();
+
     let minimum = system.minimum(round_trip);
     let first_where = |is_wanted: &dyn Fn(u32) -> bool| {
         values.iter().copied().find(|value| is_wanted(*value)).or(values.last().copied())
@@ -206,9 +210,11 @@ fn values_to_compare(plan: &Plan) -> Vec<u32> {
         first_where(&|value| value >= minimum),
         first_where(&|value| value >= minimum && is_ample(value)),
     ];
+
     let highest_landmark = landmarks.into_iter().flatten().max().unwrap_or_default();
     let is_essential = |value: &u32| *value == plan.value || landmarks.contains(&Some(*value));
     values.retain(|value| is_essential(value) || plan.obstacle(*value).is_none());
+
     // The recommendation is rarely above the landmarks, so the highest values go first, and then the lowest.
     while values.len() > MAX_ROWS {
         let highest = values.iter().rposition(|value| *value > highest_landmark && !is_essential(value));

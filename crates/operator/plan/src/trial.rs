@@ -59,6 +59,7 @@ pub(crate) fn links(plan: &Plan, clients: &[usize]) -> Vec<(Addr, Addr, Span, Sp
     let mut endpoints: Vec<(Addr, usize)> =
         (1..).map(|n| Addr::Server(NodeId(n))).zip(plan.server_sites()).collect();
     endpoints.extend((1..).map(|n| Addr::Client(ClientId(n))).zip(clients.iter().copied()));
+
     let mut links = Vec::new();
     for (index, (from, site)) in endpoints.iter().enumerate() {
         for (to, other) in &endpoints[index + 1..] {
@@ -82,11 +83,13 @@ fn config<P: Protocol>(plan: &Plan, value: u32, clients: &[usize], seed: u64) ->
     config.seed = seed;
     config.client_timeout = Span::ms(60_000);
     config.disk = Disk::Takes { least: Span::ms(1), most: Span::ms(3) };
+
     for (key, value) in plan.system.options(value) {
         if let Some(index) = P::SPEC.option_named(key) {
             config.options[index] = value;
         }
     }
+
     for (from, to, least, most) in links(plan, clients) {
         let link = Link { least, most, ..Link::default() };
         config.links.extend([((from, to), link), ((to, from), link)]);
@@ -122,12 +125,14 @@ pub(crate) fn successor(plan: &Plan, value: u32, seed: u64, leader: NodeId) -> O
     if !plan.system.has_priorities {
         return None;
     }
+
     let Timers { heartbeat, min, max } = plan.timers(value);
     let mut state = seed;
     let mut random = |range: u64| {
         state = Digest::from(!state).finish();
         state % range
     };
+
     // The timer starts long before the crash, so that its phase is random by then.
     let crash = 20 * max.0 + random(max.0);
     let last_heartbeat = crash - random(heartbeat.0);
@@ -139,8 +144,10 @@ pub(crate) fn successor(plan: &Plan, value: u32, seed: u64, leader: NodeId) -> O
     if was_first_replica {
         expiry += min.0 + random(max.0 - min.0);
     }
+
     // The simulated voters refuse a candidate until a timeout after the last heartbeat that they received.
     let delay = (expiry - crash).max(min.0 + plan.longest_round_trip().0);
+
     let offset = u8::try_from(random(u64::from(plan.servers() - 1))).unwrap_or_default();
     Some((NodeId((leader.0 + offset) % plan.servers() + 1), Span::ms(delay.div_ceil(1_000))))
 }
@@ -199,6 +206,7 @@ fn crash<P: Protocol>(plan: &Plan, value: u32, seed: u64) -> Crash {
 fn fail_over<P: Protocol>(mut sim: Sim<P>, plan: &Plan, value: u32, seed: u64) -> Option<Span> {
     let crashed_at = sim.now();
     let leader = sim.leader()?;
+
     sim.crash_server(leader);
     if let Some((candidate, delay)) = successor(plan, value, seed, leader) {
         sim.act(&Action::HoldTimers(None), &mut ()).ok()?;
@@ -206,6 +214,7 @@ fn fail_over<P: Protocol>(mut sim: Sim<P>, plan: &Plan, value: u32, seed: u64) -
         sim.fire_timer(candidate, P::SPEC.timer_named("election")?);
         sim.act(&Action::ReleaseTimers(Some(Target::Node(candidate))), &mut ()).ok()?;
     }
+
     wait_for_leader(&mut sim, election_deadline(plan, value))?;
     run_for(&mut sim, plan.system.takeover_delay);
     write(&mut sim, ClientId(1))?;
@@ -237,6 +246,7 @@ fn writes<P: Protocol>(plan: &Plan, site: usize) -> Vec<Span> {
         if plan.system.setting == Setting::Multiplier { STABLE_TIMEOUT } else { STABLE_TIMEOUT * 1_000 };
     let Some(mut sim) = start::<P>(plan, value, site, &clients, 1) else { return Vec::new() };
     run_for(&mut sim, Span(4 * plan.longest_round_trip().0));
+
     let median = |client: ClientId| {
         let mut times: Vec<Span> = (0..WRITES).filter_map(|_| write(&mut sim, client)).collect();
         times.sort_unstable();

@@ -54,6 +54,7 @@ pub(crate) fn detail(study: &Study) -> String {
     if row.crashes() == 0 {
         return String::new();
     }
+
     let condition = format!("With {} at {}", setting(plan.system), plan.system.label(row.value));
     let crashes = format!("{} simulated crashes", grouped(row.crashes()));
     if let (0, Some(median), Some(p95)) = (row.failures, row.percentile(50), row.percentile(95)) {
@@ -61,6 +62,7 @@ pub(crate) fn detail(study: &Study) -> String {
         let p95 = failover(p95);
         return format!("{condition}, median failover is {median} and p95 is {p95} ({crashes}).");
     }
+
     let timers = plan.timers(row.value);
     let round_trip = plan.longest_round_trip();
     let cause = if round_trip > timers.min {
@@ -69,6 +71,7 @@ pub(crate) fn detail(study: &Study) -> String {
     } else {
         String::new()
     };
+
     let failures = grouped(row.failures);
     let deadline = exact(election_deadline(plan, row.value));
     format!(
@@ -83,6 +86,7 @@ pub(crate) fn verdict(study: &Study, advice: Advice) -> String {
     let name = setting(system);
     let current = system.label(plan.value);
     let too_short = if system.setting == Setting::Multiplier { "too low" } else { "too short" };
+
     let survived = |value: u32| {
         format!(
             "The leader survived a stall of {} in all {} trials.",
@@ -94,6 +98,7 @@ pub(crate) fn verdict(study: &Study, advice: Advice) -> String {
         let median = study.row(value).percentile(50).map(failover).unwrap_or_default();
         format!("With {}, writes stop for about {median}.", system.label(value))
     };
+
     let text = match advice {
         Advice::Undecided => return String::new(),
         Advice::AddServers => {
@@ -133,6 +138,7 @@ pub(crate) fn verdict(study: &Study, advice: Advice) -> String {
             }
         }
     };
+
     match plan.exceeded_limit() {
         Some(limit) => format!("{} If you use this layout anyway, {text}", exceeded_limit(plan, limit)),
         None => capitalised(&text),
@@ -230,6 +236,7 @@ pub(crate) fn row_note(study: &Study, row: &Row, advice: Advice) -> String {
         None if matches!(advice, Advice::Shorten(_)) && row.value == study.plan.value => "needlessly slow",
         None => "",
     };
+
     match (row.value == study.plan.system.default, remark) {
         (true, "") => "default".to_owned(),
         (true, _) => format!("default, {remark}"),
@@ -277,6 +284,7 @@ pub(crate) fn estimates(plan: &Plan) -> Vec<String> {
     if !plan.round_trips.is_empty() {
         return Vec::new();
     }
+
     let located: Vec<_> = plan.sites.iter().filter_map(|site| Some((site.name(), site.location?))).collect();
     let mut assumed = Vec::new();
     let mut borrowed = Vec::new();
@@ -291,6 +299,7 @@ pub(crate) fn estimates(plan: &Plan) -> Vec<String> {
             borrowed.push(format!("{place} for {name}"));
         }
     }
+
     let mut warnings = Vec::new();
     if !assumed.is_empty() {
         let assumed = listed(&assumed);

@@ -27,6 +27,7 @@ fn candidates(text: &str) -> Vec<Candidate<'_>> {
             let tables = DELIMITERS.map(|delimiter| Table::starting(rest, number, delimiter)).into();
             candidates.push(Candidate { tables, has_link });
         }
+
         if has_link {
             break;
         }
@@ -62,6 +63,7 @@ pub(crate) fn find(text: &str) -> Option<Table<'_>> {
             tables.push(table);
         }
     }
+
     // A single unusual heading could also be a title or somebody's name, so the cells below it come first.
     let by_shape = tables.iter().position(shape::is_table).filter(|index| shape::has_header(&tables[*index]));
     let by_heading = || {
@@ -72,6 +74,7 @@ pub(crate) fn find(text: &str) -> Option<Table<'_>> {
         })
     };
     let by_column = || tables.first().is_some_and(shape::is_heading_of_numbers).then_some(0);
+
     let index = by_shape.or_else(by_heading).or_else(by_column)?;
     Some(tables.swap_remove(index))
 }

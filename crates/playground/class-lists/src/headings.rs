@@ -157,6 +157,7 @@ impl Headings {
         let others = [self.loose(NAME, OTHER_NAME), self.loose(ID, OTHER_ID)].concat();
         let mut identities: Vec<Vec<usize>> =
             standard.iter().chain(&others).map(|column| vec![*column]).collect();
+
         if let Some((first, last)) = self.name_parts() {
             // The full name replaces a preferred column that only holds half of it.
             let is_preferred = standard.first().is_none_or(|column| [first, last].contains(column));

@@ -68,6 +68,7 @@ pub(crate) fn has_header(table: &Table) -> bool {
     let rows = sample(table);
     let shapes = |column| (Shape::of(first.cell(column)), Shape::of_column(&rows, column));
     let columns: Vec<(Shape, Shape)> = (0..first.cells.len()).map(shapes).collect();
+
     let lacks_link = columns.iter().zip(&first.cells).any(|((_, below), cell)| {
         let word = cell.split_whitespace().next().unwrap_or_default();
         // Headings are capitalised alike, so lowercase words next to a capitalised name are a remark.
@@ -77,13 +78,16 @@ pub(crate) fn has_header(table: &Table) -> bool {
     if lacks_link {
         return false;
     }
+
     if columns.iter().any(|(own, below)| *own == Shape::Text && *below != Shape::Text) {
         return true;
     }
+
     let has_value = columns.iter().any(|(own, below)| own == below && *own != Shape::Text);
     let is_repeated = |(column, cell): (usize, &String)| {
         !cell.trim().is_empty() && rows.iter().any(|row| row.cell(column) == cell)
     };
+
     // `Lee, Ann` is one name, and so is `Lee, Ann, Jr.` among such names.
     let is_name = table.delimiter == b','
         && first.cell(1).starts_with(' ')

@@ -72,6 +72,7 @@ impl Iterator for Records<'_> {
         let (read, rest) = self.rest.split_at_checked(length)?;
         let text = read.trim_start_matches('\n');
         let line = self.line + (read.len() - text.len());
+
         self.line += read.matches('\n').count();
         self.rest = rest;
         Some(Record {

@@ -51,6 +51,7 @@ pub(crate) fn judge(first: Option<&Arc<str>>, calls: &[Call], steps: u64) -> Key
         Attempt::Unknown => return KeyVerdict::Unknown,
         Attempt::Not(conflict, partial) => (conflict, partial),
     };
+
     let answered = |(number, call): (usize, &Call)| Some((call.response.as_ref()?.0, number));
     let mut answers: Vec<(u64, usize)> = calls.iter().enumerate().filter_map(answered).collect();
     answers.sort_unstable();
@@ -67,10 +68,12 @@ pub(crate) fn judge(first: Option<&Arc<str>>, calls: &[Call], steps: u64) -> Key
             Attempt::Not(why, until) => (all, conflict, partial) = (middle, why, until),
         }
     }
+
     let (call, order) = match (order, partial) {
         (None, Some(Partial { order, stuck, .. })) => (stuck, order),
         (order, _) => (answers[all - 1].1, order.unwrap_or_default()),
     };
+
     let conflict = conflict.or_else(|| {
         unique::is_never_written(first.map(|first| &**first), calls, call).then_some(Conflict::NeverWritten)
     });
@@ -134,11 +137,13 @@ pub(crate) fn apply(value: &mut Option<String>, call: &Call) -> bool {
     if !call.op.writes() || is_refused(call) {
         return false;
     }
+
     if let Op::Append { value: tail, .. } = &call.op {
         // Append in place to avoid copying the whole value each time.
         value.get_or_insert_default().push_str(tail);
         return true;
     }
+
     let there: Option<Arc<str>> = value.as_deref().map(Into::into);
     let stored = call.op.run(there.as_ref()).1;
     let wrote = stored.is_some();

@@ -45,6 +45,7 @@ pub(crate) fn order(first: Value, calls: &[Call]) -> Option<Result<Vec<usize>, C
         Ok(took_effect) => took_effect,
         Err(conflict) => return Some(Err(conflict)),
     };
+
     let begins =
         |call: &usize| took_effect[*call] && parts[*call].wrote.is_some() && parts[*call].found.is_none();
     Some(blocks.in_order((0..calls.len()).filter(begins)).map(|order| with_idle(order, calls, &parts)))
@@ -58,12 +59,14 @@ fn parts<'a>(first: Value<'a>, calls: &'a [Call]) -> Option<Vec<Part<'a>>> {
         Op::Cas { new, .. } => new.is_empty(),
         _ => false,
     };
+
     // Reading an empty string can also mean that the key is unset. Give up if both are possible.
     let blank = match (first, calls.iter().any(is_empty)) {
         (None, true) => None,
         (None, false) => Some(None),
         (Some(_), _) => Some(Some("")),
     };
+
     let part = |call: &'a Call| {
         let response = call.response.as_ref().map(|(_, response)| response);
         Some(match (&call.op, response) {
@@ -87,6 +90,7 @@ fn parts<'a>(first: Value<'a>, calls: &'a [Call]) -> Option<Vec<Part<'a>>> {
             _ => return None,
         })
     };
+
     calls.iter().map(part).collect()
 }
 
@@ -148,6 +152,7 @@ impl Blocks<'_> {
         let mut took_effect: Vec<bool> = self.calls.iter().map(|call| call.response.is_some()).collect();
         let mut left: Vec<usize> = (0..self.calls.len()).filter(|call| took_effect[*call]).collect();
         let mut conflict = None;
+
         while let Some(call) = left.pop() {
             let Some(value) = parts[call].found else { continue };
             let Some(writer) = writers.get(&value) else {
@@ -155,16 +160,19 @@ impl Blocks<'_> {
                 continue;
             };
             let writer = (*writer)?;
+
             if writer != self.first && !took_effect[writer] {
                 took_effect[writer] = true;
                 left.push(writer);
             }
+
             if parts[call].wrote.is_none() {
                 self.reads.push((writer, self.calls[call].from, call));
             } else if let Some(other) = self.next[writer].replace(call) {
                 conflict = conflict.or(Some(Conflict::Twice(call, other)));
             }
         }
+
         self.reads.sort_unstable();
         Some(conflict.map_or(Ok(took_effect), Err))
     }
@@ -179,6 +187,7 @@ impl Blocks<'_> {
         for begin in std::iter::once(self.first).chain(begins) {
             blocks.push(self.block(begin)?);
         }
+
         // Sort so that a block comes before any block that must follow it.
         blocks.sort_by_key(|block| (block.ended.0.min(block.began.0), block.ended.0 < block.began.0));
         let mut widest: Option<&Block> = None;
@@ -192,6 +201,7 @@ impl Blocks<'_> {
                 widest = Some(block);
             }
         }
+
         let order: Vec<usize> = blocks.into_iter().flat_map(|block| block.calls).collect();
         // Any calls left over form a cycle, in which each observed a value written by another.
         let all = self.next.iter().flatten().count() + self.reads.len();
@@ -205,6 +215,7 @@ impl Blocks<'_> {
         if begin == self.first {
             block.ended.0 = 0;
         }
+
         let mut writer = Some(begin);
         while let Some(wrote) = writer {
             let from = self.reads.partition_point(|(of, ..)| *of < wrote);
@@ -217,6 +228,7 @@ impl Blocks<'_> {
                     let is_read = self.reads.iter().any(|(.., read)| *read == late);
                     return Err(if is_read { Conflict::Stale(late, call) } else { Conflict::NeverWritten });
                 }
+
                 block.began = block.began.max((began, call));
                 block.ended = block.ended.min((until, call));
                 block.calls.push(call);
@@ -231,9 +243,11 @@ impl Blocks<'_> {
         if one.ended.0 >= other.began.0 || other.ended.0 >= one.began.0 {
             return None;
         }
+
         // Blame the call that completed last, since its response exposed the problem.
         let is_one = self.until(one.began.1) > self.until(other.began.1);
         let (late, known) = if is_one { (one, other) } else { (other, one) };
+
         // The clearest evidence is the last write that ran entirely between the old value appearing and the
         // stale call starting.
         let since = late.ended.0;
@@ -243,6 +257,7 @@ impl Blocks<'_> {
             matches!(op, Op::Set { .. }) && *from > since && self.until(*call) < end
         };
         let write = (0..self.calls.len()).filter(is_between).max_by_key(|call| self.until(*call));
+
         Some(Conflict::Stale(late.began.1, write.unwrap_or(known.ended.1)))
     }
 }
@@ -265,6 +280,7 @@ fn with_idle(order: Vec<usize>, calls: &[Call], parts: &[Part]) -> Vec<usize> {
     let mut idle: Vec<usize> = (0..calls.len()).filter(is_idle).collect();
     idle.sort_by_key(|call| calls[*call].from);
     let mut idle = idle.into_iter().peekable();
+
     let mut now = 0;
     let mut all = Vec::with_capacity(order.len() + idle.len());
     for call in order {
@@ -274,6 +290,7 @@ fn with_idle(order: Vec<usize>, calls: &[Call], parts: &[Part]) -> Vec<usize> {
         }
         all.push(call);
     }
+
     all.extend(idle);
     all
 }

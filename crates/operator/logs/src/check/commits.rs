@@ -40,12 +40,14 @@ impl Checker {
         if step.becomes_leader() && step.before.role.is_some() {
             self.commits.complete.extend(step.after.term.map(|term| (server, term)));
         }
+
         self.check_deletion(step);
         let Some(commit) = step.line.commit else { return };
         if let Some(from) = step.before.commit {
             let detail = (commit < from).then_some(LogDetail::CommitDecreased { server, from, to: commit });
             self.record(RuleId::CommitNeverFalls, step.position, None, detail);
         }
+
         let previous = step.before.commit.unwrap_or(0);
         if commit > previous {
             if step.remains_leader() {
@@ -65,6 +67,7 @@ impl Checker {
             return;
         };
         let (Some(entries), Some(previous)) = (&request.entries, request.after) else { return };
+
         let verified = entries.last().map_or(previous.index, |last| last.index);
         let detail =
             LogDetail::CommittedUnverified { server: step.server, index, verified, sender: request.from };
@@ -86,12 +89,14 @@ impl Checker {
             let detail = LogDetail::CommittedOldTerm { leader, term, entry: EntryId::new(index, entry_term) };
             self.record(RuleId::CommitOwnTerm, step.position, None, (entry_term != term).then_some(detail));
         }
+
         if !self.coverage.acknowledgements.contains(&leader)
             || !self.commits.complete.contains(&(leader, term))
         {
             return;
         }
         let Some(members) = self.members(step.after) else { return };
+
         let acknowledged = self.commits.acknowledged.get(&(leader, term)).into_iter().flatten();
         let followers = acknowledged.filter(|(_, up_to)| **up_to >= index).map(|(follower, _)| *follower);
         let replicas = minority(members, followers.chain([leader]).collect());
@@ -111,6 +116,7 @@ impl Checker {
                     .then_some(LogDetail::ConflictingCommits { index, commits: [first, own] });
                 self.record(RuleId::CommittedStays, step.position, Some(earlier), detail);
             }
+
             if self.commits.last.is_none_or(|last| last.index < index) {
                 let reported_in = step.after.term.unwrap_or(entry.term);
                 self.commits.last =

@@ -27,11 +27,13 @@ impl Disks {
         if !step.line.is_sparse {
             self.mark_saved(server, step.line.term);
         }
+
         // A server persists its term before it sends a message, and a reply shows that a request was sent.
         if let Some(message) = step.line.received().filter(|message| message.from != message.to) {
             self.mark_saved(message.from, message.term);
             self.mark_saved(server, message.term.filter(|_| message.granted.is_some()));
         }
+
         match (step.after.term, step.after.leader, step.line.at) {
             (Some(term), Some(leader), Some(at)) if leader != server => {
                 if self.following.get(&server).is_none_or(|(followed, _)| *followed != term) {
@@ -66,9 +68,11 @@ impl Checker {
         if line.lifecycle == Some(Lifecycle::Started) {
             self.forget_unsaved_votes(line.server);
         }
+
         let Some((old, new)) = before.term.zip(line.term).filter(|(old, new)| new < old) else {
             return before;
         };
+
         if new == 0 {
             // Only a server with no data is in term 0. The whole cluster may have been recreated.
             self.verdict.empty_starts.push(before.position);

@@ -21,11 +21,13 @@ impl Checker {
         if step.before.starts_election {
             self.elections.started.insert((step.server, term));
         }
+
         // A text log may name a leader without its term, while the last term it mentioned is out of date.
         let is_term_current = step.line.term.is_some() || !step.line.is_sparse;
         if let Some(leader) = step.line.leader.filter(|leader| *leader != step.server && is_term_current) {
             self.check_single_leader(leader, term, step.position);
         }
+
         if step.becomes_leader() {
             self.check_single_leader(step.server, term, step.position);
             self.check_majority(step, term);
@@ -45,6 +47,7 @@ impl Checker {
         if !self.coverage.votes.contains(&leader) || !self.elections.started.contains(&(leader, term)) {
             return;
         }
+
         let Some(members) = self.members(step.after) else { return };
         let voters = minority(members, self.voters(leader, term).chain([leader]).collect());
         // Lines get dropped from text logs, so a vote that is missing there proves nothing.
@@ -62,6 +65,7 @@ impl Checker {
             (None, Some(end)) => end < last.index,
             (None, None) => return, // nothing is known about the leader's log
         };
+
         let detail = ElectionDetail::LeaderLacksEntry {
             leader: step.server,
             term,

@@ -21,6 +21,7 @@ impl Checker {
                 step.before.deleted.map(|entry| LogDetail::LeaderDeletedEntry { leader: step.server, entry });
             self.record(RuleId::AppendOnly, step.position, None, detail);
         }
+
         if let Some(message) = step.line.received() {
             if message.kind == Kind::AppendEntries && !step.line.shows_prior_state {
                 self.check_consistency(step, message);
@@ -38,6 +39,7 @@ impl Checker {
                 previous = Some(EntryId::new(entry.index, entry.term));
             }
         }
+
         // Writing an entry also changes the predecessor of the next one.
         let log = &step.after.log;
         for index in step.before.written.iter().flat_map(|index| [*index, index + 1]) {
@@ -60,6 +62,7 @@ impl Checker {
                 self.record(RuleId::LogMatching, position, Some(earlier), detail);
             }
         }
+
         if let Some(command) = &entry.command {
             let (first, earlier) =
                 self.logs.commands.entry(key).or_insert_with(|| (command.clone(), position)).clone();
@@ -93,6 +96,7 @@ impl Checker {
         if step.before.written.contains(&previous.index) || previous.index <= step.after.snapshot {
             return;
         }
+
         let own = step.after.log.term(previous.index);
         if own.is_some() || step.before.end.is_some_and(|end| end < previous.index) {
             let detail = (own != previous.term)

@@ -50,6 +50,7 @@ pub(crate) fn check(lines: &[Line], servers: usize, members: Option<&Members>) -
         Checker { members: members.cloned(), coverage: Coverage::of(lines), ..Checker::default() };
     checker.verdict.tested = vec![None; RULES.len()];
     let mut cluster = vec![Server::default(); servers];
+
     for (position, line) in lines.iter().enumerate() {
         let server = &mut cluster[line.server.slot()];
         let before = checker.allow_for_unsaved_state(line, server.apply(line, position));
@@ -62,6 +63,7 @@ pub(crate) fn check(lines: &[Line], servers: usize, members: Option<&Members>) -
         checker.check_commits(&step);
         checker.disks.apply(&step);
     }
+
     checker.verdict.violations.sort_by_key(|violation| (violation.position, violation.rule));
     checker.verdict
 }
@@ -87,6 +89,7 @@ impl Coverage {
                 _ => continue,
             };
         }
+
         coverage.acknowledgements.retain(|server| !omit_match_index.contains(server));
         coverage
     }
@@ -145,6 +148,7 @@ impl Checker {
     ) {
         self.verdict.tested[rule as usize].get_or_insert(position);
         let Some(detail) = detail.map(Into::into) else { return };
+
         let violation =
             Violation { rule, position, earlier: earlier.filter(|earlier| *earlier != position), detail };
         match self.verdict.violations.iter_mut().find(|known| known.rule == rule) {

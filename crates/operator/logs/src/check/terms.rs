@@ -29,15 +29,18 @@ impl Checker {
             let detail = (to < from).then_some(ElectionDetail::TermDecreased { server, from, to });
             self.record(RuleId::TermsNeverFall, position, earlier, detail);
         }
+
         if step.line.lifecycle.is_some() {
             self.terms.pending.remove(&server); // it may have stopped before it handled the message
         } else if step.line.term.is_some() {
             self.check_adoption(step);
         }
+
         self.note_higher_term(step);
         if step.line.term.is_some() {
             self.terms.last_logged.insert(server, position);
         }
+
         self.check_old_entries(step);
     }
 
@@ -47,6 +50,7 @@ impl Checker {
         let is_handled = !step.line.shows_prior_state;
         let own = if is_handled { step.before.term } else { step.after.term };
         let Some((term, _)) = message.term.zip(own).filter(|(term, own)| term > own) else { return };
+
         if message.kind.forces_term_update() || (is_handled && step.after.term == Some(term)) {
             self.terms
                 .pending
@@ -62,6 +66,7 @@ impl Checker {
         let Some(HigherTerm { term, sender, position }) = self.terms.pending.remove(&server) else { return };
         // A text log may simply lack the line with the new term.
         let Some(own) = step.after.term.filter(|own| *own >= term || !step.line.is_sparse) else { return };
+
         let keeps_leading = own == term
             && step.before.term.is_some_and(|before| before < term)
             && [step.before.role, step.after.role] == [Some(Role::Leader); 2]
@@ -81,6 +86,7 @@ impl Checker {
         if term >= own || !matches!(message.kind, Kind::AppendEntries | Kind::InstallSnapshot) {
             return;
         }
+
         let is_accepted = !step.before.written.is_empty() || step.before.deleted.is_some();
         let detail =
             ElectionDetail::AcceptedOldEntries { server: step.server, own, term, sender: message.from };

@@ -34,11 +34,13 @@ impl Checker {
             Some(reply) if reply.kind == Kind::RequestVoteReply => self.check_reply(step, reply),
             _ => {}
         }
+
         let Some(term) = step.after.term else { return };
         // A candidate votes for itself, unless its line says otherwise.
         let implied = step.before.starts_election.then_some(voter);
         let Some(candidate) = step.line.voted_for.unwrap_or(implied) else { return };
         self.check_single_vote(voter, candidate, term, step.position);
+
         if let Some(request) =
             message.filter(|message| message.kind == Kind::RequestVote && message.from == candidate)
         {
@@ -63,6 +65,7 @@ impl Checker {
         let voter = reply.from;
         let candidate = reply.to;
         let Some(term) = reply.term.filter(|_| reply.granted == Some(true)) else { return };
+
         let cast_at = self.votes.requests.get(&(voter, candidate, term)).map_or(step.position, |(_, at)| *at);
         self.votes.received.insert((term, candidate, voter));
         self.check_single_vote(voter, candidate, term, cast_at);
@@ -87,6 +90,7 @@ impl Checker {
                 (own > term).then_some(ElectionDetail::VotedInOldTerm { voter, own, term, candidate });
             self.record(RuleId::RefuseOldTerms, position, None, detail);
         }
+
         let with_term = |entry: Option<EntryId>| entry.filter(|entry| entry.term.is_some());
         if let (Some(theirs), Some(own)) =
             (with_term(request.candidates_last), with_term(request.voters_last))

@@ -26,6 +26,7 @@ pub(super) fn quorum_down(context: &Context) -> Option<Cause> {
     if servers.is_empty() || !context.voters.is_quorum_lost_without(servers.len()) {
         return None;
     }
+
     let evidence = servers.iter().filter_map(|server| context.last_lifecycle(*server)).collect();
     let sealed: Servers =
         servers.iter().copied().filter(|server| context.cluster[server.slot()].is_sealed).collect();
@@ -35,6 +36,7 @@ pub(super) fn quorum_down(context: &Context) -> Option<Cause> {
         let crash = servers.iter().find_map(|server| super::findings::crash_error(context, *server));
         CauseKind::Down { servers, crash }
     };
+
     Some(Cause { kind, evidence, is_current: true })
 }
 
@@ -58,6 +60,7 @@ impl Detector<'_> {
     /// Tries the detectors, most conclusive first.
     fn run(&self, is_ongoing: bool) -> Option<Cause> {
         let found = self.cluster_mismatch().or_else(|| self.wrong_address()).or_else(|| self.not_member());
+
         // A Vault server that is waiting to join a cluster is sealed too, but unsealing it won't help.
         let ineligible = self.ineligible();
         let is_outsider = matches!(&ineligible, Some((CauseKind::Ineligible { reason, .. }, _)) if *reason != Ineligibility::NoQuorum);
@@ -68,6 +71,7 @@ impl Detector<'_> {
         {
             return Some(cause);
         }
+
         let (kind, evidence) = found
             .or_else(|| self.unreachable(is_ongoing))
             .or_else(|| self.lost_data())
@@ -77,6 +81,7 @@ impl Detector<'_> {
             .or_else(|| self.disk_failure())
             // The remaining causes rest on weaker evidence, which part of a past outage can't support.
             .or_else(|| is_ongoing.then(|| self.failed_elections()).flatten())?;
+
         let is_current = |&at: &Position| {
             self.context.is_recent(at) && self.context.is_running(self.context.lines[at].server)
         };
@@ -123,6 +128,7 @@ impl Detector<'_> {
         let Detector { context, symptoms, since, .. } = *self;
         let failures = || symptoms.failed_joins.iter().filter(|(_, at)| **at >= since);
         let servers: Servers = failures().map(|(server, _)| *server).collect();
+
         let has_winner_failed =
             failures().any(|(_, at)| matches!(context.lines[*at].symptom, Some(Symptom::Error(_))));
         let matters =
@@ -140,6 +146,7 @@ impl Detector<'_> {
                 || (voters.are_needed(server, peers.keys().chain(&unreachable))
                     && !voters.are_needed(server, &unreachable))
         };
+
         let mismatches = self.symptoms.mismatches.iter();
         let (&server, peers) = mismatches
             .filter(|(server, peers)| costs_quorum(**server, peers))
@@ -158,12 +165,14 @@ impl Detector<'_> {
                 symptoms.self_addressed.values().copied().collect(),
             ));
         }
+
         // A loopback address is only wrong for a server that has a different kind of address itself.
         let is_wrong = |(server, peer): &(NodeId, NodeId)| {
             let address = context.id(*server);
             let has_port = address.rsplit_once(':').is_some_and(|(_, port)| port.parse::<u16>().is_ok());
             has_port && !is_loopback(address) && is_loopback(context.id(*peer))
         };
+
         let failed = symptoms.failed_links.iter();
         let failed = failed.flat_map(|(server, links)| links.keys().map(|peer| (*server, *peer)));
         let (server, peer) = symptoms.requests.iter().copied().chain(failed).find(is_wrong)?;
@@ -193,8 +202,10 @@ impl Detector<'_> {
         if cut_off.iter().any(is_running) {
             cut_off.retain(is_running);
         }
+
         let is_selected = |server, peer| cut_off.contains(&server) && context.voters.contains(peer);
         let (links, evidence) = symptoms.broken_links(context, is_selected);
+
         // The membership may have changed since an outage that has ended.
         let count_then = || context.lines[..=self.since].iter().rev().find_map(Line::voters).map(<[_]>::len);
         let is_known =
@@ -210,6 +221,7 @@ impl Detector<'_> {
         if searches.values().any(|search| search.has_campaigned() && search.ineligible.is_none()) {
             return None;
         }
+
         [NoCluster, NotVoter, PendingChange, NoQuorum].into_iter().find_map(|reason| {
             let found = searches.iter().filter(|(_, search)| search.ineligible == Some(reason));
             let servers: Servers = found.map(|(server, _)| *server).collect();

@@ -68,6 +68,7 @@ impl<'a> Context<'a> {
         let (mut events, cluster) = events::extract(lines, input.ids.len());
         let strays = strays::find(lines, &events);
         events.retain(|event| !strays::is_foreign(&strays, event.server, event.position));
+
         let mut writers = vec![Servers::new(); input.file_ends.len()];
         let mut file_shifts = vec![0; writers.len()];
         let mut quiet = Servers::new();
@@ -80,6 +81,7 @@ impl<'a> Context<'a> {
                 quiet.insert(line.server);
             }
         }
+
         let observed: Servers =
             input.mentioned.iter().copied().filter(|server| cluster[server.slot()].is_observed).collect();
         let mut context = Context {
@@ -98,6 +100,7 @@ impl<'a> Context<'a> {
             writers,
             file_shifts,
         };
+
         let file_ends = (0..context.writers.len()).filter_map(|file| context.file_end(file));
         context.end = file_ends.chain(times.last().copied()).max().unwrap_or(0);
         context.down =
@@ -110,6 +113,7 @@ impl<'a> Context<'a> {
         if !state.is_down || state.is_sealed {
             return state.is_down;
         }
+
         let Some(stop) = self.last_lifecycle(server) else { return true };
         let Line { location, source, at, .. } = self.lines[stop];
         let last_line =
@@ -117,6 +121,7 @@ impl<'a> Context<'a> {
         let end = self.log_end(server).max(last_line.filter(|_| !self.lines[stop].is_time_borrowed));
         let survives =
             self.input.survivors.get(&(location.file, source)).is_some_and(|later| Some(*later) > at);
+
         !survives && end.is_none_or(|end| end.saturating_sub(self.times[stop]) <= MAX_SHUTDOWN)
     }
 
@@ -197,6 +202,7 @@ impl<'a> Context<'a> {
             self.input.file_ends[file].filter(|end| end.is_exact)?;
             end = end.max(self.file_end(file));
         }
+
         let last_line = self.lines.iter().rposition(|line| line.server == server)?;
         // A file with the newest line first "ends" before its other lines.
         end.filter(|end| *end >= self.times[last_line])
@@ -231,6 +237,7 @@ impl Voters {
             let lines = input.lines.iter().enumerate().rev();
             lines.filter(|(at, line)| !strays::is_foreign(strays, line.server, *at)).map(|(_, line)| line)
         };
+
         let leaders_list = newest_first().filter(|line| line.is_leader_only).find_map(Line::voters);
         // The list that a server logs at startup is stale if the server has just joined as a non-voter
         // (it won't log its promotion), or if it was removed while it was down.
@@ -238,6 +245,7 @@ impl Voters {
             let was_removed = leaders_list.is_some_and(|voters| !voters.contains(&line.server));
             line.lifecycle.is_some() && (was_removed || !line.listed_voters.contains(&line.server))
         };
+
         match newest_first().filter(|line| !is_stale(line)).find_map(|line| Some((line, line.voters()?))) {
             Some((line, list)) => {
                 let known: Servers = list.iter().copied().collect();

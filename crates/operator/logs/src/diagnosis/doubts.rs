@@ -21,6 +21,7 @@ pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) ->
     {
         return Some(State::WinnerUnknown { candidates: [witness].into(), at });
     }
+
     let last = context.leaderships.last()?;
     let last_seen = |leadership: &Leadership, doubt| {
         let Leadership { leader, term, .. } = *leadership;
@@ -34,15 +35,18 @@ pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) ->
             }
         };
     }
+
     if context.are_clocks_uncertain() && last.end.is_none() {
         return Some(last_seen(last, Doubt::Clocks));
     }
+
     if !matches!(state, State::Leader { .. }) {
         return None;
     }
     if is_pending(context, last.from) {
         return Some(last_seen(last, Doubt::NotJoined));
     }
+
     let absent: Servers =
         context.observed.iter().copied().filter(|server| is_absent(context, last, *server)).collect();
     let doubt = absent_quorum(context, last, &absent)
@@ -91,6 +95,7 @@ fn disputed(context: &Context, leadership: &Leadership, absent: &Servers) -> Opt
             .observed
             .iter()
             .any(|server| *server != leader && !absent.contains(server) && is_comparable(*server));
+
     // The leader's own log may show that it succeeded a server, had its vote, or has noticed its absence.
     let is_accounted_for = |server: NodeId| {
         let (before, since) = context.lines.split_at(leadership.from);
@@ -104,6 +109,7 @@ fn disputed(context: &Context, leadership: &Leadership, absent: &Servers) -> Opt
         before.iter().any(|line| line.server == leader && (followed(line) || has_vote(line)))
             || since.iter().any(|line| line.server == leader && line.unreachable_peer() == Some(server))
     };
+
     let has_led = |server: NodeId| context.leaderships.iter().any(|other| other.leader == server);
     let is_unexplained = |&server: &NodeId| {
         context.voters.contains(server)
@@ -111,6 +117,7 @@ fn disputed(context: &Context, leadership: &Leadership, absent: &Servers) -> Opt
             && (!context.down.contains(&server) || has_led(server))
             && !is_accounted_for(server)
     };
+
     let servers: Servers = absent.iter().copied().filter(is_unexplained).collect();
     (!is_confirmed && !servers.is_empty()).then_some(Doubt::Disputed(servers))
 }
@@ -126,6 +133,7 @@ fn is_absent(context: &Context, leadership: &Leadership, server: NodeId) -> bool
     if server == leader || is_behind(context, leadership, server) {
         return false;
     }
+
     let shows_state = |line: &Line| {
         let is_vague = line.is_ambiguous && line.role.is_none();
         let is_telling =
@@ -134,6 +142,7 @@ fn is_absent(context: &Context, leadership: &Leadership, server: NodeId) -> bool
     };
     let Some(at) = context.lines.iter().rposition(shows_state) else { return false };
     let line = &context.lines[at];
+
     if context.down.contains(&server) {
         return true;
     }
@@ -141,6 +150,7 @@ fn is_absent(context: &Context, leadership: &Leadership, server: NodeId) -> bool
     if line.is_ambiguous || line.lifecycle.is_some() || !line.is_sparse {
         return false;
     }
+
     let missed_election = term.is_none()
         && context.lines[from].role == Some(Role::Leader)
         && context.between(at, from) > MAX_REPLY;
@@ -160,6 +170,7 @@ fn lost_since(context: &Context, leadership: &Leadership, open: Option<&Outage>)
         search.rounds() > 0 && !search.is_follower_again && is_new
     };
     let searches = open.into_iter().flat_map(|open| &open.symptoms.searches).filter(misses_leader);
+
     let since = Symptoms::collect(context, context.events.iter().filter(|event| event.position >= from));
     let links = since.failed_links.iter().filter_map(|(server, links)| Some((links.get(&leader)?, *server)));
     // A follower whose log goes on without more failures or an election timeout hears from the leader again.
@@ -167,6 +178,7 @@ fn lost_since(context: &Context, leadership: &Leadership, open: Option<&Outage>)
         let is_failing = |end: u64| end.saturating_sub(context.last_seen(link.last)) < 2 * MAX_DETECTION;
         context.log_end(server).is_none_or(is_failing).then_some((link.first, server))
     });
+
     let losses = searches.map(|(server, search)| (search.first, *server)).chain(links);
     let is_witness = |server: NodeId| {
         context.voters.contains(server)
@@ -184,12 +196,14 @@ fn is_alive_after(context: &Context, leadership: &Leadership, position: Position
     let Leadership { leader, from, .. } = *leadership;
     let Context { lines, input, .. } = context;
     let witness = lines[position].server;
+
     // A witness that names the leader long before its election may have a slow clock.
     let election =
         (from..lines.len()).find(|at| lines[*at].server == leader && lines[*at].role == Some(Role::Leader));
     if lines[from].server == witness && election.is_some_and(|at| context.between(from, at) > MAX_REPLY) {
         return false;
     }
+
     let is_comparable =
         |server: NodeId| input.clocks.agree(server, witness) || input.clocks.agree(server, leader);
     let mut later = context.events.iter().rev().take_while(|event| event.position > position);

@@ -39,6 +39,7 @@ pub(super) fn summarise(context: &Context, state: &State, errors: &[ErrorLine]) 
         let recent = context.end.checked_sub(HEALTHY_WINDOW);
         cutoff = settled.map(|time| time.saturating_add(MAX_REPLY)).max(recent).max(cutoff);
     }
+
     let mut by_writer: BTreeMap<(usize, usize), Vec<&ErrorLine>> = BTreeMap::new();
     for error in errors {
         let file = error.location.file;
@@ -51,6 +52,7 @@ pub(super) fn summarise(context: &Context, state: &State, errors: &[ErrorLine]) 
             by_writer.entry((file, error.source)).or_default().push(error);
         }
     }
+
     let summary = |((file, source), errors): ((usize, usize), Vec<&ErrorLine>)| ErrorSummary {
         server: context.sole_writer(file).or_else(|| writer(context, file, source)),
         file,
@@ -74,11 +76,14 @@ fn most_frequent(errors: &[&ErrorLine]) -> Vec<(usize, ErrorLine)> {
         *count += 1;
         *latest = error;
     }
+
     let mut kinds: Vec<(usize, &ErrorLine)> = kinds.into_values().collect();
     kinds.sort_by_key(|(count, latest)| Reverse((*count, latest.severity, latest.location)));
+
     // A root cause is often logged only once, among many repeats of its consequences.
     let rest = kinds.split_off(kinds.len().min(MAX_KINDS));
     let most_severe = rest.into_iter().max_by_key(|(_, latest)| (latest.severity, latest.location));
     kinds.extend(most_severe.filter(|(_, latest)| latest.severity >= Severity::Error));
+
     kinds.into_iter().map(|(count, latest)| (count, latest.clone())).collect()
 }

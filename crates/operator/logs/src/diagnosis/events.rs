@@ -74,6 +74,7 @@ pub(super) fn extract(lines: &[Line], servers: usize) -> (Vec<Event>, Vec<Server
     let mut cluster = vec![Server::default(); servers];
     let mut histories = vec![History::default(); servers];
     let mut events = Vec::new();
+
     for (position, line) in lines.iter().enumerate() {
         let slot = line.server.slot();
         if line.role == Some(Role::Leader) {
@@ -81,6 +82,7 @@ pub(super) fn extract(lines: &[Line], servers: usize) -> (Vec<Event>, Vec<Server
                 other.is_replaced |= is_later_by(line.at, other.role_at, MAX_TAKEOVER);
             }
         }
+
         let state = &mut cluster[slot];
         let is_first = !state.is_observed;
         let before = state.apply(line, position);
@@ -88,6 +90,7 @@ pub(super) fn extract(lines: &[Line], servers: usize) -> (Vec<Event>, Vec<Server
         let following = &lines[position + 1..];
         Extractor { line, following, before, state, history, events: &mut events }.run(is_first);
     }
+
     (events, cluster)
 }
 
@@ -137,9 +140,11 @@ impl<'a> Extractor<'a> {
             self.before.role = Some(Role::Leader);
             self.before.term = self.state.term;
         }
+
         self.note_reason_to_step_down();
         self.departure();
         self.role_change();
+
         if !self.is_side_effect() {
             self.messages();
             self.symptoms();
@@ -169,6 +174,7 @@ impl<'a> Extractor<'a> {
             || line.transfer_target().is_some()
             || steps_down(line);
         let is_implied = is_leaders_line && self.is_role_outdated();
+
         if is_implied {
             self.state.role = Some(Role::Leader);
             let term = self.state.term.filter(|_| self.before.role.is_none() || !steps_down(line));
@@ -177,6 +183,7 @@ impl<'a> Extractor<'a> {
                 self.emit(EventKind::Departed(departure));
             }
         }
+
         self.history.has_led |= self.state.role == Some(Role::Leader);
         is_implied
     }
@@ -219,6 +226,7 @@ impl<'a> Extractor<'a> {
         if line.role.is_some() || steps_down(line) || has_timed_out {
             history.role_at = line.at;
         }
+
         match (&line.symptom, line.received()) {
             (Some(Symptom::LostQuorum), _) => history.departure = Some(Departure::LostQuorum),
             (Some(Symptom::SawHigherTerm(peer)), _) => {
@@ -230,6 +238,7 @@ impl<'a> Extractor<'a> {
             }
             _ => {}
         }
+
         // A reply with a higher term deposes a leader at once, even if the line that says so is missing.
         let is_deposed =
             line.shows_prior_state && matches!(history.departure, Some(Departure::HigherTerm { .. }));
@@ -264,6 +273,7 @@ impl<'a> Extractor<'a> {
             _ if was_leader && self.state.role != Some(Role::Leader) => self.reason_for_stepping_down(),
             _ => return,
         };
+
         self.emit(EventKind::Departed(departure));
     }
 
@@ -273,6 +283,7 @@ impl<'a> Extractor<'a> {
         if line.symptom == Some(Symptom::LostData) {
             return Departure::LostData;
         }
+
         let is_within = |at: Option<i64>, margin: u64| Some(line.at?.abs_diff(at?) < margin);
         // Some programs only log a transfer once it has finished.
         let mut lines = std::iter::once(line).chain(self.next_lines());
@@ -284,9 +295,11 @@ impl<'a> Extractor<'a> {
         {
             return Departure::Transferred(target);
         }
+
         if let Some(departure) = logged {
             return departure;
         }
+
         if let Some(next) = self.next_lines().next() {
             // NATS steps down first, and only then logs that it's shutting down.
             let is_shutdown = next.lifecycle == Some(Lifecycle::Stopped) && next.symptom.is_none();
@@ -298,10 +311,12 @@ impl<'a> Extractor<'a> {
                 return Departure::Restarted;
             }
         }
+
         let terms = self.before.term.zip(self.state.term);
         if terms.is_some_and(|(before, now)| now < before) {
             return Departure::Restarted; // only a restart can lose an unsaved term
         }
+
         // If it's now a candidate, it raised the term itself, after stepping down in a missing line.
         let has_higher_term = terms.is_some_and(|(before, now)| now > before) || line.received().is_some();
         if has_higher_term && !self.before.starts_election {
@@ -328,6 +343,7 @@ impl<'a> Extractor<'a> {
         let old_term = self.before.term;
         let Server { role, term, is_down, .. } = *self.state;
         let was_leader = old_role == Some(Role::Leader);
+
         let is_elected = line.role == Some(Role::Leader);
         let is_reelected = is_elected && std::mem::take(&mut self.history.is_replaced);
         self.history.is_replaced |= line.leader.is_some_and(|leader| leader != server);
@@ -337,6 +353,7 @@ impl<'a> Extractor<'a> {
             }
             self.emit(EventKind::LeaderSeen(server, term));
         }
+
         if line.role == Some(Role::Follower) {
             if old_role == Some(Role::Candidate) {
                 self.emit(EventKind::AbandonedElection);
@@ -345,6 +362,7 @@ impl<'a> Extractor<'a> {
                 self.emit(EventKind::BecameFollower);
             }
         }
+
         // Some programs repeat the role in each vote request they send.
         let is_repeat = line.sent().is_some() && (old_role, old_term) == (role, term);
         if !is_repeat && self.before.starts_election {
@@ -352,6 +370,7 @@ impl<'a> Extractor<'a> {
         } else if !is_repeat && line.role == Some(Role::PreCandidate) {
             self.emit(EventKind::StartedPreVote);
         }
+
         // Some programs name their old leader again after a failed pre-vote, whether it's alive or not.
         let is_fallback = line.is_ambiguous && old_role == Some(Role::PreCandidate) && line.term == old_term;
         if let Some(leader) = line.leader.filter(|leader| *leader != server && !is_fallback) {
@@ -370,6 +389,7 @@ impl<'a> Extractor<'a> {
         } else if *symptom == Some(Symptom::Crashed) {
             history.crash_lines += 1;
         }
+
         match symptom {
             // A server loses its leader as it shuts down, but the others needn't.
             Some(Symptom::ElectionTimeout | Symptom::NoLeader) => {

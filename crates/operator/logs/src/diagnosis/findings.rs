@@ -34,6 +34,7 @@ pub(super) fn current_symptoms(context: &Context, state: &State, open: Option<&O
         State::LastSeen { .. } => (None, context.leaderships.last().map_or(0, |last| last.from)),
         _ => (None, open.map_or(0, |open| open.from)),
     };
+
     // The last line that shows each server working normally.
     let is_healthy = |event: &&Event| match event.kind {
         EventKind::Follows(_) | EventKind::FollowsUnidentified | EventKind::LeaderSeen(..) => {
@@ -49,12 +50,14 @@ pub(super) fn current_symptoms(context: &Context, state: &State, open: Option<&O
             .get(&server)
             .is_some_and(|healthy| *healthy > at && context.times[*healthy] >= context.last_seen(at))
     };
+
     let leader_reports_links = context.events.iter().any(|event| {
         Some(event.server) == leader
             && event.position >= from
             && matches!(event.kind, EventKind::Symptom(Symptom::Unreachable(..)))
     });
     let last_election = context.leaderships.last().map_or(0, |leadership| leadership.from);
+
     let is_current = |&&Event { position, server, ref kind }: &&Event| {
         let is_in_period = if state.has_leader() {
             position >= from || context.last_seen(position) > context.times[from].saturating_add(MAX_REPLY)
@@ -88,6 +91,7 @@ pub(super) fn current_symptoms(context: &Context, state: &State, open: Option<&O
         };
         is_problem && is_in_period && context.is_recent(position)
     };
+
     Symptoms::collect(context, context.events.iter().filter(is_current))
 }
 
@@ -106,6 +110,7 @@ fn exit_error(context: &Context, server: NodeId) -> Option<Quote> {
         }
         _ => None,
     })?;
+
     let is_same_line = context.lines[error.at].location == context.lines[stop].location;
     (has_crashed(context, stop) || is_same_line).then_some(error)
 }
@@ -116,6 +121,7 @@ fn first_stop(context: &Context, server: NodeId) -> Option<Position> {
     let lifecycle = (0..=last)
         .rev()
         .filter(|at| context.lines[*at].server == server && context.lines[*at].lifecycle.is_some());
+
     let is_same_stop = |at: &Position| {
         let line = &context.lines[*at];
         line.lifecycle == Some(Lifecycle::Stopped)
@@ -124,6 +130,7 @@ fn first_stop(context: &Context, server: NodeId) -> Option<Position> {
     };
     let stops: Vec<Position> = lifecycle.clone().take_while(is_same_stop).collect();
     let first = *stops.last()?;
+
     // When etcd fails to start, it logs an orderly shutdown first and the fatal error afterwards.
     let is_failed_start = lifecycle.clone().nth(stops.len()).is_some_and(|start| {
         context.lines[start].lifecycle == Some(Lifecycle::Started)
@@ -162,6 +169,7 @@ impl Collector<'_> {
             findings.extend(self.servers_without_leader(leadership));
             findings.extend(self.transfer(leadership));
         }
+
         let strays = self.context.strays.iter();
         findings.extend(strays.map(|(&server, &at)| Finding::SeparateCluster { server, at }));
         findings.extend(self.lost_data());
@@ -176,10 +184,12 @@ impl Collector<'_> {
         findings.extend(self.failed_elections());
         findings.extend(self.ended_logs());
         findings.extend(self.frequent_elections());
+
         if !self.state.is_outage() && !matches!(self.state, State::Leader { .. } | State::LastSeen { .. }) {
             findings.extend(self.last_activity(findings.is_empty()));
         }
         findings.truncate(MAX_FINDINGS);
+
         if let State::NoLeader { since } | State::NoLeaderOn { since, .. } = self.state
             && self.cause.is_none()
             && self.context.has_timestamps()
@@ -211,17 +221,20 @@ impl Collector<'_> {
         let Context { input, observed, lines, .. } = self.context;
         let shift_of = |server: &NodeId| input.clocks.shifts[server.slot()];
         let shift = observed.iter().map(shift_of).max_by_key(|shift| shift.unsigned_abs())?;
+
         let shifted_by = |shift: i64| {
             observed
                 .iter()
                 .copied()
                 .filter(move |server| shift_of(server).abs_diff(shift) <= TOLERANCE.unsigned_abs())
         };
+
         let servers: Servers = shifted_by(shift).collect();
         let is_exact = !input.clocks.is_uncertain;
         let is_compared =
             |peer: &NodeId| !is_exact || servers.iter().any(|server| input.clocks.agree(*server, *peer));
         let peers: Servers = shifted_by(0).filter(is_compared).collect();
+
         (shift.saturating_abs() > TOLERANCE && lines.iter().any(|line| line.is_sparse))
             .then_some(Finding::ClocksDisagree { servers, peers, shift, is_exact })
     }
@@ -232,6 +245,7 @@ impl Collector<'_> {
         let mismatch = self.current.mismatches.iter().find_map(|(&server, peers)| {
             peers.first_key_value().map(|(&peer, &at)| Finding::ClusterMismatch { server, peer, at })
         });
+
         let is_news =
             |kind: &LinkErrorKind| *kind != LinkErrorKind::Mismatch || (!is_cause && mismatch.is_none());
         let refusals = self.current.refusals.values().filter(|(kind, _)| is_news(kind));
@@ -253,11 +267,13 @@ impl Collector<'_> {
         if self.state.has_leader() {
             return Vec::new();
         }
+
         let is_duplicate = |line: &Line| line.symptom == Some(Symptom::DuplicateVoteRequest);
         let since = leaderships.last().map_or(0, |last| last.from);
         let voted = (since..lines.len()).rfind(|at| is_duplicate(&lines[*at]));
         let mut findings =
             Vec::from_iter(voted.map(|at| Finding::AlreadyVoted { server: lines[at].server, at }));
+
         let Some(Outage { symptoms, .. }) = self.open else { return findings };
         let are_pre_votes = symptoms.searches.values().any(Search::is_stuck_in_pre_vote);
         if !are_pre_votes && !matches!(self.cause_kind(), Some(CauseKind::SplitVote(_))) {
@@ -267,6 +283,7 @@ impl Collector<'_> {
                 Some(Finding::SplitVote { candidates: rivals.into_keys().collect(), term, at })
             }));
         }
+
         let attempts = symptoms.searches.iter().map(|(&server, search)| {
             // Some programs log each election twice, so the terms are a better count.
             let elections = if search.terms.len() > 1 { search.terms.len() } else { search.elections };
@@ -282,6 +299,7 @@ impl Collector<'_> {
             count,
             is_pre_vote,
         }));
+
         findings
     }
 
@@ -308,6 +326,7 @@ impl Collector<'_> {
         let previous =
             context.leaderships.iter().rev().nth(1).filter(|previous| previous.leader != current.leader)?;
         let server = previous.leader;
+
         match previous.end {
             Some((at, Departure::LostQuorum | Departure::HigherTerm { .. } | Departure::SteppedDown)) => {
                 let is_late = context.between(current.from, at) > LOG_LAG
@@ -329,6 +348,7 @@ impl Collector<'_> {
     fn servers_without_leader(&self, leadership: &Leadership) -> Vec<Finding> {
         let context = self.context;
         let mut findings = Vec::new();
+
         for (&server, search) in self.open.iter().flat_map(|open| &open.symptoms.searches) {
             let has_restarted = context.has_started(server, search.last + 1, context.lines.len() - 1);
             if context.down.contains(&server) || has_restarted || search.is_follower_again {
@@ -347,6 +367,7 @@ impl Collector<'_> {
                 findings.push(Finding::LostLeader { server, at: search.first, has_recovered: false });
             }
         }
+
         let lost = Some(Symptom::LostLeader(leadership.leader));
         if let Some(at) =
             (leadership.from..context.lines.len()).rfind(|at| context.lines[*at].symptom == lost)
@@ -356,6 +377,7 @@ impl Collector<'_> {
                 findings.push(Finding::LostLeader { server, at, has_recovered: true });
             }
         }
+
         findings
     }
 
@@ -392,6 +414,7 @@ impl Collector<'_> {
             if context.cluster[server.slot()].is_sealed {
                 return Some(Finding::Sealed { server, at: context.last_lifecycle(server)? });
             }
+
             let at = first_stop(context, server).filter(|_| !without_data.contains_key(&server))?;
             let is_reported = self
                 .reported_departure(server)
@@ -425,6 +448,7 @@ impl Collector<'_> {
             }
             _ => Servers::new(),
         };
+
         let is_news = |server: NodeId, peer: NodeId| {
             let is_mismatch = current.mismatches.get(&server).is_some_and(|peers| peers.contains_key(&peer));
             let is_stopped = context.down.contains(&server) || context.down.contains(&peer);
@@ -435,6 +459,7 @@ impl Collector<'_> {
                 && !explained.contains(&peer)
                 && !explained.contains(&server)
         };
+
         current.broken_links(context, is_news).0.into_iter().map(Finding::Unreachable).collect()
     }
 
@@ -456,6 +481,7 @@ impl Collector<'_> {
         let Some(Outage { symptoms, .. }) = self.open.filter(|_| self.state.is_outage()) else {
             return Vec::new();
         };
+
         let lines = self.context.lines;
         // Servers on the same machine can reach each other on loopback addresses.
         let is_remote = |at: Position| !LOOPBACKS.iter().any(|address| lines[at].text.contains(address));
@@ -465,6 +491,7 @@ impl Collector<'_> {
                 .values()
                 .any(|links| links.get(&server).is_some_and(|link| is_remote(link.first)))
         };
+
         let missed = symptoms.suspect_addresses.iter().filter(|(server, _)| is_missed(**server));
         missed
             .map(|(&server, &at)| match lines[at].symptom.clone() {
@@ -499,6 +526,7 @@ impl Collector<'_> {
                 .extend(last.symptoms.stalls.clone().into_iter().filter(|(_, quote)| is_close(quote)));
             sources.push(&before_failover);
         }
+
         let quoted = match (self.cause_kind(), self.leader_loss.map(|loss| &loss.reason)) {
             (Some(CauseKind::DiskFailure { quote, .. }), _) => Some(quote.at),
             (_, Some(LossReason::Departed { error: Some(error), .. })) => Some(error.at),
@@ -511,6 +539,7 @@ impl Collector<'_> {
             let quoted = if is_former_leader { crash_error } else { exit_error };
             !context.down.contains(&quote.server) || quoted(context, quote.server).is_none()
         };
+
         let disks =
             sources.iter().flat_map(|symptoms| symptoms.disks.values()).filter(|(_, quote)| is_news(quote));
         let disk = disks.clone().max_by_key(|(_, quote)| quote.at).map(|(fault, quote)| {
@@ -518,9 +547,11 @@ impl Collector<'_> {
             let others = alike.filter(|other| *other != quote.server).collect();
             Finding::Disk { fault: *fault, quote: quote.clone(), others }
         });
+
         let stall = sources.iter().flat_map(|symptoms| symptoms.stalls.values()).max_by_key(|quote| quote.at);
         let errors = self.current.errors.values().filter(|quote| is_news(quote)).filter(is_running);
         let error = errors.max_by_key(|quote| quote.at);
+
         let findings = [disk, stall.cloned().map(Finding::Stall), error.cloned().map(Finding::Error)];
         findings.into_iter().flatten().collect()
     }
@@ -529,6 +560,7 @@ impl Collector<'_> {
         if matches!(self.cause_kind(), Some(CauseKind::Rejected(_) | CauseKind::StaleLease { .. })) {
             return None;
         }
+
         let reasons = [
             Some(Rejection::NotMember),
             Some(Rejection::StaleLog),
@@ -550,6 +582,7 @@ impl Collector<'_> {
             && self.cause.is_none()
             && self.current.failed_addresses.is_empty()
             && self.current.refusals.is_empty();
+
         let Outage { symptoms, since, .. } =
             self.open.filter(|_| is_unexplained && context.has_all_logs())?;
         let is_searching = |server: &NodeId| {
@@ -557,6 +590,7 @@ impl Collector<'_> {
                 && !context.down.contains(server)
                 && symptoms.failed_links.values().all(|links| !links.contains_key(server))
         };
+
         let servers: Servers = context.voters.known.iter().copied().filter(is_searching).collect();
         let is_prolonged = context.end.saturating_sub(context.times[*since]) > LONG_OUTAGE;
         (is_prolonged && servers.len() * 2 > context.voters.count)
@@ -573,6 +607,7 @@ impl Collector<'_> {
             .chain([self.current])
             .flat_map(|symptoms| &symptoms.failed_links);
         let mut missing: Servers = links.flat_map(|(_, links)| links.keys().copied()).collect();
+
         for (leader, at) in
             self.leader_loss.and_then(LeaderLoss::lost_contact).into_iter().chain(replaced_leader(context))
         {
@@ -583,6 +618,7 @@ impl Collector<'_> {
         if self.state.is_outage() {
             missing.extend(&context.voters.known);
         }
+
         let without_data = self.servers_without_data();
         missing.retain(|server| {
             let is_leader = matches!(self.state, State::Leader { leader, .. } if leader == server);
@@ -591,6 +627,7 @@ impl Collector<'_> {
                 && !context.down.contains(server)
                 && !without_data.contains_key(server)
         });
+
         missing
             .into_iter()
             .filter_map(|server| Some(Finding::LogEnds { server, time: context.log_end(server)? }))
@@ -611,6 +648,7 @@ impl Collector<'_> {
         let from = context.leaderships.last().map_or(0, |leadership| leadership.from);
         let newest_first = || context.lines.iter().enumerate().skip(from).rev();
         let mut events = context.events.iter().rev().take_while(|event| event.position >= from);
+
         let vote = events.find_map(|&Event { position: at, server: voter, ref kind }| match *kind {
             EventKind::GrantedVote(candidate) => {
                 Some(Finding::Vote { voter, candidate, is_granted: true, at })
@@ -620,6 +658,7 @@ impl Collector<'_> {
         if vote.is_some() || *self.state != State::Unknown || !has_no_findings {
             return vote;
         }
+
         newest_first().find_map(|(at, line)| {
             let server = line.server;
             if let Some(request) =

@@ -68,6 +68,7 @@ impl Collector {
                 self.leaderships.len() - 1
             }
         };
+
         let leadership = &mut self.leaderships[index];
         leadership.term = leadership.term.or(term);
         if leader != server {
@@ -93,6 +94,7 @@ impl Collector {
             None if leader == reporter => latest.filter(|index| index + 1 == self.leaderships.len()),
             None => latest.filter(|index| self.last_reported.get(&reporter).is_none_or(|last| last <= index)),
         };
+
         // A follower may report a leadership that has already ended, but the leader itself wouldn't.
         found.filter(|index| leader != reporter || self.leaderships[*index].end.is_none())
     }

@@ -78,6 +78,7 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
         cause = None;
         current = findings::current_symptoms(context, &state, open);
     }
+
     let leader_loss = leader_loss(context, &state, last, open);
     let past_outages = if state.has_leader() { past_outages(context, &closed, last) } else { Vec::new() };
     let collector = findings::Collector {
@@ -89,11 +90,13 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
         open,
         current: &current,
     };
+
     let outages: Vec<&Outage> = closed.iter().chain(open.filter(|_| !state.has_leader())).collect();
     let is_unjoined = matches!(state, State::LastSeen { doubt: Doubt::NotJoined, .. });
     let unjoined = leaderships.last().filter(|_| is_unjoined).map(|last| last.from);
     let findings = collector.collect();
     let symptoms = open.map(|open| &open.symptoms).into_iter().chain([&current]);
+
     let mut diagnosis = Diagnosis {
         vanished: coverage::vanished(context, &state, leader_loss.as_ref(), &findings, symptoms),
         down: coverage::left_down(context),
@@ -111,6 +114,7 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
         leader_loss,
         past_outages,
     };
+
     diagnosis.evidence = evidence(&diagnosis);
     diagnosis.decided = decided(context, &diagnosis, open);
     diagnosis
@@ -138,6 +142,7 @@ fn isolation(context: &Context, current: &Symptoms, open: Option<&Outage>, leade
         open.is_none_or(|open| !open.symptoms.searches.contains_key(&server))
             && end.is_some_and(|end| end.saturating_sub(context.times[failure]) > MAX_REPLY)
     };
+
     let is_cut_off = |&&server: &&NodeId| {
         let link = |from: NodeId, to: NodeId| current.failed_links.get(&from)?.get(&to);
         let failure = link(leader, server).or(link(server, leader));
@@ -147,6 +152,7 @@ fn isolation(context: &Context, current: &Symptoms, open: Option<&Outage>, leade
     if !context.has_all_logs() || !context.voters.are_needed(leader, cut_off) {
         return None;
     }
+
     let (links, evidence) = current.broken_links(context, |server, peer| server == leader || peer == leader);
     // Failures that stopped a while ago would have cost it its leadership if they had been real.
     let is_ongoing = links.iter().all(|links| context.end.saturating_sub(links.last_seen) < MINUTE);
@@ -173,6 +179,7 @@ fn leader_loss(
         context.has_all_logs()
             || !matches!(loss.reason, LossReason::Departed { how: Departure::Restarted, .. })
     };
+
     match *state {
         State::Leader { leader, term, since, .. } => {
             let current = context.leaderships.last();
@@ -180,12 +187,14 @@ fn leader_loss(
             let previous = previous.filter(|previous| coverage::gap_after(context, previous, current).is_none());
             let loss = last.and_then(|outage| outage.leader_loss(context));
             let mut loss = loss.or_else(|| Some(by_own_account(previous?, since.at)))?;
+
             // A server that was cut off or down for a while may have missed other leaders.
             let terms = previous.and_then(|previous| previous.term).zip(term);
             loss.may_be_earlier = !context.has_all_logs()
                 && terms.is_none_or(|(previous, term)| term.saturating_sub(previous) > 1)
                 && matches!(loss.reason, LossReason::Departed { at, .. }
                     if context.between(at, since.at) > LONG_OUTAGE);
+
             // A re-election is only worth mentioning if the leader said why it stepped down.
             let has_reason =
                 matches!(loss.reason, LossReason::Departed { how, .. } if how != Departure::SteppedDown);
@@ -230,6 +239,7 @@ fn past_outage(context: &Context, outage: &Outage) -> Option<PastOutage> {
         searches.map(|(server, search)| (Some(*server), search.first)).min_by_key(|(_, first)| *first)?
     };
     let length = context.between(from, to);
+
     // The recovery cancels the symptoms, so look at the outage as it stood part of the way through.
     let cause_after = |quarters: u64| {
         let time = context.times[from] + length / 4 * quarters;
@@ -238,6 +248,7 @@ fn past_outage(context: &Context, outage: &Outage) -> Option<PastOutage> {
         cause::find(context, &then, false)
     };
     let cause = if length > LONG_OUTAGE { [2, 3, 1].into_iter().find_map(cause_after) } else { None };
+
     // A timestamp in whole seconds, as in etcd's text logs, may be up to a second early.
     let at_least = |from: Position, to: Position| {
         let start = &context.lines[from];
@@ -245,6 +256,7 @@ fn past_outage(context: &Context, outage: &Outage) -> Option<PastOutage> {
             start.is_sparse && start.at.is_some_and(|at| at.unsigned_abs().is_multiple_of(SECOND));
         context.between(from, to).saturating_sub(if is_rounded { SECOND } else { 0 })
     };
+
     // The difference between two servers' timestamps may only be the difference between their clocks.
     let start = &context.lines[from];
     let is_comparable = |at: Position| {
@@ -275,6 +287,7 @@ fn silent_leaders(context: &Context, outages: &[&Outage], state: &State) -> BTre
         // A complete trace records crashes, so silence only means something in a sparse log.
         lines[at].is_sparse && soon.all(|next| lines[next].server != leader)
     };
+
     let lost = match *state {
         State::LastSeen { leader, doubt: Doubt::Lost { at, .. }, .. } => Some((at, leader)),
         _ => None,
@@ -294,6 +307,7 @@ fn evidence(diagnosis: &Diagnosis) -> Vec<Position> {
     let past_causes =
         diagnosis.past_outages.iter().filter_map(|outage| outage.cause.as_ref()?.evidence.first().copied());
     let findings = diagnosis.findings.iter().filter_map(Finding::position);
+
     let mut lines = BTreeSet::new();
     for line in state.into_iter().chain(doubt).chain(cause).chain(loss).chain(past_causes).chain(findings) {
         if lines.len() < MAX_EVIDENCE {
@@ -308,6 +322,7 @@ fn decided(context: &Context, diagnosis: &Diagnosis, open: Option<&Outage>) -> P
     let last_line = context.lines.len() - 1;
     let last_evidence = diagnosis.evidence.last().copied().unwrap_or(last_line);
     let last_evidence = diagnosis.vanished.values().copied().fold(last_evidence, usize::max);
+
     match open {
         // Show the servers that are still looking for the leader.
         Some(_) if diagnosis.state.has_leader() => last_line,

@@ -87,6 +87,7 @@ impl<'a> Outage<'a> {
                 symptoms.add(context, event);
             }
         }
+
         let gap_end = previous.and_then(|previous| coverage::gap_after(context, previous, next));
         let mut outage = Outage {
             from,
@@ -133,12 +134,14 @@ impl<'a> Outage<'a> {
             })
             .map(|(_, search)| search.first)
             .collect();
+
         // A leader that logs a start had already been gone for some time.
         let departure = self.departed.map(|(_, at)| at);
         let timely_departure = departure
             .filter(|at| lines[*at].lifecycle != Some(Lifecycle::Started))
             // The followers show better than a crash without a timestamp when the leader went.
             .filter(|at| !lines[*at].is_time_borrowed || losses.is_empty());
+
         // Voters that the leader couldn't reach beforehand had already used up some of its margin.
         let leaders_links = self.departed_leader().and_then(|leader| self.symptoms.failed_links.get(&leader));
         let already_lost = leaders_links
@@ -151,6 +154,7 @@ impl<'a> Outage<'a> {
         let margin = ((voters.count - 1) / 2).saturating_sub(already_lost);
         let decisive = losses.iter().nth(margin).copied().into_iter().chain(timely_departure).min();
         let last = decisive.or(losses.last().copied()).unwrap_or(self.from);
+
         // Followers notice a vanished leader one after another, so the first of them marks the start.
         // A leader that steps down by itself had a quorum until then.
         let has_vanished = timely_departure.is_none_or(|at| context.between(last, at) > LOG_LAG);
@@ -174,6 +178,7 @@ impl<'a> Outage<'a> {
             !is_superseded && !left_earlier && !may_be_replaced
         });
         let leader = previous.map(|previous| previous.leader).or(named)?;
+
         if let Some((at, how)) = previous.and_then(|previous| previous.end)
             && self.began_with(context, at, how)
         {
@@ -187,6 +192,7 @@ impl<'a> Outage<'a> {
                 may_be_earlier: false,
             });
         }
+
         let followers = || {
             searches.iter().filter(|(server, search)| {
                 let is_witness = search.first >= self.since && search.lost.is_none_or(|lost| lost == leader);
@@ -198,6 +204,7 @@ impl<'a> Outage<'a> {
                     && !coverage::begins_searching(context, **server, search)
             })
         };
+
         // etcd also logs "lost leader" when it merely votes for someone else.
         let has_lost_contact =
             |search: &Search| search.has_timed_out || (search.lost.is_some() && search.has_campaigned());
@@ -205,6 +212,7 @@ impl<'a> Outage<'a> {
             let found = followers().filter(|(_, search)| is(search)).min_by_key(|(_, search)| search.first);
             found.map(|(server, search)| (*server, search.first))
         };
+
         let reason = match (first(&has_lost_contact), first(&Search::has_campaigned)) {
             (Some((follower, at)), _) => LossReason::LostContact { follower, at },
             (None, Some((candidate, at))) => LossReason::Challenged { candidate, at },
@@ -250,6 +258,7 @@ impl<'a> Recoveries<'a> {
             }
             _ => false,
         };
+
         let last_followed =
             events.iter().filter(has_leader).map(|event| (event.server, event.position)).collect();
         // A leader that logs a start had already been gone for some time.
@@ -264,6 +273,7 @@ impl<'a> Recoveries<'a> {
         if is_vague(self.context, event) && self.departure.is_some_and(is_early) {
             return false;
         }
+
         let Some(&followed) = self.last_followed.get(&event.server) else { return true };
         // An election that is called off because a leader has appeared can end with an error.
         let is_called_off =
@@ -277,6 +287,7 @@ impl<'a> Recoveries<'a> {
     fn unresolved_searches<'e>(&self, events: &'e [Event]) -> Vec<&'e Event> {
         let mut searches: Vec<&Event> =
             events.iter().filter(|event| event.kind.is_search() && self.is_unresolved(event)).collect();
+
         // A server that is waiting to join a cluster says nothing about whether the others have a leader.
         let is_waiting =
             |event: &Event| event.kind == EventKind::Symptom(Symptom::Ineligible(Ineligibility::NoCluster));
@@ -304,6 +315,7 @@ fn first_search(
     let mut from = searches.first().map(|_| end)?;
     let mut may_have_recovered = BTreeSet::new();
     let mut searches = searches.iter().rev().peekable();
+
     for event in events.iter().rev() {
         if matches!(event.kind, EventKind::AbandonedElection | EventKind::Symptom(Symptom::LostLeader(_))) {
             may_have_recovered.insert(event.server);
@@ -318,5 +330,6 @@ fn first_search(
         }
         from = event.position;
     }
+
     Some(from)
 }

@@ -25,6 +25,7 @@ pub(super) fn decide(context: &Context, last: Option<&Outage>, open: Option<&Out
         leadership.end.is_none()
             && open.is_none_or(|open| !searching_voters(context, open).contains(&leadership.leader))
     });
+
     if let Some(at) = quorum_down(context) {
         return match in_office.filter(|leadership| !context.down.contains(&leadership.leader)) {
             Some(leadership) => State::LeaderWithoutQuorum { leader: leadership.leader },
@@ -39,12 +40,15 @@ pub(super) fn decide(context: &Context, last: Option<&Outage>, open: Option<&Out
             },
         };
     }
+
     if let Some(state) = unidentified_leader(context, open) {
         return state;
     }
+
     let Some(open) = open else {
         return in_office.map_or(State::Unknown, |leadership| leader(context, leadership, last));
     };
+
     match (Tally { context, open, in_office }).outcome() {
         Outcome::LeaderSurvives(leadership) => leader(context, leadership, last),
         Outcome::QuorumLost(at) => {
@@ -70,6 +74,7 @@ fn quorum_down(context: &Context) -> Option<Position> {
     if !(context.has_all_logs() || context.voters.are_listed) || !is_list_complete {
         return None;
     }
+
     let down = &context.down & &context.voters.known;
     let mut stops: Vec<Position> = down.iter().filter_map(|server| context.last_lifecycle(*server)).collect();
     stops.sort_unstable();
@@ -91,6 +96,7 @@ fn leader(context: &Context, leadership: &Leadership, last: Option<&Outage>) -> 
         }
         _ => None,
     };
+
     // A server that has just started or reconnected may discover a leader that was elected long ago.
     let took_part = |(server, search): (&NodeId, &Search)| {
         let had_leader = search.lost.is_some() || !search.terms.is_empty();
@@ -101,6 +107,7 @@ fn leader(context: &Context, leadership: &Leadership, last: Option<&Outage>) -> 
     let is_election_logged = context.lines[from].role == Some(Role::Leader)
         || last.is_some_and(|outage| outage.symptoms.searches.iter().any(took_part))
         || context.lines[previous..from].iter().any(|line| line.voted_for == Some(Some(leader)));
+
     let since = match rediscovery(context, leadership) {
         Some(at) => context.onset(at, true),
         None => context.onset(from, !is_election_logged),
@@ -116,6 +123,7 @@ fn rediscovery(context: &Context, leadership: &Leadership) -> Option<Position> {
     if context.lines[last_report].term.is_some() {
         return None;
     }
+
     let start = (leadership.from + 1..last_report)
         .rfind(|at| context.lines[*at].lifecycle == Some(Lifecycle::Started))?;
     (start..=last_report).find(|at| context.lines[*at].leader == Some(leadership.leader))
@@ -136,10 +144,12 @@ fn without_leader(context: &Context, open: &Outage) -> State {
             searches.push((*server, search));
         }
     }
+
     // Leave out the servers that have stopped since, unless they are all there is.
     if searches.iter().any(|(server, _)| context.is_running(*server)) {
         searches.retain(|(server, _)| context.is_running(*server));
     }
+
     let start = |(server, search): &(NodeId, &Search)| match open.departed {
         Some((leader, at)) if leader == *server => at.min(search.first),
         _ => search.first,
@@ -148,6 +158,7 @@ fn without_leader(context: &Context, open: &Outage) -> State {
     let (Some(earliest), Some(latest)) = (starts.clone().min(), starts.max()) else {
         return open.departed.map_or(State::Unknown, |(leader, at)| State::SuccessorUnknown { leader, at });
     };
+
     let servers = searches.iter().map(|(server, _)| *server).collect();
     // A server that neither holds elections nor logs new leaders may have recovered unnoticed.
     let is_ongoing = |(server, search): &(NodeId, &Search)| {
@@ -155,6 +166,7 @@ fn without_leader(context: &Context, open: &Outage) -> State {
         let is_campaigning = search.rounds() > 0 && !search.is_follower_again;
         !context.down.contains(server) && context.is_recent(search.last) && (is_campaigning || logs_recovery)
     };
+
     if searches.iter().all(is_ongoing) {
         let may_be_earlier =
             begins_mid_outage(context, open) || context.between(earliest, latest) > MAX_DETECTION;
@@ -162,6 +174,7 @@ fn without_leader(context: &Context, open: &Outage) -> State {
         let since = context.onset(latest, may_be_earlier || searches.iter().any(began_unseen));
         return State::NoLeaderOn { servers, since };
     }
+
     let to = searches.iter().map(|(_, search)| search.last).max().unwrap_or(latest);
     State::NoLeaderEarlier { servers, span: Span { from: latest, to } }
 }
@@ -207,6 +220,7 @@ impl<'a> Tally<'a> {
         if context.observed.iter().all(is_non_voter) {
             return Outcome::Inconclusive;
         }
+
         if searchers.is_empty() {
             // Non-voters may look for a leader for as long as they like.
             return in_office.map_or(Outcome::Inconclusive, Outcome::LeaderSurvives);
@@ -214,6 +228,7 @@ impl<'a> Tally<'a> {
         if let Some(leadership) = in_office.filter(|leadership| self.is_harmless(leadership)) {
             return Outcome::LeaderSurvives(leadership);
         }
+
         let is_passive = |server, search: &Search| {
             search.elections == 0 && (search.ineligible.is_some() || self.is_vague(server, search))
         };
@@ -223,15 +238,18 @@ impl<'a> Tally<'a> {
                 context.has_all_logs() && context.voters.count > 1 && searchers == context.voters.known;
             return if all_search { Outcome::QuorumLost(open.since) } else { Outcome::Inconclusive };
         }
+
         if self.all(|_, search| search.is_follower_again && search.elections == 1) {
             return Outcome::CandidatesYielded;
         }
+
         let mut missing: Vec<Position> =
             context.voters.known.iter().filter_map(|server| self.missing_since(*server)).collect();
         missing.sort_unstable();
         if let Some(&at) = missing.get(context.voters.count.div_ceil(2) - 1) {
             return if self.may_have_leader() { Outcome::Inconclusive } else { Outcome::QuorumLost(at) };
         }
+
         match in_office.filter(|leadership| self.outlasts(leadership, &searchers)) {
             Some(leadership) => Outcome::LeaderSurvives(leadership),
             None => Outcome::Inconclusive,
@@ -264,6 +282,7 @@ impl<'a> Tally<'a> {
             self.is_vague(server, search)
                 && self.context.between(leadership.from, search.last) < 3 * MAX_DETECTION
         };
+
         self.all(|server, search| has_only_lost_data(self.open, server, search))
             || self.all(is_outsider)
             || (self.has_leaders_log() && (self.all(has_recovered) || self.all(is_leftover)))
@@ -283,6 +302,7 @@ impl<'a> Tally<'a> {
         if let Some(&start) = context.strays.get(&server) {
             return Some(start);
         }
+
         // A server that the leader or one of its followers takes for a stranger is in another cluster.
         let is_insider = |reporter: &NodeId| {
             context
@@ -294,6 +314,7 @@ impl<'a> Tally<'a> {
         if !is_insider(&server) && mismatches.any(|(_, peers)| peers.contains_key(&server)) {
             return Some(open.since);
         }
+
         // A follower that has moved on to a candidate's term has left its leader.
         let was_follower =
             context.leaderships.last().is_some_and(|last| last.followers.contains_key(&server));
@@ -301,6 +322,7 @@ impl<'a> Tally<'a> {
         {
             return Some(open.since);
         }
+
         self.dead_since(server)
     }
 
@@ -314,6 +336,7 @@ impl<'a> Tally<'a> {
         let has_ended = |server: NodeId, at: Position| {
             context.observed.contains(&server) && !context.has_logged_since(server, at)
         };
+
         open.symptoms.failed_links.iter().find_map(|(&reporter, links)| {
             let link =
                 links.get(&server).filter(|_| leader.is_none_or(|leader| !links.contains_key(&leader)))?;
@@ -337,6 +360,7 @@ impl<'a> Tally<'a> {
         // A server that was removed while it was down still starts with its old list.
         let may_be_removed =
             context.voters.is_from_startup && context.observed.len() == 1 && context.voters.count > 1;
+
         stays_in_office
             || is_list_stale
             || may_be_removed
@@ -351,6 +375,7 @@ impl<'a> Tally<'a> {
         let election =
             context.times.partition_point(|time| time.saturating_add(MAX_REPLY) < context.times[from]);
         let lines_since = &context.lines[election..];
+
         // A server that was cut off during the election never had this leader, so it can't have lost it.
         let has_followed = |server: NodeId, search: &Search| {
             followers.contains_key(&server)
@@ -359,6 +384,7 @@ impl<'a> Tally<'a> {
                 || context.lines[..from].iter().all(|line| line.server != server)
                 || lines_since.iter().any(|line| line.server == server && line.unresolved_leader.is_some())
         };
+
         let has_no_other_follower = context.observed.len() >= context.voters.count
             && lines_since.iter().all(|line| line.server == leader || searchers.contains(&line.server));
         // A running leader would have logged something about a follower that it has lost.
@@ -368,12 +394,14 @@ impl<'a> Tally<'a> {
             || !self.all(|server, search| {
                 !(has_followed(server, search) && symptoms.cannot_reach(server, leader))
             });
+
         // Servers that never followed it may log a search just after another server has named it.
         let never_followed = searchers
             .iter()
             .all(|server| !followers.contains_key(server) && symptoms.searches[server].rounds() > 1);
         let is_confirmation =
             |at: Position| at >= open.from || (never_followed && context.between(at, open.from) < LOG_LAG);
+
         followers.iter().any(|(server, at)| is_confirmation(*at) && !searchers.contains(server))
             || searchers.iter().all(|server| symptoms.cannot_reach(leader, *server))
             || context.has_logged_since(leader, if may_be_dead { open.from } else { 0 })
@@ -386,6 +414,7 @@ fn unidentified_leader(context: &Context, open: Option<&Outage>) -> Option<State
     if open.is_some_and(|open| !open.symptoms.searches.is_empty()) {
         return None;
     }
+
     let Some(found) = events.iter().rfind(|event| event.kind == EventKind::FollowsUnidentified) else {
         // A vote that is rejected on behalf of a leader shows that there is one.
         let is_lease =
@@ -393,6 +422,7 @@ fn unidentified_leader(context: &Context, open: Option<&Outage>) -> Option<State
         let event = events.iter().rfind(|event| context.leaderships.is_empty() && is_lease(&event.kind))?;
         return Some(State::UnidentifiedLeader { witness: event.server, at: event.position, name: None });
     };
+
     let found = found.position;
     let name = |at: Position| lines[at].unresolved_leader.clone().filter(|name| !name.is_empty());
     let has_voted_since = lines[found + 1..].iter().any(|line| line.voted_for.flatten().is_some());
@@ -400,6 +430,7 @@ fn unidentified_leader(context: &Context, open: Option<&Outage>) -> Option<State
     {
         return None;
     }
+
     // Of the lines since the last search, prefer one that gives the leader's name.
     let earlier = events.iter().rev().skip_while(|event| event.position > found);
     let mut since_search = earlier.take_while(|event| !event.kind.is_search()).map(|event| event.position);
@@ -416,6 +447,7 @@ fn is_superseded(context: &Context, last: &Leadership, found: Position) -> bool 
     if context.observed.len() >= context.voters.count {
         return false;
     }
+
     let last_report = last.followers.values().copied().fold(last.from, usize::max);
     // A follower that doesn't name its leader may just be slow to connect to the one that was elected.
     let grace = if context.lines[found].unresolved_leader.as_deref() == Some("") { MAX_REPLY } else { 0 };

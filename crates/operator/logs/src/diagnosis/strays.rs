@@ -37,5 +37,6 @@ fn lone_start(lines: &[Line], events: &[Event], server: NodeId) -> Option<Positi
     // If the others have never had a leader, this server may be the cluster, and they the newcomers.
     let others_had_leader =
         events.iter().any(|event| event.server != server && matches!(event.kind, EventKind::LeaderSeen(..)));
+
     (is_alone && is_refused && others_had_leader).then_some(start)
 }

@@ -127,11 +127,13 @@ impl Symptoms {
         if kind.is_search() {
             self.add_search(event);
         }
+
         if context.lines[position].join == Some(Join::Failed) {
             // An election has finished, so the server could reach its peers for that.
             self.failed_links.remove(&server);
             self.failed_joins.insert(server, position);
         }
+
         match *kind {
             EventKind::StartedElection(term) => self.add_candidacy(server, term, position),
             EventKind::ReceivedVoteRequest(candidate, term) => self.add_candidacy(candidate, term, position),
@@ -180,12 +182,14 @@ impl Symptoms {
             // It had a leader until now, so it was right to reject candidates.
             self.rejections.retain(|key, _| (key.0, key.2) != (server, Some(Rejection::HasLeader)));
         }
+
         let search = self.searches.entry(server).or_insert(Search { first: position, ..Search::default() });
         search.last = position;
         if matches!(kind, EventKind::StartedPreVote | EventKind::StartedElection(_)) {
             search.ineligible = None;
             search.is_follower_again = false;
         }
+
         match *kind {
             EventKind::StartedPreVote => search.pre_votes += 1,
             EventKind::StartedElection(term) => {
@@ -279,6 +283,7 @@ impl Symptoms {
         // If the link only works in one direction, the next failure will be logged again.
         self.restore_link(candidate, voter);
         self.restore_link(voter, candidate);
+
         let from = if reason == Some(Rejection::HasLeader) { self.leaderless_from } else { self.votes_from };
         if position >= from {
             self.rejections.entry(key).or_insert((position, position)).1 = position;
@@ -307,6 +312,7 @@ impl Symptoms {
         self.failed_addresses.remove(&server);
         self.failed_joins.remove(&server);
         self.mismatches.remove(&server);
+
         let persists = |link: &FailedLink| context.last_seen(link.last) > context.times[position];
         for links in self.failed_links.values_mut() {
             links.retain(|peer, link| *peer != server || persists(link));
@@ -353,6 +359,7 @@ impl Symptoms {
                 evidence.push(if context.is_recent(link.error_at) { link.error_at } else { link.last });
             }
         }
+
         let mut groups: Vec<BrokenLinks> = groups.into_values().collect();
         groups.sort_by_key(|group| group.from.first().copied());
         for errors in groups.iter_mut().flat_map(|group| group.errors.values_mut()) {
@@ -360,6 +367,7 @@ impl Symptoms {
                 errors.retain(|error| error.kind < LinkErrorKind::Unrecognised);
             }
         }
+
         (groups, evidence)
     }
 
@@ -384,6 +392,7 @@ impl Symptoms {
                 by_candidate.entry(candidate).or_default().insert(voter, last);
             }
         }
+
         let (candidate, lines) = by_candidate.into_iter().max_by_key(|(_, voters)| voters.len())?;
         let rejected = Rejected { voters: lines.keys().copied().collect(), candidate, reason };
         Some((rejected, lines.into_values().collect()))

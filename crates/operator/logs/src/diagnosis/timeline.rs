@@ -15,11 +15,13 @@ pub(super) fn build(
     unjoined: Option<Position>,
 ) -> Vec<(Position, Step)> {
     let mut steps: Vec<(Position, Step)> = outages.iter().flat_map(|outage| symptoms(outage)).collect();
+
     let first = outages.first().map(|outage| outage.previous.map_or(0, |previous| previous.from));
     let skipped = match first {
         Some(first) => context.leaderships.partition_point(|leadership| leadership.from < first),
         None => context.leaderships.len().saturating_sub(1),
     };
+
     let shown = &context.leaderships[skipped..];
     for leadership in &shown[shown.len().saturating_sub(2 * super::MAX_OUTAGES)..] {
         let Leadership { leader, term, from, end, .. } = *leadership;
@@ -40,6 +42,7 @@ pub(super) fn build(
         steps.push((from, step));
         steps.extend(end.map(|(at, how)| (at, Step::Departure { leader, how })));
     }
+
     steps.sort_by_key(|(position, _)| *position);
     // Consecutive outages can share symptoms.
     let mut distinct: Vec<(Position, Step)> = Vec::new();
@@ -58,6 +61,7 @@ fn symptoms(Outage { symptoms, .. }: &Outage) -> Vec<(Position, Step)> {
             steps.push((search.first, search_step(server, search)));
         }
     }
+
     for ((voter, candidate, reason), (first, _)) in symptoms.distinct_rejections() {
         steps.push((first, Step::Rejected(Rejected { voters: Servers::from([voter]), candidate, reason })));
     }
@@ -66,9 +70,11 @@ fn symptoms(Outage { symptoms, .. }: &Outage) -> Vec<(Position, Step)> {
             steps.push((link.error_at, Step::Unreachable { server, peer, error: link.error.clone() }));
         }
     }
+
     for (&server, peers) in &symptoms.mismatches {
         steps.extend(peers.iter().map(|(&peer, &at)| (at, Step::ClusterMismatch { server, peer })));
     }
+
     let warnings = symptoms.disks.values().map(|(_, quote)| quote).chain(symptoms.stalls.values());
     steps.extend(warnings.map(|quote| (quote.at, Step::Warning(quote.clone()))));
     steps.extend(symptoms.lost_data.iter().map(|(&server, &at)| (at, Step::LostData(server))));
@@ -79,6 +85,7 @@ fn search_step(server: NodeId, search: &Search) -> Step {
     if let Some(reason) = search.ineligible.filter(|_| !search.has_campaigned() && search.lost.is_none()) {
         return Step::Ineligible { server, reason };
     }
+
     let campaign = search.has_campaigned().then(|| Campaign {
         is_pre_vote: search.elections == 0 || search.is_stuck_in_pre_vote(),
         is_repeated: search.elections.max(search.pre_votes) > 1,

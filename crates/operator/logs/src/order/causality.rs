@@ -37,6 +37,7 @@ fn effects(line: &Line) -> [Option<Cause>; 4] {
     let vote = line.voted_for.flatten().filter(|_| !line.is_sparse || line.message.is_some());
     let vote = vote.zip(line.term).map(|(whom, term)| Cause::Votes(server, whom, term));
     let starts_election = term_as(Role::Candidate).map(|term| Cause::Campaigns(server, term));
+
     [
         line.sent().map(sends),
         vote,
@@ -71,11 +72,13 @@ pub(super) fn constraints(streams: &[Vec<Line>]) -> Vec<Constraint> {
             }
         }
     }
+
     let mut found = succession(streams);
     for at in all() {
         let causes = prerequisites(line(at)).into_iter().filter_map(|cause| first.get(&cause?));
         found.extend(causes.map(|cause| (*cause, at)));
     }
+
     found.retain(|(cause, effect)| cause.0 != effect.0);
     found
 }
@@ -95,6 +98,7 @@ fn succession(streams: &[Vec<Line>]) -> Vec<Constraint> {
             if term.is_some_and(|term| term < highest) {
                 return Vec::new();
             }
+
             match line.role {
                 Some(Role::Candidate) => candidacy = term,
                 // A cluster of one may be a stray server, which counts its own terms.
@@ -109,5 +113,6 @@ fn succession(streams: &[Vec<Line>]) -> Vec<Constraint> {
             }
         }
     }
+
     elections.values().copied().zip(elections.values().copied().skip(1)).collect()
 }

@@ -75,6 +75,7 @@ impl Clocks {
         for lines in streams {
             lines.iter().for_each(|line| clock_of[line.server.slot()] = clock_of[lines[0].server.slot()]);
         }
+
         let bounds = bounds(streams, constraints, &clock_of);
         let moments = last_moments(streams, &clock_of);
         let mut matcher =
@@ -97,8 +98,10 @@ impl Clocks {
                 }
             }
         }
+
         let is_uncertain =
             shifts.iter().zip(&matched).any(|(shift, matched)| shift.saturating_sub(*matched) > TOLERANCE);
+
         let writers: BTreeSet<usize> = streams.iter().flatten().map(|line| line.server.slot()).collect();
         let mut sorted: Vec<i64> = writers.iter().map(|writer| shifts[clock_of[*writer]]).collect();
         sorted.sort_unstable();
@@ -117,6 +120,7 @@ fn bounds(streams: &[Vec<Line>], constraints: &[Constraint], clock_of: &[usize])
         let line = &streams[stream][index];
         Some((clock_of[line.server.slot()], line.at?))
     };
+
     let mut bounds: Vec<Bound> = Vec::new();
     for ((cause, before), (effect, after)) in
         constraints.iter().filter_map(|(cause, effect)| clock_and_time(*cause).zip(clock_and_time(*effect)))
@@ -130,6 +134,7 @@ fn bounds(streams: &[Vec<Line>], constraints: &[Constraint], clock_of: &[usize])
             None => {}
         }
     }
+
     bounds
 }
 
@@ -146,6 +151,7 @@ fn moments(lines: &[Line], clock_of: &[usize]) -> Vec<Moment> {
     let mut moments: Vec<Moment> = Vec::new();
     let mut is_searching = false;
     let mut is_settled = false;
+
     for line in lines.iter().filter(|line| line.is_sparse) {
         let is_election = line.role == Some(Role::Leader);
         let leader = if is_election { Some(line.server) } else { line.leader };
@@ -162,6 +168,7 @@ fn moments(lines: &[Line], clock_of: &[usize]) -> Vec<Moment> {
             is_settled = true;
         }
     }
+
     moments
 }
 
@@ -196,6 +203,7 @@ impl Matcher<'_> {
         let matches = pairs.filter_map(|(fixed, moved)| Some((self.best_shift(fixed, moved)?, fixed, moved)));
         let best = matches.max_by_key(|((support, shift), ..)| (*shift == 0, *support));
         let Some(((_, shift), fixed, moved)) = best else { return false };
+
         for (group, own) in self.groups.iter_mut().zip(&mut self.shifts).filter(|(group, _)| **group == moved)
         {
             *group = fixed;
@@ -218,9 +226,11 @@ impl Matcher<'_> {
             let witnesses = if premature().any(|pair| pair.is_corroborated) { 2 } else { 0 };
             elections.len().max(premature().count()).max(witnesses)
         };
+
         if allowed.contains(&0) && support(0) > 0 {
             return Some((support(0), 0));
         }
+
         let count = |group| self.moments.iter().filter(|moment| self.groups[moment.clock] == group).count();
         let is_named = |shift: i64| pairs.iter().any(|pair| pair.is_named && pair.shift == shift);
         let is_convincing = |&(support, shift): &(usize, i64)| {
@@ -229,6 +239,7 @@ impl Matcher<'_> {
                 && support * 2 >= count(fixed).min(count(moved))
                 && (support > 1 || time_zone(shift).is_some() || (!allowed.contains(&0) && is_named(shift)))
         };
+
         let shifts = pairs.iter().map(|pair| time_zone(pair.shift).unwrap_or(pair.shift));
         let convincing = shifts.map(|shift| (support(shift), shift)).filter(is_convincing);
         convincing.max_by_key(|(support, shift)| (*support, time_zone(*shift).is_some()))
@@ -246,6 +257,7 @@ impl Matcher<'_> {
                 })
         };
         let unexplained: Vec<&Moment> = self.moments.iter().filter(|moment| !is_explained(moment)).collect();
+
         let mut pairs = Vec::new();
         for (index, election) in self.moments.iter().enumerate().filter(|(_, moment)| moment.is_election) {
             for discovery in unexplained.iter().filter(|moment| moment.may_discover(election)) {
@@ -261,6 +273,7 @@ impl Matcher<'_> {
                 pairs.push(Pair { election: index, shift, is_named, is_premature, is_corroborated });
             }
         }
+
         pairs
     }
 

@@ -51,10 +51,12 @@ fn streams(mut lines: Vec<Line>) -> Vec<Vec<Line>> {
     if starts.len() > 1 && !starts.contains_key(&0) {
         lines.sort_by_key(|line| starts[&line.matched_file]);
     }
+
     let is_timed_text = lines.iter().all(|line| line.is_sparse) && lines.iter().any(|line| line.at.is_some());
     if !is_timed_text && !names_leader_early(&lines) {
         return vec![lines];
     }
+
     let mut parts: BTreeMap<NodeId, Vec<Line>> = BTreeMap::new();
     for line in lines {
         parts.entry(line.server).or_default().push(line);
@@ -69,10 +71,12 @@ pub(crate) fn merge(files: Vec<Vec<Line>>, servers: usize) -> Ordered {
     let streams: Vec<Vec<Line>> = files.into_iter().flat_map(streams).collect();
     let constraints = causality::constraints(&streams);
     let clocks = Clocks::align(&streams, &constraints, servers);
+
     let mut waits: BTreeMap<LineIndex, Vec<LineIndex>> = BTreeMap::new();
     for (cause, effect) in constraints {
         waits.entry(effect).or_default().push(cause);
     }
+
     let earliest = streams.iter().filter_map(|lines| lines.iter().find_map(|line| clocks.time(line))).min();
     let lengths: Vec<usize> = streams.iter().map(Vec::len).collect();
     let mut next = vec![0usize; streams.len()];
@@ -80,6 +84,7 @@ pub(crate) fn merge(files: Vec<Vec<Line>>, servers: usize) -> Ordered {
     // A line without a timestamp takes the current time, which starts at the earliest timestamp.
     let mut now = earliest.unwrap_or(0);
     let mut rest: Vec<_> = streams.into_iter().map(|lines| lines.into_iter().peekable()).collect();
+
     loop {
         let due = |stream: usize, line: &Line| match clocks.time(line) {
             Some(at) => at,
@@ -94,10 +99,12 @@ pub(crate) fn merge(files: Vec<Vec<Line>>, servers: usize) -> Ordered {
             let waits = waits.get(&(stream, next[stream])).is_some_and(|causes| !causes.iter().all(is_done));
             Some((waits, due(stream, line), ranks[file], location, stream))
         });
+
         let Some((_, due, .., stream)) = heads.min() else { break };
         let Some(line) = rest[stream].next() else { break };
         next[stream] += 1;
         now = now.max(due);
+
         // Without timestamps, the events of a single line are simultaneous.
         let step = ordered
             .lines
@@ -117,6 +124,7 @@ pub(crate) fn put_oldest_first(lines: &mut Vec<Line>) -> bool {
     // One small step back may just be two programs writing at the same time.
     let is_reversed = steps().all(|step| step <= 0)
         && (steps().filter(|step| *step < 0).count() > 1 || steps().any(|step| step <= -MAX_REORDERING));
+
     if is_reversed {
         // The events of a single line keep their order.
         *lines = lines.chunk_by(|one, next| one.location == next.location).rev().flatten().cloned().collect();

@@ -48,6 +48,7 @@ pub(super) fn arrows(lines: &[Line]) -> Vec<Arrow> {
             }
         }
     }
+
     arrows.sort_by_key(|arrow: &Arrow| arrow.from_line);
     arrows
 }
@@ -78,6 +79,7 @@ fn arrive(in_flight: &mut InFlight, message: &Message, position: usize) -> Optio
         |(_, term): &(usize, Option<u64>)| term.is_none() || message.term.is_none() || *term == message.term;
     let index = waiting.iter().rposition(is_match)?;
     let (from_line, term) = waiting.remove(index);
+
     let carried = message.entries.as_ref().map_or(0, Vec::len);
     let is_routine = match message.kind {
         Kind::AppendEntries => carried == 0,

@@ -27,6 +27,7 @@ pub(super) fn describe(
     if let Some(violation) = violation {
         return Some(NotableLine { position, grade: Grade::Turning, text: observed.describe(violation) });
     }
+
     let line = &observed.lines[position];
     let step = Step { observed, line, before, after };
     let aspects = [
@@ -40,6 +41,7 @@ pub(super) fn describe(
         Step::term,
     ];
     let action = aspects.into_iter().find_map(|aspect| aspect(&step))?;
+
     let is_elected = after.role == Some(Role::Leader) && before.role != Some(Role::Leader);
     let grade = if is_elected || line.lifecycle == Some(Lifecycle::Stopped) {
         Grade::Turning

@@ -48,6 +48,7 @@ pub(super) fn frame(recording: &Recording) -> Frame {
     let ends = cluster.iter().filter(|server| server.reports_log).filter_map(|server| server.log.end);
     let last = ends.max().unwrap_or(0);
     let log = LogSpan { from: (last + 1).saturating_sub(MAX_CELLS).max(1), last, same: false };
+
     Frame {
         at: *at,
         next_at: observed.times.get(*position).copied().or(Some(*at)),
@@ -79,6 +80,7 @@ fn caption(recording: &Recording) -> Option<Caption> {
     let NotableLine { position, grade, text } = recording.moments.get(moment.checked_sub(1)?)?;
     let broken = &recording.observed.verdict.violations;
     let rule = broken.iter().find(|broken| broken.position == *position).map(|broken| broken.rule.rule());
+
     Some(Caption {
         text: text.clone(),
         rule: rule.map(|&Rule { key, words, source, .. }| RuleCite { key, words, source }),
@@ -100,6 +102,7 @@ fn node(observed: &Observed, id: NodeId, server: &Server, log: LogSpan) -> NodeF
         (Some(vote), None) if vote != id => format!("voted for {}", observed.name(vote)),
         _ => String::new(),
     };
+
     let down = match server {
         Server { is_down: false, .. } => "Silent",
         Server { is_sealed: true, .. } => "Sealed",
@@ -107,6 +110,7 @@ fn node(observed: &Observed, id: NodeId, server: &Server, log: LogSpan) -> NodeF
     };
     let up = !server.is_down && !server.has_vanished;
     let role = server.role.filter(|_| !server.is_silent);
+
     NodeFrame {
         id: id.0,
         name: id.to_string(),
@@ -156,6 +160,7 @@ fn messages(recording: &Recording) -> Vec<MessageFrame> {
     let sent = arrows.partition_point(|arrow| arrow.from_line < *position);
     let recent = arrows[..sent].iter().enumerate().rev();
     let near = recent.take_while(|(_, arrow)| arrow.from_line + MAX_IN_FLIGHT >= *position);
+
     let view = |(id, arrow @ Arrow { message, .. }): (usize, &Arrow)| {
         let kind = spec.kinds[message.kind as usize];
         MessageFrame {
@@ -179,6 +184,7 @@ fn messages(recording: &Recording) -> Vec<MessageFrame> {
             refusal: message.granted == Some(false),
         }
     };
+
     near.filter(|(_, arrow)| arrow.to_line >= *position).map(view).collect()
 }
 
@@ -189,6 +195,7 @@ fn checks(recording: &Recording) -> Checks {
     let since = |line: usize| SinceView { position: views::position(line), at: observed.times[line] };
     let broken: Vec<_> =
         observed.verdict.violations.iter().filter(|broken| is_past(broken.position)).collect();
+
     let invariants = RULES.iter().zip(&observed.verdict.tested).map(|(rule, tested)| InvariantView {
         key: rule.key,
         name: rule.name,
@@ -200,6 +207,7 @@ fn checks(recording: &Recording) -> Checks {
     });
     let invariants: Vec<InvariantView> = invariants.collect();
     let tested = invariants.iter().filter(|invariant| invariant.since.is_some());
+
     let witness = |line: usize| WitnessView {
         text: observed.lines[line].text.clone(),
         place: Some(observed.lines[line].server.to_string()),
@@ -213,6 +221,7 @@ fn checks(recording: &Recording) -> Checks {
         let witnesses = [broken.earlier.unwrap_or(broken.position), broken.position].map(witness);
         ViolationView { key, name, words, source, text: observed.describe(broken), position, at, witnesses }
     };
+
     Checks {
         of: tested.clone().count(),
         holds: tested.filter(|invariant| invariant.holds).count(),

@@ -47,9 +47,11 @@ fn apply(cluster: &mut [Server], observed: &Observed, position: usize) -> Change
     {
         lost.is_silent = lost.role == Some(Role::Leader) && !lost.is_down;
     }
+
     for (server, _) in observed.diagnosis.vanished.iter().filter(|(_, from)| **from == position) {
         cluster[server.slot()].has_vanished = true;
     }
+
     let line = &observed.lines[position];
     // A failed link is considered restored when its target starts, or when one end names the other as its
     // leader.
@@ -60,10 +62,12 @@ fn apply(cluster: &mut [Server], observed: &Observed, position: usize) -> Change
             !(is_followed || (*peer == line.server && is_back))
         });
     }
+
     // A ZooKeeper server that gives up on an election's winner has got through that election.
     if line.join == Some(Join::Failed) {
         cluster[line.server.slot()].unreachable.clear();
     }
+
     cluster[line.server.slot()].apply(line, position)
 }
 
@@ -74,6 +78,7 @@ impl Recording {
         let mut moments = Vec::new();
         let mut checkpoints = Vec::new();
         let mut now = cluster.clone();
+
         // A single pass collects the checkpoints and the captions.
         for (position, line) in observed.lines.iter().enumerate() {
             checkpoints.extend((position % CHECKPOINT_INTERVAL == 0).then(|| now.clone()));
@@ -83,6 +88,7 @@ impl Recording {
             let after = &now[line.server.slot()];
             moments.extend(captions::describe(&observed, &change, after, violation));
         }
+
         let arrows = arrows::arrows(&observed.lines);
         let mut recording =
             Recording { observed, spec, arrows, moments, checkpoints, cluster, position: 0, at: 0 };
@@ -167,6 +173,7 @@ impl Playback for Recording {
             let before = self.moments.partition_point(|notable| notable.position + 1 < self.position);
             self.moments[..before].iter().rev().find(fits)
         };
+
         let position = found.map(|notable| notable.position + 1);
         position.is_some_and(|position| self.go_to(position))
     }
@@ -240,6 +247,7 @@ impl Playback for Recording {
             server.log.entries.get(&index.parse().ok()?)
         };
         let known = entry().ok_or_else(|| format!("these logs don't show where {about} came from"))?;
+
         let line = &self.observed.lines[known.since];
         Ok(WhyView {
             about: about.to_owned(),

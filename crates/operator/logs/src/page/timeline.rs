@@ -54,11 +54,13 @@ impl Axis<'_> {
         let mut cluster = self.recording.cluster_at(first);
         let mut open: Vec<(u64, LaneState)> =
             cluster.iter().map(|server| (self.from, lane_state(server))).collect();
+
         for (position, line) in observed.lines.iter().enumerate().skip(first) {
             let at = self.coordinate(position);
             if at > self.to {
                 break;
             }
+
             let lane = line.server.slot();
             let change = apply(&mut cluster, observed, position);
             for (lane, now) in cluster.iter().map(lane_state).enumerate() {
@@ -66,6 +68,7 @@ impl Axis<'_> {
                     add_lane(window, lane, replace(&mut open[lane], (at, now)), at);
                 }
             }
+
             let server = &cluster[lane];
             let leads = server.role == Some(Role::Leader) && change.role != Some(Role::Leader);
             let marks = [
@@ -78,6 +81,7 @@ impl Axis<'_> {
                 window.marks.extend([lane as u64, at, kind as u64, value]);
             }
         }
+
         open.into_iter().enumerate().for_each(|(lane, last)| add_lane(window, lane, last, self.to));
     }
 
@@ -91,6 +95,7 @@ impl Axis<'_> {
         };
         let shown: Vec<(usize, &Arrow)> = arrows.iter().enumerate().filter(inside).collect();
         let stride = shown.len().div_ceil(pixels.max(1) as usize * 2).max(1);
+
         for (id, arrow @ Arrow { message, .. }) in shown.into_iter().step_by(stride) {
             let (sent, ended) = ends(arrow);
             let reply = if spec.kinds[message.kind as usize].reply { Window::REPLY } else { 0 };

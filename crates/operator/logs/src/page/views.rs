@@ -162,6 +162,7 @@ pub(super) fn view(observed: &Observed) -> ObservedView {
     let text = answer.text();
     let Answer { headline, details, advice, timeline, open_questions, program } = answer;
     let diagnosis = &observed.diagnosis;
+
     let step = |(at, text)| StepView { text, position: position(at), when: observed.when(at) };
     let leader = |leadership: &Leadership| LeaderView {
         term: leadership.term,
@@ -169,6 +170,7 @@ pub(super) fn view(observed: &Observed) -> ObservedView {
         position: position(leadership.from),
         when: observed.when(leadership.from),
     };
+
     ObservedView {
         files: observed.files.clone(),
         servers: observed.servers.clone(),
@@ -213,6 +215,7 @@ fn longest_pause(observed: &Observed) -> Option<PauseView> {
     // Round up to two significant digits, as the planner does.
     let unit = 10_u64.pow(micros.ilog10() - 1);
     let milliseconds = (micros.next_multiple_of(unit) / 1_000).min(MAX_PLAN_PAUSE);
+
     // The logs may not mention every server, and a cluster needs three to survive a crash.
     let servers = observed.servers.len().clamp(3, MAX_PLAN_SERVERS);
     Some(PauseView {

@@ -14,6 +14,7 @@ pub(super) fn is_bounded(line: &Line) -> bool {
     let carried = message.and_then(|message| message.entries.as_ref()).into_iter().flatten();
     let single = [line.commit, line.snapshot, message.and_then(|message| message.match_index)];
     let terms = [line.term, message.and_then(|message| message.term)];
+
     let fits = |index: u64, term: Option<u64>| index <= MAX_INDEX && term <= Some(MAX_TERM);
     line.entries.iter().chain(carried).all(|entry| entry.index > 0 && fits(entry.index, Some(entry.term)))
         && ids.all(|id| fits(id.index, id.term))

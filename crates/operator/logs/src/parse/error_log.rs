@@ -95,6 +95,7 @@ impl RecentErrors {
             return;
         }
         let Some(severity) = line.scan.severity else { return };
+
         self.latest = self.buffer_for(line);
         let buffer = &mut self.buffers[self.latest];
         let mut text = String::new();
@@ -103,6 +104,7 @@ impl RecentErrors {
             text = buffer.entries.pop_front().map(|oldest| oldest.text).unwrap_or_default();
             buffer.has_overflowed = true;
         }
+
         line.text[..line.text.floor_char_boundary(MAX_BYTES)].clone_into(&mut text);
         let RawLine { location, is_recognised, at: previous_time, .. } = *line;
         buffer.entries.push_back(Entry {
@@ -125,6 +127,7 @@ impl RecentErrors {
         if !super::has_time(&entry.text) {
             return false;
         }
+
         entry.detail.get_or_insert_with(|| quote::verbatim(line.text));
         entry.severity = Severity::Critical;
         true
@@ -174,6 +177,7 @@ impl RecentErrors {
                 });
             }
         }
+
         errors.sort_by_key(|error| error.location);
         errors
     }

@@ -17,6 +17,7 @@ pub(super) fn parse(fields: &Map<String, Value>, location: Location, names: &mut
             "expected nid to be a string containing the server's ID".to_owned(),
         ));
     }
+
     let own = server(own, names)?;
     let mut line = Line::new(location, own);
     let name = text("name");
@@ -25,6 +26,7 @@ pub(super) fn parse(fields: &Map<String, Value>, location: Location, names: &mut
     line.lifecycle = (name == "InitState").then_some(Lifecycle::Started);
     line.term = number("term");
     line.commit = number("commit");
+
     line.role = ROLES
         .into_iter()
         .find(|(name, _)| text("role").strip_prefix("State") == Some(name))
@@ -34,6 +36,7 @@ pub(super) fn parse(fields: &Map<String, Value>, location: Location, names: &mut
     line.voted_for = vote.map(voted).transpose()?;
     line.last = fields.get("log").and_then(Value::as_u64).map(|index| EntryId { index, term: None });
     line.members = members(fields, names)?;
+
     let direction = if name.starts_with("Receive") { Direction::Received } else { Direction::Sent };
     // The library traces a message before it handles it.
     line.shows_prior_state = direction == Direction::Received;
@@ -76,6 +79,7 @@ fn message(fields: &Map<String, Value>, names: &mut Names) -> Result<Option<Mess
     let text = |name: &str| fields.get(name).and_then(Value::as_str).unwrap_or_default();
     let number = |name: &str| fields.get(name).and_then(Value::as_u64);
     let Some(kind) = kind(text("type")) else { return Ok(None) };
+
     let mut message = Message::new(kind, server(text("from"), names)?, server(text("to"), names)?);
     message.term = number("term");
     let accepts = !fields.get("reject").and_then(Value::as_bool).unwrap_or(false);
@@ -90,6 +94,7 @@ fn message(fields: &Map<String, Value>, names: &mut Names) -> Result<Option<Mess
         }
         _ => {}
     }
+
     Ok(Some(message))
 }
 

@@ -115,6 +115,7 @@ impl Parser<'_> {
                 before.rsplit(|c: char| !c.is_ascii_alphanumeric()).next()?
             }
         };
+
         let own = self.server(own)?;
         self.names.identify_writer(own);
         Some(Line::new(self.location, own))
@@ -142,23 +143,27 @@ fn vote(parser: &mut Parser) -> Option<Vec<Line>> {
     })?;
     let kind =
         if name.contains("PreVote") || rest.contains("PreVote") { Kind::PreVote } else { Kind::RequestVote };
+
     let mut line = parser.line(before)?;
     let candidate = parser.server(token(rest))?;
     let at_term = match rest.split_once("] at term ") {
         Some((_, term)) => number(term)?,
         None => number(field(parser.text, "term")?)?, // raft-rs omits it when it holds a lease
     };
+
     let mut message = Message::new(kind, candidate, line.server);
     message.after = last_entry(rest);
     line.last = last_entry(before);
     // While it holds a lease, the server logs its own term rather than the candidate's.
     let has_lease = rest.contains("lease is not expired");
     message.term = (!has_lease).then_some(at_term);
+
     let both = message.after.zip(line.last);
     let is_older = both.is_some_and(|(theirs, own)| (theirs.term, theirs.index) < (own.term, own.index));
     let why = if is_older { Rejection::StaleLog } else { Rejection::HasVoted };
     line.rejection = (!granted).then_some(if has_lease { Rejection::HasLeader } else { why });
     line.message = Some((Direction::Received, message));
+
     if kind == Kind::PreVote && !has_lease {
         return Some(vec![line]);
     }
@@ -187,6 +192,7 @@ fn vote_request(parser: &mut Parser) -> Option<Vec<Line>> {
         None => (field(text, "msg")?, field(text, "term")?),
     };
     let kind = kind_of_vote(name, Kind::RequestVote)?;
+
     let mut line = parser.line(before)?;
     line.term = number(term);
     line.last = last_entry(before);
@@ -199,11 +205,13 @@ fn vote_requests(parser: &mut Parser) -> Option<Vec<Line>> {
     let text = parser.text;
     let (before, _) = text.split_once("broadcasting vote request")?;
     let kind = kind(field(text, "type")?)?;
+
     let mut line = parser.line(before)?;
     line.term = field(text, "term").and_then(number);
     let index = field(text, "log_index").and_then(number);
     let term = field(text, "log_term").and_then(number);
     line.last = index.map(|index| EntryId { index, term });
+
     let others = text.split_once("to=\"[").or(text.split_once("to: ["))?.1.split(']').next()?.split(", ");
     others.map(|name| Some(with_request(line.clone(), kind, parser.server(name)?))).collect()
 }
@@ -240,6 +248,7 @@ fn vote_reply(parser: &mut Parser) -> Option<Vec<Line>> {
             let rest = rejected.unwrap_or(rest).strip_prefix("from ")?;
             (before, kind, token(rest), rejected.is_none(), rest.split_once("at term ")?.1)
         };
+
     let mut line = parser.line(before)?;
     let mut message = Message::new(kind, parser.server(from)?, line.server);
     line.term = Some(number(term)?);
@@ -254,6 +263,7 @@ fn higher_term(parser: &mut Parser) -> Option<Vec<Line>> {
     let text = parser.text;
     let (start, rest) = text.split_once("message with higher term from ")?;
     let (before, name) = start.split_once("received a ")?;
+
     let name = if name.trim().is_empty() {
         field(text, "msg type").or(field(text, "msg_type"))?
     } else {
@@ -263,6 +273,7 @@ fn higher_term(parser: &mut Parser) -> Option<Vec<Line>> {
     if !kind.forces_term_update() {
         return None; // the outcome of a vote request has its own line
     }
+
     let mut line = parser.line(before)?;
     let mut message = Message::new(kind, parser.server(token(rest))?, line.server);
     message.term =
@@ -278,6 +289,7 @@ fn leader(parser: &mut Parser) -> Option<Vec<Line>> {
     let (before, rest) = text.split_once("elected leader ").or(text.split_once("changed leader from "))?;
     let (leaders, term) = rest.split_once(" at t")?; // the line may be truncated
     let leader = leaders.rsplit(' ').next()?;
+
     let mut line = parser.line(before)?;
     (line.leader, line.term) =
         (Some(parser.server(token(leader))?), term.get("erm ".len()..).and_then(number));
@@ -300,6 +312,7 @@ fn lost(parser: &mut Parser) -> Option<Vec<Line>> {
 /// change, and raft-rs's `voters: {1, 2, 3}`.
 fn members(parser: &mut Parser) -> Option<Vec<Line>> {
     let (before, rest) = parser.text.split_once("switched to configuration")?;
+
     let mut members = Members::new();
     if let Some((_, rest)) = rest.split_once("voters=") {
         for group in rest.split(" learners").next()?.split("&&") {
@@ -313,6 +326,7 @@ fn members(parser: &mut Parser) -> Option<Vec<Line>> {
         members = voters(parser, rest);
     }
     members.retain(|group| !group.is_empty());
+
     let mut line = parser.line(before)?;
     line.members = Some(members).filter(|members| !members.is_empty());
     Some(vec![line])
@@ -330,12 +344,14 @@ fn started(parser: &mut Parser) -> Option<Vec<Line>> {
     let (_, rest) = parser.text.rsplit_once("newRaft")?; // Fabric also logs the function's name
     let is_rust = rest.starts_with([']', '"']) || field(parser.text, "raft_id").is_some();
     let mut line = if is_rust { parser.line("")? } else { parser.line(token(rest.trim_start()))? };
+
     let value = |name: &str| number(rest.split_once(name)?.1.trim_start_matches(['"', ':', '=', ' ']));
     line.lifecycle = Some(Lifecycle::Started);
     line.term = value(if is_rust { "[term" } else { " term" });
     line.commit = value("commit");
     let (index, term) = if is_rust { ("last index", "last term") } else { ("lastindex", "lastterm") };
     line.last = value(index).map(|index| EntryId { index, term: value(term) });
+
     line.listed_voters = if is_rust {
         voters(parser, rest).into_iter().flatten().collect()
     } else {
@@ -358,6 +374,7 @@ fn other_event(parser: &mut Parser) -> Option<Vec<Line>> {
         line.message = Some((direction, Message::new(Kind::TimeoutNow, from, to)));
         return Some(vec![line]);
     }
+
     let (before, rest, symptom) = SYMPTOMS.iter().find_map(|(phrase, symptom)| {
         let (before, rest) = text.split_once(phrase)?;
         Some((before, rest, symptom.clone()))

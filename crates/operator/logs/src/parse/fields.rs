@@ -63,6 +63,7 @@ pub(super) fn heading(text: &str) -> Option<&str> {
             || text.ends_with(':')
             || text.starts_with(char::is_lowercase) && is_machine())
         && !text.starts_with(' ');
+
     let name = is_marked.then(|| text.trim_matches(['*', '#', '=', '-', '<', '>', ':', ' ', '`']))?;
     let is_plain =
         name.chars().all(|c| c.is_alphanumeric() || " ._-@/".contains(c)) && name.split(' ').count() <= 4;

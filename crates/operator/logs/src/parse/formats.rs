@@ -103,6 +103,7 @@ pub(super) fn group_name<'a>(text: &'a str, vocabulary: Option<&Vocabulary>) -> 
         let tags = text.split_once(node_tag)?.1.split(']').next()?.split([',', '/']);
         tags.filter_map(|tag| tag.strip_prefix('r')).find(|range| range.parse::<u64>().is_ok())
     };
+
     vocabulary
         .and_then(|vocabulary| vocabulary.group_name(text))
         .or_else(|| field(text, "region_id"))
@@ -126,6 +127,7 @@ fn parse_object(fields: &Fields, location: Location, group: &mut GroupLines) -> 
     {
         return Ok((etcd_events::parse(event, location, names)?, Some(Program::EtcdRaft)));
     }
+
     if let Some(event) = fields.get("line").and_then(Value::as_str) {
         let endpoint = fields.get("place").and_then(Value::as_str).unwrap_or("-");
         let mut lines = simulator::event(endpoint, event, location, names)?;
@@ -134,6 +136,7 @@ fn parse_object(fields: &Fields, location: Location, group: &mut GroupLines) -> 
         }
         return Ok((lines, Some(Program::Simulator)));
     }
+
     if fields.contains_key("format") {
         return match fields.get("protocol").and_then(Value::as_str) {
             None | Some("raft") => Ok((Vec::new(), None)),
@@ -142,10 +145,12 @@ fn parse_object(fields: &Fields, location: Location, group: &mut GroupLines) -> 
             ))),
         };
     }
+
     if !fields.contains_key("server") {
         group.members = json::members(fields, names)?.or(group.members.take());
         return Ok((Vec::new(), None));
     }
+
     Ok((vec![json::parse(fields, location, names)?], Some(Program::JsonLines)))
 }
 
@@ -153,29 +158,35 @@ fn parse_text(input: &Input, last_marked: Option<&Vocabulary>, names: &mut Names
     let text = input.unwrapped.text.as_ref();
     let location = input.location;
     check_json_syntax(text)?;
+
     if let Some(lines) = simulator::parse(text, location, names)? {
         return Ok((lines, Some(Program::Simulator)));
     }
+
     if text.contains(",r")
         && let Some(tags) = pattern::find_any(&REPLICAS, &text[..text.floor_char_boundary(MAX_TAGS)])
         && let [node, replica] = tags.servers[..]
     {
         names.add_alias(replica, node);
     }
+
     if let Some(vocabulary) = input.vocabulary {
         // People highlight words with Markdown, as in `**LEADING**`.
         let plain = text.contains("**").then(|| text.replace("**", ""));
         let lines = phrases::parse(vocabulary, plain.as_deref().unwrap_or(text), location, names)?;
         return Ok((lines, vocabulary.program));
     }
+
     let lines = etcd_raft::parse(text, location, names)?;
     if !lines.is_empty() {
         return Ok((lines, Some(Program::EtcdRaft)));
     }
+
     let lines = hashicorp::parse(text, location, names)?;
     if !lines.is_empty() {
         return Ok((lines, Some(Program::HashicorpRaft)));
     }
+
     let lines = phrases::parse(&UNMARKED, &hashicorp::members_as_addresses(text, names), location, names)?;
     if lines.is_empty()
         && let Some(vocabulary) = BY_PHRASE.find(text)
@@ -189,6 +200,7 @@ fn parse_text(input: &Input, last_marked: Option<&Vocabulary>, names: &mut Names
         }
         return Ok((lines, vocabulary.program));
     }
+
     Ok((lines, None))
 }
 
@@ -199,6 +211,7 @@ fn check_json_syntax(text: &str) -> Result<(), ParseError> {
     if !text.trim_start().starts_with('{') || !own_fields.iter().any(|name| text.contains(name)) {
         return Ok(());
     }
+
     let Err(error) = serde_json::from_str::<Fields>(text) else { return Ok(()) };
     // serde's message ends with the position, which is reported separately.
     let message = error.to_string();

@@ -113,6 +113,7 @@ impl<'a> Parser<'a> {
                 }
             }
         }
+
         self.names.narrow_writer(&line.listed_voters, &[]);
         Ok((line, members))
     }
@@ -124,6 +125,7 @@ fn became_follower(parser: &mut Parser) -> Event {
     let Parser { text, rest, .. } = *parser;
     parser.names.state().is_leader = Some(false);
     let mut line = Line { role: Some(Role::Follower), is_ambiguous: true, ..parser.line()? };
+
     let addresses = [parser.own_address(), Some(parser.names.id(line.server))];
     if let [Some(address), Some(configured)] = addresses.map(|address| address?.parse::<SocketAddr>().ok())
         && address != configured
@@ -131,6 +133,7 @@ fn became_follower(parser: &mut Parser) -> Event {
         line.symptom =
             Some(Symptom::Moved { address: address.to_string(), configured: configured.to_string() });
     }
+
     let leader_address = text_field(text, "leader-address");
     if let Some((id, address)) = text_field(text, "leader-id").zip(leader_address) {
         parser.names.add_member(id, address);
@@ -172,6 +175,7 @@ fn lost_leadership(parser: &mut Parser) -> Event {
 fn leader_announced(parser: &mut Parser) -> Event {
     let name = text_field(parser.text, "payload").or(parser.rest.strip_prefix(": "));
     let Some(name) = name.and_then(|name| name.split_whitespace().next()) else { return Ok(None) };
+
     // Gossip can deliver an old announcement to the current leader, so a name that is already known stands.
     if parser.names.writer_leads() {
         if parser.names.find(name).is_none() {
@@ -184,6 +188,7 @@ fn leader_announced(parser: &mut Parser) -> Event {
         }
         return Ok(None);
     }
+
     Ok(Some(Line { unresolved_leader: Some(name.to_owned()), ..parser.line()? }))
 }
 
@@ -200,10 +205,12 @@ fn server_joined(parser: &mut Parser) -> Event {
     };
     let address = after.split_once(')').map(|(address, _)| address.replace("tcp/", "")).or_else(from_fields);
     let Some(address) = address else { return Ok(None) };
+
     if let Some(name) = name {
         parser.names.add_alias(name, &address);
         parser.names.set_name(&address, name);
     }
+
     // The first server to be added after a start is the writer itself.
     if parser.names.state().initial_members.is_some() {
         parser.names.author_at(&address)?;
@@ -227,9 +234,11 @@ fn vote_granted(parser: &mut Parser) -> Event {
     let is_pre_vote = text.contains("pre-vote granted");
     let mut line = parser.line()?;
     line.term = parser.term().filter(|_| !is_pre_vote);
+
     if rest.trim_start_matches('.').trim_start().starts_with("Tally") {
         return Ok(None); // before 2016 the voter wasn't named
     }
+
     // The first vote is the candidate's own.
     if field(text, "tally").or(field(text, "Tally")) == Some("1") {
         if let Some(id) = text_field(text, "from") {
@@ -237,11 +246,13 @@ fn vote_granted(parser: &mut Parser) -> Event {
         }
         return Ok(line.term.is_some().then_some(line));
     }
+
     let old_format =
         || rest.split([' ', ',']).find(|word| !word.is_empty()).map(|word| word.trim_end_matches('.'));
     let Some(voter) = text_field(text, "from").or_else(old_format) else { return Ok(None) };
     let voter = parser.names.server(voter)?;
     parser.names.add_peer(voter);
+
     let kind = if is_pre_vote { Kind::PreVoteReply } else { Kind::RequestVoteReply };
     let message = Message { granted: Some(true), term: line.term, ..Message::new(kind, voter, line.server) };
     line.message = Some((Direction::Received, message));
@@ -255,6 +266,7 @@ fn requested_vote(parser: &mut Parser) -> Event {
         return Ok(None);
     };
     parser.names.add_member(id, address);
+
     let mut line = parser.line()?;
     if parser.text.contains("pre-vote") {
         let message = Message::new(Kind::PreVote, line.server, parser.names.server(address)?);
@@ -270,6 +282,7 @@ fn voted_for_self(parser: &mut Parser) -> Event {
     if let Some(id) = text_field(parser.text, "id") {
         parser.names.add_writer_alias(id);
     }
+
     let mut line = parser.line()?;
     if !parser.text.contains("pre-voting") {
         line.term = parser.term();
@@ -288,6 +301,7 @@ fn changed_term(parser: &mut Parser) -> Event {
 /// Parses `initial configuration: index=1 servers="[…]"`, which the library logs when it starts.
 fn initial_configuration(parser: &mut Parser) -> Event {
     let (mut line, members) = parser.configuration()?;
+
     // While Vault is being initialised, it elects itself with a temporary Raft instance and then replaces
     // that. The server doesn't restart.
     let is_vault_setup =

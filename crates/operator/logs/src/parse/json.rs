@@ -15,6 +15,7 @@ type Found<T> = Result<Option<T>, ParseError>;
 pub(super) fn parse(fields: &Fields, location: Location, names: &mut Names) -> Result<Line, ParseError> {
     let own = server(fields, "server", names)?.ok_or_else(|| mismatch("server", "a name", &Value::Null))?;
     let mut line = Line::new(location, own);
+
     let at = |value: &Value| value.as_i64().or_else(|| Some(time::whole(value.as_str()?)?.micros));
     line.at = field(fields, "at", TIME, at)?;
     line.lifecycle =
@@ -31,6 +32,7 @@ pub(super) fn parse(fields: &Fields, location: Location, names: &mut Names) -> R
     line.entries = entries(fields)?.unwrap_or_default();
     line.snapshot = number(fields, "lastIncludedIndex", MAX_INDEX)?;
     line.members = members(fields, names)?;
+
     for (name, direction) in [("sent", Direction::Sent), ("received", Direction::Received)] {
         let Some(value) = fields.get(name) else { continue };
         let inside = value.as_object().ok_or_else(|| mismatch(name, "an object", value))?;
@@ -42,6 +44,7 @@ pub(super) fn parse(fields: &Fields, location: Location, names: &mut Names) -> R
         }
         line.message = Some((direction, message(inside, direction, own, names)?));
     }
+
     Ok(line)
 }
 
@@ -54,6 +57,7 @@ pub(super) fn members(fields: &Fields, names: &mut Names) -> Result<Option<Membe
     let invalid = || mismatch("members", "a list of names, or two such lists", value);
     let list = value.as_array().filter(|list| !list.is_empty()).ok_or_else(invalid)?;
     let groups = if list.iter().all(Value::is_array) { list.iter().collect() } else { vec![value] };
+
     let mut member = |name: &Value| {
         names
             .server(name.as_str().ok_or_else(invalid)?)
@@ -81,6 +85,7 @@ fn message(
     let other = if direction == Direction::Sent { "to" } else { "from" };
     let peer = server(fields, other, names)?.ok_or_else(|| mismatch(other, "a server name", &Value::Null))?;
     let (from, to) = if direction == Direction::Sent { (own, peer) } else { (peer, own) };
+
     let mut message = Message::new(kind, from, to);
     message.term = number(fields, "term", MAX_TERM)?;
     for (index, term) in ENTRIES {

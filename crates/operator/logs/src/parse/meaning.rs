@@ -168,11 +168,13 @@ impl Meaning {
         let received = |kind, granted| {
             Some((Direction::Received, Message { granted, ..Message::new(kind, peer?, server) }))
         };
+
         line.symptom = self.symptom(server, phrase);
         line.is_leader_only = matches!(
             self,
             Self::ActsAsLeader | Self::LeaderDiskProblem | Self::FollowerUnreachable | Self::Crashed(true)
         );
+
         match self {
             Self::BecameLeader if peer.is_none_or(|peer| peer == server) => line.role = Some(Role::Leader),
             Self::BecameLeader | Self::FollowsLeader => line.leader = Some(peer?),
@@ -221,6 +223,7 @@ impl Meaning {
             _ if line.symptom.is_some() => {}
             _ => return None,
         }
+
         Some(line)
     }
 

@@ -204,6 +204,7 @@ impl Logs {
             self.files.push(name.to_owned());
             self.file_ends.push(None);
         }
+
         let after = Location { file: self.files.len() - 1, line: self.file.lines };
         self.parts.push(Part { name: name.to_owned(), after, notes: Notes::default() });
         self.file.reader = Some(Reader::default());
@@ -233,6 +234,7 @@ impl Logs {
         if let Some(part) = self.parts.last_mut() {
             part.notes.add(&notes);
         }
+
         let last = self.file.at.and(formats::unwrap(&self.file.last_line, &mut drop).at);
         let (end, _) = files::time::following(self.file.at, last);
         self.file_ends[self.files.len() - 1] =
@@ -266,6 +268,7 @@ impl Logs {
             }
             self.retained = self.groups.values().flat_map(|group| &group.files).map(Vec::len).sum();
         }
+
         if self.retained <= MAX_LINES {
             return Ok(());
         }
@@ -282,12 +285,14 @@ impl Logs {
         if own.starts_with(|c: char| !c.is_whitespace()) || files::time::leading(own).0.is_some() {
             own.clone_into(&mut self.file.last_line);
         }
+
         if ends_with_level(own) {
             self.file.unfinished = Some(own.trim_end().to_owned());
             return;
         }
         let joined = self.file.unfinished.take().and_then(|start| join(start, own));
         let text = joined.as_deref().unwrap_or(own);
+
         if (number <= HEAD || text.ends_with("<=="))
             && let Some(name) = fields::heading(text)
         {
@@ -299,12 +304,14 @@ impl Logs {
         if number <= HEAD {
             self.recogniser.count_markers(text);
         }
+
         let scan = scan::scan(text);
         // A stack frame names a class such as `Leader`, but says nothing about the server's current role.
         if own.trim_start().starts_with("at ") && (own.contains(".java:") || own.ends_with("(Native Method)"))
         {
             return;
         }
+
         if scan.has_exception
             && joined.is_none()
             && (is_continuation(own) || files::time::leading(own).1.starts_with("java."))
@@ -315,6 +322,7 @@ impl Logs {
                 self.retained += usize::from(is_retained);
             }
         }
+
         let is_recognised = (scan.is_relevant || simulator::is_event(text)) && self.route(location, text);
         let CurrentFile { errors, heading, at, .. } = &mut self.file;
         errors.add(&error_log::RawLine {
@@ -334,6 +342,7 @@ impl Logs {
         let vocabulary = formats::marked_vocabulary(&unwrapped.text);
         self.last_marked = vocabulary.or(self.last_marked);
         let input = Input { location, raw, unwrapped, layers, vocabulary };
+
         let mut is_recognised = false;
         for name in self.groups_of(&input) {
             let is_wanted = self.wanted.as_ref() == Some(&name);
@@ -367,6 +376,7 @@ impl Logs {
                 names.extend(all.filter(|name| !name.is_empty() && *name != own).take(MAX_GROUPS).cloned());
             }
         }
+
         if self.groups.contains_key(FIRST_RANGE) && input.raw.contains(GOSSIP) {
             names.insert(FIRST_RANGE.to_owned());
         }
@@ -385,6 +395,7 @@ impl Logs {
                 return false;
             }
         };
+
         if fields::mentions_term(&unwrapped.text) {
             if !lines.is_empty() {
                 self.recognised += 1;
@@ -396,11 +407,13 @@ impl Logs {
                 self.unrecognised.first.get_or_insert_with(|| (location, quote::verbatim(raw)));
             }
         }
+
         if lines.is_empty() {
             self.file.unfinished =
                 (vocabulary.is_some() || is_truncated_json(raw)).then(|| raw.trim_end().to_owned());
             return false;
         }
+
         if let Some(program) = program {
             self.recogniser.count_parsed(program);
         }
@@ -412,10 +425,12 @@ impl Logs {
         if let Some(part) = self.parts.last_mut() {
             input.layers.iter().for_each(|layer| part.notes.count(*layer));
         }
+
         let matched_file = unwrapped.file.as_ref().map_or(0, |name| number_of(&mut self.matched_files, name));
         let has_own_time = self.advance_clock(group, input);
         let is_crash = lines.iter().any(|line| line.symptom == Some(Symptom::Crashed));
         let is_failed_start = is_crash && group.ends_with_start_banner(location.file);
+
         for mut line in lines {
             // A startup or shutdown banner has no timestamp, and takes that of the next line. So does a crash
             // that directly follows a startup banner.
@@ -425,6 +440,7 @@ impl Logs {
             line.source = source;
             line.matched_file = matched_file;
             self.file.stops.add(&line);
+
             if matches!(line.symptom, Some(Symptom::DiskProblem(..) | Symptom::Stalled(_))) {
                 line.pause = pause::pause(&unwrapped.text);
             }
@@ -448,6 +464,7 @@ impl Logs {
             |time: &Time| previous.is_none_or(|previous| (time.micros - previous.micros).abs() < DAY);
         let own = input.unwrapped.at.or_else(|| files::time::within(input.raw).filter(is_plausible));
         self.utc_offset = self.utc_offset.or(own.map(|time| time.ahead));
+
         // The journal omits the year. If a later line gives it, the earlier ones move to that year.
         let (at, shift) = files::time::following(previous, own);
         self.file.at = at;
@@ -475,6 +492,7 @@ impl Logs {
                 (column_of("protocol"), text)
             }
         };
+
         self.skipped_count += 1;
         if self.skipped_count <= MAX_SKIPPED {
             self.skipped.push(SkippedLine { location, column, text });

@@ -29,6 +29,7 @@ pub(super) fn find<'a>(pattern: &str, text: &'a str) -> Option<Match<'a>> {
         if !text.contains(literal) {
             return None;
         }
+
         let mut occurrences = text.match_indices(literal);
         let (start, captures) =
             occurrences.find_map(|(at, _)| Some((at, match_prefix(rest, &text[at + literal.len()..])?)))?;
@@ -71,6 +72,7 @@ fn match_prefix<'a>(mut pattern: &str, mut text: &'a str) -> Option<Match<'a>> {
             '%' if literal.is_empty() => list_length(text)?,
             _ => text.find(literal)?,
         };
+
         let (captured, rest) = text.split_at(length);
         match wildcard {
             '#' => found.term = Some(captured.parse().ok()?),
@@ -78,6 +80,7 @@ fn match_prefix<'a>(mut pattern: &str, mut text: &'a str) -> Option<Match<'a>> {
             '%' => found.servers.extend(names(captured)),
             _ => {}
         }
+
         text = rest.strip_prefix(literal)?;
         pattern = next;
     }
@@ -132,12 +135,14 @@ fn names(text: &str) -> Vec<&str> {
             .filter_map(|item| leading_name(item.trim_start_matches('{')))
             .collect();
     }
+
     let separator = if text.contains([',', '=', '|']) { ',' } else { ' ' };
     let parts: Vec<&str> = text.split(separator).map(str::trim).filter(|part| !part.is_empty()).collect();
     let has_tuples = parts.iter().any(|part| part.starts_with('('));
     let starts_with_digit = |text: &&str| text.starts_with(|c: char| c.is_ascii_digit());
     let is_numbered = parts.first().is_some_and(starts_with_digit);
     let is_learner = |index: usize| parts.get(index + 1).is_some_and(|next| next.ends_with("LEARNER"));
+
     let items = parts
         .iter()
         .enumerate()

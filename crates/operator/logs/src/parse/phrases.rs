@@ -84,6 +84,7 @@ pub(super) fn find<'a>(vocabulary: &Vocabulary, text: &'a str) -> Option<(Match<
 pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, names: &mut Names) -> Parsed {
     record_addresses(text, names);
     let Some((mut found, meaning)) = find(vocabulary, text) else { return Ok(Vec::new()) };
+
     let (join, meaning) = match meaning {
         Meaning::Joining(join, meaning) => (Some(join), *meaning),
         _ => (None, meaning),
@@ -92,11 +93,13 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
         Meaning::Both(_, Meaning::LeaderUnreachable) => found.servers.pop(),
         _ => None,
     };
+
     let mut parser = Parser { vocabulary, text, found, names };
     let meaning = parser.in_context(meaning)?;
     if meaning == Meaning::Ignored {
         return Ok(Vec::new());
     }
+
     let (line, peers) = parser.line(meaning, location)?;
     let line = Line { join, epoch: epoch(text).filter(|_| meaning == Meaning::BecameLeader), ..line };
     let (general, per_peer) = match meaning {
@@ -106,6 +109,7 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
         Meaning::FailedToStart => (Meaning::Crashed(false), Meaning::Error),
         _ => (Meaning::Ignored, meaning),
     };
+
     let apply = |meaning: Meaning, peer| {
         meaning.apply(line.clone(), &Phrase { text, start: parser.found.start, peer, address })
     };
@@ -116,6 +120,7 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
         lines.extend(apply(per_peer, None));
     }
     lines.extend(peers.into_iter().filter_map(|peer| apply(per_peer, Some(peer))));
+
     Ok(lines)
 }
 
@@ -164,9 +169,11 @@ impl Parser<'_> {
             Meaning::Unsealed => Meaning::Started,
             _ => meaning,
         };
+
         if meaning == Meaning::Sealed {
             state.is_leader = None;
         }
+
         // A new leader may announce that it has discovered itself.
         let discovers_itself = meaning == Meaning::DiscoveredLeader
             && self.found.term.is_none()
@@ -175,11 +182,13 @@ impl Parser<'_> {
         if self.vocabulary.program.is_some() {
             state.is_leader = Some(meaning == Meaning::BecameLeader);
         }
+
         match (meaning, self.found.servers.first()) {
             (Meaning::OwnName, Some(id)) => self.names.switch_writer(id)?,
             (Meaning::OwnAlias, Some(alias)) => self.names.add_writer_alias(alias),
             _ => {}
         }
+
         let is_used_up = discovers_itself || matches!(meaning, Meaning::OwnName | Meaning::OwnAlias);
         Ok(if is_used_up { Meaning::Ignored } else { self.unless_stale(meaning) })
     }
@@ -196,6 +205,7 @@ impl Parser<'_> {
         let writer = self.writer(meaning)?;
         let mut line = Line { is_sparse: true, ..Line::new(location, writer) };
         line.term = self.found.term.or_else(|| pattern::find_any(vocabulary.term, text)?.term);
+
         let mut ids = std::mem::take(&mut self.found.servers);
         if matches!(meaning, Meaning::ActsAsFollower | Meaning::RequestServed) {
             line.unresolved_leader = Some(ids.pop().unwrap_or_default().to_owned());
@@ -206,6 +216,7 @@ impl Parser<'_> {
                 text.rsplit_once(&format!("{id}=")).is_some_and(|(_, state)| state.starts_with("UNREC"))
             });
         }
+
         let mut peers = self.servers(&ids)?;
         let voters =
             pattern::find_any(vocabulary.voters, text).map(|found| found.servers).unwrap_or_default();
@@ -214,6 +225,7 @@ impl Parser<'_> {
         if meaning == Meaning::Ineligible(Ineligibility::NotVoter) {
             self.names.state().possible_ids = None;
         }
+
         // A rejection may name the leader after the candidate. A leader names itself there.
         if meaning == Meaning::RejectedVote(Rejection::HasLeader) && peers.len() > 1 {
             line.leader = peers.pop();
@@ -221,10 +233,12 @@ impl Parser<'_> {
                 self.names.identify_writer(leader);
             }
         }
+
         if meaning == VOTE_NOTIFICATION {
             let candidate = peers.pop();
             line.voted_for = candidate.filter(|_| peers == [writer]).map(Some);
         }
+
         if !matches!(meaning, Meaning::BecameLeader | Meaning::FollowsLeader | Meaning::DiscoveredLeader) {
             // A writer that uses HashiCorp's Raft is identified by the peers it mentions.
             if vocabulary.program.is_none() && meaning != Meaning::ElectionTimeout {
@@ -234,6 +248,7 @@ impl Parser<'_> {
             }
             peers.retain(|peer| *peer != writer);
         }
+
         Ok((line, peers))
     }
 
@@ -243,6 +258,7 @@ impl Parser<'_> {
         };
         let known = self.names.writer_id().filter(|_| self.vocabulary.program.is_some()).map(str::to_owned);
         let writer = self.names.author(captured(self.vocabulary.writer).or(known.as_deref()))?;
+
         if matches!(meaning, Meaning::Started | Meaning::RequestServed | Meaning::AwaitingLeader)
             && let Some(name) = captured(&CONFIGURED_NAMES)
         {

@@ -26,6 +26,7 @@ pub(super) fn message(line: &str, start: usize) -> String {
     let before = line.get(..start).unwrap_or_default().trim_end_matches(char::is_alphabetic);
     let is_in_quotes = before.replace("\\\"", "").matches('"').count() % 2 == 1;
     let rest = &line[before.len()..];
+
     let is_end = |&(at, c): &(usize, char)| {
         matches!(c, ';' | '\n') || (c == '"' && is_in_quotes && !rest[..at].ends_with('\\'))
     };
@@ -35,6 +36,7 @@ pub(super) fn message(line: &str, start: usize) -> String {
         .iter()
         .find_map(|suffix| message.split_once(suffix))
         .map_or(message.as_str(), |(message, _)| message);
+
     // A message that began inside parentheses ends with them.
     let is_enclosed = message.matches(')').count() > message.matches('(').count() && before.ends_with('(');
     shorten(message.trim().strip_suffix(')').filter(|_| is_enclosed).unwrap_or(message.trim()))

@@ -87,6 +87,7 @@ impl GroupLines {
                     Some(Symptom::Unreachable(..) | Symptom::DiskProblem(..) | Symptom::Stalled(_))
                 )
         };
+
         let count = if inherits_problems { MAX_INHERITED } else { 0 };
         let inherited = |lines: &Vec<Line>| {
             lines[lines.len().saturating_sub(count)..].iter().filter(is_server_wide).cloned().collect()
@@ -101,6 +102,7 @@ impl GroupLines {
     pub(super) fn add(&mut self, mut line: Line, raw: &str, message: &str) -> bool {
         let file = line.location.file;
         self.files.resize_with(file + 1, Vec::new);
+
         let lines = &mut self.files[file];
         let is_banner = |banner: &&mut Line| {
             banner.at.is_none()
@@ -110,11 +112,13 @@ impl GroupLines {
             banner.at = line.at;
             banner.is_time_borrowed &= line.at.is_none();
         }
+
         if line.lifecycle == Some(Lifecycle::Stopped) && line.symptom == Some(Symptom::LostData) {
             // The server discards a group of its own to join the others, so its elections were irrelevant.
             while lines.pop_if(|last| last.source == line.source && last.role.is_some()).is_some() {}
             return false;
         }
+
         // After a vote, RabbitMQ names its old leader once more, but with the new term. Without the term, the
         // line repeats an earlier one. If there isn't one, only the term can show that the line is out of date.
         let follows_request = lines.last().and_then(Line::received).is_some();
@@ -122,14 +126,17 @@ impl GroupLines {
         {
             line.term = None;
         }
+
         self.last_problem = (line.symptom.is_some() && !line.is_ambiguous).then(|| line.clone());
         if line.lifecycle == Some(Lifecycle::Started) {
             // A new process has no failures left over from the old one's connections.
             self.contacts.retain(|(own_file, source, _), _| (*own_file, *source) != (file, line.source));
         }
+
         if self.is_repeated_complaint(&line, message) {
             return false;
         }
+
         if line.shows_leader() {
             self.names.state().has_seen_leader = true;
         }
@@ -140,9 +147,11 @@ impl GroupLines {
             self.epoch += 1;
         }
         self.weight += weight(&line);
+
         if self.is_repeated_confirmation(&line) {
             return false;
         }
+
         line.text = quote::verbatim(raw);
         self.files[file].push(line);
         true
@@ -161,6 +170,7 @@ impl GroupLines {
             last.location.file == location.file && last.location.line + MAX_DISTANCE >= location.line
         };
         let Some(problem) = self.last_problem.take().filter(is_adjacent) else { return false };
+
         let class =
             text.find("Exception").and_then(|end| text[..end].rfind(['.', ' '])).map_or(0, |at| at + 1);
         let exception = quote::message(text, class);
@@ -173,6 +183,7 @@ impl GroupLines {
             (Some(Symptom::Error(message)), _) => Symptom::Error(format!("{message} … {exception}")),
             _ => Symptom::Error(exception),
         };
+
         let Line { at, source, matched_file, server, .. } = problem;
         let line = Line {
             at,
@@ -194,6 +205,7 @@ impl GroupLines {
             && line.symptom.is_none()
             && line.at.is_some()
             && line.listed_voters.is_empty();
+
         let mut recent = self.files[line.location.file].iter().rev().take(MAX_SERVERS);
         let interval = |line: &Line| line.at.map(|at| at / CONFIRMATION_INTERVAL);
         is_confirmation
@@ -220,6 +232,7 @@ impl GroupLines {
                 self.record_contact(line, reply.from);
             }
         }
+
         let (subject, error) = match &line.symptom {
             Some(Symptom::Unreachable(peer, _)) if self.is_leftover(line, *peer, message) => return true,
             Some(Symptom::Unreachable(peer, error)) => (Subject::Peer(*peer), error.clone()),
@@ -239,6 +252,7 @@ impl GroupLines {
             }
             _ => return false,
         };
+
         let now = line.at.unwrap_or(0);
         let key = key(subject);
         let lines = &mut self.files[line.location.file];
@@ -258,6 +272,7 @@ impl GroupLines {
             }
             errors = std::mem::take(&mut last.errors);
         }
+
         errors.extend(error);
         self.longest_pause = self.longest_pause.max(line.pause);
         self.complaints.insert(key, Complaint { at: now, index: lines.len(), epoch: self.epoch, errors });

@@ -130,6 +130,7 @@ static KEYWORDS: LazyLock<Finder<Keyword>> = LazyLock::new(|| {
     let keys = keys.filter(|key| !RELEVANT.iter().any(|word| key.contains(word)));
     let mut keywords: Vec<(&str, Keyword)> =
         RELEVANT.iter().copied().chain(keys).map(|word| (word, Keyword::Relevant)).collect();
+
     for (severity, levels) in LEVELS {
         keywords.extend(levels.iter().map(|level| (*level, Keyword::Level(severity))));
     }
@@ -137,6 +138,7 @@ static KEYWORDS: LazyLock<Finder<Keyword>> = LazyLock::new(|| {
     keywords.extend(link_errors::phrases().map(|phrase| (phrase, Keyword::LinkError)));
     keywords.extend(CRITICAL_PHRASES.map(|phrase| (phrase, Keyword::Critical)));
     keywords.push(("Exception", Keyword::Exception));
+
     Finder::new(keywords.into_iter())
 });
 
@@ -145,6 +147,7 @@ pub(super) fn scan(text: &str) -> Scan {
     let mut level = glog_level(text).map(Some);
     let mut has_failure = false;
     let mut is_critical = false;
+
     for (end, keyword) in KEYWORDS.all(text) {
         match keyword {
             Keyword::Relevant => scan.is_relevant = true,
@@ -156,6 +159,7 @@ pub(super) fn scan(text: &str) -> Scan {
             Keyword::Exception => scan.has_exception = true,
         }
     }
+
     // Some programs, such as MongoDB, log failed connections at a routine level.
     scan.severity = level.flatten();
     if is_critical || (scan.has_link_error && (has_failure || scan.severity.is_some())) {

@@ -40,14 +40,17 @@ fn parts(text: &str) -> Option<(i64, &str, &str)> {
 pub(super) fn event(own: &str, what: &str, location: Location, names: &mut Names) -> Parsed {
     let mut event = Event { location, names, lines: BTreeMap::new(), sent: Vec::new() };
     let own = event.server(own)?;
+
     let (happened, changes) = what.rsplit_once(" -> ").unwrap_or((what, ""));
     if happened.starts_with("refused ") {
         return Ok(Vec::new());
     }
+
     let stops = happened.starts_with("do crash ") || happened.starts_with("do wipe ");
     if let Some(server) = own.filter(|_| stops) {
         event.line(server).lifecycle = Some(Lifecycle::Stopped);
     }
+
     event.received(own, happened)?;
     for change in changes.split("; ").filter(|change| !change.is_empty()) {
         event.change(own, change)?;
@@ -55,8 +58,10 @@ pub(super) fn event(own: &str, what: &str, location: Location, names: &mut Names
     if happened == "boot" {
         event.lines.values_mut().for_each(default_to_empty_disk);
     }
+
     event.members(happened);
     event.infer_stored_entries();
+
     let Event { lines, sent, .. } = event;
     Ok(lines.into_values().chain(sent).collect())
 }
@@ -98,6 +103,7 @@ impl Event<'_> {
             }
             _ => return Ok(()),
         };
+
         let to = if to.is_empty() { own } else { self.server(to)? };
         let (Some(from), Some(to)) = (self.server(from)?, to) else { return Ok(()) }; // ignore clients
         let kind = Kind::named(kind).ok_or_else(|| other_protocol(kind))?;
@@ -115,6 +121,7 @@ impl Event<'_> {
         if word == "send" {
             return self.send(server, value);
         }
+
         let line = self.line(server);
         let number = value.parse::<u64>().ok();
         match word {
@@ -147,6 +154,7 @@ impl Event<'_> {
             let members = asked.into_iter().chain([candidate]).collect();
             self.line(candidate).members = Some(vec![members]);
         }
+
         let is_change =
             |entry: &Entry| entry.command.as_ref().is_some_and(|text| text.starts_with("members "));
         let carries = |line: &Line| {
@@ -204,12 +212,14 @@ fn message(kind: Kind, from: NodeId, to: NodeId, fields: &str) -> Message {
         found.map(str::trim)
     };
     let number = |name: &str| value(name)?.parse::<u64>().ok();
+
     let mut message = Message::new(kind, from, to);
     message.term = number("term");
     let found = ENTRIES.into_iter().find_map(|(index, term)| Some((number(index)?, number(term))));
     message.after = found.map(|(index, term)| EntryId { index, term });
     message.granted = value("vote_granted").or(value("success")).map(|granted| granted == "true");
     message.match_index = number("match_index");
+
     let entries = fields.split_once("entries ").map_or("", |(_, entries)| entries);
     let entries = entries.split(", leader_commit ").next().unwrap_or_default();
     let entries = entries.split_inclusive("), ").filter_map(entry).collect();

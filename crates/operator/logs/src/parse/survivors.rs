@@ -32,11 +32,13 @@ impl Stops {
         // Unwrapping every line would be slow.
         let may_match = |source: &usize| *source == heading || text.contains(&sources[source - 1]);
         self.0.keys().copied().find(may_match)?;
+
         let line = formats::unwrap(text, &mut drop);
         let source = match line.source {
             Some(name) => sources.iter().position(|known| *known == name)? + 1,
             None => heading,
         };
+
         let at = line.at?.micros;
         (at > self.0.get(&source)?.saturating_add_unsigned(MAX_SHUTDOWN)).then_some(())?;
         self.0.remove(&source);

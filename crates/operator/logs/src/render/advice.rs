@@ -92,6 +92,7 @@ impl Writer<'_> {
                         replaced. Keep a copy of the logs and the data before you restart anything.";
             return Some(advice(Remedy::PreserveEvidence, text, None));
         }
+
         let findings = findings.iter().filter_map(|finding| self.for_finding(finding));
         let Some(cause) = cause.as_ref().map(|cause| self.for_cause(&cause.kind)) else {
             // A server that is still missing matters more than a stall that has passed.
@@ -100,6 +101,7 @@ impl Writer<'_> {
                 best => best.or_else(|| self.for_state()).or_else(|| self.for_missing_servers()),
             };
         };
+
         // Failed connections and elections may only be the effect of a peer that refuses to talk.
         let is_symptom = cause.remedy >= Remedy::Membership;
         let refusals = findings.filter(|advice| is_symptom && advice.remedy <= Remedy::Certificates);
@@ -315,6 +317,7 @@ impl Writer<'_> {
         if let Some(advice) = best.and_then(|kind| self.for_refusal(kind)) {
             return advice;
         }
+
         let is_refused = best == Some(LinkErrorKind::Refused);
         let text = match best {
             Some(LinkErrorKind::Dns) => {
@@ -353,6 +356,7 @@ impl Writer<'_> {
             .collect();
         let (running, silent): (Servers, Servers) =
             links.iter().flat_map(|links| &links.to).partition(|peer| reporters.contains(peer));
+
         let mut steps = Vec::new();
         if !silent.is_empty() {
             steps.push(self.check_running(&silent));

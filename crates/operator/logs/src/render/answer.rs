@@ -18,6 +18,7 @@ impl Writer<'_> {
         if let Some(violation) = self.logs.verdict.violations.first() {
             clauses.push(format!("safety violation: {}", self.violation(&violation.detail)));
         }
+
         clauses.push(match &self.logs.group {
             Some(group) => format!("{}: {}", self.group_name(group), self.state(state)),
             None => self.state(state),
@@ -25,6 +26,7 @@ impl Writer<'_> {
         if let State::LastSeen { leader, doubt, .. } = state {
             clauses.push(self.doubt(*leader, doubt));
         }
+
         // Failing writes matter most, so the alarm comes before the other details.
         let (alarms, findings): (Vec<_>, Vec<_>) =
             findings.iter().partition(|finding| matches!(finding, Finding::SpaceAlarm { .. }));
@@ -37,6 +39,7 @@ impl Writer<'_> {
         }
         clauses.extend(findings.iter().map(|finding| self.finding(finding)));
         clauses.extend(self.logs.group.iter().filter_map(other_groups));
+
         let mut sentences = clauses.iter().map(|clause| self.sentence(clause));
         (sentences.next().unwrap_or_default(), sentences.collect())
     }
@@ -134,6 +137,7 @@ impl Writer<'_> {
                 "{names} started an election at {time} and went back to following, but these logs don't show who won"
             );
         }
+
         let address = line.unresolved_leader.as_deref().filter(|address| !address.is_empty());
         let winner = address.unwrap_or("the winner of an election");
         format!("{names} began to follow {winner} at {time}, but these logs don't show that it took office")
@@ -179,6 +183,7 @@ impl Writer<'_> {
             true => "the previous leader",
             false => "the last known leader",
         };
+
         Some(match reason {
             LossReason::Departed { how, at, error } => {
                 let cause = self.logs.diagnosis.cause.as_ref().map(|cause| &cause.kind);
@@ -260,6 +265,7 @@ impl Writer<'_> {
                 "If the cluster has other servers, add their logs for a fuller answer.".to_owned()
             }
         });
+
         let skipped = self.logs.skipped.first().map(|first| {
             let count = counted(self.logs.skipped_count, "invalid line");
             format!("This answer leaves out {count}, starting with {}.", self.logs.location(first.location))

@@ -203,6 +203,7 @@ impl Writer<'_> {
             }
             None => String::new(),
         };
+
         let refuse = tense.verb(voters, "refuses", "refuse", "refused");
         format!("{} {refuse} to vote for {}{reason}", self.all(voters), self.name(*candidate))
     }

@@ -75,6 +75,7 @@ impl ServerNames {
                 _ if id.len() < 10 && id.parse::<u32>().is_ok() => (format!("server {id}"), false),
                 _ => (id.clone(), true),
             };
+
             let bare = if *is_file_name && !is_verbatim {
                 id.rsplit(['/', '\\']).next().unwrap_or(id)
             } else {
@@ -116,6 +117,7 @@ impl ServerNames {
         let begins_with = |name: &Name| {
             clause.strip_prefix(&name.text).is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
         };
+
         let mut sentence = format!("{clause}.");
         if !self.names.iter().any(|name| name.is_verbatim && begins_with(name))
             && let Some(initial) = sentence.get_mut(..1)

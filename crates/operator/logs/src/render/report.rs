@@ -22,12 +22,14 @@ impl Observed {
     /// Returns the answer, the evidence, the recent errors, the timeline and notes on the input.
     pub fn report(&self) -> String {
         let Answer { headline, details, advice, timeline, open_questions, program } = self.answer();
+
         let mut summary = vec![headline];
         summary.extend(details.into_iter().chain(open_questions));
         let advice = advice.into_iter().flat_map(|advice| {
             let lesson = advice.lesson.map(|(_, title)| format!("Related lesson: “{title}”"));
             std::iter::once(format!("Next step: {}", advice.text)).chain(lesson)
         });
+
         let evidence = self.diagnosis.evidence.iter().map(|position| self.quote(*position));
         let timeline = timeline.iter().map(|(position, step)| format!("{}  {step}", self.when(*position)));
         let mut sections = vec![summary.join("\n"), advice.collect::<Vec<_>>().join("\n")];
@@ -45,6 +47,7 @@ impl Observed {
                 program.map(|program| format!("Program: {program}")).into_iter().chain(self.input_lines()),
             ),
         ]);
+
         if self.verdict.violations.is_empty() {
             sections.push("No safety violation was found in these logs.".to_owned());
         }
@@ -94,6 +97,7 @@ impl Observed {
     /// Returns what the user should know about how the files were read, one note each.
     pub fn notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
+
         if let Some(group) = self.group.as_ref().filter(|group| !group.others.is_empty()) {
             let more = (group.others.len() > MAX_GROUPS).then_some("more");
             let others = list(group.others.iter().take(MAX_GROUPS).map(String::as_str).chain(more), "and");
@@ -102,6 +106,7 @@ impl Observed {
                 group.name
             ));
         }
+
         notes.extend(self.file_notes());
         for &position in &self.verdict.empty_starts {
             let server = self.names.get(self.lines[position].server);
@@ -110,6 +115,7 @@ impl Observed {
                 self.when(position)
             ));
         }
+
         if let Some((location, text)) = &self.unrecognised.first {
             let count = self.unrecognised.count;
             let total = self.unrecognised.count + self.recognised;
@@ -119,6 +125,7 @@ impl Observed {
                 self.location(*location)
             ));
         }
+
         for SkippedLine { location, column, text } in self.skipped.iter().take(MAX_SKIPPED) {
             notes.push(format!("Skipped {}, column {column}: {text}", self.location(*location)));
         }
@@ -143,6 +150,7 @@ impl Observed {
                 notes.push(format!("{file} lists the newest line first, so it was read in reverse."));
             }
         }
+
         for &server in &self.mentioned {
             let shift = self.clock_shifts[server.slot()];
             if shift != 0 {
@@ -232,6 +240,7 @@ impl Writer<'_> {
         let file = line
             .filter(|_| self.logs.files.len() > 1)
             .map(|line| self.logs.files[line.location.file].as_str());
+
         let mut extras: Vec<&str> =
             std::iter::once(id).chain(file).filter(|extra| !name.contains(extra)).collect();
         extras.dedup();
@@ -262,6 +271,7 @@ pub(crate) fn nothing_recognised(logs: &Logs) -> String {
     if !logs.has_text {
         return "these logs are empty".to_owned();
     }
+
     let mut lines = vec!["no Raft events were recognised in these logs.".to_owned()];
     if let Some((location, text)) = &logs.unrecognised.first {
         let count = counted(logs.unrecognised.count, "line");
@@ -270,6 +280,7 @@ pub(crate) fn nothing_recognised(logs: &Logs) -> String {
             "Found {count} with a Raft term in an unknown format. The first is {location}:\n  {text}"
         ));
     }
+
     let program = logs.recogniser.program();
     match program.and_then(|program| Some((program, lines_to_look_for(program)?))) {
         Some((program, hint)) => lines.push(format!("They seem to come from {}. {hint}", program.name())),
@@ -285,5 +296,6 @@ pub(crate) fn nothing_recognised(logs: &Logs) -> String {
             );
         }
     }
+
     lines.join("\n")
 }

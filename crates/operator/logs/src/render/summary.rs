@@ -135,6 +135,7 @@ impl Observed {
         let writer = Writer { logs: self };
         let diagnosis = &self.diagnosis;
         let state = &diagnosis.state;
+
         let server = |&server: &NodeId| Server {
             name: self.name(server).to_owned(),
             id: self.servers[server.slot()].clone(),
@@ -148,6 +149,7 @@ impl Observed {
             let facts = about(violation.rule.rule().key, self.lines[violation.position].server);
             writer.statement(facts, Some(violation.position), &writer.violation(&violation.detail))
         };
+
         Summary {
             program: self.program,
             group: self.group.as_ref().map(|group| group.name.clone()),

@@ -73,6 +73,7 @@ pub(crate) fn build(
             }
         }
     }
+
     let known = System::named(system);
     let mut builder = Builder::new(known.unwrap_or(&SYSTEMS[0]));
     builder.assemble(layers, &settings);
@@ -114,6 +115,7 @@ impl Builder {
             let result = self.set(*key, value.trim_end_matches(','));
             self.report(*line, result);
         }
+
         let written = layers.concat();
         for sites in layers {
             self.add_sites(sites);
@@ -121,11 +123,13 @@ impl Builder {
         if self.plan.sites.is_empty() {
             self.plan.sites = Plan::default().sites;
         }
+
         let round_trips = settings.iter().rfind(|(_, key, _)| *key == Key::RoundTrips);
         self.fit_sites(written.last().map_or(0, |site| site.line), round_trips.map_or(0, |(line, ..)| *line));
         self.check_names(round_trips.is_some(), |name| {
             written.iter().find(|site| site.name == name).map_or(0, |site| site.line)
         });
+
         for (line, key, value) in settings.iter().filter(|(_, key, _)| *key == Key::Leader) {
             let result = self.set(*key, value);
             self.report(*line, result);
@@ -169,6 +173,7 @@ fn timeout(system: &System, text: &str) -> Result<u32, String> {
     let milliseconds =
         u32::try_from(values::setting("timeout", text, &TIMEOUTS)?.0 / 1_000).unwrap_or(u32::MAX);
     let seconds = milliseconds.is_multiple_of(1_000).then_some(milliseconds / 1_000);
+
     let name = system.short_name;
     match system.setting {
         Setting::Multiplier => seconds.filter(|seconds| MULTIPLIERS.contains(seconds)).ok_or_else(|| {

@@ -43,6 +43,7 @@ impl Written {
                 "“{name}” isn't a valid region name: use up to {MAX_NAME_LENGTH} letters, digits and hyphens"
             ));
         }
+
         match count.parse().ok().filter(|servers| (1..=MAX_SERVERS).contains(servers)) {
             Some(servers) => Ok(Site::new(name, servers)),
             None if Location::named(name).is_some() || count.len() <= 2 && is_number(count) => Err(format!(
@@ -86,6 +87,7 @@ impl Builder {
             let existing = self.plan.sites.iter().position(|other| is_same_site(other, &site));
             let replaced = existing.filter(|index| replaceable.get_mut(*index).is_some_and(std::mem::take));
             let removed = replaced.map_or(0, |index| self.plan.sites[index].servers);
+
             if self.plan.servers() - removed + site.servers > MAX_SERVERS {
                 self.errors.push((entry.line, format!("a plan can have at most {MAX_SERVERS} servers")));
             } else if let Some(existing) = existing.map(|index| &mut self.plan.sites[index]) {
@@ -105,6 +107,7 @@ impl Builder {
     /// Reads bare numbers as server counts: `5`, `paris 2 london 1`, or `2 paris 1 london`.
     fn with_counts(&mut self, written: Vec<Written>) -> Vec<Written> {
         let Some(number) = written.iter().find(|entry| entry.is_bare_number()) else { return written };
+
         // Numbers are valid region names, so `1 2 3 rtt=5,6,7` describes three regions.
         if written.len() > 1 && pair_count(written.len()) == self.plan.round_trips.len() {
             return written;
@@ -113,6 +116,7 @@ impl Builder {
             let name = self.plan.sites.first().map_or(DEFAULT_REGION, |site| &site.key).to_owned();
             return vec![Written { line: number.line, name, count: Some(number.name.clone()) }];
         }
+
         let paired = |name: usize, count: usize| -> Option<Vec<Written>> {
             written.chunks(2).map(|pair| pair.get(name)?.with_count(pair.get(count)?)).collect()
         };
@@ -133,11 +137,13 @@ impl Builder {
         if fits(&self.plan.sites) {
             return;
         }
+
         // Stored plans may count all regions in a city as one, and give round trips accordingly.
         let by_place = merged(&self.plan.sites, Location::synonym_key);
         let by_region = merged(&self.plan.sites, |location| {
             Some(location.region).filter(|_| location.kind != NameKind::City)
         });
+
         let is_too_many = self.plan.sites.len() > MAX_SITES;
         if let Some((sites, groups)) = [by_place, by_region].into_iter().find(|(sites, _)| fits(sites)) {
             let reason = if is_too_many {
@@ -188,6 +194,7 @@ impl Builder {
                 plan.warnings.push(format!("“{name}” isn't a known region. Did you mean {guess}?"));
             }
         }
+
         if !has_round_trips && plan.sites.iter().any(|site| site.location.is_none()) {
             let estimate = |(one, other)| plan.known_round_trip(one, other).unwrap_or(PLACEHOLDER_ROUND_TRIP);
             plan.round_trips = plan.pairs().map(estimate).collect();

@@ -82,6 +82,7 @@ pub(crate) fn normalised(text: &str) -> String {
 /// become one word.
 pub(crate) fn words(text: &str) -> Vec<String> {
     let text = with_ping_averages(&without_ping_labels(&normalised(text)));
+
     let all: Vec<&str> = text.split(['/', ' ']).filter(|word| !["", "plan"].contains(word)).collect();
     let mut rest = &all[..];
     let mut words = Vec::<String>::new();
@@ -103,6 +104,7 @@ fn joined_name(words: &[&str]) -> Option<String> {
     if is_number(tail) && Location::named(head).is_some() {
         return None;
     }
+
     let parts = [&[head], middle, &[tail]].concat();
     let is_region = |name: &String| Location::named(name).is_some_and(|found| !found.is_zone());
     let name = ["-", ""].into_iter().map(|separator| parts.join(separator)).find(is_region)?;

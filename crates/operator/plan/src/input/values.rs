@@ -30,6 +30,7 @@ pub(super) fn decimal(number: &str, unit: u64) -> Option<Span> {
     if whole.len() + fraction.len() == 0 || !is_digits(whole) || !is_digits(fraction) {
         return None;
     }
+
     let millionths: u64 = format!("{whole}{fraction:0<6}").parse().ok()?;
     Some(Span(millionths * unit / 1_000_000))
 }
@@ -61,6 +62,7 @@ pub(super) fn setting(key: &str, text: &str, range: &RangeInclusive<Span>) -> Re
             duration(text).ok_or_else(|| format!("{key}={text} isn't a duration such as 300ms or 1.5s"))?
         }
     };
+
     if range.contains(&span) {
         return Ok(span);
     }
@@ -78,6 +80,7 @@ pub(super) fn round_trips(text: &str) -> Result<Vec<Span>, String> {
             "rtt={text} is ambiguous because it mixes commas and spaces; write decimals with a point, as in 23.5"
         ));
     }
+
     let parse = |number: &str| {
         let span = decimal(number, MILLISECOND).filter(|span| ROUND_TRIPS.contains(span));
         span.ok_or_else(|| format!("“{number}” isn't a round-trip time between 0.01 and 5000 ms"))
