@@ -45,7 +45,8 @@ static NARRATION: LazyLock<Vec<Story>> = LazyLock::new(|| {
 
 /// All other runs.
 static OTHERS: LazyLock<Vec<Story>> = LazyLock::new(|| {
-    let folders = ["www/lessons", "www/content/starts", "tests/golden", "tests/counterexamples", "tests/progress"];
+    let folders =
+        ["www/lessons", "www/content/starts", "tests/golden", "tests/counterexamples", "tests/progress"];
     folders.into_iter().flat_map(cases).map(Story::of).collect()
 });
 

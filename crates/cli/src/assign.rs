@@ -80,8 +80,9 @@ fn students(Arguments { students, column, .. }: &Arguments) -> Result<Vec<(Strin
     for (number, argument) in (1..).zip(students) {
         if is_list(argument) {
             let file = name_of(argument);
+            let (_, text) = read_text(argument)?;
             let List { rows, doubt, skipped, .. } =
-                class_lists::parse(file, &read_text(argument)?.1, column.as_deref(), &run_in)?;
+                class_lists::parse(file, &text, column.as_deref(), &run_in)?;
             skipped.iter().for_each(|note| print_stderr(note));
             if let Some(doubt) = doubt {
                 return Err(doubt);

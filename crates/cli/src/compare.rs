@@ -84,9 +84,9 @@ type Row<'a> = (&'a str, &'a [String]);
 /// Formats a table, making each column as wide as its widest cell.
 fn table(names: &[String], rows: &[Row<'_>]) -> String {
     let whole: Vec<Row<'_>> = [("", names)].into_iter().chain(rows.iter().copied()).collect();
-    let cell = |row: &Row<'_>, column: usize| match column.checked_sub(1) {
-        None => row.0.to_owned(),
-        Some(column) => row.1.get(column).cloned().unwrap_or_default(),
+    let cell = |(label, cells): &Row<'_>, column: usize| match column.checked_sub(1) {
+        None => (*label).to_owned(),
+        Some(column) => cells.get(column).cloned().unwrap_or_default(),
     };
 
     let columns = names.len() + 1;

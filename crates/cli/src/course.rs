@@ -32,9 +32,12 @@ pub(crate) fn open_puzzle(what: &str) -> Result<Opened, String> {
     let Some(text) = file(current.unwrap_or(&name)) else {
         let puzzles = COURSE.iter().map(|(name, _)| *name).filter(|name| !name.starts_with("build-"));
         let puzzles: Vec<&str> = puzzles.collect();
-        let near = did_you_mean(&name, &puzzles);
-        let help =
-            if near.is_empty() { format!("; the puzzles are:\n  {}", puzzles.join("\n  ")) } else { near };
+        let suggestion = did_you_mean(&name, &puzzles);
+        let help = if suggestion.is_empty() {
+            format!("; the puzzles are:\n  {}", puzzles.join("\n  "))
+        } else {
+            suggestion
+        };
         return Err(format!("there is no puzzle `{name}`{help}"));
     };
 

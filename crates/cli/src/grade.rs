@@ -173,7 +173,8 @@ impl Task {
 fn load_game(what: &str) -> Result<Option<Game>, String> {
     let game = if what.ends_with(".json") {
         let folder = Path::new(what).with_file_name("");
-        Game::of(&read_text(what)?.1, |name| read(&folder.join(format!("{name}.scenario")).to_string_lossy()))
+        let (_, rounds) = read_text(what)?;
+        Game::of(&rounds, |name| read(&folder.join(format!("{name}.scenario")).to_string_lossy()))
     } else if let Some(Address::Game { protocol, .. }) = course::address(what) {
         let file = |name: &str| course::file(name).ok_or_else(|| format!("there is no game “{name}”"));
         let game = format!("build-{protocol}");

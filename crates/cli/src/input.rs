@@ -18,10 +18,10 @@ const MAX_BYTES: u64 = 4_000_000;
 pub(crate) fn open(what: &str) -> Result<Opened, String> {
     if is_file(what)? {
         let reading = PROTOCOLS.read_text(&read(what)?);
-        let format_mistakes = |how: &str| {
+        let format_mistakes = |prefix: &str| {
             let mistakes = reading.mistakes.iter();
             let messages = mistakes.map(|mistake| {
-                located(what, mistake.line, mistake.column, &format!("{how}{}", mistake.said()))
+                located(what, mistake.line, mistake.column, &format!("{prefix}{}", mistake.said()))
             });
             messages.collect::<Vec<_>>().join("\n")
         };

@@ -25,8 +25,8 @@ pub(crate) struct Progress {
 
 impl Progress {
     /// Starts reporting with an initial status, such as `reading 3 files`.
-    pub(crate) fn new(doing: &str) -> Progress {
-        Progress::begin(doing, stderr().is_terminal())
+    pub(crate) fn new(activity: &str) -> Progress {
+        Progress::begin(activity, stderr().is_terminal())
     }
 
     /// Starts reporting on a search. With `--json` there's no status line, as the JSON output includes
@@ -35,8 +35,8 @@ impl Progress {
         Progress::begin("searching", !prints_json && stderr().is_terminal())
     }
 
-    fn begin(doing: &str, is_shown: bool) -> Progress {
-        let status = Arc::new(Mutex::new(doing.to_owned()));
+    fn begin(activity: &str, is_shown: bool) -> Progress {
+        let status = Arc::new(Mutex::new(activity.to_owned()));
         let (end, ended) = channel::<()>();
         let stop = Arc::new(AtomicBool::new(false));
 

@@ -65,16 +65,15 @@ pub(crate) fn of(opened: &mut Opened, end: u32, remarks: &[String]) -> Report {
 
     let expected = run.expects_violations();
     let violations = run.violations();
-    for (invariant, at, words) in &violations {
+    for (invariant, at, description) in &violations {
         let (style, note) =
             if expected.iter().any(|name| name == invariant) { (PLAIN, " (expected)") } else { (BAD, "") };
-        lines.push((style, format!("violated at {at}: {invariant}{note}: {words}")));
+        lines.push((style, format!("violated at {at}: {invariant}{note}: {description}")));
     }
     lines.extend(remarks.iter().map(|remark| (BAD, remark.clone())));
     lines.extend(run.stuck().map(|stuck| (WARNING, stuck.to_string())));
 
-    let unexpected = violations.iter().any(|(invariant, ..)| !expected.iter().any(|name| name == invariant));
-    let unexpected = unexpected && expected.is_empty();
+    let has_unexpected_violation = expected.is_empty() && !violations.is_empty();
 
     let Checks { holds, of, unjudged, promises: invariants, .. } = &frame.checks;
     for (key, doubt) in
@@ -83,14 +82,14 @@ pub(crate) fn of(opened: &mut Opened, end: u32, remarks: &[String]) -> Report {
         lines.push((WARNING, format!("could not be checked: {key}: {doubt}")));
     }
 
-    let passed = run.failures().is_empty() && !unexpected;
+    let passed = run.failures().is_empty() && !has_unexpected_violation;
     let inconclusive =
         if *unjudged > 0 { format!(", {unjudged} could not be checked") } else { String::new() };
     let fingerprint = run.fingerprint(end);
-    let end = format!(
+    let summary = format!(
         "{end} events, {holds} of {of} invariants hold{inconclusive}, fingerprint {fingerprint:016x}"
     );
-    lines.push((if passed { GOOD } else { BAD }, end));
+    lines.push((if passed { GOOD } else { BAD }, summary));
 
     Report { lines, passed, is_conclusive: *unjudged == 0 }
 }

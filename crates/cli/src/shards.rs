@@ -110,11 +110,11 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
             "no violations found in {tried}, but {} of {} shards are missing: {}",
             missing.len(),
             shards.of,
-            few(&missing)
+            first_few(&missing)
         ));
     }
 
-    let word = |found: &Value, name: &str| found[name].as_str().unwrap_or_default().to_owned();
+    let field = |found: &Value, name: &str| found[name].as_str().unwrap_or_default().to_owned();
     match best {
         _ if as_json => print_json(serde_json::to_string(&json!({
             "stand": if best.is_some() { "found" } else { "nothing" }, "search": shards.search, "runs": runs,
@@ -122,11 +122,11 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
         }))),
         None => print_stderr(&format!("no violations found: {tried}")),
         Some(found) => {
-            print(word(found, "text").trim_end());
+            print(field(found, "text").trim_end());
             print_stderr(&format!(
                 "{}: {}\nfound in run {} of seed {seed} ({events} events in total); shrunk from {} moves to {}",
-                word(found, "promise"),
-                word(found, "words"),
+                field(found, "promise"),
+                field(found, "words"),
                 found["run"],
                 found["before"],
                 found["after"]
@@ -138,7 +138,7 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
 }
 
 /// Formats the first ten numbers of a list.
-fn few(numbers: &[u64]) -> String {
+fn first_few(numbers: &[u64]) -> String {
     let named: Vec<String> = numbers.iter().take(10).map(u64::to_string).collect();
     named.join(", ") + if numbers.len() > 10 { ", …" } else { "" }
 }

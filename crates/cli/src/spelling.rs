@@ -34,8 +34,12 @@ pub(crate) fn first_name_first(name: &str) -> String {
 
 /// Returns a name's words in lowercase and without accents.
 fn words(name: &str) -> Vec<String> {
-    let bare: String = name.to_lowercase().nfkd().filter(|c| !is_combining_mark(*c)).collect();
-    bare.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_owned).collect()
+    let unaccented: String = name.to_lowercase().nfkd().filter(|c| !is_combining_mark(*c)).collect();
+    unaccented
+        .split(|c: char| !c.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .map(str::to_owned)
+        .collect()
 }
 
 fn is_similar_word(one: &str, other: &str) -> bool {

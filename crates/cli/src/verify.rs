@@ -67,8 +67,8 @@ fn format_remark(file: &str, remark: &Remark) -> String {
 /// In GitHub Actions, also prints the remark as an annotation, which GitHub shows next to the line.
 fn annotate(file: &str, Remark { line, column, kind, text }: &Remark) {
     if std::env::var("GITHUB_ACTIONS").is_ok_and(|set| set == "true") {
-        let how = if *kind == "hint" { "notice" } else { "error" };
+        let level = if *kind == "hint" { "notice" } else { "error" };
         let text = text.replace('%', "%25").replace('\n', "%0A");
-        print(&format!("::{how} file={file},line={line},col={column}::{text}"));
+        print(&format!("::{level} file={file},line={line},col={column}::{text}"));
     }
 }

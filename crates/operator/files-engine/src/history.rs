@@ -27,13 +27,13 @@ impl History {
     /// Finishes parsing if necessary, and checks the history. `first` is the initial value of every key. If the last report
     /// suggested that value and found that the store was already in use, each key may start with any value instead.
     pub fn judge(&mut self, first: Option<String>) -> Fallible<JsValue> {
-        let asked = self.history.as_ref().filter(|_| first.is_some()).map(histories::History::report);
+        let last_report = self.history.as_ref().filter(|_| first.is_some()).map(histories::History::report);
         let mut history = match self.history.take() {
             Some(history) => history,
             None => std::mem::take(&mut self.reading).end().map_err(fault)?,
         };
 
-        if asked.is_some_and(|report| report.in_use && report.first == first) {
+        if last_report.is_some_and(|report| report.in_use && report.first == first) {
             history.judge_in_use(BUDGET);
         } else {
             history.judge(first.as_deref(), BUDGET);

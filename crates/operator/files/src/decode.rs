@@ -132,8 +132,10 @@ impl Decoder {
             bytes.drain(..LEADING_ZEROS.len());
         }
 
-        let is_tar = bytes.get(TAR.0..).is_some_and(|rest| rest.starts_with(TAR.1));
-        let known = BINARY_FORMATS.iter().find(|(c, _)| bytes.starts_with(c)).map(|(_, why)| *why);
+        let (tar_offset, tar_signature) = TAR;
+        let is_tar = bytes.get(tar_offset..).is_some_and(|rest| rest.starts_with(tar_signature));
+        let known =
+            BINARY_FORMATS.iter().find(|(signature, _)| bytes.starts_with(signature)).map(|(_, why)| *why);
         let archive = "a tar archive; extract it with “tar -xf FILE” and use the files inside";
         if let Some(why) = known.or(is_tar.then_some(archive)) {
             return Err(Refused(format!("this is {why}")));
@@ -144,7 +146,7 @@ impl Decoder {
         let odd = zeros(1);
         let half = bytes.len() / 2;
 
-        let (encoding, mark) = match bytes.as_slice() {
+        let (encoding, mark_length) = match bytes.as_slice() {
             [0xff, 0xfe, ..] => (Encoding::Utf16LittleEndian, 2),
             [0xfe, 0xff, ..] => (Encoding::Utf16BigEndian, 2),
             [0xef, 0xbb, 0xbf, ..] => (Encoding::Utf8, 3),
@@ -158,7 +160,7 @@ impl Decoder {
         };
 
         self.encoding = Some(encoding);
-        self.buffer = read(encoding, &bytes[mark..], text);
+        self.buffer = read(encoding, &bytes[mark_length..], text);
         Ok(())
     }
 }
@@ -172,29 +174,30 @@ fn read(encoding: Encoding, bytes: &[u8], text: &mut String) -> Vec<u8> {
     };
 
     let (pairs, odd) = bytes.as_chunks::<2>();
-    let is_first_half = |pair: &[u8; 2]| (0xd800..0xdc00).contains(&word(*pair));
-    let (pairs, late) = match pairs.split_last() {
-        Some((last, before)) if is_first_half(last) => (before, &last[..]),
+    let is_high_surrogate = |pair: &[u8; 2]| (0xd800..0xdc00).contains(&word(*pair));
+    // A surrogate pair can be split between chunks, so hold back a trailing first half.
+    let (pairs, unpaired) = match pairs.split_last() {
+        Some((last, before)) if is_high_surrogate(last) => (before, &last[..]),
         _ => (pairs, &[][..]),
     };
 
     let chars = char::decode_utf16(pairs.iter().map(|pair| word(*pair)));
     text.extend(chars.map(|c| c.unwrap_or(char::REPLACEMENT_CHARACTER)));
-    [late, odd].concat()
+    [unpaired, odd].concat()
 }
 
 fn read_utf8(bytes: &[u8], text: &mut String) -> Vec<u8> {
     // A character is at most four bytes long, so an incomplete one starts within the last three.
-    let is_begun = |at: &usize| {
+    let is_incomplete = |at: &usize| {
         std::str::from_utf8(&bytes[*at..])
             .is_err_and(|error| error.valid_up_to() == 0 && error.error_len().is_none())
     };
 
-    let (whole, begun) =
-        bytes.split_at((bytes.len().saturating_sub(3)..bytes.len()).find(is_begun).unwrap_or(bytes.len()));
+    let (whole, incomplete) = bytes
+        .split_at((bytes.len().saturating_sub(3)..bytes.len()).find(is_incomplete).unwrap_or(bytes.len()));
     // Try strict decoding first, as it's several times faster.
     text.push_str(&str::from_utf8(whole).map_or_else(|_| String::from_utf8_lossy(whole), Into::into));
-    begun.to_vec()
+    incomplete.to_vec()
 }
 
 #[cfg(test)]

@@ -41,7 +41,7 @@ pub(crate) fn kind<'a>(lines: impl Iterator<Item = &'a str> + Clone) -> Kind {
     }
 
     let [histories, logs] =
-        [is_history_line, is_log_line].map(|is| content.clone().filter(|line| is(line)).count());
+        [is_history_line, is_log_line].map(|matches| content.clone().filter(|line| matches(line)).count());
     match () {
         // Other records also have `type` and `process` fields, so require an invocation.
         () if histories > logs && content.clone().any(|line| line.contains("invoke")) => Kind::History,
@@ -82,7 +82,7 @@ fn is_table_of_operations(line: &str) -> bool {
 fn is_log_line(line: &str) -> bool {
     let fields = ["\"server\"", "\"nid\"", "\"members\"", "\"msg\"", "\"position\"", "\"@message\""];
     line.contains(" term ")
-        || crate::time::leading(line).0.is_some()
+        || crate::time::leading_time(line).is_some()
         || (line.starts_with('{') && fields.iter().any(|field| line.contains(field)))
         || (line.contains(" -> ") && line.starts_with(|c: char| c.is_ascii_digit()))
 }

@@ -137,7 +137,7 @@ fn conversions(decoder: &Decoder) -> Vec<&'static str> {
         (decoder.is_truncated, "the compressed file is truncated, so only the first part was read"),
         (decoder.encoding != Some(decode::Encoding::Utf8), "read as UTF-16"),
     ];
-    all.into_iter().filter(|(is, _)| *is).map(|(_, conversions)| conversions).collect()
+    all.into_iter().filter(|(applies, _)| *applies).map(|(_, description)| description).collect()
 }
 
 /// Returns true if a JSON object is a history entry, whatever other fields it has.

@@ -32,7 +32,7 @@ impl Notes {
         });
 
         let all: Vec<String> =
-            self.whole.iter().map(|conversions| (*conversions).to_owned()).chain(removed).collect();
+            self.whole.iter().map(|conversion| (*conversion).to_owned()).chain(removed).collect();
         let mut text = all.join("; ");
         text.get_mut(..1)?.make_ascii_uppercase();
         Some(text + ".")

@@ -31,11 +31,19 @@ const MAX_OFFSET: usize = 48;
 /// `I0301 12:00:00.25` and `12:00:00.25`, optionally in brackets. A full date may follow a short prefix.
 pub fn leading(line: &str) -> (Option<Time>, &str) {
     let text = line.trim_start_matches(['[', ' ', '\t']);
-    let mut places = text.bytes().enumerate().take(MAX_OFFSET + 1).filter(|(_, it)| it.is_ascii_digit());
+    let mut digit_positions =
+        text.bytes().enumerate().take(MAX_OFFSET + 1).filter(|(_, it)| it.is_ascii_digit());
     // This runs several times per line, and most messages have no early colon, so rule those out cheaply.
     let has_clock = text.as_bytes()[..text.len().min(MAX_OFFSET + 24)].contains(&b':');
-    let found = has_clock.then(|| first(text).or_else(|| places.find_map(|(at, _)| dated(&text[at..]))));
+    let found =
+        has_clock.then(|| first(text).or_else(|| digit_positions.find_map(|(at, _)| dated(&text[at..]))));
     found.flatten().map_or((None, line), |(time, rest)| (Some(time), rest))
+}
+
+/// Like [`leading`], but returns only the timestamp.
+pub fn leading_time(line: &str) -> Option<Time> {
+    let (time, _) = leading(line);
+    time
 }
 
 /// Finds the first timestamp near the start of a line, after any prefix. It may be part of the message
@@ -172,10 +180,10 @@ fn month_and_day<'a>(text: &'a str) -> Option<(i64, &'a str)> {
 
     // In some locales, the journal writes month names in lowercase.
     let is_named = |name: &&str| text.get(..3).is_some_and(|it| it.eq_ignore_ascii_case(name));
-    let named = MONTHS.iter().zip(1..).find(|it| is_named(it.0)).map(|(_, month)| (month, &text[3..]));
-    let counted = || [2, 1].into_iter().find_map(|count| digits(text, count));
+    let named = MONTHS.iter().zip(1..).find(|(name, _)| is_named(name)).map(|(_, month)| (month, &text[3..]));
+    let numbered = || [2, 1].into_iter().find_map(|count| digits(text, count));
     let (month, rest) =
-        named.or_else(|| counted().and_then(|(it, rest)| Some((it, rest.strip_prefix(MONTH)?))))?;
+        named.or_else(|| numbered().and_then(|(it, rest)| Some((it, rest.strip_prefix(MONTH)?))))?;
 
     let skip = |rest: &'a str| rest.trim_start_matches(|c: char| c.is_ascii_lowercase() || " ,@".contains(c));
     let rest = skip(rest);
@@ -211,10 +219,10 @@ fn clock(text: &str) -> Option<(i64, &str)> {
 fn zone(text: &str) -> (i64, &str) {
     let found = || {
         let text = text.trim_start();
-        let c = if text.starts_with('-') { -1 } else { 1 };
+        let sign = if text.starts_with('-') { -1 } else { 1 };
         let (hours, rest) = digits(text.strip_prefix(['+', '-'])?, 2)?;
         let (minutes, rest) = digits(rest.strip_prefix(':').unwrap_or(rest), 2)?;
-        Some((c * (hours * 60 + minutes) * 60 * SECOND, rest))
+        Some((sign * (hours * 60 + minutes) * 60 * SECOND, rest))
     };
     found().unwrap_or((0, text.strip_prefix('Z').unwrap_or(text)))
 }
@@ -224,7 +232,7 @@ mod tests {
     use super::*;
 
     fn micros_in(text: &str) -> Option<i64> {
-        leading(text).0.map(|time| time.micros)
+        leading_time(text).map(|time| time.micros)
     }
 
     #[test]
@@ -278,16 +286,17 @@ mod tests {
         for text in ["Feb 29 00:00:01", "Tue Feb 29 00:00:01"] {
             assert_eq!(micros_in(text), Some(day - DAY + SECOND), "{text}");
         }
-        let undated = leading("12:00:00").0;
-        let dated = leading("2026-03-01 12:00:00").0;
+        let undated = leading_time("12:00:00");
+        let dated = leading_time("2026-03-01 12:00:00");
         assert_eq!((better(dated, undated), better(undated, dated)), (dated, dated));
         assert_eq!(better(undated, None), undated);
     }
 
     #[test]
     fn a_missing_year_is_borrowed_from_the_previous_line_in_the_same_zone() {
-        let after =
-            |before: &str, own: &str| following(leading(before).0, leading(own).0).0.map(|it| it.micros);
+        let after = |before: &str, own: &str| {
+            following(leading_time(before), leading_time(own)).0.map(|it| it.micros)
+        };
         let before = "2026-03-01T12:00:00+01:00";
         assert_eq!(after(before, "Mar 01 12:00:05"), micros_in("2026-03-01T11:00:05Z"));
         assert_eq!(after(before, "Mar 01 20:00:05"), micros_in(before));

@@ -139,7 +139,7 @@ pub fn unwrap<'a>(
     }
 
     if unwrapped.object.is_none() {
-        unwrapped.at = time::better(unwrapped.at, time::leading(&unwrapped.text).0);
+        unwrapped.at = time::better(unwrapped.at, time::leading_time(&unwrapped.text));
         // A line embedded in another line's field has escaped quotes.
         if unwrapped.text.contains("=\\\"") {
             unwrapped.text = Cow::Owned(unwrapped.text.replace("\\\"", "\""));
@@ -232,7 +232,7 @@ fn is_log_file(word: &str) -> bool {
 fn number(text: &str) -> Option<Layer<'_>> {
     let inside = text.strip_prefix(|c: char| c.is_ascii_digit())?.trim_start_matches(char::is_numeric);
     let inside = inside.strip_prefix([':', '-']).filter(|_| time::first(text).is_none())?;
-    (inside.starts_with('{') || time::leading(inside).0.is_some())
+    (inside.starts_with('{') || time::leading_time(inside).is_some())
         .then(|| Layer::new(Wrapping::Match, inside))
 }
 
@@ -247,7 +247,7 @@ fn containerd(text: &str) -> Option<Layer<'_>> {
 fn is_host((name, inside): &(&str, &str)) -> bool {
     is_machine(name)
         && inside.trim_start_matches("raft").starts_with(|c: char| c.is_ascii_digit() || c == '[')
-        && time::leading(inside).0.is_some_and(|time| time.is_dated)
+        && time::leading_time(inside).is_some_and(|time| time.is_dated)
 }
 
 fn is_machine(name: &str) -> bool {
@@ -263,7 +263,7 @@ fn name(text: &str) -> Option<Layer<'_>> {
     }
 
     // Test harnesses that run several processes write `[ts-2] I0301 …`.
-    let is_timed = |(name, inside): &(&str, &str)| is_machine(name) && time::leading(inside).0.is_some();
+    let is_timed = |(name, inside): &(&str, &str)| is_machine(name) && time::leading_time(inside).is_some();
     let bracket = text.strip_prefix('[').and_then(|text| text.split_once("] "));
     let bracket = bracket.filter(|(_, inside)| inside.starts_with(['I', 'W', 'E', 'F'])).filter(is_timed);
 
@@ -276,9 +276,11 @@ fn name(text: &str) -> Option<Layer<'_>> {
         Some((name, rest.trim_start_matches(|c: char| c.is_ascii_lowercase() || c == '-').strip_prefix(' ')?))
     });
 
-    let first = [text.split_once([' ', ',', '\t']), cell, pod].into_iter().flatten().find(is_host);
-    let last = text.rsplit_once('\t').map(|(inside, name)| (name, inside)).filter(is_timed);
-    if let Some((name, inside)) = bracket.or(first).or(text.split_once(": ").filter(is_timed)).or(last) {
+    let leading_host = [text.split_once([' ', ',', '\t']), cell, pod].into_iter().flatten().find(is_host);
+    let trailing_host = text.rsplit_once('\t').map(|(inside, name)| (name, inside)).filter(is_timed);
+    if let Some((name, inside)) =
+        bracket.or(leading_host).or(text.split_once(": ").filter(is_timed)).or(trailing_host)
+    {
         return Some(Layer::named(name, inside));
     }
 
@@ -309,7 +311,7 @@ fn journal(text: &str) -> Option<Layer<'_>> {
 fn second_time(text: &str) -> Option<Layer<'_>> {
     let (at, rest) = time::leading(text);
     let is_first =
-        at.is_some() && (rest.starts_with('{') || time::leading(rest).0.is_some_and(|time| time.is_dated));
+        at.is_some() && (rest.starts_with('{') || time::leading_time(rest).is_some_and(|time| time.is_dated));
     is_first.then(|| Layer { at, ..Layer::new(Wrapping::Time, rest) })
 }
 
@@ -335,7 +337,7 @@ fn object<'a>(line: &str, is_payload: &dyn Fn(&Fields) -> bool) -> Option<Object
 
     let (mut text, is_nested) = record(&fields)?;
     let before = line[..start].trim();
-    let at = time::better(time::leading(before).0, stamp(&fields));
+    let at = time::better(time::leading_time(before), stamp(&fields));
     if !is_nested && !text.trim_start().starts_with('{') {
         let known = [&MESSAGES[..], &TIMES, &LEVELS].concat();
         append_fields(

@@ -45,7 +45,7 @@ pub(crate) struct Builder {
     by_process: BTreeMap<Arc<str>, usize>,
     busy: Vec<Busy>,
     /// Operations that may be retried, keyed by process and sequence number.
-    counted: BTreeMap<(usize, u64), (usize, usize)>,
+    by_sequence: BTreeMap<(usize, u64), (usize, usize)>,
     /// Whether operations have keys, and the line that established this.
     keyed: Option<(bool, usize)>,
     /// The line number of each entry. `indexes` and `times` are only kept if every entry has that field.
@@ -161,7 +161,7 @@ impl Builder {
 
         let (key, op, tupled) = self.parse_invocation(number, line)?;
         if let Some(seq) = line.seq
-            && let Some((key, position)) = self.counted.get(&(process, seq)).copied()
+            && let Some((key, position)) = self.by_sequence.get(&(process, seq)).copied()
         {
             let first = &self.keys[key].operations[position];
             let who = named(&line.process);
@@ -181,22 +181,15 @@ impl Builder {
         }
 
         let from = self.position(number, line);
-        let key_history = &mut self.keys[key].operations;
-        let position = key_history.len();
+        let operations = &mut self.keys[key].operations;
+        let position = operations.len();
         let process_number = u32::try_from(process).unwrap_or(u32::MAX);
-        key_history.push(Request {
-            process: process_number,
-            seq: line.seq,
-            op,
-            tupled,
-            from,
-            end: End::Open,
-        });
+        operations.push(Request { process: process_number, seq: line.seq, op, tupled, from, end: End::Open });
 
         self.operations += 1;
         self.busy[process] = Busy::With(key, position);
         if let Some(seq) = line.seq {
-            self.counted.insert((process, seq), (key, position));
+            self.by_sequence.insert((process, seq), (key, position));
         }
         Ok(())
     }
@@ -245,15 +238,15 @@ impl Builder {
             return None;
         }
 
-        let mut all: Vec<usize> = (0..stamps.len()).collect();
-        all.sort_by_key(|position| stamps[*position]);
-        let mut places = vec![0; all.len()];
+        let mut sorted: Vec<usize> = (0..stamps.len()).collect();
+        sorted.sort_by_key(|position| stamps[*position]);
+        let mut ranks = vec![0; sorted.len()];
         let mut rank = 0;
-        for (before, position) in std::iter::once(&all[0]).chain(&all).zip(&all) {
+        for (before, position) in std::iter::once(&sorted[0]).chain(&sorted).zip(&sorted) {
             rank += u32::from(stamps[*before] != stamps[*position]);
-            places[*position] = rank;
+            ranks[*position] = rank;
         }
-        Some((name, places))
+        Some((name, ranks))
     }
 }
 

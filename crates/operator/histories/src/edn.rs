@@ -47,9 +47,9 @@ impl Forms {
 
         let mut chars = line.chars();
         while let Some(c) = chars.next() {
-            let is_free = self.text.is_empty();
+            let is_between_forms = self.text.is_empty();
             match c {
-                '\\' if !is_free => {
+                '\\' if !is_between_forms => {
                     self.text.push(c);
                     self.text.extend(chars.next());
                     continue;
@@ -57,11 +57,11 @@ impl Forms {
                 '"' => self.is_in_string = !self.is_in_string,
                 _ if self.is_in_string => {}
                 ';' => break,
-                '[' | '(' if is_free && !self.is_in_list => {
+                '[' | '(' if is_between_forms && !self.is_in_list => {
                     self.is_in_list = true;
                     continue;
                 }
-                ']' | ')' if is_free && self.is_in_list => {
+                ']' | ')' if is_between_forms && self.is_in_list => {
                     self.is_in_list = false;
                     continue;
                 }
@@ -70,15 +70,15 @@ impl Forms {
                     self.depth = self.depth.saturating_sub(1);
                     if self.depth == 0 {
                         self.text.push(c);
-                        self.give(take);
+                        self.emit(take);
                         continue;
                     }
                 }
-                _ if is_free && (c.is_whitespace() || c == ',') => continue,
+                _ if is_between_forms && (c.is_whitespace() || c == ',') => continue,
                 _ => {}
             }
 
-            if is_free {
+            if is_between_forms {
                 self.from = number;
             }
             self.text.push(c);
@@ -91,11 +91,11 @@ impl Forms {
 
     pub(crate) fn end(&mut self, take: &mut Take) {
         if !self.text.is_empty() {
-            self.give(take);
+            self.emit(take);
         }
     }
 
-    fn give(&mut self, take: &mut Take) {
+    fn emit(&mut self, take: &mut Take) {
         take(self.from, read(&self.text));
         self.text.clear();
         (self.depth, self.is_in_string) = (0, false);

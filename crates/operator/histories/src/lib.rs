@@ -43,8 +43,12 @@ use protocol::Op;
 use source::Source;
 use std::sync::Arc;
 
-/// The calls that may have taken effect, preceded by the index of each among its key's operations.
-type Calls = (Vec<usize>, Vec<Call>);
+/// The calls on a key that may have taken effect.
+struct Calls {
+    /// The index of each call among its key's operations.
+    indexes: Vec<usize>,
+    calls: Vec<Call>,
+}
 
 /// The maximum uncompressed file size in bytes. Parsing needs about five times that in memory, so the limit
 /// is lower in a browser.
@@ -121,7 +125,7 @@ impl Reading {
     /// Fails if the file is too large or clearly isn't a history.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), String> {
         let Reading { lines, source, builder, size } = self;
-        lines.push(bytes, &mut line(source, builder, size)).map_err(|refused| refused.0)?;
+        lines.push(bytes, &mut line(source, builder, size)).map_err(|files::Refused(why)| why)?;
         if *size > MAX_BYTES {
             return Err(too_large());
         }
@@ -135,7 +139,7 @@ impl Reading {
     pub fn end(mut self) -> Result<History, String> {
         let Reading { lines, source, builder, size } = &mut self;
         let notes =
-            std::mem::take(lines).end(&mut line(source, builder, size)).map_err(|refused| refused.0)?;
+            std::mem::take(lines).end(&mut line(source, builder, size)).map_err(|files::Refused(why)| why)?;
 
         source.end(&mut |number, entry| builder.take(number, entry));
         if builder.operations == 0 {
@@ -172,6 +176,8 @@ fn line<'a>(
 ) -> impl FnMut(usize, &str) + 'a {
     |number, line| {
         *size += line.len() as u64 + 1;
+        // Lines above a table or Jepsen rows aren't part of the history, so their errors are dropped once
+        // one of those begins.
         let above = (builder.operations == 0).then(|| std::mem::take(&mut builder.odd));
         source.line(number, line, &mut |number, entry| builder.take(number, entry));
         if let Some(above) = above.filter(|_| !std::mem::take(&mut source.begins)) {
@@ -236,7 +242,7 @@ impl History {
         self.verdicts.clear();
         self.initial_values = vec![first.cloned(); self.keys.len()];
         for key in 0..self.keys.len() {
-            let calls = self.calls(key).1;
+            let Calls { calls, .. } = self.calls(key);
             let mut verdict = self.check_key(first, &calls);
 
             let other = verdict
@@ -271,11 +277,13 @@ impl History {
     /// Returns the calls to check for a key, which are all of its operations except the failed ones.
     fn calls(&self, key: usize) -> Calls {
         let operations = self.keys[key].operations.iter().enumerate();
-        let call = |(place, request): (usize, &Request)| {
+        let call = |(index, request): (usize, &Request)| {
             let response = request.answer().map(|(entry, it)| (self.at(entry) * 2 + 1, it.clone()));
-            (place, Call { op: request.op.clone(), from: self.invoked_at(request), response })
+            (index, Call { op: request.op.clone(), from: self.invoked_at(request), response })
         };
-        operations.filter(|(_, request)| !matches!(request.end, End::Failed(_))).map(call).unzip()
+        let (indexes, calls) =
+            operations.filter(|(_, request)| !matches!(request.end, End::Failed(_))).map(call).unzip();
+        Calls { indexes, calls }
     }
 
     /// Returns an operation's invocation time. Invocations sort before responses with the same timestamp, so

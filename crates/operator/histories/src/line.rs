@@ -97,8 +97,9 @@ pub(crate) fn read(datum: Datum, ignored: &mut Ignored) -> Result<Option<Line>, 
     let Datum::Map(mut fields) = datum else {
         return Err((format!("expected a map with type and process, found {datum}"), None));
     };
-    let named = fields.iter().position(|(name, _)| name == "process");
-    let process = named.map(|position| fields.swap_remove(position).1).filter(|it| *it != Datum::Nothing);
+    let position = fields.iter().position(|(name, _)| name == "process");
+    let process = position.map(|position| fields.swap_remove(position));
+    let process = process.map(|(_, value)| value).filter(|value| *value != Datum::Nothing);
     let Some(process) = process.as_ref().and_then(Datum::text).filter(|name| !name.is_empty()) else {
         let found = process.map_or(String::new(), |other| format!("; found {other}"));
         return Err((format!("expected process: a number or a name{found}"), None));

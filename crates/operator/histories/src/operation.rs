@@ -43,6 +43,7 @@ pub(crate) fn operation(
         let text = value.and_then(Datum::text).ok_or_else(|| format!("expected value: {what}"))?;
         Ok::<Arc<str>, String>(text.into())
     };
+
     match f {
         Function::Set => Ok(Op::Set { key, value: text("the string or integer to store")? }),
         Function::Append => Ok(Op::Append { key, value: text("the string or integer to append")? }),
@@ -87,8 +88,9 @@ pub(crate) fn response(request: &Request, line: &Line, ignored: &mut Ignored) ->
     if request.tupled
         && let Some(both) = result
     {
-        let value = both.pair().filter(|(key, _)| key.text().as_deref() == Some(&**op.key()));
-        result = Some(value.ok_or_else(|| format!("expected value: [{}, …], found {both}", op.key()))?.1);
+        let pair = both.pair().filter(|(key, _)| key.text().as_deref() == Some(&**op.key()));
+        let (_, value) = pair.ok_or_else(|| format!("expected value: [{}, …], found {both}", op.key()))?;
+        result = Some(value);
     }
 
     let is_cas = matches!(op, Op::Cas { .. });
@@ -132,6 +134,7 @@ fn cas_response(
     let repeats = |(one, other): (&Datum, &Datum)| {
         one.text().as_deref() == Some(old) && other.text().as_deref() == Some(new)
     };
+
     match (result, found) {
         (Some(Datum::Flag(true)), None) => Ok(Response::Reply(Reply::Stored)),
         (Some(result), None) if result.pair().is_some_and(repeats) => Ok(Response::Reply(Reply::Stored)),

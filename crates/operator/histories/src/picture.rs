@@ -13,8 +13,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
 /// The maximum number of keys to list and, below, of operations to draw at once.
-const KEYS: usize = 200;
-const BARS: usize = 60;
+const MAX_KEYS: usize = 200;
+const MAX_BARS: usize = 60;
 
 /// A summary of the whole history.
 #[derive(Clone, Debug, Serialize)]
@@ -107,19 +107,25 @@ impl History {
     /// Summarizes the history. It must have been checked first.
     pub fn view(&self) -> HistoryView {
         let report = self.report();
-        let verdict = |key: &usize| match self.verdicts[*key] {
-            KeyVerdict::Not(_) => (0, Judgement::NotLinearizable),
-            KeyVerdict::Unknown => (1, Judgement::Unknown),
-            KeyVerdict::Linearizable(_) => (2, Judgement::Linearizable),
+        let judgement = |key: &usize| match self.verdicts[*key] {
+            KeyVerdict::Not(_) => Judgement::NotLinearizable,
+            KeyVerdict::Unknown => Judgement::Unknown,
+            KeyVerdict::Linearizable(_) => Judgement::Linearizable,
         };
-        let mut keys: Vec<usize> = (0..self.keys.len()).collect();
-        keys.sort_by_key(|key| (verdict(key).0, usize::MAX - self.keys[*key].operations.len()));
+        let rank = |key: &usize| match judgement(key) {
+            Judgement::NotLinearizable => 0,
+            Judgement::Unknown => 1,
+            Judgement::Linearizable => 2,
+        };
 
-        let listed = keys.iter().take(KEYS).map(|key| HistoryKey {
+        let mut keys: Vec<usize> = (0..self.keys.len()).collect();
+        keys.sort_by_key(|key| (rank(key), usize::MAX - self.keys[*key].operations.len()));
+
+        let listed = keys.iter().take(MAX_KEYS).map(|key| HistoryKey {
             number: *key,
             name: clipped(&self.keys[*key].name),
             operations: self.keys[*key].operations.len(),
-            verdict: verdict_name(verdict(key).1),
+            verdict: verdict_name(judgement(key)),
         });
 
         let [operations, clients, keys] =
@@ -132,7 +138,7 @@ impl History {
             first: report.first,
             notes: self.notes(),
             keys: listed.collect(),
-            more: self.keys.len().saturating_sub(KEYS),
+            more: self.keys.len().saturating_sub(MAX_KEYS),
         }
     }
 
@@ -150,25 +156,25 @@ impl History {
         };
 
         let operations = &key_history.operations;
-        let last = operations.len().saturating_sub(BARS);
-        let from = from.or(misfit.map(|misfit| window_start(&calls.0, misfit))).unwrap_or(0).min(last);
-        let until = (from + BARS).min(operations.len());
+        let last = operations.len().saturating_sub(MAX_BARS);
+        let from = from.or(misfit.map(|misfit| window_start(&calls.indexes, misfit))).unwrap_or(0).min(last);
+        let until = (from + MAX_BARS).min(operations.len());
 
-        let took_effect: BTreeSet<usize> = order.iter().map(|call| calls.0[*call]).collect();
+        let took_effect: BTreeSet<usize> = order.iter().map(|call| calls.indexes[*call]).collect();
         let mut drawn = Drawn::new(self, operations, from..until, &took_effect);
         let values = drawn.effects(self.initial_values[key].as_deref(), &calls, order);
-        drawn.bars.retain(|(place, bar)| *place >= from || bar.to.is_some() || bar.effect.is_some());
+        drawn.bars.retain(|(index, bar)| *index >= from || bar.to.is_some() || bar.effect.is_some());
 
-        let roles = misfit.map(|misfit| roles(&calls.0, misfit)).unwrap_or_default();
+        let roles = misfit.map(|misfit| roles(&calls.indexes, misfit)).unwrap_or_default();
         let mut clients: Vec<u32> = Vec::new();
         let mut bars = Vec::new();
-        for (place, bar) in drawn.bars {
-            let request = &operations[place];
+        for (index, bar) in drawn.bars {
+            let request = &operations[index];
             let client = clients.iter().position(|client| *client == request.process).unwrap_or_else(|| {
                 clients.push(request.process);
                 clients.len() - 1
             });
-            let role = roles.get(&place).copied().unwrap_or(match request.end {
+            let role = roles.get(&index).copied().unwrap_or(match request.end {
                 End::Ok(..) => "",
                 End::Open => "open",
                 End::Failed(_) => "failed",
@@ -201,20 +207,20 @@ fn verdict_name(judgement: Judgement) -> &'static str {
 }
 
 /// Chooses the start of the window so that it shows the bad response, the evidence and some context.
-fn window_start(places: &[usize], misfit: &BadResponse) -> usize {
-    let culprit = places[misfit.call];
-    let first = roles(places, misfit).into_keys().next().unwrap_or(culprit);
-    first.max(culprit.saturating_sub(BARS * 2 / 3)).saturating_sub(BARS / 6)
+fn window_start(indexes: &[usize], misfit: &BadResponse) -> usize {
+    let culprit = indexes[misfit.call];
+    let first = roles(indexes, misfit).into_keys().next().unwrap_or(culprit);
+    first.max(culprit.saturating_sub(MAX_BARS * 2 / 3)).saturating_sub(MAX_BARS / 6)
 }
 
 /// Returns the roles of the operations involved in a contradiction, keyed by operation index.
-fn roles(places: &[usize], misfit: &BadResponse) -> BTreeMap<usize, &'static str> {
+fn roles(indexes: &[usize], misfit: &BadResponse) -> BTreeMap<usize, &'static str> {
     let witnesses = match misfit.conflict {
         Some(Conflict::Twice(one, other) | Conflict::Stale(one, other)) => vec![one, other],
         Some(Conflict::NeverWritten) | None => Vec::new(),
     };
-    let known = witnesses.into_iter().filter_map(|call| places.get(call));
-    known.map(|place| (*place, "witness")).chain([(places[misfit.call], "misfit")]).collect()
+    let known = witnesses.into_iter().filter_map(|call| indexes.get(call));
+    known.map(|index| (*index, "witness")).chain([(indexes[misfit.call], "misfit")]).collect()
 }
 
 /// The operations in the window, and the sorted times of their invocations and responses.
@@ -238,35 +244,36 @@ impl Drawn {
             End::Open => None,
         };
         let lasts = |it: &usize| until(&operations[*it]).map_or(took_effect.contains(it), |at| at > begins);
-        let is_drawn = |place: &usize| range.contains(place) || lasts(place);
-        let places: Vec<usize> = (0..range.end).filter(is_drawn).collect();
+        let is_drawn = |index: &usize| range.contains(index) || lasts(index);
+        let indexes: Vec<usize> = (0..range.end).filter(is_drawn).collect();
 
         let mut events: Vec<u64> = Vec::new();
-        for place in &places {
-            events.extend(until(&operations[*place]));
-            events.extend(Some(history.invoked_at(&operations[*place])).filter(|at| *at >= begins));
+        for index in &indexes {
+            events.extend(until(&operations[*index]));
+            events.extend(Some(history.invoked_at(&operations[*index])).filter(|at| *at >= begins));
         }
         events.sort_unstable();
 
-        let place_of = |at: u64| events.partition_point(|event| *event <= at);
-        let bar = |place: usize| HistoryBar {
-            from: place_of(history.invoked_at(&operations[place])),
-            to: until(&operations[place]).map(place_of),
+        let position_of = |at: u64| events.partition_point(|event| *event <= at);
+        let bar = |index: usize| HistoryBar {
+            from: position_of(history.invoked_at(&operations[index])),
+            to: until(&operations[index]).map(position_of),
             ..HistoryBar::default()
         };
-        Drawn { bars: places.iter().map(|place| (*place, bar(*place))).collect(), events }
+        Drawn { bars: indexes.iter().map(|index| (*index, bar(*index))).collect(), events }
     }
 
     fn bar(&mut self, operation: usize) -> Option<&mut HistoryBar> {
-        let place = self.bars.binary_search_by_key(&operation, |(place, _)| *place).ok()?;
-        Some(&mut self.bars[place].1)
+        let found = self.bars.binary_search_by_key(&operation, |(index, _)| *index).ok()?;
+        let (_, bar) = &mut self.bars[found];
+        Some(bar)
     }
 
     /// Records each operation's linearization point, and returns the resulting sequence of values.
     fn effects(
         &mut self,
         first: Option<&str>,
-        (places, calls): &Calls,
+        Calls { indexes, calls }: &Calls,
         order: &[usize],
     ) -> Vec<HistoryValue> {
         let mut value = first.map(ToOwned::to_owned);
@@ -282,7 +289,7 @@ impl Drawn {
             let shown = || value.as_deref().map(clipped);
             let gap = self.events.partition_point(|event| *event <= now);
             if gap > 0 {
-                effects.push((places[*call], gap, changes.then(shown)));
+                effects.push((indexes[*call], gap, changes.then(shown)));
             } else if changes {
                 values[0].value = shown();
             }
@@ -290,10 +297,11 @@ impl Drawn {
 
         // Drop the effects that come after the last event in the window.
         effects.retain(|(_, gap, _)| *gap < self.events.len());
-        for together in effects.chunk_by(|one, other| one.1 == other.1) {
-            for (number, (place, gap, after)) in together.iter().enumerate() {
+        // Effects that fall between the same two events are spread evenly over the gap.
+        for together in effects.chunk_by(|(_, gap, _), (_, next_gap, _)| gap == next_gap) {
+            for (number, (index, gap, after)) in together.iter().enumerate() {
                 let at = gap * 100 + 100 * (number + 1) / (together.len() + 1);
-                if let Some(bar) = self.bar(*place) {
+                if let Some(bar) = self.bar(*index) {
                     bar.effect = Some(at);
                 }
                 values.extend(after.clone().map(|value| HistoryValue { from: at, value }));

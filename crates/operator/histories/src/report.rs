@@ -33,14 +33,14 @@ pub struct HistoryReport {
 }
 
 /// The number of operations to show from the end of a linearization, where the contradiction is.
-const SHOWN: usize = 20;
+const MAX_SHOWN: usize = 20;
 
 /// Strings longer than `LONG` characters are shortened to their first and last `PART` characters.
 const LONG: usize = 200;
 const PART: usize = 60;
 
 /// The maximum number of keys or fields to list.
-const NAMED: usize = 5;
+const MAX_NAMED: usize = 5;
 
 pub(crate) fn count(count: usize, what: &str) -> String {
     format!("{count} {what}{}", if count == 1 { "" } else { "s" })
@@ -65,7 +65,7 @@ pub(crate) fn value(text: &str) -> String {
 
 /// Joins the first few names with commas. Returns `None` if there are none.
 fn listed(mut names: impl Iterator<Item = String>) -> Option<String> {
-    let first = names.by_ref().take(NAMED).reduce(|one, other| format!("{one}, {other}"))?;
+    let first = names.by_ref().take(MAX_NAMED).reduce(|one, other| format!("{one}, {other}"))?;
     Some(first + names.next().map_or("", |_| " and others"))
 }
 
@@ -74,9 +74,9 @@ impl History {
     pub fn report(&self) -> HistoryReport {
         let keys = self.verdicts.iter().enumerate();
         let misfits: Vec<(usize, &BadResponse)> =
-            keys.clone().filter_map(|(key, it)| Some((key, it.misfit()?))).collect();
+            keys.clone().filter_map(|(key, verdict)| Some((key, verdict.misfit()?))).collect();
         let given_up: Vec<usize> =
-            keys.filter(|it| matches!(it.1, KeyVerdict::Unknown)).map(|it| it.0).collect();
+            keys.filter(|(_, verdict)| matches!(verdict, KeyVerdict::Unknown)).map(|(key, _)| key).collect();
 
         let mut first = None;
         let (mut judgement, mut text) = match (misfits.is_empty(), given_up.is_empty()) {
@@ -101,7 +101,8 @@ impl History {
     /// Returns true if some key would be linearizable with an initial value other than `first`.
     fn has_other_initial_values(&self, misfits: &[(usize, &BadResponse)], first: Option<&str>) -> bool {
         misfits.iter().any(|(key, misfit)| {
-            self.likely_initial_value(&self.calls(*key).1, misfit).is_some_and(|other| Some(&*other) != first)
+            self.likely_initial_value(&self.calls(*key).calls, misfit)
+                .is_some_and(|other| Some(&*other) != first)
         })
     }
 
@@ -149,14 +150,14 @@ impl History {
         let keys = count(self.keys.len(), "key");
         let mut text = format!("unknown: the search gave up on {} of {keys}", given_up.len());
 
-        for key in given_up.iter().take(NAMED).map(|key| &self.keys[*key]) {
+        for key in given_up.iter().take(MAX_NAMED).map(|key| &self.keys[*key]) {
             let (peak, line) = self.overlap(&key.operations);
             let name = clipped(&key.name);
             let operations = count(key.operations.len(), "operation");
             text += &format!("\n  {name}: {operations}, up to {peak} in flight at once (line {line})");
         }
-        if given_up.len() > NAMED {
-            text += &format!("\n  … and {} more", given_up.len() - NAMED);
+        if given_up.len() > MAX_NAMED {
+            text += &format!("\n  … and {} more", given_up.len() - MAX_NAMED);
         }
 
         text + "\nno violation was found on any key"
@@ -172,38 +173,38 @@ impl History {
         ends.sort_unstable();
 
         let mut open = 0;
-        let mut peak = (0, 0);
+        let (mut peak, mut peak_line) = (0, 0);
         for (_, is_end, entry) in ends {
             open = if is_end { open - 1 } else { open + 1 };
-            if open > peak.0 {
-                peak = (open, self.lines[entry as usize]);
+            if open > peak {
+                (peak, peak_line) = (open, self.lines[entry as usize]);
             }
         }
-        peak
+        (peak, peak_line)
     }
 
     /// Describes the first bad response, its cause, and the end of a linearization of the earlier responses.
     fn not_linearizable(&self, misfits: &[(usize, &BadResponse)], first: &mut Option<String>) -> String {
         let answered = |(key, misfit): &&(usize, &BadResponse)| {
-            let request = &self.keys[*key].operations[self.calls(*key).0[misfit.call]];
+            let request = &self.keys[*key].operations[self.calls(*key).indexes[misfit.call]];
             request.answer().map_or(u64::MAX, |(entry, _)| self.at(entry))
         };
-        let Some((place, misfit)) = misfits.iter().min_by_key(answered) else { return String::new() };
+        let Some((key_index, misfit)) = misfits.iter().min_by_key(answered) else { return String::new() };
 
-        let key = &self.keys[*place];
-        let calls = self.calls(*place);
+        let key = &self.keys[*key_index];
+        let calls = self.calls(*key_index);
         let name = clipped(&key.name);
-        let request = |call: &usize| &key.operations[calls.0[*call]];
+        let request = |call: &usize| &key.operations[calls.indexes[*call]];
 
         let mut text =
             format!("not linearizable: no order of the operations on {name} explains all responses\n");
         text += &format!("{}\n", why(self, key, &calls, misfit));
-        if let (count @ 1.., all) = (misfit.order.len(), calls.0.len()) {
+        if let (count @ 1.., all) = (misfit.order.len(), calls.indexes.len()) {
             text +=
                 &format!("this order of {count} of the {all} operations explains all earlier responses:\n");
         }
 
-        let skipped = misfit.order.len().saturating_sub(SHOWN);
+        let skipped = misfit.order.len().saturating_sub(MAX_SHOWN);
         if skipped > 0 {
             text += &format!("  … {skipped} earlier\n");
         }
@@ -211,13 +212,14 @@ impl History {
             text += &format!("  {}\n", self.describe(request(call)));
         }
 
-        let there =
+        let held =
             misfit.value.as_deref().map_or("nothing".to_owned(), |value| format!("{:?}", clipped(value)));
         let culprit = self.describe(request(&misfit.call));
-        text += &format!("{name} then holds {there}, so this operation can't follow:\n  {culprit}");
+        text += &format!("{name} then holds {held}, so this operation can't follow:\n  {culprit}");
 
-        if let Some(read) =
-            self.likely_initial_value(&calls.1, misfit).filter(|_| self.initial_values[*place].is_none())
+        if let Some(read) = self
+            .likely_initial_value(&calls.calls, misfit)
+            .filter(|_| self.initial_values[*key_index].is_none())
         {
             text += &format!("\n{} was read but never written; was it the initial value?", value(&read));
             *first = Some(read.to_string());

@@ -78,7 +78,7 @@ impl Source {
 
 /// Returns true for a code fence, a comment, an empty table row or a spreadsheet's `sep=` line.
 fn is_skippable(text: &str) -> bool {
-    ["```", "//", "#", "sep="].iter().any(|c| text.starts_with(c))
+    ["```", "//", "#", "sep="].iter().any(|prefix| text.starts_with(prefix))
         || text.bytes().all(|c| matches!(c, b',' | b';' | b'\t' | b' ' | b'"'))
 }
 
@@ -88,11 +88,11 @@ fn is_entry(fields: &Fields) -> bool {
 
 fn of_json(text: &str) -> Result<Datum, String> {
     serde_json::from_str(text).map(|json| Datum::of_json(json, 0)).map_err(|error| {
-        let words = error.to_string();
+        let message = error.to_string();
         // serde_json only sees one line, so its line number would be misleading.
-        match words.rsplit_once(" at line 1 column ") {
+        match message.rsplit_once(" at line 1 column ") {
             Some((what, column)) => format!("column {column}: {what}"),
-            None => words,
+            None => message,
         }
     })
 }

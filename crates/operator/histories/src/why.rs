@@ -10,8 +10,8 @@ use protocol::{Op, Reply};
 /// Returns an explanation such as
 /// `process 2 read 7 after process 1 had successfully written 8; nobody wrote 7 again`.
 pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, misfit: &BadResponse) -> String {
-    let (places, calls) = calls;
-    let request = |call: usize| &key.operations[places[call]];
+    let Calls { indexes, calls } = calls;
+    let request = |call: usize| &key.operations[indexes[call]];
     let who = |call: usize| who(history, request(call));
     let culprit = who(misfit.call);
     let call = &calls[misfit.call];

@@ -19,17 +19,19 @@ pub fn history_of(presets: &[Preset], operations: Vec<Operation>) -> String {
         }
     }
 
-    let mut free = (ClientId::EARLIER, Some((0, Time(0))));
+    let start = Some((0, Time(0)));
+    let (mut previous_client, mut previous_end) = (ClientId::EARLIER, start);
     for operation in operations {
         let Operation { command, invoked_at, invoked_in, ended_at, ended_in, outcome, .. } = operation;
         let op = command.op();
         let client = command.client();
 
         // A client has one request in flight at a time, so queued requests start when the last one ends.
-        let before = if free.0 == client { free.1 } else { Some((0, Time(0))) };
-        let Some(before) = before else { continue };
-        let (event, at) = before.max((invoked_in, invoked_at));
-        free = (client, ended_in.zip(ended_at));
+        let ready_at = if previous_client == client { previous_end } else { start };
+        let Some(ready_at) = ready_at else { continue };
+        let (event, at) = ready_at.max((invoked_in, invoked_at));
+        let end = ended_in.zip(ended_at);
+        (previous_client, previous_end) = (client, end);
 
         let process = u32::from(client.0);
         lines.push((event, true, line("invoke", process, at, op, &request(op))));
@@ -40,13 +42,13 @@ pub fn history_of(presets: &[Preset], operations: Vec<Operation>) -> String {
             Outcome::Failed => "fail",
             Outcome::Unknown => "info",
         };
-        if let Some((event, at)) = free.1 {
+        if let Some((event, at)) = end {
             lines.push((event, false, line(kind, process, at, op, &response(op, &outcome))));
         }
     }
 
     // A client sends its next request in the same event that delivers a response, so sort responses first.
-    lines.sort_by_key(|(event, asks, _)| (*event, *asks));
+    lines.sort_by_key(|(event, is_invocation, _)| (*event, *is_invocation));
     lines.into_iter().map(|(.., line)| line + "\n").collect()
 }
 

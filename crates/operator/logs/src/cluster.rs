@@ -271,13 +271,13 @@ impl Server {
     fn store(&mut self, Entry { index, term, command }: &Entry, change: &mut Change) {
         let entries = &mut self.log.entries;
         let since = change.position;
-        match entries.get(index).map(|known| (known.term == *term, known.is_confirmed, known.term)) {
-            Some((true, true, _)) => return,
+        match entries.get(index) {
+            Some(known) if known.term == *term && known.is_confirmed => return,
             // The entry survived the restart, and so did all entries before it.
-            Some((true, false, _)) => {
+            Some(known) if known.term == *term => {
                 return entries.range_mut(..=index).for_each(|(_, entry)| entry.is_confirmed = true);
             }
-            Some((false, true, old)) => record_deletion(change, *index, old),
+            Some(known) if known.is_confirmed => record_deletion(change, *index, known.term),
             _ => {}
         }
 

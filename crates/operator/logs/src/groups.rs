@@ -135,13 +135,13 @@ impl Selection {
             let is_current = |lines: &BTreeSet<_>| lines.iter().any(|at| line(at).at >= newest_start);
             // A server in the wrong cluster campaigns endlessly, so it may well have the most lines.
             let has_mismatch = self.files.iter().flatten().any(|line| mismatched_peer(line).is_some());
-            let standing = |lines: &BTreeSet<_>| {
+            let credibility = |lines: &BTreeSet<_>| {
                 has_mismatch
                     .then(|| (self.authors(lines).len(), lines.iter().any(|at| line(at).shows_leader())))
             };
-            partition
-                .iter()
-                .max_by_key(|(name, lines)| (is_current(lines), standing(lines), lines.len(), Reverse(*name)))
+            partition.iter().max_by_key(|(name, lines)| {
+                (is_current(lines), credibility(lines), lines.len(), Reverse(*name))
+            })
         };
 
         let Some((name, selected)) = selected.filter(|_| partition.len() > 1) else { return Ok(()) };

@@ -60,7 +60,8 @@ pub(crate) const ROLES: [(&str, Role); 4] = [
 impl Role {
     /// Returns the role's name in the paper.
     pub fn name(self) -> &'static str {
-        ROLES[self as usize].0
+        let (name, _) = ROLES[self as usize];
+        name
     }
 }
 
@@ -103,7 +104,8 @@ impl Kind {
 
     /// Returns the type's name.
     pub fn name(self) -> &'static str {
-        Kind::ALL[self as usize].0
+        let (name, _) = Kind::ALL[self as usize];
+        name
     }
 
     /// Looks up a type by name.

@@ -6,9 +6,10 @@ use crate::parse::Logs;
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Another server names a new leader between this long before its election and this long after it, in
-/// microseconds.
-const ANNOUNCEMENT: (i64, i64) = (100_000, 1_000_000);
+/// How long before a leader's election another server may name it, in microseconds.
+const MAX_NAMED_BEFORE: i64 = 100_000;
+/// How long after a leader's election another server may name it, in microseconds.
+const MAX_NAMED_AFTER: i64 = 1_000_000;
 
 /// Attributes every line to a real server, and drops the lines that could belong to several.
 pub(crate) fn resolve(files: &mut [Vec<Line>], names: &mut Names, logs: &Logs) {
@@ -37,17 +38,18 @@ fn identify_leaders(files: &[Vec<Line>], names: &mut Names) {
 
     for line in reliable().filter(|line| line.role == Some(Role::Leader)) {
         let around = |at: i64| {
-            by_time.range(at.saturating_sub(ANNOUNCEMENT.0)..at.saturating_add(ANNOUNCEMENT.1)).next()
+            let window = at.saturating_sub(MAX_NAMED_BEFORE)..at.saturating_add(MAX_NAMED_AFTER);
+            by_time.range(window).next().map(|(_, leader)| leader)
         };
-        let leader = line.term.and_then(|term| by_term.get(&term)).or_else(|| Some(around(line.at?)?.1));
+        let leader = line.term.and_then(|term| by_term.get(&term)).or_else(|| around(line.at?));
         if let Some(leader) = leader {
             names.infer_writer(line.server, *leader);
         }
     }
 
     // A writer that acts as leader throughout names itself when it rejects a vote on behalf of the leader.
-    let authors_of = |is: fn(&Line) -> bool| {
-        reliable().filter(|line| is(line)).map(|line| line.server).collect::<BTreeSet<_>>()
+    let authors_of = |matches: fn(&Line) -> bool| {
+        reliable().filter(|line| matches(line)).map(|line| line.server).collect::<BTreeSet<_>>()
     };
     let always_leading = &authors_of(|line| line.is_leader_only) - &authors_of(|line| line.role.is_some());
     for line in reliable().filter(|line| line.rejection.is_some() && always_leading.contains(&line.server)) {

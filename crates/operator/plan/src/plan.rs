@@ -166,6 +166,7 @@ impl Plan {
     pub(crate) fn quorum_round_trip(&self, leader: usize) -> Span {
         let mut round_trips: Vec<Span> =
             self.server_sites().into_iter().map(|site| self.round_trip(leader, site)).collect();
+        // The leader counts towards its own quorum without a round trip.
         round_trips[usize::from(self.first_server(leader) - 1)] = Span(0);
         round_trips.sort_unstable();
         round_trips[majority(round_trips.len()) - 1]

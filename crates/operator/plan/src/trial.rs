@@ -232,8 +232,9 @@ fn survives_stall<P: Protocol>(plan: &Plan, value: u32, seed: u64) -> bool {
         Some((leader, sim.machines()[leader.slot()].core.as_deref()?.status().term))
     };
     let Some(mut sim) = settled::<P>(plan, value, &[], seed) else { return false };
-    let Some(before) = leader_and_term(&sim) else { return false };
-    sim.pause_server(before.0, plan.stall);
+    let Some(before @ (leader, _)) = leader_and_term(&sim) else { return false };
+
+    sim.pause_server(leader, plan.stall);
     // By then, any election that the stall caused has been won, or its candidate has heard from the leader.
     let aftermath = 4 * plan.longest_round_trip().0 + 3 * plan.timers(value).heartbeat.0 + 10_000;
     run_for(&mut sim, Span(plan.stall.0 + aftermath));

@@ -45,7 +45,8 @@ pub(crate) fn choose<'a, 'b>(links: &'b [Link<'a>], headed: Option<usize>) -> Op
     // A damaged link in the headed column must be reported, even if the teacher's own link is next to it.
     links.iter().min_by_key(|link| {
         let is_headed = Some(link.column) == headed;
-        [is_headed && link.is_attempt, link.solution.is_some(), link.is_attempt, is_headed].map(|is| !is)
+        [is_headed && link.is_attempt, link.solution.is_some(), link.is_attempt, is_headed]
+            .map(|holds| !holds)
     })
 }
 

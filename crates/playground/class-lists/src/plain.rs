@@ -63,8 +63,8 @@ fn continuation(line: &str, following: &[&str], recognise: Recogniser) -> usize 
     if !is_incomplete(&0) {
         return 0;
     }
-    let most = following.iter().take(MAX_WRAPPED_LINES).take_while(|line| !line.contains('#')).count();
-    let counts: Vec<usize> = (0..=most).collect();
+    let max_lines = following.iter().take(MAX_WRAPPED_LINES).take_while(|line| !line.contains('#')).count();
+    let counts: Vec<usize> = (0..=max_lines).collect();
     counts.get(counts.partition_point(is_incomplete)).copied().unwrap_or(0)
 }
 

@@ -45,33 +45,35 @@ pub(crate) struct BadResponse {
 /// Checks a key's calls within a budget of `steps`. They must be sorted by invocation time, starting at 1 or
 /// later.
 pub(crate) fn judge(first: Option<&Arc<str>>, calls: &[Call], steps: u64) -> KeyVerdict {
-    let mut left = steps;
-    let (mut conflict, mut partial) = match attempt(first, calls, &mut left) {
+    let mut steps_left = steps;
+    let (mut conflict, mut partial) = match attempt(first, calls, &mut steps_left) {
         Attempt::Linearizable(order) => return KeyVerdict::Linearizable(order),
         Attempt::Unknown => return KeyVerdict::Unknown,
         Attempt::Not(conflict, partial) => (conflict, partial),
     };
 
-    let answered = |(number, call): (usize, &Call)| Some((call.response.as_ref()?.0, number));
+    let answered = |(number, call): (usize, &Call)| call.response.as_ref().map(|(at, _)| (*at, number));
     let mut answers: Vec<(u64, usize)> = calls.iter().enumerate().filter_map(answered).collect();
     answers.sort_unstable();
-    // Bisect for the first bad response: the first `fit` responses are linearizable, and the first `all`
+    // Bisect for the first bad response: the first `good` responses are linearizable, and the first `bad`
     // aren't.
-    let mut fit = 0;
+    let mut good = 0;
     let mut order = Some(Vec::new());
-    let mut all = answers.len();
-    while all - fit > 1 {
-        let middle = fit.midpoint(all);
-        match attempt(first, &history_until(calls, answers[middle - 1].0), &mut left) {
-            Attempt::Linearizable(found) => (fit, order) = (middle, Some(found)),
-            Attempt::Unknown => (fit, order) = (middle, None),
-            Attempt::Not(why, until) => (all, conflict, partial) = (middle, why, until),
+    let mut bad = answers.len();
+    while bad - good > 1 {
+        let middle = good.midpoint(bad);
+        let (end, _) = answers[middle - 1];
+        match attempt(first, &history_until(calls, end), &mut steps_left) {
+            Attempt::Linearizable(found) => (good, order) = (middle, Some(found)),
+            Attempt::Unknown => (good, order) = (middle, None),
+            Attempt::Not(why, until) => (bad, conflict, partial) = (middle, why, until),
         }
     }
 
+    let (_, first_bad) = answers[bad - 1];
     let (call, order) = match (order, partial) {
         (None, Some(Partial { order, stuck, .. })) => (stuck, order),
-        (order, _) => (answers[all - 1].1, order.unwrap_or_default()),
+        (order, _) => (first_bad, order.unwrap_or_default()),
     };
 
     let conflict = conflict.or_else(|| {
@@ -87,11 +89,11 @@ enum Attempt {
     Not(Option<Conflict>, Option<Partial>),
 }
 
-fn attempt(first: Option<&Arc<str>>, calls: &[Call], left: &mut u64) -> Attempt {
+fn attempt(first: Option<&Arc<str>>, calls: &[Call], steps_left: &mut u64) -> Attempt {
     match unique::order(first.map(|first| &**first), calls) {
         Some(Ok(order)) => Attempt::Linearizable(order),
         Some(Err(conflict)) => Attempt::Not(Some(conflict), None),
-        None => match judge_within(first.cloned(), calls, left) {
+        None => match judge_within(first.cloned(), calls, steps_left) {
             Verdict::Linearizable(order) => Attempt::Linearizable(order),
             Verdict::Unknown => Attempt::Unknown,
             Verdict::Not(partial) => Attempt::Not(None, Some(partial)),
@@ -144,8 +146,8 @@ pub(crate) fn apply(value: &mut Option<String>, call: &Call) -> bool {
         return true;
     }
 
-    let there: Option<Arc<str>> = value.as_deref().map(Into::into);
-    let stored = call.op.run(there.as_ref()).1;
+    let current: Option<Arc<str>> = value.as_deref().map(Into::into);
+    let (_, stored) = call.op.run(current.as_ref());
     let wrote = stored.is_some();
     *value = stored.map(|stored| stored.to_string()).or(value.take());
     wrote

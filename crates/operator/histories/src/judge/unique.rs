@@ -96,7 +96,8 @@ fn parts<'a>(first: Value<'a>, calls: &'a [Call]) -> Option<Vec<Part<'a>>> {
 
 /// Returns the value that an operation observed, if its response reveals it.
 pub(crate) fn found(call: &Call) -> Option<Value<'_>> {
-    match (&call.op, &call.response.as_ref()?.1) {
+    let (_, response) = call.response.as_ref()?;
+    match (&call.op, response) {
         (Op::Get { .. }, Response::Reply(Reply::Value(value))) => Some(value.as_deref()),
         (Op::Get { .. }, Response::Blank) => Some(None),
         (Op::Cas { old, .. }, Response::Reply(Reply::Stored)) => Some(Some(old)),
@@ -150,10 +151,10 @@ impl Blocks<'_> {
         writers: &BTreeMap<Value, Option<usize>>,
     ) -> Option<Result<Vec<bool>, Conflict>> {
         let mut took_effect: Vec<bool> = self.calls.iter().map(|call| call.response.is_some()).collect();
-        let mut left: Vec<usize> = (0..self.calls.len()).filter(|call| took_effect[*call]).collect();
+        let mut pending: Vec<usize> = (0..self.calls.len()).filter(|call| took_effect[*call]).collect();
         let mut conflict = None;
 
-        while let Some(call) = left.pop() {
+        while let Some(call) = pending.pop() {
             let Some(value) = parts[call].found else { continue };
             let Some(writer) = writers.get(&value) else {
                 conflict = Some(Conflict::NeverWritten);
@@ -163,7 +164,7 @@ impl Blocks<'_> {
 
             if writer != self.first && !took_effect[writer] {
                 took_effect[writer] = true;
-                left.push(writer);
+                pending.push(writer);
             }
 
             if parts[call].wrote.is_none() {
@@ -189,7 +190,8 @@ impl Blocks<'_> {
         }
 
         // Sort so that a block comes before any block that must follow it.
-        blocks.sort_by_key(|block| (block.ended.0.min(block.began.0), block.ended.0 < block.began.0));
+        blocks
+            .sort_by_key(|Block { ended, began, .. }| (ended.time.min(began.time), ended.time < began.time));
         let mut widest: Option<&Block> = None;
         for block in &blocks {
             if let Some(other) = widest
@@ -197,7 +199,9 @@ impl Blocks<'_> {
             {
                 return Err(conflict);
             }
-            if widest.is_none_or(|other| block.began.0 > other.began.0) && block.ended.0 < block.began.0 {
+            if widest.is_none_or(|other| block.began.time > other.began.time)
+                && block.ended.time < block.began.time
+            {
                 widest = Some(block);
             }
         }
@@ -211,9 +215,13 @@ impl Blocks<'_> {
 
     /// Builds the block that starts with the write `begin`.
     fn block(&self, begin: usize) -> Result<Block, Conflict> {
-        let mut block = Block { calls: Vec::new(), ended: (u64::MAX, begin), began: (0, begin) };
+        let mut block = Block {
+            calls: Vec::new(),
+            ended: Mark { time: u64::MAX, call: begin },
+            began: Mark { time: 0, call: begin },
+        };
         if begin == self.first {
-            block.ended.0 = 0;
+            block.ended.time = 0;
         }
 
         let mut writer = Some(begin);
@@ -223,14 +231,14 @@ impl Blocks<'_> {
             for call in std::iter::once(wrote).filter(|call| *call != self.first).chain(reads) {
                 let began = self.calls[call].from;
                 let until = self.until(call);
-                if until < block.began.0 {
-                    let late = block.began.1;
+                if until < block.began.time {
+                    let late = block.began.call;
                     let is_read = self.reads.iter().any(|(.., read)| *read == late);
                     return Err(if is_read { Conflict::Stale(late, call) } else { Conflict::NeverWritten });
                 }
 
-                block.began = block.began.max((began, call));
-                block.ended = block.ended.min((until, call));
+                block.began = block.began.max(Mark { time: began, call });
+                block.ended = block.ended.min(Mark { time: until, call });
                 block.calls.push(call);
             }
             writer = self.next[wrote];
@@ -240,25 +248,25 @@ impl Blocks<'_> {
 
     /// Returns the contradiction if each of two blocks must precede the other.
     fn conflict(&self, one: &Block, other: &Block) -> Option<Conflict> {
-        if one.ended.0 >= other.began.0 || other.ended.0 >= one.began.0 {
+        if one.ended.time >= other.began.time || other.ended.time >= one.began.time {
             return None;
         }
 
         // Blame the call that completed last, since its response exposed the problem.
-        let is_one = self.until(one.began.1) > self.until(other.began.1);
+        let is_one = self.until(one.began.call) > self.until(other.began.call);
         let (late, known) = if is_one { (one, other) } else { (other, one) };
 
         // The clearest evidence is the last write that ran entirely between the old value appearing and the
         // stale call starting.
-        let since = late.ended.0;
-        let end = late.began.0;
+        let since = late.ended.time;
+        let end = late.began.time;
         let is_between = |call: &usize| {
             let Call { op, from, .. } = &self.calls[*call];
             matches!(op, Op::Set { .. }) && *from > since && self.until(*call) < end
         };
         let write = (0..self.calls.len()).filter(is_between).max_by_key(|call| self.until(*call));
 
-        Some(Conflict::Stale(late.began.1, write.unwrap_or(known.ended.1)))
+        Some(Conflict::Stale(late.began.call, write.unwrap_or(known.ended.call)))
     }
 }
 
@@ -266,10 +274,17 @@ impl Blocks<'_> {
 #[derive(Debug)]
 struct Block {
     calls: Vec<usize>,
-    /// The earliest response time, and the call it belongs to.
-    ended: (u64, usize),
-    /// The latest invocation time, and the call it belongs to.
-    began: (u64, usize),
+    /// The earliest response.
+    ended: Mark,
+    /// The latest invocation.
+    began: Mark,
+}
+
+/// The time of a call's invocation or response. Marks are ordered by time, then by call.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Mark {
+    time: u64,
+    call: usize,
 }
 
 /// Inserts completed calls that neither read nor write, such as `sync`, as early as possible in the order.

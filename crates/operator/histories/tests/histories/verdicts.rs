@@ -25,8 +25,8 @@ fn root() -> &'static Path {
 }
 
 fn fixtures() -> BTreeMap<String, String> {
-    let files =
-        std::fs::read_dir(root().join("crates/operator/histories/tests/fixtures")).expect("the folder exists");
+    let files = std::fs::read_dir(root().join("crates/operator/histories/tests/fixtures"))
+        .expect("the folder exists");
     let read = |path: std::path::PathBuf| {
         let name = path.file_stem().and_then(|name| name.to_str()).expect("the path is UTF-8").to_owned();
         (name, std::fs::read_to_string(&path).expect("it is text"))

@@ -112,7 +112,8 @@ impl Checker {
             let own = (step.server, entry.term);
             let (first, earlier) = *self.commits.entries.entry(index).or_insert((own, step.position));
             if first != own {
-                let detail = (first.1 != entry.term)
+                let (_, first_term) = first;
+                let detail = (first_term != entry.term)
                     .then_some(LogDetail::ConflictingCommits { index, commits: [first, own] });
                 self.record(RuleId::CommittedStays, step.position, Some(earlier), detail);
             }

@@ -57,7 +57,8 @@ impl Checker {
             let own = (server, term);
             let (first, earlier) = *self.logs.predecessors.entry(key).or_insert((own, position));
             if (first, earlier) != (own, position) {
-                let detail = (first.1 != term)
+                let (_, first_term) = first;
+                let detail = (first_term != term)
                     .then_some(LogDetail::DifferentPredecessors { entry: id, logs: [first, own] });
                 self.record(RuleId::LogMatching, position, Some(earlier), detail);
             }

@@ -63,7 +63,10 @@ impl Detector<'_> {
 
         // A Vault server that is waiting to join a cluster is sealed too, but unsealing it won't help.
         let ineligible = self.ineligible();
-        let is_outsider = matches!(&ineligible, Some((CauseKind::Ineligible { reason, .. }, _)) if *reason != Ineligibility::NoQuorum);
+        let is_outsider = matches!(
+            &ineligible,
+            Some((CauseKind::Ineligible { reason, .. }, _)) if *reason != Ineligibility::NoQuorum
+        );
         if is_ongoing
             && found.is_none()
             && !is_outsider
@@ -307,10 +310,10 @@ impl Detector<'_> {
         symptoms.searches.iter().filter(|(_, search)| search.rounds() > 1).find_map(|(&candidate, search)| {
             let has_replied = |voter: &NodeId| {
                 symptoms.grants.contains(&(candidate, *voter))
-                    || symptoms.rejections.keys().any(|key| (key.0, key.1) == (*voter, candidate))
+                    || symptoms.rejections.keys().any(|&(by, of, _)| (by, of) == (*voter, candidate))
             };
             let asked =
-                symptoms.requests.iter().filter(|request| request.0 == candidate).map(|request| request.1);
+                symptoms.requests.iter().filter(|(from, _)| *from == candidate).map(|(_, voter)| *voter);
             let peers: Servers = asked.filter(|voter| !has_replied(voter)).collect();
             let matters = self.context.voters.are_needed(candidate, &peers);
             matters.then(|| (CauseKind::NoReplies { candidate, peers }, vec![search.last]))

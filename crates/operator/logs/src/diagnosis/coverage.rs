@@ -27,17 +27,17 @@ pub(super) fn gap_after(
         return None;
     }
 
-    let last_sign = last_sign(context, previous, next);
+    let last_evidence = last_evidence(context, previous, next);
     let late_start = |server: &NodeId| {
         let first = context.lines.iter().position(|line| line.server == *server)?;
-        let is_late = context.lines[first].is_sparse && context.between(last_sign, first) > LOG_LAG;
+        let is_late = context.lines[first].is_sparse && context.between(last_evidence, first) > LOG_LAG;
         (is_late && !is_still_in_term(context, *server, previous)).then_some(first)
     };
     context.observed.iter().filter_map(late_start).max()
 }
 
 /// Returns the last line which shows that nobody had replaced a leader yet.
-fn last_sign(context: &Context, leadership: &Leadership, next: Option<&Leadership>) -> Position {
+fn last_evidence(context: &Context, leadership: &Leadership, next: Option<&Leadership>) -> Position {
     let Leadership { leader, from, end, .. } = *leadership;
     let until = next.map_or(context.lines.len(), |next| next.from);
     let shows_it = |line: &Line| {

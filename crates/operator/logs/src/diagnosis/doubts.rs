@@ -136,9 +136,9 @@ fn is_absent(context: &Context, leadership: &Leadership, server: NodeId) -> bool
 
     let shows_state = |line: &Line| {
         let is_vague = line.is_ambiguous && line.role.is_none();
-        let is_telling =
+        let is_informative =
             line.role.is_some() || line.lifecycle.is_some() || line.shows_leader() || line.shows_no_leader();
-        line.server == server && is_telling && !is_vague
+        line.server == server && is_informative && !is_vague
     };
     let Some(at) = context.lines.iter().rposition(shows_state) else { return false };
     let line = &context.lines[at];

@@ -246,9 +246,9 @@ impl Collector<'_> {
             peers.first_key_value().map(|(&peer, &at)| Finding::ClusterMismatch { server, peer, at })
         });
 
-        let is_news =
+        let is_unreported =
             |kind: &LinkErrorKind| *kind != LinkErrorKind::Mismatch || (!is_cause && mismatch.is_none());
-        let refusals = self.current.refusals.values().filter(|(kind, _)| is_news(kind));
+        let refusals = self.current.refusals.values().filter(|(kind, _)| is_unreported(kind));
         let refusal = refusals
             .max_by_key(|(_, quote)| quote.at)
             .map(|(kind, quote)| Finding::Refused(*kind, quote.clone()));
@@ -287,11 +287,9 @@ impl Collector<'_> {
         let attempts = symptoms.searches.iter().map(|(&server, search)| {
             // Some programs log each election twice, so the terms are a better count.
             let elections = if search.terms.len() > 1 { search.terms.len() } else { search.elections };
-            (
-                elections.max(search.pre_votes),
-                search.pre_votes > elections || search.is_stuck_in_pre_vote(),
-                server,
-            )
+            let count = elections.max(search.pre_votes);
+            let is_pre_vote = search.pre_votes > elections || search.is_stuck_in_pre_vote();
+            (count, is_pre_vote, server)
         });
         let most = attempts.max().filter(|(count, ..)| *count >= MANY_ELECTIONS);
         findings.extend(most.map(|(count, is_pre_vote, server)| Finding::RepeatedElections {
@@ -449,7 +447,7 @@ impl Collector<'_> {
             _ => Servers::new(),
         };
 
-        let is_news = |server: NodeId, peer: NodeId| {
+        let is_unreported = |server: NodeId, peer: NodeId| {
             let is_mismatch = current.mismatches.get(&server).is_some_and(|peers| peers.contains_key(&peer));
             let is_stopped = context.down.contains(&server) || context.down.contains(&peer);
             let is_member = context.voters.contains(peer) || !context.voters.are_listed;
@@ -460,7 +458,8 @@ impl Collector<'_> {
                 && !explained.contains(&server)
         };
 
-        current.broken_links(context, is_news).0.into_iter().map(Finding::Unreachable).collect()
+        let (links, _) = current.broken_links(context, is_unreported);
+        links.into_iter().map(Finding::Unreachable).collect()
     }
 
     /// Reports failed connections to addresses that may be wrong, or may be a known server's other address.
@@ -532,7 +531,7 @@ impl Collector<'_> {
             (_, Some(LossReason::Departed { error: Some(error), .. })) => Some(error.at),
             _ => None,
         };
-        let is_news = |quote: &Quote| Some(quote.at) != quoted;
+        let is_unreported = |quote: &Quote| Some(quote.at) != quoted;
         // The error with which a server stopped is quoted there, unless it was the leader and shut down.
         let is_running = |quote: &&Quote| {
             let is_former_leader = self.reported_departure(quote.server).is_some();
@@ -540,8 +539,10 @@ impl Collector<'_> {
             !context.down.contains(&quote.server) || quoted(context, quote.server).is_none()
         };
 
-        let disks =
-            sources.iter().flat_map(|symptoms| symptoms.disks.values()).filter(|(_, quote)| is_news(quote));
+        let disks = sources
+            .iter()
+            .flat_map(|symptoms| symptoms.disks.values())
+            .filter(|(_, quote)| is_unreported(quote));
         let disk = disks.clone().max_by_key(|(_, quote)| quote.at).map(|(fault, quote)| {
             let alike = disks.filter(|(other, _)| other == fault).map(|(_, other)| other.server);
             let others = alike.filter(|other| *other != quote.server).collect();
@@ -549,7 +550,7 @@ impl Collector<'_> {
         });
 
         let stall = sources.iter().flat_map(|symptoms| symptoms.stalls.values()).max_by_key(|quote| quote.at);
-        let errors = self.current.errors.values().filter(|quote| is_news(quote)).filter(is_running);
+        let errors = self.current.errors.values().filter(|quote| is_unreported(quote)).filter(is_running);
         let error = errors.max_by_key(|quote| quote.at);
 
         let findings = [disk, stall.cloned().map(Finding::Stall), error.cloned().map(Finding::Error)];

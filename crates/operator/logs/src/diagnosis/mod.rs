@@ -184,7 +184,8 @@ fn leader_loss(
         State::Leader { leader, term, since, .. } => {
             let current = context.leaderships.last();
             let previous = context.leaderships.iter().rev().nth(1);
-            let previous = previous.filter(|previous| coverage::gap_after(context, previous, current).is_none());
+            let previous =
+                previous.filter(|previous| coverage::gap_after(context, previous, current).is_none());
             let loss = last.and_then(|outage| outage.leader_loss(context));
             let mut loss = loss.or_else(|| Some(by_own_account(previous?, since.at)))?;
 
@@ -201,10 +202,12 @@ fn leader_loss(
             (loss.leader != leader || has_reason).then_some(loss).filter(is_direct_predecessor)
         }
         // The unidentified leader may be the last known one, unless that has just logged its departure.
-        State::UnidentifiedLeader { at, .. } => Some(by_own_account(context.leaderships.last()?, at))
-            .filter(is_direct_predecessor).filter(|loss| {
- matches!(loss.reason, LossReason::Departed { at: left, .. } if context.between(left, at) < MINUTE)
-}),
+        State::UnidentifiedLeader { at, .. } => {
+            let has_just_left = |loss: &LeaderLoss| matches!(loss.reason, LossReason::Departed { at: left, .. } if context.between(left, at) < MINUTE);
+            Some(by_own_account(context.leaderships.last()?, at))
+                .filter(is_direct_predecessor)
+                .filter(has_just_left)
+        }
         // An election's winner that isn't in office yet has a predecessor too.
         State::LastSeen { doubt: Doubt::NotJoined, .. } => last?.leader_loss(context),
         State::LeaderWithoutQuorum { .. } | State::LastSeen { .. } => None,

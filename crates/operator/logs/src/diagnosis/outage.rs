@@ -57,7 +57,7 @@ impl<'a> Outage<'a> {
         let unidentified =
             inside.iter().rfind(|event| next.is_none() && event.kind == EventKind::FollowsUnidentified);
         let departed = previous
-            .and_then(|leadership| Some((leadership.leader, leadership.end?.0)))
+            .and_then(|leadership| leadership.end.map(|(at, _)| (leadership.leader, at)))
             .filter(|(_, at)| *at <= limit && unidentified.is_none_or(|event| event.position < *at));
         let recoveries = Recoveries::new(context, inside, departed);
         let searches = recoveries.unresolved_searches(inside);
@@ -208,8 +208,9 @@ impl<'a> Outage<'a> {
         // etcd also logs "lost leader" when it merely votes for someone else.
         let has_lost_contact =
             |search: &Search| search.has_timed_out || (search.lost.is_some() && search.has_campaigned());
-        let first = |is: &dyn Fn(&Search) -> bool| {
-            let found = followers().filter(|(_, search)| is(search)).min_by_key(|(_, search)| search.first);
+        let first = |matches: &dyn Fn(&Search) -> bool| {
+            let found =
+                followers().filter(|(_, search)| matches(search)).min_by_key(|(_, search)| search.first);
             found.map(|(server, search)| (*server, search.first))
         };
 

@@ -157,7 +157,7 @@ impl Symptoms {
             }
             EventKind::GrantedVote(candidate) | EventKind::GrantedPreVote(candidate) => {
                 self.restore_link(candidate, server);
-                self.rejections.retain(|key, _| (key.0, key.1) != (server, candidate));
+                self.rejections.retain(|&(by, of, _), _| (by, of) != (server, candidate));
                 if position >= self.votes_from {
                     self.grants.insert((candidate, server));
                     if matches!(kind, EventKind::GrantedVote(_)) {
@@ -180,7 +180,8 @@ impl Symptoms {
     fn add_search(&mut self, &Event { position, server, ref kind }: &Event) {
         if !self.searches.contains_key(&server) {
             // It had a leader until now, so it was right to reject candidates.
-            self.rejections.retain(|key, _| (key.0, key.2) != (server, Some(Rejection::HasLeader)));
+            self.rejections
+                .retain(|&(voter, _, reason), _| (voter, reason) != (server, Some(Rejection::HasLeader)));
         }
 
         let search = self.searches.entry(server).or_insert(Search { first: position, ..Search::default() });
@@ -286,7 +287,8 @@ impl Symptoms {
 
         let from = if reason == Some(Rejection::HasLeader) { self.leaderless_from } else { self.votes_from };
         if position >= from {
-            self.rejections.entry(key).or_insert((position, position)).1 = position;
+            let (_, last) = self.rejections.entry(key).or_insert((position, position));
+            *last = position;
         }
     }
 
@@ -362,6 +364,7 @@ impl Symptoms {
 
         let mut groups: Vec<BrokenLinks> = groups.into_values().collect();
         groups.sort_by_key(|group| group.from.first().copied());
+        // As in `add_symptom`, a specific error makes the vague ones redundant.
         for errors in groups.iter_mut().flat_map(|group| group.errors.values_mut()) {
             if errors.first().is_some_and(|best| best.kind < LinkErrorKind::Unrecognised) {
                 errors.retain(|error| error.kind < LinkErrorKind::Unrecognised);
@@ -374,7 +377,7 @@ impl Symptoms {
     /// Returns each rejection once. A candidate logs it without the reason that the voter's log gives.
     pub(super) fn distinct_rejections(&self) -> impl Iterator<Item = (RejectionKey, (Position, Position))> {
         let has_reason = |voter: NodeId, candidate: NodeId| {
-            self.rejections.keys().any(|key| (key.0, key.1) == (voter, candidate) && key.2.is_some())
+            self.rejections.keys().any(|&(by, of, reason)| (by, of) == (voter, candidate) && reason.is_some())
         };
         let all = self.rejections.iter().map(|(key, lines)| (*key, *lines));
         all.filter(move |((voter, candidate, reason), _)| reason.is_some() || !has_reason(*voter, *candidate))

@@ -25,8 +25,8 @@ enum Cause {
 
 fn sends(message: &Message) -> Cause {
     let after = message.after.map(|after| after.index);
-    let what = [message.term, after, message.match_index, message.granted.map(u64::from)];
-    Cause::Sends(message.kind, message.from, message.to, what)
+    let contents = [message.term, after, message.match_index, message.granted.map(u64::from)];
+    Cause::Sends(message.kind, message.from, message.to, contents)
 }
 
 /// Returns the events in a line that other lines may depend on.
@@ -35,7 +35,7 @@ fn effects(line: &Line) -> [Option<Cause>; 4] {
     let term_as = |role| line.term.filter(|_| line.role == Some(role));
     // A text log also mentions an old vote whenever it rejects another candidate.
     let vote = line.voted_for.flatten().filter(|_| !line.is_sparse || line.message.is_some());
-    let vote = vote.zip(line.term).map(|(whom, term)| Cause::Votes(server, whom, term));
+    let vote = vote.zip(line.term).map(|(candidate, term)| Cause::Votes(server, candidate, term));
     let starts_election = term_as(Role::Candidate).map(|term| Cause::Campaigns(server, term));
 
     [
@@ -49,13 +49,13 @@ fn effects(line: &Line) -> [Option<Cause>; 4] {
 /// Returns the events that must precede a line.
 fn prerequisites(line: &Line) -> [Option<Cause>; 3] {
     let message = line.received().filter(|message| message.from != message.to);
-    let act = message.and_then(|&Message { kind, from, to, term, granted, .. }| match kind {
+    let implied = message.and_then(|&Message { kind, from, to, term, granted, .. }| match kind {
         Kind::RequestVote => Some(Cause::Campaigns(from, term?)),
         Kind::RequestVoteReply if granted == Some(true) => Some(Cause::Votes(from, to, term?)),
         Kind::AppendEntries | Kind::InstallSnapshot => Some(Cause::Leads(from, term?)),
         _ => None,
     });
-    [message.map(sends), act, line.leader.zip(line.term).map(|(leader, term)| Cause::Leads(leader, term))]
+    [message.map(sends), implied, line.leader.zip(line.term).map(|(leader, term)| Cause::Leads(leader, term))]
 }
 
 /// Returns the pairs of lines in different streams that must be in order.
@@ -64,10 +64,11 @@ pub(super) fn constraints(streams: &[Vec<Line>]) -> Vec<Constraint> {
     let all = || (0..streams.len()).flat_map(|stream| (0..streams[stream].len()).map(move |n| (stream, n)));
     // If an event is logged more than once, only its first occurrence is certain to come first.
     let mut first: BTreeMap<Cause, LineIndex> = BTreeMap::new();
-    for at in all() {
+    for at @ (stream, _) in all() {
         for cause in effects(line(at)).into_iter().flatten() {
             let known = first.entry(cause).or_insert(at);
-            if known.0 != at.0 && line(at).at < line(*known).at {
+            let (known_stream, _) = *known;
+            if known_stream != stream && line(at).at < line(*known).at {
                 *known = at;
             }
         }
@@ -79,7 +80,7 @@ pub(super) fn constraints(streams: &[Vec<Line>]) -> Vec<Constraint> {
         found.extend(causes.map(|cause| (*cause, at)));
     }
 
-    found.retain(|(cause, effect)| cause.0 != effect.0);
+    found.retain(|((cause_stream, _), (effect_stream, _))| cause_stream != effect_stream);
     found
 }
 

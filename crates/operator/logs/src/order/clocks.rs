@@ -102,6 +102,7 @@ impl Clocks {
         let is_uncertain =
             shifts.iter().zip(&matched).any(|(shift, matched)| shift.saturating_sub(*matched) > TOLERANCE);
 
+        // The shifts are relative so far. Anchor them at the median, so that most clocks stay as they are.
         let writers: BTreeSet<usize> = streams.iter().flatten().map(|line| line.server.slot()).collect();
         let mut sorted: Vec<i64> = writers.iter().map(|writer| shifts[clock_of[*writer]]).collect();
         sorted.sort_unstable();

@@ -92,12 +92,14 @@ pub(crate) fn merge(files: Vec<Vec<Line>>, servers: usize) -> Ordered {
             // With no timestamps at all, advance through the files at the same relative pace.
             None => i64::try_from(next[stream] * 1_000_000 / lengths[stream].max(1)).unwrap_or(i64::MAX),
         };
-        let is_done = |cause: &LineIndex| next[cause.0] > cause.1;
+        let is_done = |&(stream, index): &LineIndex| next[stream] > index;
         let heads = rest.iter_mut().enumerate().filter_map(|(stream, lines)| {
             let line = lines.peek()?;
             let location @ Location { file, .. } = line.location;
-            let waits = waits.get(&(stream, next[stream])).is_some_and(|causes| !causes.iter().all(is_done));
-            Some((waits, due(stream, line), ranks[file], location, stream))
+            let is_blocked =
+                waits.get(&(stream, next[stream])).is_some_and(|causes| !causes.iter().all(is_done));
+            // The smallest key goes next, so a blocked line is only taken if every stream is blocked.
+            Some((is_blocked, due(stream, line), ranks[file], location, stream))
         });
 
         let Some((_, due, .., stream)) = heads.min() else { break };

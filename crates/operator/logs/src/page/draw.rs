@@ -110,6 +110,7 @@ fn node(observed: &Observed, id: NodeId, server: &Server, log: LogSpan) -> NodeF
     };
     let up = !server.is_down && !server.has_vanished;
     let role = server.role.filter(|_| !server.is_silent);
+    let (kind, _) = role_kind(role.filter(|_| up));
 
     NodeFrame {
         id: id.0,
@@ -118,7 +119,7 @@ fn node(observed: &Observed, id: NodeId, server: &Server, log: LogSpan) -> NodeF
         term: TermView(server.term.map(term)),
         hue: hue(server.term),
         role: if up { role_words(role.map_or("Unknown", Role::name)) } else { down.into() },
-        kind: role_kind(role.filter(|_| up)).0,
+        kind,
         sealed: server.is_down && server.is_sealed,
         silent: server.has_vanished,
         voted_for: server.vote.map(|node| node.to_string()),
@@ -152,6 +153,7 @@ fn cells(server: &Server, log: LogSpan) -> Vec<CellView> {
             ..CellView::default()
         }
     };
+
     indexes.map(cell).collect()
 }
 

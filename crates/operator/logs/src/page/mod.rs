@@ -243,7 +243,8 @@ impl Playback for Recording {
     fn why(&self, about: &str) -> Result<WhyView, String> {
         let entry = || {
             let (server, index) = about.strip_suffix(']')?.split_once(".log[")?;
-            let server = self.cluster.iter().zip(1..).find(|(_, number)| format!("n{number}") == server)?.0;
+            let (server, _) =
+                self.cluster.iter().zip(1..).find(|(_, number)| format!("n{number}") == server)?;
             server.log.entries.get(&index.parse().ok()?)
         };
         let known = entry().ok_or_else(|| format!("these logs don't show where {about} came from"))?;

@@ -64,7 +64,8 @@ impl Axis<'_> {
             let lane = line.server.slot();
             let change = apply(&mut cluster, observed, position);
             for (lane, now) in cluster.iter().map(lane_state).enumerate() {
-                if now != open[lane].1 {
+                let (_, before) = open[lane];
+                if now != before {
                     add_lane(window, lane, replace(&mut open[lane], (at, now)), at);
                 }
             }
@@ -133,8 +134,9 @@ impl Axis<'_> {
 type LaneState = Option<(u64, u64, bool)>;
 
 fn lane_state(server: &Server) -> LaneState {
-    (server.is_observed && (server.has_vanished || !server.is_silent))
-        .then(|| (server.term.unwrap_or(0), role_kind(server.role).1, server.is_down || server.has_vanished))
+    let (_, role) = role_kind(server.role);
+    let is_known = server.is_observed && (server.has_vanished || !server.is_silent);
+    is_known.then(|| (server.term.unwrap_or(0), role, server.is_down || server.has_vanished))
 }
 
 fn add_lane(window: &mut Window, lane: usize, (from, state): (u64, LaneState), to: u64) {

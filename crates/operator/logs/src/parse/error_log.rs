@@ -164,10 +164,11 @@ impl RecentErrors {
                 let own_time = unwrapped.at.or_else(|| files::time::within(&entry.text));
                 let reference =
                     if own_time.is_some() { entry.previous_time.or(last_time) } else { entry.previous_time };
+                let (at, _) = files::time::following(reference, own_time);
                 errors.push(ErrorLine {
                     location: entry.location,
                     source: unwrapped.source.as_deref().map_or(buffer.heading, &mut *source_of),
-                    at: files::time::following(reference, own_time).0.map(|time| time.micros),
+                    at: at.map(|time| time.micros),
                     severity: entry.severity,
                     text: quote::verbatim(&entry.text),
                     signature: signature(&unwrapped.text),

@@ -3,7 +3,7 @@
 
 use super::Parsed;
 use super::etcd_events::kind;
-use super::fields::{field, number, token};
+use super::fields::{field, number, text_after, token};
 use super::finder::Finder;
 use crate::line::{
     Direction, EntryId, Ineligibility, Kind, Lifecycle, Line, Location, Members, Message, Rejection, Role,
@@ -109,7 +109,7 @@ impl Parser<'_> {
             None => {
                 let before = before.trim_end();
                 let before = match before.strip_suffix(']') {
-                    Some(inside) => inside.rsplit_once('[')?.0.trim_end(),
+                    Some(inside) => inside.rsplit_once('[').map(|(id, _)| id.trim_end())?,
                     None => before,
                 };
                 before.rsplit(|c: char| !c.is_ascii_alphanumeric()).next()?
@@ -159,8 +159,8 @@ fn vote(parser: &mut Parser) -> Option<Vec<Line>> {
     message.term = (!has_lease).then_some(at_term);
 
     let both = message.after.zip(line.last);
-    let is_older = both.is_some_and(|(theirs, own)| (theirs.term, theirs.index) < (own.term, own.index));
-    let why = if is_older { Rejection::StaleLog } else { Rejection::HasVoted };
+    let is_stale = both.is_some_and(|(theirs, own)| (theirs.term, theirs.index) < (own.term, own.index));
+    let why = if is_stale { Rejection::StaleLog } else { Rejection::HasVoted };
     line.rejection = (!granted).then_some(if has_lease { Rejection::HasLeader } else { why });
     line.message = Some((Direction::Received, message));
 
@@ -212,7 +212,8 @@ fn vote_requests(parser: &mut Parser) -> Option<Vec<Line>> {
     let term = field(text, "log_term").and_then(number);
     line.last = index.map(|index| EntryId { index, term });
 
-    let others = text.split_once("to=\"[").or(text.split_once("to: ["))?.1.split(']').next()?.split(", ");
+    let (_, recipients) = text.split_once("to=\"[").or(text.split_once("to: ["))?;
+    let others = recipients.split(']').next()?.split(", ");
     others.map(|name| Some(with_request(line.clone(), kind, parser.server(name)?))).collect()
 }
 
@@ -246,7 +247,8 @@ fn vote_reply(parser: &mut Parser) -> Option<Vec<Line>> {
             let kind = kind_of_vote(name, Kind::RequestVoteReply)?;
             let rejected = rest.strip_prefix("rejection ");
             let rest = rejected.unwrap_or(rest).strip_prefix("from ")?;
-            (before, kind, token(rest), rejected.is_none(), rest.split_once("at term ")?.1)
+            let (_, term) = rest.split_once("at term ")?;
+            (before, kind, token(rest), rejected.is_none(), term)
         };
 
     let mut line = parser.line(before)?;
@@ -276,8 +278,7 @@ fn higher_term(parser: &mut Parser) -> Option<Vec<Line>> {
 
     let mut line = parser.line(before)?;
     let mut message = Message::new(kind, parser.server(token(rest))?, line.server);
-    message.term =
-        field(text, "message_term").or_else(|| Some(rest.split_once("[term: ")?.1)).and_then(number);
+    message.term = field(text, "message_term").or_else(|| text_after(rest, "[term: ")).and_then(number);
     line.message = Some((Direction::Received, message));
     line.shows_prior_state = true;
     Some(vec![line])
@@ -291,8 +292,8 @@ fn leader(parser: &mut Parser) -> Option<Vec<Line>> {
     let leader = leaders.rsplit(' ').next()?;
 
     let mut line = parser.line(before)?;
-    (line.leader, line.term) =
-        (Some(parser.server(token(leader))?), term.get("erm ".len()..).and_then(number));
+    line.leader = Some(parser.server(token(leader))?);
+    line.term = term.get("erm ".len()..).and_then(number);
     line.role = (line.leader == Some(line.server)).then_some(Role::Leader);
     Some(vec![line])
 }
@@ -316,7 +317,8 @@ fn members(parser: &mut Parser) -> Option<Vec<Line>> {
     let mut members = Members::new();
     if let Some((_, rest)) = rest.split_once("voters=") {
         for group in rest.split(" learners").next()?.split("&&") {
-            let inside = group.split_once('(')?.1.split(')').next()?;
+            let (_, inside) = group.split_once('(')?;
+            let inside = inside.split(')').next()?;
             // This is the only line in which the library prints IDs in decimal.
             let numbers = inside.split_whitespace().filter_map(|number| number.parse::<u64>().ok());
             let found = numbers.filter_map(|number| parser.server(&format!("{number:x}"))).collect();
@@ -345,7 +347,7 @@ fn started(parser: &mut Parser) -> Option<Vec<Line>> {
     let is_rust = rest.starts_with([']', '"']) || field(parser.text, "raft_id").is_some();
     let mut line = if is_rust { parser.line("")? } else { parser.line(token(rest.trim_start()))? };
 
-    let value = |name: &str| number(rest.split_once(name)?.1.trim_start_matches(['"', ':', '=', ' ']));
+    let value = |name: &str| number(text_after(rest, name)?.trim_start_matches(['"', ':', '=', ' ']));
     line.lifecycle = Some(Lifecycle::Started);
     line.term = value(if is_rust { "[term" } else { " term" });
     line.commit = value("commit");
@@ -386,6 +388,7 @@ fn other_event(parser: &mut Parser) -> Option<Vec<Line>> {
 /// Parses the last `[logterm: 2, index: 7` in the text.
 fn last_entry(text: &str) -> Option<EntryId> {
     let (_, rest) = text.rsplit_once("[logterm: ")?;
-    let index = number(rest.split_once("index: ")?.1)?;
+    let (_, index) = rest.split_once("index: ")?;
+    let index = number(index)?;
     Some(EntryId { index, term: number(rest) })
 }

@@ -11,15 +11,20 @@ pub(super) fn number(text: &str) -> Option<u64> {
     token(text).parse().ok()
 }
 
+/// Returns the text after the first occurrence of a phrase.
+pub(super) fn text_after<'a>(text: &'a str, phrase: &str) -> Option<&'a str> {
+    text.split_once(phrase).map(|(_, rest)| rest)
+}
+
 /// Returns the first word of a field's value, as in `[raft_id=3]`, `raft_id: 3` or `raft_id=3`.
 pub(super) fn field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
-    let rest = after(text, name)?;
+    let rest = after_name(text, name)?;
     Some(token(rest.trim_start_matches('"'))).filter(|value| !value.is_empty())
 }
 
 /// Returns a field's whole value, up to the next space or the closing quote.
 pub(super) fn text_field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
-    let rest = after(text, name)?;
+    let rest = after_name(text, name)?;
     let value = match rest.strip_prefix('"') {
         Some(quoted) => quoted.split('"').next(),
         None => rest.split([' ', ']', ',']).next(),
@@ -28,7 +33,7 @@ pub(super) fn text_field<'a>(text: &'a str, name: &str) -> Option<&'a str> {
 }
 
 /// Returns the text after the last occurrence of a field's name.
-fn after<'a>(text: &'a str, name: &str) -> Option<&'a str> {
+fn after_name<'a>(text: &'a str, name: &str) -> Option<&'a str> {
     text.contains(name).then_some(())?; // much faster than `match_indices`
     let starts = text.match_indices(name).filter(|(at, _)| {
         let before = text[..*at].chars().next_back();

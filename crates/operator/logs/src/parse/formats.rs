@@ -100,7 +100,8 @@ pub(super) fn is_ignorable(text: &str) -> bool {
 pub(super) fn group_name<'a>(text: &'a str, vocabulary: Option<&Vocabulary>) -> Option<&'a str> {
     let range = || {
         let node_tag = ["[n", ",n"].into_iter().find(|tag| text.contains(tag))?;
-        let tags = text.split_once(node_tag)?.1.split(']').next()?.split([',', '/']);
+        let (_, tags) = text.split_once(node_tag)?;
+        let tags = tags.split(']').next()?.split([',', '/']);
         tags.filter_map(|tag| tag.strip_prefix('r')).find(|range| range.parse::<u64>().is_ok())
     };
 

@@ -8,7 +8,7 @@
 //! a pre-vote, so it doesn't imply that the server voted for itself.
 
 use super::Parsed;
-use super::fields::{field, number, text_field};
+use super::fields::{field, number, text_after, text_field};
 use super::finder::Finder;
 use crate::line::{Direction, Kind, Lifecycle, Line, Location, Message, Role, Symptom};
 use crate::names::Names;
@@ -78,7 +78,8 @@ pub(super) fn members_as_addresses<'a>(text: &'a str, names: &mut Names) -> Cow<
 impl<'a> Parser<'a> {
     /// Returns the address in `Node at 10.0.0.1:8300 [Leader]`, unless it's a wildcard address.
     fn own_address(&self) -> Option<&'a str> {
-        let (address, _) = self.text.split_once("Node at ")?.1.split_once(" [")?;
+        let (_, rest) = self.text.split_once("Node at ")?;
+        let (address, _) = rest.split_once(" [")?;
         (!["[::]:", "0.0.0.0:", ":"].iter().any(|wildcard| address.starts_with(wildcard))).then_some(address)
     }
 
@@ -93,7 +94,7 @@ impl<'a> Parser<'a> {
 
     /// Parses `term=3`, `in term 3` or `for same term: 3`.
     fn term(&self) -> Option<u64> {
-        let in_prose = || Some(self.rest.split_once("term")?.1.trim_start_matches([':', ' ']));
+        let in_prose = || Some(text_after(self.rest, "term")?.trim_start_matches([':', ' ']));
         field(self.text, "term").or_else(in_prose).and_then(number)
     }
 
@@ -103,7 +104,7 @@ impl<'a> Parser<'a> {
         let mut line = self.line()?;
         let mut members = Vec::new();
         for member in self.text.split("{Suffrage:").skip(1) {
-            let value = |key: &str| member.split_once(key)?.1.split([' ', '}']).next();
+            let value = |key: &str| text_after(member, key)?.split([' ', '}']).next();
             if let (Some(id), Some(address)) = (value("ID:"), value("Address:")) {
                 self.names.add_member(id, address);
                 let server = self.names.server(address)?;
@@ -138,7 +139,7 @@ fn became_follower(parser: &mut Parser) -> Event {
     if let Some((id, address)) = text_field(text, "leader-id").zip(leader_address) {
         parser.names.add_member(id, address);
     }
-    let old_format = || rest.split_once("(Leader: \"")?.1.split('"').next();
+    let old_format = || text_after(rest, "(Leader: \"")?.split('"').next();
     let leader = leader_address.or_else(|| text_field(text, "leader")).or_else(old_format);
     line.leader = leader.filter(|id| !id.is_empty()).map(|id| parser.names.server(id)).transpose()?;
     Ok(Some(line))

@@ -277,28 +277,28 @@ impl Logs {
         ))
     }
 
-    fn line(&mut self, number: usize, own: &str) {
+    fn line(&mut self, number: usize, raw: &str) {
         let number = number + self.parts.last().map_or(0, |part| part.after.line);
         let location = Location { file: self.files.len() - 1, line: number };
         self.file.lines = number;
-        self.has_text = self.has_text || !own.trim().is_empty();
-        if own.starts_with(|c: char| !c.is_whitespace()) || files::time::leading(own).0.is_some() {
-            own.clone_into(&mut self.file.last_line);
+        self.has_text = self.has_text || !raw.trim().is_empty();
+        if raw.starts_with(|c: char| !c.is_whitespace()) || files::time::leading_time(raw).is_some() {
+            raw.clone_into(&mut self.file.last_line);
         }
 
-        if ends_with_level(own) {
-            self.file.unfinished = Some(own.trim_end().to_owned());
+        if ends_with_level(raw) {
+            self.file.unfinished = Some(raw.trim_end().to_owned());
             return;
         }
-        let joined = self.file.unfinished.take().and_then(|start| join(start, own));
-        let text = joined.as_deref().unwrap_or(own);
+        let joined = self.file.unfinished.take().and_then(|start| join(start, raw));
+        let text = joined.as_deref().unwrap_or(raw);
 
         if (number <= HEAD || text.ends_with("<=="))
             && let Some(name) = fields::heading(text)
         {
             self.file.heading = self.source(name);
         }
-        if let Some((source, at)) = self.file.stops.survivor(own, self.file.heading, &self.sources) {
+        if let Some((source, at)) = self.file.stops.survivor(raw, self.file.heading, &self.sources) {
             self.survivors.insert((location.file, source), at);
         }
         if number <= HEAD {
@@ -307,15 +307,12 @@ impl Logs {
 
         let scan = scan::scan(text);
         // A stack frame names a class such as `Leader`, but says nothing about the server's current role.
-        if own.trim_start().starts_with("at ") && (own.contains(".java:") || own.ends_with("(Native Method)"))
+        if raw.trim_start().starts_with("at ") && (raw.contains(".java:") || raw.ends_with("(Native Method)"))
         {
             return;
         }
 
-        if scan.has_exception
-            && joined.is_none()
-            && (is_continuation(own) || files::time::leading(own).1.starts_with("java."))
-        {
+        if scan.has_exception && joined.is_none() && (is_continuation(raw) || starts_with_java_class(raw)) {
             for name in [self.file.group.as_str(), ""] {
                 let is_retained =
                     self.groups.get_mut(name).is_some_and(|group| group.add_exception(location, text));
@@ -327,7 +324,7 @@ impl Logs {
         let CurrentFile { errors, heading, at, .. } = &mut self.file;
         errors.add(&error_log::RawLine {
             location,
-            text: own,
+            text: raw,
             scan,
             is_recognised,
             heading: *heading,
@@ -525,6 +522,12 @@ fn join(start: String, next: &str) -> Option<String> {
 /// Returns true if a line doesn't look like the start of a log entry.
 fn is_continuation(text: &str) -> bool {
     !text.contains("{\"") && !has_time(text)
+}
+
+/// Returns true if the text after a line's timestamp starts with a class such as `java.net.ConnectException`.
+fn starts_with_java_class(text: &str) -> bool {
+    let (_, message) = files::time::leading(text);
+    message.starts_with("java.")
 }
 
 fn has_time(text: &str) -> bool {

@@ -1,5 +1,7 @@
 //! Extracts the length of a stall from the line that reports it, so that the planner can use it.
 
+use super::fields::text_after;
+
 /// The text that precedes the length, and the planner's name for the system that logs it.
 const PREFIXES: [(&str, &str); 6] = [
     ("exceeded-duration", "etcd"),
@@ -12,7 +14,7 @@ const PREFIXES: [(&str, &str); 6] = [
 
 /// Returns the length in microseconds, and the system.
 pub(super) fn pause(text: &str) -> Option<(u64, &'static str)> {
-    PREFIXES.iter().find_map(|(prefix, system)| Some((duration(text.split_once(prefix)?.1)?, *system)))
+    PREFIXES.iter().find_map(|(prefix, system)| Some((duration(text_after(text, prefix)?)?, *system)))
 }
 
 /// Parses the first duration in the text, such as `289.6ms` or `1.2s`.

@@ -54,7 +54,8 @@ impl Vocabulary {
     /// Returns the name of the Raft group that a line is about.
     pub(super) fn group_name<'a>(&self, text: &'a str) -> Option<&'a str> {
         self.group.iter().filter(|(before, _)| text.contains(before)).find_map(|(before, after)| {
-            let name = text.split_once(before)?.1.split_once(after)?.0;
+            let (_, rest) = text.split_once(before)?;
+            let (name, _) = rest.split_once(after)?;
             let is_quoted = after.starts_with('\'');
             ((1..=90).contains(&name.len()) && (is_quoted || !name.contains(' '))).then_some(name)
         })
@@ -67,7 +68,11 @@ static ROWS: LazyLock<Finder<(usize, Option<Program>, &Row)>> = LazyLock::new(||
     let vocabularies = VOCABULARIES.into_iter().chain([&*UNMARKED]);
     let rows =
         vocabularies.flat_map(|vocabulary| vocabulary.rows.iter().map(|row| (vocabulary.program, row)));
-    Finder::new(rows.enumerate().map(|(rank, (program, row))| (pattern::key(row.0), (rank, program, row))))
+    let keyed = |(rank, (program, row)): (usize, (_, &'static Row))| {
+        let (pattern, _) = row;
+        (pattern::key(pattern), (rank, program, row))
+    };
+    Finder::new(rows.enumerate().map(keyed))
 });
 
 /// Finds the first of a vocabulary's phrases in a line, or else the first unmarked phrase.
@@ -126,7 +131,8 @@ pub(super) fn parse(vocabulary: &Vocabulary, text: &str, location: Location, nam
 
 /// Returns the epoch in which a ZooKeeper server starts to lead. It's the upper half of its first zxid.
 fn epoch(text: &str) -> Option<u64> {
-    let zxid = u64::from_str_radix(fields::token(text.split_once(EPOCH)?.1), 16).ok()?;
+    let (_, rest) = text.split_once(EPOCH)?;
+    let zxid = u64::from_str_radix(fields::token(rest), 16).ok()?;
     Some(zxid >> u32::BITS)
 }
 
@@ -134,6 +140,7 @@ fn epoch(text: &str) -> Option<u64> {
 fn record_addresses(text: &str, names: &mut Names) {
     for pattern in ADDRESSES {
         let mut rest = &text[..text.floor_char_boundary(MAX_LENGTH)];
+        // `#` captures any number as a term. In these patterns it's the port.
         while let Some(Match { servers, term: port, start }) = pattern::find(pattern, rest) {
             let id = servers[0];
             let host = servers[1];

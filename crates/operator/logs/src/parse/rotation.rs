@@ -82,7 +82,7 @@ impl Previews {
 
 /// Returns a line's outermost timestamp. Unlike an inner one, it has the same format in every line.
 pub(super) fn outer_time(text: &str) -> Option<i64> {
-    files::time::leading(text).0.or_else(|| formats::unwrap(text, &mut drop).at).map(|time| time.micros)
+    files::time::leading_time(text).or_else(|| formats::unwrap(text, &mut drop).at).map(|time| time.micros)
 }
 
 fn first_time(beginning: &[u8]) -> Option<i64> {

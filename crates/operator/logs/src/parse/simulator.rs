@@ -15,8 +15,8 @@ pub(super) fn parse(
     location: Location,
     names: &mut Names,
 ) -> Result<Option<Vec<Line>>, ParseError> {
-    let Some((at, own, what)) = parts(text) else { return Ok(None) };
-    let mut lines = event(own, what, location, names)?;
+    let Some((at, own, description)) = parts(text) else { return Ok(None) };
+    let mut lines = event(own, description, location, names)?;
     lines.iter_mut().for_each(|line| line.at = Some(at));
     Ok(Some(lines))
 }
@@ -31,17 +31,17 @@ fn parts(text: &str) -> Option<(i64, &str, &str)> {
     let (number, rest) = text.trim_start().split_once(' ')?;
     number.parse::<u32>().ok()?;
     let (time, rest) = rest.trim_start().split_once(' ')?;
-    let (own, what) = rest.trim_start().split_once(' ')?;
+    let (own, description) = rest.trim_start().split_once(' ')?;
     let (count, scale) = time.strip_suffix("ms").zip(Some(1000)).or(time.strip_suffix('s').zip(Some(1)))?;
-    Some((files::time::seconds(count)? / scale, own, what.trim_start()))
+    Some((files::time::seconds(count)? / scale, own, description.trim_start()))
 }
 
 /// Parses an event at an endpoint. Returns one line for each server that it changes.
-pub(super) fn event(own: &str, what: &str, location: Location, names: &mut Names) -> Parsed {
+pub(super) fn event(own: &str, description: &str, location: Location, names: &mut Names) -> Parsed {
     let mut event = Event { location, names, lines: BTreeMap::new(), sent: Vec::new() };
     let own = event.server(own)?;
 
-    let (happened, changes) = what.rsplit_once(" -> ").unwrap_or((what, ""));
+    let (happened, changes) = description.rsplit_once(" -> ").unwrap_or((description, ""));
     if happened.starts_with("refused ") {
         return Ok(Vec::new());
     }
@@ -178,8 +178,8 @@ impl Event<'_> {
         }
     }
 
-    fn send(&mut self, from: NodeId, what: &str) -> Result<(), ParseError> {
-        let (kind, receivers) = what.split_once(" to ").unwrap_or_default();
+    fn send(&mut self, from: NodeId, description: &str) -> Result<(), ParseError> {
+        let (kind, receivers) = description.split_once(" to ").unwrap_or_default();
         let Some(kind) = Kind::named(kind) else { return Ok(()) };
         for to in receivers.split(' ') {
             if let Some(to) = self.server(to)? {

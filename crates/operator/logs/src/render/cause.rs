@@ -181,6 +181,7 @@ impl Writer<'_> {
             }
             Ineligibility::NoQuorum => return format!("{} {cannot} reach a quorum", self.all(servers)),
         };
+
         format!(
             "{} {problem}, so {} {cannot} start an election",
             self.all(servers),

@@ -50,7 +50,7 @@ pub(crate) struct ServerNames {
 struct Name {
     text: String,
     /// The name without any words around it.
-    bare: String,
+    plain_text: String,
     /// True if it's copied from the logs, and so must not be capitalised.
     is_verbatim: bool,
 }
@@ -76,13 +76,13 @@ impl ServerNames {
                 _ => (id.clone(), true),
             };
 
-            let bare = if *is_file_name && !is_verbatim {
+            let plain_text = if *is_file_name && !is_verbatim {
                 id.rsplit(['/', '\\']).next().unwrap_or(id)
             } else {
                 &text
             };
             Name {
-                bare: bare.replace(char::is_control, " "),
+                plain_text: plain_text.replace(char::is_control, " "),
                 text: text.replace(char::is_control, " "),
                 is_verbatim,
             }
@@ -101,7 +101,9 @@ impl ServerNames {
     /// Returns names that fit in the picture, shortened in the first way that keeps them distinct.
     pub(crate) fn labels(&self) -> Vec<String> {
         let shortened = |shorten: &fn(&str) -> String| {
-            let label = |name: &Name| if fits(&name.bare) { name.bare.clone() } else { shorten(&name.bare) };
+            let label = |name: &Name| {
+                if fits(&name.plain_text) { name.plain_text.clone() } else { shorten(&name.plain_text) }
+            };
             self.names.iter().map(label).collect::<Vec<String>>()
         };
         let is_usable = |labels: &Vec<String>| {

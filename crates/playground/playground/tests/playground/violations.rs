@@ -9,7 +9,8 @@ use playground::{FrameLimits, Run, WhyStep};
 use protocols::PROTOCOLS;
 use std::fmt::Write;
 
-const FOLDERS: [&str; 4] = ["tests/counterexamples", "www/content/starts", "www/playground/modes/drop", "www/lessons"];
+const FOLDERS: [&str; 4] =
+    ["tests/counterexamples", "www/content/starts", "www/playground/modes/drop", "www/lessons"];
 
 /// Opens a scenario at the end of its script.
 fn played(text: &str) -> Box<dyn Run> {
