@@ -2,7 +2,7 @@
 
 use crate::examples;
 use crate::input::{is_file, not_a_lesson, not_a_link, read};
-use crate::output::{print_json, print_words};
+use crate::output::{print_json, print_prose};
 use playground::{Comparison, ComparisonSession, GapView};
 use protocols::PROTOCOLS;
 
@@ -35,7 +35,7 @@ pub(crate) fn compare(arguments: &Arguments) -> Result<bool, String> {
     if arguments.json {
         print_json(serde_json::to_string_pretty(comparison));
     } else {
-        print_words(&format_text(comparison));
+        print_prose(&format_text(comparison));
     }
     Ok(true)
 }

@@ -1,8 +1,8 @@
 //! `consensus history`: checks whether a client history is linearizable.
 
 use crate::examples;
-use crate::input::{pieces, way_on};
-use crate::output::{print_stderr, print_words};
+use crate::input::{read_chunks, redirection};
+use crate::output::{print_prose, print_stderr};
 use crate::progress::Progress;
 use files::Kind;
 use histories::{BUDGET, History, Judgement, MAX_BYTES, Reading, too_large};
@@ -51,7 +51,7 @@ pub(crate) fn history(arguments: &Arguments) -> Result<ExitCode, String> {
     let report = history.report();
     drop(progress);
 
-    print_words(&report.text);
+    print_prose(&report.text);
     match &report.first {
         Some(_) if report.in_use => {
             print_stderr("other keys seem to have had different initial values; try --in-use")
@@ -82,7 +82,7 @@ fn read(file: &str) -> Result<History, String> {
     let mut reading = Reading::default();
     let mut beginning = Vec::new();
     let with_file_name = |why: String| format!("{file}: {why}");
-    let read = pieces(file, &mut |bytes| {
+    let read = read_chunks(file, &mut |bytes| {
         if beginning.is_empty() {
             beginning = bytes.to_vec();
         }
@@ -90,7 +90,7 @@ fn read(file: &str) -> Result<History, String> {
     });
 
     read.and_then(|()| reading.end().map_err(with_file_name)).map_err(|why| {
-        if beginning.is_empty() { why } else { way_on(file, &beginning, Kind::History).unwrap_or(why) }
+        if beginning.is_empty() { why } else { redirection(file, &beginning, Kind::History).unwrap_or(why) }
     })
 }
 

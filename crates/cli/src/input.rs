@@ -54,7 +54,7 @@ pub(crate) fn not_a_link(what: &str, error: String) -> String {
 pub(crate) fn read(file: &str) -> Result<String, String> {
     match read_text(file)? {
         (Kind::Scenario | Kind::Other, text) => Ok(text),
-        (kind, _) => Err(format!("{}: {}", name_of(file), kind.way_on(file).unwrap_or_default())),
+        (kind, _) => Err(format!("{}: {}", name_of(file), kind.redirection(file).unwrap_or_default())),
     }
 }
 
@@ -70,8 +70,8 @@ pub(crate) fn name_of(file: &str) -> &str {
 pub(crate) fn read_text(file: &str) -> Result<(Kind, String), String> {
     let name = name_of(file);
     let mut bytes = Vec::new();
-    pieces(file, &mut |piece| {
-        bytes.extend_from_slice(piece);
+    read_chunks(file, &mut |chunk| {
+        bytes.extend_from_slice(chunk);
         let is_small = bytes.len() as u64 <= MAX_BYTES;
         if is_small {
             Ok(())
@@ -97,7 +97,10 @@ const CHUNK_SIZE: usize = 256 * 1024;
 ///
 /// # Errors
 /// Fails if the file can't be read or `take` returns an error.
-pub(crate) fn pieces(file: &str, take: &mut dyn FnMut(&[u8]) -> Result<(), String>) -> Result<(), String> {
+pub(crate) fn read_chunks(
+    file: &str,
+    take: &mut dyn FnMut(&[u8]) -> Result<(), String>,
+) -> Result<(), String> {
     let name = name_of(file);
     let describe = |error: std::io::Error| match error.kind() {
         std::io::ErrorKind::IsADirectory => {
@@ -112,11 +115,11 @@ pub(crate) fn pieces(file: &str, take: &mut dyn FnMut(&[u8]) -> Result<(), Strin
         _ => Box::new(std::fs::File::open(file).map_err(describe)?),
     };
 
-    let mut piece = vec![0; CHUNK_SIZE];
+    let mut chunk = vec![0; CHUNK_SIZE];
     loop {
-        match source.read(&mut piece) {
+        match source.read(&mut chunk) {
             Ok(0) => return Ok(()),
-            Ok(read) => take(&piece[..read])?,
+            Ok(read) => take(&chunk[..read])?,
             Err(error) if error.kind() == std::io::ErrorKind::Interrupted => {}
             Err(error) => return Err(describe(error)),
         }
@@ -125,10 +128,10 @@ pub(crate) fn pieces(file: &str, take: &mut dyn FnMut(&[u8]) -> Result<(), Strin
 
 /// If the start of a file shows that it isn't the expected kind, returns a message suggesting the right
 /// command.
-pub(crate) fn way_on(file: &str, beginning: &[u8], expected: files::Kind) -> Option<String> {
+pub(crate) fn redirection(file: &str, beginning: &[u8], expected: files::Kind) -> Option<String> {
     let kind = files::open(file, beginning, usize::MAX).ok()?.kind;
     let kind = (kind != expected).then_some(kind)?;
-    kind.way_on(file).map(|way| format!("{file}: {way}"))
+    kind.redirection(file).map(|message| format!("{file}: {message}"))
 }
 
 /// Returns true if the argument is a file or standard input, and false if it may be a link or a name.

@@ -26,7 +26,7 @@ pub(crate) fn print_json(written: serde_json::Result<String>) {
 }
 
 /// Prints prose, wrapped to the terminal's width.
-pub(crate) fn print_words(text: &str) {
+pub(crate) fn print_prose(text: &str) {
     print_styled(&[(PLAIN, text)]);
 }
 

@@ -1,7 +1,7 @@
 //! `consensus plan`: estimates a cluster's failover time and recommends an election timeout.
 
 use crate::input::{is_file, is_url, read_text};
-use crate::output::{BAD, GOOD, NAME, PLAIN, WARNING, print, print_json, print_styled, print_words};
+use crate::output::{BAD, GOOD, NAME, PLAIN, WARNING, print, print_json, print_prose, print_styled};
 use crate::{code, examples};
 use plan::{
     Answer, Configuration, PLACES, PlaceView, Plan, PlanFile, Region, SYSTEMS, Study, System, Verdict,
@@ -120,7 +120,7 @@ fn print_choices() {
 
 fn print_answer(answer: &Answer) {
     print_styled(&[(NAME, &answer.heading)]);
-    print_words(&answer.verdict);
+    print_prose(&answer.verdict);
     for warning in &answer.warnings {
         print_styled(&[(WARNING, "Warning: "), (PLAIN, warning)]);
     }
@@ -130,8 +130,8 @@ fn print_answer(answer: &Answer) {
     print_regions(answer);
 
     print("");
-    print_words(&answer.validation.text);
-    print_words(format!("Load, full disks and slow clients aren't simulated. {}", answer.note).trim_end());
+    print_prose(&answer.validation.text);
+    print_prose(format!("Load, full disks and slow clients aren't simulated. {}", answer.note).trim_end());
 
     print("\nSources");
     for source in &answer.sources {
@@ -144,7 +144,7 @@ fn print_configuration(configuration: &Configuration) {
     for (instruction, text) in std::iter::once((&configuration.file, &configuration.text)).chain(alternatives)
     {
         if !text.is_empty() {
-            print_words(&format!("\n{instruction}"));
+            print_prose(&format!("\n{instruction}"));
             // Not indented, because indentation matters when the text is pasted into YAML.
             print(&format!("\n{text}"));
         }
@@ -162,7 +162,7 @@ fn print_values(answer: &Answer) {
     }
 
     if !answer.detail.is_empty() {
-        print_words(&format!("\n{}", answer.detail));
+        print_prose(&format!("\n{}", answer.detail));
     }
 
     let stall = format!("deposed by {} stall", answer.pause);
@@ -187,7 +187,7 @@ fn print_regions(answer: &Answer) {
             format!("{} from {}", place.writes.get(index).map_or("unknown", String::as_str), place.name)
         };
         let latencies: Vec<String> = answer.places.iter().map(from).collect();
-        print_words(&format!("  Leader in {}: {}", leader.name, latencies.join(", ")));
+        print_prose(&format!("  Leader in {}: {}", leader.name, latencies.join(", ")));
     }
 
     print("\nFailure domains");
@@ -198,7 +198,7 @@ fn print_regions(answer: &Answer) {
     }
 
     if !answer.hint.is_empty() {
-        print_words(&format!("  {}", answer.hint));
+        print_prose(&format!("  {}", answer.hint));
     }
 }
 

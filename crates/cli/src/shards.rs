@@ -1,7 +1,7 @@
 //! `consensus explore --shard` and `--merge`: split a search into independent shards and combine their
 //! results.
 
-use crate::input::pieces;
+use crate::input::read_chunks;
 use crate::output::{print, print_json, print_stderr};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -88,8 +88,8 @@ pub(crate) fn merge(files: &[String], as_json: bool) -> Result<bool, String> {
     let mut shards = Shards::default();
     for file in files {
         let mut bytes = Vec::new();
-        pieces(file, &mut |piece| {
-            bytes.extend_from_slice(piece);
+        read_chunks(file, &mut |chunk| {
+            bytes.extend_from_slice(chunk);
             Ok(())
         })?;
         for (number, line) in (1..).zip(String::from_utf8_lossy(&bytes).lines()) {

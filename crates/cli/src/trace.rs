@@ -1,8 +1,8 @@
 //! `consensus trace`: diagnoses a real cluster from its logs, and checks them against Raft's invariants.
 
 use crate::examples;
-use crate::input::{pieces, way_on};
-use crate::output::{print_json, print_words};
+use crate::input::{read_chunks, redirection};
+use crate::output::{print_json, print_prose};
 use crate::progress::Progress;
 use files::Kind;
 use logs::{Logs, Observed, PREVIEW_BYTES};
@@ -57,7 +57,7 @@ pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
     let order = logs.reading_order();
     for file in order.iter().map(|index| &arguments.files[*index]) {
         logs.begin(file);
-        pieces(file, &mut |bytes| {
+        read_chunks(file, &mut |bytes| {
             if first_chunk.is_empty() {
                 first_chunk = bytes.to_vec();
             }
@@ -67,16 +67,16 @@ pub(crate) fn trace(arguments: &Arguments) -> Result<ExitCode, String> {
     }
 
     let observed = Observed::of(logs)
-        .map_err(|error| way_on(&arguments.files[order[0]], &first_chunk, Kind::Log).unwrap_or(error))?;
+        .map_err(|error| redirection(&arguments.files[order[0]], &first_chunk, Kind::Log).unwrap_or(error))?;
     drop(progress);
 
     if arguments.json {
         print_json(serde_json::to_string_pretty(&observed.summary()));
     } else {
-        print_words(&observed.report());
+        print_prose(&observed.report());
     }
     if arguments.invariants {
-        print_words(&format!("\n{}", observed.invariants_report()));
+        print_prose(&format!("\n{}", observed.invariants_report()));
     }
 
     Ok(if !observed.verdict.violations.is_empty() {

@@ -105,7 +105,7 @@ pub fn open(name: &str, bytes: &[u8], max_bytes: usize) -> Result<Opened, Refuse
         notes.count(Wrapping::Quote);
     }
 
-    Ok(Opened { kind, text, notes: notes.say(), damage })
+    Ok(Opened { kind, text, notes: notes.summary(), damage })
 }
 
 /// Returns a file's uncompressed size without reading all of it. A gzip file stores that size, modulo 4 GiB,

@@ -25,7 +25,7 @@ impl Notes {
 
     /// Returns a summary such as `Decompressed; read as UTF-16; removed containerd prefixes from 43 lines.`,
     /// or `None` if the file was plain text.
-    pub fn say(&self) -> Option<String> {
+    pub fn summary(&self) -> Option<String> {
         let removed = Wrapping::ALL.iter().zip(self.lines).filter(|(_, count)| *count > 0);
         let removed = removed.map(|((_, name), count)| {
             format!("removed {name} from {count} {}", if count == 1 { "line" } else { "lines" })

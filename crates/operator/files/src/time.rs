@@ -15,7 +15,7 @@ pub struct Time {
     /// Microseconds since the Unix epoch.
     pub micros: i64,
     /// The timestamp's UTC offset, in microseconds.
-    pub ahead: i64,
+    pub utc_offset: i64,
     /// True if the year is known. Otherwise the year is taken to be 2000, and a missing date to be 1 January.
     pub is_dated: bool,
 }
@@ -67,8 +67,11 @@ fn dated(text: &str) -> Option<(Time, &str)> {
 /// Parses a time of day and optional UTC offset on the given day.
 fn at_clock(day: i64, is_dated: bool, text: &str) -> Option<(Time, &str)> {
     let (time, rest) = clock(text)?;
-    let (ahead, rest) = zone(rest);
-    Some((Time { micros: day * DAY + time - ahead, ahead, is_dated }, rest.trim_start_matches([']', ' '])))
+    let (utc_offset, rest) = zone(rest);
+    Some((
+        Time { micros: day * DAY + time - utc_offset, utc_offset, is_dated },
+        rest.trim_start_matches([']', ' ']),
+    ))
 }
 
 /// Chooses between a wrapper's timestamp and the line's own. The inner one wins unless only the outer has a
@@ -88,7 +91,8 @@ pub fn following(before: Option<Time>, own: Option<Time>) -> (Option<Time>, i64)
     let mixed = before.zip(own).filter(|(before, own)| before.is_dated != own.is_dated);
     let Some((before, own)) = mixed else { return (own.or(before), 0) };
 
-    let later = (own.micros + own.ahead - before.micros - before.ahead + DAY / 2).rem_euclid(DAY) - DAY / 2;
+    let later =
+        (own.micros + own.utc_offset - before.micros - before.utc_offset + DAY / 2).rem_euclid(DAY) - DAY / 2;
     match (later.abs() < NEAR, own.is_dated) {
         (true, true) => (Some(own), own.micros - later - before.micros),
         (true, false) => (Some(Time { micros: before.micros + later, ..before }), 0),
@@ -114,7 +118,7 @@ pub fn count(text: &str) -> Option<Time> {
         15..=17 => whole.parse().ok()?,
         _ => whole.parse::<i64>().ok()? / 1000,
     };
-    Some(Time { micros, ahead: 0, is_dated: true })
+    Some(Time { micros, utc_offset: 0, is_dated: true })
 }
 
 /// Converts decimal seconds such as `1767225600.125` to microseconds, with no floating-point rounding.
@@ -280,7 +284,7 @@ mod tests {
         for text in ["Mar  1 00:00:01 host x", "I0301 00:00:01 host x"] {
             assert_eq!(
                 leading(text),
-                (Some(Time { micros: day + SECOND, ahead: 0, is_dated: false }), "host x")
+                (Some(Time { micros: day + SECOND, utc_offset: 0, is_dated: false }), "host x")
             );
         }
         for text in ["Feb 29 00:00:01", "Tue Feb 29 00:00:01"] {

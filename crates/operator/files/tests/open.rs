@@ -28,7 +28,7 @@ fn files_are_classified_by_their_first_lines() {
         assert_eq!(opened(text).0, kind, "{text}");
     }
     assert_eq!(open("a.scenario", b"", 10).map(|opened| opened.kind), Ok(Kind::Scenario));
-    let suggestion = Kind::History.way_on("h.edn");
+    let suggestion = Kind::History.redirection("h.edn");
     assert_eq!(suggestion.as_deref(), Some("this is a client history; try: consensus history h.edn"));
 }
 
@@ -131,5 +131,5 @@ fn reading_in_chunks_gives_the_same_lines() {
     }
     let notes: Notes = reader.end(&mut take).expect("it is text");
     assert_eq!(lines, [(1, OPERATION.to_owned()), (2, OPERATION.to_owned())]);
-    assert_eq!(notes.say().as_deref(), Some("Read as a JSON array."));
+    assert_eq!(notes.summary().as_deref(), Some("Read as a JSON array."));
 }

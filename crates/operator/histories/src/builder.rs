@@ -28,10 +28,10 @@ impl Unparsed {
 
 /// The operation that a process has in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Busy {
-    No,
+enum InFlight {
+    Nothing,
     /// An operation, identified by its key and its index within that key.
-    With(usize, usize),
+    Operation(usize, usize),
     /// An invocation that couldn't be parsed.
     Unknown,
 }
@@ -43,7 +43,7 @@ pub(crate) struct Builder {
     by_name: BTreeMap<Arc<str>, usize>,
     pub(crate) processes: Vec<Arc<str>>,
     by_process: BTreeMap<Arc<str>, usize>,
-    busy: Vec<Busy>,
+    in_flight: Vec<InFlight>,
     /// Operations that may be retried, keyed by process and sequence number.
     by_sequence: BTreeMap<(usize, u64), (usize, usize)>,
     /// Whether operations have keys, and the line that established this.
@@ -54,7 +54,7 @@ pub(crate) struct Builder {
     times: Option<Vec<i128>>,
     pub(crate) operations: usize,
     pub(crate) ignored: Ignored,
-    pub(crate) odd: Unparsed,
+    pub(crate) unparsed: Unparsed,
 }
 
 impl Builder {
@@ -73,16 +73,16 @@ impl Builder {
         // If an invocation is invalid, its completion counts as invalid too.
         if let Some((process, true)) = process {
             let process = self.process(&process);
-            self.busy[process] = Busy::Unknown;
+            self.in_flight[process] = InFlight::Unknown;
         }
 
-        self.odd.count += 1;
-        self.odd.first.get_or_insert((number, why));
+        self.unparsed.count += 1;
+        self.unparsed.first.get_or_insert((number, why));
     }
 
     /// Returns true if the file doesn't appear to be a history at all.
     pub(crate) fn should_give_up(&self) -> bool {
-        self.operations == 0 && self.odd.count >= MAX_UNPARSED
+        self.operations == 0 && self.unparsed.count >= MAX_UNPARSED
     }
 
     /// Returns the index of a process, adding it if it's new.
@@ -93,9 +93,9 @@ impl Builder {
 
         let name: Arc<str> = name.into();
         self.processes.push(name.clone());
-        self.busy.push(Busy::No);
-        self.by_process.insert(name, self.busy.len() - 1);
-        self.busy.len() - 1
+        self.in_flight.push(InFlight::Nothing);
+        self.by_process.insert(name, self.in_flight.len() - 1);
+        self.in_flight.len() - 1
     }
 
     /// Records an entry's line number, `index` and `time`, and returns the entry's own index.
@@ -118,13 +118,13 @@ impl Builder {
             return self.invoke(number, line, process);
         }
 
-        let (key, position) = match std::mem::replace(&mut self.busy[process], Busy::No) {
-            Busy::With(key, position) => (key, position),
-            Busy::Unknown => {
-                self.odd.count += 1;
+        let (key, position) = match std::mem::replace(&mut self.in_flight[process], InFlight::Nothing) {
+            InFlight::Operation(key, position) => (key, position),
+            InFlight::Unknown => {
+                self.unparsed.count += 1;
                 return Ok(());
             }
-            Busy::No => {
+            InFlight::Nothing => {
                 return Err(format!("expected an invoke from {} before this response", named(&line.process)));
             }
         };
@@ -151,7 +151,7 @@ impl Builder {
     }
 
     fn invoke(&mut self, number: usize, line: &Line, process: usize) -> Result<(), String> {
-        if let Busy::With(key, position) = self.busy[process] {
+        if let InFlight::Operation(key, position) = self.in_flight[process] {
             let before = self.lines[self.keys[key].operations[position].from as usize];
             let who = named(&line.process);
             return Err(format!(
@@ -159,7 +159,7 @@ impl Builder {
             ));
         }
 
-        let (key, op, tupled) = self.parse_invocation(number, line)?;
+        let (key, op, is_key_in_value) = self.parse_invocation(number, line)?;
         if let Some(seq) = line.seq
             && let Some((key, position)) = self.by_sequence.get(&(process, seq)).copied()
         {
@@ -176,7 +176,7 @@ impl Builder {
                 ));
             }
             // This is a retry, so the operation stays open from its first invocation.
-            self.busy[process] = Busy::With(key, position);
+            self.in_flight[process] = InFlight::Operation(key, position);
             return Ok(());
         }
 
@@ -184,10 +184,17 @@ impl Builder {
         let operations = &mut self.keys[key].operations;
         let position = operations.len();
         let process_number = u32::try_from(process).unwrap_or(u32::MAX);
-        operations.push(Request { process: process_number, seq: line.seq, op, tupled, from, end: End::Open });
+        operations.push(Request {
+            process: process_number,
+            seq: line.seq,
+            op,
+            is_key_in_value,
+            from,
+            end: End::Open,
+        });
 
         self.operations += 1;
-        self.busy[process] = Busy::With(key, position);
+        self.in_flight[process] = InFlight::Operation(key, position);
         if let Some(seq) = line.seq {
             self.by_sequence.insert((process, seq), (key, position));
         }
@@ -206,7 +213,7 @@ impl Builder {
             return Err("`invalid` is only allowed in an ok entry".into());
         }
 
-        let (key, value, tupled) = key_and_value(line, f);
+        let (key, value, is_key_in_value) = key_and_value(line, f);
         let (keyed, first) = *self.keyed.get_or_insert((key.is_some(), number));
         match (keyed, &key) {
             (true, None) => {
@@ -225,7 +232,7 @@ impl Builder {
             self.keys.push(KeyHistory { name: name.clone(), operations: Vec::new() });
             self.by_name.insert(name, position);
         }
-        Ok((position, op, tupled))
+        Ok((position, op, is_key_in_value))
     }
 
     /// If the entries' `index` or `time` fields are out of order, returns that field's name and each entry's

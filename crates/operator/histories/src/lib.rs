@@ -78,7 +78,7 @@ struct Request {
     seq: Option<u64>,
     op: Op,
     /// True if the key was given inside the value, as `[key value]`.
-    tupled: bool,
+    is_key_in_value: bool,
     from: u32,
     end: End,
 }
@@ -147,10 +147,10 @@ impl Reading {
         }
 
         let sorted = builder.order();
-        let Builder { mut keys, processes, lines, operations, ignored, odd, .. } = self.builder;
+        let Builder { mut keys, processes, lines, operations, ignored, unparsed, .. } = self.builder;
         let (sorted_by, ranks) = sorted.unzip();
-        let notes = [notes.say(), self.source.notes.say()].into_iter().flatten().collect();
-        let facts = Facts { operations, ignored, odd, sorted_by, notes };
+        let notes = [notes.summary(), self.source.notes.summary()].into_iter().flatten().collect();
+        let facts = Facts { operations, ignored, unparsed, sorted_by, notes };
 
         let mut history = History { processes, lines, ranks, facts, ..History::default() };
         keys.iter_mut().for_each(|key| key.operations.sort_by_key(|request| history.invoked_at(request)));
@@ -178,16 +178,16 @@ fn line<'a>(
         *size += line.len() as u64 + 1;
         // Lines above a table or Jepsen rows aren't part of the history, so their errors are dropped once
         // one of those begins.
-        let above = (builder.operations == 0).then(|| std::mem::take(&mut builder.odd));
+        let above = (builder.operations == 0).then(|| std::mem::take(&mut builder.unparsed));
         source.line(number, line, &mut |number, entry| builder.take(number, entry));
         if let Some(above) = above.filter(|_| !std::mem::take(&mut source.begins)) {
-            builder.odd.add(above);
+            builder.unparsed.add(above);
         }
     }
 }
 
 fn no_operations_error(builder: &Builder) -> String {
-    match &builder.odd.first {
+    match &builder.unparsed.first {
         Some((line, why)) => format!("line {line}: {why}"),
         None => "the file contains no client operations".to_owned(),
     }
@@ -198,7 +198,7 @@ fn no_operations_error(builder: &Builder) -> String {
 struct Facts {
     operations: usize,
     ignored: line::Ignored,
-    odd: builder::Unparsed,
+    unparsed: builder::Unparsed,
     /// The field that the entries were sorted by, if they were out of order.
     sorted_by: Option<&'static str>,
     /// The conversions that were needed to read the file.
@@ -246,7 +246,7 @@ impl History {
             let mut verdict = self.check_key(first, &calls);
 
             let other = verdict
-                .misfit()
+                .bad_response()
                 .filter(|_| first.is_none())
                 .and_then(|it| self.likely_initial_value(&calls, it));
             // Many stores don't distinguish an empty string from a missing value.
@@ -266,11 +266,11 @@ impl History {
 
     /// If a response returned a value that was never written, and using it as the initial value makes the
     /// history linearizable, returns that value.
-    fn likely_initial_value(&self, calls: &[Call], misfit: &judge::BadResponse) -> Option<Arc<str>> {
-        if misfit.conflict != Some(judge::Conflict::NeverWritten) {
+    fn likely_initial_value(&self, calls: &[Call], bad_response: &judge::BadResponse) -> Option<Arc<str>> {
+        if bad_response.conflict != Some(judge::Conflict::NeverWritten) {
             return None;
         }
-        let value: Arc<str> = judge::found(&calls[misfit.call])??.into();
+        let value: Arc<str> = judge::found(&calls[bad_response.call])??.into();
         matches!(self.check_key(Some(&value), calls), KeyVerdict::Linearizable(_)).then_some(value)
     }
 

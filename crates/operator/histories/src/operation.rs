@@ -85,7 +85,7 @@ pub(crate) fn response(request: &Request, line: &Line, ignored: &mut Ignored) ->
     }
 
     let mut result = line.value.as_ref();
-    if request.tupled
+    if request.is_key_in_value
         && let Some(both) = result
     {
         let pair = both.pair().filter(|(key, _)| key.text().as_deref() == Some(&**op.key()));

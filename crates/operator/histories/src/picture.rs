@@ -134,7 +134,7 @@ impl History {
         HistoryView {
             verdict: verdict_name(report.judgement),
             size: format!("{operations} by {clients} on {keys}"),
-            odd: self.odd(),
+            odd: self.describe_unparsed(),
             first: report.first,
             notes: self.notes(),
             keys: listed.collect(),
@@ -148,16 +148,19 @@ impl History {
         let key_history = self.keys.get(key)?;
         let verdict = self.verdicts.get(key)?;
         let calls = self.calls(key);
-        let misfit = verdict.misfit();
+        let bad_response = verdict.bad_response();
         let order = if let KeyVerdict::Linearizable(order) = verdict {
             order
         } else {
-            misfit.map_or(&[][..], |it| &it.order)
+            bad_response.map_or(&[][..], |it| &it.order)
         };
 
         let operations = &key_history.operations;
         let last = operations.len().saturating_sub(MAX_BARS);
-        let from = from.or(misfit.map(|misfit| window_start(&calls.indexes, misfit))).unwrap_or(0).min(last);
+        let from = from
+            .or(bad_response.map(|bad_response| window_start(&calls.indexes, bad_response)))
+            .unwrap_or(0)
+            .min(last);
         let until = (from + MAX_BARS).min(operations.len());
 
         let took_effect: BTreeSet<usize> = order.iter().map(|call| calls.indexes[*call]).collect();
@@ -165,7 +168,7 @@ impl History {
         let values = drawn.effects(self.initial_values[key].as_deref(), &calls, order);
         drawn.bars.retain(|(index, bar)| *index >= from || bar.to.is_some() || bar.effect.is_some());
 
-        let roles = misfit.map(|misfit| roles(&calls.indexes, misfit)).unwrap_or_default();
+        let roles = bad_response.map(|bad_response| roles(&calls.indexes, bad_response)).unwrap_or_default();
         let mut clients: Vec<u32> = Vec::new();
         let mut bars = Vec::new();
         for (index, bar) in drawn.bars {
@@ -191,7 +194,7 @@ impl History {
         }
 
         Some(HistoryPicture {
-            why: misfit.map(|misfit| why(self, key_history, &calls, misfit)),
+            why: bad_response.map(|bad_response| why(self, key_history, &calls, bad_response)),
             clients: clients.iter().map(|client| named(&self.processes[*client as usize])).collect(),
             bars,
             values,
@@ -207,20 +210,20 @@ fn verdict_name(judgement: Judgement) -> &'static str {
 }
 
 /// Chooses the start of the window so that it shows the bad response, the evidence and some context.
-fn window_start(indexes: &[usize], misfit: &BadResponse) -> usize {
-    let culprit = indexes[misfit.call];
-    let first = roles(indexes, misfit).into_keys().next().unwrap_or(culprit);
+fn window_start(indexes: &[usize], bad_response: &BadResponse) -> usize {
+    let culprit = indexes[bad_response.call];
+    let first = roles(indexes, bad_response).into_keys().next().unwrap_or(culprit);
     first.max(culprit.saturating_sub(MAX_BARS * 2 / 3)).saturating_sub(MAX_BARS / 6)
 }
 
 /// Returns the roles of the operations involved in a contradiction, keyed by operation index.
-fn roles(indexes: &[usize], misfit: &BadResponse) -> BTreeMap<usize, &'static str> {
-    let witnesses = match misfit.conflict {
+fn roles(indexes: &[usize], bad_response: &BadResponse) -> BTreeMap<usize, &'static str> {
+    let witnesses = match bad_response.conflict {
         Some(Conflict::Twice(one, other) | Conflict::Stale(one, other)) => vec![one, other],
         Some(Conflict::NeverWritten) | None => Vec::new(),
     };
     let known = witnesses.into_iter().filter_map(|call| indexes.get(call));
-    known.map(|index| (*index, "witness")).chain([(indexes[misfit.call], "misfit")]).collect()
+    known.map(|index| (*index, "witness")).chain([(indexes[bad_response.call], "misfit")]).collect()
 }
 
 /// The operations in the window, and the sorted times of their invocations and responses.

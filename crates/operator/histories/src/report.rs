@@ -73,35 +73,35 @@ impl History {
     /// Returns the verdict. The history must have been checked first.
     pub fn report(&self) -> HistoryReport {
         let keys = self.verdicts.iter().enumerate();
-        let misfits: Vec<(usize, &BadResponse)> =
-            keys.clone().filter_map(|(key, verdict)| Some((key, verdict.misfit()?))).collect();
+        let bad_responses: Vec<(usize, &BadResponse)> =
+            keys.clone().filter_map(|(key, verdict)| Some((key, verdict.bad_response()?))).collect();
         let given_up: Vec<usize> =
             keys.filter(|(_, verdict)| matches!(verdict, KeyVerdict::Unknown)).map(|(key, _)| key).collect();
 
         let mut first = None;
-        let (mut judgement, mut text) = match (misfits.is_empty(), given_up.is_empty()) {
+        let (mut judgement, mut text) = match (bad_responses.is_empty(), given_up.is_empty()) {
             (true, true) => (Judgement::Linearizable, self.linearizable()),
             (true, false) => (Judgement::Unknown, self.given_up(&given_up)),
-            (false, _) => (Judgement::NotLinearizable, self.not_linearizable(&misfits, &mut first)),
+            (false, _) => (Judgement::NotLinearizable, self.not_linearizable(&bad_responses, &mut first)),
         };
         let was_given_up = judgement == Judgement::Unknown;
 
-        if let Some(odd) = self.odd() {
-            text = format!("unknown: {odd}\nignoring those entries: {text}");
+        if let Some(unparsed) = self.describe_unparsed() {
+            text = format!("unknown: {unparsed}\nignoring those entries: {text}");
             judgement = Judgement::Unknown;
         }
         for note in self.notes() {
             text += &format!("\n{note}");
         }
 
-        let in_use = first.is_some() && self.has_other_initial_values(&misfits, first.as_deref());
+        let in_use = first.is_some() && self.has_other_initial_values(&bad_responses, first.as_deref());
         HistoryReport { judgement, text, was_given_up, first, in_use }
     }
 
     /// Returns true if some key would be linearizable with an initial value other than `first`.
-    fn has_other_initial_values(&self, misfits: &[(usize, &BadResponse)], first: Option<&str>) -> bool {
-        misfits.iter().any(|(key, misfit)| {
-            self.likely_initial_value(&self.calls(*key).calls, misfit)
+    fn has_other_initial_values(&self, bad_responses: &[(usize, &BadResponse)], first: Option<&str>) -> bool {
+        bad_responses.iter().any(|(key, bad_response)| {
+            self.likely_initial_value(&self.calls(*key).calls, bad_response)
                 .is_some_and(|other| Some(&*other) != first)
         })
     }
@@ -118,12 +118,12 @@ impl History {
     }
 
     /// Describes the entries that couldn't be parsed, if any.
-    pub(crate) fn odd(&self) -> Option<String> {
-        let (line, why) = self.facts.odd.first.as_ref()?;
-        let odd = self.facts.odd.count;
-        let all = self.facts.odd.count + self.lines.len();
+    pub(crate) fn describe_unparsed(&self) -> Option<String> {
+        let (line, why) = self.facts.unparsed.first.as_ref()?;
+        let unparsed = self.facts.unparsed.count;
+        let all = self.facts.unparsed.count + self.lines.len();
         Some(format!(
-            "{odd} of the {all} entries couldn't be parsed, which may change the verdict\n  line {line}: {why}"
+            "{unparsed} of the {all} entries couldn't be parsed, which may change the verdict\n  line {line}: {why}"
         ))
     }
 
@@ -184,12 +184,18 @@ impl History {
     }
 
     /// Describes the first bad response, its cause, and the end of a linearization of the earlier responses.
-    fn not_linearizable(&self, misfits: &[(usize, &BadResponse)], first: &mut Option<String>) -> String {
-        let answered = |(key, misfit): &&(usize, &BadResponse)| {
-            let request = &self.keys[*key].operations[self.calls(*key).indexes[misfit.call]];
+    fn not_linearizable(
+        &self,
+        bad_responses: &[(usize, &BadResponse)],
+        first: &mut Option<String>,
+    ) -> String {
+        let answered = |(key, bad_response): &&(usize, &BadResponse)| {
+            let request = &self.keys[*key].operations[self.calls(*key).indexes[bad_response.call]];
             request.answer().map_or(u64::MAX, |(entry, _)| self.at(entry))
         };
-        let Some((key_index, misfit)) = misfits.iter().min_by_key(answered) else { return String::new() };
+        let Some((key_index, bad_response)) = bad_responses.iter().min_by_key(answered) else {
+            return String::new();
+        };
 
         let key = &self.keys[*key_index];
         let calls = self.calls(*key_index);
@@ -198,35 +204,37 @@ impl History {
 
         let mut text =
             format!("not linearizable: no order of the operations on {name} explains all responses\n");
-        text += &format!("{}\n", why(self, key, &calls, misfit));
-        if let (count @ 1.., all) = (misfit.order.len(), calls.indexes.len()) {
+        text += &format!("{}\n", why(self, key, &calls, bad_response));
+        if let (count @ 1.., all) = (bad_response.order.len(), calls.indexes.len()) {
             text +=
                 &format!("this order of {count} of the {all} operations explains all earlier responses:\n");
         }
 
-        let skipped = misfit.order.len().saturating_sub(MAX_SHOWN);
+        let skipped = bad_response.order.len().saturating_sub(MAX_SHOWN);
         if skipped > 0 {
             text += &format!("  … {skipped} earlier\n");
         }
-        for call in &misfit.order[skipped..] {
+        for call in &bad_response.order[skipped..] {
             text += &format!("  {}\n", self.describe(request(call)));
         }
 
-        let held =
-            misfit.value.as_deref().map_or("nothing".to_owned(), |value| format!("{:?}", clipped(value)));
-        let culprit = self.describe(request(&misfit.call));
+        let held = bad_response
+            .value
+            .as_deref()
+            .map_or("nothing".to_owned(), |value| format!("{:?}", clipped(value)));
+        let culprit = self.describe(request(&bad_response.call));
         text += &format!("{name} then holds {held}, so this operation can't follow:\n  {culprit}");
 
         if let Some(read) = self
-            .likely_initial_value(&calls.calls, misfit)
+            .likely_initial_value(&calls.calls, bad_response)
             .filter(|_| self.initial_values[*key_index].is_none())
         {
             text += &format!("\n{} was read but never written; was it the initial value?", value(&read));
             *first = Some(read.to_string());
         }
 
-        if misfits.len() > 1 {
-            text += &format!("\nalso not linearizable on {}", count(misfits.len() - 1, "other key"));
+        if bad_responses.len() > 1 {
+            text += &format!("\nalso not linearizable on {}", count(bad_responses.len() - 1, "other key"));
         }
         text
     }

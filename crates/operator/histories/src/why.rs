@@ -9,15 +9,15 @@ use protocol::{Op, Reply};
 
 /// Returns an explanation such as
 /// `process 2 read 7 after process 1 had successfully written 8; nobody wrote 7 again`.
-pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, misfit: &BadResponse) -> String {
+pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, bad_response: &BadResponse) -> String {
     let Calls { indexes, calls } = calls;
     let request = |call: usize| &key.operations[indexes[call]];
     let who = |call: usize| who(history, request(call));
-    let culprit = who(misfit.call);
-    let call = &calls[misfit.call];
+    let culprit = who(bad_response.call);
+    let call = &calls[bad_response.call];
     let what = found(call).flatten().map(value);
 
-    match misfit.conflict {
+    match bad_response.conflict {
         Some(Conflict::NeverWritten) => {
             let Some(what) = what else {
                 return format!("{culprit} found no value, but the key had one from the start");
@@ -31,8 +31,8 @@ pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, misfit: &B
             };
             format!("{culprit} {}, {nobody}", did(call))
         }
-        Some(Conflict::Twice(one, other)) if one == misfit.call || other == misfit.call => {
-            let before = if one == misfit.call { other } else { one };
+        Some(Conflict::Twice(one, other)) if one == bad_response.call || other == bad_response.call => {
+            let before = if one == bad_response.call { other } else { one };
             let what = what.unwrap_or_default();
             format!(
                 "{culprit} {}, even though {} had already replaced {what}; nobody wrote {what} again",
@@ -40,7 +40,7 @@ pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, misfit: &B
                 who(before)
             )
         }
-        Some(Conflict::Stale(late, known)) if late == misfit.call && known < calls.len() => {
+        Some(Conflict::Stale(late, known)) if late == bad_response.call && known < calls.len() => {
             let again = match what {
                 Some(what) => format!("nobody wrote {what} again"),
                 None => "no operation deletes a value".to_owned(),

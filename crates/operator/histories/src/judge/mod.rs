@@ -25,8 +25,8 @@ pub(crate) enum KeyVerdict {
 
 impl KeyVerdict {
     /// Returns the first response that can't be linearized, if any.
-    pub(crate) fn misfit(&self) -> Option<&BadResponse> {
-        if let KeyVerdict::Not(misfit) = self { Some(misfit) } else { None }
+    pub(crate) fn bad_response(&self) -> Option<&BadResponse> {
+        if let KeyVerdict::Not(bad_response) = self { Some(bad_response) } else { None }
     }
 }
 

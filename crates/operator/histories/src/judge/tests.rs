@@ -94,7 +94,7 @@ fn has_all_answers(calls: &[Call], order: &[usize], until: u64) -> bool {
 fn the_fast_check_agrees_with_the_search() {
     let mut random = Random(7);
     let mut fits = 0;
-    let mut misfits = 0;
+    let mut bad_responses = 0;
     let mut others = 0;
     for number in 0..HISTORIES {
         let first = (random.below(3) == 0).then(|| random.below(4).to_string().into());
@@ -113,32 +113,35 @@ fn the_fast_check_agrees_with_the_search() {
                 assert!(has_all_answers(&calls, order, u64::MAX), "{}", facts());
             }
             Err(_) => {
-                misfits += 1;
+                bad_responses += 1;
                 assert!(matches!(verdict, Verdict::Not(_)), "{}", facts());
             }
         }
     }
-    assert!(fits > HISTORIES / 3 && misfits > HISTORIES / 10 && others > 0, "{fits} {misfits} {others}");
+    assert!(
+        fits > HISTORIES / 3 && bad_responses > HISTORIES / 10 && others > 0,
+        "{fits} {bad_responses} {others}"
+    );
 }
 
 #[test]
 fn the_first_bad_response_is_found_with_a_linearization_of_the_earlier_ones() {
     let mut random = Random(11);
-    let mut misfits = 0;
+    let mut bad_responses = 0;
     for number in 0..HISTORIES / 4 {
         let calls = some_history(None, &mut random);
-        let KeyVerdict::Not(misfit) = judge(None, &calls, STEPS) else { continue };
-        misfits += 1;
-        let facts = || format!("history {number}: {misfit:?}\n{calls:#?}");
-        let (until, _) = calls[misfit.call].response.as_ref().expect("the call has a response");
-        assert!(is_explanation(None, &calls, &misfit.order), "{}", facts());
-        assert!(has_all_answers(&calls, &misfit.order, *until), "{}", facts());
+        let KeyVerdict::Not(bad_response) = judge(None, &calls, STEPS) else { continue };
+        bad_responses += 1;
+        let facts = || format!("history {number}: {bad_response:?}\n{calls:#?}");
+        let (until, _) = calls[bad_response.call].response.as_ref().expect("the call has a response");
+        assert!(is_explanation(None, &calls, &bad_response.order), "{}", facts());
+        assert!(has_all_answers(&calls, &bad_response.order, *until), "{}", facts());
         let known: Vec<Call> = super::history_until(&calls, *until);
         assert!(matches!(search(None, &known, STEPS), Verdict::Not(_)), "{}", facts());
-        if let Some(Conflict::Stale(late, known)) = misfit.conflict {
+        if let Some(Conflict::Stale(late, known)) = bad_response.conflict {
             let ended = calls[known].response.as_ref().expect("the call has a response").0;
             assert!(calls[late].from > ended, "{}", facts());
         }
     }
-    assert!(misfits > HISTORIES / 40, "{misfits}");
+    assert!(bad_responses > HISTORIES / 40, "{bad_responses}");
 }

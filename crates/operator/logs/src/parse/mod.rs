@@ -53,7 +53,7 @@ const MAX_SKIPPED: usize = 100;
 /// How many groups get a copy of a line that concerns them all. A server may have thousands.
 const MAX_GROUPS: usize = 16;
 /// How many lines at the start of a file are searched for headings and for the program's markers.
-const HEAD: usize = 1000;
+const HEAD_LINES: usize = 1000;
 
 /// A line that was skipped because it's invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -293,7 +293,7 @@ impl Logs {
         let joined = self.file.unfinished.take().and_then(|start| join(start, raw));
         let text = joined.as_deref().unwrap_or(raw);
 
-        if (number <= HEAD || text.ends_with("<=="))
+        if (number <= HEAD_LINES || text.ends_with("<=="))
             && let Some(name) = fields::heading(text)
         {
             self.file.heading = self.source(name);
@@ -301,7 +301,7 @@ impl Logs {
         if let Some((source, at)) = self.file.stops.survivor(raw, self.file.heading, &self.sources) {
             self.survivors.insert((location.file, source), at);
         }
-        if number <= HEAD {
+        if number <= HEAD_LINES {
             self.recogniser.count_markers(text);
         }
 
@@ -416,7 +416,7 @@ impl Logs {
         }
         // In a shared log such as the journal, the first lines may all be from other programs.
         self.file.parsed += 1;
-        if self.file.parsed <= HEAD && location.line > HEAD {
+        if self.file.parsed <= HEAD_LINES && location.line > HEAD_LINES {
             self.recogniser.count_markers(raw);
         }
         if let Some(part) = self.parts.last_mut() {
@@ -460,7 +460,7 @@ impl Logs {
         let is_plausible =
             |time: &Time| previous.is_none_or(|previous| (time.micros - previous.micros).abs() < DAY);
         let own = input.unwrapped.at.or_else(|| files::time::within(input.raw).filter(is_plausible));
-        self.utc_offset = self.utc_offset.or(own.map(|time| time.ahead));
+        self.utc_offset = self.utc_offset.or(own.map(|time| time.utc_offset));
 
         // The journal omits the year. If a later line gives it, the earlier ones move to that year.
         let (at, shift) = files::time::following(previous, own);

@@ -141,7 +141,8 @@ impl Observed {
         let mut notes = Vec::new();
         for (index, file) in self.files.iter().enumerate() {
             let parts = || self.parts.iter().filter(move |part| part.after.file == index);
-            notes.extend(parts().filter_map(|part| Some(format!("{}: {}", part.name, part.notes.say()?))));
+            notes
+                .extend(parts().filter_map(|part| Some(format!("{}: {}", part.name, part.notes.summary()?))));
             if parts().count() > 1 {
                 let names = list(parts().map(|part| part.name.as_str()), "and");
                 notes.push(format!("{names} were read as one log, in that order."));
