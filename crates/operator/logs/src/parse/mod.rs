@@ -5,7 +5,6 @@
 //! in a single cheap pass. The rest are unwrapped from their log collector's format, routed to their Raft
 //! group and parsed by `formats`. Finally `retain` drops the repeats.
 
-mod bounds;
 mod error_log;
 mod etcd_events;
 mod etcd_raft;
@@ -37,7 +36,6 @@ pub(crate) use survivors::MAX_SHUTDOWN;
 
 use crate::line::{Line, Location, Symptom};
 use crate::program::Recogniser;
-use bounds::{MAX_INDEX, MAX_TERM};
 use error_log::RecentErrors;
 use files::time::{DAY, Time};
 use files::{Notes, Reader, Refused, Unwrapped, Wrapping};
@@ -54,6 +52,10 @@ const MAX_SKIPPED: usize = 100;
 const MAX_GROUPS: usize = 16;
 /// How many lines at the start of a file are searched for headings and for the program's markers.
 const HEAD_LINES: usize = 1000;
+/// The highest index allowed. JavaScript's integers are exact up to here, and no real index comes close.
+const MAX_INDEX: u64 = 1 << 53;
+/// The highest term allowed. The page stores terms in 32 bits.
+const MAX_TERM: u64 = u32::MAX as u64;
 
 /// A line that was skipped because it's invalid.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -441,7 +443,7 @@ impl Logs {
             if matches!(line.symptom, Some(Symptom::DiskProblem(..) | Symptom::Stalled(_))) {
                 line.pause = pause::pause(&unwrapped.text);
             }
-            if bounds::is_bounded(&line) {
+            if is_bounded(&line) {
                 self.retained += usize::from(group.add(line, raw, &unwrapped.text));
             } else {
                 self.skip(
@@ -495,6 +497,21 @@ impl Logs {
             self.skipped.push(SkippedLine { location, column, text });
         }
     }
+}
+
+/// Returns true if every index and term in a line is small enough that later arithmetic can't overflow.
+fn is_bounded(line: &Line) -> bool {
+    let message = line.message.as_ref().map(|(_, message)| message);
+    let mut ids = line.last.into_iter().chain(message.and_then(|message| message.after));
+    let carried = message.and_then(|message| message.entries.as_ref()).into_iter().flatten();
+    let single = [line.commit, line.snapshot, message.and_then(|message| message.match_index)];
+    let terms = [line.term, message.and_then(|message| message.term)];
+
+    let fits = |index: u64, term: Option<u64>| index <= MAX_INDEX && term <= Some(MAX_TERM);
+    line.entries.iter().chain(carried).all(|entry| entry.index > 0 && fits(entry.index, Some(entry.term)))
+        && ids.all(|id| fits(id.index, id.term))
+        && single.into_iter().flatten().all(|index| fits(index, None))
+        && terms.into_iter().all(|term| fits(0, term))
 }
 
 /// Returns a name's position in a list, counted from 1, and adds it if it's new.
