@@ -203,7 +203,10 @@ fn leader_loss(
         }
         // The unidentified leader may be the last known one, unless that has just logged its departure.
         State::UnidentifiedLeader { at, .. } => {
-            let has_just_left = |loss: &LeaderLoss| matches!(loss.reason, LossReason::Departed { at: left, .. } if context.between(left, at) < MINUTE);
+            let has_just_left = |loss: &LeaderLoss| match loss.reason {
+                LossReason::Departed { at: left, .. } => context.between(left, at) < MINUTE,
+                _ => false,
+            };
             Some(by_own_account(context.leaderships.last()?, at))
                 .filter(is_direct_predecessor)
                 .filter(has_just_left)
