@@ -89,7 +89,7 @@ use std::hash::Hash;
 
 /// The engine version. It is incremented whenever a fix can change how a run plays out. A link records the
 /// version that created it and always replays with that version's behaviour; see [`Setup::engine`].
-pub const ENGINE: u16 = 6;
+pub const ENGINE: u16 = 7;
 
 /// The configuration that a node starts with.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -304,6 +304,12 @@ pub trait Protocol: Clone + Debug + Hash {
 
     /// The server that this node has voted for in its current election, if the protocol has votes.
     fn voted_for(&self) -> Option<NodeId> {
+        None
+    }
+
+    /// The proposal that this node has accepted, if the protocol decides a single value. Once the node has
+    /// learned the decision, [`Protocol::cells`] shows that instead.
+    fn accepted(&self, _disk: &Self::Durable) -> Option<(Cell, &Content)> {
         None
     }
 

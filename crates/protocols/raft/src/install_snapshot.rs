@@ -13,12 +13,14 @@ use crate::rules::{
 use crate::snapshot::Snapshot;
 use crate::state::{Raft, Role};
 use crate::without;
-use protocol::{Entries, Index, Names, NodeId, Prefix, StateMachine, Time};
+use protocol::{Entries, Index, Names, NodeId, Prefix, StateMachine, Term, Time};
 use std::sync::Arc;
 
 /// A snapshot that a follower has partly received. It is lost in a crash, and the leader then starts again.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Incoming {
+    /// The term of the leader that sent the latest chunk.
+    term: Term,
     last_included: Prefix,
     state_machine: StateMachine,
     /// The offset of the next chunk, which is also how much has arrived so far.
@@ -77,18 +79,25 @@ impl Raft {
     /// Returns the snapshot once it is complete. A chunk at any other offset than the next is delayed or
     /// duplicated, and is ignored.
     fn receive_part(&mut self, request: InstallSnapshot, fx: &mut Fx) -> Option<Snapshot> {
-        let InstallSnapshot { leader_id, last_included, offset, data, done, members, .. } = request;
-        let is_older = |known: &Incoming| known.last_included.index > last_included.index;
-        if self.incoming.as_deref().is_some_and(is_older) {
+        let InstallSnapshot { term, leader_id, last_included, offset, data, done, members } = request;
+
+        // A leader's snapshots only grow, so a shorter one is a late copy. A new leader's may well be shorter
+        // than the one that its predecessor never finished sending.
+        let ignores_term = self.options.earlier.keeps_abandoned_snapshot;
+        let supersedes = |known: &Incoming| {
+            known.last_included.index > last_included.index && (known.term == term || ignores_term)
+        };
+        if self.incoming.as_deref().is_some_and(supersedes) {
             return None;
         }
 
         let known = self.incoming.take().filter(|known| known.last_included == last_included);
         let nothing = || {
             let state_machine = self.state_machine.part(0, 0);
-            Box::new(Incoming { last_included, state_machine, next_offset: 0 })
+            Box::new(Incoming { term, last_included, state_machine, next_offset: 0 })
         };
         let mut incoming = known.unwrap_or_else(nothing);
+        incoming.term = term;
 
         if offset == incoming.next_offset {
             incoming.next_offset += data.len();
@@ -111,7 +120,7 @@ impl Raft {
         let mut rest = Entries::new();
         if is_here {
             fx.note(KeepWhatFollows { leader, index });
-        } else if !fx.obeys(DiscardConflictingLog { leader, index, last_index: last }) {
+        } else if !fx.obeys(DiscardConflictingLog { leader, index, term, last_index: last }) {
             rest = without::discard_conflicting_log(self, index);
         }
 
@@ -210,20 +219,31 @@ impl Raft {
         match reply.outcome {
             SnapshotOutcome::Installed { match_index, .. } => self.on_success(from, match_index, fx),
             SnapshotOutcome::Next { next_offset } => {
-                // Only act if the offset has changed: the follower either received the chunk or lost
-                // everything in a crash.
-                let Role::Leader(leader) = &mut self.role else { return };
-                let is_answered = |outgoing: &&mut Outgoing| {
-                    outgoing.to == from
-                        && outgoing.snapshot.last_included.index == reply.last_included_index
-                        && (outgoing.offset < next_offset || next_offset == 0 && outgoing.offset > 0)
-                };
-                let Some(outgoing) = leader.outgoing.iter_mut().find(is_answered) else { return };
-                outgoing.offset = next_offset;
-                self.send_part(from, 0, fx);
+                self.continue_snapshot(from, reply.last_included_index, next_offset, fx);
             }
             SnapshotOutcome::Stale => {}
         }
+    }
+
+    /// Sends the chunk that a follower asks for. That may be an earlier one, because a crash loses a partly
+    /// received snapshot.
+    fn continue_snapshot(&mut self, follower: NodeId, index: Index, next_offset: usize, fx: &mut Fx) {
+        let Role::Leader(leader) = &mut self.role else { return };
+        let is_answered = |outgoing: &&mut Outgoing| {
+            outgoing.to == follower && outgoing.snapshot.last_included.index == index
+        };
+        let Some(outgoing) = leader.outgoing.iter_mut().find(is_answered) else { return };
+
+        // Answering a duplicated reply would send every remaining chunk twice.
+        if next_offset == outgoing.offset {
+            return;
+        }
+        if self.options.earlier.rewinds_only_to_start && (1..outgoing.offset).contains(&next_offset) {
+            return;
+        }
+
+        outgoing.offset = next_offset;
+        self.send_part(follower, 0, fx);
     }
 
     /// Returns true if a follower is waiting for a snapshot. Until it arrives, there's no point in sending

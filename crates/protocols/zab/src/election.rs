@@ -78,10 +78,12 @@ impl Looking {
         NodeSet::of(self.received.iter().filter(|(_, other)| *other == vote).map(|(from, _)| *from))
     }
 
-    /// Returns the servers that support `leader` in a round: those that have finished the election, and those
-    /// voting for it in the current round.
-    fn followers(&self, leader: NodeId, round: u32, is_this_round: bool) -> NodeSet {
-        let agree = |(_, other): &&(NodeId, Decided)| other.leader == leader && other.round == round;
+    /// Returns the servers that support `leader`: those that have finished the election, in `round` if one is given,
+    /// and those voting for it in the current round.
+    fn followers(&self, leader: NodeId, round: Option<u32>, is_this_round: bool) -> NodeSet {
+        let agree = |(_, other): &&(NodeId, Decided)| {
+            other.leader == leader && round.is_none_or(|round| other.round == round)
+        };
         let outside = self.out_of_election.iter().filter(agree).map(|(node, _)| *node);
         let inside = self.received.iter().filter(|(_, vote)| is_this_round && vote.leader == leader);
         NodeSet::of(outside.chain(inside.map(|(node, _)| *node)))
@@ -161,6 +163,10 @@ impl Zab {
         state: ServerState,
         fx: &mut Fx,
     ) {
+        if state == ServerState::Leading && self.options.oracle_keeps_leader {
+            return self.join_named_leader(from, fx);
+        }
+
         match (&mut self.role, state) {
             (Role::Looking(looking), ServerState::Looking) => {
                 looking.forget(from);
@@ -175,6 +181,22 @@ impl Zab {
             }
             (_, ServerState::Looking) => self.on_looking(from, fx),
             _ => {}
+        }
+    }
+
+    /// Follows a server that is already leading, because the oracle eventually names one leader to everybody
+    /// (Zab paper, §V-A). The news may arrive after this server has picked another leader, so it can still change
+    /// its mind until it has an epoch.
+    fn join_named_leader(&mut self, leader: NodeId, fx: &mut Fx) {
+        let is_undecided = match &self.role {
+            Role::Looking(_) => true,
+            Role::Following(following) => following.epoch.is_none() && following.leader != leader,
+            Role::Leading(leading) => leading.epoch.is_none(),
+        };
+        if is_undecided {
+            self.vote.leader = leader;
+            self.start_discovery_timer(fx);
+            self.follow(leader, fx);
         }
     }
 
@@ -318,7 +340,10 @@ impl Zab {
             put(&mut looking.received, from, vote);
         }
 
-        let followers = looking.followers(leader, round, is_this_round).len();
+        // A leader's followers may have elected it in different rounds, so comparing rounds could keep this
+        // server out for good (ZOOKEEPER-1732).
+        let required_round = self.options.joins_by_round.then_some(round);
+        let followers = looking.followers(leader, required_round, is_this_round).len();
         let says_so = |(node, other): &(NodeId, Decided)| *node == leader && other.leads;
         let leads =
             if leader == self.id { is_this_round } else { looking.out_of_election.iter().any(says_so) };
@@ -338,14 +363,19 @@ impl Zab {
     fn end_election(&mut self, now: Time, fx: &mut Fx) {
         let Role::Looking(looking) = &mut self.role else { return };
         let early = std::mem::take(&mut looking.early);
-        fx.cancel_timer(NOTIFICATION);
-        fx.cancel_timer(FINALIZE);
-        fx.set_timer(LIMIT, self.options.init_limit, self.options.init_limit);
+        self.start_discovery_timer(fx);
 
         if self.vote.leader == self.id {
             self.lead(now, early, fx);
         } else {
             self.follow(self.vote.leader, fx);
         }
+    }
+
+    /// Stops the election's timers, and limits how long it may take to get in step with the leader.
+    fn start_discovery_timer(&self, fx: &mut Fx) {
+        fx.cancel_timer(NOTIFICATION);
+        fx.cancel_timer(FINALIZE);
+        fx.set_timer(LIMIT, self.options.init_limit, self.options.init_limit);
     }
 }

@@ -16,6 +16,11 @@ pub(crate) struct Options {
     pub(crate) sync_before_read: bool,
     /// Whether an oracle picks the leader instead of an election.
     pub(crate) oracle: bool,
+    /// Whether a latecomer only counts a leader's followers if they elected it in the same round, as it did until
+    /// engine 6.
+    pub(crate) joins_by_round: bool,
+    /// Whether the oracle names a server that is already leading, as it has since engine 7.
+    pub(crate) oracle_keeps_leader: bool,
     /// Whether a leader adopts a follower's more recent history instead of stepping down. True with an
     /// oracle, except in engine 1.
     pub(crate) leader_takes_over: bool,
@@ -48,6 +53,8 @@ impl Options {
             next_zxid_check: value("next-zxid-check") != 0,
             sync_before_read: value("sync-before-read") != 0,
             oracle: value("election") == 1,
+            joins_by_round: setup.engine <= 6,
+            oracle_keeps_leader: value("election") == 1 && setup.engine > 6,
             logs_once: setup.engine > 2,
             replies_carry_zxid: setup.engine > 4,
             early_server_trusts_history: setup.engine > 5,
@@ -120,7 +127,7 @@ pub(crate) static OPTIONS: &[OptionInfo] = &[
     },
     OptionInfo {
         key: "election",
-        words: "How the leader is chosen: by Fast Leader Election, or by an oracle that picks the reachable server with the largest id. If that server is behind a follower, it adopts the follower's history.",
+        words: "How the leader is chosen: by Fast Leader Election, or by an oracle that names the current leader or, if there is none, the reachable server with the largest id. If that server is behind a follower, it adopts the follower's history.",
         source: "ZooKeeper, FastLeaderElection; Zab paper, leader oracle",
         kind: OptionKind::Choice(&["fast", "oracle"]),
         default: 0,

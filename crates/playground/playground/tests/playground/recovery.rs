@@ -1,71 +1,175 @@
-//! Tests recovery from random faults. Once the faults stop, all servers must converge on the same state. No
-//! combination of disabled rules may cause a panic or an endless stream of messages.
+//! Tests liveness: once the faults stop, every member catches up and a new write commits.
+//!
+//! The protocols' own limits, which the calm has to work around, are listed in `docs/limits.md`.
 
+pub(crate) mod faults;
+
+use crate::feed::{headline, open, played};
 use crate::random::Random;
-use playground::Run;
+use faults::{Storm, storm};
+use playground::frame::NodeFrame;
+use playground::{Run, Time};
+use protocol::ProtocolSpec;
 use protocols::PROTOCOLS;
-use std::fmt::Write as _;
+use std::ops::Range;
 
-/// Plays a run with lost, duplicated and reordered messages, crashes and cut links. Then it stops the faults
-/// and sends each server a request.
-fn play(protocol: &str, seed: u64, off: &str) -> Box<dyn Run> {
-    let mut random = Random(seed);
-    let servers = 3 + 2 * random.below(2);
-    let mut text = format!(
-        "consensus 1\nprotocol {protocol}\n{off}servers {servers}\nclients {servers}\nseed {seed}\n\
-         network loss 10% duplicate 10% reorder 10%\ndisk 0ms..20ms\n\n"
-    );
-    for _ in 0..40 {
-        let one = 1 + random.below(servers);
-        let other = 1 + random.below(servers);
-        let action = match random.below(9) {
-            0..3 => format!("submit c{one} -> n{one} incr n"),
-            3 | 4 => format!("crash n{one}"),
-            5 => "restart last-crashed".to_owned(),
-            6 if one != other => format!("cut n{one} <-> n{other}"),
-            7 => "heal".to_owned(),
-            _ => format!("snapshot n{one}"),
-        };
-        // Writing into a String cannot fail.
-        let _ = writeln!(text, "run {}ms\ntry {action}", random.below(250));
-    }
-    text += "try heal\nnetwork all latency 20ms..40ms\n";
-    (1..=servers).for_each(|n| text += &format!("try restart n{n}\n"));
-    text += "run 5s\n";
-    (1..=servers).for_each(|n| text += &format!("submit c{n} -> n{n} incr n\nrun 2s\n"));
-    let mut run = PROTOCOLS.open_text(&text).unwrap_or_else(|error| panic!("{error}\n{text}")).run;
+const SECOND: u64 = 1_000_000;
+/// How long a calm cluster may take to reach a goal, in seconds. Most need one or two.
+const DEADLINE: u64 = 30;
+
+/// The seeds to try. A campaign tries many more, starting from its own.
+fn seeds() -> Range<u64> {
+    let number = |name| std::env::var(name).ok().and_then(|value| value.parse::<u64>().ok());
+    let first = number("CAMPAIGN_SEED").unwrap_or(0);
+    first..first + number("PROPTEST_CASES").map_or(60, |cases| 10 * cases)
+}
+
+/// Plays the faults, and then ends all of them.
+fn calmed(Storm { text, servers }: &Storm) -> Box<dyn Run> {
+    let repairs: String = (1..=*servers).map(|n| format!("try disk n{n} sync\ntry restart n{n}\n")).collect();
+    let mut run = open(&format!("{text}try heal\nnetwork all latency 20ms..40ms\n{repairs}run 1s\n"));
+
     let end = run.ahead_to_script_end();
-    assert!(end < 1_000_000, "endless messages\n{text}");
     run.seek(end);
     run
 }
 
+/// Returns true if a new write reaches every member in time, and they all end up in the same state.
+fn recovers(spec: &ProtocolSpec, run: &mut dyn Run) -> bool {
+    let has_write =
+        |node: &NodeFrame| if spec.has_leader { node.state.contains("a=new") } else { node.applied > 0 };
+
+    for _ in 0..DEADLINE {
+        let frame = run.frame();
+        let (members, removed): (Vec<_>, Vec<_>) =
+            frame.nodes.iter().partition(|node| node.membership != Some("outside"));
+        let agrees =
+            |node: &&NodeFrame| (node.applied, &node.state) == (members[0].applied, &members[0].state);
+        if members.iter().all(|node| node.up && has_write(node) && agrees(node)) {
+            return true;
+        }
+
+        let mut lines = repairs(run, &members, &removed);
+        // A client may give up. In Paxos, a server that missed the decision only learns it by proposing.
+        let client = frame.clients.last().expect("a storm has clients");
+        if client.ops.iter().all(|op| op.outcome != "pending")
+            && let Some(lacking) = members.iter().find(|node| !has_write(node))
+            && (!spec.has_leader || !members.iter().any(|node| has_write(node)))
+        {
+            lines.push(format!("submit {} -> {} set a=new", client.name, lacking.name));
+        }
+
+        lines.iter().for_each(|line| run.act(line).expect("the action is possible"));
+        run.run(Time(run.at().0 + SECOND));
+    }
+    false
+}
+
+/// Returns what an operator would do about the protocols' own limits.
+fn repairs(run: &dyn Run, members: &[&NodeFrame], removed: &[&NodeFrame]) -> Vec<String> {
+    let restarts = members.iter().filter(|node| !node.up).map(|node| format!("restart {}", node.name));
+    let shutdowns = removed.iter().filter(|node| node.up).map(|node| format!("crash {}", node.name));
+
+    // A ZAB server can't join a leader whose epoch is below one that it has accepted.
+    let accepted_epoch = |node: &&NodeFrame| {
+        let facts = run.inside(&node.name).ok()?.facts;
+        facts.iter().find(|inside| inside.fact.key == "accepted_epoch")?.fact.value.parse::<u64>().ok()
+    };
+    let highest = members.iter().filter_map(accepted_epoch).max();
+    let outdated =
+        members.iter().filter(|node| node.up && node.kind == "leading" && accepted_epoch(node) < highest);
+
+    restarts.chain(shutdowns).chain(outdated.map(|leader| format!("crash {}", leader.name))).collect()
+}
+
 #[test]
-fn all_servers_converge_once_the_faults_stop() {
-    for protocol in PROTOCOLS.specs() {
-        for seed in 0..50 {
-            let run = play(protocol.key, seed, "");
-            let nodes = run.frame().nodes;
-            let first = (nodes[0].applied, &nodes[0].state);
-            assert!(first.0 > 0, "{}, seed {seed}\n{}", protocol.key, run.text());
-            let is_same = nodes.iter().all(|node| (node.applied, &node.state) == first);
-            assert!(is_same, "{}, seed {seed}\n{}", protocol.key, run.text());
+fn every_cluster_recovers_once_the_faults_stop() {
+    let mut stuck = Vec::new();
+    for spec in PROTOCOLS.specs() {
+        for seed in seeds() {
+            let mut run = calmed(&storm(spec, seed, ""));
+            if !recovers(spec, run.as_mut()) {
+                stuck.push(format!("{}, seed {seed}: {}", spec.key, headline(run.as_mut())));
+            }
         }
     }
+    assert!(stuck.is_empty(), "{}", stuck.join("\n"));
 }
 
 #[test]
 fn no_set_of_disabled_rules_causes_a_panic_or_endless_messages() {
     let mut random = Random(1);
-    for protocol in PROTOCOLS.specs() {
+    for spec in PROTOCOLS.specs() {
         for seed in 0..20 {
             let share = 2 + random.below(9);
-            let rules = protocol.rules.iter().filter(|rule| !rule.is_extra() && random.below(share) == 0);
-            play(
-                protocol.key,
-                seed,
-                &rules.map(|rule| format!("without {}\n", rule.key)).collect::<String>(),
-            );
+            let rules = spec.rules.iter().filter(|rule| !rule.is_extra() && random.below(share) == 0);
+            let off: String = rules.map(|rule| format!("without {}\n", rule.key)).collect();
+
+            let mut run = calmed(&storm(spec, seed, &off));
+            run.run(Time(run.at().0 + 5 * SECOND));
+            assert!(!run.frame().ended, "endless messages\n{}", run.text());
         }
     }
+}
+
+/// n3 needs a snapshot of four chunks from n1, and has asked for it.
+const NEEDS_SNAPSHOT: &str = "hold timers\nfire n1 election\ndeliver all\npartition n1 n2 | n3
+    submit c1 -> n1 set a=1\ndeliver all\nfire n1 heartbeat\ndeliver all
+    submit c1 -> n1 set b=2\ndeliver all\nfire n1 heartbeat\ndeliver all\nsnapshot n2
+    submit c1 -> n1 set c=3\ndeliver all\nsnapshot n1
+    heal\nfire n1 heartbeat\ndeliver AppendEntries n1->n3\ndeliver AppendEntriesReply n3->n1";
+
+/// Plays a script in which n3 catches up now, but didn't in engine 6. Returns the headline of the old run.
+fn stuck_in_engine_6(settings: &str, script: &str) -> String {
+    let mut fixed = played(settings, &format!("{script}\nrun 6s\nexpect n3.kv[a] == 1"));
+    assert!(!headline(fixed.as_mut()).contains("catching up"));
+
+    let old = format!("{settings}\nengine 6");
+    headline(played(&old, &format!("{script}\nrun 6s\nexpect n3.kv[a] == none")).as_mut())
+}
+
+#[test]
+fn a_snapshot_transfer_goes_back_to_the_offset_that_the_follower_asks_for() {
+    let script = format!(
+        "{NEEDS_SNAPSHOT}\nduplicate InstallSnapshot n1->n3
+         deliver InstallSnapshot n1->n3\ndeliver InstallSnapshotReply n3->n1
+         deliver InstallSnapshot n1->n3 #2\ndeliver InstallSnapshotReply n3->n1
+         crash n3\nrestart n3\ndeliver InstallSnapshot n1->n3\ndeliver all\nrelease timers"
+    );
+    assert_eq!(
+        stuck_in_engine_6("raft\noption snapshot-chunk 1", &script),
+        "n3 isn't catching up. n3 is connected to the leader, n1, but it's behind and has made no progress for at \
+         least 2 s."
+    );
+}
+
+#[test]
+fn a_new_leaders_snapshot_replaces_part_of_a_longer_one() {
+    let script = format!(
+        "{NEEDS_SNAPSHOT}\ndeliver InstallSnapshot n1->n3\ncrash n1\ndeliver all\nfire n2 election\ndeliver all
+         restart n1\nrelease timers"
+    );
+    assert!(stuck_in_engine_6("raft\noption snapshot-chunk 1", &script).starts_with("n3 isn't catching up."));
+}
+
+#[test]
+fn the_oracle_names_the_current_leader_to_a_restarted_server() {
+    let script = "crash n3\nuntil leader == n2 and n1.phase == broadcast within 3s
+        submit c1 -> n2 set a=1\nuntil c1.last == ok within 1s\nrestart n3";
+    assert!(stuck_in_engine_6("zab\noption election oracle", script).starts_with("n3 isn't catching up."));
+}
+
+#[test]
+fn a_server_joins_a_leader_whose_followers_elected_it_in_different_rounds() {
+    let spec = PROTOCOLS.spec("zab").expect("a registered protocol");
+    let recovers_with = |settings| recovers(spec, calmed(&storm(spec, 188, settings)).as_mut());
+    assert!(recovers_with("") && !recovers_with("engine 6\n"));
+}
+
+#[test]
+fn a_long_snapshot_transfer_is_not_called_stuck() {
+    let script = format!("{NEEDS_SNAPSHOT}\nnetwork n1 <-> n3 latency 600ms\nrelease timers n1");
+    let mut run =
+        played("raft\noption snapshot-chunk 1", &format!("{script}\nrun 3s\nexpect n3.kv[a] == none"));
+    assert!(!headline(run.as_mut()).contains("catching up"));
 }

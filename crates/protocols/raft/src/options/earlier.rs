@@ -23,11 +23,15 @@ pub(crate) struct Earlier {
     pub(crate) skips_silently: bool,
     /// A leader ignores every refusal of an acknowledged entry, so it never refills a wiped follower.
     pub(crate) leaves_wiped_empty: bool,
+    /// A leader only goes back in a snapshot if the follower asks for its start.
+    pub(crate) rewinds_only_to_start: bool,
+    /// A follower with part of an earlier leader's snapshot ignores a shorter one from the current leader.
+    pub(crate) keeps_abandoned_snapshot: bool,
 }
 
 impl Earlier {
     pub(crate) fn of(engine: u16) -> Earlier {
-        let [first, second, third, fifth] = [1, 2, 3, 5].map(|last| engine <= last);
+        let [first, second, third, fifth, sixth] = [1, 2, 3, 5, 6].map(|last| engine <= last);
         Earlier {
             writes_twice: first,
             refuses_own_term: first,
@@ -38,6 +42,8 @@ impl Earlier {
             changes_one_a_step: second,
             skips_silently: third,
             leaves_wiped_empty: fifth,
+            rewinds_only_to_start: sixth,
+            keeps_abandoned_snapshot: sixth,
         }
     }
 }

@@ -2,8 +2,8 @@
 
 use super::{LIVENESS, SAFETY, figure_2, start_of_the_log};
 use protocol::{
-    Check, Claim, Enabler, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Verdict, Wording,
-    rule,
+    Check, Claim, Enabler, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Verdict,
+    Wording, rule,
 };
 
 /// Every server takes a snapshot after each entry.
@@ -138,11 +138,13 @@ rule!(
     struct DiscardConflictingLog {
         leader: NodeId,
         index: Index,
+        term: Term,
         last_index: Index,
     }
 
     const WORDING: Wording = Wording {
-        held: "{me} replaces its whole log with {leader}'s snapshot, which ends with entry {index}.",
+        held: "{leader}'s snapshot ends with entry {index} from term {term}. {me} doesn't have that entry, so \
+               the snapshot replaces its whole log.",
         overridden: "{me} keeps its old entries after entry {index}, even though they don't follow on from \
                      {leader}'s snapshot.",
         ..Wording::NONE
