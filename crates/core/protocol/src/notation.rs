@@ -11,12 +11,28 @@ pub struct Notation {
     pub omitted: &'static [&'static str],
     /// The keys in a [`crate::PeerView`] that are variables in the paper.
     pub per_peer: &'static [&'static str],
+    /// The figure that defines the paper's messages, such as `Figure 2`.
+    pub figure: &'static str,
+    /// The keys of the fields that the figure doesn't have, for each kind of message in it.
+    pub additions: &'static [(&'static str, &'static [&'static str])],
 }
 
 impl Notation {
     /// Shows every variable under its key.
-    pub const PLAIN: Notation =
-        Notation { is_camel_case: false, log: Some("log"), omitted: &[], per_peer: &[] };
+    pub const PLAIN: Notation = Notation {
+        is_camel_case: false,
+        log: Some("log"),
+        omitted: &[],
+        per_peer: &[],
+        figure: "",
+        additions: &[],
+    };
+
+    /// Returns the paper's figure if it defines this kind of message without this field.
+    pub fn figure_without(&self, kind: &str, key: &str) -> Option<&'static str> {
+        let is_added = self.additions.iter().any(|(listed, keys)| *listed == kind && keys.contains(&key));
+        is_added.then_some(self.figure)
+    }
 
     /// Returns the paper's name for the field or variable with this key.
     pub fn name(&self, key: &str) -> String {

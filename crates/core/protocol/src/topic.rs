@@ -40,10 +40,15 @@ pub enum Topic {
     Commit,
     /// An entry from an earlier term is only committed along with a later one.
     EarlierTerm,
-    /// A server discards an entry that was never committed.
+    /// A server discards an entry that was never committed. If the leader decides that for it, the firing has a
+    /// field `follower`.
     Discard,
     /// A server that fell behind gets the entries that it missed.
     CatchUp,
+    /// A leader sends part of a snapshot. The firing has the fields `follower` and `offset`.
+    SnapshotChunk,
+    /// The members ignore the elections of a server that doesn't know it has been removed.
+    RemovedServer,
     /// A leader resends the entries that a follower has lost. The firing has a field `follower`.
     Repair,
     /// A command that a client sends again only takes effect once.

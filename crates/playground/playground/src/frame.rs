@@ -258,6 +258,11 @@ pub struct NodeFrame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub promised: Option<String>,
+    /// The proposal that the server has accepted, if the protocol decides a single value. Once the server has
+    /// learned the decision, `cells` shows that instead.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub accepted: Option<CellView>,
     /// The servers whose support this one has counted so far, while it is trying to become the leader.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]

@@ -120,6 +120,11 @@ impl Protocol for Paxos {
         self.held().filter(|_| index == proposal::DECREE).map(|proposal| &proposal.value)
     }
 
+    fn accepted(&self, disk: &Durable) -> Option<(Cell, &Content)> {
+        let proposal = self.acceptor.accepted.as_ref()?;
+        Some((self.cell(proposal, disk), &proposal.value))
+    }
+
     fn value_of(&self, key: &str) -> Option<&str> {
         self.machine.value(key).map(|value| &**value)
     }

@@ -91,7 +91,8 @@ impl Raft {
         // 3. If an existing entry conflicts with a new one (same index but different terms), delete the
         //    existing entry and all that follow it (§5.3).
         if let Some(ours) = self.log.term_at(index) {
-            if !fx.obeys(DeleteAllThatFollows { index, ours, theirs }) {
+            let is_longer = self.log.last_index() > last_new;
+            if !fx.obeys(DeleteAllThatFollows { index, ours, theirs, is_longer }) {
                 without::delete_all_that_follows(self, request);
             }
             self.delete_before_append(index, fx);

@@ -11,8 +11,13 @@ use protocol::{Check, Clause, NodeSet, Notation, RuleId, Term, compared, is_majo
 use std::cmp::Ordering;
 
 /// The names in *Zab 1.0*.
-pub(crate) const NOTATION: Notation =
-    Notation { is_camel_case: true, log: Some("history"), omitted: &["phase"], per_peer: &["acked"] };
+pub(crate) const NOTATION: Notation = Notation {
+    is_camel_case: true,
+    log: Some("history"),
+    omitted: &["phase"],
+    per_peer: &["acked"],
+    ..Notation::PLAIN
+};
 
 pub(crate) const DISCOVERY: &str = "phase 1";
 pub(crate) const SYNCHRONIZATION: &str = "phase 2";

@@ -105,7 +105,7 @@ pub(crate) fn rules(session: &mut Session) -> Vec<RuleView> {
 }
 
 /// Returns the option setting that a rule needs, unless the run has one that brings the rule into use.
-fn missing_setting(session: &Session, rule: &RuleInfo) -> Option<OptionSetting> {
+pub(super) fn missing_setting(session: &Session, rule: &RuleInfo) -> Option<OptionSetting> {
     let spec = session.spec();
     let is_set = |enabler: &Enabler| {
         let value = spec.option_named(enabler.option).map(|index| session.scenario.config.options[index]);

@@ -155,6 +155,7 @@ fn node(
         silent: false,
         voted_for: facts.running().voted_for().map(|node| node.to_string()),
         promised: promised.map(|term| term.to_string()),
+        accepted: super::logs::accepted(session, facts, tail),
         supporters: tally.map(|tally| tally.have.iter().map(NodeId::to_string).collect()),
         note: if up && !(role.kind == RoleKind::Leading && asks(session)) {
             disk::note(cluster, server).unwrap_or_else(|| view.note.clone())

@@ -5,9 +5,10 @@
 
 use crate::frame::{CellView, ContentKind, FrameLimits, LogSpan, MessageEntry, NodeFrame, TermView, chip};
 use crate::page::draw::ServerFacts;
+use crate::play::cluster::Server;
 use crate::play::session::Session;
 use check::Chosen;
-use protocol::{Cell, Content, Index, Members, NodeId, NodeSet, SentEntry, Table, Term};
+use protocol::{Cell, Content, Index, Members, NodeSet, SentEntry, Table, Term};
 use serde::Serialize;
 
 /// The range of log indexes that fits in a frame.
@@ -83,44 +84,61 @@ pub(super) fn compare(
 /// Returns a server's cells in the frame's index range.
 pub(crate) fn cells(session: &Session, facts: &ServerFacts<'_>, tail: &LogTail) -> Vec<CellView> {
     let server = facts.running();
-    let cells = server.cells(tail.span.from, tail.span.last);
-    let count = |acks: &[NodeId]| {
-        let members = server.members().filter(|_| !acks.is_empty())?;
-        Some(members.count(NodeSet::of(acks.iter().copied())))
-    };
     let view = |cell: Cell| {
         let content = server.content_at(cell.index).filter(|_| cell.snapshot_from.is_none());
-        let found = match tail.committed.get(&cell.index) {
-            // A program's servers may commit without a leader, as they do in PBFT.
-            None if cell.committed && session.spec().is_program() => Match::Chosen,
-            Some(committed) => compare(cell.term, content, cell.committed, committed, session.spec().slots),
-            None => Match::Open,
-        };
-        CellView {
-            index: cell.index,
-            snapshot_from: cell.snapshot_from,
-            term: TermView(Some(cell.term)),
-            mark: cell.mark.unwrap_or_else(|| cell.term.to_string()),
-            hue: session.trace.colour(cell.term),
-            kind: match cell.snapshot_from {
-                Some(_) => ContentKind::Snapshot,
-                None => content.map(ContentKind::of).unwrap_or_default(),
-            },
-            chip: content.and_then(chip).unwrap_or_else(|| cell.text.clone()),
-            text: cell.text,
-            plain: content.is_none_or(|content| content.command().is_none()),
-            brief: content.and_then(Content::members).map(Members::brief),
-            durable: cell.durable,
-            committed: cell.committed,
-            applied: cell.applied,
-            chosen: found == Match::Chosen,
-            conflicts: found == Match::Conflicts,
-            damaged: server.damaged().contains(&cell.index),
-            count: count(&cell.acks),
-            acks: cell.acks,
-        }
+        cell_view(session, server, tail, cell, content)
     };
-    cells.into_iter().map(view).collect()
+    server.cells(tail.span.from, tail.span.last).into_iter().map(view).collect()
+}
+
+/// Returns the proposal that a server has accepted, in a protocol that decides a single value.
+pub(crate) fn accepted(session: &Session, facts: &ServerFacts<'_>, tail: &LogTail) -> Option<CellView> {
+    let server = facts.running();
+    let (cell, content) = server.accepted()?;
+
+    // Knowing the decision says nothing for an accepted proposal with another value.
+    let committed = cell.committed && server.content_at(cell.index) == Some(content);
+    Some(cell_view(session, server, tail, Cell { committed, ..cell }, Some(content)))
+}
+
+fn cell_view(
+    session: &Session,
+    server: &dyn Server,
+    tail: &LogTail,
+    cell: Cell,
+    content: Option<&Content>,
+) -> CellView {
+    let found = match tail.committed.get(&cell.index) {
+        // A program's servers may commit without a leader, as they do in PBFT.
+        None if cell.committed && session.spec().is_program() => Match::Chosen,
+        Some(committed) => compare(cell.term, content, cell.committed, committed, session.spec().slots),
+        None => Match::Open,
+    };
+    let members = server.members().filter(|_| !cell.acks.is_empty());
+
+    CellView {
+        index: cell.index,
+        snapshot_from: cell.snapshot_from,
+        term: TermView(Some(cell.term)),
+        mark: cell.mark.unwrap_or_else(|| cell.term.to_string()),
+        hue: session.trace.colour(cell.term),
+        kind: match cell.snapshot_from {
+            Some(_) => ContentKind::Snapshot,
+            None => content.map(ContentKind::of).unwrap_or_default(),
+        },
+        chip: content.and_then(chip).unwrap_or_else(|| cell.text.clone()),
+        text: cell.text,
+        plain: content.is_none_or(|content| content.command().is_none()),
+        brief: content.and_then(Content::members).map(Members::brief),
+        durable: cell.durable,
+        committed: cell.committed,
+        applied: cell.applied,
+        chosen: found == Match::Chosen,
+        conflicts: found == Match::Conflicts,
+        damaged: server.damaged().contains(&cell.index),
+        count: members.map(|members| members.count(NodeSet::of(cell.acks.iter().copied()))),
+        acks: cell.acks,
+    }
 }
 
 /// Describes an entry inside a message, in the same state as a copy in a server's log would have.

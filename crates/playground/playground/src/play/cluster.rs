@@ -118,6 +118,7 @@ pub(crate) trait Server {
     fn facts(&self) -> Vec<FactView>;
     fn cells(&self, from: Index, to: Index) -> Vec<Cell>;
     fn content_at(&self, index: Index) -> Option<&Content>;
+    fn accepted(&self) -> Option<(Cell, &Content)>;
     fn prefix_hash(&self, index: Index) -> Option<u64>;
     fn value_of(&self, key: &str) -> Option<&str>;
     fn last_call(&self) -> Option<(u32, String)>;
@@ -415,6 +416,9 @@ impl<P: Protocol> Server for Machine<P> {
     }
     fn voted_for(&self) -> Option<NodeId> {
         self.core.as_deref()?.voted_for()
+    }
+    fn accepted(&self) -> Option<(Cell, &Content)> {
+        self.core.as_deref()?.accepted(&self.disk)
     }
     fn content_at(&self, index: Index) -> Option<&Content> {
         self.core.as_deref()?.content_at(index)

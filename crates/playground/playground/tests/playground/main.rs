@@ -4,6 +4,7 @@
 
 mod big_events;
 mod branches;
+mod differences;
 mod experiments;
 mod feed;
 mod frames;

@@ -20,7 +20,11 @@ fn cards(run: &mut dyn Run) -> Vec<StepCard> {
 
 fn printed(card: &StepCard) -> String {
     let fields = |fields: &[playground::MessageField]| {
-        fields.iter().map(|field| format!("{} {}", field.name, field.value)).collect::<Vec<_>>().join(", ")
+        fields
+            .iter()
+            .map(|field| format!("{}{} {}", field.name, field.addition_to.map_or("", |_| "†"), field.value))
+            .collect::<Vec<_>>()
+            .join(", ")
     };
     let mut lines = vec![card.title.clone(), fields(&card.fields)];
     for check in &card.checks {
@@ -205,4 +209,17 @@ fn skipping_heartbeats_stops_where_the_story_waits() {
     assert!(run.skip_heartbeats(true));
     assert_eq!(run.at(), Time(2_000_000));
     assert!(run.frame().pause.is_some());
+}
+
+#[test]
+fn a_step_that_succeeds_does_not_end_with_a_rule_about_refusing() {
+    let script =
+        "run 1s\nsubmit c1 set x=1\nrun 300ms\ncrash n1\nrun 1s\nrestart n1\nsubmit c1 set x=2\nrun 1s";
+    for protocol in ["raft", "paxos", "multi-paxos", "zab"] {
+        for card in cards(&mut *played(protocol, script)) {
+            let is_refusal = card.checks.iter().any(|check| check.outcome == CheckOutcome::Failed);
+            let rule = card.rule.map_or("", |rule| rule.words);
+            assert!(is_refusal || !rule.contains(" refuses "), "{rule}\n{}", printed(&card));
+        }
+    }
 }

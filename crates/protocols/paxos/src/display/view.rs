@@ -110,7 +110,7 @@ impl Paxos {
         held.map(|proposal| self.cell(proposal, disk)).into_iter().collect()
     }
 
-    fn cell(&self, proposal: &Proposal, disk: &Durable) -> Cell {
+    pub(crate) fn cell(&self, proposal: &Proposal, disk: &Durable) -> Cell {
         let is_counting = self.learner.decided.is_none();
         let mut acks =
             if is_counting { self.learner.acceptors(proposal.ballot).to_vec() } else { Vec::new() };

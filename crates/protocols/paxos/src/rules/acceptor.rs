@@ -46,7 +46,7 @@ const PROMISE_TO_ITSELF: Wording = Wording {
 
 pub(crate) const REFUSE_BELOW_PROMISE: RuleInfo = RuleInfo {
     key: "refuse-below-promise",
-    words: "An acceptor refuses any proposal with a lower ballot than the one it has promised.",
+    words: "An acceptor accepts a proposal unless it has promised a higher ballot.",
     source: "Paxos Made Simple §2.2, P1a",
     when_off: "It accepts every proposal.",
     shape: Shape { late: &["Accept"], ..Shape::ANY },

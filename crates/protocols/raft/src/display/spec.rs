@@ -202,4 +202,13 @@ const NOTATION: Notation = Notation {
     log: Some("log"),
     omitted: &["last_log_index", "last_log_term", "leader", "sessions"],
     per_peer: &["next_index", "match_index"],
+    figure: "Figure 2",
+    additions: &[
+        ("RequestVote", &["campaign"]),
+        ("AppendEntries", &["round"]),
+        (
+            "AppendEntriesReply",
+            &["prev_log_index", "match_index", "conflict_index", "conflict_term", "lost_from", "round"],
+        ),
+    ],
 };

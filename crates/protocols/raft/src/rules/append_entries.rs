@@ -50,7 +50,7 @@ rule!(
 
 pub(super) const PREV_ENTRY_EXISTS: RuleInfo = RuleInfo {
     key: "prev-entry-exists",
-    words: "A follower refuses new entries if it doesn't have the entry just before them.",
+    words: "A follower only accepts new entries if it has the entry just before them.",
     source: "Raft Fig. 2 (AppendEntries 2); §5.3",
     promise: "state-machine-safety",
     when_off: "It adds them to the end of its log, at the wrong indexes.",
@@ -80,7 +80,7 @@ rule!(
 
 pub(super) const PREV_TERM_MATCHES: RuleInfo = RuleInfo {
     key: "prev-term-matches",
-    words: "A follower refuses new entries if the entry just before them has a different term from the \
+    words: "A follower only accepts new entries if the entry just before them has the same term as the \
             leader's.",
     source: "Raft Fig. 2 (AppendEntries 2); §5.3",
     promise: "state-machine-safety",
@@ -172,14 +172,22 @@ rule!(
         index: Index,
         ours: Term,
         theirs: Term,
+        /// True if the log continues past the request's last entry.
+        is_longer: bool,
     }
 
     const WORDING: Wording = Wording {
-        held: "{me}'s entry {index} conflicts with the leader's, so {me} deletes it and everything after it.",
-        overridden: "{me} replaces entry {index}, which conflicts with the leader's, but keeps the old \
-                     entries after it.",
+        held: "{me}'s entry {index} is from term {ours} and the leader's is from term {theirs}, so {me} deletes \
+               it and everything after it.",
+        overridden: "{me} replaces entry {index}, which is from term {ours} instead of {theirs}, but keeps the \
+                     old entries after the new ones.",
         ..Wording::NONE
     };
+
+    /// If the new entries overwrite all the old ones, the log ends up the same whether the rule is on or not.
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        Some(if is_on || !self.is_longer { Verdict::Held } else { Verdict::Overridden })
+    }
 
     fn check(self, rule: RuleId, _: bool) -> Option<Check> {
         let test = format!("entry {} has term {} here, not {}", self.index, self.ours, self.theirs);

@@ -2,8 +2,8 @@
 
 use super::{Count, Counted, LEADERS, LIVENESS, OPTION, SAFETY, figure_2};
 use protocol::{
-    Check, Claim, Enabler, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Verdict,
-    Wording, compared, rule,
+    Check, Claim, Clause, Enabler, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term,
+    Verdict, Wording, compared, rule,
 };
 
 pub(super) const SEND_HEARTBEATS: RuleInfo = RuleInfo {
@@ -51,6 +51,11 @@ rule!(
                      command arrives.",
         ..Wording::NONE
     };
+
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        let clause = Clause { paper: "Raft", heading: "§8", rule };
+        Some(clause.passed("a new term starts with a no-op".into(), "an addition to Figure 2"))
+    }
 );
 
 pub(super) const BACK_UP_AND_RETRY: RuleInfo = RuleInfo {

@@ -268,7 +268,7 @@ rule!(
 
 pub(super) const REFUSE_CLIENTS_AHEAD: RuleInfo = RuleInfo {
     key: "refuse-clients-ahead",
-    words: "A server refuses a client that has seen a later zxid than the last one the server has delivered.",
+    words: "A server only serves a client once it has delivered the latest zxid that the client has seen.",
     source: "ZooKeeper paper, §4.4; ZooKeeper, ZooKeeperServer.processConnectRequest",
     promise: "single-system-image",
     when_off: "It serves the client anyway, so the client may miss its own write or read older data than before.",

@@ -58,8 +58,11 @@ rule!(
         ..Wording::NONE
     };
 
-    fn is_trivial(self) -> bool {
-        self.accepted == Term::default()
+    /// A server that forgets its accepted epoch falls back on its current one, which is usually the same.
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        let verdict =
+            if is_on || self.accepted == self.current { Verdict::Held } else { Verdict::Overridden };
+        (self.accepted != Term::default()).then_some(verdict)
     }
 );
 
@@ -87,8 +90,10 @@ rule!(
         ..Wording::NONE
     };
 
-    fn is_trivial(self) -> bool {
-        self.current == Term::default()
+    /// There is nothing to forget if the last transaction is from the same epoch.
+    fn verdict(self, is_on: bool) -> Option<Verdict> {
+        let verdict = if is_on || self.current == self.logged { Verdict::Held } else { Verdict::Overridden };
+        (self.current != Term::default()).then_some(verdict)
     }
 );
 

@@ -10,7 +10,7 @@ use protocol::{
 
 pub(super) const TRUNCATE_WHAT_THE_LEADER_LACKS: RuleInfo = RuleInfo {
     key: "truncate-what-the-leader-lacks",
-    words: "A follower deletes (TRUNC) any transactions that its leader lacks or hasn't committed, and then receives the missing ones.",
+    words: "A leader sends a follower the transactions that it's missing (DIFF). If the follower has any that the leader lacks or hasn't committed, it has to delete them first (TRUNC).",
     source: "Zab 1.0, phase 2; ZooKeeper, LearnerHandler.syncFollower; ZOOKEEPER-1154",
     promise: "agreement",
     when_off: "It keeps its extra transactions and appends the leader's DIFF after them.",

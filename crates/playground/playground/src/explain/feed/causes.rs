@@ -5,16 +5,17 @@
 
 mod clients;
 mod elections;
+mod entries;
 
 use super::Narrator;
 use super::rows::names;
-use super::sentence::{Sentence, Value, say, unemphasised};
+use super::sentence::{Sentence, say, unemphasised};
 use super::views::{CauseView, CausesView};
 use crate::explain::caption::{self, cite};
 use crate::explain::event::lane_name;
+use crate::explain::rules::OptionSetting;
 use crate::play::journal::{
-    CommitStatus, Count, Discard, Entry, Happening, KeyEvent, Moment, Reach, Retry, Start, StepDown, Style,
-    UserAction,
+    Entry, Happening, KeyEvent, Moment, Reach, Retry, Start, StepDown, Style, UserAction,
 };
 use crate::text::stopped;
 use protocol::{Denial, Firing, NodeId, NodeSet, Quorums, RuleId, Term, Topic, Verdict};
@@ -67,7 +68,7 @@ fn topic(what: &Happening, quorums: Quorums) -> Option<Topic> {
 pub(super) fn causes(narrator: Narrator<'_>, event: &KeyEvent) -> CausesView {
     let spec = narrator.spec;
     let usual = topic(&event.what, narrator.journal.quorums).and_then(|topic| spec.rule_about(topic));
-    let mut why = Why { narrator, event, causes: Vec::new(), rule: usual, note: "" };
+    let mut why = Why { narrator, event, causes: Vec::new(), rule: usual, note: "", remedy: None };
     // The reasons of a user's program are unknown, so what its servers did is only explained by the caption.
     let is_observed =
         matches!(event.what, Happening::Retried { .. } | Happening::Answered { .. } | Happening::Violated(_));
@@ -80,12 +81,13 @@ pub(super) fn causes(narrator: Narrator<'_>, event: &KeyEvent) -> CausesView {
         let (text, _) = caption::sentence(narrator.session, event.moment.position - 1);
         why.add(event.moment, say("{0}", &[&text]));
     }
-    let Why { causes, rule, note, .. } = why;
+    let Why { causes, rule, note, remedy, .. } = why;
     CausesView {
         causes,
         rule: rule.map(|rule| cite(spec.rule(rule))),
         is_rule_off: rule.is_some_and(|rule| narrator.session.scenario.config.off.has(rule)),
         note: note.to_owned(),
+        remedy,
     }
 }
 
@@ -96,6 +98,7 @@ struct Why<'a> {
     causes: Vec<CauseView>,
     rule: Option<RuleId>,
     note: &'static str,
+    remedy: Option<OptionSetting>,
 }
 
 impl<'a> Why<'a> {
@@ -123,6 +126,7 @@ impl<'a> Why<'a> {
                 self.recovered(*node, entry, *found_on);
                 self.campaign_of(*node);
             }
+            Happening::SteppedDown { outsider: Some(outsider), .. } => self.deposed_by(*outsider),
             Happening::SteppedDown { node, reason, .. } => self.step_down(*node, *reason),
             Happening::FromEarlierTerm { node, entry, .. } => {
                 self.created(entry);
@@ -319,85 +323,6 @@ impl<'a> Why<'a> {
             self.add(self.event.moment, say("The members are changing from {0} to {1}.", &[&old, &new]));
         }
         self.faults(NodeSet::ALL.less(count.servers));
-    }
-
-    fn created(&mut self, entry: &Entry) {
-        let narrator = self.narrator;
-        let template = if narrator.spec.slots {
-            "{0} accepted {1} for {2}."
-        } else {
-            "{0} appended {1} at {2}, in {3}."
-        };
-        let index = narrator.index(entry.index);
-        let term = narrator.term(entry.term);
-        self.add(entry.created, say(template, &[&entry.author, &narrator.chip(entry), &index, &term]));
-    }
-
-    fn commit(&mut self, node: NodeId, entry: &Entry, quorum: Count, on_disk: NodeSet) {
-        let narrator = self.narrator;
-        let later = (self.event.id..).map_while(|id| narrator.journal.events.get(id));
-        let is_indirect = narrator.style == Style::Votes
-            && later.take_while(|event| event.moment == self.event.moment).any(
-                |event| matches!(&event.what, Happening::Committed { entry: newer, .. } if newer.term > entry.term),
-            );
-        let missing = quorum.voters().less(on_disk);
-        let template = match narrator.spec.slots {
-            true if quorum.is_quorum() => "{1} had accepted it, and {2} is a {3}.",
-            true => "Only {1} had accepted it, and {2} isn't a {3}.",
-            false if !missing.is_empty() => "{0} counted {1}, but {4} didn't have it on disk.",
-            false if !quorum.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
-            false if is_indirect => {
-                self.rule = narrator.spec.rule_about(Topic::EarlierTerm);
-                "{0} knew that {1} had a later entry from its own term, which commits this one too."
-            }
-            false if quorum.members.is_joint() => "{0} knew that {1} had it. That's {2}, a majority of each.",
-            false => "{0} knew that {1} had it, and {2} is a {3}.",
-        };
-        let values: [&dyn Value; 5] =
-            [&node, &quorum.voters().listed(), &quorum, &narrator.quorum(), &missing.listed()];
-        self.add(self.event.moment, say(template, &values));
-        if !narrator.spec.slots && quorum.is_quorum() && quorum.have < quorum.of {
-            self.note = "The leader doesn't wait for the other servers.";
-        }
-    }
-
-    fn discard(&mut self, Discard { node, entry, spread, .. }: &Discard) {
-        let narrator = self.narrator;
-        let status = narrator.commit_status(entry);
-        let template = match (narrator.spec.slots, spread.is_quorum() || status == CommitStatus::Committed) {
-            (true, true) => "{0} accepted {1} for {2} in {3}.",
-            (true, false) => "{0} accepted {1} for {2} in {3}, but it only reached {4}.",
-            (false, true) => "{0} stored {1} at {2}, from {3}.",
-            (false, false) => "{0} stored {1} at {2}, from {3}, but it only reached {4}.",
-        };
-        let index = narrator.index(entry.index);
-        let term = narrator.term(entry.term);
-        self.add(entry.stored, say(template, &[node, &narrator.chip(entry), &index, &term, &spread.share()]));
-        let sender = narrator.message(self.event).map(|row| NodeId(row.from + 1));
-        let mut firings = narrator.session.trace.firings_of(self.event.moment.position - 1).iter();
-        let overridden = firings.find(|(_, firing)| firing.verdict == Verdict::Overridden);
-        match (overridden, sender.filter(|sender| sender.0 <= narrator.session.trace.servers)) {
-            (Some(fired), _) => {
-                self.rule = Some(fired.1.rule);
-                self.add_firing(self.event.moment.position - 1, fired);
-            }
-            (None, Some(sender)) if narrator.spec.slots => {
-                self.add(self.event.moment, say("{0} told {1} about a different value.", &[&sender, node]));
-            }
-            (None, Some(sender)) => {
-                let template = "{0}'s log doesn't have that entry, and the leader's log wins.";
-                self.add(self.event.moment, say(template, &[&sender]));
-            }
-            (None, None) => self.arrival(),
-        }
-        if status != CommitStatus::Open {
-            self.earlier(&|what| matches!(what, Happening::Committed { entry: other, .. } if other.index == entry.index));
-        } else if let Some(sender) = sender {
-            self.election_of(sender);
-        }
-        if narrator.spec.slots {
-            self.note = "Until a value is chosen, a server may replace what it has accepted.";
-        }
     }
 
     fn violation(&mut self, number: usize) {

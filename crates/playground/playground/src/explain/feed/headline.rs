@@ -4,6 +4,7 @@
 //! reports the latest change of leader, discarded entry and retry since the last action. Background is
 //! only included if there's room for it.
 
+mod lag;
 mod survivor;
 
 use super::Narrator;
@@ -14,7 +15,7 @@ use crate::frame::ImpactView;
 use crate::play::journal::{
     CommitStatus, Discard, Entry, Happening, KeyEvent, Retry, ServerState, Start, StepDown, Style, UserAction,
 };
-use protocol::{Command, Content, NodeId, NodeSet, Quorums, RoleKind};
+use protocol::{Command, Content, NodeId, NodeSet, Quorums, RoleKind, Topic};
 use sim::Outcome;
 
 /// The number of characters that fit in the two lines below the title.
@@ -40,7 +41,11 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
         Some(impact) => draft.violation(impact),
         None if narrator.style == Style::Decree => draft.decree(),
         None if narrator.style == Style::Program => draft.program(),
-        None => draft.cluster(),
+        None => {
+            draft.cluster();
+            draft.add_lagging();
+            draft.add_outsider();
+        }
     }
     draft.add_news();
     draft.add_dormant_rule();
@@ -409,6 +414,17 @@ impl<'a> Draft<'a> {
         self.detail("It refuses to make progress rather than risk a conflict.", &[]);
     }
 
+    /// Explains the elections of a removed server, which otherwise look like a bug.
+    fn add_outsider(&mut self) {
+        let narrator = self.narrator;
+        let Some(outsider) = narrator.journal.outsiders(&narrator.runner.checker).next() else { return };
+
+        self.state("{0} never learned of its removal, so it keeps starting elections.", &[&outsider.id]);
+        if let Some(setting) = narrator.option_for(Topic::RemovedServer) {
+            self.state("The “{0}” option ignores them.", &[&setting.option]);
+        }
+    }
+
     fn add_stall(&mut self) {
         let running = self.narrator.journal.running(self.narrator.runner.checker.members());
         self.body.push((unemphasised(stalled(running, self.narrator.quorum())), true));
@@ -585,34 +601,14 @@ impl<'a> Draft<'a> {
                 "{0} is on {1}. {2} can {3} it once it knows that {4} have it.",
                 &[&narrator.chip(entry), &holders.share(), &leader.id, &narrator.commit(), &holders.needed()],
             );
-        } else if !event.is_some_and(|event| self.event_under(leader, event)) && !self.request() {
-            match self.unrepaired(leader) {
-                lacking if lacking.is_empty() => self.leadership(leader),
-                lacking => self.title(HeadlineKind::Steady, "{0} can't catch up.", &[&names(lacking)]),
-            }
+        } else if !self.lagging(leader)
+            && !event.is_some_and(|event| self.event_under(leader, event))
+            && !self.request()
+        {
+            self.leadership(leader);
         }
-        self.add_unrepaired(leader);
         if self.kind != HeadlineKind::Election {
             self.add_absent(Some(leader));
-        }
-    }
-
-    /// Returns the running followers whose lost entries the leader won't send again.
-    fn unrepaired(&self, leader: &ServerState) -> NodeSet {
-        let last = |server: &ServerState| server.status.map(|status| status.last);
-        let is_lacking = |server: &&ServerState| {
-            server.is_running && server.unrepaired_in == Some(leader.term()) && last(server) < last(leader)
-        };
-        NodeSet::of(self.narrator.journal.servers.iter().filter(is_lacking).map(|server| server.id))
-    }
-
-    fn add_unrepaired(&mut self, leader: &ServerState) {
-        let lacking = self.unrepaired(leader);
-        if !lacking.is_empty() {
-            self.state(
-                "{0} won't resend the entries that {1} lost, because the rule for that is switched off.",
-                &[&leader.id, &names(lacking)],
-            );
         }
     }
 

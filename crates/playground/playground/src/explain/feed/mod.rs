@@ -15,11 +15,12 @@ pub use views::{
     SentencePart,
 };
 
+use super::rules::{OptionSetting, missing_setting};
 use crate::frame::ImpactView;
 use crate::play::journal::{CommitStatus, Entry, Journal, KeyEvent, Style};
 use crate::play::script::ScriptRunner;
 use crate::play::session::Session;
-use protocol::{Index, ProtocolSpec, Term};
+use protocol::{Index, ProtocolSpec, Term, Topic};
 use sentence::Chip;
 
 /// How many events past the cursor are computed to find out how long a feed stays valid.
@@ -63,6 +64,11 @@ impl<'a> Narrator<'a> {
             CommitStatus::Open => EntryState::Uncommitted,
         };
         Chip(&entry.content, state)
+    }
+
+    /// Returns the option that would bring the rule about a topic into use, unless the run already has it.
+    fn option_for(&self, topic: Topic) -> Option<OptionSetting> {
+        missing_setting(self.session, self.spec.rule(self.spec.rule_about(topic)?))
     }
 
     /// Formats a term in the protocol's own words, such as `term 2`.

@@ -84,7 +84,7 @@ impl Narrator<'_> {
             }
             Happening::Elected { node, term, votes } => self.elected(*node, *term, *votes),
             Happening::Recovered { node, entry, found_on } => self.recovered(*node, entry, *found_on),
-            Happening::SteppedDown { node, term, led, reason } => {
+            Happening::SteppedDown { node, term, led, reason, .. } => {
                 self.stepped_down(*node, *term, *led, *reason)
             }
             Happening::CannotCommit { node, entry, reach } => say(
@@ -167,7 +167,8 @@ impl Narrator<'_> {
         let rule = self.spec.rule(firing.rule);
         let state = if rule.is_extra() { "on" } else { "off" };
         let effect = stopped(firing.sentence(node));
-        say("Switching {0} “{1}” *made a difference*: {2}", &[&state, &rule.key, &effect])
+        // The server has departed from the protocol, but the state may well be the same either way.
+        say("With “{1}” *switched {0}*: {2}", &[&state, &rule.key, &effect])
     }
 
     fn configured(&self, setting: Setting) -> Sentence {

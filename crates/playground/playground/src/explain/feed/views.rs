@@ -1,5 +1,6 @@
 //! The feed, the headline and the causes of a key event, as the page receives them.
 
+use crate::explain::rules::OptionSetting;
 use crate::frame::RuleCite;
 use serde::Serialize;
 
@@ -195,4 +196,8 @@ pub struct CausesView {
     pub is_rule_off: bool,
     /// A further remark, such as an option that would have prevented the event. May be empty.
     pub note: String,
+    /// An option that would have prevented the event, if there is one and the run doesn't have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub remedy: Option<OptionSetting>,
 }

@@ -44,8 +44,10 @@ fn log(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Server) -> Vec<Vari
     let after = new.cells(first, last);
     let entry = |cells: &[Cell], index: Index| {
         let cell = &cells[cells.binary_search_by_key(&index, |cell| cell.index).ok()?];
-        let id = cell.mark.clone().unwrap_or_else(|| format!("{} {}", spec.term, cell.term));
-        Some(format!("{} ({id})", cell.text))
+        Some(match &cell.mark {
+            Some(mark) => format!("{} {mark}", cell.text),
+            None => format!("{} ({} {})", cell.text, spec.term, cell.term),
+        })
     };
     let changed = |index: Index| {
         Some((index, change(format!("{name}[{index}]"), entry(&before, index), entry(&after, index))?))

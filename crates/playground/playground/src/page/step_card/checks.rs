@@ -5,11 +5,15 @@ use super::views::CheckView;
 use crate::explain::caption::cite;
 use crate::frame::RuleCite;
 use crate::text::stopped;
-use protocol::{Check, CheckOutcome, Firing, Grade, NodeId, ProtocolSpec, RuleId, RuleSet, Verdict};
+use protocol::{Check, CheckOutcome, Firing, Grade, NodeId, ProtocolSpec, RuleId, RuleSet, Topic, Verdict};
 
-/// Returns the checks to show, and the deciding rule.
-pub(super) fn describe(spec: &ProtocolSpec, reports: &[Report]) -> (Vec<CheckView>, Option<RuleCite>) {
-    let deciding = deciding_rule(spec, reports);
+/// Returns the checks to show, and the deciding rule. `is_from_server` is true if a server's message started the step.
+pub(super) fn describe(
+    spec: &ProtocolSpec,
+    reports: &[Report],
+    is_from_server: bool,
+) -> (Vec<CheckView>, Option<RuleCite>) {
+    let deciding = deciding_rule(spec, reports, is_from_server);
     let checked: RuleSet = checks(reports).map(|check| check.clause.rule).collect();
 
     let mut rows = Vec::new();
@@ -65,21 +69,31 @@ fn needs_sentence(spec: &ProtocolSpec, firing: &Firing, checked: RuleSet, decidi
     !checked.has(firing.rule) && !is_quoted && spec.rule(firing.rule).grade(firing.verdict) > Grade::Routine
 }
 
-/// Returns a rule that is off and would have mattered, or else the rule of the last check that failed, the most
-/// important firing, or the rule of the last check that passed.
-fn deciding_rule(spec: &ProtocolSpec, reports: &[Report]) -> Option<RuleId> {
-    let grade = |firing: &&Firing| spec.rule(firing.rule).grade(firing.verdict);
-    let last_with =
-        |outcome| checks(reports).rfind(|check| check.outcome == outcome).map(|check| check.clause.rule);
+/// Returns the rule that explains the step best. In order of preference, that is a rule that is off and would have
+/// mattered, one that stopped the step, one that did something notable, or one that let the step go ahead.
+fn deciding_rule(spec: &ProtocolSpec, reports: &[Report], is_from_server: bool) -> Option<RuleId> {
+    let with_outcome = |outcome| {
+        checks(reports).filter(move |check| check.outcome == outcome).map(|check| check.clause.rule)
+    };
     let overridden = firings(reports).find(|firing| firing.verdict == Verdict::Overridden);
-    let loudest = firings(reports).max_by_key(grade);
+
+    // Deleting entries matters more than whatever else the same message brings about.
+    let grade = |firing: &Firing| spec.rule(firing.rule).grade(firing.verdict);
+    let loudest =
+        firings(reports).max_by_key(|firing| (grade(firing), spec.is_about(firing.rule, Topic::Discard)));
     let notable = loudest.filter(|firing| grade(firing) > Grade::Routine);
+
+    // A server's message has to get past its last check. A timer or a request sets off its first, and the rest
+    // are the server answering itself.
+    let mut passed = with_outcome(CheckOutcome::Passed);
+    let passed = if is_from_server { passed.next_back() } else { passed.next() };
+
     let rule_of = |firing: Option<&Firing>| firing.map(|firing| firing.rule);
     rule_of(overridden)
-        .or_else(|| last_with(CheckOutcome::Failed))
-        .or_else(|| rule_of(notable))
-        .or_else(|| last_with(CheckOutcome::Passed))
-        .or_else(|| rule_of(loudest))
+        .or_else(|| with_outcome(CheckOutcome::Failed).next_back())
+        .or(rule_of(notable))
+        .or(passed)
+        .or(rule_of(loudest))
 }
 
 fn check_view(spec: &ProtocolSpec, check: &Check) -> CheckView {

@@ -31,11 +31,13 @@ pub(super) struct Aftermath<'a> {
 
 impl Aftermath<'_> {
     /// Describes a message's fields under the paper's names.
-    pub(super) fn fields(self, fields: Vec<Field>) -> Vec<MessageField> {
+    pub(super) fn fields(self, kind: &str, fields: Vec<Field>) -> Vec<MessageField> {
+        let notation = self.cluster.spec().notation;
         let describe = |Field { key, value, entries }: Field| MessageField {
-            name: self.cluster.spec().notation.name(key),
+            name: notation.name(key),
             value,
             entries: self.sent_entries(&entries, LIST_FIELDS.contains(&key)),
+            addition_to: notation.figure_without(kind, key),
         };
         fields.into_iter().map(describe).collect()
     }

@@ -46,14 +46,19 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
         // An action such as a crash may discard messages, but they aren't its subject.
         recorder.arrival = None;
     }
-    let (checks, rule) = checks::describe(spec, &recorder.reports);
+    let is_from_server =
+        recorder.arrival.as_ref().is_some_and(|arrival| matches!(arrival.from, Addr::Server(_)));
+    let (checks, rule) = checks::describe(spec, &recorder.reports, is_from_server);
     let is_lost = recorder.arrival.as_ref().is_some_and(|arrival| arrival.fate != Fate::Delivered);
     let aftermath = Aftermath { cluster: &*replay.cluster, checker: &replay.checker };
     let mut card = StepCard {
         position,
         actor: recorder.place.filter(|_| !is_lost).map(|place| place.to_string()),
         title: title(session, event, &recorder, fired),
-        fields: recorder.arrival.map(|arrival| aftermath.fields(arrival.fields)).unwrap_or_default(),
+        fields: recorder
+            .arrival
+            .map(|arrival| aftermath.fields(arrival.kind, arrival.fields))
+            .unwrap_or_default(),
         checks,
         changes: Vec::new(),
         timers: Vec::new(),
@@ -83,7 +88,7 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
     let describe = |Departure { kind, to, fields, is_waiting }| SentMessages {
         kind,
         to,
-        fields: aftermath.fields(fields),
+        fields: aftermath.fields(kind, fields),
         is_waiting,
     };
     card.sent = recorder.sent.into_iter().map(describe).collect();

@@ -43,6 +43,10 @@ pub struct MessageField {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<CardEntry>>"))]
     pub entries: Vec<CardEntry>,
+    /// The paper's figure, such as `Figure 2`, if it defines the message without this field.
+    #[serde(rename = "additionTo", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub addition_to: Option<&'static str>,
 }
 
 /// A log entry in a message's field, or on one side of a change.

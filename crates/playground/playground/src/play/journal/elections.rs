@@ -3,6 +3,7 @@
 use super::event::{Happening, Mandate, Start, StepDown};
 use super::{Context, Journal, ServerState, Style, server_of};
 use crate::play::cluster::Server;
+use check::Checker;
 use protocol::{Denial, Fact, Family, NodeId, NodeSet, RoleKind, Term, Topic, Verdict};
 use sim::{Addr, Kind};
 
@@ -113,8 +114,19 @@ impl Journal {
             && server.role == Some(RoleKind::Idle)
             && matches!(reason, StepDown::NewerTerm(..));
         if led || is_outbid {
-            self.push(Happening::SteppedDown { node, term: before.term, led, reason });
+            let is_cause = |outsider: &&ServerState| matches!(reason, StepDown::NewerTerm(term, _) if term == outsider.term());
+            let outsider = self.outsiders(cx.checker).find(is_cause).map(|outsider| outsider.id);
+            self.push(Happening::SteppedDown { node, term: before.term, led, reason, outsider });
         }
+    }
+
+    /// Returns the servers that are trying to get elected because they don't know that they have been removed.
+    pub(crate) fn outsiders(&self, checker: &Checker) -> impl Iterator<Item = &ServerState> + use<'_> {
+        let removed = self.ever_members.less(checker.members().all());
+        self.servers.iter().filter(move |server| {
+            let is_campaigning = server.is_running && server.role == Some(RoleKind::Seeking);
+            is_campaigning && server.members.counted().has(server.id) && removed.has(server.id)
+        })
     }
 
     fn note_campaign(&mut self, cx: &Context<'_>, node: NodeId, before: Before) {

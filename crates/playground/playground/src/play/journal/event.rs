@@ -97,8 +97,9 @@ pub(crate) enum Happening {
     Elected { node: NodeId, term: Term, votes: Count },
     /// A new leader proposed what phase 1 found in a slot, or a no-op for a gap.
     Recovered { node: NodeId, entry: Entry, found_on: NodeSet },
-    /// A running server stopped leading `term` or, unless `led` is set, stopped trying to.
-    SteppedDown { node: NodeId, term: Term, led: bool, reason: StepDown },
+    /// A running server stopped leading `term` or, unless `led` is set, stopped trying to. `outsider` is the removed
+    /// server whose election caused that, if any.
+    SteppedDown { node: NodeId, term: Term, led: bool, reason: StepDown, outsider: Option<NodeId> },
     /// A leader holds an entry that it can't get to a majority.
     CannotCommit { node: NodeId, entry: Entry, reach: Reach },
     /// A majority has an entry, but the leader may not commit it because it's from an earlier term.
@@ -134,6 +135,8 @@ pub(crate) struct Discard {
     /// The most important entry, and the servers that have held it.
     pub(crate) entry: Entry,
     pub(crate) spread: Count,
+    /// The entry that is now at that index, if any.
+    pub(crate) replacement: Option<Entry>,
     /// True if that entry was committed and a guarantee is broken.
     pub(crate) is_lost: bool,
 }

@@ -7,9 +7,7 @@ use super::event::{Count, Discard, Happening, Moment};
 use super::{Context, Journal, LOOK_BACK, ServerState};
 use crate::play::cluster::Server;
 use check::{Checker, Chosen};
-use protocol::{
-    Cell, Command, Content, Fact, Index, NodeId, NodeSet, RoleKind, Status, Term, Topic, Verdict,
-};
+use protocol::{Cell, Command, Content, Fact, Index, NodeId, NodeSet, RoleKind, Status, Term, Verdict};
 use sim::Addr;
 use std::ops::RangeInclusive;
 
@@ -195,6 +193,7 @@ impl Journal {
             count: gone.len(),
             writes: gone.iter().filter_map(Entry::write).count(),
             entry: entry.clone(),
+            replacement: entry_at(&current, entry.index).cloned(),
             spread: self.spread(node, entry),
             is_lost: lost.is_some(),
         }));
@@ -320,21 +319,6 @@ impl Journal {
             entry.index > commit
                 && entry.commit_status(checker, self.spec.slots, u32::MAX) != CommitStatus::Committed
         })
-    }
-
-    /// Notes the followers that won't get their lost entries back, because the rule for that is off.
-    pub(super) fn note_unrepaired(&mut self, cx: &Context<'_>) {
-        for (leader, firing) in &cx.seen.firings {
-            if firing.verdict != Verdict::Overridden || !self.spec.is_about(firing.rule, Topic::Repair) {
-                continue;
-            }
-            let term = Some(self.servers[leader.slot()].term());
-            let is_follower = |server: &&mut ServerState| firing.field("follower") == Some(server.id);
-            if let Some(follower) = self.servers.iter_mut().find(is_follower) {
-                self.has_changed |= follower.unrepaired_in != term;
-                follower.unrepaired_in = term;
-            }
-        }
     }
 
     /// Reports an entry that a majority has, but that a rule keeps the leader from committing.

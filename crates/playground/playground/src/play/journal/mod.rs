@@ -12,6 +12,7 @@ mod clients;
 mod elections;
 mod event;
 mod invariants;
+mod lag;
 mod log;
 mod settings;
 
@@ -27,9 +28,10 @@ use crate::play::session::Session;
 use check::Checker;
 use clients::Attempt;
 use elections::{Before, Election};
+use lag::Lag;
 use protocol::{
     Answer, ClientId, Fact, Firing, Index, Members, NodeId, NodeSet, ProtocolSpec, Quorums, RoleKind,
-    RuleSet, Status, Term, Time, Topic, Verdict,
+    RuleSet, Span, Status, Term, Time, Topic, Verdict,
 };
 use scenario::Scenario;
 use sim::{Action, Addr, AppendOnlyList, Kind, Operation, What};
@@ -146,6 +148,8 @@ pub(crate) struct ServerState {
     log: Vec<Entry>,
     /// Set from when the server returns to the cluster until it has caught up.
     behind: Option<Behind>,
+    /// Set while the leader reaches this server and has committed more.
+    lag: Option<Lag>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -202,6 +206,8 @@ pub(crate) struct Journal {
     pub(crate) is_stalled: bool,
     /// The switched rules that haven't made a difference yet.
     pub(crate) dormant: RuleSet,
+    /// How long a server may stay behind the leader without progress before it counts as stuck.
+    pub(crate) patience: Span,
     mandates: AppendOnlyList<Mandate>,
     attempts: Vec<Attempt>,
     election: Election,
@@ -209,6 +215,8 @@ pub(crate) struct Journal {
     commits: usize,
     violations: usize,
     highest_commit: Index,
+    /// Every server that has been in a committed configuration.
+    ever_members: NodeSet,
     /// False for a user's program, and if a rule about [`Topic::Counting`] is off.
     needs_majority: bool,
     now: Moment,
@@ -232,12 +240,14 @@ impl Journal {
             seen: Seen::default(),
             is_stalled: false,
             dormant: cluster.config().switched(),
+            patience: lag::patience(spec, cluster.config()),
             mandates: AppendOnlyList::default(),
             attempts: vec![Attempt::default(); cluster.clients().len()],
             election: Election::default(),
             commits: 0,
             violations: 0,
             highest_commit: 0,
+            ever_members: NodeSet::default(),
             needs_majority: !spec.is_program() && !off.any(|rule| spec.is_about(rule, Topic::Counting)),
             now: Moment::default(),
             message: None,
@@ -294,6 +304,7 @@ impl Journal {
         let first_new = self.events.len();
         self.now = Moment { position: cluster.position(), at: cluster.now() };
         self.message = seen.message;
+        self.ever_members = self.ever_members.and(checker.members().all());
         if seen.what == Some(What::Boot) {
             self.note_settings(&cx);
         }
@@ -315,6 +326,7 @@ impl Journal {
         self.note_commits(&cx);
         self.note_earlier_terms(&cx);
         self.note_unrepaired(&cx);
+        self.follow_lags(&cx);
         self.follow_clients(&cx);
         if self.has_changed {
             self.note_stall(&cx);

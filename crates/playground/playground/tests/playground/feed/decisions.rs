@@ -1,7 +1,7 @@
 //! Checks that the headline and "Why?" give the reason for a decision, in cases that are easy to get wrong.
 
 use super::{headline, open, played, text_of};
-use playground::{EntryState, KeyEventKind, Run, SentencePart};
+use playground::{EntryState, KeyEventKind, Run, SentencePart, Time};
 
 /// Returns the newest row of a kind, followed by its causes and the key of its rule.
 fn why(run: &mut dyn Run, kind: KeyEventKind) -> Vec<String> {
@@ -115,8 +115,8 @@ fn a_commit_is_explained_by_the_acknowledgements_that_the_leader_had() {
         [
             "n1 committed x=1 at index 1, acknowledged by 3 of 5.",
             "n1 appended x=1 at index 1, in term 1.",
-            "n1 knew that n1, n4 and n5 had it, and 3 of 5 is a majority.",
-            "more-than-half"
+            "n1 knew that n1, n4 and n5 had it, and 3 of 5 is a majority. It's also from n1's current term, 1.",
+            "commit-own-term-only"
         ]
     );
 }
@@ -222,7 +222,7 @@ fn a_switched_rule_or_option_leaves_a_mark() {
             "The option “pre-vote” is on for this run.",
             "n5 is the leader of term 1. n5 won with 3 of 5 votes. Switching off “more-than-half” hasn't \
              made a difference yet.",
-            "Switching off “more-than-half” made a difference: n2 has 2 of 4 votes. That's only half, but \
+            "With “more-than-half” switched off: n2 has 2 of 4 votes. That's only half, but \
              n2 treats it as a majority."
         ]
     );
@@ -252,4 +252,41 @@ fn why_answers_each_caption_of_a_rule_card() {
              isn't."
         ]
     );
+}
+
+#[test]
+fn a_discard_is_explained_by_the_comparison_behind_it() {
+    let comparisons = [
+        ("raft", "n4's entry 2 is from term 1 and the leader's is from term 2"),
+        ("multi-paxos", "which is higher than ballot"),
+    ];
+    for (protocol, comparison) in comparisons {
+        let answer = why(classic(protocol, "off").as_mut(), KeyEventKind::Truncated).join(" ");
+        assert!(answer.replace("n5's entry", "n4's entry").contains(comparison), "{answer}");
+    }
+
+    let script = "until leader == n3 and n1.phase == broadcast and n2.phase == broadcast within 2s
+        hold messages PROPOSAL\nsubmit c1 -> n3 set x=1\nrun 60ms\ncrash n3\nrelease messages PROPOSAL\nrun 1s
+        restart n3\nrun 1s";
+    let answer = why(played("zab\nauto-retry off", script).as_mut(), KeyEventKind::Truncated).join(" ");
+    assert!(answer.contains("because n3 has reported (1,1), which n2 does not have"), "{answer}");
+}
+
+#[test]
+fn a_removed_server_is_named_as_the_cause_of_its_elections() {
+    let script = "fire n1 election\nrun 500ms\nremove n4\nuntil n1.role != Leader within 2s";
+    let mut run = played("raft\nservers 4", script);
+    let said = headline(run.as_mut());
+    assert!(said.contains("n4 never learned of its removal") && said.contains("leader-stickiness"), "{said}");
+
+    let events = run.feed(0, usize::MAX).events;
+    let step_down =
+        events.iter().find(|event| event.kind == KeyEventKind::SteppedDown).expect("n1 steps down");
+    let answer = run.causes(step_down.id).expect("a key event");
+    assert!(text_of(&answer.causes[0].sentence).contains("never learned of its removal"));
+
+    let remedy = answer.remedy.expect("an option is offered");
+    run.set_option(remedy.option, &remedy.value).expect("the option exists");
+    run.run(Time(5_000_000));
+    assert!(run.feed(0, usize::MAX).events.iter().all(|event| event.kind != KeyEventKind::SteppedDown));
 }

@@ -147,6 +147,25 @@ impl<'a> Why<'a> {
         }
     }
 
+    /// Explains a step-down that a removed server caused (Raft §6).
+    pub(super) fn deposed_by(&mut self, outsider: NodeId) {
+        let removal = self.history().find(|event| match &event.what {
+            Happening::Committed { entry, .. } => {
+                entry.content.members().is_some_and(|members| !members.all().has(outsider))
+            }
+            _ => false,
+        });
+        if let Some(removal) = removal {
+            let template = "{0} is no longer a member. The leader stopped sending to it, so it never learned of its removal.";
+            self.add(removal.moment, say(template, &[&outsider]));
+        }
+        self.campaign_of(outsider);
+        self.arrival();
+
+        self.remedy = self.narrator.option_for(Topic::RemovedServer);
+        self.note = "A removed server keeps timing out. Shut it down, or have the members ignore candidates while they have a leader.";
+    }
+
     pub(super) fn step_down(&mut self, node: NodeId, reason: StepDown) {
         let StepDown::NewerTerm(newer, _) = reason else {
             self.rule = self.fired_rule(Verdict::Held).or(self.rule);
@@ -167,6 +186,7 @@ impl<'a> Why<'a> {
             if self.narrator.spec.rule_about(Topic::Poll).is_some() {
                 self.note =
                     "The pre-vote option prevents this: a server only starts a new term if it could win.";
+                self.remedy = self.narrator.option_for(Topic::Poll);
             }
             self.earlier(&is_heal);
             return self.causes.retain(|cause| cause.position >= outcast.moment.position);

@@ -1,0 +1,153 @@
+//! The causes of committed and discarded entries.
+
+use super::Why;
+use crate::explain::feed::sentence::{Sentence, Value, append, say};
+use crate::play::journal::{CommitStatus, Count, Discard, Entry, Happening, Style};
+use protocol::{Firing, NodeId, NodeSet, Topic, Verdict};
+
+impl<'a> Why<'a> {
+    pub(super) fn created(&mut self, entry: &Entry) {
+        let narrator = self.narrator;
+        let template = if narrator.spec.slots {
+            "{0} accepted {1} for {2}."
+        } else {
+            "{0} appended {1} at {2}, in {3}."
+        };
+        let index = narrator.index(entry.index);
+        let term = narrator.term(entry.term);
+        self.add(entry.created, say(template, &[&entry.author, &narrator.chip(entry), &index, &term]));
+    }
+
+    pub(super) fn commit(&mut self, node: NodeId, entry: &Entry, quorum: Count, on_disk: NodeSet) {
+        let narrator = self.narrator;
+        let later = (self.event.id..).map_while(|id| narrator.journal.events.get(id));
+        let is_indirect = narrator.style == Style::Votes
+            && later.take_while(|event| event.moment == self.event.moment).any(
+                |event| matches!(&event.what, Happening::Committed { entry: newer, .. } if newer.term > entry.term),
+            );
+        let missing = quorum.voters().less(on_disk);
+        let template = match narrator.spec.slots {
+            true if quorum.is_quorum() => "{1} had accepted it, and {2} is a {3}.",
+            true => "Only {1} had accepted it, and {2} isn't a {3}.",
+            false if !missing.is_empty() => "{0} counted {1}, but {4} didn't have it on disk.",
+            false if !quorum.is_quorum() => "{0} only counted {1}, and {2} isn't a {3}.",
+            false if is_indirect => {
+                self.rule = narrator.spec.rule_about(Topic::EarlierTerm);
+                "{0} knew that {1} had a later entry from its own term, which commits this one too."
+            }
+            false if quorum.members.is_joint() => "{0} knew that {1} had it. That's {2}, a majority of each.",
+            false => "{0} knew that {1} had it, and {2} is a {3}.",
+        };
+        let values: [&dyn Value; 5] =
+            [&node, &quorum.voters().listed(), &quorum, &narrator.quorum(), &missing.listed()];
+        let mut sentence = say(template, &values);
+        if narrator.style == Style::Votes && !is_indirect && quorum.is_quorum() && missing.is_empty() {
+            self.term_condition(node, entry).into_iter().for_each(|part| append(&mut sentence, part));
+        }
+        self.add(self.event.moment, sentence);
+
+        if !narrator.spec.slots && quorum.is_quorum() && quorum.have < quorum.of {
+            self.note = "The leader doesn't wait for the other servers.";
+        }
+    }
+
+    /// Returns the second half of the commit rule, which compares the entry's term with the leader's.
+    fn term_condition(&mut self, leader: NodeId, entry: &Entry) -> Sentence {
+        let narrator = self.narrator;
+        let own_term = self.history().find_map(|event| match event.what {
+            Happening::Elected { node, term, .. } if node == leader => Some(term),
+            _ => None,
+        });
+        let Some(own_term) = own_term else { return Sentence::new() };
+
+        if self.rule == narrator.spec.rule_about(Topic::Commit) {
+            self.rule = narrator.spec.rule_about(Topic::EarlierTerm).or(self.rule);
+        }
+        let template = if entry.term == own_term {
+            " It's also from {0}'s current term, {2}."
+        } else {
+            " It's from {1}, not from {0}'s current term, {2}."
+        };
+        say(template, &[&leader, &narrator.term(entry.term), &own_term.to_string()])
+    }
+
+    pub(super) fn discard(&mut self, discard: &Discard) {
+        let narrator = self.narrator;
+        let Discard { node, entry, spread, .. } = discard;
+        let status = narrator.commit_status(entry);
+
+        let template = match (narrator.spec.slots, spread.is_quorum() || status == CommitStatus::Committed) {
+            (true, true) => "{0} accepted {1} for {2} in {3}.",
+            (true, false) => "{0} accepted {1} for {2} in {3}, but it only reached {4}.",
+            (false, true) => "{0} stored {1} at {2}, from {3}.",
+            (false, false) => "{0} stored {1} at {2}, from {3}, but it only reached {4}.",
+        };
+        let index = narrator.index(entry.index);
+        let term = narrator.term(entry.term);
+        self.add(entry.stored, say(template, &[node, &narrator.chip(entry), &index, &term, &spread.share()]));
+
+        let sender = narrator.message(self.event).map(|row| NodeId(row.from + 1));
+        let sender = sender.filter(|sender| sender.0 <= narrator.session.trace.servers);
+        match (self.rule_behind_discard(*node), sender) {
+            (Some((event, fired @ (_, firing))), _) => {
+                self.rule = Some(firing.rule);
+                self.add_firing(event, fired);
+            }
+            (None, Some(sender)) => self.replaced(sender, discard),
+            (None, None) => self.arrival(),
+        }
+
+        if status != CommitStatus::Open {
+            self.earlier(&|what| matches!(what, Happening::Committed { entry: other, .. } if other.index == entry.index));
+        } else if let Some(sender) = sender {
+            self.election_of(sender);
+        }
+        if narrator.spec.slots {
+            self.note = "Until a value is chosen, a server may replace what it has accepted.";
+        }
+    }
+
+    /// Finds the firing that made a server discard entries, and its event. Either the server compared the logs
+    /// itself, or its leader did so before it sent the message.
+    fn rule_behind_discard(&self, node: NodeId) -> Option<(u32, &'a (NodeId, Firing))> {
+        let narrator = self.narrator;
+        let find = |event: u32, is_wanted: &dyn Fn(&Firing) -> bool| {
+            let mut firings = narrator.session.trace.firings_of(event).iter();
+            Some((event, firings.find(|(_, firing)| is_wanted(firing))?))
+        };
+        // In a slot, the rule about discarding is the one for choosing a value, which compares nothing.
+        let discards =
+            |firing: &Firing| !narrator.spec.slots && narrator.spec.is_about(firing.rule, Topic::Discard);
+
+        let event = self.event.moment.position - 1;
+        find(event, &|firing| firing.verdict == Verdict::Overridden)
+            .or_else(|| find(event, &discards))
+            .or_else(|| {
+                let sent_in = narrator.message(self.event)?.sent_in;
+                find(sent_in, &|firing| discards(firing) && firing.field("follower") == Some(node))
+            })
+    }
+
+    /// Compares a discarded entry with what its server got from `sender` instead.
+    fn replaced(&mut self, sender: NodeId, Discard { node, entry, replacement, .. }: &Discard) {
+        let narrator = self.narrator;
+        let index = narrator.index(entry.index);
+
+        let sentence = match replacement {
+            Some(new) => {
+                let template = match narrator.spec.slots {
+                    true if new.term > entry.term => "{0} sent {1} for {2} in {3}, which is higher than {4}.",
+                    true => "{0} sent {1} for {2} in {3}.",
+                    false => "{0} has {1} from {3} at {2}, and the leader's log wins.",
+                };
+                let [new_term, old_term] = [new.term, entry.term].map(|term| narrator.term(term));
+                say(template, &[&sender, &narrator.chip(new), &index, &new_term, &old_term])
+            }
+            None if narrator.spec.slots => {
+                say("{0} told {1} that a different value was chosen for {2}.", &[&sender, node, &index])
+            }
+            None => say("{0} sent its whole log, which doesn't have that entry.", &[&sender]),
+        };
+        self.add(self.event.moment, sentence);
+    }
+}

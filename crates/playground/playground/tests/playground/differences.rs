@@ -1,0 +1,52 @@
+//! Checks what the feed and the headline say about a rule that is off.
+
+use crate::feed::{headline, open, played, text_of};
+use crate::recovery::faults::storm;
+use protocols::PROTOCOLS;
+
+const DORMANT: &str = "hasn't made a difference yet";
+
+#[test]
+fn a_run_is_unchanged_until_the_feed_reports_the_rule_that_is_off() {
+    let seed = std::env::var("CAMPAIGN_SEED").ok().and_then(|seed| seed.parse().ok()).unwrap_or(0);
+    for spec in PROTOCOLS.specs() {
+        let mut intact = open(&storm(spec, seed, "").text);
+        intact.ahead_to_script_end();
+
+        for rule in spec.rules.iter().filter(|rule| !rule.is_extra()) {
+            let mut run = open(&storm(spec, seed, &format!("without {}\n", rule.key)).text);
+            let end = run.ahead_to_script_end();
+            run.seek(end);
+
+            let events = run.feed(0, usize::MAX).events;
+            let report = events.iter().find(|event| text_of(&event.sentence).starts_with("With “"));
+            let last = report.map_or(end, |event| event.position - 1);
+            assert_eq!(run.lines(0, last), intact.lines(0, last), "{} without {}", spec.key, rule.key);
+        }
+    }
+}
+
+#[test]
+fn a_conflict_only_needs_the_rule_if_old_entries_would_remain() {
+    let after_writes = |writes: usize| {
+        let stranded = "submit c1 -> n1 set x=1\ndeliver all\nsubmit c2 -> n1 set x=2\ndeliver all\n";
+        let stranded: Vec<&str> = stranded.lines().take(2 * writes).collect();
+        let script = format!(
+            "hold timers\nfire n1 election\ndeliver all\npartition n1 | n2 n3\n{}
+             fire n2 election\ndeliver all\nheal\nfire n2 heartbeat\ndeliver all\nexpect n1.log[2].term == 2",
+            stranded.join("\n")
+        );
+        let mut run = played("raft\nclients 2\nwithout delete-all-that-follows", &script);
+        run.feed(0, usize::MAX).events.iter().any(|event| text_of(&event.sentence).starts_with("With “"))
+    };
+    assert_eq!([1, 2].map(after_writes), [false, true]);
+}
+
+#[test]
+fn a_server_only_forgets_an_epoch_that_it_cannot_work_out_again() {
+    let script = "run 1s\nsubmit c1 set x=1\nrun 500ms\ncrash n1\nrestart n1";
+    for rule in ["accepted-epoch-survives-crash", "current-epoch-survives-crash"] {
+        let said = headline(played(&format!("zab\nwithout {rule}"), script).as_mut());
+        assert!(said.contains(DORMANT), "{said}");
+    }
+}
