@@ -73,14 +73,14 @@ impl Checker {
         let Some(Some((index, by))) = ends.last().filter(|_| is_old) else { return };
         let is_new = |slot: &usize| end(*slot).is_none_or(|(index, _)| index > from.floor);
         let new = (0..versions.len()).filter(is_new).map(|slot| versions[slot].value.clone());
-        if !self.may_come_of_open_writes(request, new.collect()) {
-            self.stale_read(request, from, *index, *by);
+        if !self.may_result_from_open_writes(request, new.collect()) {
+            self.report_stale_read(request, from, *index, *by);
         }
     }
 
     /// Whether writes that no server has applied yet could have turned one of `values` into the value that
     /// was read.
-    fn may_come_of_open_writes(&self, read: &Request, values: Vec<Option<Arc<str>>>) -> bool {
+    fn may_result_from_open_writes(&self, read: &Request, values: Vec<Option<Arc<str>>>) -> bool {
         let (Outcome::Done(reply), op) = (&read.outcome, read.command.op()) else { return false };
         let open = |other: &Request| other.found.is_none() && other.command.op().writes();
         let writes = self.clients.on_key(op.key()).filter(|(other, _)| open(other));
@@ -95,7 +95,7 @@ impl Checker {
         values.into_iter().any(|value| !matches!(judge_within(value, &calls, &mut left), Verdict::Not(_)))
     }
 
-    fn stale_read(&mut self, request: &Request, from: Invocation, index: Index, by: Name) {
+    fn report_stale_read(&mut self, request: &Request, from: Invocation, index: Index, by: Name) {
         let node = self.clients.answered_by;
         self.violate(Invariant::NoStaleReads, node, node, |checker| {
             let op = request.command.op();
@@ -147,7 +147,7 @@ impl Checker {
                 self.settle(slot, request, &operations);
             }
             Verdict::Unknown => Arc::make_mut(&mut self.clients.suspects)[slot].given_up = true,
-            Verdict::Not(partial) => self.not_linearizable(request, &partial, &operations),
+            Verdict::Not(partial) => self.report_not_linearizable(request, &partial, &operations),
         }
     }
 
@@ -198,7 +198,7 @@ impl Checker {
                 }
                 Verdict::Unknown => {}
                 Verdict::Not(partial) => {
-                    self.not_linearizable(&operations[partial.stuck].0, &partial, &operations);
+                    self.report_not_linearizable(&operations[partial.stuck].0, &partial, &operations);
                 }
             }
         }
@@ -220,7 +220,12 @@ impl Checker {
         }
     }
 
-    fn not_linearizable(&mut self, request: &Request, partial: &Partial, all: &[(Request, Invocation)]) {
+    fn report_not_linearizable(
+        &mut self,
+        request: &Request,
+        partial: &Partial,
+        all: &[(Request, Invocation)],
+    ) {
         let node = self.clients.answered_by;
         let op = request.command.op();
         let key = request.command.op().key();
@@ -232,7 +237,7 @@ impl Checker {
         let last = done.filter(|other| !is_same(other)).find(wrote);
         // The clearest evidence is an operation that is in the log although its client was told that it
         // failed.
-        let denied = self.clients.denied(key).filter(|other| !is_same(other));
+        let denied = self.clients.failed_but_applied(key).filter(|other| !is_same(other));
         let failed =
             denied.map(|other| format!("{} was told that {} failed", other.who(), other.command.op()));
         let other = denied

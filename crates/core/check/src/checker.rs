@@ -246,12 +246,12 @@ impl Checker {
         invariant: Invariant,
         node: NodeId,
         other: NodeId,
-        words: impl FnOnce(&Checker) -> (String, [W; 2]),
+        describe: impl FnOnce(&Checker) -> (String, [W; 2]),
     ) {
-        self.violate_with(Evidence::Witnesses, invariant, node, other, words);
+        self.violate_with(Evidence::Witnesses, invariant, node, other, describe);
     }
 
-    /// Records a violation, unless the same servers have already violated this invariant. `words` is only
+    /// Records a violation, unless the same servers have already violated this invariant. `describe` is only
     /// called for a new violation.
     #[cold]
     pub(crate) fn violate_with<W: Into<Witness>>(
@@ -260,10 +260,10 @@ impl Checker {
         invariant: Invariant,
         node: NodeId,
         other: NodeId,
-        words: impl FnOnce(&Checker) -> (String, [W; 2]),
+        describe: impl FnOnce(&Checker) -> (String, [W; 2]),
     ) {
         if let Some(key) = self.newly_violated(invariant, node, other) {
-            let (text, witnesses) = words(self);
+            let (text, witnesses) = describe(self);
             let Moment { position, at } = self.now;
             let witnesses = witnesses.map(Into::into);
             let severity = invariant.into();
@@ -425,11 +425,11 @@ impl Checker {
         self.bind_terms(node, |term| term <= need.term);
         self.bind_votes(node, |vote| vote.term == need.term && need.supported == Some(vote.candidate));
         if !covered {
-            self.sent_too_soon(node, to, kind, &need);
+            self.report_sent_too_soon(node, to, kind, &need);
         }
     }
 
-    fn sent_too_soon(&mut self, node: NodeId, to: Addr, kind: u8, need: &Requirement) {
+    fn report_sent_too_soon(&mut self, node: NodeId, to: Addr, kind: u8, need: &Requirement) {
         let other = if let Addr::Server(to) = to { to } else { node };
         self.violate(Invariant::PersistBeforeSend, node, other, |checker| {
             let name = checker.spec.kinds.get(usize::from(kind)).map_or("a message", |kind| kind.name);

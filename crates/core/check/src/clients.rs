@@ -149,7 +149,7 @@ impl Clients {
     }
 
     /// Finds an operation on `key` that is in the log although its client was told that it failed.
-    pub(crate) fn denied(&self, key: &Arc<str>) -> Option<&Request> {
+    pub(crate) fn failed_but_applied(&self, key: &Arc<str>) -> Option<&Request> {
         let denied = |request: &&Request| request.outcome == Outcome::Failed && request.found.is_some();
         let mut all = self.requests.iter().flat_map(AppendOnlyList::iter).filter(denied);
         all.find(|request| request.command.op().key() == key)

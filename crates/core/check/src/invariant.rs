@@ -168,11 +168,11 @@ impl InvariantKeys {
     /// Returns a protocol's invariants together with some that are only checked as hints.
     pub(crate) fn with_hints(spec: &'static ProtocolSpec, hints: &[InvariantInfo]) -> InvariantKeys {
         let find = |(_, key): (Invariant, &str)| {
-            let says = |listed: &&str| match key.strip_suffix('-') {
+            let is_match = |listed: &&str| match key.strip_suffix('-') {
                 Some(_) => listed.strip_prefix(key) == Some(spec.term),
                 None => *listed == key,
             };
-            spec.promises.iter().chain(hints).map(|invariant| invariant.key).find(says)
+            spec.promises.iter().chain(hints).map(|invariant| invariant.key).find(is_match)
         };
         InvariantKeys(INVARIANTS.map(find))
     }

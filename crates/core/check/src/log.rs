@@ -79,18 +79,18 @@ impl Checker {
 
     fn find(&self, index: Index, hash: u64) -> Option<u32> {
         let same = self.entries.at(index).find(|(_, entry)| entry.hash == hash);
-        same.map(|(number, _)| number)
+        same.map(|(id, _)| id)
     }
 
     pub(crate) fn on_appended(&mut self, node: NodeId, mut entry: Entry) {
         let tip = self.records[node.slot()].tip;
         if entry.index <= self.index_of(tip) {
-            self.leader_changed_its_log(node, entry.index, "overwrote");
+            self.check_append_only(node, entry.index, "overwrote");
         }
         entry.before = self.cut(tip, entry.index.saturating_sub(1));
         entry.far_before = self.far_before(entry.before);
         entry.configuration = self.configuration_after(entry.before, entry.content);
-        self.check_terms_rise(node, &entry);
+        self.check_terms_never_decrease(node, &entry);
         self.record(node).tip = match self.find(entry.index, entry.hash) {
             Some(known) => known,
             None => {
@@ -107,19 +107,19 @@ impl Checker {
         if from > self.index_of(tip) {
             return;
         }
-        self.leader_changed_its_log(node, from, "removed");
+        self.check_append_only(node, from, "removed");
         self.check_keeps_what_matches(node, from);
         if from <= commit {
             self.violate(Invariant::CommitNeverGoesBack, node, node, |checker| {
                 let index_text = checker.index_text(from);
-                let done = checker.spec.committed;
+                let committed = checker.spec.committed;
                 (
-                    format!("{node} removed {index_text}, which it knew to be {done}"),
+                    format!("{node} removed {index_text}, which it knew to be {committed}"),
                     [
                         checker.knew(
                             node,
                             format!(
-                                "{node} knew that everything up to {} was {done}",
+                                "{node} knew that everything up to {} was {committed}",
                                 checker.index_text(commit)
                             ),
                         ),
@@ -153,7 +153,7 @@ impl Checker {
         }
     }
 
-    fn leader_changed_its_log(&mut self, node: NodeId, index: Index, how: &str) {
+    fn check_append_only(&mut self, node: NodeId, index: Index, how: &str) {
         let Some(term) = self.records[node.slot()].leads else { return };
         self.violate(Invariant::LeaderAppendOnly, node, node, |checker| {
             let index_text = checker.index_text(index);
@@ -168,7 +168,7 @@ impl Checker {
         });
     }
 
-    fn check_terms_rise(&mut self, node: NodeId, entry: &Entry) {
+    fn check_terms_never_decrease(&mut self, node: NodeId, entry: &Entry) {
         let Some(before) = self.entries.value(entry.before).copied() else { return };
         if entry.term < before.term {
             self.violate(Invariant::LogTermsNeverDecrease, node, node, |checker| {
@@ -194,7 +194,7 @@ impl Checker {
     /// Checks an entry that creates a new log prefix. No other entry may have had the same index and term.
     fn check_log_matching(&mut self, node: NodeId, entry: &Entry) {
         let same = self.entries.at(entry.index).find(|(_, known)| known.term == entry.term);
-        let Some((_, known)) = same.map(|(number, known)| (number, *known)) else { return };
+        let Some((_, known)) = same.map(|(id, known)| (id, *known)) else { return };
         self.violate(Invariant::LogMatching, node, known.node, |checker| {
             let index_text = checker.index_text(entry.index);
             let term_text = checker.term_text(entry.term);
@@ -221,14 +221,14 @@ impl Checker {
         let last = self.index_of(record.tip);
         if index < before {
             self.violate(Invariant::CommitNeverGoesBack, node, node, |checker| {
-                let done = checker.spec.committed;
+                let committed = checker.spec.committed;
                 (
-                    format!("{node} lowered its {done} {} from {before} to {index}", checker.spec.index),
+                    format!("{node} lowered its {committed} {} from {before} to {index}", checker.spec.index),
                     [
                         checker.knew(
                             node,
                             format!(
-                                "{node} knew that everything up to {} was {done}",
+                                "{node} knew that everything up to {} was {committed}",
                                 checker.index_text(before)
                             ),
                         ),
@@ -239,12 +239,12 @@ impl Checker {
         } else if index > last && !self.spec.slots {
             self.violate(Invariant::CommitNeverGoesBack, node, node, |checker| {
                 let index_text = checker.index_text(index);
-                let done = checker.spec.committed;
+                let committed = checker.spec.committed;
                 (
-                    format!("{node} treated {index_text} as {done}, but its log ends at {last}"),
+                    format!("{node} treated {index_text} as {committed}, but its log ends at {last}"),
                     [
                         Witness::of(format!("{node}'s log ends at {}", checker.index_text(last))).by(node),
-                        checker.did(node, format!("{node} treated {index_text} as {done}")),
+                        checker.did(node, format!("{node} treated {index_text} as {committed}")),
                     ],
                 )
             });
@@ -267,12 +267,12 @@ impl Checker {
         let configuration = self.entries.value(tip).map_or(0, |entry| entry.configuration);
         let done = self.chosen.len() as Index;
         for index in done + 1..=index {
-            let number = self.cut(tip, index);
-            let Some(entry) = self.entries.value(number).copied() else { return };
-            let by = self.holders(number);
+            let id = self.cut(tip, index);
+            let Some(entry) = self.entries.value(id).copied() else { return };
+            let by = self.holders(id);
             let Moment { position, at } = self.now;
             self.chosen.push(Chosen { index, at, position, content: entry.content, term: entry.term, by });
-            self.committers.push(Leadership { term, node, entry: number, configuration, moment: self.now });
+            self.committers.push(Leadership { term, node, entry: id, configuration, moment: self.now });
         }
         if index > done {
             self.check_later_leaders(term);
@@ -307,7 +307,7 @@ impl Checker {
         }
         self.violate(Invariant::LeaderCompleteness, node, commit.node, |checker| {
             let index_text = checker.index_text(missed.index);
-            let done = checker.spec.committed;
+            let committed = checker.spec.committed;
             let there = checker.entries.value(checker.cut(tip, missed.index)).copied();
             let instead = match there {
                 Some(entry) if entry.index == missed.index => {
@@ -327,15 +327,18 @@ impl Checker {
             let since = checker.term_text(commit.term);
             (
                 format!(
-                    "{node} leads {}, but lacks {what}, which was {done} at {index_text} in {since}",
+                    "{node} leads {}, but lacks {what}, which was {committed} at {index_text} in {since}",
                     checker.term_text(term)
                 ),
                 [
-                    Witness::of(format!("{} {done} {what} at {index_text} {}", commit.node, commit.moment))
-                        .by(commit.node)
-                        .on(commit.moment)
-                        .in_term(commit.term)
-                        .about(&what),
+                    Witness::of(format!(
+                        "{} {committed} {what} at {index_text} {}",
+                        commit.node, commit.moment
+                    ))
+                    .by(commit.node)
+                    .on(commit.moment)
+                    .in_term(commit.term)
+                    .about(&what),
                     Witness::of(instead).by(node).on(checker.now).in_term(term),
                 ],
             )
@@ -347,14 +350,14 @@ impl Checker {
         if index > commit {
             self.violate(Invariant::CommitNeverGoesBack, node, node, |checker| {
                 let index_text = checker.index_text(index);
-                let done = checker.spec.committed;
+                let committed = checker.spec.committed;
                 (
-                    format!("{node} applied {index_text} before it knew that it was {done}"),
+                    format!("{node} applied {index_text} before it knew that it was {committed}"),
                     [
                         checker.knew(
                             node,
                             format!(
-                                "{node} knew that everything up to {} was {done}",
+                                "{node} knew that everything up to {} was {committed}",
                                 checker.index_text(commit)
                             ),
                         ),
@@ -365,7 +368,7 @@ impl Checker {
         }
         let last = std::mem::replace(&mut self.records[node.slot()].applied, index);
         if index > last + 1 {
-            self.left_out(node, last, index);
+            self.report_skipped(node, last, index);
         }
         if !self.spec.slots {
             self.check_orders(node, last, index);
@@ -391,7 +394,7 @@ impl Checker {
                 return self.skipped_applied_index(index, first, latest);
             }
             self.check_total_order(node, index, content, true);
-            self.applied_otherwise(node, index, content, first);
+            self.report_divergence(node, index, content, first);
         }
     }
 
@@ -463,21 +466,21 @@ impl Checker {
         self.on_committed(node, index, false);
         let record = self.record(node);
         (record.snapshot, record.applied) = (index, index);
-        let mut number = last;
-        while let Some(entry) = self.entries.value(number).copied()
+        let mut id = last;
+        while let Some(entry) = self.entries.value(id).copied()
             && entry.index > applied
         {
             let first =
                 self.applied.get(usize::try_from(entry.index).unwrap_or(usize::MAX)).copied().flatten();
             if let Some(first) = first.filter(|first| first.content != entry.content) {
-                self.applied_otherwise(node, entry.index, entry.content, first);
+                self.report_divergence(node, entry.index, entry.content, first);
             }
-            number = entry.before;
+            id = entry.before;
         }
     }
 
     /// Reports a skipped entry. Skipping counts as applying something different at that index.
-    fn left_out(&mut self, node: NodeId, last: Index, index: Index) {
+    fn report_skipped(&mut self, node: NodeId, last: Index, index: Index) {
         self.has_diverged = true;
         for invariant in [Invariant::StateMachineSafety, Invariant::TotalOrder, Invariant::OrderedExecution] {
             self.violate_with(Evidence::LeftOut(last + 1), invariant, node, node, |checker| {
@@ -498,7 +501,7 @@ impl Checker {
         }
     }
 
-    fn applied_otherwise(&mut self, node: NodeId, index: Index, content: u64, first: Applied) {
+    fn report_divergence(&mut self, node: NodeId, index: Index, content: u64, first: Applied) {
         self.has_diverged = true;
         for invariant in [Invariant::StateMachineSafety, Invariant::Agreement] {
             self.violate(invariant, node, first.node, |checker| {

@@ -39,13 +39,13 @@ impl Checker {
     /// Returns the configuration in an entry with this content, if it is a membership change.
     pub(crate) fn configuration(&self, content: u64) -> Option<Members> {
         let mut known = self.configurations.0.iter().skip(1);
-        known.find(|(its, _)| *its == content).map(|(_, members)| *members)
+        known.find(|(hash, _)| *hash == content).map(|(_, members)| *members)
     }
 
     /// Returns the id of the configuration in effect after appending `content` to the entry `before`.
     pub(crate) fn configuration_after(&self, before: u32, content: u64) -> u16 {
         let known = &self.configurations.0;
-        let own = known.iter().skip(1).position(|(its, _)| *its == content);
+        let own = known.iter().skip(1).position(|(hash, _)| *hash == content);
         let own = own.and_then(|slot| u16::try_from(slot + 1).ok());
         own.unwrap_or_else(|| self.entries.value(before).map_or(0, |entry| entry.configuration))
     }

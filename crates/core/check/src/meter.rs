@@ -83,8 +83,8 @@ impl Meter {
         let chosen = checker.chosen().len();
         let members = checker.members();
         // Connectivity only changes through actions, their expiry, a membership change or a change of leader.
-        let acts = matches!(event.what, What::Boot | What::Action(_) | What::Ended(_));
-        let may_differ = acts || !self.reach.knows(sim, members);
+        let is_action = matches!(event.what, What::Boot | What::Action(_) | What::Ended(_));
+        let may_differ = is_action || !self.reach.knows(sim, members);
         if may_differ && self.reach.observe(sim, members, checker.quorums()) {
             self.free_since = sim.now();
         }
@@ -92,7 +92,7 @@ impl Meter {
         let made_progress = std::mem::take(&mut self.served) || grew;
         self.is_owed =
             (self.is_owed || std::mem::take(&mut self.gave_up) && self.since.is_some()) && !made_progress;
-        if self.is_wanted(sim) {
+        if self.expects_progress(sim) {
             if !made_progress && self.since.is_some() {
                 return;
             }
@@ -112,7 +112,7 @@ impl Meter {
 
     /// Whether progress is both possible and needed. A client that gave up is no longer waiting, but it still
     /// counts while the same isolated leader would block the next request too.
-    fn is_wanted<P: Protocol>(&self, sim: &Sim<P>) -> bool {
+    fn expects_progress<P: Protocol>(&self, sim: &Sim<P>) -> bool {
         let waits = |client: &sim::Client| client.busy_with().is_some() && self.reaches(client.id);
         !self.reach.group.servers.is_empty() && (sim.clients().iter().any(waits) || self.lacks_leader(sim))
     }

@@ -47,7 +47,7 @@ pub(crate) struct Orders {
     /// The highest entry that any server has applied, with that server and the moment.
     pub(crate) furthest: Option<(u32, NodeId, Moment)>,
     /// Whether two servers have applied different contents at the same index.
-    torn: bool,
+    has_conflict: bool,
 }
 
 impl Orders {
@@ -67,9 +67,9 @@ impl Orders {
 impl Checker {
     /// Hashes these records. See [`Checker::state_hash`].
     pub(crate) fn orders_state_hash(&self, names: &Names) -> u64 {
-        let Orders { proposed, leaders, furthest, torn } = &self.orders;
+        let Orders { proposed, leaders, furthest, has_conflict } = &self.orders;
         let term = |term: Term| (term.number, term.owner().map(|node| names.node(node)));
-        let hash = |number: u32| self.entries.value(number).map(|entry| entry.hash);
+        let hash = |id: u32| self.entries.value(id).map(|entry| entry.hash);
         let at = |index: Index| proposed.at(index).map(|(_, proposed)| proposed);
         let proposed = (0..proposed.indexes()).flat_map(|index| {
             at(index).map(move |proposal| (index, term(proposal.term), proposal.content, proposal.before))
@@ -79,11 +79,11 @@ impl Checker {
             Digest::of_set(proposed),
             Digest::of_set(leaders),
             furthest.map(|(entry, ..)| hash(entry)),
-            torn,
+            has_conflict,
         ))
     }
 
-    fn orders_anything(&self) -> bool {
+    fn checks_primary_order(&self) -> bool {
         use Invariant::{Integrity, LeaderKnowsThePast, OrderInTerm, TermsInOrder};
         [Integrity, OrderInTerm, TermsInOrder, LeaderKnowsThePast]
             .iter()
@@ -92,7 +92,7 @@ impl Checker {
 
     /// Records a leader's proposal.
     pub(crate) fn note_proposal(&mut self, node: NodeId, term: Term, index: Index, content: u64) {
-        if !self.orders_anything() {
+        if !self.checks_primary_order() {
             return;
         }
         let moment = self.now;
@@ -121,12 +121,12 @@ impl Checker {
 
     /// Checks the ordering invariants when a server applies `index`, having previously applied `last`.
     pub(crate) fn check_orders(&mut self, node: NodeId, last: Index, index: Index) {
-        if !self.orders_anything() {
+        if !self.checks_primary_order() {
             return;
         }
         let tip = self.records[node.slot()].tip;
-        let number = self.cut(tip, index);
-        let Some(entry) = self.entries.value(number).copied().filter(|entry| entry.index == index) else {
+        let id = self.cut(tip, index);
+        let Some(entry) = self.entries.value(id).copied().filter(|entry| entry.index == index) else {
             return;
         };
         let is_next = self.entries.value(entry.before).is_some_and(|before| before.index == last);
@@ -134,10 +134,10 @@ impl Checker {
         let before = self.entries.value(before).copied().filter(|before| before.index == last);
         self.check_terms_in_order(node, before, &entry);
         self.check_own_order(node, before, &entry);
-        self.check_leaders(node, number, &entry);
-        let furthest = self.orders.furthest.and_then(|(number, ..)| self.entries.value(number));
+        self.check_leaders(node, id, &entry);
+        let furthest = self.orders.furthest.and_then(|(id, ..)| self.entries.value(id));
         if furthest.is_none_or(|known| known.index < index) {
-            self.orders.furthest = Some((number, node, self.now));
+            self.orders.furthest = Some((id, node, self.now));
         }
     }
 
@@ -217,7 +217,7 @@ impl Checker {
 
     /// Checks that every leader of a later term had applied this entry before proposing. A restarted server
     /// applies its whole log again, so leaders that have already been checked are skipped.
-    fn check_leaders(&mut self, node: NodeId, number: u32, entry: &Entry) {
+    fn check_leaders(&mut self, node: NodeId, id: u32, entry: &Entry) {
         let leaders = self.orders.leaders.len();
         let first = entry.held_by as usize;
         let is_held = first > 0
@@ -229,14 +229,14 @@ impl Checker {
             if leader.term <= entry.term {
                 break;
             }
-            if !self.has(leader.applied, number) {
+            if !self.has(leader.applied, id) {
                 all_hold = false;
-                self.proposed_blindly(&leader, entry, node, self.now);
+                self.report_uninformed_proposal(&leader, entry, node, self.now);
             }
         }
         if all_hold
             && leaders > first
-            && let Some(entry) = self.entries.value_mut(number)
+            && let Some(entry) = self.entries.value_mut(id)
         {
             entry.held_by = u32::try_from(leaders).unwrap_or(0);
         }
@@ -245,19 +245,19 @@ impl Checker {
     /// Checks that a leader making its first proposal has applied every entry from earlier terms that any
     /// server has applied.
     fn check_first_proposal(&mut self, leader: &Leader) {
-        let Some((mut number, node, moment)) = self.orders.furthest else { return };
-        while let Some(entry) = self.entries.value(number).copied() {
+        let Some((mut id, node, moment)) = self.orders.furthest else { return };
+        while let Some(entry) = self.entries.value(id).copied() {
             if entry.term < leader.term {
-                if !self.has(leader.applied, number) {
-                    self.proposed_blindly(leader, &entry, node, moment);
+                if !self.has(leader.applied, id) {
+                    self.report_uninformed_proposal(leader, &entry, node, moment);
                 }
                 return;
             }
-            number = entry.before;
+            id = entry.before;
         }
     }
 
-    fn proposed_blindly(&mut self, leader: &Leader, entry: &Entry, node: NodeId, moment: Moment) {
+    fn report_uninformed_proposal(&mut self, leader: &Leader, entry: &Entry, node: NodeId, moment: Moment) {
         self.violate(Invariant::LeaderKnowsThePast, leader.node, node, |checker| {
             let what = checker.named(entry.content);
             let early = checker.term_text(entry.term);
@@ -284,8 +284,8 @@ impl Checker {
     /// Checks whether a content has been applied at two different indices. That is only possible once servers
     /// have diverged.
     pub(crate) fn check_total_order(&mut self, node: NodeId, index: Index, content: u64, differs: bool) {
-        self.orders.torn |= differs;
-        if !self.orders.torn || !self.invariant_keys.has(Invariant::TotalOrder) {
+        self.orders.has_conflict |= differs;
+        if !self.orders.has_conflict || !self.invariant_keys.has(Invariant::TotalOrder) {
             return;
         }
         let same = |(slot, first): (usize, &Option<crate::checker::Applied>)| {

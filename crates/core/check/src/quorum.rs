@@ -32,27 +32,27 @@ impl Checker {
         }
         let record = &self.records[node.slot()];
         let term = record.leads.unwrap_or(record.entered.0);
-        let number = self.cut(record.tip, index);
-        let Some(entry) = self.entries.value(number).copied() else { return };
-        let by = self.holders(number);
+        let id = self.cut(record.tip, index);
+        let Some(entry) = self.entries.value(id).copied() else { return };
+        let by = self.holders(id);
         let (have, of) = self.members_in(record.tip).count(by);
         let enough = is_majority(have, of);
         if enough && (of_any_term || entry.term == term) {
-            return self.check_commit_on_whole_disks(invariant, node, number, by);
+            return self.check_commit_on_intact_disks(invariant, node, id, by);
         }
         self.violate(invariant, node, node, |checker| {
             let what = checker.named(entry.content);
             let index_text = checker.index_text(index);
             let term_text = checker.term_text(term);
-            let done = checker.spec.committed;
-            let says =
-                Witness::of(format!("{node} treated {what} at {index_text} as {done} {}", checker.now));
-            let says = says.by(node).on(checker.now).in_term(term).about(&what);
+            let committed = checker.spec.committed;
+            let claim =
+                Witness::of(format!("{node} treated {what} at {index_text} as {committed} {}", checker.now));
+            let claim = claim.by(node).on(checker.now).in_term(term).about(&what);
             let (text, evidence) = if enough {
                 let older = checker.term_text(entry.term);
                 (
                     format!(
-                        "{node} treated {what} from {older} as {done} in {term_text} just by counting copies"
+                        "{node} treated {what} from {older} as {committed} in {term_text} just by counting copies"
                     ),
                     format!(
                         "{what} at {index_text} is from {older}, appended by {} {}",
@@ -67,9 +67,9 @@ impl Checker {
                 };
                 // The built-in protocols' wording is part of their stored traces.
                 let text = if checker.spec.is_program() {
-                    format!("{node} {done} {what} at {index_text} before a majority had it on disk")
+                    format!("{node} {committed} {what} at {index_text} before a majority had it on disk")
                 } else {
-                    format!("{node} took {what} at {index_text} for {done} without a majority of disks")
+                    format!("{node} took {what} at {index_text} for {committed} without a majority of disks")
                 };
                 (text, format!("{who} it on disk {}", checker.now))
             };
@@ -77,7 +77,7 @@ impl Checker {
             (
                 text,
                 [
-                    says,
+                    claim,
                     if enough { evidence.by(entry.node).on(entry.moment) } else { evidence.on(checker.now) },
                 ],
             )
@@ -85,18 +85,20 @@ impl Checker {
     }
 
     /// Repeats the commit check, counting only undamaged copies.
-    fn check_commit_on_whole_disks(&mut self, invariant: Invariant, node: NodeId, number: u32, by: NodeSet) {
-        let Some(loss) = self.loss(number, by, self.members_in(self.records[node.slot()].tip)) else {
+    fn check_commit_on_intact_disks(&mut self, invariant: Invariant, node: NodeId, id: u32, by: NodeSet) {
+        let Some(shortfall) = self.shortfall(id, by, self.members_in(self.records[node.slot()].tip)) else {
             return;
         };
-        self.violate(invariant, node, loss.0, |checker| {
-            let done = checker.spec.committed;
-            let (what, index_text) = checker.entry_text(number);
-            let says =
-                checker.did(node, format!("{node} treated {what} at {index_text} as {done}")).about(&what);
-            let text =
-                format!("{node} treated {what} at {index_text} as {done}, but a damaged disk had lost it");
-            (text, [says, checker.lost_text(loss).about(&what)])
+        self.violate(invariant, node, shortfall.0, |checker| {
+            let committed = checker.spec.committed;
+            let (what, index_text) = checker.entry_text(id);
+            let claim = checker
+                .did(node, format!("{node} treated {what} at {index_text} as {committed}"))
+                .about(&what);
+            let text = format!(
+                "{node} treated {what} at {index_text} as {committed}, but a damaged disk had lost it"
+            );
+            (text, [claim, checker.damage_witness(shortfall).about(&what)])
         });
     }
 
@@ -114,17 +116,19 @@ impl Checker {
     pub(crate) fn check_damage(&mut self) {
         let Some(commit) = self.committers.last().copied().filter(|_| self.judges_disks) else { return };
         let members = self.members_by_number(commit.configuration);
-        let Some(loss) = self.loss(commit.entry, self.holders(commit.entry), members) else { return };
-        self.violate(Invariant::QuorumDurability, loss.0, commit.node, |checker| {
-            let done = checker.spec.committed;
+        let Some(shortfall) = self.shortfall(commit.entry, self.holders(commit.entry), members) else {
+            return;
+        };
+        self.violate(Invariant::QuorumDurability, shortfall.0, commit.node, |checker| {
+            let committed = checker.spec.committed;
             let (what, index_text) = checker.entry_text(commit.entry);
-            let first = format!("{} treated {what} at {index_text} as {done} {}", commit.node, commit.moment);
+            let first = format!("{} treated {what} at {index_text} as {committed} {}", commit.node, commit.moment);
             let first = Witness::of(first).by(commit.node).on(commit.moment).in_term(commit.term);
             (
                 format!(
-                    "{what} at {index_text} is {done}, but not on a majority of disks: a damaged one has lost it"
+                    "{what} at {index_text} is {committed}, but not on a majority of disks: a damaged one has lost it"
                 ),
-                [first.about(&what), checker.lost_text(loss).about(&what)],
+                [first.about(&what), checker.damage_witness(shortfall).about(&what)],
             )
         });
     }
@@ -132,7 +136,7 @@ impl Checker {
     /// Finds the server whose damaged disk leaves an entry short of a majority. Returns it with the servers
     /// that still have the entry and the number of members. Returns `None` if the entry has a majority, or
     /// would lack one even without the damage.
-    fn loss(&self, entry: u32, by: NodeSet, members: Members) -> Option<(NodeId, NodeSet, usize)> {
+    fn shortfall(&self, entry: u32, by: NodeSet, members: Members) -> Option<(NodeId, NodeSet, usize)> {
         let index = self.entries.value(entry).filter(|_| self.judges_disks)?.index;
         let lost = |node: &NodeId| self.records[node.slot()].lost.is_some_and(|(from, _)| from <= index);
         let lost = NodeSet::of(by.iter().filter(lost));
@@ -146,7 +150,7 @@ impl Checker {
         (is_enough(by) && !is_enough(left)).then(|| (culprit, left, members.count(left).1))
     }
 
-    fn lost_text(&self, (node, left, of): (NodeId, NodeSet, usize)) -> Witness {
+    fn damage_witness(&self, (node, left, of): (NodeId, NodeSet, usize)) -> Witness {
         let since = self.records[node.slot()].lost.map_or(self.now, |(_, since)| since);
         let left = if left.is_empty() { "no server".to_owned() } else { with_commas(left) };
         Witness::of(format!("{node}'s copy was damaged {since}, leaving it on {left} (out of {of} servers)"))
@@ -182,13 +186,14 @@ impl Checker {
         self.violate(Invariant::QuorumDurability, node, commit.node, |checker| {
             let what = checker.named(entry.content);
             let index_text = checker.index_text(entry.index);
-            let done = checker.spec.committed;
-            let first = format!("{} treated {what} at {index_text} as {done} {}", commit.node, commit.moment);
+            let committed = checker.spec.committed;
+            let first =
+                format!("{} treated {what} at {index_text} as {committed} {}", commit.node, commit.moment);
             let left = if by.is_empty() { "no server".to_owned() } else { with_commas(by) };
             let lost =
                 format!("{node}'s disk lost it {}, leaving it on {left} (out of {of} servers)", checker.now);
             (
-                format!("{what} at {index_text} is {done}, but is no longer on a majority of disks"),
+                format!("{what} at {index_text} is {committed}, but is no longer on a majority of disks"),
                 [
                     Witness::of(first).by(commit.node).on(commit.moment).in_term(commit.term).about(&what),
                     Witness::of(lost).by(node).on(checker.now).about(&what),

@@ -7,7 +7,7 @@ use protocol::{Members, NodeId, NodeSet, Protocol, Quorums, RoleKind};
 use sim::{Addr, Sim};
 
 /// The loss probability of a link that loses every message, in millionths.
-const ALL: u32 = 1_000_000;
+const TOTAL_LOSS: u32 = 1_000_000;
 
 /// A quorum of servers that are up and connected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -75,7 +75,7 @@ impl Reach {
     fn led_group(&self) -> Option<Group> {
         let leader = self.leaders.iter().find(|leader| self.can_commit(*leader))?;
         let reached = self.servers[leader.slot()];
-        let hub = (!is_whole(&self.servers, reached)).then_some(leader);
+        let hub = (!is_fully_connected(&self.servers, reached)).then_some(leader);
         Some(Group { servers: NodeSet::from_bits(reached.into()), hub })
     }
 
@@ -97,8 +97,8 @@ fn leaders<P: Protocol>(sim: &Sim<P>, quorums: Quorums) -> NodeSet {
 }
 
 fn is_open<P: Protocol>(sim: &Sim<P>, one: Addr, other: Addr) -> bool {
-    let candidates = |from, to| !sim.is_cut(from, to) && sim.link(from, to).loss < ALL;
-    candidates(one, other) && candidates(other, one)
+    let gets_through = |from, to| !sim.is_cut(from, to) && sim.link(from, to).loss < TOTAL_LOSS;
+    gets_through(one, other) && gets_through(other, one)
 }
 
 /// For each server, returns a bit mask of the servers it can exchange messages with. The mask is empty if the
@@ -106,12 +106,13 @@ fn is_open<P: Protocol>(sim: &Sim<P>, one: Addr, other: Addr) -> bool {
 fn between_servers<P: Protocol>(sim: &Sim<P>, members: Members) -> Vec<u32> {
     let machines = sim.machines();
     let counts = |node: NodeId| members.counted().has(node);
-    let runs: Vec<bool> =
+    let is_active: Vec<bool> =
         machines.iter().map(|machine| machine.is_up() && !machine.paused && counts(machine.id)).collect();
     let at = |slot: usize| Addr::Server(machines[slot].id);
-    let meets = |a: usize, b: usize| runs[a] && runs[b] && (a == b || is_open(sim, at(a), at(b)));
+    let are_connected =
+        |a: usize, b: usize| is_active[a] && is_active[b] && (a == b || is_open(sim, at(a), at(b)));
     let slots = || 0..machines.len();
-    slots().map(|a| slots().filter(|b| meets(a, *b)).fold(0, |set, b| set | 1 << b)).collect()
+    slots().map(|a| slots().filter(|b| are_connected(a, *b)).fold(0, |set, b| set | 1 << b)).collect()
 }
 
 fn clients<P: Protocol>(sim: &Sim<P>, servers: NodeSet) -> u32 {
@@ -125,7 +126,7 @@ fn clients<P: Protocol>(sim: &Sim<P>, servers: NodeSet) -> u32 {
 /// that one server can reach.
 fn group(reach: &[u32], members: Members, quorums: Quorums) -> Group {
     let hub = |slot: usize| NodeId(u8::try_from(slot + 1).unwrap_or(u8::MAX));
-    let (set, hub) = match (largest(reach, members, quorums), widest(reach, members, quorums)) {
+    let (set, hub) = match (largest_clique(reach, members, quorums), best_hub(reach, members, quorums)) {
         (0, Some(slot)) => (reach[slot], Some(hub(slot))),
         (all, _) => (all, None),
     };
@@ -133,7 +134,7 @@ fn group(reach: &[u32], members: Members, quorums: Quorums) -> Group {
 }
 
 /// Whether all the servers in a group can reach each other.
-fn is_whole(reach: &[u32], group: u32) -> bool {
+fn is_fully_connected(reach: &[u32], group: u32) -> bool {
     (0..reach.len()).filter(|slot| group >> slot & 1 == 1).all(|slot| group & !reach[slot] == 0)
 }
 
@@ -144,17 +145,17 @@ fn can_recover(group: u32, members: Members, quorums: Quorums) -> bool {
 }
 
 /// Returns the largest fully connected group if it is a quorum, and 0 otherwise. Ties go to the lowest ids.
-fn largest(reach: &[u32], members: Members, quorums: Quorums) -> u32 {
+fn largest_clique(reach: &[u32], members: Members, quorums: Quorums) -> u32 {
     let larger = |best: u32, group: u32| if group.count_ones() > best.count_ones() { group } else { best };
-    let group = (0..1_u32 << reach.len()).filter(|group| is_whole(reach, *group)).fold(0, larger);
+    let group = (0..1_u32 << reach.len()).filter(|group| is_fully_connected(reach, *group)).fold(0, larger);
     if can_recover(group, members, quorums) { group } else { 0 }
 }
 
 /// Returns the first of the best-connected servers, if it can reach a quorum.
-fn widest(reach: &[u32], members: Members, quorums: Quorums) -> Option<usize> {
+fn best_hub(reach: &[u32], members: Members, quorums: Quorums) -> Option<usize> {
     let count = |slot: &usize| reach[*slot].count_ones() as usize;
-    let most = (0..reach.len()).rev().max_by_key(count)?;
-    can_recover(reach[most], members, quorums).then_some(most)
+    let best = (0..reach.len()).rev().max_by_key(count)?;
+    can_recover(reach[best], members, quorums).then_some(best)
 }
 
 #[cfg(test)]
@@ -169,16 +170,16 @@ mod tests {
 
     #[test]
     fn the_largest_group_is_a_fully_connected_majority() {
-        assert_eq!(largest(&[0b111, 0b111, 0b111], all(3), Majorities), 0b111);
-        assert_eq!(largest(&[0b011, 0b111, 0b110], all(3), Majorities), 0b011, "a chain of three");
-        assert_eq!(largest(&[0b001, 0b010, 0b100], all(3), Majorities), 0, "every server is isolated");
-        assert_eq!(largest(&[0b000, 0b110, 0b110], all(3), Majorities), 0b110, "one is down");
+        assert_eq!(largest_clique(&[0b111, 0b111, 0b111], all(3), Majorities), 0b111);
+        assert_eq!(largest_clique(&[0b011, 0b111, 0b110], all(3), Majorities), 0b011, "a chain of three");
+        assert_eq!(largest_clique(&[0b001, 0b010, 0b100], all(3), Majorities), 0, "every server is isolated");
+        assert_eq!(largest_clique(&[0b000, 0b110, 0b110], all(3), Majorities), 0b110, "one is down");
     }
 
     #[test]
     fn the_hub_of_a_star_can_make_progress_with_the_servers_it_reaches() {
         let star = [0b00011, 0b11111, 0b00110, 0b01010, 0b10010];
-        assert_eq!(largest(&star, all(5), Majorities), 0, "no two others reach each other");
+        assert_eq!(largest_clique(&star, all(5), Majorities), 0, "no two others reach each other");
         let Group { servers, hub } = group(&star, all(5), Majorities);
         assert_eq!((servers.to_string().as_str(), hub), ("n1 n2 n3 n4 n5", Some(NodeId(2))));
         assert_eq!(

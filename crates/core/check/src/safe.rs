@@ -24,7 +24,7 @@ impl Checker {
         let Some((other, (has, free))) = danger else { return };
         self.violate(Invariant::SafeToPropose, node, other.node, |checker| {
             let index_text = checker.index_text(index);
-            let done = checker.spec.committed;
+            let committed = checker.spec.committed;
             let old = checker.named(other.content);
             let new = checker.named(content);
             let low = checker.term_text(other.term);
@@ -42,7 +42,7 @@ impl Checker {
             let second = format!("{node} proposed {new} for {index_text} in {high} {}", checker.now);
             (
                 format!(
-                    "{node} proposed {new} for {index_text} in {high}, while {old} could still be {done} in {low}"
+                    "{node} proposed {new} for {index_text} in {high}, while {old} could still be {committed} in {low}"
                 ),
                 [
                     Witness::of(first).by(other.node).on(other.moment).in_term(other.term).about(&old),

@@ -66,14 +66,14 @@ impl Checker {
         }
         self.note_tested(&[Invariant::SessionConsistency]);
         if let Err(newer) = self.advance_session(request, from, Some(self.clients.answered_by)) {
-            return self.read_backwards(Invariant::SessionConsistency, request, newer);
+            return self.report_stale_state(Invariant::SessionConsistency, request, newer);
         }
         // A sync shows the client no data, and it only makes a guarantee about the server that answered it.
         let is_sync = matches!(request.command.op(), Op::Sync { .. });
         if self.invariant_keys.has(Invariant::SingleSystemImage) && !is_sync {
             self.note_tested(&[Invariant::SingleSystemImage]);
             if let Err(newer) = self.advance_session(request, from, None) {
-                self.read_backwards(Invariant::SingleSystemImage, request, newer);
+                self.report_stale_state(Invariant::SingleSystemImage, request, newer);
             }
         }
     }
@@ -132,7 +132,7 @@ impl Checker {
         read
     }
 
-    fn read_backwards(&mut self, invariant: Invariant, request: &Request, floor_of: Name) {
+    fn report_stale_state(&mut self, invariant: Invariant, request: &Request, floor_of: Name) {
         let node = self.clients.answered_by;
         let evidence = Evidence::OldAnswer(node);
         self.violate_with(evidence, invariant, node, node, |checker| {

@@ -49,7 +49,7 @@ impl Checker {
         self.check_safe_to_propose(node, term, index, content);
         let of_term = self.proposals.at(index).find(|(_, proposal)| proposal.term == term);
         let moment = self.now;
-        let Some((_, first)) = of_term.map(|(number, proposal)| (number, *proposal)) else {
+        let Some((_, first)) = of_term.map(|(id, proposal)| (id, *proposal)) else {
             self.proposals.push(index, Proposal { term, content, node, moment });
             return;
         };
@@ -76,35 +76,35 @@ impl Checker {
         let same = |acceptance: &Acceptance| acceptance.term == term && acceptance.content == content;
         let highest = self.accepted.at(index).next().map_or(Term::default(), |(_, newest)| newest.highest);
         let mut since = self.accepted.at(index).take_while(|(_, acceptance)| acceptance.highest >= term);
-        let known = since.find(|(_, acceptance)| same(acceptance)).map(|(number, _)| number);
+        let known = since.find(|(_, acceptance)| same(acceptance)).map(|(id, _)| id);
         drop(since);
-        let number = known.unwrap_or_else(|| {
+        let id = known.unwrap_or_else(|| {
             let by = NodeSet::default();
             let highest = highest.max(term);
             self.accepted.push(index, Acceptance { index, term, content, by, chosen: None, highest })
         });
-        self.record(node).unsynced.push(number);
+        self.record(node).unsynced.push(id);
     }
 
     /// Counts the acceptances that have just reached a server's disk.
     pub(crate) fn note_durable_acceptances(&mut self, node: NodeId, covers: impl Fn(&Requirement) -> bool) {
         let mut unsynced = std::mem::take(&mut self.record(node).unsynced);
-        unsynced.retain(|number| {
-            let Some(acceptance) = self.accepted.value(*number).copied() else { return false };
+        unsynced.retain(|id| {
+            let Some(acceptance) = self.accepted.value(*id).copied() else { return false };
             let Acceptance { index, term, content, .. } = acceptance;
             let is_binding = covers(&Requirement { term, supported: None, index, hash: content });
             if is_binding {
-                self.count(node, *number);
+                self.count_acceptance(node, *id);
             }
             !is_binding
         });
         self.record(node).unsynced = unsynced;
     }
 
-    fn count(&mut self, node: NodeId, number: u32) {
+    fn count_acceptance(&mut self, node: NodeId, id: u32) {
         let needed = self.quorums.to_commit(self.records.len());
         let now = self.now;
-        let Some(acceptance) = self.accepted.value_mut(number) else { return };
+        let Some(acceptance) = self.accepted.value_mut(id) else { return };
         acceptance.by = acceptance.by.with(node);
         if acceptance.chosen.is_some() || acceptance.by.len() < needed {
             return;
@@ -112,7 +112,7 @@ impl Checker {
         acceptance.chosen = Some(now);
         let chosen = *acceptance;
         let Acceptance { index, term, content, by, .. } = chosen;
-        let others = self.accepted.at(index).filter(|(other, _)| *other != number);
+        let others = self.accepted.at(index).filter(|(other, _)| *other != id);
         let before = others.map(|(_, other)| *other).find(|other| other.chosen.is_some());
         self.note_tested(&[Invariant::Agreement]);
         self.check_agreement(node, &chosen, before);
@@ -138,17 +138,16 @@ impl Checker {
                 let one = checker.named(other.content);
                 let two = checker.named(chosen.content);
                 let index_text = checker.index_text(index);
-                let done = checker.spec.committed;
+                let committed = checker.spec.committed;
                 (
-                    format!("{one} and {two} are both {done} for {index_text}"),
+                    format!("{one} and {two} are both {committed} for {index_text}"),
                     [checker.was_chosen(&other), checker.was_chosen(chosen)],
                 )
             });
         }
-        let applied =
-            usize::try_from(index).ok().and_then(|place| self.applied.get(place)).copied().flatten();
+        let applied = usize::try_from(index).ok().and_then(|slot| self.applied.get(slot)).copied().flatten();
         if let Some(applied) = applied.filter(|applied| applied.content != chosen.content) {
-            self.applied_and_chosen(index, &applied, chosen);
+            self.report_applied_not_chosen(index, &applied, chosen);
         }
         if self.is_violated(Invariant::Validity) || before.is_none_or(|before| differs(&before)) {
             self.check_chosen_is_valid(node, chosen);
@@ -162,10 +161,10 @@ impl Checker {
         if !is_submitted {
             self.violate(Invariant::Validity, node, node, |checker| {
                 let index_text = checker.index_text(chosen.index);
-                let done = checker.spec.committed;
+                let committed = checker.spec.committed;
                 let count = checker.submitted.len();
                 (
-                    format!("a value that no client asked for is {done} for {index_text}"),
+                    format!("a value that no client asked for is {committed} for {index_text}"),
                     [
                         checker.was_chosen(chosen),
                         Witness::of(format!("it isn't among the {count} commands that clients submitted")),
@@ -184,22 +183,28 @@ impl Checker {
         let other = self.accepted.at(index).find(|(_, other)| differs(other)).map(|(_, other)| *other);
         if let Some(chosen) = other {
             let applied = Applied { content, data: None, is_skipped: false, node, moment: self.now };
-            self.applied_and_chosen(index, &applied, &chosen);
+            self.report_applied_not_chosen(index, &applied, &chosen);
         }
         let accepted = || self.accepted.at(index).filter(|(_, other)| other.content == content);
         if accepted().all(|(_, other)| other.chosen.is_none()) {
             let most = accepted().max_by_key(|(_, other)| other.by.len()).map(|(_, other)| *other);
-            self.learned_too_soon(node, index, content, most);
+            self.report_learned_too_soon(node, index, content, most);
         }
     }
 
     /// Reports an applied value that no quorum accepted in a single term. `most` is its acceptance with the
     /// most servers.
-    fn learned_too_soon(&mut self, node: NodeId, index: Index, content: u64, most: Option<Acceptance>) {
+    fn report_learned_too_soon(
+        &mut self,
+        node: NodeId,
+        index: Index,
+        content: u64,
+        most: Option<Acceptance>,
+    ) {
         self.violate(Invariant::LearnedIsChosen, node, node, |checker| {
             let what = checker.named(content);
             let index_text = checker.index_text(index);
-            let done = checker.spec.committed;
+            let committed = checker.spec.committed;
             let of = checker.records.len();
             let evidence = match most {
                 Some(most) if !most.by.is_empty() => {
@@ -212,7 +217,7 @@ impl Checker {
                 _ => "no disk held it".to_owned(),
             };
             (
-                format!("{node} took {what} for {done} for {index_text}, and it is not"),
+                format!("{node} took {what} for {committed} for {index_text}, and it is not"),
                 [
                     checker.did(node, format!("{node} applied {what}")).about(&what),
                     Witness::of(format!("{evidence} {}", checker.now)).on(checker.now),
@@ -221,15 +226,15 @@ impl Checker {
         });
     }
 
-    fn applied_and_chosen(&mut self, index: Index, applied: &Applied, chosen: &Acceptance) {
+    fn report_applied_not_chosen(&mut self, index: Index, applied: &Applied, chosen: &Acceptance) {
         let node = applied.node;
         self.violate_with(Evidence::TwoChosen, Invariant::Agreement, node, node, |checker| {
             let mine = checker.named(applied.content);
             let right = checker.named(chosen.content);
             let index_text = checker.index_text(index);
-            let done = checker.spec.committed;
+            let committed = checker.spec.committed;
             (
-                format!("{node} took {mine} for {done} for {index_text}, but {right} is"),
+                format!("{node} took {mine} for {committed} for {index_text}, but {right} is"),
                 [
                     Witness::of(format!("{node} applied {mine} {}", applied.moment))
                         .by(node)

@@ -45,11 +45,11 @@ impl Checker {
             record.unsynced_terms.push((term, now));
         } else if term < before.0 {
             record.entered = before;
-            self.went_back(node, term, before);
+            self.report_term_went_back(node, term, before);
         }
     }
 
-    fn went_back(&mut self, node: NodeId, term: Term, before: (Term, Moment)) {
+    fn report_term_went_back(&mut self, node: NodeId, term: Term, before: (Term, Moment)) {
         self.violate(Invariant::TermNeverGoesBack, node, node, |checker| {
             let low = checker.term_text(term);
             let high = checker.term_text(before.0);
@@ -82,7 +82,7 @@ impl Checker {
     pub(crate) fn on_supported(&mut self, node: NodeId, term: Term, candidate: NodeId) {
         let before = self.records[node.slot()].entered;
         if self.invariant_keys.has(Invariant::TermNeverGoesBack) && term < before.0 {
-            self.went_back(node, term, before);
+            self.report_term_went_back(node, term, before);
         }
         if !self.invariant_keys.has(Invariant::VoteOnceATerm) {
             return;

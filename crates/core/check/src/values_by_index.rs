@@ -31,10 +31,10 @@ impl<T: Clone> ValuesByIndex<T> {
         while self.newest.len() <= slot {
             self.newest.push(NONE);
         }
-        let number = u32::try_from(self.values.len()).unwrap_or(NONE);
-        let older = self.newest.get_mut(slot).map_or(NONE, |newest| std::mem::replace(newest, number));
+        let id = u32::try_from(self.values.len()).unwrap_or(NONE);
+        let older = self.newest.get_mut(slot).map_or(NONE, |newest| std::mem::replace(newest, id));
         self.values.push((value, older));
-        number
+        id
     }
 
     /// Iterates over the ids and values at an index, newest first.
@@ -57,12 +57,12 @@ impl<T: Clone> ValuesByIndex<T> {
     }
 
     /// Returns the value with this id, or `None` for [`NONE`].
-    pub(crate) fn value(&self, number: u32) -> Option<&T> {
-        self.values.get(slot(number.into())).map(|(value, _)| value)
+    pub(crate) fn value(&self, id: u32) -> Option<&T> {
+        self.values.get(slot(id.into())).map(|(value, _)| value)
     }
 
-    pub(crate) fn value_mut(&mut self, number: u32) -> Option<&mut T> {
-        self.values.get_mut(slot(number.into())).map(|(value, _)| value)
+    pub(crate) fn value_mut(&mut self, id: u32) -> Option<&mut T> {
+        self.values.get_mut(slot(id.into())).map(|(value, _)| value)
     }
 }
 

@@ -4,7 +4,7 @@
 //! to be cheap, so clones share their older entries, and each entry stores a hash of the whole log up to that
 //! point.
 
-use crate::memo::{Memo, State};
+use crate::memo::{CachedState, Memo};
 use crate::{Digest, Entry, Index, StateMachine, Term};
 use smallvec::SmallVec;
 use std::sync::Arc;
@@ -44,7 +44,7 @@ pub struct Log {
     /// The last index before `tail`.
     sealed: Index,
     tail: Vec<HashedEntry>,
-    led_to: Memo<State>,
+    cached: Memo<CachedState>,
 }
 
 impl Log {
@@ -172,13 +172,13 @@ impl Log {
     /// Whether the log has a cached state machine.
     #[inline]
     pub fn has_led(&self) -> bool {
-        self.led_to.get().is_some()
+        self.cached.get().is_some()
     }
 
     /// Returns the most advanced cached state machine that matches this log and doesn't go beyond index
     /// `max`, along with its last applied index.
     pub fn led_to(&self, max: Index) -> Option<(Index, &StateMachine)> {
-        let last = self.led_to.get();
+        let last = self.cached.get();
         let both = last.into_iter().chain(last.and_then(|last| last.before.get()));
         let fits = both.filter(|state| state.index <= max && self.hash_at(state.index) == Some(state.hash));
         fits.max_by_key(|state| state.index).map(|state| (state.index, &state.state_machine))
@@ -189,18 +189,18 @@ impl Log {
     #[inline]
     pub fn remember(&mut self, other: &Log, index: Index, state_machine: &StateMachine) {
         if index >= CHUNK as Index {
-            self.led_to = self.remembering(other, index, state_machine);
+            self.cached = self.cache_with(other, index, state_machine);
         }
     }
 
-    fn remembering(&self, other: &Log, index: Index, state_machine: &StateMachine) -> Memo<State> {
-        let Some(hash) = other.hash_at(index) else { return self.led_to.clone() };
-        let before = match self.led_to.get() {
+    fn cache_with(&self, other: &Log, index: Index, state_machine: &StateMachine) -> Memo<CachedState> {
+        let Some(hash) = other.hash_at(index) else { return self.cached.clone() };
+        let before = match self.cached.get() {
             Some(last) if last.hash == hash => last.before.clone(),
-            Some(last) => Memo::of(State { before: Memo::default(), ..last.clone() }),
+            Some(last) => Memo::of(CachedState { before: Memo::default(), ..last.clone() }),
             None => Memo::default(),
         };
-        Memo::of(State { index, hash, state_machine: state_machine.clone(), before })
+        Memo::of(CachedState { index, hash, state_machine: state_machine.clone(), before })
     }
 
     #[inline]

@@ -49,14 +49,14 @@ impl<T> Hash for Memo<T> {
 
 /// The result of applying a log prefix.
 #[derive(Clone, Debug)]
-pub(crate) struct State {
+pub(crate) struct CachedState {
     /// The last applied index. `hash` is the log's hash at that index.
     pub(crate) index: Index,
     pub(crate) hash: u64,
     pub(crate) state_machine: StateMachine,
     /// The previously cached state. It is useful when a restarted server doesn't yet know that its last
     /// entries are committed.
-    pub(crate) before: Memo<State>,
+    pub(crate) before: Memo<CachedState>,
 }
 
 /// Detects duplicate commands in a log the same way the state machine does, but without executing them.

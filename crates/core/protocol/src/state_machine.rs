@@ -124,7 +124,7 @@ impl StateMachine {
             None => tables.sessions.insert(id, Session { seq: command.seq(), reply: reply.clone(), used: 0 }),
         }
         self.data = self.data.wrapping_add(change);
-        self.remember(command);
+        self.record_executed(command);
         Some(Answer::Done(reply))
     }
 
@@ -156,9 +156,9 @@ impl StateMachine {
     /// Records that the entry at `index` created or used a registered session.
     pub fn use_session(&mut self, client: ClientId, session: Index, index: Index) {
         let new = || Session { seq: 0, reply: Reply::Stored, used: 0 };
-        let mut known = self.tables.sessions.get(&(client, session)).cloned().unwrap_or_else(new);
-        known.used = index;
-        Arc::make_mut(&mut self.tables).sessions.insert((client, session), known);
+        let mut state = self.tables.sessions.get(&(client, session)).cloned().unwrap_or_else(new);
+        state.used = index;
+        Arc::make_mut(&mut self.tables).sessions.insert((client, session), state);
     }
 
     /// Removes a session.
@@ -169,7 +169,7 @@ impl StateMachine {
     /// Iterates over the registered sessions as (client, index of creation, index of last use).
     pub fn registered(&self) -> impl Iterator<Item = (ClientId, Index, Index)> {
         let all =
-            self.tables.sessions.iter().map(|((client, session), known)| (*client, *session, known.used));
+            self.tables.sessions.iter().map(|((client, session), state)| (*client, *session, state.used));
         all.filter(|(_, session, _)| *session > 0)
     }
 
@@ -186,7 +186,7 @@ impl StateMachine {
     /// Describes each session by its last command, as in `c1 ran 3`. A registered session also shows the
     /// entry that created it.
     pub fn session_texts(&self) -> impl Iterator<Item = String> {
-        self.tables.sessions.iter().map(|((client, session), known)| match (session, known.seq) {
+        self.tables.sessions.iter().map(|((client, session), state)| match (session, state.seq) {
             (0, seq) => format!("{client} ran {seq}"),
             (_, 0) => format!("{client} since entry {session}"),
             (_, seq) => format!("{client} since entry {session} ran {seq}"),
@@ -254,7 +254,7 @@ impl StateMachine {
         StateMachine { tables: Arc::new(tables), ..self.clone() }
     }
 
-    fn remember(&mut self, command: &Command) {
+    fn record_executed(&mut self, command: &Command) {
         let mut digest = Digest::from(self.hash);
         digest.word(command.hash());
         self.hash = digest.finish();

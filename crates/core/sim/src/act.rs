@@ -58,9 +58,9 @@ impl<P: Protocol> Sim<P> {
             }
             Action::Retry(client) => self.check_retry(*client),
             Action::AutoRetry(_) => Ok(()),
-            Action::Crash(target) => self.live(*target).map(drop),
+            Action::Crash(target) => self.running(*target).map(drop),
             Action::Pause(target) | Action::PauseFor(target, _) | Action::Sync(target) => {
-                self.check_awake(*target)
+                self.check_unpaused(*target)
             }
             Action::Snapshot(target) => self.check_snapshot(*target),
             Action::Resume(target) => self.check_resume(*target),
@@ -106,7 +106,7 @@ impl<P: Protocol> Sim<P> {
             }
             Action::Deliver(message) => self.check_deliver(message),
             Action::Drop(message) => self.check_drop(message),
-            Action::Duplicate(message) | Action::Delay(message, _) => self.check_copy(message),
+            Action::Duplicate(message) | Action::Delay(message, _) => self.check_duplicate_or_delay(message),
             Action::Transfer { from, to } => self.check_transfer(*from, *to),
             Action::Change { change, at } => self.check_change(change, *at).map(drop),
         }
@@ -125,7 +125,7 @@ impl<P: Protocol> Sim<P> {
                 let node = self.node(*target)?;
                 self.crashes.retain(|crashed| *crashed != node);
                 self.boot(node, watch);
-                self.open_channels();
+                self.update_channels();
             }
             Action::Pause(target) => {
                 let node = self.node(*target)?;
@@ -170,17 +170,17 @@ impl<P: Protocol> Sim<P> {
             | Action::Heal
             | Action::Network { .. } => {
                 self.rewire(action)?;
-                self.open_channels();
+                self.update_channels();
             }
         }
-        self.forget_ended();
+        self.forget_ended_pauses();
         Ok(())
     }
 
     pub(crate) fn resume(&mut self, node: NodeId) {
         self.machines[node.slot()].paused = false;
         self.unpark();
-        self.open_channels();
+        self.update_channels();
     }
 
     pub(crate) fn crash<W: Watch<P>>(&mut self, node: NodeId, watch: &mut W) {
@@ -199,7 +199,7 @@ impl<P: Protocol> Sim<P> {
         self.crashes.push(node);
         watch.crashed(node);
         self.unpark();
-        self.open_channels();
+        self.update_channels();
     }
 
     fn wipe<W: Watch<P>>(&mut self, node: NodeId, watch: &mut W) {
@@ -281,7 +281,7 @@ impl<P: Protocol> Sim<P> {
                 let slot = self.find(message)?;
                 let Flight { from, to, .. } = self.flights[slot];
                 self.end_flight(slot, Fate::Delivered, watch);
-                self.find_last_due(from, to);
+                self.recompute_last_due(from, to);
                 self.deliver(slot, watch);
                 if Self::FIFO {
                     self.unpark();
@@ -322,12 +322,12 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn check_resume(&self, target: Target) -> ActResult {
-        let node = self.live(target)?;
+        let node = self.running(target)?;
         if self.machines[node.slot()].paused { Ok(()) } else { refuse(format!("{node} is not paused")) }
     }
 
-    fn check_awake(&self, target: Target) -> ActResult {
-        let node = self.live(target)?;
+    fn check_unpaused(&self, target: Target) -> ActResult {
+        let node = self.running(target)?;
         if self.machines[node.slot()].paused { refuse(format!("{node} is paused")) } else { Ok(()) }
     }
 
@@ -350,7 +350,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn check_fire(&self, target: Target, timer: TimerId) -> ActResult {
-        let node = self.live(target)?;
+        let node = self.running(target)?;
         let machine = &self.machines[node.slot()];
         let name = P::spec().timers.get(usize::from(timer.0)).map_or("timer", |timer| timer.name);
         if machine.paused {
@@ -428,7 +428,7 @@ impl<P: Protocol> Sim<P> {
 
     /// Resolves a target that must be a running, unpaused leader.
     fn leading(&self, target: Target) -> Result<NodeId, Refusal> {
-        let node = self.live(target)?;
+        let node = self.running(target)?;
         if !self.leads(node) {
             return refuse(format!("{node} does not lead"));
         }
@@ -465,7 +465,7 @@ impl<P: Protocol> Sim<P> {
         if !P::spec().no_snapshot.is_empty() {
             return refuse(P::spec().no_snapshot);
         }
-        let node = self.live(target)?;
+        let node = self.running(target)?;
         let machine = &self.machines[node.slot()];
         let status = machine.core.as_deref().map(Protocol::status).unwrap_or_default();
         if machine.paused {
@@ -494,7 +494,7 @@ impl<P: Protocol> Sim<P> {
                 return refuse(format!("{node} is paused"));
             }
         }
-        if self.before(flight).next().is_some() {
+        if self.ahead_of(flight).next().is_some() {
             return refuse("this channel keeps its order: an earlier message is still under way");
         }
         Ok(())
@@ -508,7 +508,7 @@ impl<P: Protocol> Sim<P> {
         Ok(())
     }
 
-    fn check_copy(&self, message: &MessageRef) -> ActResult {
+    fn check_duplicate_or_delay(&self, message: &MessageRef) -> ActResult {
         let flight = &self.flights[self.find(message)?];
         if flight.doomed.is_some() {
             return refuse("that message is lost already");

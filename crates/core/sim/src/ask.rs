@@ -52,7 +52,7 @@ impl<P: Protocol> Sim<P> {
         let server = to.or(state.leader).unwrap_or(NodeId(1));
         state.abandoned = None;
         state.current = Some(Current::new(op, server));
-        self.ask(client, server, watch);
+        self.send_request(client, server, watch);
     }
 
     /// Reopens the operation that the client gave up on, and sends it to the next server.
@@ -68,7 +68,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Sends the current operation to a server and starts the timeout.
-    fn ask<W: Watch<P>>(&mut self, client: ClientId, node: NodeId, watch: &mut W) {
+    fn send_request<W: Watch<P>>(&mut self, client: ClientId, node: NodeId, watch: &mut W) {
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current.as_mut() else { return };
         current.server = node;
@@ -81,17 +81,17 @@ impl<P: Protocol> Sim<P> {
         } else {
             Body::Request(state.request_for(node, &state.operations[op].command, self.earlier))
         };
-        self.wait(client, self.config.client_timeout);
+        self.start_client_timer(client, self.config.client_timeout);
         self.dispatch(Addr::Client(client), Addr::Server(node), body, watch);
     }
 
     /// Whether the client is still registering its session, in which case no server can have accepted its
     /// command.
-    fn registers(&self, client: ClientId) -> bool {
+    fn is_registering(&self, client: ClientId) -> bool {
         self.clients[client.slot()].session == 0 && self.has_sessions
     }
 
-    fn wait(&mut self, client: ClientId, length: Span) {
+    fn start_client_timer(&mut self, client: ClientId, length: Span) {
         let order = self.queue.order();
         if let Some(current) = self.clients[client.slot()].current.as_mut() {
             current.order = order;
@@ -109,7 +109,7 @@ impl<P: Protocol> Sim<P> {
         version: u64,
         watch: &mut W,
     ) {
-        let registers = self.registers(client);
+        let registers = self.is_registering(client);
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current.as_mut() else { return };
         if seq != if registers { 0 } else { state.operations[current.op].command.seq() } {
@@ -121,7 +121,7 @@ impl<P: Protocol> Sim<P> {
                 if let Some(operation) = state.operations.get_mut(current.op) {
                     operation.tries = 0;
                 }
-                self.ask(client, from, watch);
+                self.send_request(client, from, watch);
             }
             Answer::Expired => {
                 state.session = 0;
@@ -143,7 +143,7 @@ impl<P: Protocol> Sim<P> {
             Answer::NotLeader { .. } | Answer::Behind => {
                 state.leader = None;
                 current.backing_off = true;
-                self.wait(client, Span(self.config.client_timeout.0 / 10));
+                self.start_client_timer(client, Span(self.config.client_timeout.0 / 10));
             }
         }
     }
@@ -162,7 +162,7 @@ impl<P: Protocol> Sim<P> {
 
     /// Handles an attempt that may or may not have taken effect.
     fn on_doubt<W: Watch<P>>(&mut self, client: ClientId, watch: &mut W) {
-        let is_registering = self.registers(client);
+        let is_registering = self.is_registering(client);
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current.as_mut() else { return };
         current.doubt = true;
@@ -192,7 +192,7 @@ impl<P: Protocol> Sim<P> {
             // One copy of the request may have been rejected while another was accepted.
             let accepted = current.accepted > 0 && !self.earlier.trusts_refusals;
             let in_doubt =
-                !self.registers(client) && (current.doubt || accepted || self.is_in_flight(client, seq));
+                !self.is_registering(client) && (current.doubt || accepted || self.is_in_flight(client, seq));
             return if in_doubt {
                 self.abandon(client, watch)
             } else {
@@ -200,7 +200,7 @@ impl<P: Protocol> Sim<P> {
             };
         }
         let next = node.unwrap_or(NodeId(current.server.0 % servers + 1));
-        self.ask(client, next, watch);
+        self.send_request(client, next, watch);
     }
 
     /// Records that a copy of a request reached a server. It counts as accepted unless the server rejects it.

@@ -59,7 +59,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Whether a message between these endpoints needs a FIFO channel that is currently closed.
-    pub(crate) fn is_shut(&self, from: Addr, to: Addr) -> bool {
+    pub(crate) fn is_channel_closed(&self, from: Addr, to: Addr) -> bool {
         let (Addr::Server(a), Addr::Server(b)) = (from, to) else { return false };
         Self::FIFO && !self.channels.open[self.channels.pair(a, b)]
     }
@@ -72,7 +72,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Recomputes when a channel's last message is due, after messages were removed from it.
-    pub(crate) fn find_last_due(&mut self, from: Addr, to: Addr) {
+    pub(crate) fn recompute_last_due(&mut self, from: Addr, to: Addr) {
         if !Self::is_fifo(from, to) {
             return;
         }
@@ -85,7 +85,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Iterates over the in-flight messages that are ahead of `flight` on its FIFO channel.
-    pub(crate) fn before(&self, flight: &Flight<P::Message>) -> impl Iterator<Item = &Flight<P::Message>> {
+    pub(crate) fn ahead_of(&self, flight: &Flight<P::Message>) -> impl Iterator<Item = &Flight<P::Message>> {
         let from = flight.from;
         let to = flight.to;
         let id = flight.id;
@@ -106,7 +106,7 @@ impl<P: Protocol> Sim<P> {
 
     /// Updates the channels after a change to servers or links. Closes the broken ones and schedules the ends
     /// to notice each change one latency later.
-    pub(crate) fn open_channels(&mut self) {
+    pub(crate) fn update_channels(&mut self) {
         if !Self::FIFO {
             return;
         }
@@ -156,7 +156,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Whether `node` has yet to notice that its channel to `other` broke, and is able to.
-    fn misses_break(&self, node: NodeId, other: NodeId) -> bool {
+    fn has_unnoticed_break(&self, node: NodeId, other: NodeId) -> bool {
         let broken = !self.channels.open[self.channels.pair(node, other)];
         broken && self.channels.noticed[self.channels.row(node, other)] && !self.machines[node.slot()].paused
     }
@@ -171,7 +171,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn has_change(&self, a: NodeId, b: NodeId) -> bool {
-        self.misses_break(a, b) || self.misses_break(b, a) || self.may_open(a, b)
+        self.has_unnoticed_break(a, b) || self.has_unnoticed_break(b, a) || self.may_open(a, b)
     }
 
     /// Whether this is the channel's current ticket and there is a change to report.
@@ -213,7 +213,7 @@ impl<P: Protocol> Sim<P> {
             let row = self.channels.row(node, other);
             if opens {
                 self.channels.noticed[row] = true;
-            } else if self.misses_break(node, other) {
+            } else if self.has_unnoticed_break(node, other) {
                 self.channels.noticed[row] = false;
             } else {
                 continue;

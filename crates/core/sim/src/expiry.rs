@@ -29,7 +29,7 @@ impl<P: Protocol> Sim<P> {
     /// Schedules an expiry `length` from now. It only causes an event if a fault still refers to it by then.
     pub(crate) fn schedule_expiry(&mut self, length: Span) -> Expiry {
         let expiry = Expiry { at: self.now + length, order: self.queue.order() };
-        self.queue.push(expiry.at, expiry.order, Due::End);
+        self.queue.push(expiry.at, expiry.order, Due::Expiry);
         expiry
     }
 
@@ -76,7 +76,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Drops the expiries of pauses that an action has ended early.
-    pub(crate) fn forget_ended(&mut self) {
+    pub(crate) fn forget_ended_pauses(&mut self) {
         let machines = &self.machines;
         self.expiries.retain(|(_, timed)| match timed {
             Timed::Pause(node) => machines[node.slot()].paused,
@@ -85,7 +85,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Whether the ticket with this order still has a fault to end.
-    pub(crate) fn has_end(&self, order: u64) -> bool {
+    pub(crate) fn has_expiry(&self, order: u64) -> bool {
         self.expiries.iter().any(|(expiry, _)| expiry.order == order)
     }
 

@@ -31,7 +31,7 @@ impl<P: Protocol> Sim<P> {
                 self.clients[client.slot()].current.is_some_and(|current| current.order == ticket.order)
             }
             Due::Channel(a, b) => self.is_pending_change(a, b, ticket.order),
-            Due::End => self.has_end(ticket.order),
+            Due::Expiry => self.has_expiry(ticket.order),
         }
     }
 
@@ -64,7 +64,7 @@ impl<P: Protocol> Sim<P> {
                 }
             }
             Due::Channel(a, b) => self.put_notice_aside(a, b, ticket),
-            Due::Client(_) | Due::End => {}
+            Due::Client(_) | Due::Expiry => {}
         }
     }
 
@@ -106,7 +106,8 @@ impl<P: Protocol> Sim<P> {
 
     #[cold]
     fn waits_for_release(&self, flight: &Flight<P::Message>) -> bool {
-        self.is_matched_by_hold(flight) || self.before(flight).any(|earlier| self.is_matched_by_hold(earlier))
+        self.is_matched_by_hold(flight)
+            || self.ahead_of(flight).any(|earlier| self.is_matched_by_hold(earlier))
     }
 
     /// Returns an index of the held messages, which is faster than calling [`Sim::is_held`] for each one.
@@ -157,7 +158,7 @@ impl<P: Protocol> Sim<P> {
             rest.extend(kinds.filter(|kind| *kind != released.kind).map(|kind| Filter { kind, ..both }));
             both.kind = released.kind;
         }
-        let places = || self.network.places().iter().map(|place| Some(numbered(*place)));
+        let places = || self.network.endpoints().iter().map(|place| Some(numbered(*place)));
         if held.from.is_none() && released.from.is_some() {
             rest.extend(places().filter(|from| *from != released.from).map(|from| Filter { from, ..both }));
             both.from = released.from;

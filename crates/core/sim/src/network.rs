@@ -8,7 +8,7 @@ use crate::{Addr, Config, Link};
 #[derive(Clone, Debug)]
 pub(crate) struct Network {
     servers: usize,
-    places: Vec<Addr>,
+    endpoints: Vec<Addr>,
     /// The link from each endpoint to each other one, in row-major order.
     paths: Vec<Path>,
 }
@@ -21,14 +21,14 @@ pub(crate) struct Path {
 }
 
 impl Network {
-    pub(crate) fn new(config: &Config, places: Vec<Addr>) -> Network {
+    pub(crate) fn new(config: &Config, endpoints: Vec<Addr>) -> Network {
         let path = |from: Addr, to: Addr| Path { link: config.link(from, to), is_cut: false };
-        let paths = places.iter().flat_map(|from| places.iter().map(|to| path(*from, *to))).collect();
-        Network { servers: usize::from(config.servers), places, paths }
+        let paths = endpoints.iter().flat_map(|from| endpoints.iter().map(|to| path(*from, *to))).collect();
+        Network { servers: usize::from(config.servers), endpoints, paths }
     }
 
-    pub(crate) fn places(&self) -> &[Addr] {
-        &self.places
+    pub(crate) fn endpoints(&self) -> &[Addr] {
+        &self.endpoints
     }
 
     /// Returns an endpoint's row in the matrix.
@@ -41,7 +41,7 @@ impl Network {
 
     /// Returns a link's index in the matrix.
     pub(crate) fn at(&self, from: Addr, to: Addr) -> usize {
-        self.slot(from) * self.places.len() + self.slot(to)
+        self.slot(from) * self.endpoints.len() + self.slot(to)
     }
 
     pub(crate) fn is_cut(&self, from: Addr, to: Addr) -> bool {
@@ -76,7 +76,7 @@ impl Network {
 
     /// Iterates over the cut links, listing each direction separately.
     pub(crate) fn cuts(&self) -> impl Iterator<Item = (Addr, Addr)> {
-        let pairs = self.places.iter().flat_map(|from| self.places.iter().map(move |to| (*from, *to)));
+        let pairs = self.endpoints.iter().flat_map(|from| self.endpoints.iter().map(move |to| (*from, *to)));
         pairs.zip(&self.paths).filter(|(_, path)| path.is_cut).map(|(pair, _)| pair)
     }
 
@@ -86,9 +86,9 @@ impl Network {
     /// groups, while an unlisted client can reach every server.
     pub(crate) fn partition(&mut self, groups: &[Vec<Addr>]) {
         let group_of = |endpoint: Addr| groups.iter().position(|group| group.contains(&endpoint));
-        let places = self.places.clone();
-        for from in &places {
-            for to in &places {
+        let endpoints = self.endpoints.clone();
+        for from in &endpoints {
+            for to in &endpoints {
                 let clients = matches!((from, to), (Addr::Client(_), Addr::Client(_)));
                 let free =
                     |endpoint: &Addr| matches!(endpoint, Addr::Client(_)) && group_of(*endpoint).is_none();

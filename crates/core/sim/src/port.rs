@@ -28,20 +28,20 @@ impl<'a, P: Protocol, W: Watch<P>> Port<'a, P, W> {
 
     /// Runs one step of the node and performs its outputs. `issued` is the node's write counter.
     #[inline(always)]
-    pub(crate) fn feed(&mut self, core: &mut P, now: Time, input: Input<P::Message>, issued: &mut WriteId) {
+    pub(crate) fn step(&mut self, core: &mut P, now: Time, input: Input<P::Message>, issued: &mut WriteId) {
         let node = self.node;
         let off = self.off;
         if W::RULES || W::FACTS {
             // Observers must see a step's facts and firings before its outputs, so buffer the outputs.
             core.step(now, input, &mut Effects::new(node, off, &mut self.sim.outputs, issued, self.watch));
-            self.carry_out_list();
+            self.perform_buffered();
         } else {
             core.step(now, input, &mut Effects::new(node, off, self, issued, &mut ()));
         }
     }
 
     /// Performs the buffered outputs.
-    pub(crate) fn carry_out_list(&mut self) {
+    pub(crate) fn perform_buffered(&mut self) {
         for index in 0..self.sim.outputs.len() {
             // Swap in a placeholder, because draining the buffer would keep the simulator borrowed.
             match std::mem::replace(&mut self.sim.outputs[index], Output::CancelTimer(TimerId(0))) {

@@ -21,7 +21,7 @@ pub(crate) enum Due {
     /// Two servers notice that their channel has opened or closed.
     Channel(NodeId, NodeId),
     /// The timed pause or hold with this ticket's order expires.
-    End,
+    Expiry,
 }
 
 /// An entry in the queue. `order` is a unique number assigned when the event is scheduled.
@@ -54,7 +54,7 @@ impl PartialOrd for Ticket {
 
 /// The maximum number of tickets kept in a sorted vector. A busy cluster has about ten, and a heap is only
 /// faster for larger numbers.
-const SORTED: usize = 32;
+const MAX_SORTED: usize = 32;
 
 /// A priority queue of tickets.
 ///
@@ -78,7 +78,7 @@ impl Queue {
 
     pub(crate) fn push(&mut self, at: Time, order: u64, due: Due) {
         let ticket = Ticket { at, order, due };
-        if self.next.len() == SORTED || !self.later.is_empty() {
+        if self.next.len() == MAX_SORTED || !self.later.is_empty() {
             return self.push_among_many(at, order, due);
         }
         self.insert(ticket);
@@ -88,7 +88,7 @@ impl Queue {
     #[inline(never)]
     fn push_among_many(&mut self, at: Time, order: u64, due: Due) {
         let ticket = Ticket { at, order, due };
-        if self.next.len() == SORTED {
+        if self.next.len() == MAX_SORTED {
             self.later.push(Reverse(self.next.remove(0)));
         }
         if self.later.peek().is_some_and(|Reverse(first)| *first < ticket) {
@@ -129,14 +129,14 @@ impl Queue {
     pub(crate) fn pop(&mut self) -> Option<Ticket> {
         let first = self.next.pop();
         if self.next.is_empty() {
-            self.sort_some();
+            self.refill();
         }
         first
     }
 
     #[cold]
-    fn sort_some(&mut self) {
-        let first = std::iter::from_fn(|| self.later.pop()).take(SORTED / 2);
+    fn refill(&mut self) {
+        let first = std::iter::from_fn(|| self.later.pop()).take(MAX_SORTED / 2);
         self.next.extend(first.map(|Reverse(ticket)| ticket));
         self.next.reverse();
     }

@@ -58,10 +58,10 @@ fn number(place: Addr) -> u64 {
 
 impl Random {
     /// Creates the streams for a cluster.
-    pub(crate) fn new(seed: u64, places: &[Addr]) -> Random {
-        let pairs = places.iter().flat_map(|from| places.iter().map(move |to| (from, to)));
+    pub(crate) fn new(seed: u64, endpoints: &[Addr]) -> Random {
+        let pairs = endpoints.iter().flat_map(|from| endpoints.iter().map(move |to| (from, to)));
         let own =
-            |purpose| places.iter().map(move |place| stream(seed, purpose, number(*place), 0)).collect();
+            |purpose| endpoints.iter().map(move |place| stream(seed, purpose, number(*place), 0)).collect();
         Random {
             links: pairs.map(|(from, to)| stream(seed, LINK, number(*from), number(*to))).collect(),
             timers: own(TIMER),
@@ -133,8 +133,8 @@ mod tests {
 
     #[test]
     fn the_first_numbers_of_each_stream_are_frozen() {
-        let places = [Addr::Server(NodeId(1)), Addr::Server(NodeId(2)), Addr::Client(ClientId(1))];
-        let mut random = Random::new(7, &places);
+        let endpoints = [Addr::Server(NodeId(1)), Addr::Server(NodeId(2)), Addr::Client(ClientId(1))];
+        let mut random = Random::new(7, &endpoints);
         // With this range, the latency equals the raw draw.
         let range =
             Link { least: Span(0), most: Span(u32::MAX.into()), duplicate: 1_000_000, ..Link::default() };

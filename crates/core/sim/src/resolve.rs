@@ -44,7 +44,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Like [`Sim::node`], but also requires the server to be running.
-    pub(crate) fn live(&self, target: Target) -> Result<NodeId, Refusal> {
+    pub(crate) fn running(&self, target: Target) -> Result<NodeId, Refusal> {
         let node = self.node(target)?;
         if self.machines[node.slot()].is_up() { Ok(node) } else { Err(Refusal(format!("{node} is down"))) }
     }
@@ -61,7 +61,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     pub(crate) fn check_endpoint(&self, place: Addr) -> Result<(), Refusal> {
-        if self.network.places().contains(&place) {
+        if self.network.endpoints().contains(&place) {
             return Ok(());
         }
         let servers = self.machines.len();

@@ -128,7 +128,7 @@ impl<P: Protocol> Sim<P> {
 
     /// All endpoints: the servers, followed by the clients.
     pub fn places(&self) -> &[Addr] {
-        self.network.places()
+        self.network.endpoints()
     }
 
     /// Returns the in-flight messages in send order.
@@ -221,7 +221,7 @@ impl<P: Protocol> Sim<P> {
         let ticket = match self.queue.peek() {
             Some(&ticket) if matches!(ticket.due, Due::Flight(_)) && self.is_ready(ticket) => ticket,
             _ => {
-                self.tidy_queue();
+                self.skip_unready_tickets();
                 *self.queue.peek()?
             }
         };
@@ -231,7 +231,7 @@ impl<P: Protocol> Sim<P> {
 
     /// Removes stale and blocked tickets from the front of the queue.
     #[inline(never)]
-    fn tidy_queue(&mut self) {
+    fn skip_unready_tickets(&mut self) {
         while let Some(&ticket) = self.queue.peek()
             && !self.is_ready(ticket)
         {
@@ -278,7 +278,7 @@ impl<P: Protocol> Sim<P> {
         let Some(ticket) = self.next_ticket().filter(|ticket| ticket.at <= end) else { return false };
         self.queue.pop();
         self.forget_notices();
-        self.happen(ticket, watch);
+        self.run_event(ticket, watch);
         true
     }
 
@@ -289,7 +289,7 @@ impl<P: Protocol> Sim<P> {
         for slot in 0..self.machines.len() {
             self.boot(self.machines[slot].id, watch);
         }
-        self.open_channels();
+        self.update_channels();
         watch.end(&event, self);
     }
 
@@ -313,11 +313,11 @@ impl<P: Protocol> Sim<P> {
         event
     }
 
-    fn happen<W: Watch<P>>(&mut self, ticket: Ticket, watch: &mut W) {
+    fn run_event<W: Watch<P>>(&mut self, ticket: Ticket, watch: &mut W) {
         debug_assert!(self.events > 0, "the servers boot before anything else happens");
         match ticket.due {
             Due::Flight(slot) => self.arrive(slot, ticket.at, watch),
-            Due::Timer(node, timer) => self.ring(node, timer, ticket.at, watch),
+            Due::Timer(node, timer) => self.fire_due_timer(node, timer, ticket.at, watch),
             Due::Write(node) => self.finish_write(node, ticket.at, watch),
             Due::Client(client) => {
                 let event = self.begin(ticket.at, What::Waited(client), Some(Addr::Client(client)), watch);
@@ -325,7 +325,7 @@ impl<P: Protocol> Sim<P> {
                 watch.end(&event, self);
             }
             Due::Channel(a, b) => self.notice_channel(a, b, ticket.at, watch),
-            Due::End => self.expire(ticket.order, ticket.at, watch),
+            Due::Expiry => self.expire(ticket.order, ticket.at, watch),
         }
     }
 
@@ -403,7 +403,13 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Fires a timer that is due.
-    pub(crate) fn ring<W: Watch<P>>(&mut self, node: NodeId, timer: TimerId, at: Time, watch: &mut W) {
+    pub(crate) fn fire_due_timer<W: Watch<P>>(
+        &mut self,
+        node: NodeId,
+        timer: TimerId,
+        at: Time,
+        watch: &mut W,
+    ) {
         let slot = self.machines[node.slot()].timer_mut(timer);
         slot.due_at = None;
         slot.ticket = None;
@@ -433,9 +439,9 @@ impl<P: Protocol> Sim<P> {
         let Some(mut core) = machine.core.take() else { return };
         let mut issued = machine.issued;
         let mut port = Port::new(self, node, watch);
-        port.feed(&mut core, now, input, &mut issued);
+        port.step(&mut core, now, input, &mut issued);
         while let Some(write) = port.written.take() {
-            port.feed(&mut core, now, Input::Persisted(write), &mut issued);
+            port.step(&mut core, now, Input::Persisted(write), &mut issued);
         }
         let machine = &mut self.machines[node.slot()];
         debug_assert!(machine.core.is_none(), "a server can't restart in the middle of its own step");
@@ -450,13 +456,14 @@ impl<P: Protocol> Sim<P> {
         let now = self.local_time(node);
         let machine = &mut self.machines[node.slot()];
         let mut fx = Effects::new(node, self.setup.off, &mut self.outputs, &mut machine.issued, watch);
-        let takes_it = machine.torn.take().is_some_and(|torn| P::recover(&mut machine.disk, torn, &mut fx));
+        let kept_torn_write =
+            machine.torn.take().is_some_and(|torn| P::recover(&mut machine.disk, torn, &mut fx));
         machine.core = Some(Box::new(P::start(name, &self.setup, &machine.disk, now, &mut fx)));
-        if takes_it {
+        if kept_torn_write {
             watch.wrote(node, &machine.disk);
         }
         let mut port = Port::new(self, node, watch);
-        port.carry_out_list();
+        port.perform_buffered();
         if let Some(write) = port.written {
             self.give(node, Input::Persisted(write), watch);
         }

@@ -15,7 +15,7 @@ impl<P: Protocol> Sim<P> {
         self.actions += 1;
         self.begin(self.now, What::Action(self.actions - 1), Some(endpoint), &mut ());
         work(self);
-        self.forget_ended();
+        self.forget_ended_pauses();
     }
 
     /// Fires a server's timer now.

@@ -29,10 +29,10 @@ impl<P: Protocol> Sim<P> {
         let sent = self.random.send(at, &path.link);
         // A FIFO channel never duplicates messages, and only loses them when it breaks.
         let fifo = Self::is_fifo(from, to);
-        let unlucky = !fifo && sent.is_lost;
-        let slot = self.launch(from, to, sent.latency, path.is_cut, unlucky);
+        let is_lost = !fifo && sent.is_lost;
+        let slot = self.launch(from, to, sent.latency, path.is_cut, is_lost);
         self.load(slot, body, covered, watch);
-        if let Some(latency) = sent.copy.filter(|_| !fifo && !unlucky) {
+        if let Some(latency) = sent.copy.filter(|_| !fifo && !is_lost) {
             self.launch_copy(slot, latency, covered, watch);
         }
     }
@@ -63,22 +63,22 @@ impl<P: Protocol> Sim<P> {
 
     /// Allocates a slot and a ticket for a message whose body is filled in later.
     #[inline(always)]
-    fn launch(&mut self, from: Addr, to: Addr, latency: Span, is_cut: bool, unlucky: bool) -> u32 {
+    fn launch(&mut self, from: Addr, to: Addr, latency: Span, is_cut: bool, is_lost: bool) -> u32 {
         let doomed = if is_cut {
             Some(Loss::Cut)
-        } else if self.is_shut(from, to) {
+        } else if self.is_channel_closed(from, to) {
             Some(Loss::Closed)
-        } else if unlucky {
+        } else if is_lost {
             Some(Loss::Chance)
         } else {
             None
         };
-        let lasts = match doomed {
+        let flight_time = match doomed {
             Some(Loss::Cut | Loss::Closed) => Span(latency.0 * CUT_AT / 100),
             Some(_) => Span(latency.0 * LOST_AT / 100),
             None => latency,
         };
-        let mut due_at = self.now + lasts;
+        let mut due_at = self.now + flight_time;
         if let Some(last) = self.last_due(from, to) {
             due_at = due_at.max(*last);
             *last = due_at;
@@ -104,12 +104,12 @@ impl<P: Protocol> Sim<P> {
             flight.parked = false;
             self.queue.push(now, order, Due::Flight(slot));
         }
-        self.find_last_due(from, to);
+        self.recompute_last_due(from, to);
     }
 
     /// Whether a filter matches a message.
     pub(crate) fn matches(&self, filter: &Filter, flight: &Flight<P::Message>) -> bool {
-        let at = |place: Option<Place>, addr: Addr| place.is_none_or(|place| fixed(place) == Some(addr));
+        let at = |place: Option<Place>, addr: Addr| place.is_none_or(|place| address_of(place) == Some(addr));
         filter.kind.is_none_or(|kind| kind == flight.body.kind())
             && at(filter.from, flight.from)
             && at(filter.to, flight.to)
@@ -118,7 +118,7 @@ impl<P: Protocol> Sim<P> {
 
 /// Returns the address of an endpoint given by id. Holds only store resolved endpoints, so a role matches
 /// nothing.
-fn fixed(place: Place) -> Option<Addr> {
+fn address_of(place: Place) -> Option<Addr> {
     match place {
         Place::Server(Target::Node(node)) => Some(Addr::Server(node)),
         Place::Client(client) => Some(Addr::Client(client)),

@@ -38,7 +38,7 @@ pub(crate) struct OverApproximation {
     names: Vec<u8>,
     envelopes: Vec<EnvelopeSet>,
     /// True for states that are queued to be visited or revisited.
-    waits: Vec<bool>,
+    is_queued: Vec<bool>,
     now: Vec<u32>,
     next: Vec<u32>,
     pub(crate) rounds: u32,
@@ -63,7 +63,7 @@ impl OverApproximation {
             used: Vec::new(),
             names: Vec::new(),
             envelopes: Vec::new(),
-            waits: Vec::new(),
+            is_queued: Vec::new(),
             now: Vec::new(),
             next: Vec::new(),
             rounds: 0,
@@ -93,7 +93,7 @@ impl OverApproximation {
         }
         let Some(number) = self.now.pop() else { return false };
         let state = number as usize;
-        self.waits[state] = false;
+        self.is_queued[state] = false;
         let here = self.at(number);
         let envelopes = self.envelopes[state].clone();
         let mut next = Next { servers: here.servers.clone(), ..here };
@@ -201,8 +201,8 @@ impl OverApproximation {
         // Both sets are closed under repeatable steps, so their union is too.
         self.heap += envelopes.bytes();
         self.envelopes[number] = envelopes;
-        if !self.waits[number] {
-            self.waits[number] = true;
+        if !self.is_queued[number] {
+            self.is_queued[number] = true;
             self.next.push(known);
         }
     }
@@ -215,7 +215,7 @@ impl OverApproximation {
         self.names.push(u8::try_from(names).unwrap_or_default());
         self.heap += envelopes.bytes();
         self.envelopes.push(envelopes);
-        self.waits.push(true);
+        self.is_queued.push(true);
         self.next.push(number);
         self.numbers.put(key, number);
     }
@@ -257,8 +257,8 @@ fn settled<P: Protocol>(
     checker_states: &mut CheckerStates,
 ) -> EnvelopeSet {
     let mut open: Vec<(usize, StepInput)> = Vec::new();
-    let to_it = envelopes.iter().filter(|envelope| steps.envelope(*envelope).to.slot() == slot);
-    open.extend(to_it.map(|envelope| (slot, StepInput::Envelope(envelope))));
+    let inbox = envelopes.iter().filter(|envelope| steps.envelope(*envelope).to.slot() == slot);
+    open.extend(inbox.map(|envelope| (slot, StepInput::Envelope(envelope))));
     let timers = steps.server(next.servers[slot]).timers;
     let count = u8::try_from(P::SPEC.timers.len()).unwrap_or(u8::MAX);
     let running = (0..count).filter(|timer| timers >> timer & 1 == 1);

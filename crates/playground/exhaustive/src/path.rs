@@ -42,7 +42,7 @@ pub(crate) fn play<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]
             StepInput::Add(other) => path.make(Move::Change(node, MemberChange::Add(other))),
             StepInput::Remove(other) => path.make(Move::Change(node, MemberChange::Remove(other))),
         }
-        path.deliver(ends_something);
+        path.deliver(is_final_reply);
     }
     path
 }
@@ -76,7 +76,7 @@ impl<P: Protocol> Made<P> {
 
 /// Returns true for a response that gives a client the final outcome of its operation. These are delivered
 /// immediately.
-fn ends_something<M>(flight: &Flight<M>) -> bool {
+fn is_final_reply<M>(flight: &Flight<M>) -> bool {
     matches!(flight.body, Body::Reply { answer: Answer::Done(_) | Answer::Failed, .. })
 }
 

@@ -21,8 +21,8 @@ pub(crate) fn settle<P: Protocol>(
 ) {
     let mut open: Vec<(usize, StepInput)> = Vec::new();
     send(state, step, steps, &mut open);
-    let to_it = state.envelopes.iter().filter(|envelope| steps.envelope(**envelope).to.slot() == slot);
-    open.extend(to_it.map(|envelope| (slot, StepInput::Envelope(*envelope))));
+    let inbox = state.envelopes.iter().filter(|envelope| steps.envelope(**envelope).to.slot() == slot);
+    open.extend(inbox.map(|envelope| (slot, StepInput::Envelope(*envelope))));
     let timers = steps.server(state.servers[slot]).timers;
     let running =
         (0..u8::try_from(P::SPEC.timers.len()).unwrap_or(u8::MAX)).filter(|timer| timers >> timer & 1 == 1);

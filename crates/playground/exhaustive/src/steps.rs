@@ -291,8 +291,8 @@ impl<P: Protocol> Steps<P> {
         let concluded =
             answers.into_iter().filter_map(|(client, _, answer)| self.concluded(client.slot(), answer));
         let concluded: Vec<CheckerEvent<P>> = concluded.collect();
-        let was = highest_term(server);
-        let will = highest_term(&after);
+        let old_term = highest_term(server);
+        let new_term = highest_term(&after);
         let after = self.server_number(after);
         let from = u32::try_from(self.sent.len()).unwrap_or(u32::MAX);
         let is_same = after == before && concluded.is_empty();
@@ -301,13 +301,13 @@ impl<P: Protocol> Steps<P> {
             let envelope = self.envelope_number(id, to, message);
             self.sent.push(envelope);
         }
-        let kind = if will > self.bounds.terms {
+        let kind = if new_term > self.bounds.terms {
             Kind::Beyond
         } else if is_same && is_silent {
             Kind::Idle
         } else if is_same {
             Kind::Repeatable
-        } else if will > was {
+        } else if new_term > old_term {
             Kind::Rise
         } else {
             Kind::Even
@@ -320,7 +320,7 @@ impl<P: Protocol> Steps<P> {
         let events_id = self.events_number(slot, &events);
         self.steps.push(Step { server: after, kind, events: events_id, is_plain, slot, sent: (from, end) });
         self.causes.push(Cause { before, step_input, events });
-        self.add_up(number, before, step_input);
+        self.record_step_sums(number, before, step_input);
         self.step_numbers.put(key, number);
         number
     }
@@ -372,7 +372,7 @@ impl<P: Protocol> Steps<P> {
     }
 
     /// Computes the change that a step makes to a state's hashes.
-    fn add_up(&mut self, number: u32, before: u32, step_input: StepInput) {
+    fn record_step_sums(&mut self, number: u32, before: u32, step_input: StepInput) {
         let step = self.step(number);
         for position in 0..self.names.len() {
             let mut sum =

@@ -118,7 +118,7 @@ fn view(
 fn describe(request: &SearchRequest, bounds: &Bounds, extent: &Extent) -> String {
     let spec = request.spec();
     let servers = request.search().config.as_ref().map_or(3, |config| config.servers);
-    let often = match bounds.copies {
+    let faults = match bounds.copies {
         Copies::One => "delayed, reordered or lost",
         Copies::Many => "delayed, reordered, lost or duplicated any number of times",
     };
@@ -139,7 +139,7 @@ fn describe(request: &SearchRequest, bounds: &Bounds, extent: &Extent) -> String
         max => format!(", {}", counted(max.into(), "membership change")),
     };
     let mut text = format!(
-        "{}, {}s up to {}, {}, {}{transfers}{snapshots}{changes}{ticks}; any message can be {often}",
+        "{}, {}s up to {}, {}, {}{transfers}{snapshots}{changes}{ticks}; any message can be {faults}",
         counted(servers.into(), "server"),
         spec.term,
         bounds.terms,

@@ -116,8 +116,8 @@ impl RunCoverage {
             }
             Fact::TermAdopted { term } if !self.entered.contains(&term) => self.entered.push(term),
             Fact::Led { term } => {
-                let barren = |entered: &Term| self.leads.iter().all(|(led, _)| led != entered);
-                if self.entered.iter().any(|entered| *entered < term && barren(entered)) {
+                let had_no_leader = |entered: &Term| self.leads.iter().all(|(led, _)| led != entered);
+                if self.entered.iter().any(|entered| *entered < term && had_no_leader(entered)) {
                     self.mark(Sometimes::TermWithoutLeader);
                 }
                 if self.committer.is_some_and(|committer| committer != node) {

@@ -56,11 +56,12 @@ fn parallel<P: Protocol>(
             });
         }
         drop(sender);
-        let mut early = BTreeMap::new();
+        let mut out_of_order = BTreeMap::new();
         let mut last_reported = 0;
         for (run, tried, hit) in receiver {
-            early.insert(run, (tried, hit));
-            while let Some((tried, hit)) = early.remove(&results.next()).filter(|_| !results.is_over()) {
+            out_of_order.insert(run, (tried, hit));
+            while let Some((tried, hit)) = out_of_order.remove(&results.next()).filter(|_| !results.is_over())
+            {
                 results.take(tried, hit);
             }
             if results.is_over() {

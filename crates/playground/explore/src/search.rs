@@ -102,7 +102,7 @@ impl Counterexample {
     }
 
     /// Ranks counterexamples, preferring fewer steps and then fewer kinds of fault.
-    fn worth(&self) -> (usize, usize, u32) {
+    fn rank(&self) -> (usize, usize, u32) {
         (self.schedule.steps.len(), self.faults, self.run)
     }
 }
@@ -250,9 +250,9 @@ impl<P: Protocol> Search<P> {
     fn advance_trial(&mut self) -> u32 {
         let trial = self.trial.get_or_insert_with(|| Trial::new(&self.aim, self.seed, self.results.next()));
         let before = trial.tried.events;
-        let goes_on = trial.advance(&self.aim);
+        let continues = trial.advance(&self.aim);
         let used = trial.tried.events - before;
-        if !goes_on && let Some(trial) = self.trial.take() {
+        if !continues && let Some(trial) = self.trial.take() {
             self.results.take(trial.tried, trial.hit);
         }
         u32::try_from(used).unwrap_or(u32::MAX)
@@ -267,7 +267,7 @@ impl<P: Protocol> Search<P> {
             return used;
         }
         if let Some(found) = Counterexample::of::<P>(*run, self.aim.invariant, hit, &shrink.best)
-            && self.best.as_ref().is_none_or(|best| found.worth() < best.worth())
+            && self.best.as_ref().is_none_or(|best| found.rank() < best.rank())
         {
             self.best = Some(found);
         }

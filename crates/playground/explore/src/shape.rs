@@ -103,14 +103,14 @@ pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
     let twice = set(|shape| shape.twice);
     // With ordered channels or slow disks, electing a leader takes many moves, so let the protocol run by
     // itself.
-    let runs = match (Stage::<P>::FIFO, slow) {
+    let running_chance = match (Stage::<P>::FIFO, slow) {
         (true, _) if config.disk == Disk::Torn => 0, // nobody gets elected if every write needs a manual sync
         (true, _) => 75,
         (false, true) if late == 0 => 30,
         (false, _) => 0, // explicit moves are easier to read than waits
     };
     let clock = match (Stage::<P>::FIFO, patient) {
-        _ if random.percent(runs) => Clock::Running,
+        _ if random.percent(running_chance) => Clock::Running,
         (false, false) => Clock::Still,
         _ => Clock::MessageHold,
     };

@@ -19,7 +19,7 @@ use sim::{Addr, Config, Disk};
 use std::marker::PhantomData;
 
 /// The maximum distance between two moves that are removed as a pair.
-const PAIR: usize = 14;
+const MAX_PAIR_DISTANCE: usize = 14;
 
 /// The passes of the shrinker, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,12 +86,12 @@ impl<P: Protocol> Shrink<P> {
     ) -> (u32, bool) {
         let (events, broken) = replay::<P>(setting, moves, self.invariant);
         let taken = broken.filter(|broken| good(broken, &self.best));
-        let took = taken.is_some();
+        let is_kept = taken.is_some();
         if let Some(broken) = taken {
             self.shorter |= broken.moves.len() < self.best.moves.len();
             self.best = broken;
         }
-        (events, took)
+        (events, is_kept)
     }
 
     fn try_part(&mut self, size: usize, end: usize) -> u32 {
@@ -139,8 +139,9 @@ impl<P: Protocol> Shrink<P> {
             )
             .map(|step| step.renamed(&names))
             .collect();
-        let (events, took) = self.consider(&setting, &moves, |new, old| new.moves.len() <= old.moves.len());
-        self.shorter |= took;
+        let (events, is_kept) =
+            self.consider(&setting, &moves, |new, old| new.moves.len() <= old.moves.len());
+        self.shorter |= is_kept;
         events
     }
 
@@ -178,7 +179,7 @@ impl<P: Protocol> Shrink<P> {
             };
             return 0;
         }
-        let last = (first + PAIR).min(length - 1);
+        let last = (first + MAX_PAIR_DISTANCE).min(length - 1);
         self.pass = if second < last {
             Pass::Pairs { first, second: second + 1 }
         } else {
@@ -202,9 +203,9 @@ impl<P: Protocol> Shrink<P> {
                 let mut moves = self.best.moves.clone();
                 moves[position] = Move::Wait(tidy::round(Span(span.0 * eighths / 8)));
                 let setting = self.best.setting.clone();
-                let (events, took) =
+                let (events, is_kept) =
                     self.consider(&setting, &moves, |new, old| new.moves.len() <= old.moves.len());
-                if took {
+                if is_kept {
                     self.pass = next;
                 }
                 return events;

@@ -47,7 +47,7 @@ pub(crate) fn candidate(best: &Broken, position: usize) -> Try {
         (seed @ 0..=SEEDS, 0) => renamed((1..=best.setting.config.servers).map(NodeId).collect(), true, seed),
         (0..=SEEDS, _) if names_servers => Try::Nothing,
         (seed @ 0..=SEEDS, _) => renamed(by_appearance(best, servers), false, seed),
-        _ => gather(best, position - 2 * (SEEDS + 1)),
+        _ => shift_up(best, position - 2 * (SEEDS + 1)),
     }
 }
 
@@ -97,7 +97,7 @@ fn name_values(mut moves: Vec<Move>, store: bool) -> Vec<Move> {
 }
 
 /// Shifts one move up so that it directly follows the same server's previous move.
-fn gather(best: &Broken, position: usize) -> Try {
+fn shift_up(best: &Broken, position: usize) -> Try {
     let Some(step) = best.moves.get(position) else { return Try::NoMore };
     let node = step.node();
     let last = best.moves[..position].iter().rposition(|other| node.is_some() && other.node() == node);

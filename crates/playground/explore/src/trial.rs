@@ -78,7 +78,7 @@ pub(crate) struct Trial<P: Protocol> {
     walk: Walk<P>,
     /// The moments to revisit for each [`Worth`], with the number of continuations left. `coverage` counts
     /// how many were seen.
-    spots: [Vec<(Walk<P>, u32)>; FORK_LIMITS.len()],
+    moments: [Vec<(Walk<P>, u32)>; FORK_LIMITS.len()],
     coverage: [usize; FORK_LIMITS.len()],
     /// True during the initial schedule.
     first: bool,
@@ -96,7 +96,7 @@ impl<P: Protocol> Trial<P> {
             setting,
             random,
             walk,
-            spots: Default::default(),
+            moments: Default::default(),
             coverage: [0; FORK_LIMITS.len()],
             first: true,
             hit: None,
@@ -111,7 +111,7 @@ impl<P: Protocol> Trial<P> {
         let near = self.walk.stage.nearness();
         let differed = self.walk.stage.differs();
         let rivalled = self.walk.stage.observer.rivalled;
-        let goes_on = self.walk.advance(&mut self.random);
+        let continues = self.walk.advance(&mut self.random);
         let after = self.walk.stage.observer.counters();
         self.tried.events += u64::from(self.walk.stage.sim.position() - position);
         self.tried.overridden += u64::from(after.0 - before.0);
@@ -131,20 +131,20 @@ impl<P: Protocol> Trial<P> {
         } else if self.first && after.0 > before.0 {
             self.remember(if after.1 > before.1 { Worth::Significant } else { Worth::Quiet });
         }
-        goes_on || self.begin_fork()
+        continues || self.begin_fork()
     }
 
     /// Returns true if the target has been violated. Until then, the first violation of any invariant is
     /// kept.
     fn note_hit(&mut self, aim: &Aim) -> bool {
         let stage = &self.walk.stage;
-        let meant = if aim.invariant.is_some() {
+        let target = if aim.invariant.is_some() {
             stage.broken(aim.invariant)
         } else {
             stage.worst_visible_violation()
         };
-        let aimed = meant.is_some();
-        if let Some(violation) = meant.or_else(|| stage.broken(None).filter(|_| self.hit.is_none())) {
+        let aimed = target.is_some();
+        if let Some(violation) = target.or_else(|| stage.broken(None).filter(|_| self.hit.is_none())) {
             let invariant = violation.promise;
             let moves = self.walk.moves.clone();
             // We can only show a violation that replaying the moves reproduces.
@@ -160,17 +160,19 @@ impl<P: Protocol> Trial<P> {
         let position = worth as usize;
         let (limit, forks) = FORK_LIMITS[position];
         self.coverage[position] += 1;
-        if self.spots[position].len() < limit {
-            self.spots[position].push((self.walk.clone(), forks));
-        } else if let Some(spot) = self.spots[position].get_mut(self.random.below(self.coverage[position])) {
-            *spot = (self.walk.clone(), forks);
+        if self.moments[position].len() < limit {
+            self.moments[position].push((self.walk.clone(), forks));
+        } else if let Some(moment) =
+            self.moments[position].get_mut(self.random.below(self.coverage[position]))
+        {
+            *moment = (self.walk.clone(), forks);
         }
     }
 
     /// Starts a new continuation from a saved moment. Returns false if there are none left.
     fn begin_fork(&mut self) -> bool {
         self.first = false;
-        let Some((walk, left)) = self.spots.iter_mut().flatten().find(|(_, left)| *left > 0) else {
+        let Some((walk, left)) = self.moments.iter_mut().flatten().find(|(_, left)| *left > 0) else {
             return false;
         };
         *left -= 1;

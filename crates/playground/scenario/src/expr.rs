@@ -254,11 +254,12 @@ impl Expr {
 
     /// Returns true if the result depends on whether an invariant has been violated.
     pub fn rests_on_invariants(&self) -> bool {
-        let mut rests = false;
+        let mut depends = false;
         self.each(&mut |part| {
-            rests |= matches!(part, Expr::Holds(_) | Expr::Violated(_) | Expr::Counter(Counter::Violations));
+            depends |=
+                matches!(part, Expr::Holds(_) | Expr::Violated(_) | Expr::Counter(Counter::Violations));
         });
-        rests
+        depends
     }
 
     /// Returns the invariants that this condition expects to be violated.

@@ -43,9 +43,9 @@ impl<'a> Value<'a> {
     /// Compares two values. Returns `None` if the operator needs an ordering and the values have none.
     pub(crate) fn compare(&self, by: Comparison, other: &Value<'_>) -> Option<bool> {
         let order = match by {
-            Comparison::Equal => return Some(self.is_like(other)),
-            Comparison::Differs => return Some(!self.is_like(other)),
-            _ => self.rank()?.against(other.rank()?),
+            Comparison::Equal => return Some(self.equals(other)),
+            Comparison::Differs => return Some(!self.equals(other)),
+            _ => self.rank()?.compare(other.rank()?),
         };
         Some(match by {
             Comparison::Less => order == Ordering::Less,
@@ -56,7 +56,7 @@ impl<'a> Value<'a> {
     }
 
     /// Tests for equality. Numbers are compared numerically, and everything else by its printed form.
-    fn is_like(&self, other: &Value<'_>) -> bool {
+    fn equals(&self, other: &Value<'_>) -> bool {
         match (self, other) {
             (Value::Nothing, Value::Nothing) => true,
             (Value::Nothing, _) | (_, Value::Nothing) => false,
@@ -66,7 +66,7 @@ impl<'a> Value<'a> {
                 text == role || instead.is_some_and(|instead| text == instead)
             }
             _ => match (self.rank(), other.rank()) {
-                (Some(one), Some(two)) => one.against(two) == Ordering::Equal,
+                (Some(one), Some(two)) => one.compare(two) == Ordering::Equal,
                 _ => self.to_string() == other.to_string(),
             },
         }
@@ -106,7 +106,7 @@ impl Rank {
         }
     }
 
-    fn against(self, other: Rank) -> Ordering {
+    fn compare(self, other: Rank) -> Ordering {
         let by_number = self.number.cmp(&other.number);
         match (self.owner, other.owner) {
             (Some(one), Some(two)) => by_number.then(one.cmp(&two)),

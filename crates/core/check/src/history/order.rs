@@ -9,7 +9,7 @@ use super::Call;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Step {
     pub(super) call: usize,
-    pub(super) is_answer: bool,
+    pub(super) is_response: bool,
 }
 
 /// A circular list with a node for each invocation and response. Node 0 is the sentinel.
@@ -17,26 +17,26 @@ pub(super) struct Step {
 pub(super) struct Order {
     steps: Vec<Step>,
     next: Vec<usize>,
-    before: Vec<usize>,
+    previous: Vec<usize>,
     /// The invocation and response nodes of each call. The response is 0 for an open call.
     slots: Vec<(usize, usize)>,
 }
 
 impl Order {
     pub(super) fn of(calls: &[Call]) -> Order {
-        let step = |call, is_answer| Step { call, is_answer };
+        let step = |call, is_response| Step { call, is_response };
         let mut timed: Vec<(u64, Step)> = Vec::with_capacity(calls.len() * 2);
         for (number, call) in calls.iter().enumerate() {
             timed.push((call.from, step(number, false)));
             timed.extend(call.response.iter().map(|(at, _)| (*at, step(number, true))));
         }
         // At equal times invocations come first, so that the operations count as overlapping.
-        timed.sort_by_key(|(at, step)| (*at, step.is_answer));
+        timed.sort_by_key(|(at, step)| (*at, step.is_response));
         let mut slots = vec![(0, 0); calls.len()];
         let mut steps = vec![step(0, false)];
         for (_, one) in timed {
             let slot = &mut slots[one.call];
-            if one.is_answer {
+            if one.is_response {
                 slot.1 = steps.len();
             } else {
                 slot.0 = steps.len();
@@ -45,8 +45,8 @@ impl Order {
         }
         let count = steps.len();
         let next = (0..count).map(|slot| (slot + 1) % count).collect();
-        let before = (0..count).map(|slot| (slot + count - 1) % count).collect();
-        Order { steps, next, before, slots }
+        let previous = (0..count).map(|slot| (slot + count - 1) % count).collect();
+        Order { steps, next, previous, slots }
     }
 
     /// Returns the next node, or 0 at the end of the list.
@@ -59,35 +59,35 @@ impl Order {
     }
 
     /// Removes a call from the list.
-    pub(super) fn lift(&mut self, call: usize) {
-        let (question, answer) = self.slots[call];
-        self.unlink(question);
-        if answer != 0 {
-            self.unlink(answer);
+    pub(super) fn remove(&mut self, call: usize) {
+        let (invocation, response) = self.slots[call];
+        self.unlink(invocation);
+        if response != 0 {
+            self.unlink(response);
         }
     }
 
     /// Reinserts the most recently removed call and returns its invocation node.
-    pub(super) fn put_back(&mut self, call: usize) -> usize {
-        let (question, answer) = self.slots[call];
-        if answer != 0 {
-            self.link(answer);
+    pub(super) fn reinsert(&mut self, call: usize) -> usize {
+        let (invocation, response) = self.slots[call];
+        if response != 0 {
+            self.link(response);
         }
-        self.link(question);
-        question
+        self.link(invocation);
+        invocation
     }
 
     fn unlink(&mut self, slot: usize) {
-        let before = self.before[slot];
+        let previous = self.previous[slot];
         let next = self.next[slot];
-        self.next[before] = next;
-        self.before[next] = before;
+        self.next[previous] = next;
+        self.previous[next] = previous;
     }
 
     fn link(&mut self, slot: usize) {
-        let before = self.before[slot];
+        let previous = self.previous[slot];
         let next = self.next[slot];
-        self.next[before] = slot;
-        self.before[next] = slot;
+        self.next[previous] = slot;
+        self.previous[next] = slot;
     }
 }

@@ -43,7 +43,7 @@ pub fn judge_within(first: Option<Arc<str>>, calls: &[Call], left: &mut u64) -> 
     let mut plain = Search::of(first.as_ref(), Values::of(calls).unguided(), calls);
     match plain.run(&mut budget) {
         Verdict::Not(partial) => Verdict::Not(partial),
-        _ => plain.longest.take().map_or(verdict, |longest| plain.no(longest)),
+        _ => plain.longest.take().map_or(verdict, |longest| plain.not_linearizable(longest)),
     }
 }
 
@@ -55,7 +55,7 @@ impl<'a> Search<'a> {
             done: Vec::new(),
             marks: Marks::below(calls.len()),
             missing: calls.iter().filter(|call| call.response.is_some()).count(),
-            value: values.number_of(first),
+            value: values.intern(first),
             values,
             visited: BTreeSet::new(),
             longest: None,
@@ -75,7 +75,7 @@ impl Search<'_> {
                 return Verdict::Linearizable(self.done.iter().map(|(call, _)| *call).collect());
             }
             let step = self.order.step(slot);
-            slot = if !step.is_answer {
+            slot = if !step.is_response {
                 if self.calls[step.call].only_reads() == reads && self.attempt(step.call) {
                     reads = true;
                     self.order.after(0)
@@ -87,10 +87,15 @@ impl Search<'_> {
                 self.order.after(0)
             } else {
                 // We reached the response of a call that hasn't been linearized, so this is a dead end.
-                self.remember(step.call);
+                self.note_dead_end(step.call);
                 match self.undo() {
-                    Some(question) => self.order.after(question),
-                    None => return self.longest.take().map_or(Verdict::Unknown, |longest| self.no(longest)),
+                    Some(invocation) => self.order.after(invocation),
+                    None => {
+                        return self
+                            .longest
+                            .take()
+                            .map_or(Verdict::Unknown, |longest| self.not_linearizable(longest));
+                    }
                 }
             };
         }
@@ -113,7 +118,7 @@ impl Search<'_> {
         self.done.push((call, self.value));
         self.value = value;
         self.missing -= usize::from(request.response.is_some());
-        self.order.lift(call);
+        self.order.remove(call);
         true
     }
 
@@ -124,21 +129,21 @@ impl Search<'_> {
             self.marks.remove(call);
             self.value = value;
             self.missing += usize::from(self.calls[call].response.is_some());
-            let question = self.order.put_back(call);
+            let invocation = self.order.reinsert(call);
             if !self.calls[call].only_reads() {
-                return Some(question);
+                return Some(invocation);
             }
         }
     }
 
-    fn remember(&mut self, stuck: usize) {
+    fn note_dead_end(&mut self, stuck: usize) {
         if self.longest.as_ref().is_none_or(|(order, ..)| self.done.len() > order.len()) {
             let order = self.done.iter().map(|(call, _)| *call).collect();
             self.longest = Some((order, self.value, stuck));
         }
     }
 
-    fn no(&self, (order, value, stuck): (Vec<usize>, u32, usize)) -> Verdict {
+    fn not_linearizable(&self, (order, value, stuck): (Vec<usize>, u32, usize)) -> Verdict {
         Verdict::Not(Partial { order, value: self.values.text(value), stuck })
     }
 }

@@ -50,7 +50,7 @@ impl Values {
         values.read = calls
             .iter()
             .map(|call| match &call.response {
-                Some((_, Response::Reply(Reply::Value(value)))) => values.number_of(value.as_ref()),
+                Some((_, Response::Reply(Reply::Value(value)))) => values.intern(value.as_ref()),
                 _ => NOTHING,
             })
             .collect();
@@ -73,7 +73,7 @@ impl Values {
     }
 
     /// Interns a value and returns its id.
-    pub(super) fn number_of(&mut self, text: Option<&Arc<str>>) -> u32 {
+    pub(super) fn intern(&mut self, text: Option<&Arc<str>>) -> u32 {
         text.map_or(NOTHING, |text| self.append(NOTHING, text))
     }
 
@@ -134,59 +134,59 @@ impl Values {
         Some(String::from_utf8_lossy(&pieces.concat()).into())
     }
 
-    /// Returns the value after `call` takes effect on `there`, or `None` if that contradicts the call's
+    /// Returns the value after `call` takes effect on `current`, or `None` if that contradicts the call's
     /// response.
-    pub(super) fn after(&mut self, slot: usize, call: &Call, there: u32) -> Option<u32> {
+    pub(super) fn after(&mut self, slot: usize, call: &Call, current: u32) -> Option<u32> {
         let response = call.response.as_ref().map(|(_, response)| response);
         match &call.op {
             Op::Append { value, .. } => match response {
                 None | Some(Response::Reply(Reply::Stored)) => {
-                    self.leads_on(value, there).then(|| self.appended(slot, value, there))
+                    self.fits_goal(value, current).then(|| self.appended(slot, value, current))
                 }
                 // Only the store knows its length limit, so a rejected append is always plausible.
-                Some(Response::Invalid | Response::Reply(Reply::Invalid(_))) => Some(there),
+                Some(Response::Invalid | Response::Reply(Reply::Invalid(_))) => Some(current),
                 Some(_) => None,
             },
             Op::Get { .. } => match response {
-                Some(Response::Reply(Reply::Value(_))) => (self.read[slot] == there).then_some(there),
-                Some(Response::Blank) => (self.values[there as usize].length == 0).then_some(there),
-                response => response.is_none().then_some(there),
+                Some(Response::Reply(Reply::Value(_))) => (self.read[slot] == current).then_some(current),
+                Some(Response::Blank) => (self.values[current as usize].length == 0).then_some(current),
+                response => response.is_none().then_some(current),
             },
             Op::Cas { old, new, .. } => {
-                let fits = self.number_of(Some(old)) == there;
+                let fits = self.intern(Some(old)) == current;
                 match response {
                     Some(Response::Reply(Reply::Differs(found))) => {
-                        (!fits && self.number_of(found.as_ref()) == there).then_some(there)
+                        (!fits && self.intern(found.as_ref()) == current).then_some(current)
                     }
-                    Some(Response::Differs) => (!fits).then_some(there),
-                    Some(Response::Reply(Reply::Stored)) => fits.then(|| self.number_of(Some(new))),
+                    Some(Response::Differs) => (!fits).then_some(current),
+                    Some(Response::Reply(Reply::Stored)) => fits.then(|| self.intern(Some(new))),
                     Some(_) => None,
-                    None => Some(if fits { self.number_of(Some(new)) } else { there }),
+                    None => Some(if fits { self.intern(Some(new)) } else { current }),
                 }
             }
             Op::Set { .. } | Op::Incr { .. } | Op::Sync { .. } => {
-                let asks = matches!(call.op, Op::Incr { .. });
-                let text = asks.then(|| self.text(there)).flatten();
+                let reads_value = matches!(call.op, Op::Incr { .. });
+                let text = reads_value.then(|| self.text(current)).flatten();
                 let (reply, stored) = call.op.run(text.as_ref());
                 let fits = response.is_none_or(|response| response.agrees(&reply));
-                fits.then(|| stored.map_or(there, |stored| self.number_of(Some(&stored))))
+                fits.then(|| stored.map_or(current, |stored| self.intern(Some(&stored))))
             }
         }
     }
 
     /// Whether appending `tail` is consistent with the longest value that was read.
-    fn leads_on(&self, tail: &str, there: u32) -> bool {
-        let length = self.values[there as usize].length;
+    fn fits_goal(&self, tail: &str, current: u32) -> bool {
+        let length = self.values[current as usize].length;
         let rest = self.goal.as_ref().and_then(|goal| goal.as_bytes().get(length..)).unwrap_or_default();
         rest.iter().zip(tail.as_bytes()).all(|(wanted, found)| wanted == found)
     }
 
-    fn appended(&mut self, slot: usize, tail: &Arc<str>, there: u32) -> u32 {
-        if let Some(known) = self.appended.get(&(there, slot)) {
+    fn appended(&mut self, slot: usize, tail: &Arc<str>, current: u32) -> u32 {
+        if let Some(known) = self.appended.get(&(current, slot)) {
             return *known;
         }
-        let number = self.append(there, tail);
-        self.appended.insert((there, slot), number);
+        let number = self.append(current, tail);
+        self.appended.insert((current, slot), number);
         number
     }
 }
@@ -217,10 +217,10 @@ mod tests {
     fn a_value_has_the_same_id_however_it_was_built() {
         let mut values = Values::of(&[]);
         let text = |text: &str| -> Arc<str> { text.into() };
-        let whole = values.number_of(Some(&text("abcd")));
-        let half = values.number_of(Some(&text("ab")));
-        let empty = values.number_of(Some(&text("")));
-        let none = values.number_of(None);
+        let whole = values.intern(Some(&text("abcd")));
+        let half = values.intern(Some(&text("ab")));
+        let empty = values.intern(Some(&text("")));
+        let none = values.intern(None);
         assert_ne!(empty, none);
         assert_eq!(values.append(half, &text("cd")), whole);
         assert_eq!(values.append(none, &text("abcd")), whole);

@@ -36,8 +36,8 @@ impl TermColours {
         self.terms.get(&term).map_or(0, |coloured| coloured.colour)
     }
 
-    /// Assigns a colour to a term if it doesn't have one. `present` lists the servers' current terms.
-    pub(super) fn add(&mut self, term: Term, position: u32, present: impl Iterator<Item = Term> + Clone) {
+    /// Assigns a colour to a term if it doesn't have one. `current` lists the servers' current terms.
+    pub(super) fn add(&mut self, term: Term, position: u32, current: impl Iterator<Item = Term> + Clone) {
         if term.number == 0 || self.terms.contains_key(&term) {
             return;
         }
@@ -46,7 +46,7 @@ impl TermColours {
         let in_use = |slot: &usize| {
             let holder = self.holders[*slot]?;
             let coloured = self.terms[&holder];
-            Some((present.clone().any(|term| term == holder), coloured.logged.is_some(), coloured.order))
+            Some((current.clone().any(|term| term == holder), coloured.logged.is_some(), coloured.order))
         };
         let slot = slots.min_by_key(in_use).unwrap_or(own);
         self.holders[slot] = Some(term);

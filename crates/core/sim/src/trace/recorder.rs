@@ -154,7 +154,7 @@ impl Trace {
         self.moments.truncate(self.moments.partition_point(|moment| *moment < position));
         self.colours.cut(position);
         for (slot, state) in self.lane_states.iter_mut().enumerate() {
-            *state = look_at(sim, slot);
+            *state = lane_state(sim, slot);
         }
     }
 
@@ -192,9 +192,9 @@ impl Trace {
     }
 
     /// Records how a server has changed since it was last examined.
-    fn compare<P: Protocol>(&mut self, sim: &Sim<P>, slot: usize) {
+    fn record_changes<P: Protocol>(&mut self, sim: &Sim<P>, slot: usize) {
         let before = self.lane_states[slot];
-        let mut after = look_at(sim, slot);
+        let mut after = lane_state(sim, slot);
         let lane = after.row.lane;
         after.row.at = before.row.at;
         after.row.position = before.row.position;
@@ -264,7 +264,7 @@ fn count(length: usize) -> u32 {
     u32::try_from(length).unwrap_or(u32::MAX)
 }
 
-fn look_at<P: Protocol>(sim: &Sim<P>, slot: usize) -> LaneState {
+fn lane_state<P: Protocol>(sim: &Sim<P>, slot: usize) -> LaneState {
     let machine = &sim.machines()[slot];
     let status = machine.core.as_deref().map(Protocol::status).unwrap_or_default();
     let role = match P::spec().roles[usize::from(status.role)].kind {
@@ -415,15 +415,15 @@ impl<P: Protocol> Watch<P> for Trace {
     fn end(&mut self, event: &Event, sim: &Sim<P>) {
         match (event.what, event.place) {
             (What::Boot, _) => (0..self.lane_states.len()).for_each(|slot| {
-                self.compare(sim, slot);
+                self.record_changes(sim, slot);
                 self.digest_server(sim, slot);
             }),
             (What::Channel(a, b, _), _) => [a, b].map(NodeId::slot).into_iter().for_each(|slot| {
-                self.compare(sim, slot);
+                self.record_changes(sim, slot);
                 self.digest_server(sim, slot);
             }),
             (_, Some(Addr::Server(node))) => {
-                self.compare(sim, node.slot());
+                self.record_changes(sim, node.slot());
                 self.digest_server(sim, node.slot());
             }
             _ => {}

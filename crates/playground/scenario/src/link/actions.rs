@@ -13,14 +13,14 @@ impl Coder<'_> {
     pub(super) fn put_action(&mut self, action: &Action) {
         match action {
             Action::Submit { client, to, op } => self.put_submit(*client, *to, op),
-            Action::Crash(target) => self.put_simple(1, *target),
-            Action::Restart(target) => self.put_simple(2, *target),
-            Action::Pause(target) => self.put_simple(3, *target),
-            Action::Resume(target) => self.put_simple(4, *target),
-            Action::Sync(target) => self.put_simple(5, *target),
-            Action::Wipe(target) => self.put_simple(6, *target),
+            Action::Crash(target) => self.put_server_action(1, *target),
+            Action::Restart(target) => self.put_server_action(2, *target),
+            Action::Pause(target) => self.put_server_action(3, *target),
+            Action::Resume(target) => self.put_server_action(4, *target),
+            Action::Sync(target) => self.put_server_action(5, *target),
+            Action::Wipe(target) => self.put_server_action(6, *target),
             Action::Clock { node, rate } => {
-                self.put_simple(7, *node);
+                self.put_server_action(7, *node);
                 self.put_chance(RATE, *rate);
             }
             Action::Cut { from, to, both } => {
@@ -35,45 +35,45 @@ impl Coder<'_> {
             Action::Heal => self.put_action_tag(11),
             Action::Network { ends, link } => self.put_network(*ends, *link),
             Action::Fire { node, timer } => {
-                self.put_simple(14, *node);
+                self.put_server_action(14, *node);
                 self.choice(TIMER, 64, timer.0);
             }
-            Action::HoldMessages(filter) => self.put_filtered(15, filter),
-            Action::ReleaseMessages(filter) => self.put_filtered(16, filter),
-            Action::HoldTimers(whose) => self.put_whose(17, *whose),
-            Action::ReleaseTimers(whose) => self.put_whose(18, *whose),
-            Action::Deliver(message) => self.put_moved(19, message),
-            Action::Drop(message) => self.put_moved(20, message),
-            Action::Duplicate(message) => self.put_moved(21, message),
+            Action::HoldMessages(filter) => self.put_filter_action(15, filter),
+            Action::ReleaseMessages(filter) => self.put_filter_action(16, filter),
+            Action::HoldTimers(whose) => self.put_timer_action(17, *whose),
+            Action::ReleaseTimers(whose) => self.put_timer_action(18, *whose),
+            Action::Deliver(message) => self.put_message_action(19, message),
+            Action::Drop(message) => self.put_message_action(20, message),
+            Action::Duplicate(message) => self.put_message_action(21, message),
             Action::Delay(message, span) => {
-                self.put_moved(22, message);
+                self.put_message_action(22, message);
                 self.put_span(*span);
             }
             Action::Transfer { from, to } => {
-                self.put_simple(23, *from);
+                self.put_server_action(23, *from);
                 self.put_target(*to);
             }
-            Action::Snapshot(target) => self.put_simple(24, *target),
+            Action::Snapshot(target) => self.put_server_action(24, *target),
             Action::Change { change, at } => self.put_change(change, *at),
             Action::SetClock { node, by, back } => {
-                self.put_simple(28, *node);
+                self.put_server_action(28, *node);
                 self.flag(BACK, *back);
                 self.put_span(*by);
             }
             Action::Disk { node, takes } => {
-                self.put_simple(29, *node);
+                self.put_server_action(29, *node);
                 self.put_disk(*takes);
             }
             Action::Damage { node, index } => {
-                self.put_simple(31, *node);
+                self.put_server_action(31, *node);
                 self.number(INDEX, *index);
             }
             Action::PauseFor(target, length) => {
-                self.put_simple(32, *target);
+                self.put_server_action(32, *target);
                 self.put_span(*length);
             }
             Action::HoldMessagesFor(filter, length) => {
-                self.put_filtered(33, filter);
+                self.put_filter_action(33, filter);
                 self.put_span(*length);
             }
             Action::Retry(client) => self.put_retry(*client),
@@ -150,7 +150,7 @@ impl Coder<'_> {
         self.put_client(client);
     }
 
-    fn put_whose(&mut self, tag: u8, whose: Option<Target>) {
+    fn put_timer_action(&mut self, tag: u8, whose: Option<Target>) {
         self.put_action_tag(tag);
         self.put_maybe_target(WHOSE_TIMERS, whose);
     }
@@ -165,9 +165,9 @@ impl Coder<'_> {
 
     fn put_change(&mut self, change: &Change, at: Target) {
         match change {
-            Change::Add(target) => self.put_simple(25, *target),
-            Change::Learn(target) => self.put_simple(30, *target),
-            Change::Remove(target) => self.put_simple(26, *target),
+            Change::Add(target) => self.put_server_action(25, *target),
+            Change::Learn(target) => self.put_server_action(30, *target),
+            Change::Remove(target) => self.put_server_action(26, *target),
             Change::To(targets) => {
                 self.put_action_tag(27);
                 self.put_targets(targets);
@@ -201,7 +201,7 @@ impl Coder<'_> {
         self.action_tag(tag);
     }
 
-    fn put_simple(&mut self, tag: u8, target: Target) {
+    fn put_server_action(&mut self, tag: u8, target: Target) {
         self.action_tag(tag);
         self.put_target(target);
     }
@@ -216,12 +216,12 @@ impl Coder<'_> {
         Ok((self.take_place()?, self.take_place()?))
     }
 
-    fn put_filtered(&mut self, tag: u8, filter: &Filter) {
+    fn put_filter_action(&mut self, tag: u8, filter: &Filter) {
         self.action_tag(tag);
         self.put_filter(filter);
     }
 
-    fn put_moved(&mut self, tag: u8, message: &MessageRef) {
+    fn put_message_action(&mut self, tag: u8, message: &MessageRef) {
         self.action_tag(tag);
         self.put_message(message);
     }

@@ -80,8 +80,8 @@ impl Address {
         if let Some(code) = intact_code(&restored) {
             return Ok(Address::Run(code));
         }
-        let words = pasted::unwrapped(&restored).to_ascii_lowercase();
-        let address = game(&words)?.or_else(|| plan(&words)).or_else(|| lesson(&words));
+        let text = pasted::unwrapped(&restored).to_ascii_lowercase();
+        let address = game(&text)?.or_else(|| plan(&text)).or_else(|| lesson(&text));
         Ok(address.unwrap_or_else(|| Address::Unknown(code(&restored))))
     }
 }
@@ -99,8 +99,8 @@ impl fmt::Display for Address {
                 GameStart::Dare => write!(f, "build-{protocol}-{GAME_EDITION}=dare"),
                 GameStart::After { edition, cards } => write!(f, "build-{protocol}-{edition}={cards}"),
             },
-            Address::Plan(words) if words.is_empty() => f.write_str("plan"),
-            Address::Plan(words) => write!(f, "plan/{words}"),
+            Address::Plan(text) if text.is_empty() => f.write_str("plan"),
+            Address::Plan(text) => write!(f, "plan/{text}"),
         }
     }
 }
@@ -144,8 +144,8 @@ fn is_program(text: &str) -> bool {
     !version.is_empty() && rest.starts_with('=')
 }
 
-fn game(words: &str) -> Result<Option<Address>, LinkError> {
-    let Some(named) = words.strip_prefix("build-") else { return Ok(None) };
+fn game(text: &str) -> Result<Option<Address>, LinkError> {
+    let Some(named) = text.strip_prefix("build-") else { return Ok(None) };
     let (protocol, rest) = split_while(named, |c| c.is_ascii_lowercase());
     let (edition, value) = split_while(rest.strip_prefix('-').unwrap_or(rest), |c| c.is_ascii_digit());
     if !PROTOCOLS.contains(&protocol) || !is_after_name(value) {
@@ -176,16 +176,16 @@ fn cards(text: &str) -> String {
     cards
 }
 
-fn plan(words: &str) -> Option<Address> {
-    let rest = words.strip_prefix("plan").filter(|rest| is_after_name(rest))?;
+fn plan(text: &str) -> Option<Address> {
+    let rest = text.strip_prefix("plan").filter(|rest| is_after_name(rest))?;
     let (own, _) = split_while(rest.strip_prefix('/').unwrap_or_default(), |c| !"&?|\"<>)]~".contains(c));
     Some(Address::Plan(own.trim_end_matches(|c: char| !c.is_alphanumeric()).to_owned()))
 }
 
 /// Parses a lesson's address. Its name starts with a word and a hyphen, whereas a run's code starts with a
 /// digit.
-fn lesson(words: &str) -> Option<Address> {
-    let (name, rest) = split_while(words, |c| c.is_ascii_alphanumeric() || c == '-');
+fn lesson(text: &str) -> Option<Address> {
+    let (name, rest) = split_while(text, |c| c.is_ascii_alphanumeric() || c == '-');
     let name = name.trim_end_matches('-');
     let is_name = name.starts_with(|c: char| c.is_ascii_lowercase()) && name.contains('-');
     let (step, _) = split_while(rest.strip_prefix('/').unwrap_or_default(), |c| c.is_ascii_alphanumeric());

@@ -123,12 +123,12 @@ impl<'a> Coder<'a> {
     /// Codes a number below `limit` (at most 64) by bisection. The split points don't depend on the limit, so
     /// appending to a list doesn't change the existing codes.
     pub(super) fn choice(&mut self, context: Context, limit: u8, value: u8) -> u8 {
-        halve(limit, value, |slot, upper| self.modelled_bit(context, slot, upper))
+        bisect(limit, value, |slot, upper| self.modelled_bit(context, slot, upper))
     }
 
     /// Codes a choice by mixing two contexts.
     pub(super) fn choice_by(&mut self, contexts: [Context; 2], limit: u8, value: u8) -> u8 {
-        halve(limit, value, |slot, upper| self.mixed_bit(contexts, slot, upper))
+        bisect(limit, value, |slot, upper| self.mixed_bit(contexts, slot, upper))
     }
 
     /// Codes a number below 2^63 as its bit length followed by its bits. Only the length and the bit after
@@ -157,7 +157,7 @@ impl<'a> Coder<'a> {
     }
 }
 
-fn halve(limit: u8, value: u8, mut bit: impl FnMut(usize, bool) -> bool) -> u8 {
+fn bisect(limit: u8, value: u8, mut bit: impl FnMut(usize, bool) -> bool) -> u8 {
     let mut low = 0_u8;
     let mut half = 32_u8;
     while half > 0 {

@@ -39,7 +39,7 @@ impl Envelope {
             link.push('-');
             link += &digits(u32::from(self.engine), 2);
         }
-        link += &six_bits(&self.data);
+        link += &to_base_64(&self.data);
         link += &digits(self.fingerprint, FINGERPRINT);
         link += &checksum(&link);
         link
@@ -79,7 +79,7 @@ impl Envelope {
         let at = rest.len().checked_sub(FINGERPRINT).ok_or(LinkError::Damaged)?;
         let (data, fingerprint) = rest.split_at(at);
         let fingerprint = value(fingerprint).ok_or(LinkError::Damaged)?;
-        Ok(Envelope { engine, data: bytes(data), fingerprint })
+        Ok(Envelope { engine, data: from_base_64(data), fingerprint })
     }
 }
 
@@ -108,7 +108,7 @@ fn value(digits: &str) -> Option<u32> {
 }
 
 /// Encodes bytes as URL-safe base64. `A` is zero, and trailing zeros are omitted.
-fn six_bits(bytes: &[u8]) -> String {
+fn to_base_64(bytes: &[u8]) -> String {
     let mut text = String::new();
     for chunk in bytes.chunks(3) {
         let group = (0..3).fold(0_usize, |group, i| group << 8 | usize::from(*chunk.get(i).unwrap_or(&0)));
@@ -118,7 +118,7 @@ fn six_bits(bytes: &[u8]) -> String {
     text
 }
 
-fn bytes(text: &str) -> Vec<u8> {
+fn from_base_64(text: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
     for chunk in text.as_bytes().chunks(4) {
         let group = (0..4).fold(0_u32, |group, i| {
@@ -138,7 +138,7 @@ mod tests {
     fn bytes_round_trip_through_base64() {
         for length in 0..20_u8 {
             let data: Vec<u8> = (0..length).map(|i| i.wrapping_mul(83) ^ 0xa5).collect();
-            let back = bytes(&six_bits(&data));
+            let back = from_base_64(&to_base_64(&data));
             assert!(back.starts_with(&data) && back[data.len()..].iter().all(|byte| *byte == 0));
         }
     }

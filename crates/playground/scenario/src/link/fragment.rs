@@ -96,15 +96,15 @@ fn parse_escaped(escaped: &str, specs: &dyn ProtocolSpecs) -> Result<Scenario, F
     }
     // If the text's own line breaks are escaped, any others were added later.
     let joined = if escaped.contains("%0A") { unwrapped(escaped) } else { escaped.to_owned() };
-    let mut bare = joined.split('&').next().unwrap_or_default();
+    let mut trimmed = joined.split('&').next().unwrap_or_default();
     for _ in 0..=MAX_STRAY_CHARS {
-        if let Ok(scenario) = read(bare) {
+        if let Ok(scenario) = read(trimmed) {
             return Ok(scenario);
         }
-        let Some((end, _)) = bare.char_indices().next_back().filter(|(_, c)| !c.is_alphanumeric()) else {
+        let Some((end, _)) = trimmed.char_indices().next_back().filter(|(_, c)| !c.is_alphanumeric()) else {
             break;
         };
-        bare = &bare[..end];
+        trimmed = &trimmed[..end];
     }
     let own = joined.split(|c: char| !is_unreserved(c) && c != '%').next().unwrap_or_default();
     let own = own.trim_end_matches('.');

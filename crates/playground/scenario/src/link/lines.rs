@@ -32,7 +32,7 @@ pub(super) struct Memory {
 }
 
 /// The cost of a line, counted against the limit on decoded size.
-const LINE: usize = 8;
+const LINE_COST: usize = 8;
 /// Tags of pseudo-lines: data that is stored among the lines but isn't a [`Line`].
 const LEFT: u8 = 16;
 const READ: u8 = 17;
@@ -56,14 +56,14 @@ impl Coder<'_> {
         };
         let clicks = (0..lines.len()).filter(|i| is_click(*i)).count();
         let Config { presets, members, liar, .. } = &scenario.config;
-        let marks = usize::from(left.is_some())
+        let pseudo_lines = usize::from(left.is_some())
             + usize::from(passed > 0)
             + usize::from(!beside.is_empty())
             + presets.len()
             + usize::from(!members.is_empty())
             + usize::from(liar.is_some())
             + usize::from(scenario.rival.is_some());
-        self.number(LINES, (lines.len() - clicks + marks) as u64);
+        self.number(LINES, (lines.len() - clicks + pseudo_lines) as u64);
         // Presets are settings, but the settings block was frozen before they existed.
         for preset in presets {
             self.line_tag(PRESET);
@@ -121,7 +121,7 @@ impl Coder<'_> {
             if lines.len() > limits::LINES {
                 return Err(Invalid("too many lines"));
             }
-            self.spend(LINE)?;
+            self.spend(LINE_COST)?;
             match self.line_tag(0) {
                 0 => {
                     lines.push(Line::At(self.take_moment()?));
@@ -159,10 +159,10 @@ impl Coder<'_> {
     }
 
     /// Codes a nested scenario with fresh state. Only the decoded size is shared with the outer scenario.
-    fn nested<T>(&mut self, go: impl FnOnce(&mut Self) -> T) -> T {
+    fn nested<T>(&mut self, code: impl FnOnce(&mut Self) -> T) -> T {
         let nested = Memory { nested: true, spent: self.memory.spent, ..Memory::default() };
         let before = std::mem::replace(&mut self.memory, nested);
-        let result = go(self);
+        let result = code(self);
         let spent = self.memory.spent;
         self.memory = Memory { spent, ..before };
         result
@@ -194,14 +194,14 @@ impl Coder<'_> {
             }
             Line::Ask { question, answers } => {
                 // Questions whose answers have a `without` clause have their own tag, as tag 8 is frozen.
-                let left_out = answers.iter().any(|answer| !answer.without.is_empty());
-                self.line_tag(if left_out { 14 } else { 8 });
+                let has_without = answers.iter().any(|answer| !answer.without.is_empty());
+                self.line_tag(if has_without { 14 } else { 8 });
                 self.put_text(TextKind::Words, question);
                 self.number(ANSWERS, answers.len() as u64);
                 for answer in answers {
                     self.put_text(TextKind::Words, &answer.words);
                     self.put_expr(&answer.condition, spec);
-                    if left_out {
+                    if has_without {
                         self.put_rules(answer.without);
                     }
                 }

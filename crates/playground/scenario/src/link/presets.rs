@@ -7,7 +7,7 @@ use crate::limits;
 use protocol::{NodeId, Preset};
 
 /// The cost of an entry, counted against the limit on decoded size.
-const ENTRY: usize = 8;
+const ENTRY_COST: usize = 8;
 
 impl Coder<'_> {
     pub(super) fn put_preset(&mut self, preset: &Preset) {
@@ -35,7 +35,7 @@ impl Coder<'_> {
         let mut log = Vec::new();
         let mut before = 0;
         for _ in 0..self.number(PRESET_LOG, 0) {
-            self.spend(ENTRY)?;
+            self.spend(ENTRY_COST)?;
             if log.len() == limits::PRESET {
                 return Err(Invalid("a preset log is too long"));
             }

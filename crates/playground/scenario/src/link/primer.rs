@@ -15,9 +15,9 @@ const EXAMPLE: &str = include_str!("primer.scenario");
 pub(super) fn primed<'a>() -> Coder<'a> {
     let mut coder = Coder::new(COUNT);
     // A test checks that the example parses.
-    if let Ok(example) = crate::parse(EXAMPLE, &|_: &str| Some(&WORDS)) {
+    if let Ok(example) = crate::parse(EXAMPLE, &|_: &str| Some(&SPEC)) {
         ["raft", "paxos", "zab"].iter().for_each(|protocol| coder.put_protocol(protocol));
-        coder.put_scenario(&example, &WORDS);
+        coder.put_scenario(&example, &SPEC);
     }
     coder
 }
@@ -34,7 +34,7 @@ const fn option(key: &'static str) -> OptionInfo {
     OptionInfo { key, words: "", source: "", kind: OptionKind::Flag, default: 0 }
 }
 
-static WORDS: ProtocolSpec = ProtocolSpec {
+static SPEC: ProtocolSpec = ProtocolSpec {
     key: "example",
     name: "the example",
     roles: &[
@@ -61,7 +61,7 @@ mod tests {
 
     #[test]
     fn the_example_parses() {
-        let read = crate::parse(EXAMPLE, &|_: &str| Some(&WORDS));
+        let read = crate::parse(EXAMPLE, &|_: &str| Some(&SPEC));
         assert!(read.is_ok(), "{}", read.map_or_else(|error| error.to_string(), |_| String::new()));
     }
 }

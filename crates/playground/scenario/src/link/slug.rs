@@ -5,9 +5,9 @@ pub(super) const MAX_LENGTH: usize = 60;
 
 /// Converts a title to a slug of lowercase letters, digits and hyphens, truncated at a word boundary.
 /// Non-ASCII letters are dropped, so the slug may be empty.
-pub fn slug(words: &str) -> String {
+pub fn slug(title: &str) -> String {
     let mut slug = String::new();
-    for word in words.split(is_separator) {
+    for word in title.split(is_separator) {
         let plain: String = word.chars().filter(char::is_ascii_alphanumeric).collect();
         if plain.is_empty() || plain.len() + slug.len() >= MAX_LENGTH {
             if plain.is_empty() { continue } else { break }

@@ -199,15 +199,15 @@ impl Parser<'_> {
             return Ok(text.into());
         }
         let at = self.cursor.here();
-        let bare = self.cursor.bare();
-        if self.cursor.c().is_some_and(|c| !matches!(c, ' ' | '\t' | '=' | ']' | '#' | '>')) {
+        let unquoted = self.cursor.unquoted();
+        if self.cursor.peek_char().is_some_and(|c| !matches!(c, ' ' | '\t' | '=' | ']' | '#' | '>')) {
             return Err(self.cursor.error(
                 at,
                 format!("{what} contains a special character"),
                 "a quoted string",
             ));
         }
-        bare.map(Arc::from).ok_or_else(|| self.cursor.unexpected(what))
+        unquoted.map(Arc::from).ok_or_else(|| self.cursor.unexpected(what))
     }
 
     fn cut(&mut self) -> ParseResult<Action> {

@@ -60,7 +60,7 @@ impl Parser<'_> {
             if !words.is_empty() {
                 pieces.push(Piece::Words(std::mem::take(&mut words)));
             }
-            if self.cursor.c().is_none() {
+            if self.cursor.peek_char().is_none() {
                 return Ok(pieces);
             }
             pieces.push(Piece::Value(self.braced()?));
@@ -72,7 +72,7 @@ impl Parser<'_> {
         let brace = self.cursor.here();
         self.cursor.eat_here("{");
         let at = self.cursor.here();
-        if self.cursor.c().is_none() {
+        if self.cursor.peek_char().is_none() {
             return Err(unclosed(self, brace));
         }
         let expr = self.value()?;
@@ -91,7 +91,7 @@ impl Parser<'_> {
         if self.cursor.eat("}") {
             return Ok(expr);
         }
-        if self.cursor.c().is_none() {
+        if self.cursor.peek_char().is_none() {
             return Err(unclosed(self, brace));
         }
         Err(self.cursor.unexpected("`}`"))

@@ -231,8 +231,8 @@ impl Parser<'_> {
     /// match.
     fn check_words(&self, at: usize, what: &Expr, word: &Expr) -> ParseResult<()> {
         let spec = self.scope.spec;
-        if self.shared && matches!(what, Expr::Field { field: Field::Role, .. }) {
-            return Err(self.not_shared(at, "a role"));
+        if self.in_named_protocol && matches!(what, Expr::Field { field: Field::Role, .. }) {
+            return Err(self.protocol_specific_error(at, "a role"));
         }
         let word = match (what, word) {
             (_, Expr::Literal(Literal::Text(word))) => word,
@@ -294,7 +294,7 @@ impl Parser<'_> {
         }
         if self.cursor.eat("(") {
             let inner = self.nested(Parser::any)?;
-            self.close(")")?;
+            self.bracket(")")?;
             return Ok(inner);
         }
         if !self.cursor.quotes().is_empty() {
@@ -309,13 +309,13 @@ impl Parser<'_> {
         }
         self.cursor.word();
         if let Some((_, fate)) = Fate::ALL.iter().find(|(name, _)| *name == word) {
-            self.close("(")?;
+            self.bracket("(")?;
             let at = self.cursor.here();
             let filter = self.filter(true)?;
-            if self.shared && filter.kind.is_some_and(|kind| matches!(kind, Kind::Protocol(_))) {
-                return Err(self.not_shared(at, "a protocol-specific message kind"));
+            if self.in_named_protocol && filter.kind.is_some_and(|kind| matches!(kind, Kind::Protocol(_))) {
+                return Err(self.protocol_specific_error(at, "a protocol-specific message kind"));
             }
-            self.close(")")?;
+            self.bracket(")")?;
             return Ok(Expr::Messages { fate: *fate, filter });
         }
         if let Some((_, counter)) = Counter::ALL.iter().find(|(name, _)| *name == word) {
@@ -324,14 +324,16 @@ impl Parser<'_> {
         Ok(match word {
             "true" | "false" => Expr::Literal(Literal::Flag(word == "true")),
             "none" => Expr::Literal(Literal::Nothing),
-            "holds" | "violated" if self.shared => return Err(self.not_shared(at, "an invariant")),
+            "holds" | "violated" if self.in_named_protocol => {
+                return Err(self.protocol_specific_error(at, "an invariant"));
+            }
             "holds" => Expr::Holds(self.invariant()?),
             "violated" => Expr::Violated(self.invariant()?),
             // Without a parenthesis, `stalled` is an ordinary word. Old scenarios may rely on that.
             "stalled" if self.cursor.sees("(") => {
-                self.close("(")?;
+                self.bracket("(")?;
                 let span = self.span()?;
-                self.close(")")?;
+                self.bracket(")")?;
                 Expr::Stalled(span)
             }
             "always" => Expr::Always(Box::new(self.watched(at)?)),
@@ -407,9 +409,9 @@ impl Parser<'_> {
         }
         match key.as_str() {
             "log" => {
-                self.close("[")?;
+                self.bracket("[")?;
                 let index = self.number("a log index", 1, u64::from(u32::MAX))?;
-                self.close("]")?;
+                self.bracket("]")?;
                 let part = if self.cursor.eat_here(".") {
                     self.keyword("term")?;
                     Part::Term
@@ -419,19 +421,19 @@ impl Parser<'_> {
                 Ok(Expr::Entry { of, index, part })
             }
             "kv" => {
-                self.close("[")?;
+                self.bracket("[")?;
                 let at = self.cursor.here();
                 let key = self.op_text("a key")?;
                 if key.is_empty() || key.len() > limits::COMMAND {
                     let expected = format!("1 to {} bytes", limits::COMMAND);
                     return Err(self.cursor.error(at, "this key is empty or too long".into(), &expected));
                 }
-                self.close("]")?;
+                self.bracket("]")?;
                 Ok(Expr::Pair { of, key: key.to_string() })
             }
-            _ if self.shared => {
+            _ if self.in_named_protocol => {
                 let at = self.cursor.here();
-                Err(self.not_shared(at, &format!("`{}`", echo(&key))))
+                Err(self.protocol_specific_error(at, &format!("`{}`", echo(&key))))
             }
             _ => {
                 if !facts.contains(&key.as_str()) {
@@ -445,23 +447,23 @@ impl Parser<'_> {
 
     /// Parses a condition on one of the protocols being compared, such as `zab(leader)`.
     fn protocol_condition(&mut self, at: usize, protocol: &str) -> ParseResult<Expr> {
-        if !self.compares || self.shared || self.watching {
+        if !self.compares || self.in_named_protocol || self.watching {
             let message = format!("`{protocol}(…)` isn't allowed here");
             let expected =
                 "it only in `expect` or `answer`, and not inside `always`, `never` or another protocol";
             return Err(self.cursor.error(at, message, expected));
         }
-        self.close("(")?;
-        self.shared = true;
+        self.bracket("(")?;
+        self.in_named_protocol = true;
         let condition = Box::new(self.nested(Parser::condition)?);
-        self.shared = false;
-        self.close(")")?;
+        self.in_named_protocol = false;
+        self.bracket(")")?;
         self.named += 1;
         Ok(Expr::With { protocol: protocol.to_owned(), condition })
     }
 
     /// Returns the error for a protocol-specific name inside a condition such as `zab(…)`.
-    fn not_shared(&self, at: usize, what: &str) -> Box<TextError> {
+    fn protocol_specific_error(&self, at: usize, what: &str) -> Box<TextError> {
         let message = format!("{what} can't be used in a condition on a named protocol");
         self.cursor.error(
             at,
@@ -479,10 +481,10 @@ impl Parser<'_> {
         } else if self.cursor.eat_word("ops") {
             ClientField::Ops
         } else if self.cursor.eat_word("op") {
-            self.close("[")?;
+            self.bracket("[")?;
             let n = self.number("an operation number", 1, u64::from(u32::MAX))?;
             let n = u32::try_from(n).unwrap_or(u32::MAX);
-            self.close("]")?;
+            self.bracket("]")?;
             let mut part = self.cursor;
             let has_part = part.eat_here(".");
             if has_part && part.eat_word("outcome") {
@@ -501,9 +503,9 @@ impl Parser<'_> {
     }
 
     fn invariant(&mut self) -> ParseResult<String> {
-        self.close("(")?;
+        self.bracket("(")?;
         let name = self.invariant_name()?;
-        self.close(")")?;
+        self.bracket(")")?;
         Ok(name)
     }
 
@@ -512,16 +514,16 @@ impl Parser<'_> {
             let message = "`always` and `never` can't be nested".into();
             return Err(self.cursor.error(at, message, ""));
         }
-        self.close("(")?;
+        self.bracket("(")?;
         self.watching = true;
         let inner = self.nested(Parser::condition)?;
         self.watching = false;
-        self.close(")")?;
+        self.bracket(")")?;
         Ok(inner)
     }
 
     /// Consumes a required bracket.
-    pub(super) fn close(&mut self, bracket: &str) -> ParseResult<()> {
+    pub(super) fn bracket(&mut self, bracket: &str) -> ParseResult<()> {
         if self.cursor.eat(bracket) { Ok(()) } else { Err(self.cursor.unexpected(&format!("`{bracket}`"))) }
     }
 }

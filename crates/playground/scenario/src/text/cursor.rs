@@ -140,9 +140,9 @@ impl<'a> Cursor<'a> {
     }
 
     /// Reads an unquoted key or value.
-    pub(crate) fn bare(&mut self) -> Option<&'a str> {
+    pub(crate) fn unquoted(&mut self) -> Option<&'a str> {
         self.here();
-        let length = self.rest().find(|c| !is_bare(c)).unwrap_or(self.rest().len());
+        let length = self.rest().find(|c| !is_unquoted(c)).unwrap_or(self.rest().len());
         (length > 0).then(|| self.advance(length))
     }
 
@@ -180,13 +180,13 @@ impl<'a> Cursor<'a> {
     }
 
     /// Returns the character at the cursor.
-    pub(crate) fn c(&self) -> Option<char> {
+    pub(crate) fn peek_char(&self) -> Option<char> {
         self.rest().chars().next()
     }
 
     /// Consumes and returns the character at the cursor.
     pub(super) fn next_char(&mut self) -> Option<char> {
-        let c = self.c();
+        let c = self.peek_char();
         self.at += c.map_or(0, char::len_utf8);
         c
     }
@@ -200,7 +200,7 @@ impl<'a> Cursor<'a> {
     /// Returns the marks that can close a string starting here, or an empty slice if no string starts here.
     pub(super) fn quotes(&mut self) -> &'static [char] {
         self.here();
-        match self.c() {
+        match self.peek_char() {
             Some('"') => &['"'],
             Some(c) if CURLY.contains(&c) => &CURLY,
             Some(c) if GUILLEMETS.contains(&c) => &GUILLEMETS,
@@ -225,7 +225,7 @@ impl<'a> Cursor<'a> {
             text.push_str(self.advance(plain));
             let escape = self.at;
             if self.next_char() != Some('\\') {
-                if quotes == SINGLE && self.c().is_some_and(char::is_alphanumeric) {
+                if quotes == SINGLE && self.peek_char().is_some_and(char::is_alphanumeric) {
                     return Err(self.error(
                         begin,
                         "an apostrophe ends this string early".into(),
@@ -303,7 +303,7 @@ impl<'a> Cursor<'a> {
 }
 
 /// Returns true if the character is allowed in an unquoted key or value.
-pub(crate) fn is_bare(c: char) -> bool {
+pub(crate) fn is_unquoted(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.' | '/' | ':' | '+' | '@')
 }
 

@@ -33,10 +33,10 @@ fn is_setting(word: &str) -> bool {
 /// Returns true if a line starting with `word` belongs to the header. Unknown words do, so that a misspelled
 /// setting doesn't end the header. `network` and `disk` are also actions: they're settings unless they're
 /// followed by a link, `all` or a server.
-fn is_header_line(word: &str, behind: Cursor<'_>) -> bool {
+fn is_header_line(word: &str, rest: Cursor<'_>) -> bool {
     match word {
-        "network" => !names_links(behind),
-        "disk" => !names_server(behind),
+        "network" => !names_links(rest),
+        "disk" => !names_server(rest),
         _ => is_setting(word) || !keywords().contains(&word),
     }
 }
@@ -559,7 +559,7 @@ impl Parser<'_> {
         let at = self.cursor.here();
         let expected = format!("one of {}", known.join(", "));
         self.cursor.offer_words(known.iter().copied());
-        let Some(word) = self.cursor.bare() else { return Err(self.cursor.unexpected(&expected)) };
+        let Some(word) = self.cursor.unquoted() else { return Err(self.cursor.unexpected(&expected)) };
         let place = known.iter().position(|key| *key == word).and_then(|place| i64::try_from(place).ok());
         place.ok_or_else(|| {
             let hint = suggest::did_you_mean(word, known);

@@ -38,7 +38,7 @@ pub(crate) struct Parser<'a> {
     /// The number of conditions on named protocols parsed so far.
     pub(crate) named: usize,
     /// True inside a condition on a named protocol, where protocol-specific names aren't available.
-    pub(crate) shared: bool,
+    pub(crate) in_named_protocol: bool,
 }
 
 impl<'a> Parser<'a> {
@@ -53,7 +53,7 @@ impl<'a> Parser<'a> {
             caption_values: 0,
             compares: false,
             named: 0,
-            shared: false,
+            in_named_protocol: false,
         }
     }
 
@@ -130,15 +130,15 @@ pub fn read(text: &str, specs: &dyn ProtocolSpecs) -> Reading {
 pub(crate) fn read_within(max: usize, text: &str, specs: &dyn ProtocolSpecs) -> Reading {
     let diagnostics = Diagnostics::default();
     // Some editors start files with a byte order mark.
-    let bare = characters::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
+    let normalized = characters::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
     let checked = if text.len() > max {
         let message =
             format!("this scenario is {} kB; the limit is {} kB", text.len().div_ceil(1024), max / 1024);
         Err(TextError::at(1, 1, message, ""))
     } else {
-        characters::check_text(&bare)
+        characters::check_text(&normalized)
     };
-    let read = checked.and_then(|()| read_all(&bare, &diagnostics, specs));
+    let read = checked.and_then(|()| read_all(&normalized, &diagnostics, specs));
     let (source, mistakes) = diagnostics.finish(read);
     Reading { source, mistakes }
 }

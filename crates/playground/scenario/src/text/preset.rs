@@ -9,7 +9,7 @@ use protocol::{NodeId, NodeSet, Op, Preset, PresetPart, ProtocolSpec};
 use sim::Addr;
 
 /// A preset with the byte offsets of its parts, for error messages.
-pub(super) struct Marked {
+pub(super) struct LocatedPreset {
     preset: Preset,
     term: usize,
     vote: usize,
@@ -18,7 +18,7 @@ pub(super) struct Marked {
 
 /// The presets in a header and their source lines, sorted by server.
 #[derive(Default)]
-pub(super) struct Presets<'a>(Vec<(Marked, Cursor<'a>)>);
+pub(super) struct Presets<'a>(Vec<(LocatedPreset, Cursor<'a>)>);
 
 impl<'a> Presets<'a> {
     pub(super) fn is_empty(&self) -> bool {
@@ -34,13 +34,13 @@ impl<'a> Presets<'a> {
             return Err(line.error(at, message, ""));
         }
         let at = parser.cursor.here();
-        let marked = parser.preset()?;
+        let located = parser.preset()?;
         parser.end()?;
-        let node = marked.preset.node;
+        let node = located.preset.node;
         match self.0.binary_search_by_key(&node, |(other, _)| other.preset.node) {
             Ok(_) => Err(line.error(at, format!("{node} already has a preset"), "")),
-            Err(place) => {
-                self.0.insert(place, (marked, line));
+            Err(index) => {
+                self.0.insert(index, (located, line));
                 Ok(())
             }
         }
@@ -53,20 +53,21 @@ impl<'a> Presets<'a> {
         members: NodeSet,
         spec: &ProtocolSpec,
     ) -> ParseResult<Vec<Preset>> {
-        if let Some((marked, line)) = self.0.first().filter(|_| !members.is_empty()) {
+        if let Some((located, line)) = self.0.first().filter(|_| !members.is_empty()) {
             let message = "presets can only be used if all servers start as members";
-            return Err(line.error(marked.term, message.into(), ""));
+            return Err(line.error(located.term, message.into(), ""));
         }
-        let presets: Vec<Preset> = self.0.iter().map(|(marked, _)| marked.preset.clone()).collect();
+        let presets: Vec<Preset> = self.0.iter().map(|(located, _)| located.preset.clone()).collect();
         let Some(validate) = spec.presets.filter(|_| !presets.is_empty()) else { return Ok(presets) };
         let Err(misfit) = validate(servers, &presets) else { return Ok(presets) };
-        let Some((marked, line)) = self.0.iter().find(|(marked, _)| marked.preset.node == misfit.node) else {
+        let Some((located, line)) = self.0.iter().find(|(located, _)| located.preset.node == misfit.node)
+        else {
             return Ok(presets);
         };
         let at = match misfit.part {
-            PresetPart::Term => marked.term,
-            PresetPart::Vote => marked.vote,
-            PresetPart::Entry(place) => marked.entries.get(place).copied().unwrap_or(marked.term),
+            PresetPart::Term => located.term,
+            PresetPart::Vote => located.vote,
+            PresetPart::Entry(index) => located.entries.get(index).copied().unwrap_or(located.term),
         };
         Err(line.error(at, format!("no run can reach this state: {}", misfit.words), ""))
     }
@@ -74,7 +75,7 @@ impl<'a> Presets<'a> {
 
 impl Parser<'_> {
     /// Parses `n1 term 7 vote n5 log 1 1 4[set x=1] 5`.
-    pub(super) fn preset(&mut self) -> ParseResult<Marked> {
+    pub(super) fn preset(&mut self) -> ParseResult<LocatedPreset> {
         let node = self.preset_node()?;
         self.keyword("term")?;
         let term_at = self.cursor.here();
@@ -99,7 +100,7 @@ impl Parser<'_> {
                 log.push(self.preset_entry()?);
             }
         }
-        Ok(Marked { preset: Preset { node, term, vote, log }, term: term_at, vote: vote_at, entries })
+        Ok(LocatedPreset { preset: Preset { node, term, vote, log }, term: term_at, vote: vote_at, entries })
     }
 
     /// Parses an entry: a term, optionally followed by an operation in brackets.
@@ -109,7 +110,7 @@ impl Parser<'_> {
             return Ok((term, None));
         }
         let op = self.command()?;
-        self.close("]")?;
+        self.bracket("]")?;
         Ok((term, Some(op)))
     }
 

@@ -1,7 +1,7 @@
 //! Prints a scenario in canonical form. Settings appear in a fixed order and only if they differ from the
 //! defaults, and each construct has exactly one spelling.
 
-use super::cursor::is_bare;
+use super::cursor::is_unquoted;
 use super::header::VERSION;
 use crate::{Invitation, Line, LookAt, Moment, Scenario};
 use protocol::{ProtocolSpec, RuleId, Span};
@@ -74,8 +74,8 @@ impl<'a> Printer<'a> {
     }
 
     /// Writes a key or value, quoting it if necessary.
-    pub(super) fn bare(&mut self, text: &str) {
-        if !text.is_empty() && text.chars().all(is_bare) { self.push(text) } else { self.quoted(text) }
+    pub(super) fn unquoted(&mut self, text: &str) {
+        if !text.is_empty() && text.chars().all(is_unquoted) { self.push(text) } else { self.quoted(text) }
     }
 
     pub(super) fn percent(&mut self, millionths: u32) {
@@ -108,17 +108,17 @@ impl<'a> Printer<'a> {
     fn scenario(&mut self, scenario: &Scenario) {
         self.header(scenario);
         for (i, line) in scenario.lines.iter().enumerate() {
-            self.left_before(i, scenario);
+            self.leave_before(i, scenario);
             if i == 0 || matches!(line, Line::Caption(_)) {
                 self.push("\n");
             }
             self.line(line);
             self.push("\n");
         }
-        self.left_before(scenario.lines.len(), scenario);
+        self.leave_before(scenario.lines.len(), scenario);
     }
 
-    fn left_before(&mut self, line: usize, scenario: &Scenario) {
+    fn leave_before(&mut self, line: usize, scenario: &Scenario) {
         if scenario.left == Some(line) {
             self.push("leave\n");
         }

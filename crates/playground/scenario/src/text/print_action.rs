@@ -63,11 +63,11 @@ impl Printer<'_> {
             Action::HoldTimers(Some(target)) => self.words("hold timers", &[target]),
             Action::ReleaseTimers(None) => self.push("release timers"),
             Action::ReleaseTimers(Some(target)) => self.words("release timers", &[target]),
-            Action::Deliver(message) => self.about("deliver ", message),
-            Action::Drop(message) => self.about("drop ", message),
-            Action::Duplicate(message) => self.about("duplicate ", message),
+            Action::Deliver(message) => self.message_action("deliver ", message),
+            Action::Drop(message) => self.message_action("drop ", message),
+            Action::Duplicate(message) => self.message_action("duplicate ", message),
             Action::Delay(message, span) => {
-                self.about("delay ", message);
+                self.message_action("delay ", message);
                 self.words(" by", &[span]);
             }
             Action::Transfer { from, to } => self.words("transfer", &[from, to]),
@@ -109,10 +109,10 @@ impl Printer<'_> {
             Op::Sync { key } => ("sync ", key, &[]),
         };
         self.push(word);
-        self.bare(key);
+        self.unquoted(key);
         for pair in texts.chunks(2) {
             self.push(pair[0]);
-            self.bare(pair[1]);
+            self.unquoted(pair[1]);
         }
     }
 
@@ -126,7 +126,7 @@ impl Printer<'_> {
         }
     }
 
-    fn about(&mut self, word: &str, message: &MessageRef) {
+    fn message_action(&mut self, word: &str, message: &MessageRef) {
         self.push(word);
         self.message(message);
     }

@@ -21,7 +21,7 @@ impl Printer<'_> {
             }
             Expr::Pair { of, key } => {
                 self.dotted(*of, "kv[");
-                self.bare(key);
+                self.unquoted(key);
                 self.push("]");
             }
             Expr::Client { client, field } => {
@@ -117,9 +117,9 @@ impl Printer<'_> {
 fn needs_no_quotes(text: &str) -> bool {
     let is_word = Cursor::new(text, 1).word() == Some(text);
     let (letter, digits) = text.split_at(usize::from(is_word));
-    let is_place = matches!(letter, "n" | "c") && digits.bytes().all(|byte| byte.is_ascii_digit());
+    let is_endpoint = matches!(letter, "n" | "c") && digits.bytes().all(|byte| byte.is_ascii_digit());
     is_word
         && text.len() <= crate::limits::NAME
         && !RESERVED.contains(&text)
-        && (!is_place || digits.is_empty())
+        && (!is_endpoint || digits.is_empty())
 }

@@ -14,7 +14,7 @@ impl Header<'_> {
     }
 
     /// Warns unless the option `shorter` is less than the option `longer`. An author who sets both may be
-    /// studying the mismatch on purpose, so there's no warning in that case if `can_be_had` accepts the
+    /// studying the mismatch on purpose, so there's no warning in that case if `is_usable` accepts the
     /// values.
     fn check_pair(&self, shorter: Option<&str>, longer: Option<&str>, is_usable: fn(Span, Span) -> bool) {
         let (Some(shorter), Some(longer)) = (shorter, longer) else { return };
@@ -32,9 +32,9 @@ impl Header<'_> {
 
     /// Returns an option's value and the line that set it, if any.
     fn option_set(&self, key: &str) -> (Span, Option<Cursor<'_>>) {
-        let place = self.spec.option_named(key).unwrap_or_default();
-        let value = self.config.options.get(place).copied().unwrap_or_default();
-        let line = self.options.iter().find(|(option, _)| *option == place).map(|(_, line)| *line);
+        let index = self.spec.option_named(key).unwrap_or_default();
+        let value = self.config.options.get(index).copied().unwrap_or_default();
+        let line = self.options.iter().find(|(option, _)| *option == index).map(|(_, line)| *line);
         (Span(value.unsigned_abs()), line)
     }
 }
