@@ -44,15 +44,17 @@ impl Suspect {
 pub(crate) struct Searches(Arc<Mutex<BTreeMap<u64, (Verdict, u64)>>>);
 
 impl Searches {
-    fn judge(&self, first: Option<Arc<str>>, calls: &[Call], left: &mut u64) -> Verdict {
-        let history = Digest::of((&first, calls, *left));
-        let known = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((verdict, rest)) = known().get(&history) {
-            *left = *rest;
+    fn judge(&self, first: Option<Arc<str>>, calls: &[Call], budget: &mut u64) -> Verdict {
+        let history = Digest::of((&first, calls, *budget));
+        let cache = || self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((verdict, remaining)) = cache().get(&history) {
+            *budget = *remaining;
             return verdict.clone();
         }
-        let verdict = judge_within(first, calls, left);
-        known().insert(history, (verdict.clone(), *left));
+
+        let verdict = judge_within(first, calls, budget);
+        cache().insert(history, (verdict.clone(), *budget));
+
         verdict
     }
 }
@@ -65,12 +67,16 @@ impl Checker {
         else {
             return;
         };
+
+        // A version ends where the next one is written. The read is only suspect if every version with its
+        // value had ended before the read began.
         let versions = self.clients.versions(key);
         let end = |slot: usize| versions.get(slot + 1).map(|next| (next.index, next.by));
         let same = versions.iter().enumerate().filter(|(_, version)| version.value == *value);
         let ends: Vec<_> = same.map(|(slot, _)| end(slot)).collect();
         let is_old = ends.iter().all(|end| end.is_some_and(|(index, _)| index <= from.floor));
         let Some(Some((index, by))) = ends.last().filter(|_| is_old) else { return };
+
         let is_new = |slot: &usize| end(*slot).is_none_or(|(index, _)| index > from.floor);
         let new = (0..versions.len()).filter(is_new).map(|slot| versions[slot].value.clone());
         if !self.may_result_from_open_writes(request, new.collect()) {
@@ -90,9 +96,10 @@ impl Checker {
         if calls.is_empty() {
             return false;
         }
+
         calls.push(Call { op: op.clone(), from: 0, response: Some((1, Response::Reply(reply.clone()))) });
-        let mut left = BUDGET;
-        values.into_iter().any(|value| !matches!(judge_within(value, &calls, &mut left), Verdict::Not(_)))
+        let mut budget = BUDGET;
+        values.into_iter().any(|value| !matches!(judge_within(value, &calls, &mut budget), Verdict::Not(_)))
     }
 
     fn report_stale_read(&mut self, request: &Request, from: Invocation, index: Index, by: Name) {
@@ -107,6 +114,7 @@ impl Checker {
             let known = named.or_else(|| checker.clients.get(from.floor_of));
             let new = known
                 .map_or_else(|| Witness::of(format!("{index_text} had overwritten it")), Request::witness);
+
             let old = match &request.outcome {
                 Outcome::Done(Reply::Value(Some(value))) => format!("{value} for {op}, an old value"),
                 _ => format!("that there is no {key}"),
@@ -124,10 +132,12 @@ impl Checker {
         if !self.invariant_keys.has(Invariant::Linearizability) {
             return;
         }
+
         let key = request.command.op().key();
         if !explained {
             self.clients.suspect(key);
         }
+
         let Some(slot) = self.clients.suspects.iter().position(|suspect| suspect.key == *key) else {
             return;
         };
@@ -138,6 +148,7 @@ impl Checker {
         {
             return;
         }
+
         let (operations, calls) = self.history(&suspect);
         match judge(suspect.value.clone(), &calls, BUDGET) {
             Verdict::Linearizable(_) => self.settle(slot, request, &operations),
@@ -161,7 +172,11 @@ impl Checker {
         if !self.tries_log_order {
             return false;
         }
-        let log_index = |call: &usize| operations[*call].0.found.as_ref().map(|(index, _)| *index);
+
+        let log_index = |call: &usize| {
+            let (request, _) = &operations[*call];
+            request.found.as_ref().map(|(index, _)| *index)
+        };
         let is_applied_write = |call: &usize| calls[*call].op.writes() && log_index(call).is_some();
         let mut writes: Vec<usize> = (0..calls.len()).filter(is_applied_write).collect();
         writes.sort_by_key(log_index);
@@ -178,27 +193,30 @@ impl Checker {
         (operations, calls)
     }
 
-    /// Runs a longer search, of at most `left` steps, for each key on which the short search gave up. Keys
+    /// Runs a longer search, of at most `budget` steps, for each key on which the short search gave up. Keys
     /// that are still undecided are reported by [`Checker::doubt`]. Call this at the end of a run, and
     /// whenever something depends on the verdict.
-    pub fn search_on(&mut self, left: &mut u64) {
+    pub fn search_on(&mut self, budget: &mut u64) {
         for slot in 0..self.clients.suspects.len() {
             let suspect = self.clients.suspects[slot].clone();
             if !suspect.given_up || self.is_violated(Invariant::Linearizability) {
                 continue;
             }
+
             let (operations, calls) = self.history(&suspect);
             if self.log_order_fits(&suspect, &operations, &calls) {
                 Arc::make_mut(&mut self.clients.suspects)[slot].given_up = false;
                 continue;
             }
-            match self.clients.searches.judge(suspect.value, &calls, left) {
+
+            match self.clients.searches.judge(suspect.value, &calls, budget) {
                 Verdict::Linearizable(_) => {
                     Arc::make_mut(&mut self.clients.suspects)[slot].given_up = false;
                 }
                 Verdict::Unknown => {}
                 Verdict::Not(partial) => {
-                    self.report_not_linearizable(&operations[partial.stuck].0, &partial, &operations);
+                    let (stuck, _) = &operations[partial.stuck];
+                    self.report_not_linearizable(stuck, &partial, &operations);
                 }
             }
         }
@@ -208,12 +226,14 @@ impl Checker {
     /// the key's value.
     fn settle(&mut self, slot: usize, request: &Request, operations: &[(Request, Invocation)]) {
         let (Some(from), Some((until, _))) = (request.from, request.until) else { return };
-        let over = |other: &Request| {
-            let before = other.until.is_some_and(|(until, _)| until < from.tick);
-            other.command == request.command || before && matches!(other.outcome, Outcome::Done(_))
+
+        let is_finished = |other: &Request| {
+            let ended_before = other.until.is_some_and(|(until, _)| until < from.tick);
+            other.command == request.command || ended_before && matches!(other.outcome, Outcome::Done(_))
         };
+
         if let Some(value) = value_after(request)
-            && operations.iter().all(|(other, _)| over(other))
+            && operations.iter().all(|(other, _)| is_finished(other))
         {
             let suspect = &mut Arc::make_mut(&mut self.clients.suspects)[slot];
             (suspect.since, suspect.value) = (until, value);
@@ -229,12 +249,14 @@ impl Checker {
         let node = self.clients.answered_by;
         let op = request.command.op();
         let key = request.command.op().key();
+
         let is_same = |other: &&Request| other.command == request.command;
         let known = |slot: usize| all.get(slot).map(|(known, _)| known);
         let stuck = known(partial.stuck).filter(|other| !is_same(other));
         let wrote = |other: &&Request| other.command.op().writes();
         let done = partial.order.iter().rev().filter_map(|slot| known(*slot));
         let last = done.filter(|other| !is_same(other)).find(wrote);
+
         // The clearest evidence is an operation that is in the log although its client was told that it
         // failed.
         let denied = self.clients.failed_but_applied(key).filter(|other| !is_same(other));
@@ -244,6 +266,7 @@ impl Checker {
             .or(stuck)
             .or(last)
             .map_or_else(|| Witness::of(format!("no other client had accessed {key}")), Request::witness);
+
         self.violate(Invariant::Linearizability, node, node, |_| {
             let answer = match &request.outcome {
                 Outcome::Done(reply) => format!("was told \"{reply}\" for {op}"),

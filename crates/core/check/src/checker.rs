@@ -80,9 +80,10 @@ impl ServerRecord {
 
     /// Forgets the state that a crash destroys.
     fn crash(&mut self) {
-        if self.had_applied.get().is_none_or(|(most, _)| self.applied >= *most) {
+        if self.had_applied.get().is_none_or(|(highest, _)| self.applied >= *highest) {
             self.had_applied = Memo::of((self.applied, self.tip));
         }
+
         self.leads = None;
         self.commit = 0;
         self.applied = 0;
@@ -265,6 +266,7 @@ impl Checker {
         if let Some(key) = self.newly_violated(invariant, node, other) {
             let (text, witnesses) = describe(self);
             let Moment { position, at } = self.now;
+
             let witnesses = witnesses.map(Into::into);
             let severity = invariant.into();
             let violation = Violation {
@@ -278,6 +280,7 @@ impl Checker {
                 witnesses,
                 evidence,
             };
+
             let list = if self.is_hint(key) { &mut self.program.hints } else { &mut self.violations };
             Arc::make_mut(list).push(violation);
         }
@@ -287,6 +290,7 @@ impl Checker {
     fn newly_violated(&mut self, invariant: Invariant, node: NodeId, other: NodeId) -> Option<&'static str> {
         self.note_tested(&[invariant]);
         let key = self.invariant_keys.key(invariant)?;
+
         let pair = (node.min(other), node.max(other));
         let same = |known: &Violation| {
             known.promise == key && (known.node.min(known.other), known.node.max(known.other)) == pair
@@ -297,7 +301,7 @@ impl Checker {
     /// Looks up the content with this hash.
     pub(crate) fn named(&self, content: u64) -> Subject {
         match (content, self.submitted.iter().rev().find(|command| command.hash() == content)) {
-            (1, _) => Subject::NoOp,
+            (1, _) => Subject::NoOp, // the hash of `Content::Noop`
             (_, Some(command)) => Subject::Command(command.op().clone()),
             (_, None) => {
                 let registration = || registration(content).map(Subject::Registration);
@@ -383,6 +387,7 @@ impl Checker {
             // counting.
             Fact::Counted { .. } => {}
         }
+
         if self.program.is_active {
             self.on_program_fact(node, fact);
         }
@@ -401,6 +406,7 @@ impl Checker {
             let supported = Some(vote.candidate);
             covers(&Requirement { term: vote.term, supported, ..Requirement::default() })
         });
+
         if self.spec.slots {
             self.note_durable_acceptances(node, covers);
         } else {
@@ -421,9 +427,12 @@ impl Checker {
         if covered && record.unsynced_terms.is_empty() && record.unsynced_votes.is_empty() {
             return;
         }
+
+        // Once another server may have seen a term or vote, a crash can no longer excuse forgetting it.
         let need = need();
         self.bind_terms(node, |term| term <= need.term);
         self.bind_votes(node, |vote| vote.term == need.term && need.supported == Some(vote.candidate));
+
         if !covered {
             self.report_sent_too_soon(node, to, kind, &need);
         }
@@ -441,6 +450,7 @@ impl Checker {
                 let up_to = if checker.spec.slots { "" } else { "the log up to " };
                 needs += &format!(", {up_to}{}", checker.index_text(need.index));
             }
+
             let claim = format!("{name} depends on {needs}");
             let lacks = format!("that wasn't on {node}'s disk {}", checker.now);
             (
@@ -480,6 +490,7 @@ impl<P: Protocol> Watch<P> for Checker {
         if P::IS_PROGRAM {
             self.on_program_sent(flight);
         }
+
         match (flight.from, &flight.body) {
             (Addr::Server(node), Body::Protocol(message)) => {
                 self.note_tested(&[Invariant::PersistBeforeSend]);
@@ -494,6 +505,7 @@ impl<P: Protocol> Watch<P> for Checker {
         if P::IS_PROGRAM && fate == Fate::Delivered {
             self.on_program_delivered(flight);
         }
+
         if let (Addr::Server(node), Addr::Client(_)) = (flight.from, flight.to) {
             self.on_answer(node);
         }
@@ -510,6 +522,7 @@ impl<P: Protocol> Watch<P> for Checker {
         if self.is_liar(node) {
             return;
         }
+
         self.on_wrote(node, |need| disk.covers(need), disk.log_end());
         self.on_lost(node, disk.lost_from());
     }
@@ -540,12 +553,14 @@ impl<P: Protocol> Watch<P> for Checker {
         if event.what == What::Boot {
             self.begin_with(sim.config());
         }
+
         while let Some(node) = self.booted.pop() {
             let core = sim.machines().get(node.slot()).and_then(|machine| machine.core.as_deref());
             if let Some(status) = core.map(Protocol::status) {
                 self.on_booted(node, status.last, status.log_hash);
             }
         }
+
         if P::IS_PROGRAM {
             self.check_program(event, sim);
         }

@@ -123,6 +123,7 @@ impl Clients {
         self.requests.get_mut(name.client.slot())?.get_mut(slot(name.seq))
     }
 
+    /// Marks a key as having a result that the log doesn't explain.
     pub(crate) fn suspect(&mut self, key: &Arc<str>) {
         if self.suspects.iter().all(|suspect| suspect.key != *key) {
             Arc::make_mut(&mut self.suspects).push(Suspect::of(key.clone()));
@@ -135,11 +136,13 @@ impl Clients {
         let key = command.op().key().clone();
         // A command has no effect once a later one from the same client has run.
         let Some(Answer::Done(reply)) = self.store.apply(&Content::Command(command)) else { return };
+
         let Some(request) = self.get_mut(name) else { return };
         if request.found.is_some() {
             return;
         }
         request.found = Some((index, reply));
+
         match request.outcome {
             Outcome::Failed => self.suspect(&key),
             // The client got its reply before any server applied the command.
@@ -164,6 +167,7 @@ impl Clients {
             if !is_first || request.command.op().key() != key {
                 continue;
             }
+
             let before = versions.last().and_then(|version| version.value.as_ref());
             if let (_, Some(value)) = request.command.op().run(before) {
                 versions.push(Version { value: Some(value), index, by: Name::of(&request.command) });
@@ -188,11 +192,13 @@ pub(crate) fn registration(content: u64) -> Option<ClientId> {
     (1..ClientId::EARLIER.0).map(ClientId).find(registers)
 }
 
+/// Converts a sequence number to an index into a client's requests. 0 becomes an index that doesn't exist.
 fn slot(seq: u32) -> usize {
     seq.checked_sub(1).map_or(usize::MAX, |slot| slot as usize)
 }
 
 impl Request {
+    /// Converts the operation to the form that the linearizability search takes.
     pub(crate) fn call(&self, from: Invocation) -> Call {
         let response = match (&self.outcome, self.until) {
             (Outcome::Done(reply), Some((tick, _))) => Some((tick, Response::Reply(reply.clone()))),
@@ -214,6 +220,7 @@ impl Request {
         if let Some(from) = self.from {
             text += &format!(" {}", from.moment);
         }
+
         let mut witness = Witness { place: Some(Addr::Client(who)), ..Witness::default() };
         match (&self.outcome, self.until) {
             (Outcome::Done(reply), Some((_, moment))) => {
@@ -231,6 +238,7 @@ impl Request {
                 }
             }
         }
+
         Witness {
             text,
             command: Some(Subject::Command(op.clone())),
@@ -241,6 +249,7 @@ impl Request {
 }
 
 impl Checker {
+    /// Whether any invariant about clients' results is being checked.
     pub(crate) fn watches_clients(&self) -> bool {
         self.invariant_keys.has(Invariant::Linearizability)
             || self.invariant_keys.has(Invariant::NoStaleReads)
@@ -267,10 +276,12 @@ impl Checker {
         if !self.watches_clients() {
             return;
         }
+
         let slot = command.client().slot();
         while self.clients.requests.len() <= slot {
             self.clients.requests.push(AppendOnlyList::default());
         }
+
         self.clients.requests[slot].push(Request {
             command: command.clone(),
             from: None,
@@ -291,6 +302,7 @@ impl Checker {
         if self.clients.get(name).is_none_or(|request| request.from.is_some()) {
             return;
         }
+
         let tick = self.clients.tick();
         if let Some(request) = self.clients.get_mut(name) {
             request.from = Some(Invocation { tick, moment, floor, floor_of, committed });
@@ -306,11 +318,13 @@ impl Checker {
         if !self.watches_clients() {
             return;
         }
+
         loop {
             let next = self.clients.replayed.len() + 1;
             let Some(applied) = self.applied.get(next).copied().flatten() else { return };
             let mut commands = self.submitted.iter().rev();
             let command = commands.find(|command| command.hash() == applied.content).cloned();
+
             self.clients.replayed.push(command.as_ref().map(Name::of));
             if let Some(command) = command.filter(|_| self.clients.skipped != next as Index) {
                 self.clients.replay(next as Index, command);
@@ -329,16 +343,18 @@ impl Checker {
             }
             return;
         };
+
         let content = request.command.hash();
         // If servers applied different entries, another invariant reports that.
         let is_at = |index: Index| {
-            let there =
+            let applied =
                 usize::try_from(index).ok().and_then(|slot| self.applied.get(slot)).copied().flatten();
-            there.is_some_and(|applied| applied.content == content)
+            applied.is_some_and(|applied| applied.content == content)
         };
         if first == index || !is_at(first) || !is_at(index) {
             return;
         }
+
         let evidence = Evidence::RanTwice(client);
         self.violate_with(evidence, Invariant::ExactlyOnce, node, who, |checker| {
             let op = checker.named(content);
@@ -362,6 +378,7 @@ impl Checker {
         if !self.watches_clients() {
             return;
         }
+
         let name = Name::of(&operation.command);
         let tick = self.clients.tick();
         let moment = self.now;
@@ -370,16 +387,19 @@ impl Checker {
         request.outcome = operation.outcome.clone();
         let request = request.clone();
         let Some(from) = request.from else { return };
+
         self.note_tested(&[Invariant::Linearizability]);
         if matches!(request.command.op(), Op::Get { .. }) {
             self.note_tested(&[Invariant::NoStaleReads]);
         }
+
         let explained = match &request.outcome {
             // A sync returns no data, so it is valid at any point.
             Outcome::Done(Reply::Synced) => true,
-            Outcome::Done(reply) => {
-                request.found.as_ref().is_some_and(|(index, due)| *index > from.floor && due == reply)
-            }
+            Outcome::Done(reply) => request
+                .found
+                .as_ref()
+                .is_some_and(|(index, expected)| *index > from.floor && expected == reply),
             // A failed operation must not be in the log. If it is, the search decides whether any client saw
             // it.
             Outcome::Failed => request.found.is_none(),
@@ -388,12 +408,14 @@ impl Checker {
         if !explained {
             self.check_freshness(&request, from);
         }
+
         if matches!(request.outcome, Outcome::Done(_))
             && let Some((index, _)) = request.found
             && index > self.clients.floor
         {
             (self.clients.floor, self.clients.floor_of) = (index, name);
         }
+
         self.check_session(&request, from);
         self.check_history(&request, explained);
     }

@@ -70,8 +70,8 @@
 //! same records provide [`Checker::chosen`], which lists the committed entries and the servers that had each
 //! one on disk.
 //!
-//! The built-in protocols' invariants only cover safety. For liveness, a [`Meter`] detects a cluster that could make progress but
-//! doesn't, and long stalls are included in a run's verdict.
+//! The built-in protocols' invariants only cover safety. For liveness, a [`Meter`] detects a cluster that
+//! could make progress but doesn't, and long stalls are included in a run's verdict.
 //!
 //! # Left out
 //!

@@ -54,8 +54,8 @@ impl Checker {
     /// one spans both (Myers 1983).
     fn far_before(&self, before: u32) -> u32 {
         let Some(entry) = self.entries.value(before) else { return before };
-        let [near, far] =
-            [entry.far_before, self.entries.value(entry.far_before).map_or(NONE, |one| one.far_before)];
+        let near = entry.far_before;
+        let far = self.entries.value(near).map_or(NONE, |ancestor| ancestor.far_before);
         let [top, middle, bottom] = [entry.index, self.index_of(near), self.index_of(far)];
         if top - middle == middle - bottom { far } else { before }
     }
@@ -77,6 +77,7 @@ impl Checker {
         differs
     }
 
+    /// Returns the id of the entry at `index` whose log has this hash.
     fn find(&self, index: Index, hash: u64) -> Option<u32> {
         let same = self.entries.at(index).find(|(_, entry)| entry.hash == hash);
         same.map(|(id, _)| id)
@@ -87,10 +88,12 @@ impl Checker {
         if entry.index <= self.index_of(tip) {
             self.check_append_only(node, entry.index, "overwrote");
         }
+
         entry.before = self.cut(tip, entry.index.saturating_sub(1));
         entry.far_before = self.far_before(entry.before);
         entry.configuration = self.configuration_after(entry.before, entry.content);
         self.check_terms_never_decrease(node, &entry);
+
         self.record(node).tip = match self.find(entry.index, entry.hash) {
             Some(known) => known,
             None => {
@@ -107,27 +110,25 @@ impl Checker {
         if from > self.index_of(tip) {
             return;
         }
+
         self.check_append_only(node, from, "removed");
         self.check_keeps_what_matches(node, from);
         if from <= commit {
             self.violate(Invariant::CommitNeverGoesBack, node, node, |checker| {
                 let index_text = checker.index_text(from);
                 let committed = checker.spec.committed;
+                let knew = format!(
+                    "{node} knew that everything up to {} was {committed}",
+                    checker.index_text(commit)
+                );
+                let truncated = format!("{node} truncated its log from {index_text}");
                 (
                     format!("{node} removed {index_text}, which it knew to be {committed}"),
-                    [
-                        checker.knew(
-                            node,
-                            format!(
-                                "{node} knew that everything up to {} was {committed}",
-                                checker.index_text(commit)
-                            ),
-                        ),
-                        checker.did(node, format!("{node} truncated its log from {index_text}")),
-                    ],
+                    [checker.knew(node, knew), checker.did(node, truncated)],
                 )
             });
         }
+
         self.record(node).tip = self.cut(tip, from.saturating_sub(1));
     }
 
@@ -153,6 +154,7 @@ impl Checker {
         }
     }
 
+    /// Reports a violation if a server that has overwritten or removed an entry is a leader.
     fn check_append_only(&mut self, node: NodeId, index: Index, how: &str) {
         let Some(term) = self.records[node.slot()].leads else { return };
         self.violate(Invariant::LeaderAppendOnly, node, node, |checker| {
@@ -174,17 +176,13 @@ impl Checker {
             self.violate(Invariant::LogTermsNeverDecrease, node, node, |checker| {
                 let low = checker.term_text(entry.term);
                 let high = checker.term_text(before.term);
+                let earlier = format!("{node}'s log has {high} at {}", checker.index_text(before.index));
+                let later = format!("{node} put {low} at {}", checker.index_text(entry.index));
                 (
                     format!("{node} appended an entry from {low} after one from {high}"),
                     [
-                        checker.stored(
-                            &before,
-                            format!("{node}'s log has {high} at {}", checker.index_text(before.index)),
-                        ),
-                        checker
-                            .did(node, format!("{node} put {low} at {}", checker.index_text(entry.index)))
-                            .in_term(entry.term)
-                            .about(&checker.named(entry.content)),
+                        checker.stored(&before, earlier),
+                        checker.did(node, later).in_term(entry.term).about(&checker.named(entry.content)),
                     ],
                 )
             });
@@ -194,7 +192,8 @@ impl Checker {
     /// Checks an entry that creates a new log prefix. No other entry may have had the same index and term.
     fn check_log_matching(&mut self, node: NodeId, entry: &Entry) {
         let same = self.entries.at(entry.index).find(|(_, known)| known.term == entry.term);
-        let Some((_, known)) = same.map(|(id, known)| (id, *known)) else { return };
+        let Some(known) = same.map(|(_, known)| *known) else { return };
+
         self.violate(Invariant::LogMatching, node, known.node, |checker| {
             let index_text = checker.index_text(entry.index);
             let term_text = checker.term_text(entry.term);
@@ -203,6 +202,7 @@ impl Checker {
                 let text = format!("{who} put {what} at {index_text} in {term_text} {moment}");
                 Witness::of(text).by(who).on(moment).in_term(entry.term).about(&what)
             };
+
             let holders = if known.node == node {
                 format!("{node} held two different logs")
             } else {
@@ -219,21 +219,18 @@ impl Checker {
         let record = &self.records[node.slot()];
         let before = record.commit;
         let last = self.index_of(record.tip);
+
         if index < before {
             self.violate(Invariant::CommitNeverGoesBack, node, node, |checker| {
                 let committed = checker.spec.committed;
+                let knew = format!(
+                    "{node} knew that everything up to {} was {committed}",
+                    checker.index_text(before)
+                );
+                let went_back = format!("{node} went back to {}", checker.index_text(index));
                 (
                     format!("{node} lowered its {committed} {} from {before} to {index}", checker.spec.index),
-                    [
-                        checker.knew(
-                            node,
-                            format!(
-                                "{node} knew that everything up to {} was {committed}",
-                                checker.index_text(before)
-                            ),
-                        ),
-                        checker.did(node, format!("{node} went back to {}", checker.index_text(index))),
-                    ],
+                    [checker.knew(node, knew), checker.did(node, went_back)],
                 )
             });
         } else if index > last && !self.spec.slots {
@@ -249,9 +246,11 @@ impl Checker {
                 )
             });
         }
+
         let now = self.now;
         let record = self.record(node);
         (record.commit, record.committed_in) = (index, now);
+
         if leading && !self.spec.slots {
             self.check_commit_rule(node, index.min(last));
             self.commit_prefix(node, index.min(last));
@@ -262,11 +261,13 @@ impl Checker {
     /// Marks every entry up to a leader's commit index as chosen, if it isn't already.
     fn commit_prefix(&mut self, node: NodeId, index: Index) {
         let record = &self.records[node.slot()];
-        let term = record.leads.unwrap_or(record.entered.0);
+        let (entered, _) = record.entered;
+        let term = record.leads.unwrap_or(entered);
         let tip = record.tip;
         let configuration = self.entries.value(tip).map_or(0, |entry| entry.configuration);
-        let done = self.chosen.len() as Index;
-        for index in done + 1..=index {
+
+        let last_chosen = self.chosen.len() as Index;
+        for index in last_chosen + 1..=index {
             let id = self.cut(tip, index);
             let Some(entry) = self.entries.value(id).copied() else { return };
             let by = self.holders(id);
@@ -274,7 +275,8 @@ impl Checker {
             self.chosen.push(Chosen { index, at, position, content: entry.content, term: entry.term, by });
             self.committers.push(Leadership { term, node, entry: id, configuration, moment: self.now });
         }
-        if index > done {
+
+        if index > last_chosen {
             self.check_later_leaders(term);
         }
     }
@@ -297,6 +299,7 @@ impl Checker {
         if !self.invariant_keys.has(Invariant::LeaderCompleteness) {
             return;
         }
+
         let Some(commit) = self.committers.iter().rev().find(|commit| commit.term < term).copied() else {
             return;
         };
@@ -305,6 +308,7 @@ impl Checker {
         if self.has(tip, commit.entry) {
             return;
         }
+
         self.violate(Invariant::LeaderCompleteness, node, commit.node, |checker| {
             let index_text = checker.index_text(missed.index);
             let committed = checker.spec.committed;
@@ -323,6 +327,7 @@ impl Checker {
                 }
                 _ => format!("{node}'s log ends at {}", checker.index_text(checker.index_of(tip))),
             };
+
             let what = checker.named(missed.content);
             let since = checker.term_text(commit.term);
             (
@@ -351,21 +356,17 @@ impl Checker {
             self.violate(Invariant::CommitNeverGoesBack, node, node, |checker| {
                 let index_text = checker.index_text(index);
                 let committed = checker.spec.committed;
+                let knew = format!(
+                    "{node} knew that everything up to {} was {committed}",
+                    checker.index_text(commit)
+                );
                 (
                     format!("{node} applied {index_text} before it knew that it was {committed}"),
-                    [
-                        checker.knew(
-                            node,
-                            format!(
-                                "{node} knew that everything up to {} was {committed}",
-                                checker.index_text(commit)
-                            ),
-                        ),
-                        checker.did(node, format!("{node} applied {index_text}")),
-                    ],
+                    [checker.knew(node, knew), checker.did(node, format!("{node} applied {index_text}"))],
                 )
             });
         }
+
         let last = std::mem::replace(&mut self.records[node.slot()].applied, index);
         if index > last + 1 {
             self.report_skipped(node, last, index);
@@ -373,10 +374,13 @@ impl Checker {
         if !self.spec.slots {
             self.check_orders(node, last, index);
         }
+
         let slot = usize::try_from(index).unwrap_or(usize::MAX);
         while self.applied.len() <= slot {
             self.applied.push(None);
         }
+
+        // The first server to apply an index sets the content that all later ones are compared with.
         let is_skipped = self.program.is_skipping;
         let latest = Applied { content, data: None, is_skipped, node, moment: self.now };
         let Some(first) = self.applied[slot] else {
@@ -388,6 +392,7 @@ impl Checker {
             self.check_validity(node, index, content);
             return self.check_applied_is_chosen(node, index, content);
         };
+
         if first.content != content && !self.may_differ(first.content, content) {
             self.check_validity(node, index, content);
             if first.is_skipped || is_skipped {
@@ -402,18 +407,20 @@ impl Checker {
     /// entries before it crashed and the run has had no violations.
     pub(crate) fn knows_applied(&mut self, node: NodeId, index: Index) -> bool {
         let ServerRecord { tip, commit, ref had_applied, .. } = self.records[node.slot()];
-        let Some(&(most, log)) = had_applied.get() else { return false };
+        let Some(&(highest, log)) = had_applied.get() else { return false };
         let last = self.cut(tip, index);
+
         let is_same_log = || {
             index <= commit
                 && self.index_of(last) == index
                 && self.has(log, last)
                 && self.orders.furthest.is_none_or(|(furthest, ..)| self.has(furthest, last))
         };
-        let is_known = index <= most
+        let is_known = index <= highest
             && (self.spec.slots || is_same_log())
             && self.violations.is_empty()
             && !self.has_diverged;
+
         if is_known {
             self.record(node).applied = index;
         }
@@ -426,6 +433,7 @@ impl Checker {
         let Some(first) = self.applied.get(slot).copied().flatten().filter(|_| !self.has_diverged) else {
             return;
         };
+
         if first.data.is_none()
             && let Some(Some(applied)) = self.applied.get_mut(slot)
         {
@@ -457,15 +465,19 @@ impl Checker {
             (record.snapshot, record.applied) = (index, index);
             return;
         }
+
         let Some(last) = self.find(index, hash) else { return };
         let ServerRecord { tip, snapshot, applied, .. } = self.records[node.slot()];
         // A snapshot older than the server's own replaces its whole log.
         if index < snapshot || !self.has(tip, last) {
             self.record(node).tip = last;
         }
+
         self.on_committed(node, index, false);
         let record = self.record(node);
         (record.snapshot, record.applied) = (index, index);
+
+        // Compare the entries that the snapshot adds with what other servers applied at those indices.
         let mut id = last;
         while let Some(entry) = self.entries.value(id).copied()
             && entry.index > applied
@@ -486,14 +498,11 @@ impl Checker {
             self.violate_with(Evidence::LeftOut(last + 1), invariant, node, node, |checker| {
                 let index_text = checker.index_text(index);
                 let missing = checker.index_text(last + 1);
+                let had_applied = format!("{node} had applied everything up to {}", checker.index_text(last));
                 (
                     format!("{node} applied {index_text} but skipped {missing}"),
                     [
-                        Witness::of(format!(
-                            "{node} had applied everything up to {}",
-                            checker.index_text(last)
-                        ))
-                        .by(node),
+                        Witness::of(had_applied).by(node),
                         checker.did(node, format!("{node} applied {index_text}")),
                     ],
                 )
@@ -501,6 +510,7 @@ impl Checker {
         }
     }
 
+    /// Reports that a server applied different content at `index` than the first server to apply it.
     fn report_divergence(&mut self, node: NodeId, index: Index, content: u64, first: Applied) {
         self.has_diverged = true;
         for invariant in [Invariant::StateMachineSafety, Invariant::Agreement] {
@@ -509,16 +519,11 @@ impl Checker {
                 let mine = checker.named(content);
                 let other = checker.named(first.content);
                 let who = if first.node == node { "it had".into() } else { first.node.to_string() };
+                let earlier = format!("{} applied {other} at {index_text} {}", first.node, first.moment);
                 (
                     format!("{node} applied {mine} at {index_text}, but {who} applied {other} there"),
                     [
-                        Witness::of(format!(
-                            "{} applied {other} at {index_text} {}",
-                            first.node, first.moment
-                        ))
-                        .by(first.node)
-                        .on(first.moment)
-                        .about(&other),
+                        Witness::of(earlier).by(first.node).on(first.moment).about(&other),
                         checker.did(node, format!("{node} applied {mine} at {index_text}")).about(&mine),
                     ],
                 )
@@ -526,11 +531,13 @@ impl Checker {
         }
     }
 
+    /// Checks that applied content is a no-op, a submitted command, a membership change or a registration.
     pub(crate) fn check_validity(&mut self, node: NodeId, index: Index, content: u64) {
         let is_submitted = content == 1
             || self.submitted.iter().rev().any(|command| command.hash() == content)
             || self.configuration(content).is_some()
             || registration(content).is_some();
+
         if !is_submitted {
             self.violate(Invariant::Validity, node, node, |checker| {
                 let index_text = checker.index_text(index);

@@ -23,9 +23,9 @@ impl Checker {
     /// Sets the initial members of the cluster and the sizes of its quorums.
     pub fn begin_with(&mut self, config: &Config) {
         self.quorums = config.quorums(self.spec);
-        let begins = (0, Members::of(config.first_members()));
-        if self.configurations.0[0] != begins {
-            Arc::make_mut(&mut self.configurations.0)[0] = begins;
+        let initial = (0, Members::of(config.first_members()));
+        if self.configurations.0[0] != initial {
+            Arc::make_mut(&mut self.configurations.0)[0] = initial;
         }
     }
 
@@ -50,8 +50,10 @@ impl Checker {
         own.unwrap_or_else(|| self.entries.value(before).map_or(0, |entry| entry.configuration))
     }
 
-    pub(crate) fn members_by_number(&self, number: u16) -> Members {
-        self.configurations.0[usize::from(number)].1
+    /// Returns the configuration with this id.
+    pub(crate) fn members_by_number(&self, id: u16) -> Members {
+        let (_, members) = self.configurations.0[usize::from(id)];
+        members
     }
 
     /// Returns the configuration of the log that ends with `tip`.

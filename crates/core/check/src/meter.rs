@@ -36,9 +36,11 @@ pub struct Meter {
     chosen: usize,
     /// Whether a client operation succeeded during the current event.
     served: bool,
+    /// Whether a client that can reach the group has given up since this was last read.
     gave_up: bool,
     /// Whether a client has given up and there has been no progress since.
     is_owed: bool,
+    /// When the current stall began, if there is one.
     since: Option<Moment>,
     longest: Option<Stall>,
 }
@@ -82,16 +84,19 @@ impl Meter {
     pub fn observe<P: Protocol>(&mut self, event: &Event, sim: &Sim<P>, checker: &Checker) {
         let chosen = checker.chosen().len();
         let members = checker.members();
+
         // Connectivity only changes through actions, their expiry, a membership change or a change of leader.
         let is_action = matches!(event.what, What::Boot | What::Action(_) | What::Ended(_));
         let may_differ = is_action || !self.reach.knows(sim, members);
         if may_differ && self.reach.observe(sim, members, checker.quorums()) {
             self.free_since = sim.now();
         }
+
         let grew = std::mem::replace(&mut self.chosen, chosen) < chosen;
         let made_progress = std::mem::take(&mut self.served) || grew;
         self.is_owed =
             (self.is_owed || std::mem::take(&mut self.gave_up) && self.since.is_some()) && !made_progress;
+
         if self.expects_progress(sim) {
             if !made_progress && self.since.is_some() {
                 return;

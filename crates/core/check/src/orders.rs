@@ -95,6 +95,7 @@ impl Checker {
         if !self.checks_primary_order() {
             return;
         }
+
         let moment = self.now;
         let before = match self.orders.leader_position(term) {
             Some(slot) => {
@@ -116,6 +117,7 @@ impl Checker {
                 None
             }
         };
+
         self.orders.proposed.push(index, Proposed { term, content, before, node, moment });
     }
 
@@ -124,23 +126,27 @@ impl Checker {
         if !self.checks_primary_order() {
             return;
         }
+
         let tip = self.records[node.slot()].tip;
         let id = self.cut(tip, index);
         let Some(entry) = self.entries.value(id).copied().filter(|entry| entry.index == index) else {
             return;
         };
+
         let is_next = self.entries.value(entry.before).is_some_and(|before| before.index == last);
         let before = if is_next { entry.before } else { self.cut(tip, last) };
         let before = self.entries.value(before).copied().filter(|before| before.index == last);
         self.check_terms_in_order(node, before, &entry);
         self.check_own_order(node, before, &entry);
         self.check_leaders(node, id, &entry);
+
         let furthest = self.orders.furthest.and_then(|(id, ..)| self.entries.value(id));
         if furthest.is_none_or(|known| known.index < index) {
             self.orders.furthest = Some((id, node, self.now));
         }
     }
 
+    /// Creates a witness for a server applying an entry.
     fn applied_at(&self, node: NodeId, entry: &Entry, moment: Moment) -> Witness {
         let what = self.named(entry.content);
         let text = format!("{node} applied {what} of {} {moment}", self.term_text(entry.term));
@@ -182,10 +188,12 @@ impl Checker {
                 )
             });
         };
+
         let own = before.filter(|before| before.term == entry.term).map(|before| before.content);
         if own == proposed.before {
             return;
         }
+
         self.violate(Invariant::OrderInTerm, node, proposed.node, |checker| {
             let what = checker.named(entry.content);
             let term_text = checker.term_text(entry.term);
@@ -193,6 +201,7 @@ impl Checker {
                 Some(content) => checker.named(content).to_string(),
                 None => "nothing".into(),
             };
+
             let right = describe(proposed.before);
             let wrong = describe(own);
             (
@@ -220,11 +229,15 @@ impl Checker {
     fn check_leaders(&mut self, node: NodeId, id: u32, entry: &Entry) {
         let leaders = self.orders.leaders.len();
         let first = entry.held_by as usize;
+        // If the last leader checked has the entry, then so does every later one that had applied all that
+        // its predecessor had.
         let is_held = first > 0
             && self.orders.leaders[first - 1].term > entry.term
             && self.orders.leaders[leaders - 1].knows_from < first;
+
         let mut all_hold = true;
-        for slot in (if is_held { leaders } else { first }..leaders).rev() {
+        let start = if is_held { leaders } else { first };
+        for slot in (start..leaders).rev() {
             let leader = self.orders.leaders[slot];
             if leader.term <= entry.term {
                 break;
@@ -234,6 +247,7 @@ impl Checker {
                 self.report_uninformed_proposal(&leader, entry, node, self.now);
             }
         }
+
         if all_hold
             && leaders > first
             && let Some(entry) = self.entries.value_mut(id)
@@ -257,24 +271,22 @@ impl Checker {
         }
     }
 
+    /// Reports that a leader proposed without having applied `entry`, which `node` applied at `moment`.
     fn report_uninformed_proposal(&mut self, leader: &Leader, entry: &Entry, node: NodeId, moment: Moment) {
         self.violate(Invariant::LeaderKnowsThePast, leader.node, node, |checker| {
             let what = checker.named(entry.content);
             let early = checker.term_text(entry.term);
             let late = checker.term_text(leader.term);
+            let first_proposal =
+                format!("{} first proposed in {late} {}, without {what}", leader.node, leader.moment);
+
             (
                 format!(
                     "{} proposed in {late} without having applied {what} of {early}, which {node} applied",
                     leader.node
                 ),
                 [
-                    Witness::of(format!(
-                        "{} first proposed in {late} {}, without {what}",
-                        leader.node, leader.moment
-                    ))
-                    .by(leader.node)
-                    .on(leader.moment)
-                    .in_term(leader.term),
+                    Witness::of(first_proposal).by(leader.node).on(leader.moment).in_term(leader.term),
                     checker.applied_at(node, entry, moment),
                 ],
             )
@@ -288,11 +300,13 @@ impl Checker {
         if !self.orders.has_conflict || !self.invariant_keys.has(Invariant::TotalOrder) {
             return;
         }
+
         let same = |(slot, first): (usize, &Option<crate::checker::Applied>)| {
             let first = first.filter(|first| first.content == content && slot as Index != index)?;
             Some((slot as Index, first))
         };
         let Some((slot, first)) = self.applied.iter().enumerate().find_map(same) else { return };
+
         self.violate(Invariant::TotalOrder, node, first.node, |checker| {
             let what = checker.named(content);
             let here = checker.index_text(index);

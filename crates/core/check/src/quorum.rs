@@ -8,6 +8,17 @@ use crate::invariant::Invariant;
 use crate::violation::{Subject, Witness, with_commas};
 use protocol::{Index, Members, NodeId, NodeSet, is_majority};
 
+/// An entry that is short of a majority because of disk damage.
+#[derive(Clone, Copy)]
+struct Shortfall {
+    /// The server whose copy was damaged last.
+    culprit: NodeId,
+    /// The servers that still have an intact copy.
+    intact: NodeSet,
+    /// The number of members.
+    of: usize,
+}
+
 impl Checker {
     /// Returns the servers that have an entry on disk.
     pub(crate) fn holders(&self, entry: u32) -> NodeSet {
@@ -30,16 +41,20 @@ impl Checker {
         if !self.invariant_keys.has(invariant) {
             return;
         }
+
         let record = &self.records[node.slot()];
-        let term = record.leads.unwrap_or(record.entered.0);
+        let (entered, _) = record.entered;
+        let term = record.leads.unwrap_or(entered);
         let id = self.cut(record.tip, index);
         let Some(entry) = self.entries.value(id).copied() else { return };
+
         let by = self.holders(id);
         let (have, of) = self.members_in(record.tip).count(by);
         let enough = is_majority(have, of);
         if enough && (of_any_term || entry.term == term) {
             return self.check_commit_on_intact_disks(invariant, node, id, by);
         }
+
         self.violate(invariant, node, node, |checker| {
             let what = checker.named(entry.content);
             let index_text = checker.index_text(index);
@@ -48,11 +63,13 @@ impl Checker {
             let claim =
                 Witness::of(format!("{node} treated {what} at {index_text} as {committed} {}", checker.now));
             let claim = claim.by(node).on(checker.now).in_term(term).about(&what);
+
             let (text, evidence) = if enough {
                 let older = checker.term_text(entry.term);
                 (
                     format!(
-                        "{node} treated {what} from {older} as {committed} in {term_text} just by counting copies"
+                        "{node} treated {what} from {older} as {committed} in {term_text} just by counting \
+                         copies"
                     ),
                     format!(
                         "{what} at {index_text} is from {older}, appended by {} {}",
@@ -73,6 +90,7 @@ impl Checker {
                 };
                 (text, format!("{who} it on disk {}", checker.now))
             };
+
             let evidence = Witness::of(evidence).in_term(entry.term).about(&what);
             (
                 text,
@@ -89,7 +107,7 @@ impl Checker {
         let Some(shortfall) = self.shortfall(id, by, self.members_in(self.records[node.slot()].tip)) else {
             return;
         };
-        self.violate(invariant, node, shortfall.0, |checker| {
+        self.violate(invariant, node, shortfall.culprit, |checker| {
             let committed = checker.spec.committed;
             let (what, index_text) = checker.entry_text(id);
             let claim = checker
@@ -119,40 +137,45 @@ impl Checker {
         let Some(shortfall) = self.shortfall(commit.entry, self.holders(commit.entry), members) else {
             return;
         };
-        self.violate(Invariant::QuorumDurability, shortfall.0, commit.node, |checker| {
+
+        self.violate(Invariant::QuorumDurability, shortfall.culprit, commit.node, |checker| {
             let committed = checker.spec.committed;
             let (what, index_text) = checker.entry_text(commit.entry);
-            let first = format!("{} treated {what} at {index_text} as {committed} {}", commit.node, commit.moment);
+            let first =
+                format!("{} treated {what} at {index_text} as {committed} {}", commit.node, commit.moment);
             let first = Witness::of(first).by(commit.node).on(commit.moment).in_term(commit.term);
             (
                 format!(
-                    "{what} at {index_text} is {committed}, but not on a majority of disks: a damaged one has lost it"
+                    "{what} at {index_text} is {committed}, but not on a majority of disks: a damaged one \
+                     has lost it"
                 ),
                 [first.about(&what), checker.damage_witness(shortfall).about(&what)],
             )
         });
     }
 
-    /// Finds the server whose damaged disk leaves an entry short of a majority. Returns it with the servers
-    /// that still have the entry and the number of members. Returns `None` if the entry has a majority, or
-    /// would lack one even without the damage.
-    fn shortfall(&self, entry: u32, by: NodeSet, members: Members) -> Option<(NodeId, NodeSet, usize)> {
+    /// Finds the damaged disk that leaves an entry short of a majority. Returns `None` if the entry has a
+    /// majority, or would lack one even without the damage.
+    fn shortfall(&self, entry: u32, by: NodeSet, members: Members) -> Option<Shortfall> {
         let index = self.entries.value(entry).filter(|_| self.judges_disks)?.index;
         let lost = |node: &NodeId| self.records[node.slot()].lost.is_some_and(|(from, _)| from <= index);
         let lost = NodeSet::of(by.iter().filter(lost));
         let culprit =
             lost.iter().max_by_key(|node| self.records[node.slot()].lost.map(|(_, since)| since.position))?;
+
         let is_enough = |servers: NodeSet| {
             let (have, of) = members.count(servers);
             is_majority(have, of)
         };
-        let left = by.less(lost);
-        (is_enough(by) && !is_enough(left)).then(|| (culprit, left, members.count(left).1))
+        let intact = by.less(lost);
+        let (_, of) = members.count(intact);
+        (is_enough(by) && !is_enough(intact)).then_some(Shortfall { culprit, intact, of })
     }
 
-    fn damage_witness(&self, (node, left, of): (NodeId, NodeSet, usize)) -> Witness {
+    /// Creates a witness for the damage behind a shortfall.
+    fn damage_witness(&self, Shortfall { culprit: node, intact, of }: Shortfall) -> Witness {
         let since = self.records[node.slot()].lost.map_or(self.now, |(_, since)| since);
-        let left = if left.is_empty() { "no server".to_owned() } else { with_commas(left) };
+        let left = if intact.is_empty() { "no server".to_owned() } else { with_commas(intact) };
         Witness::of(format!("{node}'s copy was damaged {since}, leaving it on {left} (out of {of} servers)"))
             .by(node)
             .on(since)
@@ -169,13 +192,16 @@ impl Checker {
     /// lost entries.
     pub(crate) fn check_durability(&mut self, node: NodeId, before: u32) {
         let tip = self.records[node.slot()].disk_tip;
+        // The usual cases: the log on disk is unchanged, or has grown by one entry.
         if tip == before || self.entries.value(tip).is_some_and(|entry| entry.before == before) {
             return;
         }
+
         let Some(commit) = self.committers.last().copied() else { return };
         if self.has(tip, commit.entry) || !self.has(before, commit.entry) {
             return;
         }
+
         self.note_tested(&[Invariant::QuorumDurability]);
         let by = self.holders(commit.entry);
         let (have, of) = self.members_by_number(commit.configuration).count(by);
@@ -183,6 +209,7 @@ impl Checker {
         if is_majority(have, of) {
             return;
         }
+
         self.violate(Invariant::QuorumDurability, node, commit.node, |checker| {
             let what = checker.named(entry.content);
             let index_text = checker.index_text(entry.index);

@@ -39,7 +39,8 @@ impl Reach {
     /// Recomputes connectivity. Returns true if the group gained a server or changed its hub, or the last
     /// hold was released.
     pub(crate) fn observe<P: Protocol>(&mut self, sim: &Sim<P>, members: Members, quorums: Quorums) -> bool {
-        let before = (self.group, self.held);
+        let (old_group, was_held) = (self.group, self.held);
+
         let servers = between_servers(sim, members);
         let leaders = leaders(sim, quorums);
         if servers != self.servers || members != self.members || leaders != self.leaders {
@@ -50,12 +51,13 @@ impl Reach {
                 self.group = self.led_group().unwrap_or_default();
             }
         }
+
         self.clients = clients(sim, self.group.servers);
         self.held = !sim.held_messages().is_empty() || !sim.held_timers().is_empty();
-        let (group, held) = before;
-        self.group.hub != group.hub
-            || self.group.servers.iter().any(|node| !group.servers.has(node))
-            || held && !self.held
+
+        self.group.hub != old_group.hub
+            || self.group.servers.iter().any(|node| !old_group.servers.has(node))
+            || was_held && !self.held
     }
 
     /// Whether connectivity was last computed for this configuration and the current leaders.
@@ -91,11 +93,13 @@ fn leaders<P: Protocol>(sim: &Sim<P>, quorums: Quorums) -> NodeSet {
     if !quorums.is_flexible() {
         return NodeSet::default();
     }
+
     let leads = |core: &P| P::spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading;
     let leading = sim.machines().iter().filter(|machine| machine.core.as_deref().is_some_and(leads));
     NodeSet::of(leading.map(|machine| machine.id))
 }
 
+/// Whether messages can get through in both directions between two endpoints.
 fn is_open<P: Protocol>(sim: &Sim<P>, one: Addr, other: Addr) -> bool {
     let gets_through = |from, to| !sim.is_cut(from, to) && sim.link(from, to).loss < TOTAL_LOSS;
     gets_through(one, other) && gets_through(other, one)
@@ -108,6 +112,7 @@ fn between_servers<P: Protocol>(sim: &Sim<P>, members: Members) -> Vec<u32> {
     let counts = |node: NodeId| members.counted().has(node);
     let is_active: Vec<bool> =
         machines.iter().map(|machine| machine.is_up() && !machine.paused && counts(machine.id)).collect();
+
     let at = |slot: usize| Addr::Server(machines[slot].id);
     let are_connected =
         |a: usize, b: usize| is_active[a] && is_active[b] && (a == b || is_open(sim, at(a), at(b)));
@@ -115,6 +120,7 @@ fn between_servers<P: Protocol>(sim: &Sim<P>, members: Members) -> Vec<u32> {
     slots().map(|a| slots().filter(|b| are_connected(a, *b)).fold(0, |set, b| set | 1 << b)).collect()
 }
 
+/// Returns a bit mask of the clients that can exchange messages with all of `servers`.
 fn clients<P: Protocol>(sim: &Sim<P>, servers: NodeSet) -> u32 {
     let reaches = |client: &&sim::Client| {
         servers.iter().all(|node| is_open(sim, Addr::Client(client.id), Addr::Server(node)))

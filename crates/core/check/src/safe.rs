@@ -11,10 +11,12 @@ use crate::violation::{Witness, with_commas};
 use protocol::{Index, NodeId, NodeSet, Term};
 
 impl Checker {
+    /// Checks that no other value can still be chosen for `index` in a term lower than `term`.
     pub(crate) fn check_safe_to_propose(&mut self, node: NodeId, term: Term, index: Index, content: u64) {
         if !self.invariant_keys.has(Invariant::SafeToPropose) {
             return;
         }
+
         let needed = self.quorums.to_commit(self.records.len());
         let lower = self.proposals.at(index).map(|(_, proposal)| *proposal);
         let other = lower.filter(|other| other.term < term && other.content != content);
@@ -22,6 +24,7 @@ impl Checker {
             .map(|other| (other, self.may_accept(index, &other)))
             .find(|(_, (has, free))| has.len() + free.len() >= needed);
         let Some((other, (has, free))) = danger else { return };
+
         self.violate(Invariant::SafeToPropose, node, other.node, |checker| {
             let index_text = checker.index_text(index);
             let committed = checker.spec.committed;
@@ -29,6 +32,7 @@ impl Checker {
             let new = checker.named(content);
             let low = checker.term_text(other.term);
             let high = checker.term_text(term);
+
             let mut could = Vec::new();
             if !has.is_empty() {
                 could.push(format!("accepted by {}", with_commas(has)));
@@ -37,12 +41,14 @@ impl Checker {
                 could.push(format!("still open to {}", with_commas(free)));
             }
             let could = could.join(", ");
+
             let first =
                 format!("{} proposed {old} for {index_text} in {low} {}; {could}", other.node, other.moment);
             let second = format!("{node} proposed {new} for {index_text} in {high} {}", checker.now);
             (
                 format!(
-                    "{node} proposed {new} for {index_text} in {high}, while {old} could still be {committed} in {low}"
+                    "{node} proposed {new} for {index_text} in {high}, while {old} could still be \
+                     {committed} in {low}"
                 ),
                 [
                     Witness::of(first).by(other.node).on(other.moment).in_term(other.term).about(&old),
@@ -60,8 +66,12 @@ impl Checker {
         let has = acceptances
             .find(|acceptance| same(acceptance.term, acceptance.content))
             .map_or_else(NodeSet::default, |acceptance| acceptance.by);
+
         let records = (1u8..).map(NodeId).zip(&self.records);
-        let free = records.filter(|(_, record)| record.durable_term.0 <= proposal.term).map(|(node, _)| node);
+        let free = records.filter_map(|(node, record)| {
+            let (durable_term, _) = record.durable_term;
+            (durable_term <= proposal.term).then_some(node)
+        });
         (has, NodeSet::of(free).less(has))
     }
 }

@@ -64,10 +64,12 @@ impl Checker {
         {
             return;
         }
+
         self.note_tested(&[Invariant::SessionConsistency]);
         if let Err(newer) = self.advance_session(request, from, Some(self.clients.answered_by)) {
             return self.report_stale_state(Invariant::SessionConsistency, request, newer);
         }
+
         // A sync shows the client no data, and it only makes a guarantee about the server that answered it.
         let is_sync = matches!(request.command.op(), Op::Sync { .. });
         if self.invariant_keys.has(Invariant::SingleSystemImage) && !is_sync {
@@ -89,6 +91,7 @@ impl Checker {
         let (Outcome::Done(reply), Some((tick, _))) = (&request.outcome, request.until) else {
             return Ok(());
         };
+
         let client = request.who();
         let by = Name::of(&request.command);
         let index = match (request.command.op(), reply) {
@@ -104,16 +107,17 @@ impl Checker {
             (Op::Sync { .. }, _) => self.committed_for(self.clients.answered_by, from.committed),
             _ => request.found.as_ref().map_or(0, |(index, _)| *index),
         };
+
         self.clients.sessions.saw(Session { client, node, index, by, tick });
         Ok(())
     }
 
-    /// Returns the last index among the first `many` commits whose leader's term isn't later than the
+    /// Returns the last index among the first `count` commits whose leader's term isn't later than the
     /// server's.
-    fn committed_for(&self, node: NodeId, many: usize) -> Index {
-        let term = self.records[node.slot()].durable_term.0;
+    fn committed_for(&self, node: NodeId, count: usize) -> Index {
+        let (term, _) = self.records[node.slot()].durable_term;
         let of_leader = |slot: &usize| self.committers[*slot].term <= term;
-        (0..many).rev().find(of_leader).map_or(0, |slot| self.chosen[slot].index)
+        (0..count).rev().find(of_leader).map_or(0, |slot| self.chosen[slot].index)
     }
 
     /// Finds the earliest state at or after `floor` in which `key` has this value.
@@ -140,6 +144,7 @@ impl Checker {
             let newer = checker.clients.get(floor_of);
             let synced = newer.is_some_and(|newer| matches!(newer.command.op(), Op::Sync { .. }));
             let client = request.who();
+
             let although = if invariant == Invariant::SingleSystemImage {
                 format!("{client} had already seen a newer state on another server")
             } else if synced {

@@ -54,7 +54,7 @@ impl Checker {
             self.since.known |= new;
             let moments =
                 self.since.moments.iter_mut().enumerate().filter(|(position, _)| new >> position & 1 == 1);
-            moments.for_each(|(_, moments)| *moments = Some(self.now));
+            moments.for_each(|(_, moment)| *moment = Some(self.now));
         }
     }
 

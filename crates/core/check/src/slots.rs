@@ -46,16 +46,18 @@ impl Checker {
         {
             return;
         }
+
         self.check_safe_to_propose(node, term, index, content);
         let of_term = self.proposals.at(index).find(|(_, proposal)| proposal.term == term);
         let moment = self.now;
-        let Some((_, first)) = of_term.map(|(id, proposal)| (id, *proposal)) else {
+        let Some(first) = of_term.map(|(_, proposal)| *proposal) else {
             self.proposals.push(index, Proposal { term, content, node, moment });
             return;
         };
         if first.content == content {
             return;
         }
+
         self.violate(Invariant::OneValueATerm, node, first.node, |checker| {
             let index_text = checker.index_text(index);
             let term_text = checker.term_text(term);
@@ -72,12 +74,15 @@ impl Checker {
         });
     }
 
+    /// Records an acceptance, which only counts once it is on the server's disk.
     pub(crate) fn on_accepted(&mut self, node: NodeId, index: Index, term: Term, content: u64) {
         let same = |acceptance: &Acceptance| acceptance.term == term && acceptance.content == content;
         let highest = self.accepted.at(index).next().map_or(Term::default(), |(_, newest)| newest.highest);
+        // The search can stop once all the older acceptances are from lower terms.
         let mut since = self.accepted.at(index).take_while(|(_, acceptance)| acceptance.highest >= term);
         let known = since.find(|(_, acceptance)| same(acceptance)).map(|(id, _)| id);
         drop(since);
+
         let id = known.unwrap_or_else(|| {
             let by = NodeSet::default();
             let highest = highest.max(term);
@@ -101,17 +106,21 @@ impl Checker {
         self.record(node).unsynced = unsynced;
     }
 
+    /// Adds a server to those that have an acceptance on disk, and checks the value if that makes it chosen.
     fn count_acceptance(&mut self, node: NodeId, id: u32) {
         let needed = self.quorums.to_commit(self.records.len());
         let now = self.now;
         let Some(acceptance) = self.accepted.value_mut(id) else { return };
         acceptance.by = acceptance.by.with(node);
+
         if acceptance.chosen.is_some() || acceptance.by.len() < needed {
             return;
         }
+
         acceptance.chosen = Some(now);
         let chosen = *acceptance;
         let Acceptance { index, term, content, by, .. } = chosen;
+
         let others = self.accepted.at(index).filter(|(other, _)| *other != id);
         let before = others.map(|(_, other)| *other).find(|other| other.chosen.is_some());
         self.note_tested(&[Invariant::Agreement]);
@@ -132,6 +141,7 @@ impl Checker {
         } else {
             before.filter(differs)
         };
+
         if let Some(other) = other {
             let holder = other.by.iter().next().unwrap_or(node);
             self.violate_with(Evidence::TwoChosen, Invariant::Agreement, node, holder, |checker| {
@@ -145,10 +155,12 @@ impl Checker {
                 )
             });
         }
+
         let applied = usize::try_from(index).ok().and_then(|slot| self.applied.get(slot)).copied().flatten();
         if let Some(applied) = applied.filter(|applied| applied.content != chosen.content) {
             self.report_applied_not_chosen(index, &applied, chosen);
         }
+
         if self.is_violated(Invariant::Validity) || before.is_none_or(|before| differs(&before)) {
             self.check_chosen_is_valid(node, chosen);
         }
@@ -158,6 +170,7 @@ impl Checker {
         let content = chosen.content;
         let is_submitted =
             content == 1 || self.submitted.iter().rev().any(|command| command.hash() == content);
+
         if !is_submitted {
             self.violate(Invariant::Validity, node, node, |checker| {
                 let index_text = checker.index_text(chosen.index);
@@ -179,12 +192,14 @@ impl Checker {
         if !self.spec.slots {
             return;
         }
+
         let differs = |other: &Acceptance| other.chosen.is_some() && other.content != content;
         let other = self.accepted.at(index).find(|(_, other)| differs(other)).map(|(_, other)| *other);
         if let Some(chosen) = other {
             let applied = Applied { content, data: None, is_skipped: false, node, moment: self.now };
             self.report_applied_not_chosen(index, &applied, &chosen);
         }
+
         let accepted = || self.accepted.at(index).filter(|(_, other)| other.content == content);
         if accepted().all(|(_, other)| other.chosen.is_none()) {
             let most = accepted().max_by_key(|(_, other)| other.by.len()).map(|(_, other)| *other);
@@ -206,6 +221,7 @@ impl Checker {
             let index_text = checker.index_text(index);
             let committed = checker.spec.committed;
             let of = checker.records.len();
+
             let evidence = match most {
                 Some(most) if !most.by.is_empty() => {
                     format!(
@@ -216,6 +232,7 @@ impl Checker {
                 }
                 _ => "no disk held it".to_owned(),
             };
+
             (
                 format!("{node} took {what} for {committed} for {index_text}, and it is not"),
                 [
@@ -246,6 +263,7 @@ impl Checker {
         });
     }
 
+    /// Creates a witness for a value being chosen.
     fn was_chosen(&self, chosen: &Acceptance) -> Witness {
         let what = self.named(chosen.content);
         let term_text = self.term_text(chosen.term);

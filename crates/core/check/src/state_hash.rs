@@ -14,6 +14,7 @@ use sim::Outcome;
 impl Checker {
     /// Returns the hash of the checker's state after renumbering the servers with `names`.
     pub fn state_hash(&self, names: &Names) -> u64 {
+        // Naming every field makes the compiler ask whether a new one belongs in the hash.
         let Checker {
             spec: _,
             invariant_keys: _,
@@ -40,6 +41,7 @@ impl Checker {
             program: _,
             violations,
         } = self;
+
         let who = |node: NodeId| names.node(node);
         let term = |term: Term| (term.number, term.owner().map(who));
         let servers = (1u8..).map(NodeId).zip(records);
@@ -52,6 +54,7 @@ impl Checker {
             applied.iter().map(|applied| applied.map(|first| (first.content, first.data))).collect();
         let chosen: Vec<_> = chosen.iter().map(|chosen| (chosen.index, chosen.content)).collect();
         let broken = Digest::of_set(violations.iter().map(|violation| violation.promise));
+
         let logs = (self.entries_state_hash(names), leaderships, committers, (applied, has_diverged), chosen);
         let slots = (self.slots_state_hash(names), self.orders_state_hash(names));
         let commands = Digest::of_set(submitted.iter());
@@ -78,22 +81,24 @@ impl Checker {
             tip,
             disk_tip,
             lost: _,
-            entered,
-            durable_term,
+            entered: (entered, _),
+            durable_term: (durable_term, _),
             unsynced_terms,
             votes,
             unsynced_votes,
             highest_vote: _,
             unsynced,
         } = record;
+
         let who = |node: NodeId| names.node(node);
         let term = |term: Term| (term.number, term.owner().map(who));
         let vote = |vote: &crate::term::Vote| (term(vote.term), who(vote.candidate));
+
         Digest::of((
             (leads.map(term), commit, applied, snapshot, self.entry_hash(*tip), self.entry_hash(*disk_tip)),
             (
-                term(entered.0),
-                term(durable_term.0),
+                term(*entered),
+                term(*durable_term),
                 Digest::of_set(unsynced_terms.iter().map(|(entered, _)| term(*entered))),
             ),
             (Digest::of_set(votes.iter().map(vote)), Digest::of_set(unsynced_votes.iter().map(vote))),
@@ -129,14 +134,17 @@ impl Checker {
     fn slots_state_hash(&self, names: &Names) -> (u64, u64) {
         let who = |node: NodeId| names.node(node);
         let term = |term: Term| (term.number, term.owner().map(who));
+
         let at = |index: Index| self.proposals.at(index).map(|(_, proposal)| proposal);
         let indexes = 0..self.proposals.indexes();
         let proposed = indexes
             .flat_map(|index| at(index).map(move |proposal| (index, term(proposal.term), proposal.content)));
+
         let accepted = self.accepted.values().map(|accepted| {
             let (index, number, content, by, chosen) = accepted.state_hash();
             (index, term(number), content, Digest::of_set(by.iter().map(who)), chosen)
         });
+
         (Digest::of_set(proposed), Digest::of_set(accepted))
     }
 }
@@ -155,6 +163,7 @@ fn clients_state_hash(clients: &Clients, names: &Names) -> u64 {
         answered_by: _,
         sessions,
     } = clients;
+
     let requests = requests.iter().flat_map(|request| request.iter()).map(|request| {
         let Request { command, from, until, outcome, found, ran } = request;
         let outcome = match outcome {
@@ -168,6 +177,7 @@ fn clients_state_hash(clients: &Clients, names: &Names) -> u64 {
         let from = from.map(|from| (from.tick, from.floor, if syncs { from.committed } else { 0 }));
         (command, from, until.map(|(tick, _)| tick), outcome, found, ran.map(|(index, ..)| index))
     });
+
     let replayed: Vec<_> = replayed.iter().map(|name| name.map(|name| (name.client, name.seq))).collect();
     let sessions = (floor, sessions.state_hash(names));
     Digest::of((Digest::of_set(requests), ticks, sessions, replayed, store.hash(), suspects.as_ref()))

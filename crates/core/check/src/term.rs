@@ -31,8 +31,10 @@ pub(crate) struct Leadership {
 impl Checker {
     pub(crate) fn on_term(&mut self, node: NodeId, term: Term) {
         let now = self.now;
-        let by = [Invariant::TermNeverGoesBack, Invariant::SafeToPropose, Invariant::SessionConsistency];
-        let tracked = by.into_iter().any(|invariant| self.invariant_keys.has(invariant));
+        let dependants =
+            [Invariant::TermNeverGoesBack, Invariant::SafeToPropose, Invariant::SessionConsistency];
+        let tracked = dependants.into_iter().any(|invariant| self.invariant_keys.has(invariant));
+
         let record = self.record(node);
         if record.leads.is_some_and(|leads| leads != term) {
             record.leads = None;
@@ -41,25 +43,27 @@ impl Checker {
         if !tracked {
             return;
         }
-        if term > before.0 {
+
+        let (old_term, _) = before;
+        if term > old_term {
             record.unsynced_terms.push((term, now));
-        } else if term < before.0 {
+        } else if term < old_term {
             record.entered = before;
             self.report_term_went_back(node, term, before);
         }
     }
 
-    fn report_term_went_back(&mut self, node: NodeId, term: Term, before: (Term, Moment)) {
+    fn report_term_went_back(&mut self, node: NodeId, term: Term, (old_term, entered_in): (Term, Moment)) {
         self.violate(Invariant::TermNeverGoesBack, node, node, |checker| {
             let low = checker.term_text(term);
-            let high = checker.term_text(before.0);
+            let high = checker.term_text(old_term);
             (
                 format!("{node} went back from {high} to {low}"),
                 [
-                    Witness::of(format!("{node} entered {high} {}", before.1))
+                    Witness::of(format!("{node} entered {high} {entered_in}"))
                         .by(node)
-                        .on(before.1)
-                        .in_term(before.0),
+                        .on(entered_in)
+                        .in_term(old_term),
                     checker.did(node, format!("{node} entered {low}")).in_term(term),
                 ],
             )
@@ -69,24 +73,26 @@ impl Checker {
     /// Marks the terms that a crash can no longer undo.
     pub(crate) fn bind_terms(&mut self, node: NodeId, is_binding: impl Fn(Term) -> bool) {
         let record = self.record(node);
-        let durable_term = &mut record.durable_term;
-        record.unsynced_terms.retain(|entered| {
-            let is_binding = is_binding(entered.0);
-            if is_binding && entered.0 > durable_term.0 {
-                *durable_term = *entered;
+        let (durable_term, durable_since) = &mut record.durable_term;
+        record.unsynced_terms.retain(|&(term, moment)| {
+            let is_binding = is_binding(term);
+            if is_binding && term > *durable_term {
+                (*durable_term, *durable_since) = (term, moment);
             }
             !is_binding
         });
     }
 
     pub(crate) fn on_supported(&mut self, node: NodeId, term: Term, candidate: NodeId) {
-        let before = self.records[node.slot()].entered;
-        if self.invariant_keys.has(Invariant::TermNeverGoesBack) && term < before.0 {
-            self.report_term_went_back(node, term, before);
+        let (old_term, entered_in) = self.records[node.slot()].entered;
+        if self.invariant_keys.has(Invariant::TermNeverGoesBack) && term < old_term {
+            self.report_term_went_back(node, term, (old_term, entered_in));
         }
+
         if !self.invariant_keys.has(Invariant::VoteOnceATerm) {
             return;
         }
+
         let moment = self.now;
         match self.vote_of(node, term) {
             Some(vote) if vote.candidate == candidate => {}
@@ -137,6 +143,7 @@ impl Checker {
 
     pub(crate) fn on_led(&mut self, node: NodeId, term: Term) {
         self.record(node).leads = Some(term);
+
         match self.leadership(term) {
             Some(first) if first.node != node => {
                 self.violate(Invariant::ElectionSafety, node, first.node, |checker| {
@@ -154,9 +161,11 @@ impl Checker {
                 self.highest_led = term.max(self.highest_led);
             }
         }
+
         self.check_leader_completeness(node, term);
     }
 
+    /// Returns the first server to have led a term, if any.
     pub(crate) fn leadership(&self, term: Term) -> Option<Leadership> {
         if term > self.highest_led {
             return None;

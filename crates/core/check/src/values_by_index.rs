@@ -31,6 +31,7 @@ impl<T: Clone> ValuesByIndex<T> {
         while self.newest.len() <= slot {
             self.newest.push(NONE);
         }
+
         let id = u32::try_from(self.values.len()).unwrap_or(NONE);
         let older = self.newest.get_mut(slot).map_or(NONE, |newest| std::mem::replace(newest, id));
         self.values.push((value, older));

@@ -82,6 +82,7 @@ impl Op {
             Op::Incr { key } => (5, [key, "", ""]),
             Op::Sync { key } => (6, [key, "", ""]),
         };
+
         digest.word(tag);
         texts.iter().for_each(|text| digest.text(text));
     }
@@ -122,6 +123,8 @@ impl Command {
         let mut digest = Digest::default();
         digest.word(u64::from(client.0) << 32 | u64::from(seq));
         op.digest(&mut digest);
+
+        // A `set` stores the same pair on every server, so its hash is only computed once.
         let share = if let Op::Set { key, value } = &op { Some(share(key, value)) } else { None };
         Command(Arc::new(Body { client, seq, op, hash: digest.finish(), session: 0, last_seen: 0, share }))
     }
@@ -215,6 +218,7 @@ impl Content {
     #[must_use]
     pub fn torn(&self) -> Content {
         let Content::Command(command) = self else { return Content::Noop };
+
         let half = |text: &str| text.chars().take(text.chars().count() / 2).collect::<String>().into();
         let op = match command.op().clone() {
             Op::Set { key, value } => Op::Set { key, value: half(&value) },
@@ -224,6 +228,7 @@ impl Content {
             Op::Incr { key } => Op::Incr { key: half(&key) },
             Op::Sync { key } => Op::Sync { key: half(&key) },
         };
+
         Content::Command(Command::new(command.client(), command.seq(), op).in_session(command.session()))
     }
 

@@ -297,9 +297,11 @@ impl<'a, P: Protocol> Effects<'a, P> {
         P: HasRule<R>,
     {
         let is_on = self.is_on::<R>();
+
         if self.wants_rules {
             self.report(rule, true, rule.verdict(is_on));
         }
+
         is_on || rule.verdict(is_on) != Some(Verdict::Overridden)
     }
 
@@ -320,6 +322,7 @@ impl<'a, P: Protocol> Effects<'a, P> {
     where
         P: HasRule<R>,
     {
+        // The set holds the rules that differ from their default, and an extra rule is off by default.
         self.off.has(P::ID) == P::IS_EXTRA
     }
 
@@ -346,7 +349,10 @@ impl<'a, P: Protocol> Effects<'a, P> {
             let invariant = P::spec().rule(*rule).promise;
             !invariant.is_empty() && !CLIENT_INVARIANTS.contains(&invariant)
         };
-        match self.off.iter().filter(matters).map(|rule| rules.contains(&rule)).min() {
+
+        // `false` sorts first, so one switched rule outside `rules` is enough to make the count unreliable.
+        let are_all_listed = self.off.iter().filter(matters).map(|rule| rules.contains(&rule)).min();
+        match are_all_listed {
             None => Trust::Done,
             Some(true) => Trust::Said,
             Some(false) => Trust::Counted,
@@ -398,6 +404,7 @@ impl<'a, P: Protocol> Effects<'a, P> {
         {
             self.observer.check(self.node, check);
         }
+
         if let Some(verdict) = verdict {
             self.observer.rule(self.node, Firing::of(P::ID, verdict, rule));
         }

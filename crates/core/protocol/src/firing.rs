@@ -142,7 +142,8 @@ impl Wording {
     }
 }
 
-/// Unknown placeholders are left as they are, and a test checks that no protocol has any.
+/// Fills in the template for a verdict. Unknown placeholders are left as they are, and a test checks that no
+/// protocol has any.
 fn fill(wording: &Wording, me: NodeId, verdict: Verdict, fields: &[FieldInfo], packed: &Packed) -> String {
     let mut rest = match verdict {
         Verdict::Held => wording.held,
@@ -162,6 +163,7 @@ fn fill(wording: &Wording, me: NodeId, verdict: Verdict, fields: &[FieldInfo], p
         };
         rest = tail;
     }
+
     text + rest
 }
 
@@ -230,6 +232,7 @@ impl Firing {
     }
 }
 
+/// Returns a firing for each verdict and each combination of the fields' sample values.
 fn samples(rule: RuleId, schema: &'static Schema, mut samples: Vec<Vec<u64>>) -> Vec<Firing> {
     // Fields of the same type start with different values, so that the first sentence tells them apart.
     for field in (0..samples.len()).rev() {

@@ -40,10 +40,13 @@ pub struct Prefix {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Log {
     compacted: Prefix,
+    /// The full chunks, which clones share.
     full: Vec<Arc<Vec<HashedEntry>>>,
     /// The last index before `tail`.
     sealed: Index,
+    /// The newest entries, which don't fill a chunk yet.
     tail: Vec<HashedEntry>,
+    /// The state machine that applying a prefix of this log produced.
     cached: Memo<CachedState>,
 }
 
@@ -97,9 +100,11 @@ impl Log {
         entry.term.digest(&mut digest);
         digest.word(entry.content.hash());
         self.tail.push(HashedEntry { entry, hash: digest.finish() });
+
         if self.tail.len() == CHUNK {
             self.seal();
         }
+
         self.last_index()
     }
 
@@ -109,6 +114,7 @@ impl Log {
         last.map_or(self.compacted.hash, |stored| stored.hash)
     }
 
+    /// Moves the tail, which has just filled up, into a shared chunk.
     #[cold]
     fn seal(&mut self) {
         let full = std::mem::replace(&mut self.tail, Vec::with_capacity(CHUNK));
@@ -125,6 +131,9 @@ impl Log {
             self.tail.truncate(keep - self.full.len() * CHUNK);
             return;
         }
+
+        // The cut is inside a full chunk, which clones may share, so the part that stays is copied into the
+        // tail.
         let opened = self.full[keep / CHUNK].clone();
         self.full.truncate(keep / CHUNK);
         self.sealed = self.compacted.index + (self.full.len() * CHUNK) as Index;
@@ -134,8 +143,9 @@ impl Log {
     /// Discards the entries covered by `prefix`. Later entries are kept if this log has the prefix's last
     /// entry, matched by index and term. Otherwise the whole log is discarded and continues after the prefix.
     pub fn compact(&mut self, prefix: Prefix) {
-        let is_here = self.term_at(prefix.index) == Some(prefix.term);
-        let rest = if is_here { self.slice(prefix.index + 1, usize::MAX) } else { Entries::new() };
+        let has_last_entry = self.term_at(prefix.index) == Some(prefix.term);
+        let rest = if has_last_entry { self.slice(prefix.index + 1, usize::MAX) } else { Entries::new() };
+
         *self = Log { compacted: prefix, sealed: prefix.index, ..Log::default() };
         for entry in rest {
             self.push(entry);
@@ -147,6 +157,7 @@ impl Log {
     pub fn slice(&self, from: Index, max: usize) -> Entries {
         let from = from.max(self.compacted.index + 1);
         let end = from.saturating_add(max as Index).min(self.last_index() + 1);
+
         // The common case is a single entry, which can be constructed in place.
         match self.entry(from) {
             Some(entry) if end == from + 1 => Entries::from_buf([entry.clone()]),
@@ -165,8 +176,8 @@ impl Log {
 
     /// Iterates over the uncompacted entries and their indices.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (Index, &Entry)> {
-        let here = self.compacted.index + 1..=self.last_index();
-        here.filter_map(|index| self.entry(index).map(|entry| (index, entry)))
+        let indices = self.compacted.index + 1..=self.last_index();
+        indices.filter_map(|index| self.entry(index).map(|entry| (index, entry)))
     }
 
     /// Whether the log has a cached state machine.
@@ -193,6 +204,7 @@ impl Log {
         }
     }
 
+    /// Returns the cache with a new state added. It holds two states at most.
     fn cache_with(&self, other: &Log, index: Index, state_machine: &StateMachine) -> Memo<CachedState> {
         let Some(hash) = other.hash_at(index) else { return self.cached.clone() };
         let before = match self.cached.get() {
@@ -200,6 +212,7 @@ impl Log {
             Some(last) => Memo::of(CachedState { before: Memo::default(), ..last.clone() }),
             None => Memo::default(),
         };
+
         Memo::of(CachedState { index, hash, state_machine: state_machine.clone(), before })
     }
 

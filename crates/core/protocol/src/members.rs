@@ -46,9 +46,9 @@ impl Members {
     /// Returns the group in which `servers` are furthest from a majority. They form a majority of every group
     /// if and only if they form a majority of this one.
     pub fn deciding_group(self, servers: NodeSet) -> NodeSet {
-        let lead =
+        let margin =
             |group: &NodeSet| (2 * group.common(servers).len()).cast_signed() - group.len().cast_signed();
-        self.groups().min_by_key(lead).unwrap_or_default()
+        self.groups().min_by_key(margin).unwrap_or_default()
     }
 
     /// Returns how many of `servers` are in the deciding group, and the size of that group.
@@ -102,6 +102,7 @@ impl Members {
     }
 }
 
+/// Formats how many of `group` are among `servers`, as in `2 of 3`.
 fn part(group: NodeSet, servers: NodeSet) -> String {
     format!("{} of {}", group.common(servers).len(), group.len())
 }

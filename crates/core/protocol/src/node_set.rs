@@ -80,7 +80,7 @@ impl NodeSet {
     pub fn listed(self) -> String {
         let names: Vec<String> = self.iter().map(|node| node.to_string()).collect();
         match names.split_last() {
-            Some((last, most)) if !most.is_empty() => format!("{} and {last}", most.join(", ")),
+            Some((last, others)) if !others.is_empty() => format!("{} and {last}", others.join(", ")),
             _ => names.concat(),
         }
     }
@@ -95,6 +95,7 @@ impl NodeSet {
             parts.push(if run.len() < 3 { run.to_string() } else { format!("{first}–{}", NodeId(last)) });
             rest = rest.less(run);
         }
+
         parts.join(" ")
     }
 
@@ -105,7 +106,9 @@ impl NodeSet {
             if rest == 0 {
                 return None;
             }
+
             let slot = u8::try_from(rest.trailing_zeros()).ok()?;
+            // Clears the lowest set bit.
             rest &= rest - 1;
             Some(NodeId(slot + 1))
         })

@@ -23,6 +23,7 @@ impl Notation {
         if !self.is_camel_case {
             return key.to_owned();
         }
+
         let mut words = key.split('_');
         let mut name = words.next().unwrap_or_default().to_owned();
         for word in words {
@@ -30,6 +31,7 @@ impl Notation {
             name.extend(letters.next().map(|first| first.to_ascii_uppercase()));
             name.extend(letters);
         }
+
         name
     }
 }

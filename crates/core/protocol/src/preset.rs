@@ -63,11 +63,13 @@ pub fn preset_logs(presets: &[Preset]) -> Vec<Log> {
         });
         Entry { term: Term::new(*term), content }
     };
+
     let mut log_of = |preset: &Preset| {
         let mut log = Log::default();
         preset.log.iter().enumerate().map(&mut entry).for_each(|entry| _ = log.push(entry));
         log
     };
+
     presets.iter().map(&mut log_of).collect()
 }
 

@@ -25,11 +25,13 @@ impl Quorums {
     /// Reads the sizes from the values of a protocol's options. See [`ProtocolSpec::quorum_options`].
     pub fn of(spec: &ProtocolSpec, options: &[i64], servers: usize) -> Quorums {
         let Some(keys) = spec.quorum_options else { return Quorums::Majorities };
+
         let default = u8::try_from(majority(servers)).unwrap_or(u8::MAX);
         let [lead, commit] = keys.map(|key| {
             let value = spec.option_named(key).and_then(|index| options.get(index));
             value.and_then(|value| u8::try_from(*value).ok()).filter(|size| *size > 0).unwrap_or(default)
         });
+
         if lead == default && commit == default {
             Quorums::Majorities
         } else {
@@ -95,8 +97,10 @@ pub fn reached_by<T: Ord + Copy>(many: usize, values: impl Iterator<Item = T> + 
         let mut count = 0;
         let mut lowest = None;
         for value in higher {
-            (count, lowest) = (count + 1, Some(value.min(lowest.unwrap_or(value))));
+            count += 1;
+            lowest = Some(value.min(lowest.unwrap_or(value)));
         }
+
         if count <= many {
             return if count == many { lowest } else { reached };
         }

@@ -24,6 +24,7 @@ impl Names {
                 permutations.extend(shorter.iter().map(|permutation| permutation.swapped(last, other)));
             }
         }
+
         permutations
     }
 

@@ -68,6 +68,7 @@ impl RuleSet {
                 return None;
             }
             let rule = u8::try_from(rest.trailing_zeros()).ok()?;
+            // Clears the lowest set bit.
             rest &= rest - 1;
             Some(RuleId(rule))
         })
@@ -176,13 +177,16 @@ impl Shape {
             let sizes: Vec<String> = self.servers.iter().map(u8::to_string).collect();
             words.push(format!("{} servers", sizes.join(" or ")));
         }
+
         for (key, value) in self.options {
             let option = spec.option_named(key).map(|index| &spec.options[index]);
-            words
-                .push(format!("{key} {}", option.map_or_else(String::new, |option| option.kind.say(*value))));
+            let value = option.map_or_else(String::new, |option| option.kind.say(*value));
+            words.push(format!("{key} {value}"));
         }
+
         words.extend(self.late.iter().map(|kind| format!("a late {kind}")));
         words.extend(self.twice.iter().map(|kind| format!("a duplicated {kind}")));
+
         let others = [
             (self.slow_disk, "a slow disk"),
             (self.torn_writes, "a crash that tears a write"),
@@ -195,7 +199,10 @@ impl Shape {
             (self.transfers, "a leadership transfer"),
             (!self.members.is_empty(), "a server that joins or leaves"),
         ];
-        words.extend(others.iter().filter(|(asked, _)| *asked).map(|(_, words)| (*words).to_owned()));
+        words.extend(
+            others.iter().filter(|(is_required, _)| *is_required).map(|(_, phrase)| (*phrase).to_owned()),
+        );
+
         words
     }
 }

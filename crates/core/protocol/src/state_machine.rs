@@ -22,6 +22,7 @@ const MAX_VALUE: usize = 4_096;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct StateMachine {
     tables: Arc<Tables>,
+    /// A hash of the sequence of executed commands.
     hash: u64,
     /// The sum of the [`share`] of every pair in the store.
     data: u64,
@@ -47,7 +48,7 @@ struct Key {
 /// Packs the first eight bytes of a key into a number that sorts like the string, so most keys can be
 /// compared in one instruction.
 fn head(key: &str) -> u64 {
-    key.bytes().zip((0..8).rev()).fold(0, |head, (byte, lookup)| head | u64::from(byte) << (8 * lookup))
+    key.bytes().zip((0..8).rev()).fold(0, |head, (byte, position)| head | u64::from(byte) << (8 * position))
 }
 
 /// A key-value pair's contribution to the hash of the store.
@@ -111,18 +112,21 @@ impl StateMachine {
     /// again. An entry without a command changes nothing and returns `None`.
     pub fn apply(&mut self, content: &Content) -> Option<Answer> {
         let command = content.command()?;
+
         let id = (command.client(), command.session());
         let lookup = self.tables.sessions.lookup(&id);
         let last = self.tables.sessions.value(lookup);
         if last.is_some_and(|last| command.seq() <= last.seq) {
             return self.answer(command);
         }
+
         let tables = Arc::make_mut(&mut self.tables);
         let (reply, change) = tables.run(command);
         match tables.sessions.value_mut(lookup) {
             Some(session) => (session.seq, session.reply) = (command.seq(), reply.clone()),
             None => tables.sessions.insert(id, Session { seq: command.seq(), reply: reply.clone(), used: 0 }),
         }
+
         self.data = self.data.wrapping_add(change);
         self.record_executed(command);
         Some(Answer::Done(reply))
@@ -225,14 +229,17 @@ impl StateMachine {
     #[must_use]
     pub fn part(&self, from: usize, max: usize) -> StateMachine {
         let mut part = StateMachine { tables: Arc::default(), data: 0, ..self.clone() };
+
         let pairs = self.tables.store.iter().len();
         for (key, stored) in self.tables.store.iter().skip(from).take(max) {
             part.put(key, stored);
         }
+
         let room = max - part.len();
         for (id, session) in self.tables.sessions.iter().skip(from.saturating_sub(pairs)).take(room) {
             Arc::make_mut(&mut part.tables).sessions.insert(*id, session.clone());
         }
+
         part
     }
 
@@ -254,6 +261,7 @@ impl StateMachine {
         StateMachine { tables: Arc::new(tables), ..self.clone() }
     }
 
+    /// Adds an executed command to the hash of the sequence.
     fn record_executed(&mut self, command: &Command) {
         let mut digest = Digest::from(self.hash);
         digest.word(command.hash());
@@ -273,6 +281,7 @@ impl Tables {
         let key = command.op().key();
         let lookup = self.lookup(key);
         let (reply, value) = command.op().run(self.store.value(lookup).map(|stored| &stored.value));
+
         let Some(value) = value else { return (reply, 0) };
         let share = command.share().unwrap_or_else(|| share(key, &value));
         (reply, self.put(lookup, key, value, share))
@@ -283,9 +292,10 @@ impl Tables {
     fn lookup(&self, key: &str) -> Lookup {
         let head = head(key);
         let lookup = self.store.lookup_by(|row| row.head.cmp(&head))?;
+
         // The head identifies a short key completely. Longer keys need a full comparison.
-        let is_it = key.len() <= 8 && self.store.key(lookup).text.len() == key.len();
-        if is_it { Ok(lookup) } else { self.store.lookup_by(|row| (*row.text).cmp(key)) }
+        let is_same_key = key.len() <= 8 && self.store.key(lookup).text.len() == key.len();
+        if is_same_key { Ok(lookup) } else { self.store.lookup_by(|row| (*row.text).cmp(key)) }
     }
 
     /// Stores a value and returns the amount to add to the data hash.
@@ -295,6 +305,7 @@ impl Tables {
             self.store.put(lookup, || Key { head: head(key), text: key.clone() }, Stored { value, share });
             return share;
         };
+
         stored.value = value;
         share.wrapping_sub(std::mem::replace(&mut stored.share, share))
     }
@@ -322,11 +333,8 @@ impl Op {
                 other => (Reply::Differs(other.cloned()), None),
             },
             Op::Incr { .. } => {
-                match current
-                    .map_or("0", |current| &**current)
-                    .parse::<i64>()
-                    .map(|number| number.checked_add(1))
-                {
+                let parsed = current.map_or("0", |current| &**current).parse::<i64>();
+                match parsed.map(|number| number.checked_add(1)) {
                     Ok(Some(number)) => (Reply::Number(number), Some(number.to_string().into())),
                     Ok(None) => (Reply::Invalid("the number would be too large"), None),
                     Err(_) => (Reply::Invalid("the value is not a number"), None),

@@ -55,19 +55,19 @@ impl<K: Ord, V> Table<K, V> {
 
     /// Returns the value that a lookup found, if any.
     pub(crate) fn value(&self, lookup: Lookup) -> Option<&V> {
-        lookup.ok().map(|lookup| &self.rows[lookup].1)
+        lookup.ok().map(|row| &self.rows[row].1)
     }
 
     /// Returns a mutable reference to the value that a lookup found, if any.
     pub(crate) fn value_mut(&mut self, lookup: Lookup) -> Option<&mut V> {
-        lookup.ok().map(|lookup| &mut self.rows[lookup].1)
+        lookup.ok().map(|row| &mut self.rows[row].1)
     }
 
     /// Stores a value at the result of a lookup. `key` is only called if a new row is needed.
     pub(crate) fn put(&mut self, lookup: Lookup, key: impl FnOnce() -> K, value: V) {
         match lookup {
-            Ok(lookup) => self.rows[lookup].1 = value,
-            Err(lookup) => self.rows.insert(lookup, (key(), value)),
+            Ok(row) => self.rows[row].1 = value,
+            Err(row) => self.rows.insert(row, (key(), value)),
         }
     }
 
@@ -76,11 +76,11 @@ impl<K: Ord, V> Table<K, V> {
     where
         V: Default,
     {
-        let lookup = self.lookup(key.borrow()).unwrap_or_else(|lookup| {
-            self.rows.insert(lookup, (key, V::default()));
-            lookup
+        let row = self.lookup(key.borrow()).unwrap_or_else(|row| {
+            self.rows.insert(row, (key, V::default()));
+            row
         });
-        &mut self.rows[lookup].1
+        &mut self.rows[row].1
     }
 
     /// Removes a key if it is present.

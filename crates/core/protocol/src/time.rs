@@ -52,11 +52,13 @@ fn write_micros(micros: u64, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     if micros >= 10_000_000 && micros.is_multiple_of(1_000_000) {
         return write!(f, "{}s", micros / 1_000_000);
     }
+
     let whole = micros / 1_000;
     let rest = micros % 1_000;
     if rest == 0 {
         return write!(f, "{whole}ms");
     }
+
     let decimals = format!("{rest:03}");
     write!(f, "{whole}.{}ms", decimals.trim_end_matches('0'))
 }

@@ -25,22 +25,26 @@ impl<P: Protocol> Sim<P> {
     /// # Errors
     /// Returns a human-readable reason if the action is refused.
     pub fn act<W: Watch<P>>(&mut self, action: &Action, watch: &mut W) -> ActResult {
+        // The servers boot in the first event, which has to come before any action.
         if self.events == 0 {
             self.step(watch);
         }
+
         let number = self.actions;
         self.actions += 1;
-        let ready = self.check(action);
-        let what = if ready.is_ok() { What::Action(number) } else { What::Refused(number) };
+        let checked = self.check(action);
+        let what = if checked.is_ok() { What::Action(number) } else { What::Refused(number) };
+
         let place = self.endpoint_of(action);
         let event = self.begin(self.now, what, place, watch);
-        if ready.is_ok() {
+        if checked.is_ok() {
             // An action that passed the check can't fail.
             let done = self.perform(action, watch);
             debug_assert_eq!(done, Ok(()), "{action:?}");
         }
+
         watch.end(&event, self);
-        ready
+        checked
     }
 
     /// Checks whether an action is currently possible.
@@ -112,6 +116,7 @@ impl<P: Protocol> Sim<P> {
         }
     }
 
+    /// Carries out an action that has passed [`Sim::check`].
     fn perform<W: Watch<P>>(&mut self, action: &Action, watch: &mut W) -> ActResult {
         match action {
             Action::Submit { client, to, op } => {
@@ -173,6 +178,7 @@ impl<P: Protocol> Sim<P> {
                 self.update_channels();
             }
         }
+
         self.forget_ended_pauses();
         Ok(())
     }
@@ -184,20 +190,25 @@ impl<P: Protocol> Sim<P> {
     }
 
     pub(crate) fn crash<W: Watch<P>>(&mut self, node: NodeId, watch: &mut W) {
-        if self.machines[node.slot()].takes == Disk::Torn {
+        let machine = &mut self.machines[node.slot()];
+        if machine.takes == Disk::Torn {
             // These writes complete, but the messages waiting for them are never sent.
-            while self.machines[node.slot()].unsynced() > 1 {
-                self.machines[node.slot()].finish_write();
-                watch.wrote(node, &self.machines[node.slot()].disk);
+            while machine.unsynced() > 1 {
+                machine.finish_write();
+                watch.wrote(node, &machine.disk);
             }
-            let torn = self.machines[node.slot()].writes.pop_front();
-            self.machines[node.slot()].torn = torn.map(|(_, delta)| delta);
+            machine.torn = machine.writes.pop_front().map(|(_, delta)| delta);
         }
-        self.machines[node.slot()].lose_volatile();
+
+        machine.lose_volatile();
+
         self.forget_channels(node);
         self.crashes.retain(|crashed| *crashed != node);
         self.crashes.push(node);
         watch.crashed(node);
+
+        // A crash ends a pause, so the messages that were waiting for this server have to go back in the
+        // queue.
         self.unpark();
         self.update_channels();
     }
@@ -211,13 +222,15 @@ impl<P: Protocol> Sim<P> {
         watch.wiped(node);
     }
 
+    /// Fires a timer early. Its ticket stays in the queue, and is dropped or reused when it comes up.
     pub(crate) fn fire<W: Watch<P>>(&mut self, node: NodeId, timer: TimerId, watch: &mut W) {
-        let slot = self.machines[node.slot()].timer_mut(timer);
-        slot.due_at = None;
-        slot.parked = false;
+        let state = self.machines[node.slot()].timer_mut(timer);
+        state.due_at = None;
+        state.parked = false;
         self.give(node, Input::Timer(timer), watch);
     }
 
+    /// Performs an action that cuts, restores or reconfigures links.
     fn rewire(&mut self, action: &Action) -> ActResult {
         match action {
             Action::Cut { from, to, both } => {
@@ -242,12 +255,15 @@ impl<P: Protocol> Sim<P> {
             }
             _ => {}
         }
+
+        // A cut also loses the messages that are already in flight.
         for (from, to) in self.network.cuts().collect::<Vec<_>>() {
             self.doom(from, to, Loss::Cut);
         }
         Ok(())
     }
 
+    /// Performs an action that holds or releases messages or timers.
     fn hold(&mut self, action: &Action) -> ActResult {
         match action {
             Action::HoldMessages(filter) => {
@@ -275,6 +291,7 @@ impl<P: Protocol> Sim<P> {
         Ok(())
     }
 
+    /// Performs an action on a single message in flight.
     fn move_message<W: Watch<P>>(&mut self, action: &Action, watch: &mut W) -> ActResult {
         match action {
             Action::Deliver(message) => {
@@ -284,6 +301,7 @@ impl<P: Protocol> Sim<P> {
                 self.recompute_last_due(from, to);
                 self.deliver(slot, watch);
                 if Self::FIFO {
+                    // Later messages on the channel may have been waiting behind this one.
                     self.unpark();
                 }
             }
@@ -299,6 +317,7 @@ impl<P: Protocol> Sim<P> {
             }
             Action::Delay(message, by) => {
                 let slot = self.find(message)?;
+                // The new order makes the message's old ticket stale.
                 let order = self.queue.order();
                 let now = self.now;
                 let flight = &mut self.flights[slot];
@@ -353,6 +372,7 @@ impl<P: Protocol> Sim<P> {
         let node = self.running(target)?;
         let machine = &self.machines[node.slot()];
         let name = P::spec().timers.get(usize::from(timer.0)).map_or("timer", |timer| timer.name);
+
         if machine.paused {
             return refuse(format!("{node} is paused"));
         }
@@ -367,11 +387,13 @@ impl<P: Protocol> Sim<P> {
         if !P::spec().no_transfer.is_empty() {
             return refuse(P::spec().no_transfer);
         }
+
         let from = self.leading(from)?;
         let to = self.node(to)?;
         if from == to {
             return refuse(format!("{from} leads already"));
         }
+
         let members = self.machines[from.slot()].core.as_deref().and_then(Protocol::members);
         if members.is_some_and(|members| !members.counted().has(to)) {
             return refuse(format!("{to} is not a member"));
@@ -384,9 +406,11 @@ impl<P: Protocol> Sim<P> {
         if !P::spec().no_members.is_empty() {
             return refuse(P::spec().no_members);
         }
+
         let at = self.leading(at)?;
         let members =
             self.machines[at.slot()].core.as_deref().and_then(Protocol::members).unwrap_or_default();
+
         match change {
             Change::Add(target) => {
                 let node = self.node(*target)?;
@@ -450,6 +474,7 @@ impl<P: Protocol> Sim<P> {
         if !P::spec().no_damage.is_empty() {
             return refuse(P::spec().no_damage);
         }
+
         let node = self.node(target)?;
         let disk = &self.machines[node.slot()].disk;
         if disk.damaged().contains(&index) {
@@ -465,9 +490,11 @@ impl<P: Protocol> Sim<P> {
         if !P::spec().no_snapshot.is_empty() {
             return refuse(P::spec().no_snapshot);
         }
+
         let node = self.running(target)?;
         let machine = &self.machines[node.slot()];
         let status = machine.core.as_deref().map(Protocol::status).unwrap_or_default();
+
         if machine.paused {
             refuse(format!("{node} is paused"))
         } else if status.applied <= status.snapshot {
@@ -485,6 +512,7 @@ impl<P: Protocol> Sim<P> {
         if flight.doomed == Some(Loss::Cut) || self.network.is_cut(flight.from, flight.to) {
             return refuse(format!("the link from {} to {} is cut", flight.from, flight.to));
         }
+
         if let Addr::Server(node) = flight.to {
             let machine = &self.machines[node.slot()];
             if !machine.is_up() {
@@ -494,6 +522,7 @@ impl<P: Protocol> Sim<P> {
                 return refuse(format!("{node} is paused"));
             }
         }
+
         if self.ahead_of(flight).next().is_some() {
             return refuse("this channel keeps its order: an earlier message is still under way");
         }
@@ -526,15 +555,19 @@ impl<P: Protocol> Sim<P> {
     fn find(&self, message: &MessageRef) -> Result<u32, Refusal> {
         let from = self.place(message.from)?;
         let to = self.place(message.to)?;
+
         let on_link = |flight: &Flight<P::Message>| {
             flight.from == from && flight.to == to && flight.body.kind() == message.kind
         };
+
+        // The oldest match can be found without sorting.
         if message.nth == 1
             && let Some((slot, _)) =
                 self.flights.iter().filter(|(_, flight)| on_link(flight)).min_by_key(|(_, flight)| flight.id)
         {
             return Ok(slot);
         }
+
         let flights = self.in_order(on_link);
         match usize::from(message.nth).checked_sub(1).and_then(|nth| flights.get(nth)) {
             Some((slot, _)) => Ok(*slot),
@@ -553,16 +586,18 @@ impl<P: Protocol> Sim<P> {
     /// Returns the id of the in-flight message that a reference identifies.
     pub fn referred(&self, message: &MessageRef) -> Option<u32> {
         let slot = self.find(message).ok()?;
-        self.flights.iter().find(|(place, _)| *place == slot).map(|(_, flight)| flight.id)
+        self.flights.iter().find(|(other, _)| *other == slot).map(|(_, flight)| flight.id)
     }
 
     /// Returns a reference that currently identifies the in-flight message with this id.
     pub fn reference(&self, id: u32) -> Option<MessageRef> {
         let (_, flight) = self.flights.iter().find(|(_, flight)| flight.id == id)?;
+
         let kind = flight.body.kind();
         let same = |other: &Flight<P::Message>| {
             other.from == flight.from && other.to == flight.to && other.body.kind() == kind && other.id <= id
         };
+
         let nth = u16::try_from(self.flights.iter().filter(|(_, other)| same(other)).count()).ok()?;
         Some(MessageRef { kind, from: numbered(flight.from), to: numbered(flight.to), nth })
     }

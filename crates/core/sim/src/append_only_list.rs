@@ -71,6 +71,7 @@ impl<T: Clone> AppendOnlyList<T> {
         if self.full.is_multiple_of(BLOCK) {
             self.blocks.push(Arc::default());
         }
+
         let chunk = std::mem::replace(&mut self.tail, Vec::with_capacity(CHUNK));
         if let Some(block) = self.blocks.last_mut() {
             Arc::make_mut(block).push(Arc::new(chunk));

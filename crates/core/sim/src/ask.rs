@@ -28,6 +28,7 @@ impl<P: Protocol> Sim<P> {
         let seq = u32::try_from(state.operations.len() + 1).unwrap_or(u32::MAX);
         let command = Command::new(client, seq, op);
         watch.invoked(&command);
+
         let pending = Operation {
             command,
             invoked_at: now,
@@ -37,6 +38,7 @@ impl<P: Protocol> Sim<P> {
             outcome: Outcome::Pending,
             tries: 0,
         };
+
         state.waiting.push_back((state.operations.len(), to));
         state.operations.push(pending);
         self.start_next(client, watch);
@@ -49,6 +51,7 @@ impl<P: Protocol> Sim<P> {
             return;
         }
         let Some((op, to)) = state.waiting.pop_front() else { return };
+
         let server = to.or(state.leader).unwrap_or(NodeId(1));
         state.abandoned = None;
         state.current = Some(Current::new(op, server));
@@ -60,6 +63,7 @@ impl<P: Protocol> Sim<P> {
         let state = &mut self.clients[client.slot()];
         let Some(abandoned) = state.abandoned.take() else { return };
         let Some(operation) = state.operations.get_mut(abandoned.op) else { return };
+
         operation.outcome = Outcome::Pending;
         operation.ended_at = None;
         operation.ended_in = None;
@@ -71,16 +75,19 @@ impl<P: Protocol> Sim<P> {
     fn send_request<W: Watch<P>>(&mut self, client: ClientId, node: NodeId, watch: &mut W) {
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current.as_mut() else { return };
+
         current.server = node;
         current.backing_off = false;
         let Some(operation) = state.operations.get_mut(current.op) else { return };
         operation.tries += 1;
+
         let op = current.op;
         let body = if state.session == 0 && self.has_sessions {
             Body::Register(client)
         } else {
             Body::Request(state.request_for(node, &state.operations[op].command, self.earlier))
         };
+
         self.start_client_timer(client, self.config.client_timeout);
         self.dispatch(Addr::Client(client), Addr::Server(node), body, watch);
     }
@@ -91,6 +98,7 @@ impl<P: Protocol> Sim<P> {
         self.clients[client.slot()].session == 0 && self.has_sessions
     }
 
+    /// Starts or restarts the client's timer.
     fn start_client_timer(&mut self, client: ClientId, length: Span) {
         let order = self.queue.order();
         if let Some(current) = self.clients[client.slot()].current.as_mut() {
@@ -109,15 +117,23 @@ impl<P: Protocol> Sim<P> {
         version: u64,
         watch: &mut W,
     ) {
-        let registers = self.is_registering(client);
+        let is_registering = self.is_registering(client);
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current.as_mut() else { return };
-        if seq != if registers { 0 } else { state.operations[current.op].command.seq() } {
+
+        // The reply to a session request has sequence number 0.
+        let expected_seq = if is_registering { 0 } else { state.operations[current.op].command.seq() };
+        if seq != expected_seq {
             return;
         }
+
         match answer {
             Answer::Registered(session) => {
-                (state.session, state.leader, current.doubt) = (session, Some(from), false);
+                state.session = session;
+                state.leader = Some(from);
+
+                // The command itself hasn't been sent yet, so its attempts start from scratch.
+                current.doubt = false;
                 if let Some(operation) = state.operations.get_mut(current.op) {
                     operation.tries = 0;
                 }
@@ -153,6 +169,7 @@ impl<P: Protocol> Sim<P> {
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current else { return };
         state.leader = None;
+
         if current.backing_off {
             self.try_again(client, None, watch);
         } else {
@@ -166,6 +183,7 @@ impl<P: Protocol> Sim<P> {
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current.as_mut() else { return };
         current.doubt = true;
+
         // A client that is still registering hasn't sent its command, so the command isn't in doubt.
         if state.auto_retry || is_registering {
             self.try_again(client, None, watch);
@@ -186,8 +204,9 @@ impl<P: Protocol> Sim<P> {
         let servers = self.config.servers;
         let state = &self.clients[client.slot()];
         let Some(current) = state.current else { return };
-        if state.operations[current.op].tries > current.earlier_tries + u32::from(self.config.client_retries)
-        {
+
+        let max_retries = current.earlier_tries + u32::from(self.config.client_retries);
+        if state.operations[current.op].tries > max_retries {
             let seq = state.operations[current.op].command.seq();
             // One copy of the request may have been rejected while another was accepted.
             let accepted = current.accepted > 0 && !self.earlier.trusts_refusals;
@@ -199,6 +218,7 @@ impl<P: Protocol> Sim<P> {
                 self.conclude(client, Outcome::Failed, watch)
             };
         }
+
         let next = node.unwrap_or(NodeId(current.server.0 % servers + 1));
         self.send_request(client, next, watch);
     }
@@ -228,14 +248,18 @@ impl<P: Protocol> Sim<P> {
 
     /// Whether a copy of the request is still in flight, and so could yet be accepted.
     fn is_in_flight(&self, client: ClientId, seq: u32) -> bool {
-        let asks = |body: &Body<P::Message>| matches!(body, Body::Request(command) if command.client() == client && command.seq() == seq);
-        self.flights.iter().any(|(_, flight)| asks(&flight.body))
+        self.flights.iter().any(|(_, flight)| match &flight.body {
+            Body::Request(command) => command.client() == client && command.seq() == seq,
+            _ => false,
+        })
     }
 
+    /// Ends the current operation with this outcome, and starts the next one.
     fn conclude<W: Watch<P>>(&mut self, client: ClientId, outcome: Outcome, watch: &mut W) {
         let now = self.now;
         let event = self.events - 1;
         let state = &mut self.clients[client.slot()];
+
         if let Some(current) = state.current.take()
             && let Some(operation) = state.operations.get_mut(current.op)
         {
@@ -244,6 +268,7 @@ impl<P: Protocol> Sim<P> {
             operation.ended_in = Some(event);
             watch.concluded(operation);
         }
+
         self.start_next(client, watch);
     }
 }

@@ -41,10 +41,12 @@ impl Channels {
         }
     }
 
+    /// Returns the index of an ordered pair of servers.
     fn row(&self, from: NodeId, to: NodeId) -> usize {
         from.slot() * self.servers + to.slot()
     }
 
+    /// Returns the index of an unordered pair of servers.
     fn pair(&self, a: NodeId, b: NodeId) -> usize {
         self.row(a.min(b), a.max(b))
     }
@@ -76,6 +78,7 @@ impl<P: Protocol> Sim<P> {
         if !Self::is_fifo(from, to) {
             return;
         }
+
         let flights = self.flights.iter().map(|(_, flight)| flight);
         let on_link = flights.filter(|flight| flight.from == from && flight.to == to);
         let found = on_link.map(|flight| flight.due_at).max().unwrap_or_default();
@@ -86,9 +89,7 @@ impl<P: Protocol> Sim<P> {
 
     /// Iterates over the in-flight messages that are ahead of `flight` on its FIFO channel.
     pub(crate) fn ahead_of(&self, flight: &Flight<P::Message>) -> impl Iterator<Item = &Flight<P::Message>> {
-        let from = flight.from;
-        let to = flight.to;
-        let id = flight.id;
+        let Flight { from, to, id, .. } = *flight;
         let flights = Self::is_fifo(from, to).then(|| self.flights.iter().map(|(_, other)| other));
         flights
             .into_iter()
@@ -110,6 +111,7 @@ impl<P: Protocol> Sim<P> {
         if !Self::FIFO {
             return;
         }
+
         let servers = u8::try_from(self.machines.len()).unwrap_or(u8::MAX);
         for a in (1..=servers).map(NodeId) {
             for b in (a.0 + 1..=servers).map(NodeId) {
@@ -131,10 +133,12 @@ impl<P: Protocol> Sim<P> {
         }
     }
 
+    /// Makes sure that a ticket is queued if either end of a channel has a change to notice.
     fn schedule_notice(&mut self, a: NodeId, b: NodeId) {
         if !self.has_change(a, b) {
             return;
         }
+
         let pair = self.channels.pair(a, b);
         let is_aside = |ticket: &Ticket| ticket.order == self.channels.tickets[pair];
         if let Some(index) = self.channels.aside.iter().position(is_aside) {
@@ -148,11 +152,11 @@ impl<P: Protocol> Sim<P> {
         }
     }
 
+    /// Whether both servers are up and their link works in both directions.
     fn can_connect(&self, a: NodeId, b: NodeId) -> bool {
-        let x = Addr::Server(a);
-        let y = Addr::Server(b);
-        let up = self.machines[a.slot()].is_up() && self.machines[b.slot()].is_up();
-        up && !self.network.is_cut(x, y) && !self.network.is_cut(y, x)
+        let are_up = self.machines[a.slot()].is_up() && self.machines[b.slot()].is_up();
+        let (a, b) = (Addr::Server(a), Addr::Server(b));
+        are_up && !self.network.is_cut(a, b) && !self.network.is_cut(b, a)
     }
 
     /// Whether `node` has yet to notice that its channel to `other` broke, and is able to.
@@ -192,6 +196,7 @@ impl<P: Protocol> Sim<P> {
         if !Self::FIFO || self.channels.aside.is_empty() {
             return;
         }
+
         let next = self.queue.peek().copied();
         let Channels { aside, tickets, .. } = &mut self.channels;
         aside.retain(|ticket| {
@@ -203,11 +208,13 @@ impl<P: Protocol> Sim<P> {
         });
     }
 
+    /// Tells the ends of a channel that it has opened or closed, as one event.
     pub(crate) fn notice_channel<W: Watch<P>>(&mut self, a: NodeId, b: NodeId, at: Time, watch: &mut W) {
         let pair = self.channels.pair(a, b);
         let opens = self.may_open(a, b);
         self.channels.tickets[pair] = 0;
         self.channels.open[pair] = opens;
+
         let event = self.begin(at, What::Channel(a, b, opens), Some(Addr::Server(a)), watch);
         for (node, other) in [(a, b), (b, a)] {
             let row = self.channels.row(node, other);
@@ -221,6 +228,8 @@ impl<P: Protocol> Sim<P> {
             let input = if opens { Input::ChannelOpened(other) } else { Input::ChannelClosed(other) };
             self.give(node, input, watch);
         }
+
+        // Once both ends have noticed a break, a new channel may be able to open.
         self.schedule_notice(a, b);
         watch.end(&event, self);
     }

@@ -96,6 +96,8 @@ pub struct Client {
     last_seen: u64,
     /// The server that completed the client's last operation.
     served_by: Option<NodeId>,
+    /// The operations that haven't started yet: each one's index in `operations`, and the server to ask
+    /// first.
     pub(crate) waiting: VecDeque<(usize, Option<NodeId>)>,
     pub(crate) current: Option<Current>,
     /// The operation that the client gave up on with an unknown outcome, until it starts another.

@@ -150,6 +150,7 @@ impl Config {
         let mut options = spec.options.iter().zip(&self.options).enumerate();
         let (index, (option, size)) = options
             .find(|(_, (option, size))| spec.is_quorum_option(option.key) && **size > self.servers.into())?;
+
         let servers = if self.servers == 1 { "1 server".into() } else { format!("{} servers", self.servers) };
         Some((index, format!("`{}` is {size}, but the cluster only has {servers}", option.key)))
     }

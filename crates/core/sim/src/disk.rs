@@ -21,12 +21,14 @@ impl<P: Protocol> Sim<P> {
     /// Completes a server's oldest write, sends the messages that were waiting for it and notifies the node.
     pub(crate) fn settle_write<W: Watch<P>>(&mut self, node: NodeId, watch: &mut W) {
         let Some(write) = self.machines[node.slot()].finish_write() else { return };
+
         watch.wrote(node, &self.machines[node.slot()].disk);
         self.send_waiting(node, watch);
         self.schedule_write(node);
         self.give(node, Input::Persisted(write), watch);
     }
 
+    /// Sends the messages and replies whose writes have now reached the disk.
     fn send_waiting<W: Watch<P>>(&mut self, node: NodeId, watch: &mut W) {
         let slot = node.slot();
         while let Some((after, _)) = self.machines[slot].waiting.front()
@@ -42,7 +44,9 @@ impl<P: Protocol> Sim<P> {
     pub(crate) fn set_disk<W: Watch<P>>(&mut self, node: NodeId, takes: Disk, watch: &mut W) {
         let machine = &mut self.machines[node.slot()];
         machine.takes = takes;
-        (machine.write_order, machine.parked_write) = (0, None);
+        machine.write_order = 0;
+        machine.parked_write = None;
+
         if takes == Disk::Sync && !machine.paused {
             self.sync(node, watch);
         } else {
@@ -67,6 +71,7 @@ impl<P: Protocol> Sim<P> {
             Disk::Sync => Span(0),
             Disk::Explicit | Disk::Torn => return,
         };
+
         let order = self.queue.order();
         self.machines[node.slot()].write_order = order;
         self.queue.push(self.now + drawn, order, Due::Write(node));

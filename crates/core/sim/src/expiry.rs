@@ -52,6 +52,7 @@ impl<P: Protocol> Sim<P> {
         } else {
             self.held_messages.push(filter);
         }
+
         self.expiries.extend(expiry.map(|expiry| (expiry, Timed::Hold(filter))));
     }
 
@@ -63,11 +64,13 @@ impl<P: Protocol> Sim<P> {
             .into_iter()
             .map(|(whole, part)| (part, self.expiry_of(if inherits { whole } else { part })))
             .collect();
+
         self.held_messages.clear();
         self.expiries.retain(|(_, timed)| matches!(timed, Timed::Pause(_)));
         for (filter, expiry) in remaining {
             self.hold_messages(filter, expiry);
         }
+
         self.unpark();
     }
 
@@ -94,6 +97,7 @@ impl<P: Protocol> Sim<P> {
         let due = self.expiries.extract_if(.., |(expiry, _)| expiry.order == order);
         let ended: Vec<Timed> = due.map(|(_, timed)| timed).collect();
         let paused = if let [Timed::Pause(node)] = ended[..] { Some(node) } else { None };
+
         let event = self.begin(at, What::Ended(paused), paused.map(Addr::Server), watch);
         if let Some(node) = paused {
             self.resume(node);
@@ -101,6 +105,7 @@ impl<P: Protocol> Sim<P> {
             self.held_messages.retain(|held| !ended.contains(&Timed::Hold(*held)));
             self.unpark();
         }
+
         watch.end(&event, self);
     }
 }

@@ -105,6 +105,7 @@ impl<M> Flight<M> {
 #[derive(Clone, Debug)]
 pub(crate) struct Flights<M> {
     slots: Vec<Flight<M>>,
+    /// The indices of the vacant slots.
     free: Vec<u32>,
     sent: u32,
 }

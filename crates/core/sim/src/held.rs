@@ -48,8 +48,10 @@ impl<P: Protocol> Sim<P> {
                 if timer.ticket != Some((ticket.at, ticket.order)) {
                     return;
                 }
+
                 timer.ticket = None;
                 let Some(due_at) = timer.due_at else { return };
+
                 if (due_at, timer.order) == (ticket.at, ticket.order) {
                     timer.parked = true;
                 } else {
@@ -75,14 +77,16 @@ impl<P: Protocol> Sim<P> {
             flight.parked = false;
             self.queue.push(flight.due_at, flight.order, Due::Flight(slot));
         }
+
         for machine in &mut self.machines {
-            for (id, timer) in (0u8..).map(TimerId).zip(&mut machine.timers).filter(|(_, timer)| timer.parked)
-            {
+            let timers = (0u8..).map(TimerId).zip(&mut machine.timers);
+            for (id, timer) in timers.filter(|(_, timer)| timer.parked) {
                 timer.parked = false;
                 let Some(due_at) = timer.due_at else { continue };
                 timer.ticket = Some((due_at, timer.order));
                 self.queue.push(due_at, timer.order, Due::Timer(machine.id, id));
             }
+
             if let Some(at) = machine.parked_write.take() {
                 self.queue.push(at, machine.write_order, Due::Write(machine.id));
             }
@@ -96,11 +100,13 @@ impl<P: Protocol> Sim<P> {
         if flight.doomed.is_some() {
             return false;
         }
+
         if let Addr::Server(node) = flight.to
             && self.machines[node.slot()].paused
         {
             return true;
         }
+
         !self.held_messages.is_empty() && self.waits_for_release(flight)
     }
 
@@ -121,6 +127,7 @@ impl<P: Protocol> Sim<P> {
                 *first = flight.id.min(*first);
             }
         }
+
         Waiting { sim: self, held }
     }
 
@@ -135,21 +142,24 @@ impl<P: Protocol> Sim<P> {
         if *released == Filter::default() {
             return Vec::new();
         }
+
         let is_part = self.held_messages.iter().any(|held| held.covers(released));
-        let mut left = Vec::new();
+        let mut remaining = Vec::new();
         for held in &self.held_messages {
             // If the release belongs to one hold, other holds that merely overlap it are unaffected.
-            let is_meant = held == released
-                || !self.earlier.releases_whole_holds
-                    && if is_part { held.covers(released) } else { held.meets(released) };
-            let rest = if is_meant { self.rest(*held, released) } else { vec![*held] };
-            left.extend(rest.into_iter().map(|part| (*held, part)));
+            let is_affected = if is_part { held.covers(released) } else { held.meets(released) };
+            let is_released = held == released || (is_affected && !self.earlier.releases_whole_holds);
+            let rest = if is_released { self.subtract(*held, released) } else { vec![*held] };
+            remaining.extend(rest.into_iter().map(|part| (*held, part)));
         }
-        left
+
+        remaining
     }
 
     /// Subtracts `released` from `held` and returns the difference as a list of filters.
-    fn rest(&self, held: Filter, released: &Filter) -> Vec<Filter> {
+    fn subtract(&self, held: Filter, released: &Filter) -> Vec<Filter> {
+        // A filter can't say "all except", so each wildcard is expanded into the values that aren't released.
+        // `both` narrows to the intersection along the way, which keeps the parts from overlapping.
         let mut rest = Vec::new();
         let mut both = held;
         if held.kind.is_none() && released.kind.is_some() {
@@ -158,14 +168,18 @@ impl<P: Protocol> Sim<P> {
             rest.extend(kinds.filter(|kind| *kind != released.kind).map(|kind| Filter { kind, ..both }));
             both.kind = released.kind;
         }
+
         let places = || self.network.endpoints().iter().map(|place| Some(numbered(*place)));
         if held.from.is_none() && released.from.is_some() {
             rest.extend(places().filter(|from| *from != released.from).map(|from| Filter { from, ..both }));
             both.from = released.from;
         }
+
         if held.to.is_none() && released.to.is_some() {
             rest.extend(places().filter(|to| *to != released.to).map(|to| Filter { to, ..both }));
         }
+
+        // No endpoint has a link to itself.
         rest.retain(|rest| rest.from.is_none() || rest.from != rest.to);
         rest
     }
@@ -173,13 +187,17 @@ impl<P: Protocol> Sim<P> {
     /// Returns the timer holds that remain after releasing one server's timers, or all of them for `None`.
     pub(crate) fn timers_without(&self, released: Option<NodeId>) -> Vec<Option<NodeId>> {
         let Some(released) = released else { return Vec::new() };
-        let mut left = self.held_timers.clone();
-        left.retain(|held| *held != Some(released));
-        if !self.earlier.releases_whole_holds && left.contains(&None) {
-            left = self.machines.iter().map(|machine| Some(machine.id)).collect();
-            left.retain(|held| *held != Some(released));
+
+        let mut remaining = self.held_timers.clone();
+        remaining.retain(|held| *held != Some(released));
+
+        // A hold on all servers becomes a hold on each of the others.
+        if !self.earlier.releases_whole_holds && remaining.contains(&None) {
+            remaining = self.machines.iter().map(|machine| Some(machine.id)).collect();
+            remaining.retain(|held| *held != Some(released));
         }
-        left
+
+        remaining
     }
 
     /// Whether a server's timers are held.
@@ -204,6 +222,7 @@ impl<P: Protocol> Waiting<'_, P> {
         if self.held.is_empty() || flight.doomed.is_some() || !Sim::<P>::is_fifo(flight.from, flight.to) {
             return sim.is_held(flight);
         }
+
         let is_paused = matches!(flight.to, Addr::Server(node) if sim.machines[node.slot()].paused);
         is_paused || self.held[sim.network.at(flight.from, flight.to)] <= flight.id
     }

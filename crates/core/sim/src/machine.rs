@@ -59,6 +59,7 @@ pub struct Machine<P: Protocol> {
     pub(crate) issued: WriteId,
     /// The last write that reached the disk.
     pub(crate) durable: WriteId,
+    /// The writes that haven't reached the disk yet, oldest first.
     pub(crate) writes: VecDeque<(WriteId, <P::Durable as Durable>::Delta)>,
     /// A write torn by a crash, kept until the node next boots.
     pub(crate) torn: Option<<P::Durable as Durable>::Delta>,
@@ -66,6 +67,7 @@ pub struct Machine<P: Protocol> {
     pub(crate) write_order: u64,
     /// When that write was due, if it is parked because the server is paused.
     pub(crate) parked_write: Option<Time>,
+    /// The outgoing messages and replies, each with the write that it is waiting for.
     pub(crate) waiting: VecDeque<(WriteId, Outgoing<P::Message>)>,
 }
 
@@ -128,6 +130,7 @@ impl<P: Protocol> Machine<P> {
         if let Some(core) = &self.core {
             core.leave(&mut self.disk);
         }
+
         self.core = None;
         self.paused = false;
         self.timers.fill(Timer::default());
@@ -151,9 +154,9 @@ impl<P: Protocol> Machine<P> {
 
     /// Returns this machine's clock reading at the true time `now`.
     pub fn clock_at(&self, now: Time) -> Time {
-        let (set_at, showed) = self.clock_set;
+        let (set_at, reading) = self.clock_set;
         let passed = u128::from((now - set_at).0) * u128::from(self.rate) / 1_000_000;
-        showed + Span(u64::try_from(passed).unwrap_or(u64::MAX))
+        reading + Span(u64::try_from(passed).unwrap_or(u64::MAX))
     }
 
     /// Returns how many microseconds the clock is ahead of true time. Negative if it is behind.

@@ -86,14 +86,16 @@ impl Network {
     /// groups, while an unlisted client can reach every server.
     pub(crate) fn partition(&mut self, groups: &[Vec<Addr>]) {
         let group_of = |endpoint: Addr| groups.iter().position(|group| group.contains(&endpoint));
+        let is_client = |endpoint: Addr| matches!(endpoint, Addr::Client(_));
+        let is_unlisted_client = |endpoint: Addr| is_client(endpoint) && group_of(endpoint).is_none();
+
         let endpoints = self.endpoints.clone();
-        for from in &endpoints {
-            for to in &endpoints {
-                let clients = matches!((from, to), (Addr::Client(_), Addr::Client(_)));
-                let free =
-                    |endpoint: &Addr| matches!(endpoint, Addr::Client(_)) && group_of(*endpoint).is_none();
-                let apart = group_of(*from) != group_of(*to) && !free(from) && !free(to);
-                self.set_cut(*from, *to, apart && !clients);
+        for &from in &endpoints {
+            for &to in &endpoints {
+                let are_clients = is_client(from) && is_client(to);
+                let are_apart =
+                    group_of(from) != group_of(to) && !is_unlisted_client(from) && !is_unlisted_client(to);
+                self.set_cut(from, to, are_apart && !are_clients);
             }
         }
     }

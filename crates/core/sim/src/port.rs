@@ -54,6 +54,7 @@ impl<'a, P: Protocol, W: Watch<P>> Port<'a, P, W> {
                 }
             }
         }
+
         self.sim.outputs.clear();
     }
 }
@@ -77,6 +78,7 @@ impl<P: Protocol, W: Watch<P>> Outlet<P::Message, DeltaOf<P>> for Port<'_, P, W>
             self.written = Some(write);
         } else {
             machine.writes.push_back((write, delta));
+            // Writes complete one at a time. Any later one is scheduled when the write before it completes.
             if machine.writes.len() == 1 {
                 self.sim.schedule_write(self.node);
             }
@@ -99,8 +101,10 @@ impl<P: Protocol, W: Watch<P>> Outlet<P::Message, DeltaOf<P>> for Port<'_, P, W>
             // Clients believe the first reply, so no protocol could protect them from a liar's.
             return;
         }
+
         self.sim.note_answer(client, seq, &answer);
         let outgoing = Outgoing::Answer { client, seq, answer, version };
+
         let machine = &mut self.sim.machines[self.node.slot()];
         if after <= machine.durable {
             self.sim.send_out(self.node, outgoing, self.watch);

@@ -11,11 +11,13 @@ use protocol::{Durable, Fact, NodeId, Protocol, Term, preset_logs};
 pub(crate) fn machines<P: Protocol>(config: &Config) -> Vec<Machine<P>> {
     let mut machines: Vec<Machine<P>> =
         (1..=config.servers).map(|n| Machine::new(NodeId(n), P::Durable::default(), config)).collect();
+
     for (preset, log) in config.presets.iter().zip(preset_logs(&config.presets)) {
         if let Some(machine) = machines.get_mut(preset.node.slot()) {
             machine.disk = P::Durable::preset(preset, log);
         }
     }
+
     machines
 }
 
@@ -27,6 +29,8 @@ impl<P: Protocol> Sim<P> {
         for (preset, log) in self.config.presets.iter().zip(preset_logs(&self.config.presets)) {
             let node = preset.node;
             let term = Term::new(preset.term);
+
+            // Logs share commands, and each command must only be reported once.
             let commands = log.iter().filter_map(|(_, entry)| entry.content.command());
             for command in commands {
                 if command.seq() > newest {
@@ -34,15 +38,18 @@ impl<P: Protocol> Sim<P> {
                     watch.invoked(command);
                 }
             }
+
             watch.fact(node, Fact::TermAdopted { term });
             if let Some(candidate) = preset.vote {
                 watch.fact(node, Fact::Supported { term, node: candidate });
             }
+
             for (index, entry) in log.iter() {
                 let hash = log.hash_at(index).unwrap_or_default();
                 let content = entry.content.hash();
                 watch.fact(node, Fact::Appended { index, term: entry.term, hash, content });
             }
+
             if let Some(machine) = self.machines.get(node.slot()) {
                 watch.wrote(node, &machine.disk);
             }

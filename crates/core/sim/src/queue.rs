@@ -66,6 +66,7 @@ pub(crate) struct Queue {
     /// if `later` is too.
     next: Vec<Ticket>,
     later: BinaryHeap<Reverse<Ticket>>,
+    /// The last number that [`Queue::order`] returned.
     orders: u64,
 }
 
@@ -84,6 +85,7 @@ impl Queue {
         self.insert(ticket);
     }
 
+    /// The slow path of [`Queue::push`], for when the tickets don't all fit in `next`.
     #[cold]
     #[inline(never)]
     fn push_among_many(&mut self, at: Time, order: u64, due: Due) {
@@ -91,6 +93,7 @@ impl Queue {
         if self.next.len() == MAX_SORTED {
             self.later.push(Reverse(self.next.remove(0)));
         }
+
         if self.later.peek().is_some_and(|Reverse(first)| *first < ticket) {
             self.later.push(Reverse(ticket));
         } else {
@@ -102,6 +105,7 @@ impl Queue {
     #[inline(always)]
     fn insert(&mut self, ticket: Ticket) {
         self.next.push(ticket);
+
         let mut rest = self.next.iter_mut().rev();
         let Some(mut gap) = rest.next() else { return };
         for sooner in rest.take_while(|other| **other < ticket) {
@@ -134,6 +138,7 @@ impl Queue {
         first
     }
 
+    /// Moves the earliest tickets from the heap into `next`, which is empty.
     #[cold]
     fn refill(&mut self) {
         let first = std::iter::from_fn(|| self.later.pop()).take(MAX_SORTED / 2);

@@ -49,8 +49,8 @@ fn mix(word: u64) -> u64 {
 }
 
 /// Returns an endpoint's number in stream names. Servers start at 1 and clients at 129.
-fn number(place: Addr) -> u64 {
-    match place {
+fn number(endpoint: Addr) -> u64 {
+    match endpoint {
         Addr::Server(node) => u64::from(node.0),
         Addr::Client(client) => 128 + u64::from(client.0),
     }
@@ -60,8 +60,9 @@ impl Random {
     /// Creates the streams for a cluster.
     pub(crate) fn new(seed: u64, endpoints: &[Addr]) -> Random {
         let pairs = endpoints.iter().flat_map(|from| endpoints.iter().map(move |to| (from, to)));
-        let own =
-            |purpose| endpoints.iter().map(move |place| stream(seed, purpose, number(*place), 0)).collect();
+        let own = |purpose| {
+            endpoints.iter().map(move |endpoint| stream(seed, purpose, number(*endpoint), 0)).collect()
+        };
         Random {
             links: pairs.map(|(from, to)| stream(seed, LINK, number(*from), number(*to))).collect(),
             timers: own(TIMER),
@@ -70,21 +71,23 @@ impl Random {
         }
     }
 
-    /// Draws a message's latency and jitter, and whether it is lost, duplicated or reordered. `place` is the
+    /// Draws a message's latency and jitter, and whether it is lost, duplicated or reordered. `index` is the
     /// link's index in the network.
     #[inline(always)]
-    pub(crate) fn send(&mut self, place: usize, link: &Link) -> Sent {
-        let rng = &mut self.links[place];
+    pub(crate) fn send(&mut self, index: usize, link: &Link) -> Sent {
+        let rng = &mut self.links[index];
         let latency = span(rng.next_u32(), link.least, link.most).0;
         if link.is_plain() {
             rng.advance(5); // skip the draws that can't matter on this link
             return Sent { latency: Span(latency), is_lost: false, copy: None };
         }
+
         let jitter = span(rng.next_u32(), Span(0), link.jitter).0;
         let is_lost = happens(rng.next_u32(), link.loss);
         let is_duplicated = happens(rng.next_u32(), link.duplicate);
         let is_held_back = happens(rng.next_u32(), link.reorder);
         let copy = rng.next_u32();
+
         Sent {
             latency: Span(latency + jitter + if is_held_back { link.most.0 + link.jitter.0 } else { 0 }),
             is_lost,

@@ -60,13 +60,14 @@ impl<P: Protocol> Sim<P> {
         }
     }
 
-    pub(crate) fn check_endpoint(&self, place: Addr) -> Result<(), Refusal> {
-        if self.network.endpoints().contains(&place) {
+    pub(crate) fn check_endpoint(&self, endpoint: Addr) -> Result<(), Refusal> {
+        if self.network.endpoints().contains(&endpoint) {
             return Ok(());
         }
+
         let servers = self.machines.len();
         let clients = self.clients.len();
-        Err(Refusal(match place {
+        Err(Refusal(match endpoint {
             Addr::Server(node) => format!("there is no {node}: the servers are n1 to n{servers}"),
             Addr::Client(client) if clients == 0 => format!("there is no {client}: this run has no clients"),
             Addr::Client(client) => format!("there is no {client}: the clients are c1 to c{clients}"),
@@ -77,6 +78,7 @@ impl<P: Protocol> Sim<P> {
     pub(crate) fn ends(&self, a: Place, b: Place) -> Result<(Addr, Addr), Refusal> {
         let a = self.place(a)?;
         let b = self.place(b)?;
+
         if a == b {
             return Err(Refusal(format!("{a} has no link to itself")));
         }
@@ -86,6 +88,7 @@ impl<P: Protocol> Sim<P> {
         Ok((a, b))
     }
 
+    /// Resolves the groups of a partition, and checks that no endpoint is listed twice.
     pub(crate) fn groups(&self, groups: &[Vec<Place>]) -> Result<Vec<Vec<Addr>>, Refusal> {
         let mut placed = Vec::new();
         let mut resolved = Vec::new();
@@ -99,13 +102,14 @@ impl<P: Protocol> Sim<P> {
             }
             resolved.push(members);
         }
+
         Ok(resolved)
     }
 
     /// Returns the filter with its endpoints resolved to ids.
     pub(crate) fn resolve_filter(&self, filter: &Filter) -> Result<Filter, Refusal> {
-        let fix = |place: Option<Place>| place.map(|place| self.place(place).map(numbered)).transpose();
-        Ok(Filter { kind: filter.kind, from: fix(filter.from)?, to: fix(filter.to)? })
+        let resolve = |place: Option<Place>| place.map(|place| self.place(place).map(numbered)).transpose();
+        Ok(Filter { kind: filter.kind, from: resolve(filter.from)?, to: resolve(filter.to)? })
     }
 
     /// Returns the endpoint at which an action takes place, if there is a single one.
@@ -130,12 +134,14 @@ impl<P: Protocol> Sim<P> {
             Action::Deliver(message) => return self.place(message.to).ok(),
             _ => return None,
         };
+
         self.node(target).ok().map(Addr::Server)
     }
 }
 
-pub(crate) fn numbered(place: Addr) -> Place {
-    match place {
+/// Converts an address to a [`Place`] that refers to it by id rather than by role.
+pub(crate) fn numbered(endpoint: Addr) -> Place {
+    match endpoint {
         Addr::Server(node) => Place::Server(Target::Node(node)),
         Addr::Client(client) => Place::Client(client),
     }

@@ -30,9 +30,11 @@ pub struct Sim<P: Protocol> {
     /// Whether clients register a session before their first command.
     pub(crate) has_sessions: bool,
     pub(crate) now: Time,
+    /// The number of events so far, which is the run's position.
     pub(crate) events: u32,
     /// The number of events that have happened at exactly `now`.
     pub(crate) events_now: u32,
+    /// The number of actions so far, including refused ones.
     pub(crate) actions: u32,
     pub(crate) queue: Queue,
     pub(crate) machines: Vec<Machine<P>>,
@@ -42,11 +44,14 @@ pub struct Sim<P: Protocol> {
     pub(crate) random: Random,
     /// The active message holds. Their endpoints were resolved when each hold began.
     pub(crate) held_messages: Vec<Filter>,
+    /// The servers whose timers are held. `None` is a hold on all servers.
     pub(crate) held_timers: Vec<Option<NodeId>>,
     /// The pauses and holds that will end on their own.
     pub(crate) expiries: Vec<(Expiry, Timed)>,
+    /// The servers that are down, in the order in which they crashed.
     pub(crate) crashes: Vec<NodeId>,
     pub(crate) channels: Channels,
+    /// A reusable buffer for the outputs of the current step.
     pub(crate) outputs: Vec<OutputOf<P>>,
 }
 
@@ -57,10 +62,12 @@ impl<P: Protocol> Sim<P> {
             // A program has no way to wait for a write, so a slow disk would break even a correct one.
             config.disk = crate::Disk::Sync;
         }
+
         let servers = (1..=config.servers).map(|n| Addr::Server(NodeId(n)));
-        let places: Vec<Addr> =
-            servers.chain((1..=config.clients).map(|n| Addr::Client(ClientId(n)))).collect();
+        let clients = (1..=config.clients).map(|n| Addr::Client(ClientId(n)));
+        let endpoints: Vec<Addr> = servers.chain(clients).collect();
         let setup = config.setup();
+
         Sim {
             has_own_clocks: P::has_own_clocks(&setup),
             has_sessions: P::has_sessions(&setup),
@@ -74,8 +81,8 @@ impl<P: Protocol> Sim<P> {
             machines: crate::preset::machines(&config),
             clients: (1..=config.clients).map(|n| Client::new(ClientId(n), config.auto_retry)).collect(),
             flights: Flights::default(),
-            random: Random::new(config.seed, &places),
-            network: Network::new(&config, places),
+            random: Random::new(config.seed, &endpoints),
+            network: Network::new(&config, endpoints),
             held_messages: Vec::new(),
             held_timers: Vec::new(),
             expiries: Vec::new(),
@@ -202,6 +209,7 @@ impl<P: Protocol> Sim<P> {
         let unsynced = part(self.waits_for_disks(), size_of::<(WriteId, Outgoing<P::Message>)>());
         // Each client has an unshared chunk of operations.
         let clients = part(self.clients.len(), size_of::<Client>() + 32 * size_of::<crate::Operation>());
+
         flights + machines + unsynced + clients + part(self.queue.len(), size_of::<Ticket>())
     }
 
@@ -225,6 +233,7 @@ impl<P: Protocol> Sim<P> {
                 *self.queue.peek()?
             }
         };
+
         // A released message may be overdue, and time must not go backwards.
         Some(Ticket { at: ticket.at.max(self.now), ..ticket })
     }
@@ -247,9 +256,11 @@ impl<P: Protocol> Sim<P> {
         let tickets =
             self.queue.iter().filter(|ticket| !matches!(ticket.due, Due::Timer(..) | Due::Flight(_)));
         let due = tickets.filter(|ticket| self.is_ready(*ticket)).map(|ticket| ticket.at);
+
         let arrivals = self.each_flight().filter(|flight| !waiting.has(flight)).map(|flight| flight.due_at);
         let awake = self.machines.iter().filter(|machine| !machine.paused && !self.timers_held(machine.id));
         let timers = awake.flat_map(|machine| machine.timers.iter().filter_map(|timer| timer.due_at));
+
         due.chain(arrivals).chain(timers).min().map(|at| at.max(self.now))
     }
 
@@ -275,21 +286,26 @@ impl<P: Protocol> Sim<P> {
             self.boot_all(watch);
             return true;
         }
+
         let Some(ticket) = self.next_ticket().filter(|ticket| ticket.at <= end) else { return false };
         self.queue.pop();
         self.forget_notices();
+
         self.run_event(ticket, watch);
         true
     }
 
+    /// Boots every server, which is the first event of a run.
     #[cold]
     fn boot_all<W: Watch<P>>(&mut self, watch: &mut W) {
         let event = self.begin(Time(0), What::Boot, None, watch);
+
         self.report_presets(watch);
         for slot in 0..self.machines.len() {
             self.boot(self.machines[slot].id, watch);
         }
         self.update_channels();
+
         watch.end(&event, self);
     }
 
@@ -302,17 +318,21 @@ impl<P: Protocol> Sim<P> {
         watch: &mut W,
     ) -> Event {
         debug_assert!(at >= self.now, "time never runs backwards");
+
         if at != self.now {
             self.events_now = 0;
             self.now = at;
         }
+
         let event = Event { position: self.events, at, what, place };
         self.events += 1;
         self.events_now += 1;
+
         watch.begin(&event);
         event
     }
 
+    /// Runs the event that a ticket stands for.
     fn run_event<W: Watch<P>>(&mut self, ticket: Ticket, watch: &mut W) {
         debug_assert!(self.events > 0, "the servers boot before anything else happens");
         match ticket.due {
@@ -337,6 +357,7 @@ impl<P: Protocol> Sim<P> {
             self.lose(slot, loss, watch);
             return watch.end(&event, self);
         }
+
         let event = self.begin(at, What::Delivered(id), Some(to), watch);
         self.end_flight(slot, Fate::Delivered, watch);
         self.deliver(slot, watch);
@@ -410,10 +431,11 @@ impl<P: Protocol> Sim<P> {
         at: Time,
         watch: &mut W,
     ) {
-        let slot = self.machines[node.slot()].timer_mut(timer);
-        slot.due_at = None;
-        slot.ticket = None;
-        slot.parked = false;
+        let state = self.machines[node.slot()].timer_mut(timer);
+        state.due_at = None;
+        state.ticket = None;
+        state.parked = false;
+
         let event = self.begin(at, What::Timer(node, timer), Some(Addr::Server(node)), watch);
         self.give(node, Input::Timer(timer), watch);
         watch.end(&event, self);
@@ -435,14 +457,17 @@ impl<P: Protocol> Sim<P> {
     fn give_inline<W: Watch<P>>(&mut self, node: NodeId, input: Input<P::Message>, watch: &mut W) {
         let now = self.local_time(node);
         let machine = &mut self.machines[node.slot()];
+
         // Take the node out of its machine so that its outputs can borrow the simulator mutably.
         let Some(mut core) = machine.core.take() else { return };
         let mut issued = machine.issued;
+
         let mut port = Port::new(self, node, watch);
         port.step(&mut core, now, input, &mut issued);
         while let Some(write) = port.written.take() {
             port.step(&mut core, now, Input::Persisted(write), &mut issued);
         }
+
         let machine = &mut self.machines[node.slot()];
         debug_assert!(machine.core.is_none(), "a server can't restart in the middle of its own step");
         machine.issued = issued;
@@ -452,9 +477,11 @@ impl<P: Protocol> Sim<P> {
     /// Boots a server from its disk.
     pub(crate) fn boot<W: Watch<P>>(&mut self, node: NodeId, watch: &mut W) {
         watch.booted(node);
+
         let name = self.name_of(node);
         let now = self.local_time(node);
         let machine = &mut self.machines[node.slot()];
+
         let mut fx = Effects::new(node, self.setup.off, &mut self.outputs, &mut machine.issued, watch);
         let kept_torn_write =
             machine.torn.take().is_some_and(|torn| P::recover(&mut machine.disk, torn, &mut fx));
@@ -462,6 +489,7 @@ impl<P: Protocol> Sim<P> {
         if kept_torn_write {
             watch.wrote(node, &machine.disk);
         }
+
         let mut port = Port::new(self, node, watch);
         port.perform_buffered();
         if let Some(write) = port.written {
@@ -469,6 +497,7 @@ impl<P: Protocol> Sim<P> {
         }
     }
 
+    /// Sends a message or reply that no longer has to wait for the disk.
     pub(crate) fn send_out<W: Watch<P>>(
         &mut self,
         node: NodeId,
@@ -481,10 +510,12 @@ impl<P: Protocol> Sim<P> {
                 let body = Body::Reply { seq, answer, version };
                 self.dispatch(Addr::Server(node), Addr::Client(client), body, watch);
             }
+            // The client isn't simulated. For example, it only owns the commands in a preset.
             Outgoing::Answer { .. } => {}
         }
     }
 
+    /// Starts or restarts a timer. `length` is measured on the server's own clock.
     #[inline(always)]
     pub(crate) fn start_timer(&mut self, node: NodeId, id: TimerId, length: Span) {
         let order = self.queue.order();
@@ -498,6 +529,9 @@ impl<P: Protocol> Sim<P> {
             ticket: timer.ticket,
             parked: false,
         };
+
+        // Timers are restarted far more often than they fire, so an earlier ticket is left in the queue. It
+        // is moved to the new time when it comes up.
         if timer.ticket.is_none_or(|(at, _)| at > due_at) {
             timer.ticket = Some((due_at, order));
             self.queue.push(due_at, order, Due::Timer(node, id));
@@ -507,34 +541,37 @@ impl<P: Protocol> Sim<P> {
     /// Changes the rate of a server's clock and rescales the time remaining on its timers.
     pub(crate) fn set_rate(&mut self, node: NodeId, rate: u32) {
         let machine = &mut self.machines[node.slot()];
-        let shows = machine.clock_at(self.now);
-        let before = std::mem::replace(&mut machine.rate, rate);
-        self.clock_changes(node, shows, |left| {
-            let left = u128::from(left.0) * u128::from(before) / u128::from(rate);
-            Span(u64::try_from(left).unwrap_or(u64::MAX))
+        let reading = machine.clock_at(self.now);
+        let old_rate = std::mem::replace(&mut machine.rate, rate);
+
+        self.adjust_clock(node, reading, |remaining| {
+            let rescaled = u128::from(remaining.0) * u128::from(old_rate) / u128::from(rate);
+            Span(u64::try_from(rescaled).unwrap_or(u64::MAX))
         });
     }
 
     /// Steps a server's clock forwards or backwards by a duration on that clock.
     pub(crate) fn set_clock(&mut self, node: NodeId, by: Span, back: bool) {
         let machine = &self.machines[node.slot()];
-        let showed = machine.clock_at(self.now);
-        let taken = machine.true_length(by);
-        let shows = if back { Time(showed.0.saturating_sub(by.0)) } else { showed + by };
-        self.clock_changes(node, shows, |left| {
-            Span(if back { left.0.saturating_add(taken.0) } else { left.0.saturating_sub(taken.0) })
+        let old_reading = machine.clock_at(self.now);
+        let reading = if back { Time(old_reading.0.saturating_sub(by.0)) } else { old_reading + by };
+        let Span(shift) = machine.true_length(by);
+
+        self.adjust_clock(node, reading, |Span(remaining)| {
+            Span(if back { remaining.saturating_add(shift) } else { remaining.saturating_sub(shift) })
         });
     }
 
-    /// Sets a server's clock to `shows` and reschedules its timers. `left` maps the old remaining time to the
-    /// new.
-    fn clock_changes(&mut self, node: NodeId, shows: Time, left: impl Fn(Span) -> Span) {
+    /// Sets a server's clock to `reading` and reschedules its timers. `adjust` maps the old remaining time to
+    /// the new.
+    fn adjust_clock(&mut self, node: NodeId, reading: Time, adjust: impl Fn(Span) -> Span) {
         let now = self.now;
         let machine = &mut self.machines[node.slot()];
-        machine.clock_set = (now, shows);
+        machine.clock_set = (now, reading);
+
         for (id, timer) in (0u8..).map(TimerId).zip(&mut machine.timers) {
             let Some(due_at) = timer.due_at.filter(|due_at| *due_at > now) else { continue };
-            let due_at = now + left(due_at - now);
+            let due_at = now + adjust(due_at - now);
             timer.due_at = Some(due_at);
             timer.order = self.queue.order();
             timer.parked = false;

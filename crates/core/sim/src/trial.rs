@@ -8,10 +8,12 @@ use crate::{Addr, Sim};
 use protocol::{ClientId, NodeId, Op, Protocol, Span, TimerId};
 
 impl<P: Protocol> Sim<P> {
+    /// Performs `work` as an action's event, without checking that it is possible.
     fn trial(&mut self, endpoint: Addr, work: impl FnOnce(&mut Sim<P>)) {
         if self.events == 0 {
             self.step(&mut ());
         }
+
         self.actions += 1;
         self.begin(self.now, What::Action(self.actions - 1), Some(endpoint), &mut ());
         work(self);

@@ -65,6 +65,7 @@ impl<P: Protocol> Sim<P> {
         if !self.is_liar(to) {
             return self.dispatch(Addr::Server(from), Addr::Server(to), Body::Protocol(message), watch);
         }
+
         // The copies never talk to each other, so a message from a copy to itself only goes there.
         let copies = if self.is_liar(from) { NodeSet::of([from]) } else { self.config.liars() };
         for copy in copies.iter() {

@@ -27,11 +27,13 @@ impl<P: Protocol> Sim<P> {
         let at = self.network.at(from, to);
         let path = self.network.path(at);
         let sent = self.random.send(at, &path.link);
+
         // A FIFO channel never duplicates messages, and only loses them when it breaks.
         let fifo = Self::is_fifo(from, to);
         let is_lost = !fifo && sent.is_lost;
         let slot = self.launch(from, to, sent.latency, path.is_cut, is_lost);
         self.load(slot, body, covered, watch);
+
         if let Some(latency) = sent.copy.filter(|_| !fifo && !is_lost) {
             self.launch_copy(slot, latency, covered, watch);
         }
@@ -73,20 +75,25 @@ impl<P: Protocol> Sim<P> {
         } else {
             None
         };
+
         let flight_time = match doomed {
             Some(Loss::Cut | Loss::Closed) => Span(latency.0 * CUT_AT / 100),
             Some(_) => Span(latency.0 * LOST_AT / 100),
             None => latency,
         };
+
         let mut due_at = self.now + flight_time;
+        // On a FIFO channel, a message can't overtake the one before it.
         if let Some(last) = self.last_due(from, to) {
             due_at = due_at.max(*last);
             *last = due_at;
         }
+
         let order = self.queue.order();
         let (slot, flight) = self.flights.reserve();
         (flight.from, flight.to, flight.sent_at, flight.due_at) = (from, to, self.now, due_at);
         (flight.doomed, flight.order, flight.parked) = (doomed, order, false);
+
         self.queue.push(due_at, order, Due::Flight(slot));
         slot
     }
@@ -96,6 +103,7 @@ impl<P: Protocol> Sim<P> {
         let now = self.now;
         let on_link =
             |flight: &Flight<P::Message>| flight.from == from && flight.to == to && flight.doomed.is_none();
+
         for (slot, flight) in self.flights.iter_mut().filter(|(_, flight)| on_link(flight)) {
             let order = self.queue.order();
             flight.doomed = Some(loss);
@@ -104,15 +112,17 @@ impl<P: Protocol> Sim<P> {
             flight.parked = false;
             self.queue.push(now, order, Due::Flight(slot));
         }
+
         self.recompute_last_due(from, to);
     }
 
     /// Whether a filter matches a message.
     pub(crate) fn matches(&self, filter: &Filter, flight: &Flight<P::Message>) -> bool {
-        let at = |place: Option<Place>, addr: Addr| place.is_none_or(|place| address_of(place) == Some(addr));
+        let is_at =
+            |place: Option<Place>, addr: Addr| place.is_none_or(|place| address_of(place) == Some(addr));
         filter.kind.is_none_or(|kind| kind == flight.body.kind())
-            && at(filter.from, flight.from)
-            && at(filter.to, flight.to)
+            && is_at(filter.from, flight.from)
+            && is_at(filter.to, flight.to)
     }
 }
 

@@ -60,6 +60,7 @@ pub fn rows(run: &(impl Playback + ?Sized), from: f64, to: f64, timeline: &Timel
     put("from", &from.into())?;
     put("to", &to.into())?;
     put("known", &number(timeline.known).into())?;
+
     let columns = [
         ("lanes", &timeline.window.lanes),
         ("messages", &timeline.window.messages),
@@ -71,16 +72,19 @@ pub fn rows(run: &(impl Playback + ?Sized), from: f64, to: f64, timeline: &Timel
         let numbers: Vec<f64> = column.iter().map(|value| number(*value)).collect();
         put(key, &Float64Array::from(numbers.as_slice()))?;
     }
+
     let ops = Array::new();
     for bar in &timeline.ops {
         let row = to_js(&bar.op)?;
-        let known = |key: &str, value: &JsValue| Reflect::set(&row, &key.into(), value).map(|_| ());
-        known("client", &f64::from(bar.client).into())?;
-        known("from", &number(bar.stretch.0).into())?;
-        known("to", &bar.stretch.1.map_or(JsValue::NULL, |at| number(at).into()))?;
+        let set = |key: &str, value: &JsValue| Reflect::set(&row, &key.into(), value).map(|_| ());
+        let (start, end) = bar.stretch;
+        set("client", &f64::from(bar.client).into())?;
+        set("from", &number(start).into())?;
+        set("to", &end.map_or(JsValue::NULL, |at| number(at).into()))?;
         ops.push(&row);
     }
     put("ops", &ops)?;
+
     let actions: Fallible<Array> = timeline.actions.iter().map(|one| action(run, one)).collect();
     put("actions", &actions?.into())?;
     Ok(object)

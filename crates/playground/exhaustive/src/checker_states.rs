@@ -64,7 +64,7 @@ impl CheckerStates {
         let mut checker = Checker::new(P::SPEC, config.servers);
         checker.begin_with(config);
         for (node, events) in booted {
-            events.iter().for_each(|events| checker.observe(*node, events));
+            events.iter().for_each(|event| checker.observe(*node, event));
         }
         self.number(checker, (0, 0), STRIDE, 0)
     }
@@ -82,6 +82,7 @@ impl CheckerStates {
         if is_plain && self.states[checker_state as usize].settled >> slot & 1 == 1 {
             return checker_state;
         }
+
         let key = u64::from(checker_state) << 32 | u64::from(events);
         match self.after.get(key) {
             Some(number) => number,
@@ -143,20 +144,24 @@ impl CheckerStates {
         self.number(checker, (checker_state, step), self.states[checker_state as usize].back + 1, depth)
     }
 
+    /// Returns the number of a checker's state, adding the state if it is new.
     fn number(&mut self, checker: Checker, before: (u32, u32), back: u8, depth: u32) -> u32 {
         let key = checker.state_hash(&self.names[0]);
         if let Some(number) = self.numbers.get(key) {
             return number;
         }
+
         let number = u32::try_from(self.states.len()).unwrap_or(u32::MAX);
         self.hashes.push(key);
         self.hashes.extend(self.names[1..].iter().map(|names| checker.state_hash(names)));
+
         let broken = !checker.violations().is_empty();
         let settled = checker.settled();
         let keeps = back >= STRIDE || self.cached < MAX_CACHED;
         self.cached += usize::from(keeps);
         let back = if keeps { 0 } else { back };
         let checker = keeps.then(|| Box::new(checker));
+
         self.states.push(CheckerState { before, depth, checker, back, broken, settled });
         self.numbers.put(key, number);
         number
@@ -166,5 +171,5 @@ impl CheckerStates {
 fn observe_step<P: Protocol>(checker: &mut Checker, step: u32, steps: &Steps<P>, depth: u32) {
     checker.at(depth);
     let (node, events) = steps.events(step);
-    events.iter().for_each(|events| checker.observe(node, events));
+    events.iter().for_each(|event| checker.observe(node, event));
 }

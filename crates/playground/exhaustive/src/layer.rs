@@ -100,15 +100,18 @@ impl Layer {
         let Some(&[checker_state, used, envelopes]) = self.words.get(self.word..self.word + 3) else {
             return false;
         };
+
         let start = self.word + 3;
         let middle = self.word + 3 + servers;
         let end = middle + envelopes as usize;
+
         into.servers.clear();
         into.servers.extend_from_slice(&self.words[start..middle]);
         into.envelopes.clear();
         into.envelopes.extend_from_slice(&self.words[middle..end]);
         into.hashes.clear();
         into.hashes.extend_from_slice(&self.hashes[self.sum..self.sum + hashes]);
+
         (into.checker_state, into.used) = (checker_state, Used::of(used));
         (self.word, self.sum) = (end, self.sum + hashes);
         true

@@ -24,6 +24,12 @@ struct Next {
     used: Used,
 }
 
+/// The tables that taking a step reads and extends.
+struct Tables<'a, P: Protocol> {
+    steps: &'a mut Steps<P>,
+    checker_states: &'a mut CheckerStates,
+}
+
 /// Every state reached so far, each with the messages that can be delivered in it.
 #[derive(Debug)]
 pub(crate) struct OverApproximation {
@@ -71,6 +77,7 @@ impl OverApproximation {
             broken: false,
             heap: 0,
         };
+
         let next =
             Next { servers: first.servers.clone(), checker_state: first.checker_state, used: first.used };
         let envelopes: EnvelopeSet = first.envelopes.iter().copied().collect();
@@ -92,41 +99,44 @@ impl OverApproximation {
             self.rounds += 1;
         }
         let Some(number) = self.now.pop() else { return false };
+
         let state = number as usize;
         self.is_queued[state] = false;
         let here = self.at(number);
         let envelopes = self.envelopes[state].clone();
+
         let mut next = Next { servers: here.servers.clone(), ..here };
-        let mut parts = (steps, checker_states);
+        let mut tables = Tables { steps, checker_states };
         for envelope in envelopes.iter() {
-            let slot = parts.0.envelope(envelope).to.slot();
-            self.try_step(&here, &envelopes, slot, StepInput::Envelope(envelope), &mut next, &mut parts);
+            let slot = tables.steps.envelope(envelope).to.slot();
+            self.try_step(&here, &envelopes, slot, StepInput::Envelope(envelope), &mut next, &mut tables);
         }
+
         for slot in 0..here.servers.len() {
-            let timers = parts.0.server(here.servers[slot]).timers;
+            let timers = tables.steps.server(here.servers[slot]).timers;
             for timer in (0..P::SPEC.timers.len()).filter(|timer| timers >> timer & 1 == 1) {
                 let step_input = StepInput::Timer(TimerId(u8::try_from(timer).unwrap_or(u8::MAX)));
-                self.try_step(&here, &envelopes, slot, step_input, &mut next, &mut parts);
+                self.try_step(&here, &envelopes, slot, step_input, &mut next, &mut tables);
             }
             if here.used.commands < bounds.commands {
                 let step_input = StepInput::Command(here.used.commands);
-                self.try_step(&here, &envelopes, slot, step_input, &mut next, &mut parts);
+                self.try_step(&here, &envelopes, slot, step_input, &mut next, &mut tables);
             }
             if here.used.crashes < bounds.crashes {
-                self.try_step(&here, &envelopes, slot, StepInput::Crash, &mut next, &mut parts);
+                self.try_step(&here, &envelopes, slot, StepInput::Crash, &mut next, &mut tables);
             }
             if here.used.transfers < bounds.transfers {
                 for to in (1..).map(NodeId).take(here.servers.len()) {
-                    self.try_step(&here, &envelopes, slot, StepInput::Transfer(to), &mut next, &mut parts);
+                    self.try_step(&here, &envelopes, slot, StepInput::Transfer(to), &mut next, &mut tables);
                 }
             }
-            if here.used.snapshots < bounds.snapshots && parts.0.may_snapshot(here.servers[slot]) {
-                self.try_step(&here, &envelopes, slot, StepInput::Snapshot, &mut next, &mut parts);
+            if here.used.snapshots < bounds.snapshots && tables.steps.may_snapshot(here.servers[slot]) {
+                self.try_step(&here, &envelopes, slot, StepInput::Snapshot, &mut next, &mut tables);
             }
             if here.used.changes < bounds.changes {
                 for node in (1..).map(NodeId).take(here.servers.len()) {
                     for step_input in [StepInput::Add(node), StepInput::Remove(node)] {
-                        self.try_step(&here, &envelopes, slot, step_input, &mut next, &mut parts);
+                        self.try_step(&here, &envelopes, slot, step_input, &mut next, &mut tables);
                     }
                 }
             }
@@ -148,13 +158,14 @@ impl OverApproximation {
         slot: usize,
         step_input: StepInput,
         next: &mut Next,
-        (steps, checker_states): &mut (&mut Steps<P>, &mut CheckerStates),
+        Tables { steps, checker_states }: &mut Tables<'_, P>,
     ) {
         let number = steps.number(here.servers[slot], step_input);
         let step = steps.step(number);
         if matches!(step.kind, Kind::Idle | Kind::Beyond) {
             return;
         }
+
         self.taken += 1;
         next.checker_state = if step.events != 0 {
             checker_states.after(here.checker_state, number, steps, self.rounds)
@@ -164,6 +175,7 @@ impl OverApproximation {
         if step.kind == Kind::Repeatable && next.checker_state == here.checker_state {
             return;
         }
+
         next.used = here.used;
         match step_input {
             StepInput::Command(_) => next.used.commands += 1,
@@ -175,12 +187,14 @@ impl OverApproximation {
         }
         next.servers.clone_from(&here.servers);
         next.servers[slot] = step.server;
+
         let (key, names) = key(next, steps, checker_states);
         let Some(known) = self.numbers.get(key) else {
             self.broken |= checker_states.is_broken(next.checker_state);
             let envelopes = settled(next, slot, envelopes.clone(), number, steps, checker_states);
             return self.add(next, key, names, envelopes);
         };
+
         let turn =
             usize::from(self.turns[usize::from(self.names[known as usize]) * steps.names.len() + names]);
         let there = &self.envelopes[known as usize];
@@ -241,9 +255,11 @@ fn key<P: Protocol>(next: &Next, steps: &Steps<P>, checker_states: &CheckerState
         let sum = servers.fold(*checker_state, u64::wrapping_add);
         min = min.min((sum, names));
     }
-    let mut digest = Digest::from(min.0);
+
+    let (sum, names) = min;
+    let mut digest = Digest::from(sum);
     digest.word(next.used.word().into());
-    (digest.finish(), min.1)
+    (digest.finish(), names)
 }
 
 /// Returns the deliverable messages after a step by the server at `slot`, including everything sent by the
@@ -263,6 +279,7 @@ fn settled<P: Protocol>(
     let count = u8::try_from(P::SPEC.timers.len()).unwrap_or(u8::MAX);
     let running = (0..count).filter(|timer| timers >> timer & 1 == 1);
     open.extend(running.map(|timer| (slot, StepInput::Timer(TimerId(timer)))));
+
     let mut send = |number: u32, steps: &Steps<P>, open: &mut Vec<(usize, StepInput)>| {
         for envelope in steps.sent(steps.step(number)) {
             if envelopes.insert(*envelope) {
@@ -271,6 +288,7 @@ fn settled<P: Protocol>(
         }
     };
     send(step, steps, &mut open);
+
     while let Some((slot, step_input)) = open.pop() {
         let number = steps.number(next.servers[slot], step_input);
         let step = steps.step(number);
@@ -281,6 +299,7 @@ fn settled<P: Protocol>(
             send(number, steps, &mut open);
         }
     }
+
     envelopes
 }
 
@@ -296,6 +315,7 @@ fn turns(names: &[Names]) -> Vec<u8> {
         }
         names.iter().position(|names| servers(names) == permutation).unwrap_or_default()
     };
+
     let pairs = names.iter().flat_map(|first| names.iter().map(move |second| (first, second)));
     pairs.map(|(first, second)| u8::try_from(undone_and_done(first, second)).unwrap_or_default()).collect()
 }

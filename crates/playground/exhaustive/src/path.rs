@@ -15,13 +15,17 @@ pub(crate) fn moves<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32
 /// Performs these steps in a simulator.
 pub(crate) fn play<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Made<P> {
     let mut path = Made { cluster: ByHand::<P>::new(config), moves: Vec::new() };
+
     for (position, step) in route.iter().enumerate() {
         let (node, step_input) = steps.cause(*step);
         match step_input {
             StepInput::Envelope(number) => {
                 let key = message_key(steps.envelope(number));
-                let again = || route[position + 1..].iter().any(|later| steps.cause(*later).1 == step_input);
-                if steps.copies() == Copies::Many && again() {
+                let is_used_again = || {
+                    let mut later = route[position + 1..].iter().map(|later| steps.cause(*later));
+                    later.any(|(_, input)| input == step_input)
+                };
+                if steps.copies() == Copies::Many && is_used_again() {
                     path.make(Move::Duplicate(key));
                 }
                 path.make(Move::Deliver(key));
@@ -44,6 +48,7 @@ pub(crate) fn play<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]
         }
         path.deliver(is_final_reply);
     }
+
     path
 }
 

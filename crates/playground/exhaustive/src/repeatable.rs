@@ -21,12 +21,14 @@ pub(crate) fn settle<P: Protocol>(
 ) {
     let mut open: Vec<(usize, StepInput)> = Vec::new();
     send(state, step, steps, &mut open);
+
     let inbox = state.envelopes.iter().filter(|envelope| steps.envelope(**envelope).to.slot() == slot);
     open.extend(inbox.map(|envelope| (slot, StepInput::Envelope(*envelope))));
     let timers = steps.server(state.servers[slot]).timers;
     let running =
         (0..u8::try_from(P::SPEC.timers.len()).unwrap_or(u8::MAX)).filter(|timer| timers >> timer & 1 == 1);
     open.extend(running.map(|timer| (slot, StepInput::Timer(TimerId(timer)))));
+
     while let Some((slot, step_input)) = open.pop() {
         let number = steps.number(state.servers[slot], step_input);
         let step = steps.step(number);

@@ -39,8 +39,10 @@ pub struct Exhaust<P: Protocol> {
     /// The over-approximation, which runs before the exact search.
     over_approximation: Option<OverApproximation>,
     verdict: Verdict,
-    /// The first state that violates any invariant, and the first that violates the target invariant.
-    broke: [Option<(u32, &'static str)>; 2],
+    /// The first state that violates any invariant, and that invariant.
+    first_violation: Option<(u32, &'static str)>,
+    /// The first state that violates the target invariant, and that invariant.
+    target_violation: Option<(u32, &'static str)>,
     shrink: Option<Shrinking<P>>,
     found: Option<Counterexample>,
     /// True once the counterexample can't be shrunk any further.
@@ -72,9 +74,11 @@ impl<P: Protocol> Exhaust<P> {
         if config.disk != Disk::Sync {
             return Err("an exhaustive search needs disks that write instantly");
         }
+
         let config = Config { off: spec.off, clients: bounds.commands.max(1), ..config };
         let steps = Steps::new(config.setup(), bounds);
         let checker_states = CheckerStates::new(&steps.names);
+
         let mut search = Exhaust {
             invariant: spec.promise::<P>(),
             is_asked: spec.promise.is_some(),
@@ -90,7 +94,8 @@ impl<P: Protocol> Exhaust<P> {
             taken: 0,
             over_approximation: None,
             verdict: Verdict::Searching,
-            broke: [None; 2],
+            first_violation: None,
+            target_violation: None,
             shrink: None,
             found: None,
             shrunk: false,
@@ -99,6 +104,7 @@ impl<P: Protocol> Exhaust<P> {
             there: State::default(),
             config,
         };
+
         search.boot();
         Ok(search)
     }
@@ -106,6 +112,7 @@ impl<P: Protocol> Exhaust<P> {
     fn boot(&mut self) {
         let mut first = State { hashes: vec![0; self.steps.names.len()], ..State::default() };
         let mut booted = Vec::new();
+
         for node in (1..=self.config.servers).map(NodeId) {
             let (server, envelopes, events) = self.steps.boot(node);
             first.add(self.steps.server_sums(server));
@@ -116,13 +123,16 @@ impl<P: Protocol> Exhaust<P> {
             }
             booted.push((node, events));
         }
+
         first.envelopes.sort_unstable();
         first.checker_state = self.checker_states.begin::<P>(&self.config, &booted);
+
         if self.bounds.over_approximation && self.bounds.copies == Copies::Many && self.config.off.is_empty()
         {
             self.over_approximation =
                 Some(OverApproximation::new(&first, &mut self.steps, &self.checker_states));
         }
+
         self.visited.insert(self.key(&first));
         self.parents.push((0, 0));
         self.now.push(&first);
@@ -135,10 +145,12 @@ impl<P: Protocol> Exhaust<P> {
             self.advance_over_approximation(steps);
             return !self.is_over();
         }
+
         let end = self.taken + steps;
         while self.taken < end && self.verdict == Verdict::Searching {
             self.visit_next();
         }
+
         if self.verdict == Verdict::Broken && !self.shrunk {
             self.shrink(steps);
         }
@@ -162,6 +174,7 @@ impl<P: Protocol> Exhaust<P> {
                 self.verdict = Verdict::Full;
             }
         }
+
         self.over_approximation =
             Some(over_approximation).filter(|over_approximation| !over_approximation.broken);
     }
@@ -190,6 +203,7 @@ impl<P: Protocol> Exhaust<P> {
             self.begin_layer();
         }
         self.here = here;
+
         // Growing the largest table briefly needs as much memory again.
         if self.number.is_multiple_of(1024) && self.bytes() > self.bounds.bytes
             || self.parents.len() >= MAX_STATES
@@ -211,7 +225,7 @@ impl<P: Protocol> Exhaust<P> {
 
     /// Ends the search with `verdict`, unless a violation was found along the way.
     fn end(&mut self, verdict: Verdict) {
-        let broken = self.broke.iter().any(Option::is_some);
+        let broken = self.first_violation.is_some() || self.target_violation.is_some();
         self.verdict = if broken { Verdict::Broken } else { verdict };
     }
 
@@ -225,6 +239,7 @@ impl<P: Protocol> Exhaust<P> {
                 self.try_step(here, to, StepInput::Envelope(envelope));
             }
         }
+
         for slot in 0..here.servers.len() {
             let timers = self.steps.server(here.servers[slot]).timers;
             for timer in (0..P::SPEC.timers.len()).filter(|timer| timers >> timer & 1 == 1) {
@@ -262,6 +277,7 @@ impl<P: Protocol> Exhaust<P> {
         {
             return;
         }
+
         let mut used = here.used;
         match step_input {
             StepInput::Command(_) => used.commands += 1,
@@ -275,6 +291,7 @@ impl<P: Protocol> Exhaust<P> {
         if self.bounds.ticks.is_some_and(|max| used.ticks > max) {
             return;
         }
+
         self.taken += 1;
         let mut there = std::mem::take(&mut self.there);
         there.used = used;
@@ -284,6 +301,7 @@ impl<P: Protocol> Exhaust<P> {
         };
         there.hashes.clone_from(&here.hashes);
         there.add(self.steps.step_sums(number));
+
         match self.bounds.copies {
             Copies::One => {
                 if self.visited.insert(self.key(&there)) {
@@ -310,6 +328,7 @@ impl<P: Protocol> Exhaust<P> {
                 }
             }
         }
+
         self.there = there;
     }
 
@@ -349,6 +368,7 @@ impl<P: Protocol> Exhaust<P> {
         } else {
             state.hashes.iter().min().copied()
         };
+
         let mut digest = Digest::from(min.unwrap_or_default());
         digest.word(state.used.word().into());
         digest.finish()
@@ -359,14 +379,16 @@ impl<P: Protocol> Exhaust<P> {
         if !self.checker_states.is_broken(checker_state) {
             return;
         }
+
         let broken = self.checker_states.broken(checker_state, &self.steps);
         let newest = u32::try_from(self.parents.len() - 1).unwrap_or(u32::MAX);
         if !self.is_asked {
-            self.broke[0] = self.broke[0].or(broken.first().map(|first| (newest, *first)));
+            self.first_violation = self.first_violation.or(broken.first().map(|first| (newest, *first)));
         }
+
         let aimed = broken.into_iter().find(|invariant| self.invariant.is_none_or(|aim| aim == *invariant));
-        if let Some(invariant) = aimed.filter(|_| self.broke[1].is_none()) {
-            self.broke[1] = Some((newest, invariant));
+        if let Some(invariant) = aimed.filter(|_| self.target_violation.is_none()) {
+            self.target_violation = Some((newest, invariant));
             self.end(Verdict::Broken);
         }
     }

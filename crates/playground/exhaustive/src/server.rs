@@ -47,8 +47,10 @@ impl<P: Protocol> Outcome<P> {
         let mut notes = Notes(&mut events);
         let mut fx = Effects::new(id, setup.off, &mut outputs, &mut last, &mut notes);
         let core = P::start(id, setup, &disk, Time(0), &mut fx);
+
         let server = Server { id, core, disk, timers: 0 };
         let mut outcome = Outcome { server, sent: Vec::new(), answers: Vec::new(), events };
+
         if outcome.carry_out(outputs) {
             outcome.give(setup, Input::Persisted(last), last);
         }
@@ -107,6 +109,7 @@ impl<P: Protocol> Outcome<P> {
                 Output::CancelTimer(timer) => self.server.timers &= !bit(timer),
             }
         }
+
         wrote
     }
 }

@@ -130,6 +130,7 @@ impl<P: Protocol> Steps<P> {
         // If only some servers are members, they are not interchangeable.
         let is_whole = setup.members.len() == setup.servers.len();
         let alike = if bounds.symmetry && is_whole && P::RENAMING.is_some() { MAX_PERMUTED } else { 1 };
+
         Steps {
             setup,
             bounds: *bounds,
@@ -185,7 +186,8 @@ impl<P: Protocol> Steps<P> {
     /// Returns the messages that a step sends.
     #[inline]
     pub(crate) fn sent(&self, step: Step) -> &[u32] {
-        &self.sent[step.sent.0 as usize..step.sent.1 as usize]
+        let (from, end) = step.sent;
+        &self.sent[from as usize..end as usize]
     }
 
     /// Returns a step's events for the checker.
@@ -284,6 +286,7 @@ impl<P: Protocol> Steps<P> {
         let server = &self.servers[before as usize];
         let id = server.id;
         let Outcome { server: after, sent, answers, events } = self.outcome(server, step_input, 0);
+
         let requested = match step_input {
             StepInput::Command(number) => Some(CheckerEvent::Request(self.command(number).clone())),
             _ => None,
@@ -291,16 +294,19 @@ impl<P: Protocol> Steps<P> {
         let concluded =
             answers.into_iter().filter_map(|(client, _, answer)| self.concluded(client.slot(), answer));
         let concluded: Vec<CheckerEvent<P>> = concluded.collect();
+
         let old_term = highest_term(server);
         let new_term = highest_term(&after);
         let after = self.server_number(after);
         let from = u32::try_from(self.sent.len()).unwrap_or(u32::MAX);
         let is_same = after == before && concluded.is_empty();
         let is_silent = sent.is_empty();
+
         for (to, message) in sent {
             let envelope = self.envelope_number(id, to, message);
             self.sent.push(envelope);
         }
+
         let kind = if new_term > self.bounds.terms {
             Kind::Beyond
         } else if is_same && is_silent {
@@ -312,6 +318,7 @@ impl<P: Protocol> Steps<P> {
         } else {
             Kind::Even
         };
+
         let number = u32::try_from(self.steps.len()).unwrap_or(u32::MAX);
         let events: Box<[CheckerEvent<P>]> = requested.into_iter().chain(events).chain(concluded).collect();
         let end = u32::try_from(self.sent.len()).unwrap_or(u32::MAX);
@@ -320,6 +327,7 @@ impl<P: Protocol> Steps<P> {
         let events_id = self.events_number(slot, &events);
         self.steps.push(Step { server: after, kind, events: events_id, is_plain, slot, sent: (from, end) });
         self.causes.push(Cause { before, step_input, events });
+
         self.record_step_sums(number, before, step_input);
         self.step_numbers.put(key, number);
         number
@@ -330,12 +338,14 @@ impl<P: Protocol> Steps<P> {
         if events.is_empty() {
             return 0;
         }
+
         let mut digest = Digest::from(slot.into());
-        events.iter().for_each(|events| events.digest(&mut digest));
+        events.iter().for_each(|event| event.digest(&mut digest));
         let key = digest.finish();
         if let Some(number) = self.events_numbers.get(key) {
             return number;
         }
+
         self.event_lists += 1;
         self.events_numbers.put(key, self.event_lists);
         self.event_lists
@@ -355,17 +365,14 @@ impl<P: Protocol> Steps<P> {
                 return None;
             }
         };
+
         let command = self.commands.get(client)?.clone();
-        let invoked_at = Time(0);
-        let ended_at = Some(Time(0));
-        let invoked_in = 0;
-        let ended_in = Some(0);
         Some(CheckerEvent::Concluded(Operation {
             command,
-            invoked_at,
-            invoked_in,
-            ended_at,
-            ended_in,
+            invoked_at: Time(0),
+            invoked_in: 0,
+            ended_at: Some(Time(0)),
+            ended_in: Some(0),
             outcome,
             tries: 1,
         }))
@@ -394,6 +401,7 @@ impl<P: Protocol> Steps<P> {
         if let Some(number) = self.server_numbers.get(key) {
             return number;
         }
+
         let number = u32::try_from(self.servers.len()).unwrap_or(u32::MAX);
         self.server_sums.push(key);
         if let Some(Renaming { node, disk, .. }) = P::RENAMING {
@@ -405,6 +413,7 @@ impl<P: Protocol> Steps<P> {
                 self.server_sums.push(Digest::of(Server { id, core, disk: disk(on_disk, names), timers }));
             }
         }
+
         self.servers.push(server);
         self.server_numbers.put(key, number);
         number
@@ -416,13 +425,16 @@ impl<P: Protocol> Steps<P> {
         if let Some(number) = self.envelope_numbers.get(key) {
             return number;
         }
+
         let number = u32::try_from(self.envelopes.len()).unwrap_or(u32::MAX);
         self.envelopes.push(envelope.clone());
         self.envelope_numbers.put(key, number);
+
         let first = self.envelope_sums.len();
         let width = self.names.len();
         self.envelope_sums.resize(first + width, key);
         self.renamed_envelopes.resize(first + width, number);
+
         let Some(renaming) = P::RENAMING else { return number };
         for position in 1..width {
             let names = &self.names[position];

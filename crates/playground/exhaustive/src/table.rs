@@ -30,6 +30,7 @@ impl Keys {
     /// Inserts a key. Returns false if it was already present.
     #[inline]
     pub(crate) fn insert(&mut self, key: u64) -> bool {
+        // 0 marks an empty bucket, so it can't be a key.
         let key = key.max(1);
         let shard = &mut self.shards[low_bits(key >> 58)];
         let new = shard.insert(key);
@@ -64,6 +65,7 @@ impl Shard {
                 _ => bucket = (bucket + 1) & mask,
             }
         }
+
         self.buckets[bucket] = key;
         self.len += 1;
         true
@@ -112,6 +114,7 @@ impl Numbers {
                 self.buckets[bucket] = (key, number);
             }
         }
+
         let bucket = self.bucket(key);
         self.buckets[bucket] = (key, number);
         self.len += 1;

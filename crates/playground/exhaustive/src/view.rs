@@ -81,6 +81,7 @@ pub fn exhaust(
     let spec = request.spec();
     let known = protocols.iter().find(|protocol| protocol.spec.key == spec.key);
     let protocol = known.ok_or_else(|| format!("the protocol “{}” isn't available here", spec.key))?;
+
     let swept = (protocol.sweep)(request.search(), bounds, &mut |extent| {
         on_progress(&view(request, bounds, &extent, None))
     });
@@ -138,6 +139,7 @@ fn describe(request: &SearchRequest, bounds: &Bounds, extent: &Extent) -> String
         0 => String::new(),
         max => format!(", {}", counted(max.into(), "membership change")),
     };
+
     let mut text = format!(
         "{}, {}s up to {}, {}, {}{transfers}{snapshots}{changes}{ticks}; any message can be {faults}",
         counted(servers.into(), "server"),
@@ -146,6 +148,7 @@ fn describe(request: &SearchRequest, bounds: &Bounds, extent: &Extent) -> String
         counted(bounds.commands.into(), "command"),
         counted(bounds.crashes.into(), "crash"),
     );
+
     let what =
         if extent.merged { "states (each with every message that could be in flight)" } else { "states" };
     text += &match extent.verdict {
@@ -161,6 +164,7 @@ fn describe(request: &SearchRequest, bounds: &Bounds, extent: &Extent) -> String
         ),
         Verdict::Searching | Verdict::Broken => format!(": {} {what} so far", extent.states),
     };
+
     if extent.names > 1 {
         text += "; states that differ only in server names were merged";
     }

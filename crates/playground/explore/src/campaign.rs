@@ -76,15 +76,25 @@ impl Tally {
         self.runs += later.runs;
         self.events += later.events;
         self.rules.resize(later.rules.len(), [0; 2]);
-        for (sum, firings) in self.rules.iter_mut().zip(later.rules) {
-            sum[0] += firings[0];
-            sum[1] += firings[1];
+        for ([held, refused], [later_held, later_refused]) in self.rules.iter_mut().zip(later.rules) {
+            *held += later_held;
+            *refused += later_refused;
         }
         for (sum, count) in self.sometimes.iter_mut().zip(later.sometimes) {
             *sum += count;
         }
         self.broken = self.broken.take().or(later.broken);
     }
+}
+
+/// An entry that a server appended.
+#[derive(Debug)]
+struct Appended {
+    index: Index,
+    term: Term,
+    node: NodeId,
+    /// The hash of the content.
+    content: u64,
 }
 
 /// The situations that one run has reached so far.
@@ -97,8 +107,7 @@ struct RunCoverage {
     committer: Option<NodeId>,
     /// The distinct terms that were reached.
     entered: Vec<Term>,
-    /// The appended entries: the index, term, server and content hash of each.
-    entries: Vec<(Index, Term, NodeId, u64)>,
+    entries: Vec<Appended>,
 }
 
 impl RunCoverage {
@@ -129,16 +138,16 @@ impl RunCoverage {
                 self.leads.push((term, node));
             }
             Fact::Appended { index, term, content, .. } => {
-                let here = |entry: &&(Index, Term, NodeId, u64)| (entry.0, entry.2) == (index, node);
-                if self.entries.iter().rev().find(here).is_some_and(|entry| entry.3 != content) {
+                let here = |entry: &&Appended| (entry.index, entry.node) == (index, node);
+                if self.entries.iter().rev().find(here).is_some_and(|entry| entry.content != content) {
                     self.mark(Sometimes::Replaced);
                 }
-                self.entries.push((index, term, node, content));
+                self.entries.push(Appended { index, term, node, content });
             }
             Fact::Truncated { .. } => self.mark(Sometimes::Truncated),
             Fact::Committed { index, leading: true } => {
                 let led = self.leads.iter().rev().find(|(_, leader)| *leader == node).map(|(term, _)| *term);
-                let first = self.entries.iter().find(|entry| entry.0 == index).map(|entry| entry.1);
+                let first = self.entries.iter().find(|entry| entry.index == index).map(|entry| entry.term);
                 if led.zip(first).is_some_and(|(led, first)| first < led) {
                     self.mark(Sometimes::OldEntryCommitted);
                 }
@@ -182,6 +191,7 @@ fn one_run<P: Protocol>(seed: u64, run: u32, min_events: u32, tally: &mut Tally)
     let setting = shape::draw::<P>(&Fixed::default(), &mut random);
     let mut walk = Walk::<P>::new(&setting, &mut random, true);
     let mut coverage = RunCoverage::default();
+
     while walk.stage.sim.position() < min_events && walk.stage.broken(None).is_none() {
         let before = walk.moves.len();
         if !walk.advance(&mut random) {
@@ -193,6 +203,7 @@ fn one_run<P: Protocol>(seed: u64, run: u32, min_events: u32, tally: &mut Tally)
         }
         coverage.scan_moves(&walk, before);
     }
+
     let clients = || walk.stage.sim.clients().iter().flat_map(|client| client.operations.iter());
     if clients().any(|operation| operation.tries > 1) {
         coverage.mark(Sometimes::AskedAgain);
@@ -200,15 +211,18 @@ fn one_run<P: Protocol>(seed: u64, run: u32, min_events: u32, tally: &mut Tally)
     if clients().any(|operation| matches!(operation.outcome, Outcome::Done(_))) {
         coverage.mark(Sometimes::Answered);
     }
+
     tally.runs += 1;
     tally.events += u64::from(walk.stage.sim.position());
-    for (sum, firings) in tally.rules.iter_mut().zip(&walk.stage.observer.firings) {
-        sum[0] += u64::from(firings[0]);
-        sum[1] += u64::from(firings[1]);
+    for ([held, refused], [run_held, run_refused]) in tally.rules.iter_mut().zip(&walk.stage.observer.firings)
+    {
+        *held += u64::from(*run_held);
+        *refused += u64::from(*run_refused);
     }
     for (count, mark) in tally.sometimes.iter_mut().zip(coverage.marks) {
         *count += u32::from(mark);
     }
+
     if tally.broken.is_none()
         && let Some(violation) = walk.stage.broken(None)
     {

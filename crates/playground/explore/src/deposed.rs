@@ -28,6 +28,7 @@ impl<P: Protocol> Walk<P> {
         if !random.percent(80) {
             return None;
         }
+
         let new = self.servers(|node| self.leads(node) && !deposed.contains(&node));
         Some(match random.pick(&new) {
             Some(new) if random.percent(50) => (*new, self.store()),

@@ -11,9 +11,10 @@ impl<P: Protocol> Walk<P> {
     pub(crate) fn crash(&mut self, random: &mut Random) -> Option<NodeId> {
         let up = self.servers(|node| self.is_up(node));
         let writes = |node: NodeId| self.stage.sim.machines()[node.slot()].unsynced() > 0;
-        let losers = self.servers(writes);
-        let of = if losers.is_empty() || random.percent(30) { &up } else { &losers };
-        let node = self.focus(random).or_else(|| self.prefer_leader(of, random))?;
+        let unsynced = self.servers(writes);
+        let candidates = if unsynced.is_empty() || random.percent(30) { &up } else { &unsynced };
+        let node = self.focus(random).or_else(|| self.prefer_leader(candidates, random))?;
+
         self.make(Move::Crash(node));
         random.percent(50).then_some(node).filter(|_| self.make(Move::Restart(node)))
     }
@@ -34,6 +35,7 @@ impl<P: Protocol> Walk<P> {
         let all = self.servers(|_| true);
         let first = random.pick(&all).copied();
         let group = self.draw_group(first, random);
+
         for node in &all {
             self.make(Move::Crash(*node));
         }
@@ -50,6 +52,7 @@ impl<P: Protocol> Walk<P> {
             self.make(Move::Heal);
             return None;
         }
+
         let all = self.servers(|_| true);
         let group = self.draw_group(random.pick(&all).copied(), random);
         let group = u16::try_from(group).unwrap_or_default();
@@ -75,9 +78,11 @@ impl<P: Protocol> Walk<P> {
         let node = *random.pick(&self.servers(|node| last(node) > 0))?;
         let back = if random.percent(60) { 0 } else { random.below(3) as Index };
         let index = last(node).saturating_sub(back);
+
         if !self.make(Move::Damage(node, index)) {
             return None;
         }
+
         if random.percent(70) {
             self.make(Move::Crash(node));
             self.make(Move::Restart(node));
@@ -98,6 +103,7 @@ impl<P: Protocol> Walk<P> {
         let at = *random.pick(&self.servers(|node| self.is_up(node) && self.leads(node)))?;
         let core = self.stage.sim.machines()[at.slot()].core.as_deref();
         let members = core.and_then(Protocol::members)?.voters;
+
         let all = self.servers(|_| true);
         let node = *random.pick(&all)?;
         let change = if random.percent(30) {
@@ -113,6 +119,7 @@ impl<P: Protocol> Walk<P> {
         } else {
             MemberChange::Add(node)
         };
+
         self.make(Move::Change(at, change)).then_some(at)
     }
 
@@ -122,14 +129,17 @@ impl<P: Protocol> Walk<P> {
             self.make(Move::Release);
             return None;
         }
+
         let kinds: Vec<u8> = (0..64).filter(|kind| self.late >> kind & 1 == 1).collect();
         let any = u8::try_from(random.below(P::spec().kinds.len())).unwrap_or_default();
         let kind = *random.pick(&kinds).filter(|_| random.percent(80)).unwrap_or(&any);
+
         let all = self.servers(|_| true);
         let mut end = |chance: u32| random.pick(&all).copied().filter(|_| random.percent(chance));
         let from = end(60);
         let to = end(60);
         let kind = Some(Kind::Protocol(kind)).filter(|_| random.percent(80));
+
         self.make(Move::Hold(MessageHold { kind, from, to }));
         None
     }

@@ -24,14 +24,17 @@ impl<P: Protocol> Walk<P> {
             }
             _ => false,
         };
+
         let ripe = self.any(random, is_ripe);
         let receiver =
             self.stage.sim.each_flight().find(|flight| Some(flight.id) == ripe).map(|flight| flight.to);
         let Some(Addr::Server(node)) = receiver else { return false };
+
         self.with_message(ripe, Move::Deliver);
         if self.reads {
             self.read_at(node, random);
         }
+
         self.phase =
             Phase { group: 1 << node.slot(), deliveries: 2, since: self.stage.fresh, ..Phase::default() };
         true

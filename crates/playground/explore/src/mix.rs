@@ -159,10 +159,11 @@ impl Mix {
             Start::Double => pick(&[0, 0, 0, 5]),
             Start::Lose => pick(&[0, 0, 2]),
             Start::Cut if fifo => pick(&[0, 3, 6]),
-            Start::Wait if setting.clock == Clock::MessageHold => pick(&[2, 5, 10]),
+            Start::Wait if setting.clock == Clock::Held => pick(&[2, 5, 10]),
             Start::Probe => pick(&[0, 2, 6]),
             _ => 0,
         });
+
         Mix {
             moves: if is_running { pick(&[10, 20, 40]) } else { pick(&[30, 60, 100, 160]) },
             starts,

@@ -204,6 +204,7 @@ pub(crate) fn key<P: Protocol>(flight: &Flight<P::Message>) -> MessageKey {
             format!("{answer:?}").bytes().for_each(|byte| digest.word(u64::from(byte)));
         }
     }
+
     let content = match &flight.body {
         Body::Protocol(message) if P::IS_PROGRAM => {
             let gist = u64::from(message.term().number) << 1 | u64::from(message.refuses());
@@ -225,6 +226,7 @@ pub(crate) fn find<P: Protocol>(sim: &Sim<P>, wanted: &MessageKey) -> Option<u32
         (flight.from, flight.to, flight.body.kind()) == (wanted.from, wanted.to, wanted.kind)
             && flight.doomed.is_none()
     };
+
     let best = sim.each_flight().filter(alike).max_by_key(|flight| {
         let content = key::<P>(flight).content;
         let same = content == wanted.content;
@@ -250,6 +252,7 @@ pub(crate) fn action<P: Protocol>(sim: &Sim<P>, step: &Move) -> Option<Action> {
     if let Some(key) = step.message_key() {
         return action_on(step, sim.reference(find(sim, key)?)?);
     }
+
     Some(match step {
         Move::Submit(client, node, op) => {
             Action::Submit { client: *client, to: Some(Target::Node(*node)), op: op.clone() }

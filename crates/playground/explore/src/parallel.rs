@@ -35,6 +35,7 @@ fn parallel<P: Protocol>(
     let next = AtomicU32::new(spec.runs.start);
     let over = AtomicBool::new(false);
     let mut results = Results::new(spec);
+
     std::thread::scope(|scope| {
         let (sender, receiver) = mpsc::channel::<(u32, Tried, Option<Hit>)>();
         for _ in 0..threads {
@@ -56,6 +57,7 @@ fn parallel<P: Protocol>(
             });
         }
         drop(sender);
+
         let mut out_of_order = BTreeMap::new();
         let mut last_reported = 0;
         for (run, tried, hit) in receiver {
@@ -64,9 +66,11 @@ fn parallel<P: Protocol>(
             {
                 results.take(tried, hit);
             }
+
             if results.is_over() {
                 over.store(true, Ordering::Relaxed);
             }
+
             if results.tried.events >= last_reported + u64::from(SLICE) {
                 last_reported = results.tried.events;
                 on_progress(Progress {
@@ -78,5 +82,6 @@ fn parallel<P: Protocol>(
             }
         }
     });
+
     results
 }

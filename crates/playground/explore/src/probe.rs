@@ -39,6 +39,7 @@ impl<P: Protocol> Stage<P> {
         let mut report = Report::default();
         let (Addr::Server(node), None) = (flight.to, flight.doomed) else { return report };
         let machine = &self.sim.machines()[node.slot()];
+
         let input = match (&flight.body, flight.from) {
             (Body::Protocol(message), Addr::Server(from)) => {
                 Input::Message { from, message: message.clone() }
@@ -48,6 +49,7 @@ impl<P: Protocol> Stage<P> {
             _ => return report,
         };
         let Some(mut core) = machine.core.clone().filter(|_| !machine.paused) else { return report };
+
         let config = self.sim.config();
         let mut last = machine.issued();
         let mut next = Some(input);
@@ -58,6 +60,7 @@ impl<P: Protocol> Stage<P> {
             let wrote = outputs.iter().any(|output| matches!(output, Output::Persist { .. }));
             next = (wrote && config.disk == Disk::Sync).then_some(Input::Persisted(last));
         }
+
         report
     }
 }
@@ -68,6 +71,7 @@ impl<P: Protocol> Walk<P> {
         if self.stage.observer.overridden > MAX_OVERRIDES {
             return None;
         }
+
         let mut ids: Vec<u32> = self.stage.sim.each_flight().map(|flight| flight.id).collect();
         ids.sort_unstable();
         let mut best = None;
@@ -82,6 +86,7 @@ impl<P: Protocol> Walk<P> {
                 break;
             }
         }
+
         let step = Move::Deliver(self.stage.message_key(best?)?);
         let node = step.node();
         self.make(step);

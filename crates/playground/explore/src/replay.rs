@@ -48,6 +48,7 @@ pub(crate) fn replay<P: Protocol>(
 ) -> (u32, Option<Broken>) {
     let mut stage = Stage::<P>::new(&setting.config, setting.clock, false);
     let mut made = Vec::with_capacity(moves.len());
+
     for step in moves {
         let Some(step) = stage.resolve(step).filter(|step| stage.make(step)) else { continue };
         moves::push(&mut made, step);
@@ -57,6 +58,7 @@ pub(crate) fn replay<P: Protocol>(
             return (stage.sim.position(), Some(broken));
         }
     }
+
     (stage.sim.position(), None)
 }
 
@@ -68,9 +70,10 @@ pub(crate) fn write_down<P: Protocol>(
 ) -> Option<Schedule> {
     let mut stage = Stage::<P>::new(&setting.config, setting.clock, false);
     let mut steps: Vec<Step> = Vec::new();
-    if setting.clock == Clock::MessageHold {
+    if setting.clock == Clock::Held {
         steps.extend(holds().map(Step::Act));
     }
+
     let mut fork = None;
     for step in moves {
         let began = stage.sim.now();
@@ -78,6 +81,7 @@ pub(crate) fn write_down<P: Protocol>(
         if !stage.make(step) {
             return None;
         }
+
         steps.push(match step {
             Move::Wait(span) => Step::Run(*span),
             Move::Settle => Step::Run(tidy::round(stage.sim.now() - began)),
@@ -88,6 +92,7 @@ pub(crate) fn write_down<P: Protocol>(
             fork = first.map(|(node, firing)| (steps.len() - 1, firing.sentence(node)));
         }
     }
+
     let violation = stage.broken(Some(invariant))?.clone();
     Some(Schedule { config: setting.config.clone(), steps, fork, violation })
 }

@@ -35,6 +35,7 @@ impl<P: Protocol> Walk<P> {
         let mut some = |of: &[u64]| random.pick(of).copied().map(Span::ms).unwrap_or_default();
         let span = some(&SPANS);
         let limit = some(&MAX_WAITS);
+
         let events = u32::try_from(1 + random.below(MAX_EVENTS)).unwrap_or(1);
         let (events, limit) = if random.percent(40) { (u32::MAX, span) } else { (events, limit) };
         let passed = self.stage.watch(events, random.percent(70), limit);

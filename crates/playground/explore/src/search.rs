@@ -252,6 +252,7 @@ impl<P: Protocol> Search<P> {
         let before = trial.tried.events;
         let continues = trial.advance(&self.aim);
         let used = trial.tried.events - before;
+
         if !continues && let Some(trial) = self.trial.take() {
             self.results.take(trial.tried, trial.hit);
         }
@@ -266,11 +267,13 @@ impl<P: Protocol> Search<P> {
         if let Some(used) = shrink.advance() {
             return used;
         }
+
         if let Some(found) = Counterexample::of::<P>(*run, self.aim.invariant, hit, &shrink.best)
             && self.best.as_ref().is_none_or(|best| found.rank() < best.rank())
         {
             self.best = Some(found);
         }
+
         self.shrink = None;
         self.shrunk += 1;
         0

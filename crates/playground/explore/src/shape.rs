@@ -15,7 +15,7 @@ pub(crate) enum Clock {
     Still,
     /// Time passes on request while messages and timers are held, so it only affects writes, channels and
     /// clients.
-    MessageHold,
+    Held,
     /// The clock runs normally. Messages and timers take care of themselves, and the search only injects
     /// commands and faults.
     Running,
@@ -75,19 +75,23 @@ pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
     let spec = P::spec();
     let mut config = Config::of(spec);
     config.off = fixed.off;
+
     let wanted: Vec<&Shape> = fixed.off.iter().map(|rule| &spec.rule(rule).shape).collect();
     config.servers = servers(&wanted, random);
     config.clients = MAX_CLIENTS;
     config.seed = 1;
     draw_options(spec, &mut config, random);
+
     for (key, value) in wanted.iter().flat_map(|shape| shape.options) {
         if let Some(position) = spec.option_named(key) {
             config.options[position] = *value;
         }
     }
+
     let torn = wanted.iter().any(|shape| shape.torn_writes);
     let slow = wanted.iter().any(|shape| shape.slow_disk) || random.percent(10);
     config.disk = draw_disk(&wanted, torn, slow, random);
+
     let crashes = wanted.iter().any(|shape| shape.crashes);
     let rivals = wanted.iter().any(|shape| shape.rivals);
     let reads = wanted.iter().any(|shape| shape.reads) || wanted.is_empty() && random.percent(30);
@@ -95,12 +99,14 @@ pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
     let hands_over = wanted.iter().any(|shape| shape.transfers);
     let passes = wanted.iter().any(|shape| shape.time_passes);
     let patient = impatient || passes || (wanted.is_empty() && random.percent(30));
+
     let set = |names: fn(&Shape) -> &'static [&'static str]| {
         let kinds = wanted.iter().flat_map(|shape| names(shape)).filter_map(|name| spec.kind_named(name));
         kinds.fold(0, |set, kind| set | 1 << kind)
     };
     let late = set(|shape| shape.late);
     let twice = set(|shape| shape.twice);
+
     // With ordered channels or slow disks, electing a leader takes many moves, so let the protocol run by
     // itself.
     let running_chance = match (Stage::<P>::FIFO, slow) {
@@ -112,17 +118,20 @@ pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
     let clock = match (Stage::<P>::FIFO, patient) {
         _ if random.percent(running_chance) => Clock::Running,
         (false, false) => Clock::Still,
-        _ => Clock::MessageHold,
+        _ => Clock::Held,
     };
+
     if clock == Clock::Running {
         draw_pace(&mut config, slow && !torn, impatient, random);
     }
+
     let transfers = spec.no_transfer.is_empty() && (hands_over || wanted.is_empty() && random.percent(30));
     let snapshots = spec.no_snapshot.is_empty();
     let changes = draw_members(spec, &wanted, &mut config, random);
     let damaged = wanted.iter().any(|shape| shape.damage);
     let damages = spec.no_damage.is_empty() && (damaged || wanted.is_empty() && random.percent(30));
     let slows = wanted.is_empty() && random.percent(30);
+
     let mut setting = Setting {
         config,
         clock,
@@ -138,6 +147,7 @@ pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
         damages,
         slows,
     };
+
     if let Some(given) = &fixed.config {
         setting.config = Config { off: fixed.off, clients: given.clients.max(MAX_CLIENTS), ..given.clone() };
     }
@@ -213,6 +223,7 @@ fn draw_options(spec: &ProtocolSpec, config: &mut Config, random: &mut Random) {
         if is_fixed || spec.is_quorum_option(option.key) || !varies || random.percent(50) {
             continue;
         }
+
         *value = match option.kind {
             OptionKind::Flag => 1 - option.default,
             OptionKind::Choice(_) if is_pair => 1 - option.default,

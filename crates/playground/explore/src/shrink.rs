@@ -77,21 +77,22 @@ impl<P: Protocol> Shrink<P> {
         }
     }
 
-    /// Replays a candidate, and keeps it if it still violates the invariant and `good` accepts it.
+    /// Replays a candidate, and keeps it if it still violates the invariant and `accepts` prefers it to the
+    /// best so far. Returns the number of events played, and whether it was kept.
     fn consider(
         &mut self,
         setting: &Setting,
         moves: &[Move],
-        good: impl Fn(&Broken, &Broken) -> bool,
+        accepts: impl Fn(&Broken, &Broken) -> bool,
     ) -> (u32, bool) {
         let (events, broken) = replay::<P>(setting, moves, self.invariant);
-        let taken = broken.filter(|broken| good(broken, &self.best));
-        let is_kept = taken.is_some();
-        if let Some(broken) = taken {
-            self.shorter |= broken.moves.len() < self.best.moves.len();
-            self.best = broken;
-        }
-        (events, is_kept)
+        let Some(broken) = broken.filter(|broken| accepts(broken, &self.best)) else {
+            return (events, false);
+        };
+
+        self.shorter |= broken.moves.len() < self.best.moves.len();
+        self.best = broken;
+        (events, true)
     }
 
     fn try_part(&mut self, size: usize, end: usize) -> u32 {
@@ -99,8 +100,10 @@ impl<P: Protocol> Shrink<P> {
         let start = end.saturating_sub(size);
         let mut moves = self.best.moves.clone();
         moves.drain(start..end);
+
         let setting = self.best.setting.clone();
         let (events, _) = self.consider(&setting, &moves, is_shorter);
+
         self.pass = if start > 0 {
             Pass::Parts { size, end: start }
         } else if size > 1 {
@@ -121,26 +124,23 @@ impl<P: Protocol> Shrink<P> {
             self.pass = Pass::Settings { position: 0 };
             return 0;
         }
+
         setting.config.servers -= 1;
         let gone = NodeId(u8::try_from(slot + 1).unwrap_or(u8::MAX));
         let names = without(servers, slot);
         let members = names.nodes(setting.config.members.without(gone));
         let is_all = members.len() == servers - 1;
         setting.config.members = if is_all { NodeSet::default() } else { members };
-        let moves: Vec<Move> = self
-            .best
-            .moves
-            .iter()
-            .filter(|step| !concerns(step, gone))
-            .map(
-                |step| {
-                    if let Move::Split(set) = step { Move::Split(set & !(1 << slot)) } else { step.clone() }
-                },
-            )
-            .map(|step| step.renamed(&names))
-            .collect();
-        let (events, is_kept) =
-            self.consider(&setting, &moves, |new, old| new.moves.len() <= old.moves.len());
+
+        let without_gone = |step: &Move| match step {
+            Move::Split(set) => Move::Split(set & !(1 << slot)),
+            _ => step.clone(),
+        };
+        let remaining = self.best.moves.iter().filter(|step| !concerns(step, gone));
+        let moves: Vec<Move> = remaining.map(|step| without_gone(step).renamed(&names)).collect();
+
+        let (events, is_kept) = self.consider(&setting, &moves, is_not_longer);
+
         self.shorter |= is_kept;
         events
     }
@@ -150,6 +150,9 @@ impl<P: Protocol> Shrink<P> {
         self.pass = Pass::Settings { position: position + 1 };
         let options = P::spec().options;
         let usual = Config::of(P::spec());
+
+        // The positions after the last option stand for the disk, the clock or the seed, and the clients'
+        // retries.
         match position.checked_sub(options.len()) {
             Some(1) if !Stage::<P>::FIFO => setting.clock = Clock::Still,
             None | Some(..=2) if self.keeps_settings => return 0,
@@ -164,8 +167,10 @@ impl<P: Protocol> Shrink<P> {
                 return 0;
             }
         }
+
         let moves = self.best.moves.clone();
-        self.consider(&setting, &moves, |new, old| new.moves.len() <= old.moves.len()).0
+        let (events, _) = self.consider(&setting, &moves, is_not_longer);
+        events
     }
 
     fn try_pair(&mut self, first: usize, second: usize) -> u32 {
@@ -179,32 +184,35 @@ impl<P: Protocol> Shrink<P> {
             };
             return 0;
         }
+
         let last = (first + MAX_PAIR_DISTANCE).min(length - 1);
         self.pass = if second < last {
             Pass::Pairs { first, second: second + 1 }
         } else {
             Pass::Pairs { first: first + 1, second: first + 2 }
         };
+
         let mut moves = self.best.moves.clone();
         if second < length {
             moves.remove(second);
         }
         moves.remove(first);
         let setting = self.best.setting.clone();
-        self.consider(&setting, &moves, is_shorter).0
+        let (events, _) = self.consider(&setting, &moves, is_shorter);
+        events
     }
 
     fn try_wait(&mut self, position: usize, eighths: u64) -> u32 {
         let next = Pass::Waits { position: position + 1, eighths: 1 };
         self.pass = if eighths < 8 { Pass::Waits { position, eighths: 2 * eighths } } else { next };
+
         match self.best.moves.get(position) {
             None => self.pass = Pass::Tidy { position: 0 },
             Some(Move::Wait(span)) => {
                 let mut moves = self.best.moves.clone();
                 moves[position] = Move::Wait(tidy::round(Span(span.0 * eighths / 8)));
                 let setting = self.best.setting.clone();
-                let (events, is_kept) =
-                    self.consider(&setting, &moves, |new, old| new.moves.len() <= old.moves.len());
+                let (events, is_kept) = self.consider(&setting, &moves, is_not_longer);
                 if is_kept {
                     self.pass = next;
                 }
@@ -229,7 +237,8 @@ impl<P: Protocol> Shrink<P> {
         self.pass = Pass::Tidy { position: position + 1 };
         match tidy::candidate(&self.best, position) {
             tidy::Try::This(setting, moves) => {
-                self.consider(&setting, &moves, |new, old| new.moves.len() <= old.moves.len()).0
+                let (events, _) = self.consider(&setting, &moves, is_not_longer);
+                events
             }
             tidy::Try::Nothing => 0,
             tidy::Try::NoMore => {
@@ -244,13 +253,23 @@ fn is_shorter(new: &Broken, old: &Broken) -> bool {
     new.moves.len() < old.moves.len()
 }
 
+fn is_not_longer(new: &Broken, old: &Broken) -> bool {
+    new.moves.len() <= old.moves.len()
+}
+
 /// Returns true if a move involves the server.
 fn concerns(step: &Move, node: NodeId) -> bool {
     let in_message = step.message_key().is_some_and(|key| [key.from, key.to].contains(&Addr::Server(node)));
     let cut = matches!(step, Move::Cut(a, b) if *a == node || *b == node);
-    let changes = matches!(step, Move::Change(_, MemberChange::Add(a) | MemberChange::Learn(a) | MemberChange::Remove(a)) if *a == node)
-        || matches!(step, Move::Change(_, MemberChange::To(members)) if members.has(node));
+    let changes = match step {
+        Move::Change(_, MemberChange::Add(a) | MemberChange::Learn(a) | MemberChange::Remove(a)) => {
+            *a == node
+        }
+        Move::Change(_, MemberChange::To(members)) => members.has(node),
+        _ => false,
+    };
     let held = matches!(step, Move::Hold(MessageHold { from, to, .. }) if [*from, *to].contains(&Some(node)));
+
     in_message || cut || held || changes || step.node() == Some(node)
 }
 

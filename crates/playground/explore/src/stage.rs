@@ -79,6 +79,7 @@ impl Observer for StageObserver {
 
     fn fact(&mut self, node: NodeId, fact: Fact) {
         self.checker.fact(node, fact);
+
         match fact {
             Fact::Led { term } => {
                 let rival = |(of, voted): &(Term, NodeId)| *of == term && *voted != node;
@@ -91,10 +92,12 @@ impl Observer for StageObserver {
             }
             _ => {}
         }
+
         if let (Some(accepted), Fact::Appended { index, content, .. }) = (&mut self.accepted, fact) {
             accepted.retain(|(other, slot, _)| (*other, *slot) != (node, index));
             accepted.push((node, index, content));
         }
+
         self.significant += u32::from(is_significant(&fact));
         self.notable += 1;
         if !self.firings.is_empty() {
@@ -168,14 +171,16 @@ impl<P: Protocol> Stage<P> {
             firings: vec![[0; 2]; rules],
             facts: Vec::new(),
         };
+
         let mut stage = Stage { sim: Sim::new(config.clone()), observer, clock, fresh: 0 };
         stage.sim.step(&mut stage.observer);
-        if clock == Clock::MessageHold {
+        if clock == Clock::Held {
             for action in holds() {
                 // Holding messages or timers can't fail.
                 let _ = stage.sim.act(&action, &mut stage.observer);
             }
         }
+
         stage
     }
 
@@ -250,6 +255,7 @@ impl<P: Protocol> Stage<P> {
         let is_over = |observer: &StageObserver| {
             observer.notable >= wanted || stop_at_override && observer.overridden > overridden
         };
+
         while !is_over(&self.observer) && self.sim.step_until(end, &mut self.observer) {}
         let over = if is_over(&self.observer) { self.sim.now() } else { end };
         self.wait(over - self.sim.now());
@@ -273,6 +279,7 @@ impl<P: Protocol> Stage<P> {
         } else {
             checker.last_committed_on().map(|on| u32::try_from(on.bits()).unwrap_or(u32::MAX))
         };
+
         let thin =
             holders.filter(|holders| (holders.count_ones() as usize) < checker.quorums().to_commit(of));
         thin.map_or(0, |holders| !holders & ((1 << of) - 1))

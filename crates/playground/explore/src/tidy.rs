@@ -30,8 +30,10 @@ pub(crate) fn candidate(best: &Broken, position: usize) -> Try {
         let used = best.moves.iter().filter_map(client_of).map(|client| names.clients[client.slot()].0).max();
         setting.config.clients = used.unwrap_or(setting.config.clients.min(1));
         setting.config.members = names.nodes(setting.config.members);
+
         let moves: Vec<Move> = best.moves.iter().map(|step| step.renamed(&names)).collect();
         let moves = name_values(moves, store);
+
         if seed > 0 {
             if setting.clock != Clock::Running || moves == best.moves {
                 return Try::Nothing;
@@ -40,6 +42,7 @@ pub(crate) fn candidate(best: &Broken, position: usize) -> Try {
         }
         Try::This(Box::new(setting), moves)
     };
+
     let servers = usize::from(best.setting.config.servers);
     // Servers can't be renumbered if the settings refer to them by name.
     let names_servers = !best.setting.config.presets.is_empty() || best.setting.config.liar.is_some();
@@ -66,6 +69,7 @@ fn by_appearance(best: &Broken, servers: usize) -> Vec<NodeId> {
             order.push(node);
         }
     }
+
     let position = |slot: usize| order.iter().position(|node| node.slot() == slot).unwrap_or(slot);
     (0..servers).map(|slot| NodeId(u8::try_from(position(slot) + 1).unwrap_or(u8::MAX))).collect()
 }
@@ -81,6 +85,7 @@ fn clients(moves: &[Move], clients: u8) -> Vec<ClientId> {
             order.push(client);
         }
     }
+
     let position = |client: ClientId| order.iter().position(|other| *other == client).unwrap_or_default();
     (1..=clients).map(|n| ClientId(u8::try_from(position(ClientId(n)) + 1).unwrap_or(u8::MAX))).collect()
 }
@@ -102,6 +107,7 @@ fn shift_up(best: &Broken, position: usize) -> Try {
     let node = step.node();
     let last = best.moves[..position].iter().rposition(|other| node.is_some() && other.node() == node);
     let Some(to) = last.map(|last| last + 1).filter(|to| *to < position) else { return Try::Nothing };
+
     let mut moves = best.moves.clone();
     let step = moves.remove(position);
     moves.insert(to, step);

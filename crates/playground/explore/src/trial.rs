@@ -106,21 +106,24 @@ impl<P: Protocol> Trial<P> {
 
     /// Makes one move. Returns false once the run is over.
     pub(crate) fn advance(&mut self, aim: &Aim) -> bool {
-        let before = self.walk.stage.observer.counters();
+        let (overridden_before, significant_before) = self.walk.stage.observer.counters();
         let position = self.walk.stage.sim.position();
         let near = self.walk.stage.nearness();
         let differed = self.walk.stage.differs();
         let rivalled = self.walk.stage.observer.rivalled;
+
         let continues = self.walk.advance(&mut self.random);
-        let after = self.walk.stage.observer.counters();
+        let (overridden, significant) = self.walk.stage.observer.counters();
         self.tried.events += u64::from(self.walk.stage.sim.position() - position);
-        self.tried.overridden += u64::from(after.0 - before.0);
+        self.tried.overridden += u64::from(overridden - overridden_before);
+
         if self.note_hit(aim) {
             return false;
         }
+
         if self.walk.stage.nearness() > near && self.coverage[Worth::Near as usize] < MAX_NEAR_MISSES {
             self.remember(Worth::Near);
-        } else if after.0 > 0
+        } else if overridden > 0
             && self.coverage[Worth::Split as usize] < MAX_NEAR_MISSES
             && !differed
             && self.walk.stage.differs()
@@ -128,9 +131,10 @@ impl<P: Protocol> Trial<P> {
             self.remember(Worth::Split);
         } else if self.first && self.setting.rivals && self.walk.stage.observer.rivalled > rivalled {
             self.remember(Worth::Rivalled);
-        } else if self.first && after.0 > before.0 {
-            self.remember(if after.1 > before.1 { Worth::Significant } else { Worth::Quiet });
+        } else if self.first && overridden > overridden_before {
+            self.remember(if significant > significant_before { Worth::Significant } else { Worth::Quiet });
         }
+
         continues || self.begin_fork()
     }
 
@@ -144,11 +148,13 @@ impl<P: Protocol> Trial<P> {
             stage.worst_visible_violation()
         };
         let aimed = target.is_some();
+
         if let Some(violation) = target.or_else(|| stage.broken(None).filter(|_| self.hit.is_none())) {
             let invariant = violation.promise;
             let moves = self.walk.moves.clone();
             // We can only show a violation that replaying the moves reproduces.
-            if replay::<P>(&self.setting, &moves, invariant).1.is_some() {
+            let (_, broken) = replay::<P>(&self.setting, &moves, invariant);
+            if broken.is_some() {
                 self.hit = Some(Hit { setting: self.setting.clone(), moves, invariant, aimed });
             }
         }
@@ -175,6 +181,7 @@ impl<P: Protocol> Trial<P> {
         let Some((walk, left)) = self.moments.iter_mut().flatten().find(|(_, left)| *left > 0) else {
             return false;
         };
+
         *left -= 1;
         let limit = *self.random.pick(&FORK_MOVES).unwrap_or(&FORK_MOVES[0]);
         self.walk = walk.fork(&self.setting, &mut self.random, limit);

@@ -88,10 +88,12 @@ impl<P: Protocol> Walk<P> {
             return false;
         }
         self.left -= 1;
+
         if self.stage.clock == Clock::Running {
             self.step_with_clock(random);
             return true;
         }
+
         if self.stage.sim.in_flight() > MAX_IN_FLIGHT && !Stage::<P>::FIFO {
             self.lose_one();
         }
@@ -154,22 +156,25 @@ impl<P: Protocol> Walk<P> {
         if self.mix.flush > 0 && self.flush(random) {
             return true;
         }
+
         let Phase { group, since, shuffle, .. } = self.phase;
         let wanted = |flight: &Flight<P::Message>| flight.id >= since && self.passes(group, flight);
         let fresh = |flight: &Flight<P::Message>| wanted(flight) && !self.held_back.contains(&flight.id);
         let chosen = if shuffle { self.any(random, fresh) } else { self.first(fresh) };
         self.phase.deliveries = if chosen.is_some() { self.phase.deliveries - 1 } else { 0 };
+
         if let Some(id) = chosen {
             let wanted = self.stage.sim.each_flight().any(|flight| flight.id == id && self.is_late(flight));
             if random.percent(if wanted { self.mix.keep_late } else { self.mix.keep }) {
                 self.held_back.push(id);
                 return true;
             }
-            let doubled = |flight: &Flight<P::Message>| flight.id == id && is_of(self.twice, flight);
-            if self.stage.sim.each_flight().any(doubled) && random.percent(self.mix.twice) {
+            let needs_copy = |flight: &Flight<P::Message>| flight.id == id && is_of(self.twice, flight);
+            if self.stage.sim.each_flight().any(needs_copy) && random.percent(self.mix.twice) {
                 self.with_message(chosen, Move::Duplicate);
             }
         }
+
         self.with_message(chosen, Move::Deliver)
     }
 
@@ -187,10 +192,12 @@ impl<P: Protocol> Walk<P> {
         is_of(self.late, flight)
     }
 
+    /// Returns the id of the oldest matching message.
     pub(crate) fn first(&self, wanted: impl Fn(&Flight<P::Message>) -> bool) -> Option<u32> {
         self.stage.sim.each_flight().filter(|flight| wanted(flight)).map(|flight| flight.id).min()
     }
 
+    /// Returns the id of a random matching message.
     pub(crate) fn any(
         &self,
         random: &mut Random,
@@ -220,6 +227,7 @@ impl<P: Protocol> Walk<P> {
         if self.late != 0 && random.percent(self.mix.ripe) && self.deliver_stale_message(random) {
             return;
         }
+
         let usurpers = self.usurpers(random);
         let mut returned = false;
         let node = if usurpers == 0 {
@@ -231,6 +239,7 @@ impl<P: Protocol> Walk<P> {
         } else {
             self.fire(false, usurpers, random)
         };
+
         let drains = random.percent(self.mix.drain);
         let few = u32::try_from(random.below(FEW)).unwrap_or_default();
         let stale = returned || random.percent(self.mix.stale);
@@ -238,6 +247,7 @@ impl<P: Protocol> Walk<P> {
         let lazy =
             all.iter().filter(|_| random.percent(self.mix.lazy)).fold(0, |set, node| set | 1 << node.slot());
         let group = if usurpers == 0 { self.draw_group(node, random) } else { usurpers };
+
         self.phase = Phase {
             group: if self.reads { self.spare_deposed(group, node, random) } else { group },
             lazy,
@@ -263,6 +273,7 @@ impl<P: Protocol> Walk<P> {
             Some(3) => 1,
             _ => servers,
         };
+
         let mut rest = self.servers(|other| Some(other) != node);
         let mut group = node.map_or(0, |node| 1 << node.slot());
         while (u32::count_ones(group) as usize) < size && !rest.is_empty() {
@@ -298,6 +309,7 @@ impl<P: Protocol> Walk<P> {
                     arrives(flight) && focus.is_some_and(|node| flight.to == Addr::Server(node))
                 };
                 let focused = if focus.is_some() { self.any(random, to_focus) } else { None };
+
                 let held_back =
                     |flight: &Flight<P::Message>| self.held_back.contains(&flight.id) && arrives(flight);
                 let late = |flight: &Flight<P::Message>| self.is_late(flight) && arrives(flight);
@@ -305,6 +317,7 @@ impl<P: Protocol> Walk<P> {
                 let held_back =
                     if random.percent(60) { late.or_else(|| self.any(random, held_back)) } else { late };
                 let id = focused.or(held_back).or_else(|| self.any(random, arrives));
+
                 self.with_message(
                     id,
                     match start {
@@ -323,8 +336,8 @@ impl<P: Protocol> Walk<P> {
             Start::Snapshot => {
                 let status =
                     |node: NodeId| self.stage.sim.machines()[node.slot()].core.as_deref().map(P::status);
-                let may = |node| status(node).is_some_and(|status| status.applied > status.snapshot);
-                let node = *random.pick(&self.servers(may))?;
+                let can_snapshot = |node| status(node).is_some_and(|status| status.applied > status.snapshot);
+                let node = *random.pick(&self.servers(can_snapshot))?;
                 return self.make(Move::Snapshot(node)).then_some(node);
             }
             Start::Cut => {
@@ -376,6 +389,7 @@ impl<P: Protocol> Walk<P> {
                 && machine.timers.iter().any(|timer| timer.due_at.is_some())
         };
         let nodes = self.servers(|node| runs(&node) && self.leads(node) == leading);
+
         let led: Vec<NodeId> =
             nodes.iter().copied().filter(|node| self.stage.observer.led >> node.slot() & 1 == 1).collect();
         let again = !leading && random.percent(self.mix.again);
@@ -384,6 +398,7 @@ impl<P: Protocol> Walk<P> {
             Some(node) => node,
             None => *random.pick(&led).filter(|_| again).or_else(|| random.pick(&nodes))?,
         };
+
         let timers = &self.stage.sim.machines()[node.slot()].timers;
         let running: Vec<TimerId> = (0u8..)
             .map(TimerId)
@@ -402,6 +417,7 @@ impl<P: Protocol> Walk<P> {
         if self.synced && self.reads && random.percent(80) {
             return Op::Get { key }; // a sync is only useful before a read
         }
+
         match random.below(10) {
             0 => Op::Get { key },
             1 => Op::Incr { key: "n".into() },
@@ -420,34 +436,40 @@ impl<P: Protocol> Walk<P> {
 
     /// Has a client submit a command, and usually delivers the request.
     fn submit(&mut self, random: &mut Random) -> Option<NodeId> {
-        let mut may = self.servers(|node| self.is_up(node));
+        let mut candidates = self.servers(|node| self.is_up(node));
         // If any server can answer reads, a lagging one will show how stale they can be.
         let behind = self.servers(|node| self.reads && P::spec().no_sync.is_empty() && self.is_behind(node));
         if !behind.is_empty() && random.percent(60) {
-            may = behind;
+            candidates = behind;
         }
-        let node = self.prefer_leader(&may, random)?;
+        let node = self.prefer_leader(&candidates, random)?;
+
         let clients = self.stage.sim.clients();
         let free: Vec<ClientId> =
             clients.iter().filter(|client| client.busy_with().is_none()).map(|client| client.id).collect();
         let client = *random.pick(&free)?;
-        let may = |(client, node): &(ClientId, NodeId)| free.contains(client) && self.is_up(*node);
-        let again = self.asker.filter(|asker| self.reads && may(asker) && random.percent(70));
+
+        let is_available = |(client, node): &(ClientId, NodeId)| free.contains(client) && self.is_up(*node);
+        let again = self.asker.filter(|asker| self.reads && is_available(asker) && random.percent(70));
         let (client, node) = again.unwrap_or((client, node));
+
         let both = if self.reads { self.ask_both(random) } else { None };
         let (node, op) = both.unwrap_or_else(|| (node, self.operation(random)));
         let synced = matches!(op, Op::Sync { .. });
         if !self.make(Move::Submit(client, node, op)) {
             return None;
         }
+
         self.synced = synced;
         self.requests += 1;
         self.asker = Some((client, node));
+
         if self.stage.clock != Clock::Running && random.percent(90) {
             let request =
                 self.first(|flight| flight.id >= self.stage.fresh && flight.from == Addr::Client(client));
             self.with_message(request, Move::Deliver);
         }
+
         if random.percent(self.mix.burst) {
             self.submit(random);
         }

@@ -51,9 +51,11 @@ pub fn fill(
             },
         }
     }
+
     if let Some((end, _)) = text.char_indices().nth(limits::CAPTION) {
         text.truncate(end);
     }
+
     (text, errors)
 }
 

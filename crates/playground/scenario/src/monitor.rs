@@ -29,6 +29,7 @@ impl Monitor {
                 watched.push(expr.clone());
             }
         };
+
         for line in &scenario.lines {
             match line {
                 Line::Until { condition, .. } | Line::Goal { condition, .. } | Line::Expect(condition) => {
@@ -40,6 +41,7 @@ impl Monitor {
                 _ => {}
             }
         }
+
         Monitor { states: vec![State::Held; watched.len()], watched: watched.into() }
     }
 
@@ -52,6 +54,7 @@ impl Monitor {
                 Expr::Never(condition) => (condition, false),
                 _ => continue,
             };
+
             if *state == State::Held {
                 match holds(condition, world, &nothing) {
                     Ok(found) if found != wanted => *state = State::Failed(now),

@@ -14,6 +14,7 @@ pub fn report(condition: &Expr, world: &dyn World, monitor: &Monitor, spec: &Pro
         whole = inner;
     }
     Findings { world, monitor, spec, whole }.collect(condition, &mut findings);
+
     let mut text = Printer::show(condition, spec);
     text.push_str(" does not hold");
     if !findings.is_empty() {

@@ -47,6 +47,7 @@ impl<'a> Value<'a> {
             Comparison::Differs => return Some(!self.equals(other)),
             _ => self.rank()?.compare(other.rank()?),
         };
+
         Some(match by {
             Comparison::Less => order == Ordering::Less,
             Comparison::AtMost => order != Ordering::Greater,

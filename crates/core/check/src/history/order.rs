@@ -32,17 +32,19 @@ impl Order {
         }
         // At equal times invocations come first, so that the operations count as overlapping.
         timed.sort_by_key(|(at, step)| (*at, step.is_response));
+
         let mut slots = vec![(0, 0); calls.len()];
         let mut steps = vec![step(0, false)];
-        for (_, one) in timed {
-            let slot = &mut slots[one.call];
-            if one.is_response {
-                slot.1 = steps.len();
+        for (_, step) in timed {
+            let (invocation, response) = &mut slots[step.call];
+            if step.is_response {
+                *response = steps.len();
             } else {
-                slot.0 = steps.len();
+                *invocation = steps.len();
             }
-            steps.push(one);
+            steps.push(step);
         }
+
         let count = steps.len();
         let next = (0..count).map(|slot| (slot + 1) % count).collect();
         let previous = (0..count).map(|slot| (slot + count - 1) % count).collect();

@@ -31,17 +31,18 @@ pub fn judge(first: Option<Arc<str>>, calls: &[Call], mut budget: u64) -> Verdic
 }
 
 /// Like [`judge`], but deducts the steps from a budget that several searches can share.
-pub fn judge_within(first: Option<Arc<str>>, calls: &[Call], left: &mut u64) -> Verdict {
-    let mut budget = *left;
+pub fn judge_within(first: Option<Arc<str>>, calls: &[Call], budget: &mut u64) -> Verdict {
+    let mut second_budget = *budget;
     let mut guided = Search::of(first.as_ref(), Values::of(calls), calls);
-    let verdict = guided.run(left);
+    let verdict = guided.run(budget);
     if !matches!(verdict, Verdict::Not(_)) || !guided.values.is_guided() {
         return verdict;
     }
+
     // The search was guided by the reads, but one of them may be the faulty operation. An unguided search can
     // find a longer partial order for the report, even if it doesn't finish.
     let mut plain = Search::of(first.as_ref(), Values::of(calls).unguided(), calls);
-    match plain.run(&mut budget) {
+    match plain.run(&mut second_budget) {
         Verdict::Not(partial) => Verdict::Not(partial),
         _ => plain.longest.take().map_or(verdict, |longest| plain.not_linearizable(longest)),
     }
@@ -66,14 +67,17 @@ impl<'a> Search<'a> {
 impl Search<'_> {
     /// Runs the search. Reads are linearized as early as possible: they can't invalidate another call, so
     /// there is no need to try alternatives to them.
-    fn run(&mut self, left: &mut u64) -> Verdict {
+    fn run(&mut self, budget: &mut u64) -> Verdict {
         let mut slot = self.order.after(0);
+        // The candidates are scanned twice: first for a read that fits, and then for a write.
         let mut reads = true;
-        while *left > 0 {
-            *left -= 1;
+
+        while *budget > 0 {
+            *budget -= 1;
             if self.missing == 0 {
                 return Verdict::Linearizable(self.done.iter().map(|(call, _)| *call).collect());
             }
+
             let step = self.order.step(slot);
             slot = if !step.is_response {
                 if self.calls[step.call].only_reads() == reads && self.attempt(step.call) {
@@ -99,6 +103,7 @@ impl Search<'_> {
                 }
             };
         }
+
         Verdict::Unknown
     }
 
@@ -106,15 +111,18 @@ impl Search<'_> {
     fn attempt(&mut self, call: usize) -> bool {
         let request = &self.calls[call];
         let Some(value) = self.values.after(call, request, self.value) else { return false };
+
         // An open call is only useful if it changes the value to one that another call needs.
         if request.response.is_none() && (value == self.value || !self.values.is_wanted(value)) {
             return false;
         }
+
         self.marks.insert(call);
         if !request.only_reads() && !self.visited.insert((self.marks.key(), value)) {
             self.marks.remove(call);
             return false;
         }
+
         self.done.push((call, self.value));
         self.value = value;
         self.missing -= usize::from(request.response.is_some());
@@ -129,6 +137,7 @@ impl Search<'_> {
             self.marks.remove(call);
             self.value = value;
             self.missing += usize::from(self.calls[call].response.is_some());
+
             let invocation = self.order.reinsert(call);
             if !self.calls[call].only_reads() {
                 return Some(invocation);
@@ -136,6 +145,7 @@ impl Search<'_> {
         }
     }
 
+    /// Records the current order if it is the longest so far. `stuck` is the call that didn't fit.
     fn note_dead_end(&mut self, stuck: usize) {
         if self.longest.as_ref().is_none_or(|(order, ..)| self.done.len() > order.len()) {
             let order = self.done.iter().map(|(call, _)| *call).collect();

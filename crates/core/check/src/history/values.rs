@@ -47,6 +47,7 @@ impl Values {
         let (alike, appended) = Default::default();
         let mut values =
             Values { values: vec![nothing], alike, appended, read: Vec::new(), wanted, goal: goal(calls) };
+
         values.read = calls
             .iter()
             .map(|call| match &call.response {
@@ -54,6 +55,7 @@ impl Values {
                 _ => NOTHING,
             })
             .collect();
+
         values
     }
 
@@ -77,12 +79,14 @@ impl Values {
         text.map_or(NOTHING, |text| self.append(NOTHING, text))
     }
 
+    /// Interns the value that results from appending `tail` to the value `before`, and returns its id.
     fn append(&mut self, before: u32, tail: &Arc<str>) -> u32 {
         let first = &self.values[before as usize];
         let length = first.length + tail.len();
         let digest = digest(first.digest, tail);
         let candidates = self.wanted.on(first.candidates, first.length, tail);
         let value = Value { before, tail: tail.clone(), length, digest, candidates };
+
         let alike = self.alike.get(&(length, digest)).into_iter().flatten();
         let same = alike.copied().find(|other| self.is_same(&value, &self.values[*other as usize]));
         same.unwrap_or_else(|| {
@@ -98,6 +102,7 @@ impl Values {
         let mut one = self.pieces(one);
         let mut other = self.pieces(other);
         let (mut left, mut right): (&[u8], &[u8]) = (&[], &[]);
+
         loop {
             while left.is_empty() {
                 let Some(piece) = one.next() else { return right.is_empty() && other.all(<[u8]>::is_empty) };
@@ -107,9 +112,10 @@ impl Values {
                 let Some(piece) = other.next() else { return false };
                 right = piece;
             }
+
             let both = left.len().min(right.len());
-            let ((left_rest, left_end), (right_rest, right_end)) =
-                (left.split_at(left.len() - both), right.split_at(right.len() - both));
+            let (left_rest, left_end) = left.split_at(left.len() - both);
+            let (right_rest, right_end) = right.split_at(right.len() - both);
             if left_end != right_end {
                 return false;
             }
@@ -129,6 +135,7 @@ impl Values {
         if number == NOTHING {
             return None;
         }
+
         let mut pieces: Vec<&[u8]> = self.pieces(&self.values[number as usize]).collect();
         pieces.reverse();
         Some(String::from_utf8_lossy(&pieces.concat()).into())
@@ -181,10 +188,12 @@ impl Values {
         rest.iter().zip(tail.as_bytes()).all(|(wanted, found)| wanted == found)
     }
 
+    /// Like [`Values::append`], but caches the result for each call.
     fn appended(&mut self, slot: usize, tail: &Arc<str>, current: u32) -> u32 {
         if let Some(known) = self.appended.get(&(current, slot)) {
             return *known;
         }
+
         let number = self.append(current, tail);
         self.appended.insert((current, slot), number);
         number

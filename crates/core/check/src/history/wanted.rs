@@ -50,6 +50,7 @@ impl Wanted {
                 Some(Response::Reply(Reply::Stored | Reply::Number(_) | Reply::Synced)) | None => {}
             }
         }
+
         wanted.texts.sort_unstable();
         wanted.texts.dedup();
         wanted

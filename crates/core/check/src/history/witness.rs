@@ -36,23 +36,30 @@ pub(crate) fn is_witness(first: Option<Arc<str>>, calls: &[Call], writes: &[usiz
         calls.iter().enumerate().filter_map(|(index, call)| Some((index, call.response.as_ref()?)));
     let mut responses: Vec<_> = responses.collect();
     responses.sort_by_key(|(index, (at, _))| (*at, *index));
+
     // The time of each response so far, with the newest state that any client had seen by then.
     let mut seen: Vec<(u64, usize)> = Vec::new();
     for (index, (at, response)) in responses {
         let call = &calls[index];
         let finished = &seen[..seen.partition_point(|(at, _)| *at < call.from)];
         let floor = finished.last().map_or(0, |(_, state)| *state);
+
         let state = if call.op.writes() {
             let agrees =
                 |state: usize| states[state].reply.as_ref().is_some_and(|reply| response.agrees(reply));
             state_after[index].filter(|state| *state > floor && agrees(*state))
         } else {
             // The earliest state that fits leaves the most room for later operations.
-            (floor..states.len()).find(|state| response.agrees(&call.op.run(states[*state].value.as_ref()).0))
+            (floor..states.len()).find(|state| {
+                let (reply, _) = call.op.run(states[*state].value.as_ref());
+                response.agrees(&reply)
+            })
         };
+
         let Some(state) = state.filter(|state| states[*state].not_before <= *at) else { return false };
         seen.push((*at, seen.last().map_or(state, |(_, newest)| state.max(*newest))));
     }
+
     true
 }
 

@@ -41,6 +41,7 @@ impl TermColours {
         if term.number == 0 || self.terms.contains_key(&term) {
             return;
         }
+
         let own = (term.number - 1) as usize % self.holders.len();
         let slots = (0..self.holders.len()).map(|step| (own + step) % self.holders.len());
         let in_use = |slot: &usize| {
@@ -48,7 +49,10 @@ impl TermColours {
             let coloured = self.terms[&holder];
             Some((current.clone().any(|term| term == holder), coloured.logged.is_some(), coloured.order))
         };
+        // A free colour sorts first, because it is `None`. Ties go to the first colour from the term's own
+        // onwards.
         let slot = slots.min_by_key(in_use).unwrap_or(own);
+
         self.holders[slot] = Some(term);
         let colour = u8::try_from(slot + 1).unwrap_or(COLOURS);
         let order = self.terms.len();
@@ -65,6 +69,7 @@ impl TermColours {
     /// Forgets everything from the event at `position` onwards.
     pub(super) fn cut(&mut self, position: u32) {
         self.terms.retain(|_, coloured| coloured.since < position);
+
         self.holders = [None; COLOURS as usize];
         for (term, coloured) in &self.terms {
             let holder = &mut self.holders[usize::from(coloured.colour - 1)];
@@ -72,6 +77,7 @@ impl TermColours {
                 *holder = Some(*term);
             }
         }
+
         for coloured in self.terms.values_mut() {
             coloured.logged = coloured.logged.filter(|logged| *logged < position);
         }

@@ -40,8 +40,11 @@ pub struct Trace {
     /// The longest time any message was in flight, in microseconds. A window has to look back this far.
     pub longest_flight: u64,
     colours: TermColours,
+    /// The running hash behind the fingerprints.
     digest: Digest,
+    /// The importance of the current event so far.
     grade: Grade,
+    /// Whether the current event has sent a message.
     sent_any: bool,
     /// Whether the current event delivers routine keep-alive traffic.
     is_heartbeat: bool,
@@ -134,12 +137,13 @@ impl Trace {
     /// Truncates the trace to the position of `sim`, so that the run can continue differently from there.
     pub fn cut<P: Protocol>(&mut self, sim: &Sim<P>) {
         let position = sim.position();
-        self.digest = Digest::from(0);
+
         if let Some(first) = self.records.get(position as usize) {
             self.firings.truncate(first.firings_from as usize);
         }
         self.records.truncate(position as usize);
         self.digest = Digest::from(self.fingerprint(position));
+
         let sent = self.messages.partition_point(|message| message.sent_in < position);
         self.messages.truncate(sent);
         self.answers.truncate(self.answers.partition_point(|(id, ..)| *id < sent));
@@ -147,12 +151,14 @@ impl Trace {
         for message in &mut self.messages {
             message.end = message.end.filter(|(_, ended_in, _)| *ended_in < position);
         }
+
         self.lanes.truncate(self.lanes.partition_point(|row| row.position < position));
         self.marks.truncate(self.marks.partition_point(|mark| mark.position < position));
         self.unwritten.truncate(self.unwritten.partition_point(|event| *event < position));
         self.quorums.truncate(self.quorums.partition_point(|quorum| quorum.position < position));
         self.moments.truncate(self.moments.partition_point(|moment| *moment < position));
         self.colours.cut(position);
+
         for (slot, state) in self.lane_states.iter_mut().enumerate() {
             *state = lane_state(sim, slot);
         }
@@ -167,8 +173,9 @@ impl Trace {
         self.colours.add(term, self.position, self.lane_states.iter().map(|state| state.row.term));
     }
 
-    fn lane(&self, place: Addr) -> u8 {
-        match place {
+    /// Returns an endpoint's lane. The servers come first, followed by the clients.
+    fn lane(&self, endpoint: Addr) -> u8 {
+        match endpoint {
             Addr::Server(node) => node.0 - 1,
             Addr::Client(client) => self.servers + client.0 - 1,
         }
@@ -187,6 +194,7 @@ impl Trace {
         self.marks.push(Mark { at: self.at, position: self.position, lane, kind, value });
     }
 
+    /// Raises the current event's importance to at least `grade`.
     fn raise(&mut self, grade: Grade) {
         self.grade = self.grade.max(grade);
     }
@@ -196,6 +204,8 @@ impl Trace {
         let before = self.lane_states[slot];
         let mut after = lane_state(sim, slot);
         let lane = after.row.lane;
+
+        // The time and position are copied so that they don't count as a difference.
         after.row.at = before.row.at;
         after.row.position = before.row.position;
         if after.row != before.row || self.position == 0 {
@@ -205,15 +215,14 @@ impl Trace {
             self.lanes.push(after.row);
             self.raise(Grade::Notable);
         }
+
         let alive = (before.row.flags | after.row.flags) & LaneRow::DOWN == 0;
         if alive && self.position > 0 && after.status.role != before.status.role {
-            self.role_changes.push((
-                self.position,
-                NodeId(lane + 1),
-                [before.status.role, after.status.role],
-            ));
+            let roles = [before.status.role, after.status.role];
+            self.role_changes.push((self.position, NodeId(lane + 1), roles));
         }
-        if alive && after.status.commit > before.status.commit && after.row.role == 2 {
+
+        if alive && after.status.commit > before.status.commit && after.row.role == LEADING {
             self.mark(lane, MarkKind::Committed, after.status.commit);
         }
         if alive && after.status.applied > before.status.applied {
@@ -223,22 +232,27 @@ impl Trace {
             self.mark(lane, MarkKind::Appended, after.status.last);
             self.unwritten.extend((!is_written(sim, slot, after.status.last)).then_some(self.position));
         }
+
         let toggled = (before.row.flags ^ after.row.flags) & LaneRow::PAUSED != 0;
         if alive && toggled {
             let is_paused = after.row.flags & LaneRow::PAUSED != 0;
             self.mark(lane, if is_paused { MarkKind::Paused } else { MarkKind::Resumed }, 0);
         }
+
         let changed = Status { leader: None, ..before.status } != Status { leader: None, ..after.status };
         if changed {
             self.raise(Grade::Notable);
         }
+
         self.lane_states[slot] = after;
     }
 
+    /// Mixes a server's state and disk into the fingerprint.
     fn digest_server<P: Protocol>(&mut self, sim: &Sim<P>, slot: usize) {
         let status = self.lane_states[slot].status;
         let core = sim.machines()[slot].core.as_deref();
         let (term, role) = core.and_then(P::fingerprinted_status).unwrap_or((status.term, status.role));
+
         term.digest(&mut self.digest);
         self.digest.word(u64::from(role) << 8 | u64::from(self.lane_states[slot].row.flags));
         for word in [status.last, status.commit, status.applied, status.log_hash, status.state_hash] {
@@ -247,6 +261,9 @@ impl Trace {
         sim.machines()[slot].disk.digest(&mut self.digest);
     }
 }
+
+/// The value of [`LaneRow::role`] for a leader.
+const LEADING: u8 = 2;
 
 /// How many messages to search for an earlier one of the same kind. On a busy network a routine message may
 /// be mistaken for the first of its kind, which merely makes it visible.
@@ -264,16 +281,18 @@ fn count(length: usize) -> u32 {
     u32::try_from(length).unwrap_or(u32::MAX)
 }
 
+/// Returns a server's current state, with the row's time and position left at zero.
 fn lane_state<P: Protocol>(sim: &Sim<P>, slot: usize) -> LaneState {
     let machine = &sim.machines()[slot];
     let status = machine.core.as_deref().map(Protocol::status).unwrap_or_default();
     let role = match P::spec().roles[usize::from(status.role)].kind {
         RoleKind::Idle => 0,
         RoleKind::Seeking => 1,
-        RoleKind::Leading => 2,
+        RoleKind::Leading => LEADING,
         RoleKind::Syncing => 3,
         RoleKind::Learner => 4,
     };
+
     let down = if machine.is_up() { 0 } else { LaneRow::DOWN };
     let flags = down | if machine.paused { LaneRow::PAUSED } else { 0 };
     let row =
@@ -319,6 +338,7 @@ impl<P: Protocol> Watch<P> for Trace {
         self.grade = Grade::Routine;
         self.sent_any = false;
         self.is_heartbeat = false;
+
         self.records.push(Record {
             at: event.at,
             what: event.what,
@@ -327,6 +347,8 @@ impl<P: Protocol> Watch<P> for Trace {
             firings_from: count(self.firings.len()),
             fingerprint: 0,
         });
+
+        // Links store fingerprints, so these tags must never change.
         let (tag, detail) = match event.what {
             What::Boot => (1, 0),
             What::Action(number) => (2, u64::from(number)),
@@ -341,9 +363,10 @@ impl<P: Protocol> Watch<P> for Trace {
             }
             What::Ended(_) => (10, 0),
         };
-        let place = event.place.map_or(0, |place| u64::from(self.lane(place)) + 1);
+
+        let lane = event.place.map_or(0, |endpoint| u64::from(self.lane(endpoint)) + 1);
         self.digest.word(event.at.0);
-        self.digest.word(detail << 16 | place << 8 | tag);
+        self.digest.word(detail << 16 | lane << 8 | tag);
     }
 
     fn sent(&mut self, flight: &Flight<P::Message>, _covered: bool) {
@@ -359,14 +382,13 @@ impl<P: Protocol> Watch<P> for Trace {
             Body::Register(_) => (MessageRow::REGISTER, false, false, Term::default()),
             Body::Reply { .. } => (MessageRow::REPLY, true, false, Term::default()),
         };
+
         self.colour_term(term);
         self.sent_any = true;
         if let Body::Reply { seq, answer, .. } = &flight.body {
             self.answers.push((self.messages.len(), *seq, answer.clone()));
         }
-        let sent_at = flight.sent_at;
-        let sent_in = self.position;
-        let end = None;
+
         self.messages.push(MessageRow {
             from,
             to,
@@ -375,9 +397,9 @@ impl<P: Protocol> Watch<P> for Trace {
             routine,
             refusal,
             term,
-            sent_at,
-            sent_in,
-            end,
+            sent_at: flight.sent_at,
+            sent_in: self.position,
+            end: None,
         });
     }
 
@@ -385,12 +407,14 @@ impl<P: Protocol> Watch<P> for Trace {
         if let Body::Protocol(message) = &flight.body {
             message.digest(&mut self.digest);
         }
+
         self.longest_flight = self.longest_flight.max((at - flight.sent_at).0);
         let position = self.position;
         let row = &mut self.messages[flight.id as usize];
         row.end = Some((at, position, fate));
         let routine = row.routine;
         self.is_heartbeat |= routine;
+
         // It isn't worth pointing out that a crashed server receives nothing.
         if !routine && !matches!(fate, Fate::Delivered | Fate::Lost(Loss::Down)) {
             self.raise(Grade::Notable);
@@ -428,26 +452,32 @@ impl<P: Protocol> Watch<P> for Trace {
             }
             _ => {}
         }
+
         for quorum in self.quorums.iter_mut().rev().take_while(|quorum| quorum.position == event.position) {
             let core = sim.machines()[usize::from(quorum.lane)].core.as_deref();
             quorum.members = core.and_then(Protocol::members);
         }
-        let is_notable =
-            matches!(event.what, What::Action(_) | What::Refused(_) | What::Boot | What::Waited(_));
-        if is_notable || matches!(event.what, What::Ended(_)) {
+
+        if matches!(
+            event.what,
+            What::Action(_) | What::Refused(_) | What::Boot | What::Waited(_) | What::Ended(_)
+        ) {
             self.raise(Grade::Notable);
         }
+
         let record = &mut self.records[event.position as usize];
         let (before, firings) = self.firings.split_at(record.firings_from as usize);
         let news = firings.iter().filter(|one| !self.is_heartbeat || !is_repeated(before, one));
-        let loudest = news.map(|(_, firing)| P::spec().rule(firing.rule).grade(firing.verdict)).max();
-        record.grade = self.grade.max(loudest.unwrap_or_default());
+        let highest = news.map(|(_, firing)| P::spec().rule(firing.rule).grade(firing.verdict)).max();
+        record.grade = self.grade.max(highest.unwrap_or_default());
+
         self.digest = Digest::from(self.digest.finish());
         record.fingerprint = self.digest.finish();
         // Continue from the fingerprint itself, exactly as a truncated trace does.
         self.digest = Digest::from(record.fingerprint);
-        let round = matches!(event.what, What::Timer(..)) && self.sent_any;
-        if record.grade > Grade::Routine || round {
+
+        let starts_round = matches!(event.what, What::Timer(..)) && self.sent_any;
+        if record.grade > Grade::Routine || starts_round {
             self.moments.push(event.position);
         }
     }

@@ -71,6 +71,7 @@ impl Trace {
         self.put_lanes(&mut window, scale, from, to);
         self.put_messages(&mut window, scale, from, to, u64::from(pixels.max(1)));
         self.put_marks(&mut window, scale, from, to);
+
         window.beats = match scale {
             Scale::Time => self.beats(from, to),
             Scale::Steps => Vec::new(),
@@ -78,9 +79,11 @@ impl Trace {
         window
     }
 
+    /// Adds a row for each period in which a lane's state didn't change.
     fn put_lanes(&self, window: &mut Window, scale: Scale, from: u64, to: u64) {
         let at = |row: &LaneRow| axis(scale, row.at, row.position);
         let mut open: Vec<Option<LaneRow>> = vec![None; usize::from(self.servers)];
+
         let mut close = |open: &mut Option<LaneRow>, end: u64| {
             if let Some(row) = open.take()
                 && end >= from
@@ -101,6 +104,7 @@ impl Trace {
                 ]);
             }
         };
+
         for row in self.lanes.iter().take_while(|row| at(row) <= to) {
             let slot = &mut open[usize::from(row.lane)];
             close(slot, at(row));
@@ -124,14 +128,18 @@ impl Trace {
             .filter(move |(_, row)| row.end.is_none_or(|(at, position, _)| axis(scale, at, position) >= from))
     }
 
+    /// Adds the messages, aggregating or sampling them if there are too many for the width.
     fn put_messages(&self, window: &mut Window, scale: Scale, from: u64, to: u64, pixels: u64) {
         let room = usize::try_from(pixels * 2).unwrap_or(usize::MAX);
-        let (all, plain) = self
-            .in_flight(scale, from, to)
-            .fold((0usize, 0usize), |(all, plain), (_, row)| (all + 1, plain + usize::from(!row.routine)));
+        let (all, notable) =
+            self.in_flight(scale, from, to).fold((0usize, 0usize), |(all, notable), (_, row)| {
+                (all + 1, notable + usize::from(!row.routine))
+            });
         let fold_routine = all > room;
-        let stride = plain.div_ceil(room.max(1)).max(1);
+        let stride = notable.div_ceil(room.max(1)).max(1);
         let tooth = to.saturating_sub(from) / pixels + 1;
+
+        // Each lane's unfinished tooth: its position and its number of messages.
         let mut teeth: Vec<Option<(u64, u64)>> = vec![None; usize::from(u8::MAX)];
         let mut drawn = 0;
         for (id, row) in self.in_flight(scale, from, to) {
@@ -148,6 +156,7 @@ impl Trace {
                 }
                 continue;
             }
+
             if !row.routine {
                 drawn += 1;
                 if drawn % stride != 0 {
@@ -156,6 +165,7 @@ impl Trace {
             }
             window.messages.extend(columns(scale, id, row, self.colour(row.term)));
         }
+
         for (lane, slot) in (0u64..).zip(teeth) {
             if let Some((open, count)) = slot {
                 window.comb.extend([lane, open, count]);
@@ -186,6 +196,7 @@ impl Trace {
     }
 }
 
+/// Returns an event's coordinate on the horizontal axis.
 fn axis(scale: Scale, at: Time, position: u32) -> u64 {
     match scale {
         Scale::Time => at.0,
@@ -194,15 +205,17 @@ fn axis(scale: Scale, at: Time, position: u32) -> u64 {
     }
 }
 
-fn columns(scale: Scale, id: usize, row: &MessageRow, colour: u8) -> [u64; 8] {
+/// Returns a message's row in [`Window::messages`].
+fn columns(scale: Scale, id: usize, row: &MessageRow, colour: u8) -> [u64; MESSAGE_COLUMNS] {
     let sent = axis(scale, row.sent_at, row.sent_in);
     let (ended, lost) = match row.end {
         None => (sent, Window::IN_FLIGHT),
         Some((at, position, Fate::Delivered)) => (axis(scale, at, position), 0),
         Some((at, position, Fate::Lost(_))) => (axis(scale, at, position), Window::LOST),
     };
-    let signs = [(row.reply, Window::REPLY), (row.routine, Window::ROUTINE), (row.refusal, Window::REFUSAL)];
-    let flags = signs.into_iter().filter(|(is_so, _)| *is_so).fold(lost, |flags, (_, sign)| flags | sign);
+
+    let bits = [(row.reply, Window::REPLY), (row.routine, Window::ROUTINE), (row.refusal, Window::REFUSAL)];
+    let flags = bits.into_iter().filter(|(is_set, _)| *is_set).fold(lost, |flags, (_, bit)| flags | bit);
     [
         id as u64,
         u64::from(row.from),

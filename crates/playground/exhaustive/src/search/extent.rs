@@ -57,11 +57,10 @@ impl<P: Protocol> Exhaust<P> {
             parts: [servers, envelopes, steps, self.checker_states.len()],
             bytes: self.bytes(),
         };
+
         let Some(over_approximation) = &self.over_approximation else { return plain };
-        let ((states, waiting), bytes) = (
-            over_approximation.counts(),
-            over_approximation.bytes() + self.steps.bytes() + self.checker_states.bytes(),
-        );
+        let (states, waiting) = over_approximation.counts();
+        let bytes = over_approximation.bytes() + self.steps.bytes() + self.checker_states.bytes();
         Extent {
             states: states as u64,
             merged: true,

@@ -23,7 +23,7 @@ impl<P: Protocol> Exhaust<P> {
 
     /// Reconstructs the path to the violating state as a schedule of moves.
     fn found_schedule(&mut self) -> Shrinking<P> {
-        let (mut state, invariant) = self.broke[1].or(self.broke[0]).unwrap_or_default();
+        let (mut state, invariant) = self.target_violation.or(self.first_violation).unwrap_or_default();
         let mut route = Vec::new();
         while state != 0 {
             let (before, step) = self.parents[state as usize];
@@ -31,6 +31,7 @@ impl<P: Protocol> Exhaust<P> {
             state = before;
         }
         route.reverse();
+
         let route = self.with_repeatable_steps(&route);
         let moves = path::moves(&self.config, &self.steps, &route);
         Shrinking::new(self.config.clone(), moves, invariant)
@@ -42,10 +43,12 @@ impl<P: Protocol> Exhaust<P> {
         if self.bounds.copies == Copies::One {
             return route.to_vec();
         }
+
         let mut here = self.first.clone();
         let mut all = Vec::new();
         for number in route.iter().copied() {
-            let slot = self.steps.cause(number).0.slot();
+            let (node, _) = self.steps.cause(number);
+            let slot = node.slot();
             here.servers[slot] = self.steps.step(number).server;
             here.checker_state = self.checker_states.after(here.checker_state, number, &self.steps, 0);
             all.push(number);

@@ -173,6 +173,7 @@ impl Coder<'_> {
                 self.put_targets(targets);
             }
         }
+
         self.put_maybe_target(ASKED, Some(at).filter(|at| *at != Target::Leader));
     }
 
@@ -235,6 +236,7 @@ impl Coder<'_> {
             Op::Incr { key } => (4, key, &[]),
             Op::Sync { key } => (5, key, &[]),
         };
+
         self.choice(OP, 64, tag);
         self.put_text(TextKind::Key, key);
         values.iter().for_each(|value| self.put_text(TextKind::Value, value));
@@ -296,6 +298,7 @@ impl Coder<'_> {
             }
             return Ok(groups);
         }
+
         for _ in 0..self.number(GROUPS, 0).min(24) {
             let size = self.number(GROUP_SIZE, 0).min(24);
             groups.push((0..size).map(|_| self.take_place()).collect::<DecodeResult<Vec<_>>>()?);
@@ -306,24 +309,27 @@ impl Coder<'_> {
     /// Returns each server's group number (from 1, or 0 if it isn't listed), or `None` if those numbers
     /// wouldn't reproduce the partition exactly.
     fn ascending(&self, groups: &[Vec<Place>]) -> Option<Vec<u8>> {
-        let mut of = vec![0; usize::from(self.memory.servers)];
-        let mut first_before = 0;
+        let mut group_of = vec![0; usize::from(self.memory.servers)];
+
+        // Servers must ascend within each group, and the groups' first servers must ascend too.
+        let mut previous_first = 0;
         for (group, members) in (1_u8..).zip(groups) {
-            let mut before = 0;
+            let mut previous = 0;
             for place in members {
                 let Place::Server(Target::Node(node)) = place else { return None };
-                let slot = of.get_mut(usize::from(node.0).checked_sub(1)?)?;
-                if node.0 <= before || *slot != 0 || (before == 0 && node.0 <= first_before) {
+                let slot = group_of.get_mut(usize::from(node.0).checked_sub(1)?)?;
+                if node.0 <= previous || *slot != 0 || (previous == 0 && node.0 <= previous_first) {
                     return None;
                 }
-                first_before = if before == 0 { node.0 } else { first_before };
-                (*slot, before) = (group, node.0);
+                previous_first = if previous == 0 { node.0 } else { previous_first };
+                (*slot, previous) = (group, node.0);
             }
-            if before == 0 {
+            if previous == 0 {
                 return None;
             }
         }
-        Some(of)
+
+        Some(group_of)
     }
 
     /// Encodes a reference to a message in flight, using the previous message's kind and receiver as context.
@@ -345,15 +351,17 @@ impl Coder<'_> {
         let code = match kind {
             Kind::Request => 0,
             Kind::Reply => 1,
-            Kind::Protocol(place) => place.saturating_add(2),
+            Kind::Protocol(index) => index.saturating_add(2),
         };
+
         let before = KIND_AFTER.after(usize::from(self.memory.kind));
         let code = self.choice_by([KIND, before], 64, code);
         self.memory.kind = code;
+
         match code {
             0 => Kind::Request,
             1 => Kind::Reply,
-            place => Kind::Protocol(place - 2),
+            code => Kind::Protocol(code - 2),
         }
     }
 
@@ -384,6 +392,7 @@ impl Coder<'_> {
         let other = to - u8::from(to > from);
         let other = self.choice_by([TO, TO_AFTER.after(usize::from(from))], servers.saturating_sub(1), other);
         let to = other + u8::from(other >= from);
+
         self.memory.to = to.min(15);
         (from, to)
     }
@@ -392,8 +401,8 @@ impl Coder<'_> {
         if self.flag(FILTER, filter.kind.is_some()) {
             self.kind(filter.kind.unwrap_or(Kind::Request));
         }
-        for (place, end) in [(FILTER.after(1), filter.from), (FILTER.after(2), filter.to)] {
-            self.flag(place, end.is_some());
+        for (context, end) in [(FILTER.after(1), filter.from), (FILTER.after(2), filter.to)] {
+            self.flag(context, end.is_some());
             if let Some(end) = end {
                 self.put_place(end);
             }

@@ -72,6 +72,7 @@ impl Address {
         if let Some(text) = pasted::text_fragment(fragment) {
             return Ok(Address::Run(text));
         }
+
         let restored = pasted::restored(fragment);
         if is_program(&restored) {
             return Ok(Address::Program(restored));
@@ -80,6 +81,7 @@ impl Address {
         if let Some(code) = intact_code(&restored) {
             return Ok(Address::Run(code));
         }
+
         let text = pasted::unwrapped(&restored).to_ascii_lowercase();
         let address = game(&text)?.or_else(|| plan(&text)).or_else(|| lesson(&text));
         Ok(address.unwrap_or_else(|| Address::Unknown(code(&restored))))
@@ -151,6 +153,7 @@ fn game(text: &str) -> Result<Option<Address>, LinkError> {
     if !PROTOCOLS.contains(&protocol) || !is_after_name(value) {
         return Ok(None);
     }
+
     // A new game's link ends with `=`, which may have been lost.
     let value = value.strip_prefix('=').unwrap_or_default();
     let start = match edition.parse() {
@@ -160,6 +163,7 @@ fn game(text: &str) -> Result<Option<Address>, LinkError> {
         Ok(edition @ 1..=GAME_EDITION) => GameStart::After { edition, cards: cards(value) },
         _ => return Err(LinkError::Newer),
     };
+
     Ok(Some(Address::Game { protocol: protocol.to_owned(), start }))
 }
 
@@ -169,6 +173,7 @@ fn cards(text: &str) -> String {
     let (first, rest) = split_while(text, is_card);
     // Address bars turn a line break into a space. More rounds after a space are the rest of the link.
     let (more, _) = split_while(rest.strip_prefix(' ').unwrap_or_default(), is_card);
+
     let mut cards = if more.contains('.') { format!("{first}{more}") } else { first.to_owned() };
     while cards.ends_with("..") || cards == "." {
         cards.pop();
@@ -187,6 +192,7 @@ fn plan(text: &str) -> Option<Address> {
 fn lesson(text: &str) -> Option<Address> {
     let (name, rest) = split_while(text, |c| c.is_ascii_alphanumeric() || c == '-');
     let name = name.trim_end_matches('-');
+
     let is_name = name.starts_with(|c: char| c.is_ascii_lowercase()) && name.contains('-');
     let (step, _) = split_while(rest.strip_prefix('/').unwrap_or_default(), |c| c.is_ascii_alphanumeric());
     (is_name && name.len() <= MAX_NAME && is_after_name(rest) && !rest.starts_with('='))

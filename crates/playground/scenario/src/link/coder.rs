@@ -50,6 +50,7 @@ impl<'a> Coder<'a> {
             8 => Bit::with(1 << 13),
             _ => Bit::even(),
         });
+
         let context: Vec<Bit> = context.collect();
         Coder {
             mode: Mode::Train,
@@ -90,6 +91,7 @@ impl<'a> Coder<'a> {
     fn modelled_bit(&mut self, context: Context, slot: usize, bit: bool) -> bool {
         let at = usize::from(context.0) * WIDTH + slot;
         let Some(one) = self.bits.get(at).map(|bit| bit.chance()) else { return bit };
+
         let bit = self.bit(one, bit);
         if let Some(model) = self.bits.get_mut(at) {
             model.learn(bit);
@@ -104,9 +106,12 @@ impl<'a> Coder<'a> {
         let (Some(one), Some(two)) = (self.bits.get(wide).copied(), self.bits.get(narrow).copied()) else {
             return bit;
         };
-        let weights = [one.seen() + 1, two.seen() * 2];
-        let chance = (one.chance() * weights[0] + two.chance() * weights[1]) / (weights[0] + weights[1]);
+
+        let (wide_weight, narrow_weight) = (one.seen() + 1, two.seen() * 2);
+        let chance =
+            (one.chance() * wide_weight + two.chance() * narrow_weight) / (wide_weight + narrow_weight);
         let bit = self.bit(chance, bit);
+
         for at in [wide, narrow] {
             if let Some(model) = self.bits.get_mut(at) {
                 model.learn(bit);
@@ -137,6 +142,7 @@ impl<'a> Coder<'a> {
         let number = number.min((1 << 63) - 1) + 1;
         let length = u8::try_from(number.ilog2()).unwrap_or(63);
         let length = self.choice(context, 64, length);
+
         let mut read = 1;
         for digit in (0..length).rev() {
             let bit = number >> digit & 1 == 1;
@@ -147,6 +153,7 @@ impl<'a> Coder<'a> {
             };
             read = read << 1 | u64::from(bit);
         }
+
         read - 1
     }
 
@@ -157,9 +164,11 @@ impl<'a> Coder<'a> {
     }
 }
 
+/// Codes a value below `limit` by bisection. `bit` codes whether it is at or above each split point.
 fn bisect(limit: u8, value: u8, mut bit: impl FnMut(usize, bool) -> bool) -> u8 {
     let mut low = 0_u8;
     let mut half = 32_u8;
+
     while half > 0 {
         let middle = low + half;
         if middle < limit && bit(usize::from(middle), value >= middle) {
@@ -167,5 +176,6 @@ fn bisect(limit: u8, value: u8, mut bit: impl FnMut(usize, bool) -> bool) -> u8 
         }
         half /= 2;
     }
+
     low
 }

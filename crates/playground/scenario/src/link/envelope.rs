@@ -9,6 +9,7 @@ use protocol::Digest;
 const FORMAT: u32 = 1;
 const BASE_62: &[u8; 62] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 const BASE_64: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+/// The number of base-62 digits in the fingerprint and in the checksum.
 const FINGERPRINT: usize = 5;
 const CHECKSUM: usize = 3;
 
@@ -39,6 +40,7 @@ impl Envelope {
             link.push('-');
             link += &digits(u32::from(self.engine), 2);
         }
+
         link += &to_base_64(&self.data);
         link += &digits(self.fingerprint, FINGERPRINT);
         link += &checksum(&link);
@@ -57,17 +59,20 @@ impl Envelope {
         if let Some(c) = link.chars().find(|c| !BASE_64.contains(&u8::try_from(*c).unwrap_or(0))) {
             return Err(LinkError::Sign(c));
         }
+
         let (body, sum) =
             link.split_at_checked(link.len().saturating_sub(CHECKSUM)).ok_or(LinkError::Damaged)?;
         if checksum(body) != sum {
             return Err(LinkError::Damaged);
         }
+
         let (format, rest) = body.split_at_checked(1).ok_or(LinkError::Damaged)?;
         match value(format) {
             Some(FORMAT) => {}
             Some(newer) if newer > FORMAT => return Err(LinkError::Newer),
             _ => return Err(LinkError::Damaged),
         }
+
         let (engine, rest) = match rest.strip_prefix('-') {
             Some(rest) => rest.split_at_checked(2).ok_or(LinkError::Damaged)?,
             None => rest.split_at_checked(1).ok_or(LinkError::Damaged)?,
@@ -76,6 +81,7 @@ impl Envelope {
         if engine > ENGINE {
             return Err(LinkError::Newer);
         }
+
         let at = rest.len().checked_sub(FINGERPRINT).ok_or(LinkError::Damaged)?;
         let (data, fingerprint) = rest.split_at(at);
         let fingerprint = value(fingerprint).ok_or(LinkError::Damaged)?;
@@ -118,6 +124,7 @@ fn to_base_64(bytes: &[u8]) -> String {
     text
 }
 
+/// The inverse of [`to_base_64`]. Omitted characters count as zeros.
 fn from_base_64(text: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
     for chunk in text.as_bytes().chunks(4) {

@@ -89,6 +89,7 @@ impl Coder<'_> {
         if self.memory.depth > 4 * limits::DEPTH {
             return Err(Invalid("a condition is nested too deeply"));
         }
+
         self.memory.depth += 1;
         let expr = self.take_expr_here(spec);
         self.memory.depth -= 1;
@@ -219,6 +220,7 @@ impl Coder<'_> {
             |index: Option<usize>| index.and_then(|index| u8::try_from(index).ok()).filter(|n| *n < 64);
         let role = number(spec.roles.iter().position(|role| role.name == word));
         let outcome = number(OUTCOMES.iter().position(|outcome| *outcome == word));
+
         match (role, outcome) {
             (Some(role), _) => {
                 self.choice(LITERAL, 64, 6);
@@ -242,6 +244,7 @@ impl Coder<'_> {
             ClientField::Outcome(n) => (2, Some(n)),
             ClientField::Reply(n) => (3, Some(n)),
         };
+
         self.choice(CLIENT_FIELD, 64, tag);
         if let Some(n) = n {
             self.number(OPERATION, u64::from(n));

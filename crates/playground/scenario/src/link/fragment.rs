@@ -68,12 +68,14 @@ pub fn from_fragment(fragment: &str, specs: &dyn ProtocolSpecs) -> Result<Fragme
         // A link that was truncated within its slug looks like a lesson's address.
         other => other.to_string(),
     };
+
     let Some((engine, escaped)) = versioned_text(&fragment) else {
         return decode(&fragment, specs).map(Fragment::Link).map_err(FragmentError::Link);
     };
     if engine > ENGINE {
         return Err(FragmentError::Link(LinkError::Newer));
     }
+
     let mut scenario = parse_escaped(escaped, specs)?;
     // The text itself may ask for an earlier version.
     scenario.play_as(engine.min(scenario.config.engine));
@@ -90,10 +92,12 @@ fn parse_escaped(escaped: &str, specs: &dyn ProtocolSpecs) -> Result<Scenario, F
         let read = read_within(limits::UNPACKED, &text, specs); // text printed from a link may be long
         read.source.map(|source| source.scenario).map_err(FragmentError::Text)
     };
+
     let whole = read(escaped);
     if whole.is_ok() {
         return whole;
     }
+
     // If the text's own line breaks are escaped, any others were added later.
     let joined = if escaped.contains("%0A") { unwrapped(escaped) } else { escaped.to_owned() };
     let mut trimmed = joined.split('&').next().unwrap_or_default();
@@ -106,6 +110,7 @@ fn parse_escaped(escaped: &str, specs: &dyn ProtocolSpecs) -> Result<Scenario, F
         };
         trimmed = &trimmed[..end];
     }
+
     let own = joined.split(|c: char| !is_unreserved(c) && c != '%').next().unwrap_or_default();
     let own = own.trim_end_matches('.');
     if own.ends_with("%0A") { read(own).or(whole) } else { whole }
@@ -141,5 +146,6 @@ pub fn text_fragment(text: &str) -> String {
             fragment.extend(['%', high, low]);
         }
     }
+
     fragment
 }

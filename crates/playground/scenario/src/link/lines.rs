@@ -55,6 +55,7 @@ impl Coder<'_> {
             *left != Some(i + 1) && matches!(pair, (Some(Line::At(_)), Some(Line::Act { .. })))
         };
         let clicks = (0..lines.len()).filter(|i| is_click(*i)).count();
+
         let Config { presets, members, liar, .. } = &scenario.config;
         let pseudo_lines = usize::from(left.is_some())
             + usize::from(passed > 0)
@@ -64,6 +65,7 @@ impl Coder<'_> {
             + usize::from(liar.is_some())
             + usize::from(scenario.rival.is_some());
         self.number(LINES, (lines.len() - clicks + pseudo_lines) as u64);
+
         // Presets are settings, but the settings block was frozen before they existed.
         for preset in presets {
             self.line_tag(PRESET);
@@ -77,6 +79,7 @@ impl Coder<'_> {
             self.line_tag(TWIN);
             self.put_server(*liar);
         }
+
         for (i, line) in lines.iter().enumerate() {
             if *left == Some(i) {
                 self.line_tag(LEFT);
@@ -96,18 +99,22 @@ impl Coder<'_> {
                 _ => self.put_line(line, spec),
             }
         }
+
         if *left == Some(lines.len()) {
             self.line_tag(LEFT);
         }
+
         if passed > 0 {
             self.line_tag(READ);
             self.number(PASSED, u64::from(passed));
         }
+
         if !beside.is_empty() {
             self.line_tag(WITH);
             self.number(COMPARED, beside.len() as u64);
             beside.iter().for_each(|key| self.put_protocol(key));
         }
+
         if let Some(rival) = &scenario.rival {
             self.line_tag(RIVAL);
             self.nested(|coder| coder.put_scenario(rival, spec));
@@ -122,6 +129,7 @@ impl Coder<'_> {
                 return Err(Invalid("too many lines"));
             }
             self.spend(LINE_COST)?;
+
             match self.line_tag(0) {
                 0 => {
                     lines.push(Line::At(self.take_moment()?));
@@ -155,6 +163,7 @@ impl Coder<'_> {
                 tag => lines.push(self.take_line(tag, spec)?),
             }
         }
+
         Ok(())
     }
 

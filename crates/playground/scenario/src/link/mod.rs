@@ -126,6 +126,7 @@ pub fn encode(scenario: &Scenario, spec: &ProtocolSpec, fingerprint: u64) -> Res
     coder.begin(Mode::Write(Encoder::new()));
     coder.put_protocol(&scenario.protocol);
     coder.put_scenario(scenario, spec);
+
     let engine = scenario.config.engine;
     let link = Envelope { engine, data: coder.finish(), fingerprint: short(fingerprint) }.seal();
     if link.len() > limits::LINK { Err(LinkError::TooLong(link.len())) } else { Ok(link) }
@@ -140,16 +141,21 @@ pub fn decode(link: &str, specs: &dyn ProtocolSpecs) -> Result<Decoded, LinkErro
     if link.len() > limits::LINK + slug::MAX_LENGTH {
         return Err(LinkError::TooLong(link.len()));
     }
+
     let payload = link.rsplit_once('.').map_or(link, |(_, payload)| payload);
     let Envelope { engine, data, fingerprint } = Envelope::open(payload)?;
+
     let mut coder = primer::primed();
     coder.begin(Mode::Read(Decoder::new(&data)));
     let protocol = coder.take_protocol()?;
     let Some(spec) = specs.named(&protocol).filter(|spec| spec.key == protocol) else {
         return Err(LinkError::Protocol(echo(&protocol)));
     };
+
     let mut scenario = coder.take_scenario(protocol, spec)?;
     scenario.play_as(engine);
+
+    // Printing and parsing again subjects a link to the same limits and checks as text.
     let printed = text::print(&scenario, spec);
     match text::read_within(limits::UNPACKED, &printed, specs).source {
         Ok(source) => Ok(Decoded { scenario: source.scenario, fingerprint, engine }),
@@ -190,6 +196,7 @@ impl Coder<'_> {
         if self.flag(contexts::TITLE, !scenario.title.is_empty()) {
             self.put_text(TextKind::Words, &scenario.title);
         }
+
         self.put_lines(scenario, spec);
         self.put_open(scenario.open_at);
     }
@@ -198,6 +205,7 @@ impl Coder<'_> {
         let config = self.take_config(spec)?;
         let titled = self.flag(contexts::TITLE, false);
         let title = if titled { self.take_text(TextKind::Words)? } else { String::new() };
+
         let mut scenario = Scenario {
             title,
             protocol,
@@ -209,6 +217,7 @@ impl Coder<'_> {
             left: None,
             rival: None,
         };
+
         self.take_lines(&mut scenario, spec)?;
         scenario.open_at = self.take_open()?;
         Ok(scenario)

@@ -16,19 +16,23 @@ pub(super) fn fragment(pasted: &str) -> &str {
     if is_text(pasted) {
         return pasted;
     }
+
     let url = pasted.find("://").map_or(pasted, |start| &pasted[start..]);
     if let Some(protected) = url.strip_prefix("://urldefense.com/v3/__") {
         // Proofpoint replaces the `#` with `*`, and appends its own data after `__;`.
         let original = protected.split("__;").next().unwrap_or_default();
         return original.split_once(['*', '#']).map_or("", |(_, fragment)| fragment);
     }
+
     if let Some((_, fragment)) = url.split_once('#').or_else(|| pasted.split_once('#')) {
         return without_opening(fragment);
     }
+
     // A redirect has the whole URL as a query parameter, so the next `&` ends it.
     if let Some((_, fragment)) = pasted.split_once("%23").or_else(|| pasted.split_once("%2523")) {
         return fragment.split('&').next().unwrap_or_default();
     }
+
     let is_url = pasted.split_whitespace().next().is_some_and(|word| word.contains("://"));
     if is_url { "" } else { pasted }
 }
@@ -69,6 +73,7 @@ pub(super) fn restored(fragment: &str) -> String {
             _ => plain.push(c),
         }
     }
+
     without_opening(&plain).to_owned()
 }
 
@@ -111,6 +116,7 @@ pub(super) fn unescape(escaped: &str) -> Option<String> {
         bytes.push(byte);
         rest = tail;
     }
+
     match String::from_utf8(bytes) {
         Ok(text) => Some(text),
         // We truncated it in the middle of a character, but it's too long anyway.

@@ -16,6 +16,7 @@ impl Coder<'_> {
         if self.flag(PRESET_VOTE, preset.vote.is_some()) {
             preset.vote.into_iter().for_each(|vote| self.put_server(vote));
         }
+
         self.number(PRESET_LOG, preset.log.len() as u64);
         let mut before = 0;
         for (term, op) in &preset.log {
@@ -32,6 +33,7 @@ impl Coder<'_> {
         let node = self.take_server();
         let term = self.take_preset_term(PRESET_TERM, 0)?;
         let vote = self.flag(PRESET_VOTE, false).then(|| self.take_server());
+
         let mut log = Vec::new();
         let mut before = 0;
         for _ in 0..self.number(PRESET_LOG, 0) {
@@ -43,6 +45,7 @@ impl Coder<'_> {
             let op = if self.flag(PRESET_OP, false) { Some(self.take_op()?) } else { None };
             log.push((before, op));
         }
+
         Ok(Preset { node, term, vote, log })
     }
 

@@ -45,12 +45,14 @@ impl TextModel {
         }
     }
 
+    /// Returns the three models for the next bit. `node` is a leading 1 followed by the byte's bits so far.
     fn models(&mut self, text_kind: TextKind, before: [u8; 2], node: u32) -> [&mut Bit; 3] {
         let [far, near] = before.map(u32::from);
         // Hash (far, near, node) into the table. A collision only makes the prediction slightly worse.
         let spread = (far << 16 | near << 8 | node).wrapping_mul(0x9e37_79b1) >> (32 - PAIRS);
-        let at = [(text_kind as u32) << 8 | node, near << 8 | node, spread].map(|at| at as usize);
-        [&mut self.by_kind[at[0]], &mut self.by_byte[at[1]], &mut self.by_pair[at[2]]]
+        let [kind, byte, pair] =
+            [(text_kind as u32) << 8 | node, near << 8 | node, spread].map(|at| at as usize);
+        [&mut self.by_kind[kind], &mut self.by_byte[byte], &mut self.by_pair[pair]]
     }
 }
 
@@ -60,26 +62,31 @@ impl Coder<'_> {
         let mut before = [0, text_kind as u8];
         let mut read = Vec::new();
         let mut bytes = text.bytes().filter(|byte| *byte != 0);
+
         loop {
             let byte = self.byte(text_kind, before, bytes.next().unwrap_or(0));
             if byte == 0 || read.len() == max {
                 return read;
             }
             read.push(byte);
-            before = [before[1], byte];
+            let [_, previous] = before;
+            before = [previous, byte];
         }
     }
 
     fn byte(&mut self, text_kind: TextKind, before: [u8; 2], byte: u8) -> u8 {
         let mut node = 1;
-        for place in (0..8).rev() {
+        for digit in (0..8).rev() {
             let models = self.prose.models(text_kind, before, node).map(|bit| *bit);
-            let weights = [models[0].seen() + 1, models[1].seen() * 6, models[2].seen() * 24];
+            let [by_kind, by_byte, by_pair] = models;
+            let weights = [by_kind.seen() + 1, by_byte.seen() * 6, by_pair.seen() * 24];
             let sum: u32 = models.iter().zip(weights).map(|(bit, weight)| bit.chance() * weight).sum();
-            let bit = self.bit(sum / weights.iter().sum::<u32>(), byte >> place & 1 == 1);
+
+            let bit = self.bit(sum / weights.iter().sum::<u32>(), byte >> digit & 1 == 1);
             self.prose.models(text_kind, before, node).into_iter().for_each(|model| model.learn(bit));
             node = node << 1 | u32::from(bit);
         }
+
         u8::try_from(node & 0xff).unwrap_or(0)
     }
 }

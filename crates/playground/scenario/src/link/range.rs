@@ -9,6 +9,7 @@
 const ONE: u32 = 1 << 15;
 /// Probabilities are clamped to stay at least this far from 0 and from [`ONE`].
 const MARGIN: u32 = 48;
+/// A byte is shifted out whenever the range falls below this.
 const TOP: u32 = 1 << 24;
 
 /// The estimated probability that a bit is 1. After `n` samples, the next one moves the estimate by 1 / (n +
@@ -81,6 +82,7 @@ impl Encoder {
             self.low += u64::from(bound);
             self.range -= bound;
         }
+
         while self.range < TOP {
             self.range <<= 8;
             self.shift();
@@ -90,6 +92,7 @@ impl Encoder {
     /// Returns the encoded bytes, without trailing zeros.
     pub(super) fn finish(mut self) -> Vec<u8> {
         let end = self.low + u64::from(self.range) - 1;
+
         for zeros in (0..=32).rev() {
             let mask = (1_u64 << zeros) - 1;
             let candidate = (self.low + mask) & !mask;
@@ -98,15 +101,18 @@ impl Encoder {
                 break;
             }
         }
+
         for _ in 0..5 {
             self.shift();
         }
+
         while self.out.last() == Some(&0) {
             self.out.pop();
         }
         self.out
     }
 
+    /// Shifts the top byte out of `low`. A byte of 0xff has to wait, because a later carry could overflow it.
     fn shift(&mut self) {
         let carry = self.low >> 32 != 0;
         let byte = self.low.to_be_bytes()[4];
@@ -122,6 +128,7 @@ impl Encoder {
         } else {
             self.waiting += 1;
         }
+
         self.low = (self.low & 0x00ff_ffff) << 8;
     }
 }
@@ -152,6 +159,7 @@ impl<'a> Decoder<'a> {
             self.code -= bound;
             self.range -= bound;
         }
+
         while self.range < TOP {
             self.range <<= 8;
             self.shift();

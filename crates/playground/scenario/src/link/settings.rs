@@ -16,19 +16,24 @@ impl Coder<'_> {
         self.number(SERVERS, u64::from(config.servers));
         self.number(CLIENTS, u64::from(config.clients));
         (self.memory.servers, self.memory.clients) = (config.servers, config.clients);
+
         self.number(SEED, config.seed & 0xffff_ffff);
         self.number(SEED.after(1), config.seed >> 32);
+
         self.put_options(config, spec);
         self.put_rules(config.switched());
+
         if !self.flag(NETWORK, config.network == frozen.network) {
             self.put_link(config.network);
         }
+
         self.number(LINKS, config.links.len() as u64);
         for ((from, to), link) in &config.links {
             self.put_addr(*from);
             self.put_addr(*to);
             self.put_link(*link);
         }
+
         self.put_disk(config.disk);
         if !self.flag(TIMEOUT, config.client_timeout == frozen.client_timeout) {
             self.put_span(config.client_timeout);
@@ -90,14 +95,17 @@ impl Coder<'_> {
         (self.memory.servers, self.memory.clients) = (config.servers, config.clients);
         config.seed = self.number(SEED, 0) & 0xffff_ffff;
         config.seed |= self.number(SEED.after(1), 0) << 32;
+
         self.take_options(&mut config, spec)?;
         (config.off, config.extra) = self.take_switched(spec)?;
+
         if !self.flag(NETWORK, false) {
             config.network = self.take_link()?;
         }
         for _ in 0..self.number(LINKS, 0).min(24 * 24) {
             config.links.push(((self.take_addr()?, self.take_addr()?), self.take_link()?));
         }
+
         config.disk = self.take_disk()?;
         if !self.flag(TIMEOUT, false) {
             config.client_timeout = self.take_span()?;
@@ -185,6 +193,7 @@ impl Coder<'_> {
         if !self.flag(JITTER, link.jitter == frozen.jitter) {
             self.put_span(link.jitter);
         }
+
         for (context, chance) in [(LOSS, link.loss), (DUPLICATE, link.duplicate), (REORDER, link.reorder)] {
             if !self.flag(context, chance == 0) {
                 self.put_chance(context.after(1), chance);
@@ -200,6 +209,7 @@ impl Coder<'_> {
         if !self.flag(JITTER, false) {
             link.jitter = self.take_span()?;
         }
+
         for (context, chance) in
             [(LOSS, &mut link.loss), (DUPLICATE, &mut link.duplicate), (REORDER, &mut link.reorder)]
         {

@@ -9,14 +9,19 @@ pub fn slug(title: &str) -> String {
     let mut slug = String::new();
     for word in title.split(is_separator) {
         let plain: String = word.chars().filter(char::is_ascii_alphanumeric).collect();
-        if plain.is_empty() || plain.len() + slug.len() >= MAX_LENGTH {
-            if plain.is_empty() { continue } else { break }
+        if plain.is_empty() {
+            continue;
         }
+        if plain.len() + slug.len() >= MAX_LENGTH {
+            break;
+        }
+
         if !slug.is_empty() {
             slug.push('-');
         }
         slug.push_str(&plain.to_ascii_lowercase());
     }
+
     slug
 }
 

@@ -94,6 +94,7 @@ impl Parser<'_> {
     /// Parses a clock rate, or an amount by which to set the clock ahead or back.
     fn clock(&mut self) -> ParseResult<Action> {
         let node = self.target()?;
+
         self.cursor.offer_words(["110%"]);
         let ahead = self.cursor.eat_word("ahead");
         let back = !ahead && self.cursor.eat_word("back");
@@ -126,6 +127,7 @@ impl Parser<'_> {
         while targets.is_empty() || !self.cursor.at_end() && self.cursor.peek_word() != Some("at") {
             let at = self.cursor.here();
             let target = self.target()?;
+
             if targets.contains(&target) {
                 return Err(self.cursor.error(at, format!("{target} is listed twice"), ""));
             }
@@ -133,6 +135,7 @@ impl Parser<'_> {
                 let message = format!("too many servers; the limit is {}", limits::SERVERS);
                 return Err(self.cursor.error(at, message, ""));
             }
+
             targets.push(target);
             self.cursor.eat(",");
         }
@@ -149,6 +152,7 @@ impl Parser<'_> {
     pub(super) fn command(&mut self) -> ParseResult<Op> {
         let at = self.cursor.here();
         let op = self.op()?;
+
         let bytes = op.to_string().len();
         if bytes > limits::COMMAND {
             let message = format!("this command has {bytes} bytes; the limit is {}", limits::COMMAND);
@@ -160,6 +164,7 @@ impl Parser<'_> {
     fn op(&mut self) -> ParseResult<Op> {
         const EXPECTED: &str =
             "`set key=value`, `get key`, `append key value`, `cas key old new`, `incr key` or `sync key`";
+
         let at = self.cursor.here();
         self.cursor.offer(OPERATIONS);
         let Some(word) = self.cursor.word() else { return Err(self.cursor.unexpected(EXPECTED)) };
@@ -200,6 +205,7 @@ impl Parser<'_> {
         }
         let at = self.cursor.here();
         let unquoted = self.cursor.unquoted();
+
         if self.cursor.peek_char().is_some_and(|c| !matches!(c, ' ' | '\t' | '=' | ']' | '#' | '>')) {
             return Err(self.cursor.error(
                 at,
@@ -207,6 +213,7 @@ impl Parser<'_> {
                 "a quoted string",
             ));
         }
+
         unquoted.map(Arc::from).ok_or_else(|| self.cursor.unexpected(what))
     }
 
@@ -224,6 +231,7 @@ impl Parser<'_> {
     fn groups(&mut self) -> ParseResult<Vec<Vec<Place>>> {
         let mut groups = vec![Vec::new()];
         let mut all: Vec<Place> = Vec::new();
+
         loop {
             let at = self.cursor.here();
             let place = self.endpoint()?;
@@ -234,6 +242,7 @@ impl Parser<'_> {
             if let Some(group) = groups.last_mut() {
                 group.push(place);
             }
+
             self.cursor.eat(",");
             if self.cursor.at_end() {
                 return Ok(groups);

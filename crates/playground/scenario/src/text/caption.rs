@@ -33,12 +33,14 @@ impl Parser<'_> {
         if let Some(written) = self.cursor.unfinished() {
             Parser::new(written, self.scope).pieces()?;
         }
+
         let text = self.quoted("a caption", limits::CAPTION)?;
         let diagnostics = Diagnostics::default();
         let mut inside = Parser::new(Cursor::new(&text, 1).with_diagnostics(&diagnostics), self.scope);
         let read = inside.pieces();
         self.caption_values += inside.caption_values;
         let (read, mistakes) = diagnostics.finish(read);
+
         let at = |error: &TextError| self.cursor.offset_after(quote, error.column as usize);
         read.map_err(|error| self.cursor.error(at(&error), error.message, &error.expected))?;
         for warning in mistakes {
@@ -57,12 +59,14 @@ impl Parser<'_> {
                 words.push('{');
                 continue;
             }
+
             if !words.is_empty() {
                 pieces.push(Piece::Words(std::mem::take(&mut words)));
             }
             if self.cursor.peek_char().is_none() {
                 return Ok(pieces);
             }
+
             pieces.push(Piece::Value(self.braced()?));
         }
     }
@@ -75,6 +79,7 @@ impl Parser<'_> {
         if self.cursor.peek_char().is_none() {
             return Err(unclosed(self, brace));
         }
+
         let expr = self.value()?;
         if let Expr::Literal(literal) = &expr {
             let message = match literal {
@@ -83,10 +88,12 @@ impl Parser<'_> {
             };
             return Err(self.cursor.error(at, message, LOOKED_UP));
         }
+
         if self.watched > 0 {
             let message = "`always` and `never` aren't allowed in a caption".into();
             return Err(self.cursor.error(at, message, ""));
         }
+
         self.caption_values += 1;
         if self.cursor.eat("}") {
             return Ok(expr);

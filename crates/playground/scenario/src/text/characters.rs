@@ -29,6 +29,7 @@ pub(super) fn check_text(text: &str) -> ParseResult<()> {
     let mut line = 1;
     let mut column = 1;
     let mut chars = text.chars().peekable();
+
     while let Some(c) = chars.next() {
         let ends_line = c == '\r' && chars.peek() == Some(&'\n');
         if is_refused(c) && !matches!(c, '\n' | '\t') && !ends_line {
@@ -37,6 +38,7 @@ pub(super) fn check_text(text: &str) -> ParseResult<()> {
             let message = format!("{what} (U+{:04X}) isn't allowed in a scenario", u32::from(c));
             return Err(TextError::at(line, column, message, ""));
         }
+
         if c == '\n' {
             (line, column) = (line + 1, 1);
         } else {

@@ -24,6 +24,7 @@ impl Parser<'_> {
                 _ => None,
             },
         };
+
         if let Some((at, (message, expected))) = found {
             self.cursor.warn(at, message, &expected);
         }
@@ -50,6 +51,7 @@ impl Parser<'_> {
         if *literal == Literal::Nothing {
             return None;
         }
+
         let word = Value::from(literal).to_string();
         match kind {
             FactKind::Number => {
@@ -63,6 +65,7 @@ impl Parser<'_> {
                 if servers.contains(&word) {
                     return None;
                 }
+
                 let digits = word.trim_start_matches(|c: char| !c.is_ascii_digit());
                 let near = servers.iter().find(|server| server.get(1..) == Some(digits));
                 let hint = near.map_or(String::new(), |near| format!("; did you mean `{near}`?"));

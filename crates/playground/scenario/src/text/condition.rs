@@ -94,21 +94,24 @@ impl Parser<'_> {
         self.chain("and", "&&", Parser::negation, Expr::All)
     }
 
+    /// Parses operands separated by `word` or `symbol`. A single operand is returned as it is.
     fn chain(
         &mut self,
         word: &str,
-        c: &str,
+        symbol: &str,
         part: fn(&mut Self) -> ParseResult<Expr>,
         join: fn(Vec<Expr>) -> Expr,
     ) -> ParseResult<Expr> {
         let mut parts = Vec::new();
+
         loop {
             let at = self.cursor.here();
             let next = part(self)?;
-            let continues = self.cursor.eat_word(word) || self.cursor.eat(c);
+            let continues = self.cursor.eat_word(word) || self.cursor.eat(symbol);
             if !continues && parts.is_empty() {
                 return Ok(next);
             }
+
             self.must_be_condition(at, &next)?;
             parts.push(next);
             if !continues {
@@ -124,6 +127,7 @@ impl Parser<'_> {
         if !self.cursor.eat_word("not") {
             return self.comparison();
         }
+
         let at = self.cursor.here();
         let inner = self.nested(Parser::negation)?;
         self.must_be_condition(at, &inner)?;
@@ -133,14 +137,20 @@ impl Parser<'_> {
     /// Parses `!leader`. In other languages `!` binds tighter than a comparison, so `!a == b` is ambiguous
     /// and is rejected.
     fn bang_negation(&mut self) -> ParseResult<Expr> {
-        let c = self.cursor.here();
+        let bang_at = self.cursor.here();
         self.cursor.eat("!");
         let at = self.cursor.here();
         let inner = self.nested(Parser::value)?;
+
         if self.comparison_operator()?.is_some() {
             let message = "`!` before a comparison is ambiguous".into();
-            return Err(self.cursor.error(c, message, "`not` instead of `!`, or a comparison with `!=`"));
+            return Err(self.cursor.error(
+                bang_at,
+                message,
+                "`not` instead of `!`, or a comparison with `!=`",
+            ));
         }
+
         self.must_be_condition(at, &inner)?;
         Ok(Expr::Not(Box::new(inner)))
     }
@@ -149,8 +159,10 @@ impl Parser<'_> {
         let at = self.cursor.here();
         let named = self.named;
         let mut left = self.value()?;
-        self.cursor.offer_words(Comparison::ALL.iter().map(|(c, _)| *c));
+
+        self.cursor.offer_words(Comparison::ALL.iter().map(|(operator, _)| *operator));
         let Some(by) = self.comparison_operator()? else { return Ok(left) };
+
         self.offer_words_for(&left);
         let right_at = self.cursor.here();
         let mut right = self.value()?;
@@ -158,11 +170,13 @@ impl Parser<'_> {
             let message = "a condition on a named protocol can't be used in a comparison";
             return Err(self.cursor.error(at, message.into(), "the comparison inside the parentheses"));
         }
+
         self.name_role(&left, &mut right);
         self.name_role(&right, &mut left);
         self.check_words(at, &left, &right)?;
         self.check_words(at, &right, &left)?;
         self.check_comparison((at, &left), (right_at, &right));
+
         if self.comparison_operator()?.is_some() {
             return Err(self.cursor.error(at, "comparisons can't be chained".into(), "`and` between them"));
         }
@@ -220,6 +234,7 @@ impl Parser<'_> {
                 return Ok(Some(by));
             }
         }
+
         if self.cursor.sees("=") || self.cursor.sees("!") {
             let expected = "`==`, `!=`, `<`, `<=`, `>` or `>=`";
             return Err(self.cursor.error(at, "invalid comparison operator".into(), expected));
@@ -234,6 +249,7 @@ impl Parser<'_> {
         if self.in_named_protocol && matches!(what, Expr::Field { field: Field::Role, .. }) {
             return Err(self.protocol_specific_error(at, "a role"));
         }
+
         let word = match (what, word) {
             (_, Expr::Literal(Literal::Text(word))) => word,
             (Expr::Field { field: Field::Role, .. }, Expr::Server(_)) => {
@@ -243,6 +259,7 @@ impl Parser<'_> {
             }
             _ => return Ok(()),
         };
+
         let message = match what {
             Expr::Field { field: Field::Role, .. } if !self.roles().contains(&word.as_str()) => {
                 unknown("role", word, &format!("{} has:", spec.name), &self.roles())
@@ -261,6 +278,7 @@ impl Parser<'_> {
         if expr.is_condition() {
             return Ok(());
         }
+
         let message = match expr {
             Expr::Literal(Literal::Text(word)) => {
                 let hint = did_you_mean(word, &RESERVED);
@@ -278,6 +296,7 @@ impl Parser<'_> {
             let message = format!("this condition is nested too deeply; the limit is {}", limits::DEPTH);
             return Err(self.cursor.error(at, message, ""));
         }
+
         self.depth += 1;
         let expr = read(self)?;
         self.depth -= 1;
@@ -292,6 +311,7 @@ impl Parser<'_> {
             let message = format!("this condition is too long; the limit is {} values", limits::VALUES);
             return Err(self.cursor.error(at, message, ""));
         }
+
         if self.cursor.eat("(") {
             let inner = self.nested(Parser::any)?;
             self.bracket(")")?;
@@ -300,6 +320,7 @@ impl Parser<'_> {
         if !self.cursor.quotes().is_empty() {
             return self.quoted("a string", limits::COMMAND).map(|text| Expr::Literal(Literal::Text(text)));
         }
+
         self.offer_values();
         let Some(word) = self.cursor.peek_word() else { return self.numeral() };
         match self.named_endpoint(word)? {
@@ -307,6 +328,7 @@ impl Parser<'_> {
             Some(Place::Client(client)) => return self.client_value(client),
             None => {}
         }
+
         self.cursor.word();
         if let Some((_, fate)) = Fate::ALL.iter().find(|(name, _)| *name == word) {
             self.bracket("(")?;
@@ -321,6 +343,7 @@ impl Parser<'_> {
         if let Some((_, counter)) = Counter::ALL.iter().find(|(name, _)| *name == word) {
             return Ok(Expr::Counter(*counter));
         }
+
         Ok(match word {
             "true" | "false" => Expr::Literal(Literal::Flag(word == "true")),
             "none" => Expr::Literal(Literal::Nothing),
@@ -363,8 +386,10 @@ impl Parser<'_> {
     pub(super) fn invariant_name(&mut self) -> ParseResult<String> {
         let invariants = self.scope.spec.promises;
         self.cursor.offer(invariants.iter().map(|invariant| (invariant.key, invariant.words)));
+
         let at = self.cursor.here();
         let name = self.name("the name of an invariant")?;
+
         let known: Vec<&str> = invariants.iter().map(|invariant| invariant.key).collect();
         if !known.contains(&name.as_str()) {
             self.cursor.warn(at, unknown("invariant", &name, "known invariants:", &known), "");
@@ -375,13 +400,14 @@ impl Parser<'_> {
     /// Parses a number such as `3` or `-3`, or an owned term such as `3.1`.
     fn numeral(&mut self) -> ParseResult<Expr> {
         let at = self.cursor.here();
-        let c = if self.cursor.eat_here("-") { "-" } else { "" };
+        let sign = if self.cursor.eat_here("-") { "-" } else { "" };
         let digits = self.cursor.digits();
         if digits.is_empty() {
             return Err(self.cursor.unexpected(VALUE));
         }
+
         let is_term = self.cursor.eat_here(".");
-        let number = format!("{c}{digits}").parse().ok();
+        let number = format!("{sign}{digits}").parse().ok();
         let number: i64 =
             number.filter(|number| !is_term || u32::try_from(*number).is_ok()).ok_or_else(|| {
                 self.cursor.error(at, format!("{} is out of range", echo(digits)), "a smaller number")
@@ -389,24 +415,29 @@ impl Parser<'_> {
         if !is_term {
             return Ok(Expr::Literal(Literal::Number(number)));
         }
+
         let owner =
             self.number("the number of the server that owns the term", 1, u64::from(self.scope.servers))?;
         let owner = NodeId(u8::try_from(owner).unwrap_or(u8::MAX));
         Ok(Expr::Literal(Literal::Term { number: u32::try_from(number).unwrap_or(u32::MAX), owner }))
     }
 
+    /// Parses what follows a server, which may be nothing or a field such as `.term` or `.log[1]`.
     fn server_value(&mut self, of: Target) -> ParseResult<Expr> {
         if !self.cursor.eat_here(".") {
             return Ok(Expr::Server(of));
         }
+
         self.cursor.offer(FIELDS);
         let facts: Vec<&str> = self.scope.spec.facts.iter().map(|fact| fact.key).collect();
         self.cursor.offer_words(facts.iter().copied());
+
         let at = self.cursor.here();
         let key = self.name("a field, such as `role`, `term`, `commit`, `log[1]` or `kv[x]`")?;
         if let Some((_, field)) = Field::ALL.iter().find(|(name, _)| *name == key) {
             return Ok(Expr::Field { of, field: *field });
         }
+
         match key.as_str() {
             "log" => {
                 self.bracket("[")?;
@@ -453,11 +484,13 @@ impl Parser<'_> {
                 "it only in `expect` or `answer`, and not inside `always`, `never` or another protocol";
             return Err(self.cursor.error(at, message, expected));
         }
+
         self.bracket("(")?;
         self.in_named_protocol = true;
         let condition = Box::new(self.nested(Parser::condition)?);
         self.in_named_protocol = false;
         self.bracket(")")?;
+
         self.named += 1;
         Ok(Expr::With { protocol: protocol.to_owned(), condition })
     }
@@ -474,9 +507,11 @@ impl Parser<'_> {
 
     fn client_value(&mut self, client: ClientId) -> ParseResult<Expr> {
         const EXPECTED: &str = "`.last`, `.ops`, `.op[1].outcome` or `.op[1].reply`";
-        let field = if !self.cursor.eat_here(".") {
+        if !self.cursor.eat_here(".") {
             return Err(self.cursor.unexpected(EXPECTED));
-        } else if self.cursor.eat_word("last") {
+        }
+
+        let field = if self.cursor.eat_word("last") {
             ClientField::Last
         } else if self.cursor.eat_word("ops") {
             ClientField::Ops
@@ -485,6 +520,7 @@ impl Parser<'_> {
             let n = self.number("an operation number", 1, u64::from(u32::MAX))?;
             let n = u32::try_from(n).unwrap_or(u32::MAX);
             self.bracket("]")?;
+
             let mut part = self.cursor;
             let has_part = part.eat_here(".");
             if has_part && part.eat_word("outcome") {
@@ -509,11 +545,13 @@ impl Parser<'_> {
         Ok(name)
     }
 
+    /// Parses the parenthesised condition after `always` or `never`.
     fn watched(&mut self, at: usize) -> ParseResult<Expr> {
         if self.watching {
             let message = "`always` and `never` can't be nested".into();
             return Err(self.cursor.error(at, message, ""));
         }
+
         self.bracket("(")?;
         self.watching = true;
         let inner = self.nested(Parser::condition)?;

@@ -113,8 +113,9 @@ impl<'a> Cursor<'a> {
         if !bytes.first()?.is_ascii_alphabetic() {
             return None;
         }
+
         let continues =
-            |place: usize| bytes.get(place).is_some_and(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
+            |index: usize| bytes.get(index).is_some_and(|byte| byte.is_ascii_alphanumeric() || *byte == b'_');
         let mut length = 1;
         while continues(length) || (bytes.get(length) == Some(&b'-') && continues(length + 1)) {
             length += 1;
@@ -216,6 +217,7 @@ impl<'a> Cursor<'a> {
         if quotes.is_empty() {
             return Ok(None);
         }
+
         self.next_char();
         let mut text = String::new();
         loop {
@@ -223,6 +225,7 @@ impl<'a> Cursor<'a> {
                 self.error(begin, "unterminated string".into(), "a closing `\"` on the same line")
             })?;
             text.push_str(self.advance(plain));
+
             let escape = self.at;
             if self.next_char() != Some('\\') {
                 if quotes == SINGLE && self.peek_char().is_some_and(char::is_alphanumeric) {
@@ -277,6 +280,7 @@ impl<'a> Cursor<'a> {
         } else {
             format!("unexpected `{}`", echo(self.piece()))
         };
+
         let hint = HINTS.iter().find(|(chars, _)| self.rest().starts_with(chars));
         let hint = hint.map(|(_, hint)| *hint);
         let hint = hint.or_else(|| self.piece().contains(SINGLE).then_some(DOUBLE_QUOTES));

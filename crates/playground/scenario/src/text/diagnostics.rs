@@ -61,10 +61,12 @@ impl Diagnostics {
     pub(super) fn finish<T>(self, read: ParseResult<T>) -> (Result<T, TextError>, Vec<TextError>) {
         let mut mistakes = self.errors.into_inner();
         let read = read.map_err(|error| mistakes.push(*error)).ok();
+
         let first = mistakes.iter().min_by_key(|error| (error.line, error.column)).cloned();
         let mut all: Vec<_> = mistakes.into_iter().chain(self.warnings.into_inner()).enumerate().collect();
         all.sort_by_key(|(number, error)| (error.line, error.column, *number));
         let mistakes = all.into_iter().map(|(_, error)| error).collect();
+
         match (first, read) {
             (None, Some(read)) => (Ok(read), mistakes),
             (first, _) => (Err(first.unwrap_or_default()), mistakes),

@@ -76,6 +76,7 @@ impl Parser<'_> {
             }
             _ => return self.numbered_endpoint(word),
         };
+
         self.cursor.word();
         Ok(Some(Place::Server(target)))
     }
@@ -91,11 +92,13 @@ impl Parser<'_> {
         let at = self.cursor.here();
         let Some((letter, digits)) = word.split_at_checked(1) else { return Ok(None) };
         let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
+
         let (count, things) = match letter {
             "n" if is_number => (self.scope.servers, "server"),
             "c" if is_number => (self.scope.clients, "client"),
             _ => return Ok(None),
         };
+
         let number =
             digits.parse().ok().filter(|number| (1..=count).contains(number) && !digits.starts_with('0'));
         let Some(number) = number else {
@@ -103,6 +106,7 @@ impl Parser<'_> {
             let message = format!("there is no {}: this cluster has {count} {things}{plural}", echo(word));
             return Err(self.cursor.error(at, message, ""));
         };
+
         self.cursor.word();
         Ok(Some(match letter {
             "n" => Place::Server(Target::Node(NodeId(number))),
@@ -169,6 +173,7 @@ impl Parser<'_> {
         let at = self.cursor.here();
         self.offer_kinds();
         let Some(word) = self.cursor.word() else { return Err(self.cursor.unexpected("a message kind")) };
+
         self.kind_named(word).ok_or_else(|| {
             if self.is_endpoint(word) {
                 return self.cursor.error(at, "missing message kind".into(), "a kind before the sender");
@@ -206,6 +211,7 @@ impl Parser<'_> {
     pub(super) fn filter(&mut self, comma: bool) -> ParseResult<Filter> {
         let mut filter = Filter::default();
         self.offer_kinds();
+
         let word = self.cursor.peek_word().unwrap_or("");
         let is_kind = !word.is_empty() && (self.kind_named(word).is_some() || !self.is_endpoint(word));
         if is_kind {
@@ -214,11 +220,13 @@ impl Parser<'_> {
                 return Ok(filter);
             }
         }
+
         let nothing_follows =
             self.cursor.at_end() || self.cursor.sees(")") || self.cursor.peek_word() == Some("for");
         if nothing_follows && !(is_kind && comma) {
             return Ok(filter);
         }
+
         let at = self.cursor.here();
         filter.from = self.endpoint_or_wildcard()?;
         if self.cursor.eat("->") {
@@ -226,6 +234,7 @@ impl Parser<'_> {
         } else if filter.from.is_some() || is_kind {
             return Err(self.cursor.unexpected("`->` followed by the receiver or `*`"));
         }
+
         if filter.from.is_some() && filter.from == filter.to {
             return Err(self.cursor.error(at, "a link needs two different ends".into(), ""));
         }
@@ -260,6 +269,7 @@ impl Parser<'_> {
         let Some(text) = self.cursor.quoted()? else {
             return Err(self.cursor.unexpected(&format!("{what} in quotes")));
         };
+
         let length = text.chars().count();
         if length > max {
             let message = format!("{what} has {length} characters; the limit is {max}");

@@ -22,9 +22,7 @@ impl TextError {
     pub(super) fn at(line: u32, column: u32, message: String, expected: &str) -> Box<TextError> {
         Box::new(TextError { line, column, message, expected: expected.to_owned() })
     }
-}
 
-impl TextError {
     /// Returns the message and what was expected, without the position.
     pub fn said(&self) -> String {
         let TextError { message, expected, .. } = self;

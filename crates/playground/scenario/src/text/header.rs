@@ -47,6 +47,7 @@ pub(super) fn read(
     specs: &dyn ProtocolSpecs,
 ) -> ParseResult<(Scenario, &'static ProtocolSpec)> {
     version(lines)?;
+
     let mut title = None;
     let (spec, key) = loop {
         let Some(mut line) = lines.next() else { return Err(lines.missing("`protocol` followed by a name")) };
@@ -64,6 +65,7 @@ pub(super) fn read(
             }
         }
     };
+
     let seen = title.iter().map(|_| "title".to_owned()).collect();
     let title = title.unwrap_or_default();
     let mut header = Header {
@@ -77,19 +79,23 @@ pub(super) fn read(
         presets: Presets::default(),
         options: Vec::new(),
     };
+
     header.settings(lines, &key, specs)?;
     if header.config.engine < FIRST_ENGINE_WITH_WARNINGS {
         lines.diagnostics.ignore_warnings();
     }
+
     header.check_timing();
     if let Err(error) = header.check_quorums() {
         lines.diagnostics.error(error)?;
     }
+
     let Header { mut config, title, compared, open_at, passed, presets, .. } = header;
     match presets.validated(config.servers, config.members, spec) {
         Ok(validated) => config.presets = validated,
         Err(error) => lines.diagnostics.error(error)?,
     }
+
     let scenario = Scenario {
         title,
         protocol: key,
@@ -110,6 +116,7 @@ fn version(lines: &mut Lines<'_>) -> ParseResult<()> {
     if !line.eat_word("consensus") {
         return Err(line.error(at, "this isn't a scenario".into(), "`consensus 1` as the first line"));
     }
+
     let at = line.here();
     line.offer_words(["1"]);
     let digits = line.digits();
@@ -120,6 +127,7 @@ fn version(lines: &mut Lines<'_>) -> ParseResult<()> {
         );
         return Err(line.error(at, message, ""));
     }
+
     if digits != "1" || !line.at_end() {
         return Err(line.error(at, "invalid language version".into(), "`consensus 1`"));
     }
@@ -139,6 +147,7 @@ fn protocol(mut line: Cursor<'_>, specs: &dyn ProtocolSpecs) -> ParseResult<(&'s
     let at = line.here();
     line.offer_words(specs.keys().iter().copied());
     let Some(word) = line.word() else { return Err(line.unexpected("the name of a protocol")) };
+
     let Some(spec) = specs.named(word).filter(|spec| spec.key == word) else {
         let message = match word {
             "program" => NEEDS_PROGRAM.to_owned(),
@@ -146,6 +155,7 @@ fn protocol(mut line: Cursor<'_>, specs: &dyn ProtocolSpecs) -> ParseResult<(&'s
         };
         return Err(line.error(at, message, ""));
     };
+
     if !line.at_end() {
         return Err(line.unexpected("the end of the line"));
     }
@@ -202,6 +212,7 @@ impl<'a> Header<'a> {
         }
     }
 
+    /// Parses the rest of a setting whose keyword, `word`, is at offset `at`.
     fn line(&mut self, line: Cursor<'a>, word: &str, at: usize) -> ParseResult<()> {
         let scope = Scope {
             spec: self.spec,
@@ -211,9 +222,11 @@ impl<'a> Header<'a> {
             sides: Vec::new(),
         };
         let mut parser = Parser::new(line, &scope);
+
         if let Some(above) = self.ordering_hint(word) {
             return Err(line.error(at, format!("`{word}` comes too late"), above));
         }
+
         let mut setting = word.to_owned();
         match word {
             "servers" => self.config.servers = small(parser.number("a number of servers", 1, 12)?),
@@ -238,21 +251,21 @@ impl<'a> Header<'a> {
             "title" => self.title = parser.quoted("the title", limits::CAPTION)?,
             "open" => self.open(&mut parser)?,
             "option" => {
-                let (place, value) = parser.option()?;
-                setting = format!("option {}", self.spec.options[place].key);
-                if let Some(slot) = self.config.options.get_mut(place) {
+                let (index, value) = parser.option()?;
+                setting = format!("option {}", self.spec.options[index].key);
+                if let Some(slot) = self.config.options.get_mut(index) {
                     *slot = value;
                 }
-                self.options.push((place, line));
+                self.options.push((index, line));
             }
             "without" | "with" => setting = parser.switch(word, &mut self.config)?,
             "link" => {
                 for (ends, link) in parser.own_links()? {
-                    let place = self.config.links.binary_search_by_key(&ends, |(ends, _)| *ends);
-                    let Err(place) = place else {
+                    let found = self.config.links.binary_search_by_key(&ends, |(ends, _)| *ends);
+                    let Err(index) = found else {
                         return Err(line.error(at, "duplicate settings for this link".into(), ""));
                     };
-                    self.config.links.insert(place, (ends, link));
+                    self.config.links.insert(index, (ends, link));
                 }
                 parser.end()?;
                 return Ok(());
@@ -260,6 +273,7 @@ impl<'a> Header<'a> {
             "preset" => return self.presets.read(line, parser, at),
             _ => return Err(line.error(at, format!("duplicate `{word}` line"), "")),
         }
+
         parser.end()?;
         if self.seen.contains(&setting) {
             return Err(line.error(at, format!("duplicate `{setting}` line"), ""));
@@ -289,6 +303,7 @@ impl<'a> Header<'a> {
                 lines.push_back(line);
                 break;
             };
+
             line.word();
             let read = match word {
                 "compare" | "beside" => self.compared_protocols(line, word, at, own, specs),
@@ -318,6 +333,7 @@ impl<'a> Header<'a> {
         if !self.compared.is_empty() {
             return Err(line.error(at, format!("duplicate `{keyword}` line"), ""));
         }
+
         while self.compared.is_empty() || !line.at_end() {
             let at = line.here();
             line.offer_words(specs.keys().iter().copied().filter(|key| *key != own));
@@ -339,6 +355,7 @@ impl<'a> Header<'a> {
                 );
                 return Err(line.error(at, message, "the end of the line"));
             }
+
             self.compared.push(word.to_owned());
             line.eat(",");
         }
@@ -378,6 +395,7 @@ impl Parser<'_> {
             let message = format!("this protocol doesn't support membership changes: {}", spec.no_members);
             return Err(self.cursor.error(at, message, ""));
         }
+
         let mut members = NodeSet::default();
         while members.is_empty() || !self.cursor.at_end() {
             let at = self.cursor.here();
@@ -388,6 +406,7 @@ impl Parser<'_> {
             members = members.with(node);
             self.cursor.eat(",");
         }
+
         let is_all = members.len() == usize::from(self.scope.servers);
         Ok(if is_all { NodeSet::default() } else { members })
     }
@@ -399,6 +418,7 @@ impl Parser<'_> {
         const CHANCE: &str = "a probability from `0%` to `100%`, such as `0.25%`";
         let mut link = Link::default();
         let mut seen = Vec::new();
+
         while !self.cursor.at_end() {
             let at = self.cursor.here();
             self.cursor.offer_words(LINK_WORDS.into_iter().filter(|word| !seen.contains(word)));
@@ -407,6 +427,7 @@ impl Parser<'_> {
                 return Err(self.cursor.error(at, format!("`{word}` is set twice"), ""));
             }
             seen.push(word);
+
             match word {
                 "latency" => (link.least, link.most) = self.span_range()?,
                 "jitter" => link.jitter = self.span()?,
@@ -419,6 +440,7 @@ impl Parser<'_> {
                 }
             }
         }
+
         Ok(link)
     }
 
@@ -429,11 +451,13 @@ impl Parser<'_> {
         if !both && !self.cursor.eat("->") {
             return Err(self.cursor.unexpected("`->` for one direction or `<->` for both"));
         }
+
         let at = self.cursor.here();
         let to = self.address()?;
         if from == to {
             return Err(self.cursor.error(at, format!("a link can't connect {to} to itself"), ""));
         }
+
         let link = self.link_settings()?;
         let there = ((from, to), link);
         Ok(if both { vec![there, ((to, from), link)] } else { vec![there] })
@@ -459,15 +483,18 @@ impl Parser<'_> {
             (waits, "writes wait for a `sync` action"),
             ("torn", "writes wait for a `sync` action, and a crash tears the last one"),
         ]);
+
         let words = [("sync", Disk::Sync), (waits, Disk::Explicit), ("torn", Disk::Torn)];
         if let Some((_, disk)) = words.into_iter().find(|(word, _)| self.cursor.eat_word(word)) {
             return Ok(disk);
         }
-        let digit = self.cursor.peek_word().is_none() && !self.cursor.at_end();
-        if !digit {
+
+        let may_be_range = self.cursor.peek_word().is_none() && !self.cursor.at_end();
+        if !may_be_range {
             let expected = format!("`sync`, `{waits}`, `torn` or a range such as `5ms..10ms`");
             return Err(self.cursor.unexpected(&expected));
         }
+
         let (least, most) = self.span_range()?;
         Ok(Disk::Takes { least, most })
     }
@@ -488,6 +515,7 @@ impl Parser<'_> {
         let rules = || spec.rules.iter().filter(|rule| rule.is_extra() == is_extra);
         self.cursor.offer(rules().map(|rule| (rule.key, rule.words)));
         let Some(word) = self.cursor.word() else { return Err(self.cursor.unexpected("the name of a rule")) };
+
         let Some(rule) = spec.rule_named(word) else {
             let known: Vec<&str> = rules().map(|rule| rule.key).collect();
             let owner = format!("{} has{}:", spec.name, if is_extra { " these extra rules" } else { "" });
@@ -496,6 +524,7 @@ impl Parser<'_> {
         if spec.rule(rule).is_extra() == is_extra {
             return Ok(rule);
         }
+
         let name = spec.name;
         let message = if is_extra {
             format!("{name} already has the rule `{word}`; use `without {word}` to switch it off")
@@ -512,13 +541,14 @@ impl Parser<'_> {
         let Some(word) = self.cursor.word() else {
             return Err(self.cursor.unexpected("the name of an option"));
         };
+
         let options = self.scope.spec.options;
-        let Some(place) = self.scope.spec.option_named(word) else {
+        let Some(index) = self.scope.spec.option_named(word) else {
             let known: Vec<&str> = options.iter().map(|option| option.key).collect();
             let owner = format!("{} has:", self.scope.spec.name);
             return Err(self.cursor.error(at, unknown("option", word, &owner, &known), ""));
         };
-        self.option_value(&options[place]).map(|value| (place, value))
+        self.option_value(&options[index]).map(|value| (index, value))
     }
 
     /// Parses `on` as true and `off` as false.
@@ -560,8 +590,9 @@ impl Parser<'_> {
         let expected = format!("one of {}", known.join(", "));
         self.cursor.offer_words(known.iter().copied());
         let Some(word) = self.cursor.unquoted() else { return Err(self.cursor.unexpected(&expected)) };
-        let place = known.iter().position(|key| *key == word).and_then(|place| i64::try_from(place).ok());
-        place.ok_or_else(|| {
+
+        let index = known.iter().position(|key| *key == word).and_then(|index| i64::try_from(index).ok());
+        index.ok_or_else(|| {
             let hint = suggest::did_you_mean(word, known);
             self.cursor.error(
                 at,

@@ -9,7 +9,6 @@ use super::suggest::unknown;
 use super::vocabulary::{self, ACTIONS, LINES};
 use crate::{Answer, Invitation, Line, LookAt, Panel, Scenario, limits};
 use protocol::{RuleSet, Time};
-use sim::Place;
 
 /// Parses lines up to `rival` or the end of the text, and returns the position of each.
 pub(super) fn read(
@@ -22,11 +21,13 @@ pub(super) fn read(
     let mut watched = 0;
     let mut caption_values = 0;
     let mut clock = Time(0);
+
     while let Some(mut cursor) = lines.next() {
         if cursor.peek_word() == Some("rival") {
             lines.push_back(cursor);
             break;
         }
+
         let at = cursor.here();
         let mut parser = Parser::new(cursor, scope);
         let leaves = parser.cursor.eat_word("leave");
@@ -36,12 +37,14 @@ pub(super) fn read(
             Ok(None) => continue,
             Err(error) => {
                 lines.diagnostics.error(error)?;
+                // Consume the answers too, or each would be reported as an answer without a question.
                 if cursor.eat_word("ask") {
                     read_answers(lines, scope, &mut watched)?;
                 }
                 continue;
             }
         };
+
         places.push(place_of(cursor));
         match &mut line {
             Line::Act { .. } | Line::Invite { .. } => actions += 1,
@@ -55,12 +58,14 @@ pub(super) fn read(
             }
             _ => {}
         }
+
         watched += parser.watched;
         caption_values += parser.caption_values;
         scenario.lines.push(line);
         check_limits(scenario.lines.len(), actions, watched, caption_values)
             .map_err(|(message, expected)| cursor.error(at, message, expected))?;
     }
+
     Ok(places)
 }
 
@@ -76,10 +81,12 @@ fn check_limits(
             format!("too many values in `always` and `never`; the limit is {} in total", limits::WATCHED);
         return Err((message, "fewer or shorter conditions"));
     }
+
     if caption_values > limits::LOOKED_UP {
         let message = format!("too many values in captions; the limit is {} in total", limits::LOOKED_UP);
         return Err((message, ""));
     }
+
     if lines > limits::LINES || actions > limits::ACTIONS {
         let lines = limits::LINES;
         let actions = limits::ACTIONS;
@@ -87,6 +94,7 @@ fn check_limits(
             format!("this scenario is too long; the limits are {lines} lines and {actions} actions");
         return Err((message, ""));
     }
+
     Ok(())
 }
 
@@ -105,6 +113,7 @@ fn read_answers(lines: &mut Lines<'_>, scope: &Scope<'_>, watched: &mut usize) -
         let Some(mut cursor) = lines.next() else {
             return if number >= 2 { Ok(answers) } else { Err(lines.missing(EXPECTED)) };
         };
+
         let at = cursor.here();
         if !cursor.eat_word("answer") {
             if number < 2 {
@@ -113,6 +122,7 @@ fn read_answers(lines: &mut Lines<'_>, scope: &Scope<'_>, watched: &mut usize) -
             lines.push_back(cursor);
             break;
         }
+
         if number == limits::ANSWERS {
             return Err(cursor.error(
                 at,
@@ -120,6 +130,7 @@ fn read_answers(lines: &mut Lines<'_>, scope: &Scope<'_>, watched: &mut usize) -
                 "",
             ));
         }
+
         let mut parser = Parser::new(cursor, scope);
         match parser.answer() {
             Ok(answer) => answers.push(answer),
@@ -127,6 +138,7 @@ fn read_answers(lines: &mut Lines<'_>, scope: &Scope<'_>, watched: &mut usize) -
         }
         *watched += parser.watched;
     }
+
     Ok(answers)
 }
 
@@ -138,6 +150,7 @@ impl Parser<'_> {
         if !matches!(line, Line::At(_)) || !self.begins_line() {
             self.end()?;
         }
+
         match line {
             Line::At(moment) if moment.at < clock => {
                 let message = format!("time can't go backwards: the clock is already at {clock} or later");
@@ -179,6 +192,7 @@ impl Parser<'_> {
         let Some(word) = self.cursor.word() else {
             return Err(self.cursor.unexpected("a keyword"));
         };
+
         Ok(match word {
             "run" => Line::Run(self.span_with_completions()?),
             "at" => Line::At(self.moment()?),
@@ -265,6 +279,7 @@ impl Parser<'_> {
         if !self.cursor.eat_word("without") {
             return Ok(overlooked_rules);
         }
+
         while overlooked_rules.is_empty() || !self.cursor.at_end() {
             let at = self.cursor.here();
             let rule = self.rule(false)?;
@@ -276,6 +291,7 @@ impl Parser<'_> {
                 let message = format!("`{key}` is already off in this scenario");
                 return Err(self.cursor.error(at, message, "a rule that is on"));
             }
+
             overlooked_rules = overlooked_rules.with(rule);
             self.cursor.eat(",");
         }
@@ -316,21 +332,15 @@ impl Parser<'_> {
                 .map(LookAt::Panel)
                 .ok_or_else(|| self.cursor.error(at, unknown("panel", word, "known panels:", &names), ""));
         }
+
         self.offer_endpoints();
-        let place: Place = match self.cursor.peek_word() {
-            Some(word) => match self.named_endpoint(word)? {
-                Some(place) => place,
-                None => {
-                    return Err(self
-                        .cursor
-                        .unexpected(&format!("`entry`, `group`, `message`, `panel`, or {ENDPOINT}")));
-                }
-            },
-            None => {
-                return Err(self
-                    .cursor
-                    .unexpected(&format!("`entry`, `group`, `message`, `panel`, or {ENDPOINT}")));
-            }
+        let place = match self.cursor.peek_word() {
+            Some(word) => self.named_endpoint(word)?,
+            None => None,
+        };
+        let Some(place) = place else {
+            let expected = format!("`entry`, `group`, `message`, `panel`, or {ENDPOINT}");
+            return Err(self.cursor.unexpected(&expected));
         };
         Ok(LookAt::Place(place))
     }

@@ -27,8 +27,10 @@ pub fn offers(text: &str, specs: &dyn ProtocolSpecs) -> Vec<Offer> {
     if text.len() > limits::TEXT || characters::check_text(text).is_err() {
         return Vec::new();
     }
+
     let is_word_char = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '-');
     let marked = text.trim_end_matches(is_word_char).to_owned() + MARKER.encode_utf8(&mut [0; 4]);
+
     let diagnostics = Diagnostics::default();
     let _ = parser::read_all(&marked, &diagnostics, specs); // we only need the completions
     diagnostics.offers()

@@ -131,6 +131,7 @@ pub(crate) fn read_within(max: usize, text: &str, specs: &dyn ProtocolSpecs) -> 
     let diagnostics = Diagnostics::default();
     // Some editors start files with a byte order mark.
     let normalized = characters::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
+
     let checked = if text.len() > max {
         let message =
             format!("this scenario is {} kB; the limit is {} kB", text.len().div_ceil(1024), max / 1024);
@@ -138,6 +139,7 @@ pub(crate) fn read_within(max: usize, text: &str, specs: &dyn ProtocolSpecs) -> 
     } else {
         characters::check_text(&normalized)
     };
+
     let read = checked.and_then(|()| read_all(&normalized, &diagnostics, specs));
     let (source, mistakes) = diagnostics.finish(read);
     Reading { source, mistakes }
@@ -151,12 +153,14 @@ pub(super) fn read_all(
 ) -> ParseResult<Source> {
     let mut lines = Lines { rest: text.lines(), number: 0, back: None, diagnostics };
     let (mut scenario, places) = read_one(&mut lines, specs)?;
+
     let Some(mut rival) = lines.next() else { return Ok(Source { scenario, places }) };
     let at = rival.here();
     rival.word();
     if !rival.at_end() {
         return Err(rival.unexpected("the end of the line (the rival's scenario starts on the next line)"));
     }
+
     let (other, _) = read_one(&mut lines, specs)?;
     if other.protocol != scenario.protocol {
         let message =
@@ -167,10 +171,12 @@ pub(super) fn read_all(
         let message = "a run and its rival must use the same engine version".to_owned();
         return Err(rival.error(at, message, "the same `engine` line in both, or none in either"));
     }
+
     if let Some(mut more) = lines.next() {
         let at = more.here();
         return Err(more.error(at, "a scenario can only have one rival".into(), ""));
     }
+
     scenario.rival = Some(Box::new(other));
     Ok(Source { scenario, places })
 }
@@ -181,9 +187,11 @@ fn read_one(lines: &mut Lines<'_>, specs: &dyn ProtocolSpecs) -> ParseResult<(Sc
     let Scenario { config, protocol, beside, .. } = &scenario;
     let protocol = protocol.clone();
     let beside = beside.clone();
-    let none = beside.is_empty();
-    let sides = [&protocol].into_iter().chain(&beside).filter(|_| !none).map(String::as_str).collect();
+    let is_comparison = !beside.is_empty();
+    let sides =
+        [&protocol].into_iter().chain(&beside).filter(|_| is_comparison).map(String::as_str).collect();
     let scope = Scope { spec, servers: config.servers, clients: config.clients, off: config.off, sides };
+
     let places = super::lines::read(lines, &scope, &mut scenario)?;
     Ok((scenario, places))
 }

@@ -33,9 +33,11 @@ impl<'a> Presets<'a> {
                 format!("{} doesn't support presets; its runs always start with empty disks", spec.name);
             return Err(line.error(at, message, ""));
         }
+
         let at = parser.cursor.here();
         let located = parser.preset()?;
         parser.end()?;
+
         let node = located.preset.node;
         match self.0.binary_search_by_key(&node, |(other, _)| other.preset.node) {
             Ok(_) => Err(line.error(at, format!("{node} already has a preset"), "")),
@@ -57,9 +59,11 @@ impl<'a> Presets<'a> {
             let message = "presets can only be used if all servers start as members";
             return Err(line.error(located.term, message.into(), ""));
         }
+
         let presets: Vec<Preset> = self.0.iter().map(|(located, _)| located.preset.clone()).collect();
         let Some(validate) = spec.presets.filter(|_| !presets.is_empty()) else { return Ok(presets) };
         let Err(misfit) = validate(servers, &presets) else { return Ok(presets) };
+
         let Some((located, line)) = self.0.iter().find(|(located, _)| located.preset.node == misfit.node)
         else {
             return Ok(presets);
@@ -80,6 +84,7 @@ impl Parser<'_> {
         self.keyword("term")?;
         let term_at = self.cursor.here();
         let term = self.preset_term("a term")?;
+
         let mut vote_at = term_at;
         let vote = if self.cursor.eat_word("vote") {
             vote_at = self.cursor.here();
@@ -87,6 +92,7 @@ impl Parser<'_> {
         } else {
             None
         };
+
         let mut log = Vec::new();
         let mut entries = Vec::new();
         if self.cursor.eat_word("log") {
@@ -100,6 +106,7 @@ impl Parser<'_> {
                 log.push(self.preset_entry()?);
             }
         }
+
         Ok(LocatedPreset { preset: Preset { node, term, vote, log }, term: term_at, vote: vote_at, entries })
     }
 
@@ -141,6 +148,7 @@ impl Printer<'_> {
         if let Some(vote) = preset.vote {
             self.words(" vote", &[&vote]);
         }
+
         if preset.log.is_empty() {
             return;
         }

@@ -115,6 +115,7 @@ impl<'a> Printer<'a> {
             self.line(line);
             self.push("\n");
         }
+
         self.leave_before(scenario.lines.len(), scenario);
     }
 
@@ -130,11 +131,13 @@ impl<'a> Printer<'a> {
             self.push("\ntitle ");
             self.quoted(&scenario.title);
         }
+
         self.words("\nprotocol", &[&scenario.protocol]);
         for (i, key) in scenario.beside.iter().enumerate() {
             self.words(if i == 0 { "\nbeside" } else { "" }, &[key]);
         }
         self.config(&scenario.config);
+
         if let Some(moment) = scenario.open_at {
             self.push("\nopen at ");
             self.moment(moment);
@@ -165,6 +168,7 @@ impl<'a> Printer<'a> {
         if config.seed != frozen.seed {
             self.words("\nseed", &[&config.seed]);
         }
+
         for (option, value) in self.spec.options.iter().zip(&config.options) {
             if *value != option.default {
                 self.words("\noption", &[&option.key]);
@@ -179,6 +183,7 @@ impl<'a> Printer<'a> {
         for rule in config.extra.iter() {
             self.words("\nwith", &[&self.rule_key(rule)]);
         }
+
         if config.network != frozen.network {
             self.push("\nnetwork");
             self.link_settings(config.network);
@@ -190,10 +195,12 @@ impl<'a> Printer<'a> {
             self.put(to);
             self.link_settings(*link);
         }
+
         if config.disk != frozen.disk {
             self.push("\ndisk ");
             self.disk(config.disk, "explicit");
         }
+
         if config.client_timeout != frozen.client_timeout {
             self.words("\nclient-timeout", &[&config.client_timeout]);
         }
@@ -203,6 +210,7 @@ impl<'a> Printer<'a> {
         if !config.auto_retry {
             self.push("\nauto-retry off");
         }
+
         for preset in &config.presets {
             self.push("\n");
             self.preset(preset);
@@ -229,6 +237,7 @@ impl<'a> Printer<'a> {
         if link.jitter != frozen.jitter {
             self.words(" jitter", &[&link.jitter]);
         }
+
         let chances = [
             (" loss ", link.loss, frozen.loss),
             (" duplicate ", link.duplicate, frozen.duplicate),

@@ -94,6 +94,7 @@ impl Printer<'_> {
                 targets.iter().for_each(|target| self.words("", &[target]));
             }
         }
+
         if at != Target::Leader {
             self.words(" at", &[&at]);
         }
@@ -108,6 +109,7 @@ impl Printer<'_> {
             Op::Incr { key } => ("incr ", key, &[]),
             Op::Sync { key } => ("sync ", key, &[]),
         };
+
         self.push(word);
         self.unquoted(key);
         for pair in texts.chunks(2) {
@@ -171,7 +173,7 @@ impl Printer<'_> {
 
     fn kind_name(&self, kind: Kind) -> &'static str {
         match kind {
-            Kind::Protocol(place) => self.spec.kinds.get(usize::from(place)).map_or("?", |kind| kind.name),
+            Kind::Protocol(index) => self.spec.kinds.get(usize::from(index)).map_or("?", |kind| kind.name),
             Kind::Request => REQUEST,
             Kind::Reply => REPLY,
         }

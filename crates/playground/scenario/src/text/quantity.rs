@@ -36,17 +36,19 @@ impl<'a> Parser<'a> {
         if whole.is_empty() {
             return Err(self.cursor.unexpected(expected));
         }
+
         let mut ahead = self.cursor;
         let decimals = if ahead.eat_here(".") { ahead.digits() } else { "" };
         if !decimals.is_empty() {
             self.cursor = ahead;
         }
+
         let scaled = scale(whole, decimals, places);
         let unit = self.cursor.unit();
-        let fits = || {
+        let too_large = || {
             self.cursor.error(at, "this number is too large or has too many decimal places".into(), expected)
         };
-        Ok((scaled.ok_or_else(fits)?, unit))
+        Ok((scaled.ok_or_else(too_large)?, unit))
     }
 
     /// Parses a time and returns it in microseconds.
@@ -68,11 +70,13 @@ impl<'a> Parser<'a> {
                 return Err(self.cursor.error(at, message, SPAN));
             }
         };
+
         // Whole microseconds and the remainder in millionths. An overflow exceeds every limit anyway.
         let micros = scaled.checked_mul(factor).map(|scaled| (scaled / 1_000_000, scaled % 1_000_000));
         if micros.is_some_and(|(_, rest)| rest != 0) {
             return Err(self.cursor.error(at, "a time must be a whole number of microseconds".into(), ""));
         }
+
         let micros = micros.map(|(micros, _)| micros).filter(|micros| *micros <= max);
         micros.ok_or_else(|| {
             let hours = max / limits::SPAN.0;
@@ -96,6 +100,7 @@ impl<'a> Parser<'a> {
     pub(super) fn span_range(&mut self) -> ParseResult<(Span, Span)> {
         let at = self.cursor.here();
         let (scaled, unit) = self.decimal(6, SPAN)?;
+
         let max = if ["..", "-", "–"].iter().any(|chars| self.cursor.eat(chars)) {
             let at = self.cursor.here();
             let (max, unit) = self.decimal(6, SPAN)?;
@@ -103,9 +108,12 @@ impl<'a> Parser<'a> {
         } else {
             None
         };
+
+        // In `20-40ms`, the first number takes its unit from the second.
         let unit = max.map_or(unit, |(_, shared)| if unit.is_empty() { shared } else { unit });
         let min = Span(self.in_micros(at, scaled, unit, limits::SPAN.0)?);
         let max = max.map_or(min, |(max, _)| max);
+
         if max < min {
             return Err(self.cursor.error(at, "this range is reversed".into(), "the shorter duration first"));
         }

@@ -46,11 +46,13 @@ pub(crate) fn nearest<'a>(word: &str, known: &[&'a str]) -> Option<&'a str> {
     if word.is_empty() || word.len() > 40 {
         return None;
     }
+
     let scored = known.iter().map(|name| (distance(word, name), *name));
     let (edits, name) = scored.min_by_key(|(edits, _)| *edits)?;
     if edits <= (word.len().min(name.len()) / 3).max(1) {
         return Some(name);
     }
+
     let mut with_prefix = known.iter().filter(|name| word.len() >= MIN_PREFIX && name.starts_with(word));
     with_prefix.next().filter(|_| with_prefix.next().is_none()).copied()
 }
@@ -64,6 +66,7 @@ fn distance(one: &str, two: &str) -> usize {
     let two = two.to_ascii_lowercase();
     let one = one.as_bytes();
     let two = two.as_bytes();
+
     let mut above: Vec<usize> = Vec::new();
     let mut row: Vec<usize> = (0..=two.len()).collect();
     for i in 0..one.len() {
@@ -78,6 +81,7 @@ fn distance(one: &str, two: &str) -> usize {
         }
         above = std::mem::replace(&mut row, next);
     }
+
     row.last().copied().unwrap_or(0)
 }
 

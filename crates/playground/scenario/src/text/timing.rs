@@ -24,6 +24,7 @@ impl Header<'_> {
         if short < long || are_both_set && is_usable(short, long) {
             return;
         }
+
         let Some(mut line) = long_at.or(short_at) else { return };
         let at = line.here();
         let message = format!("`{shorter}` ({short}) must be less than `{longer}` ({long})");

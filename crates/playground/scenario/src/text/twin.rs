@@ -17,11 +17,13 @@ impl Parser<'_> {
             let message = format!("too many servers; the limit is {}, including the twin", limits::SERVERS);
             return Err(self.cursor.error(at, message, ""));
         }
+
         let twin = NodeId(self.scope.servers + 1).to_string();
         if !self.cursor.eat_word(&twin) {
             let expected = format!("the first name after the cluster's servers, as in `twin {twin} of n1`");
             return Err(self.cursor.unexpected(&expected));
         }
+
         self.keyword("of")?;
         self.preset_node()
     }
