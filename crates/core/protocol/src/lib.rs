@@ -32,7 +32,6 @@ mod claim;
 mod command;
 mod digest;
 mod effects;
-mod exception;
 mod fact;
 mod field;
 mod firing;
@@ -59,7 +58,6 @@ pub use claim::{Claim, Deed, PastAction, Trust};
 pub use command::{Answer, Command, Content, Entry, Op, Reply};
 pub use digest::Digest;
 pub use effects::{DeltaOf, Effects, Input, Outlet, Output, OutputOf, TimerId, WriteId};
-pub use exception::Exception;
 pub use fact::{Fact, Requirement};
 pub use field::{Field, FieldInfo, Fields, Packed, samples_of};
 pub use firing::{Firing, HasRule, Rule, Wording};
@@ -324,4 +322,15 @@ pub trait Protocol: Clone + Debug + Hash {
     fn sample_firings() -> Vec<Firing> {
         Vec::new()
     }
+}
+
+/// An exception that a user's program threw. The event that caused it has no effect.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exception {
+    /// The line of the program, or 0 if it is unknown.
+    pub line: u32,
+    /// The error message. It is untrusted text.
+    pub message: String,
+    /// True if the program exceeded a time or memory limit, which is slow to reproduce.
+    pub is_fatal: bool,
 }

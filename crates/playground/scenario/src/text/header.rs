@@ -9,7 +9,7 @@ use super::suggest;
 use super::suggest::unknown;
 use super::vocabulary::{SETTINGS, canonical, keywords};
 use crate::{Scenario, limits};
-use protocol::{ENGINE, NodeSet, OptionInfo, OptionKind, ProtocolSpec};
+use protocol::{ENGINE, NodeId, NodeSet, OptionInfo, OptionKind, ProtocolSpec};
 use sim::{Addr, Config, Disk, Link, Place, Target};
 
 /// The language version that this crate writes. It can also read all earlier versions.
@@ -409,6 +409,28 @@ impl Parser<'_> {
 
         let is_all = members.len() == usize::from(self.scope.servers);
         Ok(if is_all { NodeSet::default() } else { members })
+    }
+
+    /// Parses `n5 of n1` and returns the liar, n1. The twin's own name must be the first unused one.
+    fn twin(&mut self) -> ParseResult<NodeId> {
+        let at = self.cursor.here();
+        if !self.scope.spec.is_program() {
+            let message = format!("{} assumes that servers never lie", self.scope.spec.name);
+            return Err(self.cursor.error(at, message, "`twin` only with `protocol program`"));
+        }
+        if self.scope.servers >= limits::SERVERS {
+            let message = format!("too many servers; the limit is {}, including the twin", limits::SERVERS);
+            return Err(self.cursor.error(at, message, ""));
+        }
+
+        let twin = NodeId(self.scope.servers + 1).to_string();
+        if !self.cursor.eat_word(&twin) {
+            let expected = format!("the first name after the cluster's servers, as in `twin {twin} of n1`");
+            return Err(self.cursor.unexpected(&expected));
+        }
+
+        self.keyword("of")?;
+        self.preset_node()
     }
 
     /// Parses `latency 20ms..40ms jitter 5ms loss 1% duplicate 1% reorder 1%`. Each setting can appear once,

@@ -21,7 +21,6 @@ mod quantity;
 mod specs;
 mod suggest;
 mod timing;
-mod twin;
 mod vocabulary;
 
 pub use caption::parse_caption;
