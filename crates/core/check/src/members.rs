@@ -23,9 +23,9 @@ impl Checker {
     /// Sets the initial members of the cluster and the sizes of its quorums.
     pub fn begin_with(&mut self, config: &Config) {
         self.quorums = config.quorums(self.spec);
-        let begins = (0, Members::of(config.first_members()));
-        if self.configurations.0[0] != begins {
-            Arc::make_mut(&mut self.configurations.0)[0] = begins;
+        let initial = (0, Members::of(config.first_members()));
+        if self.configurations.0[0] != initial {
+            Arc::make_mut(&mut self.configurations.0)[0] = initial;
         }
     }
 
@@ -39,19 +39,21 @@ impl Checker {
     /// Returns the configuration in an entry with this content, if it is a membership change.
     pub(crate) fn configuration(&self, content: u64) -> Option<Members> {
         let mut known = self.configurations.0.iter().skip(1);
-        known.find(|(its, _)| *its == content).map(|(_, members)| *members)
+        known.find(|(hash, _)| *hash == content).map(|(_, members)| *members)
     }
 
     /// Returns the id of the configuration in effect after appending `content` to the entry `before`.
     pub(crate) fn configuration_after(&self, before: u32, content: u64) -> u16 {
         let known = &self.configurations.0;
-        let own = known.iter().skip(1).position(|(its, _)| *its == content);
+        let own = known.iter().skip(1).position(|(hash, _)| *hash == content);
         let own = own.and_then(|slot| u16::try_from(slot + 1).ok());
         own.unwrap_or_else(|| self.entries.value(before).map_or(0, |entry| entry.configuration))
     }
 
-    pub(crate) fn members_by_number(&self, number: u16) -> Members {
-        self.configurations.0[usize::from(number)].1
+    /// Returns the configuration with this id.
+    pub(crate) fn members_by_number(&self, id: u16) -> Members {
+        let (_, members) = self.configurations.0[usize::from(id)];
+        members
     }
 
     /// Returns the configuration of the log that ends with `tip`.

@@ -29,7 +29,7 @@ impl<P: Protocol> Sim<P> {
     /// Schedules an expiry `length` from now. It only causes an event if a fault still refers to it by then.
     pub(crate) fn schedule_expiry(&mut self, length: Span) -> Expiry {
         let expiry = Expiry { at: self.now + length, order: self.queue.order() };
-        self.queue.push(expiry.at, expiry.order, Due::End);
+        self.queue.push(expiry.at, expiry.order, Due::Expiry);
         expiry
     }
 
@@ -52,6 +52,7 @@ impl<P: Protocol> Sim<P> {
         } else {
             self.held_messages.push(filter);
         }
+
         self.expiries.extend(expiry.map(|expiry| (expiry, Timed::Hold(filter))));
     }
 
@@ -63,11 +64,13 @@ impl<P: Protocol> Sim<P> {
             .into_iter()
             .map(|(whole, part)| (part, self.expiry_of(if inherits { whole } else { part })))
             .collect();
+
         self.held_messages.clear();
         self.expiries.retain(|(_, timed)| matches!(timed, Timed::Pause(_)));
         for (filter, expiry) in remaining {
             self.hold_messages(filter, expiry);
         }
+
         self.unpark();
     }
 
@@ -76,7 +79,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Drops the expiries of pauses that an action has ended early.
-    pub(crate) fn forget_ended(&mut self) {
+    pub(crate) fn forget_ended_pauses(&mut self) {
         let machines = &self.machines;
         self.expiries.retain(|(_, timed)| match timed {
             Timed::Pause(node) => machines[node.slot()].paused,
@@ -85,7 +88,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Whether the ticket with this order still has a fault to end.
-    pub(crate) fn has_end(&self, order: u64) -> bool {
+    pub(crate) fn has_expiry(&self, order: u64) -> bool {
         self.expiries.iter().any(|(expiry, _)| expiry.order == order)
     }
 
@@ -94,6 +97,7 @@ impl<P: Protocol> Sim<P> {
         let due = self.expiries.extract_if(.., |(expiry, _)| expiry.order == order);
         let ended: Vec<Timed> = due.map(|(_, timed)| timed).collect();
         let paused = if let [Timed::Pause(node)] = ended[..] { Some(node) } else { None };
+
         let event = self.begin(at, What::Ended(paused), paused.map(Addr::Server), watch);
         if let Some(node) = paused {
             self.resume(node);
@@ -101,6 +105,7 @@ impl<P: Protocol> Sim<P> {
             self.held_messages.retain(|held| !ended.contains(&Timed::Hold(*held)));
             self.unpark();
         }
+
         watch.end(&event, self);
     }
 }

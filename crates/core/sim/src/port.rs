@@ -28,20 +28,20 @@ impl<'a, P: Protocol, W: Watch<P>> Port<'a, P, W> {
 
     /// Runs one step of the node and performs its outputs. `issued` is the node's write counter.
     #[inline(always)]
-    pub(crate) fn feed(&mut self, core: &mut P, now: Time, input: Input<P::Message>, issued: &mut WriteId) {
+    pub(crate) fn step(&mut self, core: &mut P, now: Time, input: Input<P::Message>, issued: &mut WriteId) {
         let node = self.node;
         let off = self.off;
         if W::RULES || W::FACTS {
             // Observers must see a step's facts and firings before its outputs, so buffer the outputs.
             core.step(now, input, &mut Effects::new(node, off, &mut self.sim.outputs, issued, self.watch));
-            self.carry_out_list();
+            self.perform_buffered();
         } else {
             core.step(now, input, &mut Effects::new(node, off, self, issued, &mut ()));
         }
     }
 
     /// Performs the buffered outputs.
-    pub(crate) fn carry_out_list(&mut self) {
+    pub(crate) fn perform_buffered(&mut self) {
         for index in 0..self.sim.outputs.len() {
             // Swap in a placeholder, because draining the buffer would keep the simulator borrowed.
             match std::mem::replace(&mut self.sim.outputs[index], Output::CancelTimer(TimerId(0))) {
@@ -54,6 +54,7 @@ impl<'a, P: Protocol, W: Watch<P>> Port<'a, P, W> {
                 }
             }
         }
+
         self.sim.outputs.clear();
     }
 }
@@ -77,6 +78,7 @@ impl<P: Protocol, W: Watch<P>> Outlet<P::Message, DeltaOf<P>> for Port<'_, P, W>
             self.written = Some(write);
         } else {
             machine.writes.push_back((write, delta));
+            // Writes complete one at a time. Any later one is scheduled when the write before it completes.
             if machine.writes.len() == 1 {
                 self.sim.schedule_write(self.node);
             }
@@ -99,8 +101,10 @@ impl<P: Protocol, W: Watch<P>> Outlet<P::Message, DeltaOf<P>> for Port<'_, P, W>
             // Clients believe the first reply, so no protocol could protect them from a liar's.
             return;
         }
+
         self.sim.note_answer(client, seq, &answer);
         let outgoing = Outgoing::Answer { client, seq, answer, version };
+
         let machine = &mut self.sim.machines[self.node.slot()];
         if after <= machine.durable {
             self.sim.send_out(self.node, outgoing, self.watch);

@@ -21,7 +21,7 @@ pub(crate) enum Due {
     /// Two servers notice that their channel has opened or closed.
     Channel(NodeId, NodeId),
     /// The timed pause or hold with this ticket's order expires.
-    End,
+    Expiry,
 }
 
 /// An entry in the queue. `order` is a unique number assigned when the event is scheduled.
@@ -54,7 +54,7 @@ impl PartialOrd for Ticket {
 
 /// The maximum number of tickets kept in a sorted vector. A busy cluster has about ten, and a heap is only
 /// faster for larger numbers.
-const SORTED: usize = 32;
+const MAX_SORTED: usize = 32;
 
 /// A priority queue of tickets.
 ///
@@ -66,6 +66,7 @@ pub(crate) struct Queue {
     /// if `later` is too.
     next: Vec<Ticket>,
     later: BinaryHeap<Reverse<Ticket>>,
+    /// The last number that [`Queue::order`] returned.
     orders: u64,
 }
 
@@ -78,19 +79,21 @@ impl Queue {
 
     pub(crate) fn push(&mut self, at: Time, order: u64, due: Due) {
         let ticket = Ticket { at, order, due };
-        if self.next.len() == SORTED || !self.later.is_empty() {
+        if self.next.len() == MAX_SORTED || !self.later.is_empty() {
             return self.push_among_many(at, order, due);
         }
         self.insert(ticket);
     }
 
+    /// The slow path of [`Queue::push`], for when the tickets don't all fit in `next`.
     #[cold]
     #[inline(never)]
     fn push_among_many(&mut self, at: Time, order: u64, due: Due) {
         let ticket = Ticket { at, order, due };
-        if self.next.len() == SORTED {
+        if self.next.len() == MAX_SORTED {
             self.later.push(Reverse(self.next.remove(0)));
         }
+
         if self.later.peek().is_some_and(|Reverse(first)| *first < ticket) {
             self.later.push(Reverse(ticket));
         } else {
@@ -102,6 +105,7 @@ impl Queue {
     #[inline(always)]
     fn insert(&mut self, ticket: Ticket) {
         self.next.push(ticket);
+
         let mut rest = self.next.iter_mut().rev();
         let Some(mut gap) = rest.next() else { return };
         for sooner in rest.take_while(|other| **other < ticket) {
@@ -129,14 +133,15 @@ impl Queue {
     pub(crate) fn pop(&mut self) -> Option<Ticket> {
         let first = self.next.pop();
         if self.next.is_empty() {
-            self.sort_some();
+            self.refill();
         }
         first
     }
 
+    /// Moves the earliest tickets from the heap into `next`, which is empty.
     #[cold]
-    fn sort_some(&mut self) {
-        let first = std::iter::from_fn(|| self.later.pop()).take(SORTED / 2);
+    fn refill(&mut self) {
+        let first = std::iter::from_fn(|| self.later.pop()).take(MAX_SORTED / 2);
         self.next.extend(first.map(|Reverse(ticket)| ticket));
         self.next.reverse();
     }

@@ -15,13 +15,17 @@ pub(crate) fn moves<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32
 /// Performs these steps in a simulator.
 pub(crate) fn play<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Made<P> {
     let mut path = Made { cluster: ByHand::<P>::new(config), moves: Vec::new() };
+
     for (position, step) in route.iter().enumerate() {
         let (node, step_input) = steps.cause(*step);
         match step_input {
             StepInput::Envelope(number) => {
                 let key = message_key(steps.envelope(number));
-                let again = || route[position + 1..].iter().any(|later| steps.cause(*later).1 == step_input);
-                if steps.copies() == Copies::Many && again() {
+                let is_used_again = || {
+                    let mut later = route[position + 1..].iter().map(|later| steps.cause(*later));
+                    later.any(|(_, input)| input == step_input)
+                };
+                if steps.copies() == Copies::Many && is_used_again() {
                     path.make(Move::Duplicate(key));
                 }
                 path.make(Move::Deliver(key));
@@ -42,8 +46,9 @@ pub(crate) fn play<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]
             StepInput::Add(other) => path.make(Move::Change(node, MemberChange::Add(other))),
             StepInput::Remove(other) => path.make(Move::Change(node, MemberChange::Remove(other))),
         }
-        path.deliver(ends_something);
+        path.deliver(is_final_reply);
     }
+
     path
 }
 
@@ -76,7 +81,7 @@ impl<P: Protocol> Made<P> {
 
 /// Returns true for a response that gives a client the final outcome of its operation. These are delivered
 /// immediately.
-fn ends_something<M>(flight: &Flight<M>) -> bool {
+fn is_final_reply<M>(flight: &Flight<M>) -> bool {
     matches!(flight.body, Body::Reply { answer: Answer::Done(_) | Answer::Failed, .. })
 }
 

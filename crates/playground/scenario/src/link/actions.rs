@@ -13,14 +13,14 @@ impl Coder<'_> {
     pub(super) fn put_action(&mut self, action: &Action) {
         match action {
             Action::Submit { client, to, op } => self.put_submit(*client, *to, op),
-            Action::Crash(target) => self.put_simple(1, *target),
-            Action::Restart(target) => self.put_simple(2, *target),
-            Action::Pause(target) => self.put_simple(3, *target),
-            Action::Resume(target) => self.put_simple(4, *target),
-            Action::Sync(target) => self.put_simple(5, *target),
-            Action::Wipe(target) => self.put_simple(6, *target),
+            Action::Crash(target) => self.put_server_action(1, *target),
+            Action::Restart(target) => self.put_server_action(2, *target),
+            Action::Pause(target) => self.put_server_action(3, *target),
+            Action::Resume(target) => self.put_server_action(4, *target),
+            Action::Sync(target) => self.put_server_action(5, *target),
+            Action::Wipe(target) => self.put_server_action(6, *target),
             Action::Clock { node, rate } => {
-                self.put_simple(7, *node);
+                self.put_server_action(7, *node);
                 self.put_chance(RATE, *rate);
             }
             Action::Cut { from, to, both } => {
@@ -35,45 +35,45 @@ impl Coder<'_> {
             Action::Heal => self.put_action_tag(11),
             Action::Network { ends, link } => self.put_network(*ends, *link),
             Action::Fire { node, timer } => {
-                self.put_simple(14, *node);
+                self.put_server_action(14, *node);
                 self.choice(TIMER, 64, timer.0);
             }
-            Action::HoldMessages(filter) => self.put_filtered(15, filter),
-            Action::ReleaseMessages(filter) => self.put_filtered(16, filter),
-            Action::HoldTimers(whose) => self.put_whose(17, *whose),
-            Action::ReleaseTimers(whose) => self.put_whose(18, *whose),
-            Action::Deliver(message) => self.put_moved(19, message),
-            Action::Drop(message) => self.put_moved(20, message),
-            Action::Duplicate(message) => self.put_moved(21, message),
+            Action::HoldMessages(filter) => self.put_filter_action(15, filter),
+            Action::ReleaseMessages(filter) => self.put_filter_action(16, filter),
+            Action::HoldTimers(whose) => self.put_timer_action(17, *whose),
+            Action::ReleaseTimers(whose) => self.put_timer_action(18, *whose),
+            Action::Deliver(message) => self.put_message_action(19, message),
+            Action::Drop(message) => self.put_message_action(20, message),
+            Action::Duplicate(message) => self.put_message_action(21, message),
             Action::Delay(message, span) => {
-                self.put_moved(22, message);
+                self.put_message_action(22, message);
                 self.put_span(*span);
             }
             Action::Transfer { from, to } => {
-                self.put_simple(23, *from);
+                self.put_server_action(23, *from);
                 self.put_target(*to);
             }
-            Action::Snapshot(target) => self.put_simple(24, *target),
+            Action::Snapshot(target) => self.put_server_action(24, *target),
             Action::Change { change, at } => self.put_change(change, *at),
             Action::SetClock { node, by, back } => {
-                self.put_simple(28, *node);
+                self.put_server_action(28, *node);
                 self.flag(BACK, *back);
                 self.put_span(*by);
             }
             Action::Disk { node, takes } => {
-                self.put_simple(29, *node);
+                self.put_server_action(29, *node);
                 self.put_disk(*takes);
             }
             Action::Damage { node, index } => {
-                self.put_simple(31, *node);
+                self.put_server_action(31, *node);
                 self.number(INDEX, *index);
             }
             Action::PauseFor(target, length) => {
-                self.put_simple(32, *target);
+                self.put_server_action(32, *target);
                 self.put_span(*length);
             }
             Action::HoldMessagesFor(filter, length) => {
-                self.put_filtered(33, filter);
+                self.put_filter_action(33, filter);
                 self.put_span(*length);
             }
             Action::Retry(client) => self.put_retry(*client),
@@ -150,7 +150,7 @@ impl Coder<'_> {
         self.put_client(client);
     }
 
-    fn put_whose(&mut self, tag: u8, whose: Option<Target>) {
+    fn put_timer_action(&mut self, tag: u8, whose: Option<Target>) {
         self.put_action_tag(tag);
         self.put_maybe_target(WHOSE_TIMERS, whose);
     }
@@ -165,14 +165,15 @@ impl Coder<'_> {
 
     fn put_change(&mut self, change: &Change, at: Target) {
         match change {
-            Change::Add(target) => self.put_simple(25, *target),
-            Change::Learn(target) => self.put_simple(30, *target),
-            Change::Remove(target) => self.put_simple(26, *target),
+            Change::Add(target) => self.put_server_action(25, *target),
+            Change::Learn(target) => self.put_server_action(30, *target),
+            Change::Remove(target) => self.put_server_action(26, *target),
             Change::To(targets) => {
                 self.put_action_tag(27);
                 self.put_targets(targets);
             }
         }
+
         self.put_maybe_target(ASKED, Some(at).filter(|at| *at != Target::Leader));
     }
 
@@ -201,7 +202,7 @@ impl Coder<'_> {
         self.action_tag(tag);
     }
 
-    fn put_simple(&mut self, tag: u8, target: Target) {
+    fn put_server_action(&mut self, tag: u8, target: Target) {
         self.action_tag(tag);
         self.put_target(target);
     }
@@ -216,12 +217,12 @@ impl Coder<'_> {
         Ok((self.take_place()?, self.take_place()?))
     }
 
-    fn put_filtered(&mut self, tag: u8, filter: &Filter) {
+    fn put_filter_action(&mut self, tag: u8, filter: &Filter) {
         self.action_tag(tag);
         self.put_filter(filter);
     }
 
-    fn put_moved(&mut self, tag: u8, message: &MessageRef) {
+    fn put_message_action(&mut self, tag: u8, message: &MessageRef) {
         self.action_tag(tag);
         self.put_message(message);
     }
@@ -235,6 +236,7 @@ impl Coder<'_> {
             Op::Incr { key } => (4, key, &[]),
             Op::Sync { key } => (5, key, &[]),
         };
+
         self.choice(OP, 64, tag);
         self.put_text(TextKind::Key, key);
         values.iter().for_each(|value| self.put_text(TextKind::Value, value));
@@ -296,6 +298,7 @@ impl Coder<'_> {
             }
             return Ok(groups);
         }
+
         for _ in 0..self.number(GROUPS, 0).min(24) {
             let size = self.number(GROUP_SIZE, 0).min(24);
             groups.push((0..size).map(|_| self.take_place()).collect::<DecodeResult<Vec<_>>>()?);
@@ -306,24 +309,27 @@ impl Coder<'_> {
     /// Returns each server's group number (from 1, or 0 if it isn't listed), or `None` if those numbers
     /// wouldn't reproduce the partition exactly.
     fn ascending(&self, groups: &[Vec<Place>]) -> Option<Vec<u8>> {
-        let mut of = vec![0; usize::from(self.memory.servers)];
-        let mut first_before = 0;
+        let mut group_of = vec![0; usize::from(self.memory.servers)];
+
+        // Servers must ascend within each group, and the groups' first servers must ascend too.
+        let mut previous_first = 0;
         for (group, members) in (1_u8..).zip(groups) {
-            let mut before = 0;
+            let mut previous = 0;
             for place in members {
                 let Place::Server(Target::Node(node)) = place else { return None };
-                let slot = of.get_mut(usize::from(node.0).checked_sub(1)?)?;
-                if node.0 <= before || *slot != 0 || (before == 0 && node.0 <= first_before) {
+                let slot = group_of.get_mut(usize::from(node.0).checked_sub(1)?)?;
+                if node.0 <= previous || *slot != 0 || (previous == 0 && node.0 <= previous_first) {
                     return None;
                 }
-                first_before = if before == 0 { node.0 } else { first_before };
-                (*slot, before) = (group, node.0);
+                previous_first = if previous == 0 { node.0 } else { previous_first };
+                (*slot, previous) = (group, node.0);
             }
-            if before == 0 {
+            if previous == 0 {
                 return None;
             }
         }
-        Some(of)
+
+        Some(group_of)
     }
 
     /// Encodes a reference to a message in flight, using the previous message's kind and receiver as context.
@@ -345,15 +351,17 @@ impl Coder<'_> {
         let code = match kind {
             Kind::Request => 0,
             Kind::Reply => 1,
-            Kind::Protocol(place) => place.saturating_add(2),
+            Kind::Protocol(index) => index.saturating_add(2),
         };
+
         let before = KIND_AFTER.after(usize::from(self.memory.kind));
         let code = self.choice_by([KIND, before], 64, code);
         self.memory.kind = code;
+
         match code {
             0 => Kind::Request,
             1 => Kind::Reply,
-            place => Kind::Protocol(place - 2),
+            code => Kind::Protocol(code - 2),
         }
     }
 
@@ -384,6 +392,7 @@ impl Coder<'_> {
         let other = to - u8::from(to > from);
         let other = self.choice_by([TO, TO_AFTER.after(usize::from(from))], servers.saturating_sub(1), other);
         let to = other + u8::from(other >= from);
+
         self.memory.to = to.min(15);
         (from, to)
     }
@@ -392,8 +401,8 @@ impl Coder<'_> {
         if self.flag(FILTER, filter.kind.is_some()) {
             self.kind(filter.kind.unwrap_or(Kind::Request));
         }
-        for (place, end) in [(FILTER.after(1), filter.from), (FILTER.after(2), filter.to)] {
-            self.flag(place, end.is_some());
+        for (context, end) in [(FILTER.after(1), filter.from), (FILTER.after(2), filter.to)] {
+            self.flag(context, end.is_some());
             if let Some(end) = end {
                 self.put_place(end);
             }

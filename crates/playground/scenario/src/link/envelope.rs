@@ -9,6 +9,7 @@ use protocol::Digest;
 const FORMAT: u32 = 1;
 const BASE_62: &[u8; 62] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 const BASE_64: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
+/// The number of base-62 digits in the fingerprint and in the checksum.
 const FINGERPRINT: usize = 5;
 const CHECKSUM: usize = 3;
 
@@ -39,7 +40,8 @@ impl Envelope {
             link.push('-');
             link += &digits(u32::from(self.engine), 2);
         }
-        link += &six_bits(&self.data);
+
+        link += &to_base_64(&self.data);
         link += &digits(self.fingerprint, FINGERPRINT);
         link += &checksum(&link);
         link
@@ -57,17 +59,20 @@ impl Envelope {
         if let Some(c) = link.chars().find(|c| !BASE_64.contains(&u8::try_from(*c).unwrap_or(0))) {
             return Err(LinkError::Sign(c));
         }
+
         let (body, sum) =
             link.split_at_checked(link.len().saturating_sub(CHECKSUM)).ok_or(LinkError::Damaged)?;
         if checksum(body) != sum {
             return Err(LinkError::Damaged);
         }
+
         let (format, rest) = body.split_at_checked(1).ok_or(LinkError::Damaged)?;
         match value(format) {
             Some(FORMAT) => {}
             Some(newer) if newer > FORMAT => return Err(LinkError::Newer),
             _ => return Err(LinkError::Damaged),
         }
+
         let (engine, rest) = match rest.strip_prefix('-') {
             Some(rest) => rest.split_at_checked(2).ok_or(LinkError::Damaged)?,
             None => rest.split_at_checked(1).ok_or(LinkError::Damaged)?,
@@ -76,10 +81,11 @@ impl Envelope {
         if engine > ENGINE {
             return Err(LinkError::Newer);
         }
+
         let at = rest.len().checked_sub(FINGERPRINT).ok_or(LinkError::Damaged)?;
         let (data, fingerprint) = rest.split_at(at);
         let fingerprint = value(fingerprint).ok_or(LinkError::Damaged)?;
-        Ok(Envelope { engine, data: bytes(data), fingerprint })
+        Ok(Envelope { engine, data: from_base_64(data), fingerprint })
     }
 }
 
@@ -108,7 +114,7 @@ fn value(digits: &str) -> Option<u32> {
 }
 
 /// Encodes bytes as URL-safe base64. `A` is zero, and trailing zeros are omitted.
-fn six_bits(bytes: &[u8]) -> String {
+fn to_base_64(bytes: &[u8]) -> String {
     let mut text = String::new();
     for chunk in bytes.chunks(3) {
         let group = (0..3).fold(0_usize, |group, i| group << 8 | usize::from(*chunk.get(i).unwrap_or(&0)));
@@ -118,7 +124,8 @@ fn six_bits(bytes: &[u8]) -> String {
     text
 }
 
-fn bytes(text: &str) -> Vec<u8> {
+/// The inverse of [`to_base_64`]. Omitted characters count as zeros.
+fn from_base_64(text: &str) -> Vec<u8> {
     let mut bytes = Vec::new();
     for chunk in text.as_bytes().chunks(4) {
         let group = (0..4).fold(0_u32, |group, i| {
@@ -138,7 +145,7 @@ mod tests {
     fn bytes_round_trip_through_base64() {
         for length in 0..20_u8 {
             let data: Vec<u8> = (0..length).map(|i| i.wrapping_mul(83) ^ 0xa5).collect();
-            let back = bytes(&six_bits(&data));
+            let back = from_base_64(&to_base_64(&data));
             assert!(back.starts_with(&data) && back[data.len()..].iter().all(|byte| *byte == 0));
         }
     }

@@ -68,12 +68,14 @@ pub fn from_fragment(fragment: &str, specs: &dyn ProtocolSpecs) -> Result<Fragme
         // A link that was truncated within its slug looks like a lesson's address.
         other => other.to_string(),
     };
+
     let Some((engine, escaped)) = versioned_text(&fragment) else {
         return decode(&fragment, specs).map(Fragment::Link).map_err(FragmentError::Link);
     };
     if engine > ENGINE {
         return Err(FragmentError::Link(LinkError::Newer));
     }
+
     let mut scenario = parse_escaped(escaped, specs)?;
     // The text itself may ask for an earlier version.
     scenario.play_as(engine.min(scenario.config.engine));
@@ -90,22 +92,25 @@ fn parse_escaped(escaped: &str, specs: &dyn ProtocolSpecs) -> Result<Scenario, F
         let read = read_within(limits::UNPACKED, &text, specs); // text printed from a link may be long
         read.source.map(|source| source.scenario).map_err(FragmentError::Text)
     };
+
     let whole = read(escaped);
     if whole.is_ok() {
         return whole;
     }
+
     // If the text's own line breaks are escaped, any others were added later.
     let joined = if escaped.contains("%0A") { unwrapped(escaped) } else { escaped.to_owned() };
-    let mut bare = joined.split('&').next().unwrap_or_default();
+    let mut trimmed = joined.split('&').next().unwrap_or_default();
     for _ in 0..=MAX_STRAY_CHARS {
-        if let Ok(scenario) = read(bare) {
+        if let Ok(scenario) = read(trimmed) {
             return Ok(scenario);
         }
-        let Some((end, _)) = bare.char_indices().next_back().filter(|(_, c)| !c.is_alphanumeric()) else {
+        let Some((end, _)) = trimmed.char_indices().next_back().filter(|(_, c)| !c.is_alphanumeric()) else {
             break;
         };
-        bare = &bare[..end];
+        trimmed = &trimmed[..end];
     }
+
     let own = joined.split(|c: char| !is_unreserved(c) && c != '%').next().unwrap_or_default();
     let own = own.trim_end_matches('.');
     if own.ends_with("%0A") { read(own).or(whole) } else { whole }
@@ -141,5 +146,6 @@ pub fn text_fragment(text: &str) -> String {
             fragment.extend(['%', high, low]);
         }
     }
+
     fragment
 }

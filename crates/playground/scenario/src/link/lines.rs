@@ -32,7 +32,7 @@ pub(super) struct Memory {
 }
 
 /// The cost of a line, counted against the limit on decoded size.
-const LINE: usize = 8;
+const LINE_COST: usize = 8;
 /// Tags of pseudo-lines: data that is stored among the lines but isn't a [`Line`].
 const LEFT: u8 = 16;
 const READ: u8 = 17;
@@ -55,15 +55,17 @@ impl Coder<'_> {
             *left != Some(i + 1) && matches!(pair, (Some(Line::At(_)), Some(Line::Act { .. })))
         };
         let clicks = (0..lines.len()).filter(|i| is_click(*i)).count();
+
         let Config { presets, members, liar, .. } = &scenario.config;
-        let marks = usize::from(left.is_some())
+        let pseudo_lines = usize::from(left.is_some())
             + usize::from(passed > 0)
             + usize::from(!beside.is_empty())
             + presets.len()
             + usize::from(!members.is_empty())
             + usize::from(liar.is_some())
             + usize::from(scenario.rival.is_some());
-        self.number(LINES, (lines.len() - clicks + marks) as u64);
+        self.number(LINES, (lines.len() - clicks + pseudo_lines) as u64);
+
         // Presets are settings, but the settings block was frozen before they existed.
         for preset in presets {
             self.line_tag(PRESET);
@@ -77,6 +79,7 @@ impl Coder<'_> {
             self.line_tag(TWIN);
             self.put_server(*liar);
         }
+
         for (i, line) in lines.iter().enumerate() {
             if *left == Some(i) {
                 self.line_tag(LEFT);
@@ -96,18 +99,22 @@ impl Coder<'_> {
                 _ => self.put_line(line, spec),
             }
         }
+
         if *left == Some(lines.len()) {
             self.line_tag(LEFT);
         }
+
         if passed > 0 {
             self.line_tag(READ);
             self.number(PASSED, u64::from(passed));
         }
+
         if !beside.is_empty() {
             self.line_tag(WITH);
             self.number(COMPARED, beside.len() as u64);
             beside.iter().for_each(|key| self.put_protocol(key));
         }
+
         if let Some(rival) = &scenario.rival {
             self.line_tag(RIVAL);
             self.nested(|coder| coder.put_scenario(rival, spec));
@@ -121,7 +128,8 @@ impl Coder<'_> {
             if lines.len() > limits::LINES {
                 return Err(Invalid("too many lines"));
             }
-            self.spend(LINE)?;
+            self.spend(LINE_COST)?;
+
             match self.line_tag(0) {
                 0 => {
                     lines.push(Line::At(self.take_moment()?));
@@ -155,14 +163,15 @@ impl Coder<'_> {
                 tag => lines.push(self.take_line(tag, spec)?),
             }
         }
+
         Ok(())
     }
 
     /// Codes a nested scenario with fresh state. Only the decoded size is shared with the outer scenario.
-    fn nested<T>(&mut self, go: impl FnOnce(&mut Self) -> T) -> T {
+    fn nested<T>(&mut self, code: impl FnOnce(&mut Self) -> T) -> T {
         let nested = Memory { nested: true, spent: self.memory.spent, ..Memory::default() };
         let before = std::mem::replace(&mut self.memory, nested);
-        let result = go(self);
+        let result = code(self);
         let spent = self.memory.spent;
         self.memory = Memory { spent, ..before };
         result
@@ -194,14 +203,14 @@ impl Coder<'_> {
             }
             Line::Ask { question, answers } => {
                 // Questions whose answers have a `without` clause have their own tag, as tag 8 is frozen.
-                let left_out = answers.iter().any(|answer| !answer.without.is_empty());
-                self.line_tag(if left_out { 14 } else { 8 });
+                let has_without = answers.iter().any(|answer| !answer.without.is_empty());
+                self.line_tag(if has_without { 14 } else { 8 });
                 self.put_text(TextKind::Words, question);
                 self.number(ANSWERS, answers.len() as u64);
                 for answer in answers {
                     self.put_text(TextKind::Words, &answer.words);
                     self.put_expr(&answer.condition, spec);
-                    if left_out {
+                    if has_without {
                         self.put_rules(answer.without);
                     }
                 }

@@ -1,7 +1,7 @@
 //! Prints a scenario in canonical form. Settings appear in a fixed order and only if they differ from the
 //! defaults, and each construct has exactly one spelling.
 
-use super::cursor::is_bare;
+use super::cursor::is_unquoted;
 use super::header::VERSION;
 use crate::{Invitation, Line, LookAt, Moment, Scenario};
 use protocol::{ProtocolSpec, RuleId, Span};
@@ -74,8 +74,8 @@ impl<'a> Printer<'a> {
     }
 
     /// Writes a key or value, quoting it if necessary.
-    pub(super) fn bare(&mut self, text: &str) {
-        if !text.is_empty() && text.chars().all(is_bare) { self.push(text) } else { self.quoted(text) }
+    pub(super) fn unquoted(&mut self, text: &str) {
+        if !text.is_empty() && text.chars().all(is_unquoted) { self.push(text) } else { self.quoted(text) }
     }
 
     pub(super) fn percent(&mut self, millionths: u32) {
@@ -108,17 +108,18 @@ impl<'a> Printer<'a> {
     fn scenario(&mut self, scenario: &Scenario) {
         self.header(scenario);
         for (i, line) in scenario.lines.iter().enumerate() {
-            self.left_before(i, scenario);
+            self.leave_before(i, scenario);
             if i == 0 || matches!(line, Line::Caption(_)) {
                 self.push("\n");
             }
             self.line(line);
             self.push("\n");
         }
-        self.left_before(scenario.lines.len(), scenario);
+
+        self.leave_before(scenario.lines.len(), scenario);
     }
 
-    fn left_before(&mut self, line: usize, scenario: &Scenario) {
+    fn leave_before(&mut self, line: usize, scenario: &Scenario) {
         if scenario.left == Some(line) {
             self.push("leave\n");
         }
@@ -130,11 +131,13 @@ impl<'a> Printer<'a> {
             self.push("\ntitle ");
             self.quoted(&scenario.title);
         }
+
         self.words("\nprotocol", &[&scenario.protocol]);
         for (i, key) in scenario.beside.iter().enumerate() {
             self.words(if i == 0 { "\nbeside" } else { "" }, &[key]);
         }
         self.config(&scenario.config);
+
         if let Some(moment) = scenario.open_at {
             self.push("\nopen at ");
             self.moment(moment);
@@ -165,6 +168,7 @@ impl<'a> Printer<'a> {
         if config.seed != frozen.seed {
             self.words("\nseed", &[&config.seed]);
         }
+
         for (option, value) in self.spec.options.iter().zip(&config.options) {
             if *value != option.default {
                 self.words("\noption", &[&option.key]);
@@ -179,6 +183,7 @@ impl<'a> Printer<'a> {
         for rule in config.extra.iter() {
             self.words("\nwith", &[&self.rule_key(rule)]);
         }
+
         if config.network != frozen.network {
             self.push("\nnetwork");
             self.link_settings(config.network);
@@ -190,10 +195,12 @@ impl<'a> Printer<'a> {
             self.put(to);
             self.link_settings(*link);
         }
+
         if config.disk != frozen.disk {
             self.push("\ndisk ");
             self.disk(config.disk, "explicit");
         }
+
         if config.client_timeout != frozen.client_timeout {
             self.words("\nclient-timeout", &[&config.client_timeout]);
         }
@@ -203,6 +210,7 @@ impl<'a> Printer<'a> {
         if !config.auto_retry {
             self.push("\nauto-retry off");
         }
+
         for preset in &config.presets {
             self.push("\n");
             self.preset(preset);
@@ -229,6 +237,7 @@ impl<'a> Printer<'a> {
         if link.jitter != frozen.jitter {
             self.words(" jitter", &[&link.jitter]);
         }
+
         let chances = [
             (" loss ", link.loss, frozen.loss),
             (" duplicate ", link.duplicate, frozen.duplicate),

@@ -63,11 +63,11 @@ impl Printer<'_> {
             Action::HoldTimers(Some(target)) => self.words("hold timers", &[target]),
             Action::ReleaseTimers(None) => self.push("release timers"),
             Action::ReleaseTimers(Some(target)) => self.words("release timers", &[target]),
-            Action::Deliver(message) => self.about("deliver ", message),
-            Action::Drop(message) => self.about("drop ", message),
-            Action::Duplicate(message) => self.about("duplicate ", message),
+            Action::Deliver(message) => self.message_action("deliver ", message),
+            Action::Drop(message) => self.message_action("drop ", message),
+            Action::Duplicate(message) => self.message_action("duplicate ", message),
             Action::Delay(message, span) => {
-                self.about("delay ", message);
+                self.message_action("delay ", message);
                 self.words(" by", &[span]);
             }
             Action::Transfer { from, to } => self.words("transfer", &[from, to]),
@@ -94,6 +94,7 @@ impl Printer<'_> {
                 targets.iter().for_each(|target| self.words("", &[target]));
             }
         }
+
         if at != Target::Leader {
             self.words(" at", &[&at]);
         }
@@ -108,11 +109,12 @@ impl Printer<'_> {
             Op::Incr { key } => ("incr ", key, &[]),
             Op::Sync { key } => ("sync ", key, &[]),
         };
+
         self.push(word);
-        self.bare(key);
+        self.unquoted(key);
         for pair in texts.chunks(2) {
             self.push(pair[0]);
-            self.bare(pair[1]);
+            self.unquoted(pair[1]);
         }
     }
 
@@ -126,7 +128,7 @@ impl Printer<'_> {
         }
     }
 
-    fn about(&mut self, word: &str, message: &MessageRef) {
+    fn message_action(&mut self, word: &str, message: &MessageRef) {
         self.push(word);
         self.message(message);
     }
@@ -171,7 +173,7 @@ impl Printer<'_> {
 
     fn kind_name(&self, kind: Kind) -> &'static str {
         match kind {
-            Kind::Protocol(place) => self.spec.kinds.get(usize::from(place)).map_or("?", |kind| kind.name),
+            Kind::Protocol(index) => self.spec.kinds.get(usize::from(index)).map_or("?", |kind| kind.name),
             Kind::Request => REQUEST,
             Kind::Reply => REPLY,
         }
