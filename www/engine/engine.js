@@ -93,12 +93,12 @@ export class Engine {
   constructor(start) {
     this.start = start;
     /** True once this run has crashed an engine. */
-    this.alone = false;
+    this.needsOwnHost = false;
     /**
      * Cancels the pending `open`, if any.
      * @type {(() => void) | null}
      */
-    this.endNow = null;
+    this.cancelOpen = null;
     /**
      * Resolves once the run has been restored after an engine crash.
      * @type {Promise<void>}
@@ -112,7 +112,7 @@ export class Engine {
     /** @type {Host | null} */
     this.host = null;
     /** How many hosts have been closed. A run opened before the latest close no longer exists. */
-    this.closings = 0;
+    this.closeCount = 0;
     /**
      * The arrays from each run's previous frame.
      * @type {Map<number, Lists>}
@@ -124,24 +124,24 @@ export class Engine {
     this.run = 0;
     /**
      * A suspended run that resumes when the source it was opened from is opened again.
-     * @type {{ opened: Source } & Pick<Engine, "closings" | "run" | "source" | "place" | "clockIsBehind"> |
+     * @type {{ opened: Source } & Pick<Engine, "closeCount" | "run" | "source" | "cursor" | "clockIsBehind"> |
      *   null}
      */
-    this.kept = null;
+    this.suspended = null;
     /**
      * If set, the next `open` suspends the current run under this source instead of replacing it.
      * @type {Source | null}
      */
     this.keeps = null;
     /** The run's position and time. */
-    this.place = { position: 0, at: 0 };
+    this.cursor = { position: 0, at: 0 };
     /** True if the clock has advanced without the engine, which must catch up before the next call. */
     this.clockIsBehind = false;
     /**
      * @type {{ calls: Call[], settle: (results: unknown[] | null) => void, fail: (error: unknown) => void } |
      *   null}
      */
-    this.next = null;
+    this.queued = null;
     this.isSending = false;
     /**
      * Hides parts of the results while the quiz is running.
@@ -156,36 +156,37 @@ export class Engine {
    * @returns {Promise<boolean>} true if a suspended run was resumed where it left off
    */
   async open(source) {
-    if (this.kept?.opened === source) return this.goBack(this.kept);
+    if (this.suspended?.opened === source) return this.resume(this.suspended);
     const isNew = this.host === null;
-    const { closings } = this;
+    const { closeCount } = this;
     const run = this.run + (this.keeps ? 1 : 0);
     try {
       await this.unlessCancelled(this.send([openingCall(source)], run));
     } catch (error) {
-      if (error instanceof EngineDied) await this.recover(closings, error);
+      if (error instanceof EngineDied) await this.recover(closeCount, error);
       else if (isNew && !(error instanceof Superseded)) await this.revive();
       if (!(error instanceof EngineDied)) throw error;
       if (!error.byThis) return this.open(source);
       throw error.cause ?? new Error(`The engine stopped: ${error.message}.`);
     }
-    const { keeps, source: before, place, clockIsBehind } = this;
-    if (keeps) this.kept = { opened: keeps, closings, run: this.run, source: before, place, clockIsBehind };
+    const { keeps, source: before, cursor, clockIsBehind } = this;
+    if (keeps)
+      this.suspended = { opened: keeps, closeCount, run: this.run, source: before, cursor, clockIsBehind };
     this.keeps = null;
-    Object.assign(this, { run, source, place: { position: 0, at: 0 }, clockIsBehind: false, stopped: "" });
+    Object.assign(this, { run, source, cursor: { position: 0, at: 0 }, clockIsBehind: false, stopped: "" });
     return false;
   }
 
   /**
    * Resumes the suspended run and frees the run that was opened in the meantime.
-   * @param {NonNullable<Engine["kept"]>} kept
+   * @param {NonNullable<Engine["suspended"]>} suspended
    */
-  async goBack({ closings, run, source, place, clockIsBehind }) {
+  async resume({ closeCount, run, source, cursor, clockIsBehind }) {
     const opened = this.run;
-    this.kept = null;
+    this.suspended = null;
     // Restore the state first, because the page may make calls while we wait.
-    Object.assign(this, { run, source, place, clockIsBehind });
-    if (this.closings === closings) await this.send([["free"]], opened);
+    Object.assign(this, { run, source, cursor, clockIsBehind });
+    if (this.closeCount === closeCount) await this.send([["free"]], opened);
     else await this.revive(); // its engine crashed while it was suspended
     return true;
   }
@@ -197,25 +198,25 @@ export class Engine {
   async unlessCancelled(opening) {
     /** @type {Promise<never>} */
     const ended = new Promise((_, reject) => {
-      this.endNow = () => reject(new Superseded("A newer run was opened instead."));
+      this.cancelOpen = () => reject(new Superseded("A newer run was opened instead."));
     });
-    const { endNow } = this;
+    const { cancelOpen } = this;
     try {
       await Promise.race([opening, ended]);
     } finally {
-      if (this.endNow === endNow) this.endNow = null;
+      if (this.cancelOpen === cancelOpen) this.cancelOpen = null;
     }
   }
 
   /** Cancels the pending `open` unless it finishes soon. Called when a newer one is waiting. */
   endOpening() {
-    const { endNow } = this;
-    if (!endNow) return;
+    const { cancelOpen } = this;
+    if (!cancelOpen) return;
     setTimeout(() => {
-      if (this.endNow !== endNow) return;
-      this.alone = true; // a shared engine stays busy with the cancelled run, so switch to a separate one
+      if (this.cancelOpen !== cancelOpen) return;
+      this.needsOwnHost = true; // a shared engine stays busy with the cancelled run, so switch to a separate one
       this.close();
-      endNow();
+      cancelOpen();
     }, CANCEL_DELAY_MS);
   }
 
@@ -225,7 +226,7 @@ export class Engine {
    * @param {number} at
    */
   advanceClock(at) {
-    this.place = { position: this.place.position, at };
+    this.cursor = { position: this.cursor.position, at };
     this.clockIsBehind = true;
   }
 
@@ -251,7 +252,7 @@ export class Engine {
     const changes = calls.some(([method]) => !READ_ONLY.has(method));
     const asked = changes ? [...calls, /** @type {Call} */ (["text"])] : calls;
     if (!this.host && this.source) await this.revive();
-    const { closings } = this;
+    const { closeCount } = this;
     try {
       const results = await this.send([...this.catchUp(calls), ...asked]);
       results.splice(0, results.length - asked.length);
@@ -261,7 +262,7 @@ export class Engine {
     } catch (error) {
       if (!(error instanceof EngineDied)) throw error;
       if (error.cause instanceof Error) this.stopped = error.cause.message;
-      await this.recover(closings, error);
+      await this.recover(closeCount, error);
       if (this.stopped) throw new Error(this.stopped);
       // Another run crashed the engine before it reached these calls.
       if (!error.byThis) return this.all(calls);
@@ -287,17 +288,17 @@ export class Engine {
    */
   latest(calls) {
     return new Promise((settle, fail) => {
-      this.next?.settle(null);
-      this.next = { calls, settle, fail };
+      this.queued?.settle(null);
+      this.queued = { calls, settle, fail };
       if (!this.isSending) this.sendLatest();
     });
   }
 
   async sendLatest() {
     this.isSending = true;
-    while (this.next) {
-      const { calls, settle, fail } = this.next;
-      this.next = null;
+    while (this.queued) {
+      const { calls, settle, fail } = this.queued;
+      this.queued = null;
       await this.all(calls).then(settle, fail);
     }
     this.isSending = false;
@@ -306,7 +307,7 @@ export class Engine {
   close() {
     this.host?.close();
     this.host = null;
-    this.closings += 1;
+    this.closeCount += 1;
   }
 
   /**
@@ -341,7 +342,7 @@ export class Engine {
 
   /** Returns the host, starting one if necessary. */
   connect() {
-    this.host ??= this.start(this.alone);
+    this.host ??= this.start(this.needsOwnHost);
     return this.host;
   }
 
@@ -353,7 +354,7 @@ export class Engine {
   catchUp(calls) {
     const behind = this.clockIsBehind && calls[0]?.[0] !== "run";
     this.clockIsBehind = false;
-    return behind ? [["run", [this.place.at]]] : [];
+    return behind ? [["run", [this.cursor.at]]] : [];
   }
 
   /**
@@ -363,17 +364,17 @@ export class Engine {
    */
   rememberPosition(calls, results) {
     const at = calls.findLastIndex(([method]) => method === "frame");
-    if (at >= 0) this.place = /** @type {Frame} */ (results[at]);
+    if (at >= 0) this.cursor = /** @type {Frame} */ (results[at]);
   }
 
   /**
    * Restores the run after an engine crash. All calls that were in flight share one recovery.
-   * @param {number} closings the value of `this.closings` when the call was made
+   * @param {number} closeCount the value of `this.closeCount` when the call was made
    * @param {EngineDied} error
    */
-  async recover(closings, { byThis }) {
-    if (byThis) this.alone = true;
-    if (this.closings === closings) {
+  async recover(closeCount, { byThis }) {
+    if (byThis) this.needsOwnHost = true;
+    if (this.closeCount === closeCount) {
       this.close();
       this.revival = this.revive();
     }
@@ -386,7 +387,7 @@ export class Engine {
   async revive() {
     this.clockIsBehind = false;
     if (!this.source || this.stopped) return;
-    const { position, at } = this.place;
+    const { position, at } = this.cursor;
     const opens = openingCall(this.source);
     try {
       const [, , frame] = await this.send([opens, ["seekTime", [at]], ["frame"]]);
@@ -395,7 +396,7 @@ export class Engine {
       this.close();
       if (!(error instanceof EngineDied)) throw error;
       await this.send([opens]);
-      this.place = { position: 0, at: 0 };
+      this.cursor = { position: 0, at: 0 };
     }
   }
 }

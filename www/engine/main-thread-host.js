@@ -11,7 +11,7 @@ import { RunTable } from "./run-table.js";
 /** The longest the main thread may be blocked, in milliseconds. */
 const SLICE_MS = 8;
 /** The methods that can take longer than one slice. */
-const LONG = new Set(["run", "ahead"]);
+const LONG_METHODS = new Set(["run", "ahead"]);
 
 /** True once an engine has crashed in this page. Later hosts each get a fresh instance. */
 let isBroken = false;
@@ -48,9 +48,9 @@ export class MainThreadHost {
    * @returns {Promise<unknown[]>}
    */
   call(run, calls) {
-    const turn = this.tail.then(() => this.doAll(run, calls));
-    this.tail = turn.catch(() => {});
-    return turn;
+    const result = this.tail.then(() => this.doAll(run, calls));
+    this.tail = result.catch(() => {});
+    return result;
   }
 
   /**
@@ -62,7 +62,9 @@ export class MainThreadHost {
     const results = [];
     try {
       for (const call of calls)
-        results.push(await (LONG.has(call[0]) ? this.inSlices(run, call) : this.table.doAnywhere(run, call)));
+        results.push(
+          await (LONG_METHODS.has(call[0]) ? this.inSlices(run, call) : this.table.doAnywhere(run, call)),
+        );
     } catch (error) {
       if (!isFatal(error)) throw error;
       this.died = messageOf(error);

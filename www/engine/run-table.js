@@ -7,10 +7,10 @@ import { isFatal } from "./errors.js";
 /** @import { Call } from "./worker-host.js" */
 
 /** The code for side-by-side comparisons is loaded on first use. */
-const comparison = () => import("./comparison/open.js");
+const importComparison = () => import("./comparison/open.js");
 
 /** The methods that open a scenario. */
-const OPENS = ["fromText", "fromLink"];
+const OPENING_METHODS = ["fromText", "fromLink"];
 
 /** `fromText` and `fromLink` replace the run with the given number. Other calls are forwarded to that run. */
 export class RunTable {
@@ -68,11 +68,11 @@ export class RunTable {
     if (!this.maker && this.load) this.maker = await this.load();
     if (method === "repairLink") return this.maker.repairLink(String(args[0]));
     if (method === "fromBranches") {
-      const { runOfBranches } = await comparison();
+      const { runOfBranches } = await importComparison();
       const [branches, seen] = /** @type {[import("./types").NamedBranch[], any]} */ (args);
       return this.put(number, runOfBranches(this.maker, branches, seen));
     }
-    return OPENS.includes(method) ? this.open(number, method, args) : this.do(number, call);
+    return OPENING_METHODS.includes(method) ? this.open(number, method, args) : this.do(number, call);
   }
 
   /**
@@ -83,12 +83,12 @@ export class RunTable {
    */
   async open(number, method, [source, others]) {
     const text = others
-      ? (await comparison()).withOthers(String(source), /** @type {string[]} */ (others))
+      ? (await importComparison()).withOthers(String(source), /** @type {string[]} */ (others))
       : source;
     this.do(number, [method, [await text]]);
     const run = this.runs.get(number);
     if (this.load && run?.info().beside?.length)
-      this.put(number, await (await comparison()).runComparison(run.text()));
+      this.put(number, await (await importComparison()).runComparison(run.text()));
     return null;
   }
 
@@ -99,7 +99,7 @@ export class RunTable {
    */
   do(number, [method, args = []]) {
     if (method === "free") return this.put(number, null);
-    if (OPENS.includes(method))
+    if (OPENING_METHODS.includes(method))
       return this.put(number, validated(this.maker[/** @type {"fromText"} */ (method)](String(args[0]))));
     const run = this.runs.get(number);
     if (!run) throw new Error("That run is closed.");

@@ -8,11 +8,11 @@ export const PORTRAIT = "(max-width: 519px), (max-width: 899px) and (orientation
 /** A short window, such as a phone in landscape or a small iframe. */
 export const LOW = "(max-height: 520px) and (orientation: landscape)";
 const low = globalThis.matchMedia?.(LOW);
-const stillness = globalThis.matchMedia?.("(prefers-reduced-motion: reduce)");
+const reducedMotion = globalThis.matchMedia?.("(prefers-reduced-motion: reduce)");
 
 /** True if the user prefers reduced motion. */
 export function prefersReducedMotion() {
-  return stillness?.matches ?? false;
+  return reducedMotion?.matches ?? false;
 }
 
 /** True if the device has a pointer that can hover. */

@@ -60,7 +60,7 @@ async function react({ player, reaction }, act) {
   let ms = 0;
   for (; reaction.phase === "awaits" && ms < 2 * MAX_MS; ms += FRAME_MS) {
     await player.tick(FRAME_MS);
-    reaction.last = 0;
+    reaction.lastFrameAt = 0;
     reaction.follow(player.frame, FRAME_MS);
   }
   return { line, ms, text: reaction.text };

@@ -10,11 +10,11 @@ import { CLASSES, checkAnswer, checkedArguments } from "./arguments.js";
 
 /** @param {Record<string, *>} classes the classes exported by the bindings, by name */
 export default function completeBindings(classes) {
-  for (const [name, made] of Object.entries(classes)) {
-    if ("act" in made.prototype) addMethods(made.prototype);
+  for (const [name, engineClass] of Object.entries(classes)) {
+    if ("act" in engineClass.prototype) addMethods(engineClass.prototype);
     // Only our own workers call `Program` and `Attack`, so they have no signatures.
     for (const method of Object.keys(CLASSES[name] ?? {}))
-      for (const holder of [made, made.prototype])
+      for (const holder of [engineClass, engineClass.prototype])
         if (Object.hasOwn(holder, method)) checkArguments(holder, method, CLASSES[name]);
   }
 }
@@ -36,9 +36,9 @@ function addMethods(run) {
 function checkArguments(holder, method, methods) {
   const compiled = holder[method];
   define(holder, method, function (...args) {
-    const taken = checkedArguments(method, args, methods);
-    if (method === "proceed" && taken.length > 0) checkAnswer(this.frame(), taken[0]);
-    return compiled.apply(this, taken);
+    const checked = checkedArguments(method, args, methods);
+    if (method === "proceed" && checked.length > 0) checkAnswer(this.frame(), checked[0]);
+    return compiled.apply(this, checked);
   });
 }
 

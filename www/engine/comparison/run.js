@@ -18,7 +18,7 @@ const STRETCH = { time: 1_500_000, steps: 30 };
 /**
  * The width in pixels at which full timelines are requested. It is large so that no messages are collapsed.
  */
-const WIDE = 20_000;
+const FULL_DETAIL_PIXELS = 20_000;
 /** Empty values for the fields that only a single run has. Each side reports its own violated invariants. */
 const NONE = {
   ...{
@@ -67,7 +67,7 @@ export class ComparisonRun {
       ...{ title, comparison, sides: infos, story: story.steps, byHand: scale === "steps" },
       openAt: openAt === null ? null : { at: openAt, position: openAt },
       beside: sides.slice(1).flatMap(({ key }) => key || []),
-      windows: sides.map((_, side) => source.window(side, 0, until, WIDE)),
+      windows: sides.map((_, side) => source.window(side, 0, until, FULL_DETAIL_PIXELS)),
     };
   }
 

@@ -94,7 +94,7 @@ export class Remote {
     const request = { ticket: this.tickets, method, args };
     const response = new Promise((resolve, reject) => {
       this.pending.set(request.ticket, { ...request, resolve, reject });
-      if (this.loading) this.follow(this.loading);
+      if (this.loading) this.followLoading(this.loading);
       this.line?.postMessage(request);
     });
     return track(response);
@@ -104,7 +104,7 @@ export class Remote {
   receive(message) {
     if ("dead" in message) return this.lose(message.dead);
     if ("lock" in message) return this.watch(message.lock);
-    if ("loading" in message) return this.follow(message.loading);
+    if ("loading" in message) return this.followLoading(message.loading);
     this.hasResponded = true;
     if ("progress" in message) return this.events.onprogress?.(message.progress);
     const { ticket, result, error } = message;
@@ -120,7 +120,7 @@ export class Remote {
    * Reports download progress if any call is waiting for the engine.
    * @param {Loading | null} loading
    */
-  follow(loading) {
+  followLoading(loading) {
     this.loading = loading;
     if (!loading || this.pending.size > 0) reportLoading(loading);
   }
@@ -167,7 +167,7 @@ export class Remote {
   disconnect() {
     this.line?.terminate();
     this.line = null;
-    if (this.loading) this.follow(null);
+    if (this.loading) this.followLoading(null);
   }
 
   close() {

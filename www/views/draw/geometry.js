@@ -68,9 +68,9 @@ export function outline(corners, pad) {
   }
   const parts = corners.map((a, n) => {
     const b = corners[(n + 1) % corners.length];
-    const long = distance(a, b) || 1;
-    const dx = ((b.y - a.y) / long) * pad;
-    const dy = (-(b.x - a.x) / long) * pad;
+    const length = distance(a, b) || 1;
+    const dx = ((b.y - a.y) / length) * pad;
+    const dy = (-(b.x - a.x) / length) * pad;
     const start = `${round(a.x + dx)} ${round(a.y + dy)}`;
     const arc = n === 0 ? `M${start}` : `A${pad} ${pad} 0 0 1 ${start}`;
     return `${arc}L${round(b.x + dx)} ${round(b.y + dy)}`;
@@ -86,8 +86,8 @@ export function outline(corners, pad) {
  * @param {Point} b
  */
 export function distanceToSegment(p, a, b) {
-  const long = distance(a, b) ** 2 || 1;
-  const t = Math.max(0, Math.min(1, ((p.x - a.x) * (b.x - a.x) + (p.y - a.y) * (b.y - a.y)) / long));
+  const length = distance(a, b) ** 2 || 1;
+  const t = Math.max(0, Math.min(1, ((p.x - a.x) * (b.x - a.x) + (p.y - a.y) * (b.y - a.y)) / length));
   return distance(p, lerp(a, b, t));
 }
 
@@ -137,9 +137,9 @@ export function segmentsCross(a, b, c, d) {
  * @returns {Curve}
  */
 export function curveBetween(from, to, gapFrom, gapTo, bow = 0) {
-  const long = distance(from, to) || 1;
-  const ux = (to.x - from.x) / long;
-  const uy = (to.y - from.y) / long;
+  const length = distance(from, to) || 1;
+  const ux = (to.x - from.x) / length;
+  const uy = (to.y - from.y) / length;
   const shift = (/** @type {Point} */ p, /** @type {number} */ along, /** @type {number} */ aside) => ({
     x: p.x + ux * along - uy * aside,
     y: p.y + uy * along + ux * aside,
@@ -150,7 +150,7 @@ export function curveBetween(from, to, gapFrom, gapTo, bow = 0) {
 
 /**
  * Returns the point at t on a curve.
- * @param {Curve} bend
+ * @param {Curve} curve
  * @param {number} t
  */
 export function pointAt({ a, c, b }, t) {
@@ -159,27 +159,27 @@ export function pointAt({ a, c, b }, t) {
 
 /**
  * Returns the direction of a curve at t, as a unit vector.
- * @param {Curve} bend
+ * @param {Curve} curve
  * @param {number} t
  * @returns {Point}
  */
 export function directionAt({ a, c, b }, t) {
   const p = lerp(a, c, t);
   const q = lerp(c, b, t);
-  const long = distance(p, q);
-  return long ? { x: (q.x - p.x) / long, y: (q.y - p.y) / long } : { x: 1, y: 0 };
+  const length = distance(p, q);
+  return length ? { x: (q.x - p.x) / length, y: (q.y - p.y) / length } : { x: 1, y: 0 };
 }
 
 /**
  * Returns the part of a curve from t0 to t1, as an SVG path.
- * @param {Curve} bend
+ * @param {Curve} curve
  * @param {number} t0
  * @param {number} t1
  */
-export function curvePart(bend, t0, t1) {
-  const start = pointAt(bend, t0);
-  const end = pointAt(bend, t1);
-  const control = lerp(lerp(bend.a, bend.c, t0), lerp(bend.c, bend.b, t0), t1);
+export function curvePart(curve, t0, t1) {
+  const start = pointAt(curve, t0);
+  const end = pointAt(curve, t1);
+  const control = lerp(lerp(curve.a, curve.c, t0), lerp(curve.c, curve.b, t0), t1);
   return `M${round(start.x)} ${round(start.y)}Q${round(control.x)} ${round(control.y)} ${round(end.x)} ${round(end.y)}`;
 }
 
@@ -213,10 +213,10 @@ const SAMPLES = 16;
 
 /**
  * Returns evenly spaced points on a curve.
- * @param {Curve} bend
+ * @param {Curve} curve
  */
-export function pointsAlong(bend) {
-  return Array.from({ length: SAMPLES + 1 }, (_, n) => pointAt(bend, n / SAMPLES));
+export function pointsAlong(curve) {
+  return Array.from({ length: SAMPLES + 1 }, (_, n) => pointAt(curve, n / SAMPLES));
 }
 
 /**

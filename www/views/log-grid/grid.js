@@ -84,7 +84,7 @@ export class LogGrid extends BaseElement {
    */
   peerNames = [];
   /** The sideways scrolling that hasn't added up to a column yet, in pixels. */
-  wheeled = 0;
+  wheelRemainder = 0;
   /**
    * Everything that was last rendered.
    * @type {ReturnType<LogGrid["describe"]> | null}
@@ -486,9 +486,9 @@ export class LogGrid extends BaseElement {
     if (!isSideways || last <= room) return;
 
     event.preventDefault();
-    this.wheeled += event.deltaX || event.deltaY;
-    const steps = Math.trunc(this.wheeled / WHEEL_STEP);
-    this.wheeled -= steps * WHEEL_STEP;
+    this.wheelRemainder += event.deltaX || event.deltaY;
+    const steps = Math.trunc(this.wheelRemainder / WHEEL_STEP);
+    this.wheelRemainder -= steps * WHEEL_STEP;
     if (steps === 0) return;
 
     const end = tailStart(last, room);

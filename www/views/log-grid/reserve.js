@@ -36,15 +36,15 @@ export function reserveFor(steps, grid, wantsState = true) {
   const needs = needsOf(steps, grid);
   if (!needs) return null;
 
-  const { withTerms, bare, notes, states, favourite } = needs;
-  const withOneTerm = bare.with(favourite, withTerms[favourite]);
+  const { withTerms, withoutTerms, notes, states, favourite } = needs;
+  const withOneTerm = withoutTerms.with(favourite, withTerms[favourite]);
   const room = width - names;
   const choices = [
     { needed: withTerms, stateWidth: wantsState ? valueWidth(["state", ...states], grid) : 0, notes },
     { needed: withTerms, stateWidth: 0, notes },
     { needed: withOneTerm, stateWidth: 0, notes },
-    { needed: bare, stateWidth: 0, notes },
-    { needed: bare, stateWidth: 0, notes: notes.filter(({ isPinned }) => isPinned) },
+    { needed: withoutTerms, stateWidth: 0, notes },
+    { needed: withoutTerms, stateWidth: 0, notes: notes.filter(({ isPinned }) => isPinned) },
   ];
   for (const { needed, stateWidth, notes } of choices)
     for (let least = Math.floor(ROOMY_WIDTH * size); least >= 0; least -= 1) {
@@ -107,7 +107,7 @@ function needsOf(steps, { info, size }) {
     // The column that the story is most about.
     favourite: timesNamed.indexOf(Math.max(...timesNamed)),
     withTerms: widthsOf("tabbed"),
-    bare: widthsOf("cells"),
+    withoutTerms: widthsOf("cells"),
     notes: rows.flatMap(({ cells, removal }) =>
       removal ? { after: usedColumns(cells), width: removal.short.width, isPinned: removal.isPinned } : [],
     ),

@@ -14,7 +14,7 @@ import { tabStyles } from "./tab-styles.js";
 /** @import { Info, RuleView } from "../../engine/types" */
 /** @import { PanelView, Sender } from "./panel.js" */
 
-const WORDS = { held: "applied", refused: "refused", overridden: "would have refused" };
+const VERDICT_LABELS = { held: "applied", refused: "refused", overridden: "would have refused" };
 
 /**
  * The rule filters. Rules that aren't part of the protocol are listed only on request, or while they're on.
@@ -312,7 +312,7 @@ class RulesTab extends BaseElement {
         ${renderSwitch(state, this.send("rule", [key, !on]))}
         ${kind === "extra" ? html`<p class="about">${rule.whenOff}</p>` : this.renderConsequence(rule)}
         ${kind === "liveness" && !on && this.info ? meterTemplate(this.frame, this.info.byHand, this.send) : nothing}
-        <p class="meta">${renderCitation(rule.source)}${counts.map((count) => ` · ${count}`)}${now ? html` · <span class="applied">${WORDS[now]} here</span>` : nothing}</p>
+        <p class="meta">${renderCitation(rule.source)}${counts.map((count) => ` · ${count}`)}${now ? html` · <span class="applied">${VERDICT_LABELS[now]} here</span>` : nothing}</p>
         <span class="firings">
           ${rule.before ? this.renderFiring(rule, false) : nothing}
           ${rule.after ? this.renderFiring(rule, true) : nothing}

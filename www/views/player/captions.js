@@ -4,7 +4,7 @@
 /** @import { Player } from "./player.js" */
 
 /** Reading speed in characters per second, as used for subtitles. `MIN_MS` is the minimum display time. */
-const PER_SECOND = 17;
+const CHARACTERS_PER_SECOND = 17;
 const MIN_MS = 2_000;
 
 /**
@@ -12,7 +12,7 @@ const MIN_MS = 2_000;
  * @param {string} text
  */
 export function readingTime(text) {
-  return Math.max(MIN_MS, (1_000 * text.length) / PER_SECOND);
+  return Math.max(MIN_MS, (1_000 * text.length) / CHARACTERS_PER_SECOND);
 }
 
 export const NAME = "Consensus Playground";

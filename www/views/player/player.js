@@ -72,13 +72,13 @@ export class Player {
     /** The furthest point the cursor has reached. */
     this.visited = { time: 0, steps: 0 };
     /** The time at which the story is paused. Its next action must not be visible yet. */
-    this.waitsAt = -1;
+    this.storyPausedAt = -1;
     /** The time of a scheduled action, in microseconds. A single tick never advances past it. */
     this.deadline = Number.POSITIVE_INFINITY;
     this.busy = false;
     /** Screen time that hasn't been played yet, in milliseconds. */
     this.pendingMs = 0;
-    this.stepped = 0;
+    this.stepElapsedMs = 0;
     /** How much longer playback waits for the user to read a caption, in milliseconds. */
     this.toRead = 0;
     /** True if the run is read-only, because it is a side-by-side comparison or was imported from logs. */
@@ -122,8 +122,8 @@ export class Player {
     this.frame = null;
     this.window = null;
     this.visited = { time: 0, steps: 0 };
-    this.waitsAt = -1;
-    this.stepped = 0;
+    this.storyPausedAt = -1;
+    this.stepElapsedMs = 0;
     this.seenAs = "";
     this.pointOfView = null;
     this.isWhatIf = false;
@@ -283,10 +283,10 @@ export class Player {
    * @param {Call[]} calls
    */
   async act(...calls) {
-    const { visited, waitsAt } = this;
+    const { visited, storyPausedAt } = this;
     const { position = 0 } = this.frame ?? {};
     this.visited = { time: this.at, steps: position + calls.length };
-    this.waitsAt = -1;
+    this.storyPausedAt = -1;
     this.clock.hold("answer");
     try {
       await this.show(...calls);
@@ -294,7 +294,7 @@ export class Player {
       // Switching a rule rewinds the run to an earlier moment.
       if ((this.frame?.position ?? 0) < position) await this.hideFuture();
     } catch (error) {
-      Object.assign(this, { visited, waitsAt });
+      Object.assign(this, { visited, storyPausedAt });
       throw error;
     } finally {
       this.clock.release("answer");
@@ -323,7 +323,7 @@ export class Player {
    * previous one ended, and only the last decides whether playback resumes.
    * @param {() => Promise<boolean>} navigate performs the navigation and resolves to true if playback may continue
    */
-  async lead(navigate) {
+  async navigateAndPlay(navigate) {
     const { info } = this;
     this.clock.send("go");
     const before = this.navigation.catch(() => {});
@@ -343,7 +343,7 @@ export class Player {
    * @param {() => Call[]} calls
    */
   jumpAndPlay(calls) {
-    return this.lead(async () => {
+    return this.navigateAndPlay(async () => {
       // Sent together, so that a press only waits for one round trip.
       await Promise.all([this.scout(), this.jump(...calls())]);
       return this.frame?.pause === null && !this.isAtEnd;
@@ -488,7 +488,7 @@ export class Player {
     const same = JSON.stringify(wanted) === JSON.stringify(calls);
     const results = same ? answers : await this.engine.all(wanted);
     const window = /** @type {TimelineWindow} */ (results[0]);
-    this.window = this.waits ? this.withoutNext(window) : window;
+    this.window = this.hiddenMicros ? this.withoutNext(window) : window;
     const heard = wanted[1]?.[0] === "heard" ? 1 : 0;
     this.setHeard(heard ? results[1] : null);
     this.companion?.take(wanted.slice(1 + heard), results.slice(1 + heard));
@@ -516,13 +516,13 @@ export class Player {
     this.frame = frame;
     this.visited.time = Math.max(this.visited.time, frame.at);
     this.visited.steps = Math.max(this.visited.steps, frame.position);
-    if (frame.at === this.visited.time) this.waitsAt = frame.pause ? frame.at : -1;
+    if (frame.at === this.visited.time) this.storyPausedAt = frame.pause ? frame.at : -1;
     this.view.follow(this.cursor);
   }
 
   /** How many microseconds at the end of the visited time must stay hidden. */
-  get waits() {
-    return this.scale === "time" && this.visited.time === this.waitsAt ? 1 : 0;
+  get hiddenMicros() {
+    return this.scale === "time" && this.visited.time === this.storyPausedAt ? 1 : 0;
   }
 
   /**
@@ -555,7 +555,7 @@ export class Player {
     const { view, showsAll } = this;
     const from = showsAll ? 0 : Math.max(0, Math.floor(view.from - view.span * 0.05));
     const limit = showsAll ? Number.POSITIVE_INFINITY : view.to;
-    const to = Math.ceil(Math.max(from, Math.min(limit, this.visited[this.scale] - this.waits)));
+    const to = Math.ceil(Math.max(from, Math.min(limit, this.visited[this.scale] - this.hiddenMicros)));
     return ["window", [from, to, Math.round(this.pixels), this.scale]];
   }
 
@@ -649,17 +649,17 @@ export class Player {
   /** @param {number} ms */
   async tickSteps(ms) {
     const call = this.nextStep();
-    this.stepped += ms;
-    if (this.stepped < (call[0] === "nextMoment" ? STEP_MS : GROUP_MS)) return;
-    this.stepped = 0;
+    this.stepElapsedMs += ms;
+    if (this.stepElapsedMs < (call[0] === "nextMoment" ? STEP_MS : GROUP_MS)) return;
+    this.stepElapsedMs = 0;
     const before = this.frame;
     const view = this.viewCalls();
     const [answer, frame, ...answers] = await this.engine.all([call, ["frame"], ...view]);
-    const went = answer !== false;
+    const hasMoved = answer !== false;
     if (this.frame !== before) return;
     const shown = /** @type {Frame} */ (frame);
     this.setFrame(shown);
-    this.stopIfArrived(shown, before, went);
+    this.stopIfArrived(shown, before, hasMoved);
     await this.showView(view, answers);
   }
 
@@ -668,12 +668,12 @@ export class Player {
    * once it has replayed the whole script, so that the user can find the way back.
    * @param {Frame} frame
    * @param {Frame | null} before
-   * @param {boolean} went
+   * @param {boolean} hasMoved
    */
-  stopIfArrived(frame, before, went) {
+  stopIfArrived(frame, before, hasMoved) {
     const isPlayedOut = this.isWithoutRule && frame.scriptDone && !before?.scriptDone && !before?.pause;
     const isThere = this.target?.isThere(frame) === true;
-    if (!went || frame.pause || isPlayedOut || isThere) this.clock.send("rest");
+    if (!hasMoved || frame.pause || isPlayedOut || isThere) this.clock.send("rest");
     if (isThere) this.endTarget(true);
   }
 

@@ -18,7 +18,7 @@ const MAX_MS = 7_500;
 /** How long the cluster keeps running while the user is idle, in milliseconds. */
 const IDLE_MS = 20_000;
 /** The cap on one animation frame's duration, in milliseconds. A longer frame means the page was hidden. */
-const FRAME_MS = 100;
+const MAX_FRAME_MS = 100;
 /** The maximum number of moments to search for the result of an action. */
 const MAX_MOMENTS = 120;
 const NOTHING = { text: "", about: "" };
@@ -51,8 +51,8 @@ export class Reaction {
     this.text = "";
     this.about = "";
     /** Screen time since this phase began, and the timestamp of the last frame, in milliseconds. */
-    this.passed = 0;
-    this.last = 0;
+    this.elapsedMs = 0;
+    this.lastFrameAt = 0;
   }
 
   /** Resets the reaction when another run is opened or the story resumes. */
@@ -109,8 +109,8 @@ export class Reaction {
     const since = Math.min(position, frame.position - 1);
     this.acts.push({ calls, at, position, since });
     this.from = frame;
-    this.say({ text: frame.outcome?.watch ?? "", about: "" }, "awaits");
-    player.clock.send(isManual(frame) || isThinking(frame) ? "rest" : "act");
+    this.enterPhase({ text: frame.outcome?.watch ?? "", about: "" }, "awaits");
+    player.clock.send(isManual(frame) || awaitsPuzzleMove(frame) ? "rest" : "act");
     player.changed();
   }
 
@@ -121,7 +121,7 @@ export class Reaction {
     const { frame, info } = this.player;
     this.from = frame;
     const isNarrated = frame?.onStory && info?.story.length;
-    this.say(isNarrated ? NOTHING : eventIn(frame), "runs");
+    this.enterPhase(isNarrated ? NOTHING : eventIn(frame), "runs");
     if (!this.outcome) this.player.engine.do("narrate").catch(() => {}); // the next call reports the error
   }
 
@@ -129,8 +129,8 @@ export class Reaction {
    * @param {{ text: string, about: string }} said
    * @param {Phase} phase
    */
-  say({ text, about }, phase) {
-    Object.assign(this, { text, about, phase, passed: 0 });
+  enterPhase({ text, about }, phase) {
+    Object.assign(this, { text, about, phase, elapsedMs: 0 });
   }
 
   /**
@@ -140,26 +140,26 @@ export class Reaction {
    */
   follow(frame, now) {
     const { player } = this;
-    const ms = Math.min(FRAME_MS, now - this.last);
-    this.last = now;
+    const ms = Math.min(MAX_FRAME_MS, now - this.lastFrameAt);
+    this.lastFrameAt = now;
     if (!this.phase && player.moving) this.join();
     if (!this.phase || this.phase === "solved") return;
     if (frame.attempt?.reached) return this.solve(frame);
     // The engine may not have had this caption ready earlier.
     if (this.phase === "awaits") this.text ||= frame.outcome?.watch ?? "";
     // There is no next event.
-    const isStuck = player.clock.state === "rests" && !isManual(frame) && !isThinking(frame);
-    if (this.phase === "awaits" && isStuck) this.look(frame, true);
+    const isStuck = player.clock.state === "rests" && !isManual(frame) && !awaitsPuzzleMove(frame);
+    if (this.phase === "awaits" && isStuck) this.reportResult(frame, true);
     if (!player.moving) {
       // Also report results while the user steps through the run.
-      if (this.phase === "awaits" && this.isHere) this.look(frame, false);
+      if (this.phase === "awaits" && this.isHere) this.reportResult(frame, false);
       return;
     }
-    this.passed += ms * player.speed;
-    const isQuiet = this.phase === "awaits" && this.passed > this.resultTimeout(frame);
-    if (this.phase === "tells" && player.toRead <= 0) this.say(this, "runs");
-    else if (this.phase === "awaits" || this.phase === "runs") this.look(frame, isQuiet);
-    if (this.phase === "runs" && this.passed > IDLE_MS * player.speed) this.rest();
+    this.elapsedMs += ms * player.speed;
+    const isQuiet = this.phase === "awaits" && this.elapsedMs > this.resultTimeout(frame);
+    if (this.phase === "tells" && player.toRead <= 0) this.enterPhase(this, "runs");
+    else if (this.phase === "awaits" || this.phase === "runs") this.reportResult(frame, isQuiet);
+    if (this.phase === "runs" && this.elapsedMs > IDLE_MS * player.speed) this.rest();
   }
 
   /**
@@ -176,7 +176,7 @@ export class Reaction {
    * @param {boolean} isOver true if nothing more will happen
    * @returns {boolean}
    */
-  look(frame, isOver) {
+  reportResult(frame, isOver) {
     const { from } = this;
     const { outcome } = frame;
     if (!from || !outcome) return false;
@@ -184,7 +184,7 @@ export class Reaction {
     const said = firstResult(from, outcome) ?? (isOver ? outcome.rest : NOTHING);
     if (!said.text && !isBroken) return false;
     this.from = frame;
-    this.say(said, "tells");
+    this.enterPhase(said, "tells");
     this.player.toRead = readingTime(said.text);
     if (frame.attempt || isBroken) this.player.clock.send("rest"); // give the user time to think
     this.player.changed();
@@ -197,7 +197,7 @@ export class Reaction {
    */
   skip() {
     const { player } = this;
-    return player.lead(async () => {
+    return player.navigateAndPlay(async () => {
       if (this.phase === "awaits") await this.toResult();
       else if (!this.phase) await this.skipToFailure();
       await player.refresh();
@@ -217,13 +217,13 @@ export class Reaction {
     const { player, from } = this;
     for (let n = 0; n < MAX_MOMENTS && player.frame; n += 1) {
       if (player.frame.attempt?.reached) return this.solve(player.frame);
-      if (this.look(player.frame, false)) return;
+      if (this.reportResult(player.frame, false)) return;
       const [went, frame] = await player.engine.all([["nextMoment", [false]], ["frame"]]);
       player.setFrame(/** @type {Frame} */ (frame));
       if (player.clock.state !== "leads" || this.from !== from) return;
       if (!went) break;
     }
-    if (player.frame) this.look(player.frame, true);
+    if (player.frame) this.reportResult(player.frame, true);
   }
 
   /** Pauses the cluster until the idle user acts again. */
@@ -272,7 +272,7 @@ export class Reaction {
  * True if the user has a puzzle move left. The clock stays stopped until they make it or start playback.
  * @param {Pick<Frame, "attempt" | "nextAt">} frame
  */
-function isThinking({ attempt, nextAt }) {
+function awaitsPuzzleMove({ attempt, nextAt }) {
   return !!attempt && !attempt.reached && attempt.moves < attempt.of && nextAt !== null;
 }
 

@@ -36,8 +36,8 @@ import { messageText } from "../stage/message-text.js";
  * Orders a server's actions by their scenario lines. Common actions come first, and rare ones go under
  * *More*.
  */
-const FIRST = [/^(crash|restart) /, /^resume /, /^partition /, /^fire /];
-const RARE = /^(pause|transfer|sync|disk|damage|snapshot|remove|add|wipe) /;
+const COMMON_ORDER = [/^(crash|restart) /, /^resume /, /^partition /, /^fire /];
+const RARE_ACTION = /^(pause|transfer|sync|disk|damage|snapshot|remove|add|wipe) /;
 
 const MORE = "More";
 
@@ -99,13 +99,13 @@ export class ActionMenus {
     const own = ownItems?.(target) ?? [];
     if (!target && own.length > 0) return own;
     const actions = await owner.engine.do("actions", target);
-    const rank = (/** @type {ActionView} */ { line }) => FIRST.findIndex((kind) => kind.test(line));
-    const usual = actions.filter(({ line }) => !RARE.test(line)).sort((a, b) => rank(a) - rank(b));
-    const more = actions.filter(({ line }) => RARE.test(line));
+    const rank = (/** @type {ActionView} */ { line }) => COMMON_ORDER.findIndex((kind) => kind.test(line));
+    const common = actions.filter(({ line }) => !RARE_ACTION.test(line)).sort((a, b) => rank(a) - rank(b));
+    const more = actions.filter(({ line }) => RARE_ACTION.test(line));
     const rest = more.length > 1 ? [submenu(MORE, more)] : more;
     return [
       ...own.filter(({ isFirst }) => isFirst),
-      ...usual,
+      ...common,
       ...own.filter(({ isFirst }) => !isFirst),
       ...rest,
     ];

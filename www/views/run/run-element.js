@@ -102,9 +102,9 @@ export class RunElement extends BaseElement {
   engine = new Engine((alone) => this.startHost(alone));
   player = new Player(this.engine, () => this.onChange());
   story = new Story();
-  presenter = new Presenter(this.player, this.story, (doing) => this.reportErrors(doing));
+  presenter = new Presenter(this.player, this.story, (task) => this.reportErrors(task));
   /** Whether an animation frame has been requested, and when the last one was drawn. */
-  isDue = false;
+  isFrameRequested = false;
   drawnAt = 0;
   /** True while drawing is suspended because a run is still opening. */
   isHeld = false;
@@ -198,11 +198,11 @@ export class RunElement extends BaseElement {
 
   /** Draws once per animation frame while there is something new, and advances the player's clock. */
   requestFrame() {
-    if (this.isDue) return;
-    this.isDue = true;
+    if (this.isFrameRequested) return;
+    this.isFrameRequested = true;
     noteActivity();
     requestAnimationFrame((frameTime) => {
-      this.isDue = false;
+      this.isFrameRequested = false;
       if (this.isHeld) return;
       const now = testControls?.screenTime ?? frameTime;
       this.advance(now);
@@ -352,11 +352,11 @@ export class RunElement extends BaseElement {
 
   /**
    * Awaits a promise, and shows the error if it rejects.
-   * @param {Promise<unknown>} doing
+   * @param {Promise<unknown>} task
    */
-  async reportErrors(doing) {
+  async reportErrors(task) {
     try {
-      await doing;
+      await task;
     } catch (error) {
       await this.fail("", error);
     }
@@ -364,10 +364,10 @@ export class RunElement extends BaseElement {
 
   /**
    * Shows a busy indicator until a promise settles. The base class doesn't have one.
-   * @param {Promise<void>} doing
+   * @param {Promise<void>} task
    */
-  during(doing) {
-    return doing;
+  during(task) {
+    return task;
   }
 
   /**

@@ -14,9 +14,9 @@ import { group, isFull, movedTo, part, pressable, silent } from "./scene.js";
 /** @import { Scene, Shape } from "./scene.js" */
 
 /** With more messages than this, only the tip of each arrow is drawn, and the arrows share SVG paths. */
-const CROWD = 24;
+const MAX_FULL_ARROWS = 24;
 /** The length of a shortened arrow, as a fraction of its path. */
-const SHORT = 0.25;
+const SHORT_REACH = 0.25;
 /** Half the width of the cross where a message is lost. */
 const ARM = 7;
 
@@ -26,9 +26,10 @@ const ARM = 7;
  * @returns {Shape[]}
  */
 export function arrowShapes(arrows, scene) {
-  const own = (/** @type {Arrow} */ arrow, /** @type {number} */ reach) =>
+  const separate = (/** @type {Arrow} */ arrow, /** @type {number} */ reach) =>
     arrowShape(arrow, scene, [trailShape(arrow, reach)]);
-  if (arrows.length <= CROWD) return [...falseAnswerShapes(scene), ...arrows.map((arrow) => own(arrow, 1))];
+  if (arrows.length <= MAX_FULL_ARROWS)
+    return [...falseAnswerShapes(scene), ...arrows.map((arrow) => separate(arrow, 1))];
   const shared = arrows.filter((arrow) => sharesPath(arrow, scene));
   const others = arrows.filter((arrow) => !sharesPath(arrow, scene));
   // Nobody can pick one of so many arrows while they move, so they only become buttons when playback stops.
@@ -37,7 +38,7 @@ export function arrowShapes(arrows, scene) {
     ...falseAnswerShapes(scene),
     ...sharedPaths(shared, scene),
     ...buttons,
-    ...others.map((arrow) => own(arrow, SHORT)),
+    ...others.map((arrow) => separate(arrow, SHORT_REACH)),
   ];
 }
 
@@ -51,7 +52,7 @@ function falseAnswerShapes(scene) {
     const { name, leader } = client;
     if (!currentOp(client)?.isWrong || !leader) return [];
     const { path } = linkOf(leader, name, scene.plan);
-    const points = cornersAt(PLAIN, path, 1, path.b, scene);
+    const points = cornersAt(PLAIN_HEAD, path, 1, path.b, scene);
     const children = [
       part("trail", "path", { d: curvePart(path, 0, 1) }),
       part("head", "polygon", { points }),
@@ -83,8 +84,8 @@ function sharedPaths(arrows, scene) {
     const look = classesOf(arrow, scene);
     const paths = styles.get(look) ?? { trails: "", heads: "" };
     styles.set(look, paths);
-    paths.trails += trailOf(arrow, SHORT);
-    if (scene.isMoving) paths.heads += `M${cornersAt(PLAIN, arrow.path, arrow.t, arrow.head, scene)}Z`;
+    paths.trails += trailOf(arrow, SHORT_REACH);
+    if (scene.isMoving) paths.heads += `M${cornersAt(PLAIN_HEAD, arrow.path, arrow.t, arrow.head, scene)}Z`;
   }
   return [...styles].map(([look, { trails, heads }]) =>
     group(`trails ${look}`, silent(`trails ${look}`), [
@@ -108,13 +109,13 @@ function classesOf({ message, tone }, { pointOfView = null }) {
  * The corners of an arrowhead that points right. The origin is the message's position, a third of the way
  * back from the tip.
  */
-const PLAIN = [
+const PLAIN_HEAD = [
   [-9, -5.5],
   [4.5, 0],
   [-9, 5.5],
   [-6.5, 0],
 ];
-const ROUTINE = [
+const ROUTINE_HEAD = [
   [-4, -3],
   [2, 0],
   [-4, 3],
@@ -128,7 +129,13 @@ const ROUTINE = [
  */
 function arrowShape(arrow, scene, trail) {
   const { message, path, end, t, hasHead, head } = arrow;
-  const points = cornersAt(message.routine && !isFull(scene) ? ROUTINE : PLAIN, path, t, head, scene);
+  const points = cornersAt(
+    message.routine && !isFull(scene) ? ROUTINE_HEAD : PLAIN_HEAD,
+    path,
+    t,
+    head,
+    scene,
+  );
   const key = `m${message.id}`;
   const children = [...trail, part("head", "polygon", { points, class: hasHead ? "head" : "head hidden" })];
   if (scene.focus === key || scene.held === key)

@@ -21,7 +21,7 @@ const DENSE = 6;
  * Caches the shapes for each layout, since links rarely change.
  * @type {WeakMap<Layout, { cuts: string, shape: Shape }>}
  */
-const made = new WeakMap();
+const cache = new WeakMap();
 
 /**
  * A partition's red line stands for all the links that it cuts, so those only appear on focus.
@@ -31,17 +31,17 @@ const made = new WeakMap();
 export function linksShape(scene) {
   const { frame, plan, pointOfView, crossed = "" } = scene;
   const cuts = `${!pointOfView} ${crossed} ${frame.cuts.map(({ from, to }) => `${from}-${to}`)}`;
-  const last = made.get(plan);
+  const last = cache.get(plan);
   if (last?.cuts === cuts) return last.shape;
   const servers = frame.nodes.map((node) => node.name);
   const cut = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
   const shapes = servers.flatMap((a, n) =>
     servers.slice(n + 1).map((b) => {
-      const there = cut.has(`${a}-${b}`);
-      const back = cut.has(`${b}-${a}`);
-      const shape = linkShape(a, b, there, back, plan, !pointOfView);
+      const isCutThere = cut.has(`${a}-${b}`);
+      const isCutBack = cut.has(`${b}-${a}`);
+      const shape = linkShape(a, b, isCutThere, isCutBack, plan, !pointOfView);
       if (crossed.split(" ").includes(shape.key)) shape.attrs.class += " crossed";
-      if (servers.length > MAX_REACHABLE && !there && !back) shape.attrs.tabindex = -1;
+      if (servers.length > MAX_REACHABLE && !isCutThere && !isCutBack) shape.attrs.tabindex = -1;
       return shape;
     }),
   );
@@ -52,31 +52,34 @@ export function linksShape(scene) {
     plan.sides.length > 0 && "parted",
   ];
   const shape = group("links", { class: looks.filter(Boolean).join(" ") }, shapes);
-  made.set(plan, { cuts, shape });
+  cache.set(plan, { cuts, shape });
   return shape;
 }
 
 /**
  * @param {string} a
  * @param {string} b
- * @param {boolean} there true if a cannot reach b
- * @param {boolean} back true if b cannot reach a
+ * @param {boolean} isCutThere true if a cannot reach b
+ * @param {boolean} isCutBack true if b cannot reach a
  * @param {Layout} plan
  * @param {boolean} isKnown false if the current point of view can't see cuts
  * @returns {Shape}
  */
-function linkShape(a, b, there, back, plan, isKnown) {
+function linkShape(a, b, isCutThere, isCutBack, plan, isKnown) {
   const path = straightBetween(a, b, plan);
   const d = curvePart(path, 0, 1);
-  const isOpen = !there && !back;
-  const line = part("line", "path", { d, class: isOpen ? "open" : there && back ? "cut" : "open half" });
+  const isOpen = !isCutThere && !isCutBack;
+  const line = part("line", "path", {
+    d,
+    class: isOpen ? "open" : isCutThere && isCutBack ? "cut" : "open half",
+  });
   const children = [line, part("hit", "path", { d })];
-  if (there !== back) children.push(barShape(path, there ? 0.62 : 0.38, there ? 1 : -1));
+  if (isCutThere !== isCutBack) children.push(barShape(path, isCutThere ? 0.62 : 0.38, isCutThere ? 1 : -1));
   const words = isOpen
     ? ". Cut it"
-    : there && back
+    : isCutThere && isCutBack
       ? ", cut both ways. Actions"
-      : `, cut from ${there ? a : b} to ${there ? b : a}. Actions`;
+      : `, cut from ${isCutThere ? a : b} to ${isCutThere ? b : a}. Actions`;
   const look = `link${isOpen ? "" : unseenClass(isKnown)}`;
   return group(
     `${a}-${b}`,

@@ -57,12 +57,12 @@ const CLIENT_GAP = 4;
 export function fittedRing(counts, width, height, sizes, preset) {
   const isCompact = width < COMPACT.width || height < COMPACT.height;
   const room = { width, height, isCompact, sizes, preset };
-  const bare = { ...room, preset: { ...preset, logs: false } };
+  const withoutLogs = { ...room, preset: { ...preset, logs: false } };
   const seatings = seatingsFor(counts.clients, room);
   const ring =
     (preset.logs ? largestRing(counts, room, seatings, RADIUS.log) : null) ??
-    largestRing(counts, bare, seatings, RADIUS.min) ??
-    ringOf(counts.servers, RADIUS.min, ASPECT.flat, bare, seatings[0]);
+    largestRing(counts, withoutLogs, seatings, RADIUS.min) ??
+    ringOf(counts.servers, RADIUS.min, ASPECT.flat, withoutLogs, seatings[0]);
   if (preset.detail === "plain" || preset.logs || ring.client.lines > 1) return ring;
 
   // In the full picture, a second line for the clients' state is worth slightly smaller servers.
@@ -249,7 +249,7 @@ export function homeOf(n, { width, height, client: { w, h }, perRow, inset }) {
 }
 
 /** The half-widths and half-heights of three boxes that together approximate a unit circle. */
-const ROUND = [
+const CIRCLE_BOXES = [
   [1, 0.45],
   [0.9, 0.75],
   [0.67, 1],
@@ -262,5 +262,5 @@ const ROUND = [
  * @returns {Box[]}
  */
 function circleBoxes({ x, y }, r) {
-  return ROUND.map(([w, h]) => ({ x: x - w * r, y: y - h * r, w: 2 * w * r, h: 2 * h * r }));
+  return CIRCLE_BOXES.map(([w, h]) => ({ x: x - w * r, y: y - h * r, w: 2 * w * r, h: 2 * h * r }));
 }

@@ -23,7 +23,7 @@ import { draw } from "./svg.js";
  */
 
 /** A pointer that moves less than this many pixels counts as a click. */
-const DRAG = 8;
+const DRAG_THRESHOLD = 8;
 
 export class Stage extends BaseElement {
   static properties = {
@@ -80,14 +80,14 @@ export class Stage extends BaseElement {
    * @type {Point[]}
    */
   stroke = [];
-  drawing = false;
+  isDrawing = false;
   /** False if any log doesn't fit next to its server. */
   showsAllLogs = true;
   /**
    * The font sizes of the surrounding page.
    * @type {number[] | undefined}
    */
-  type = undefined;
+  fontSizes = undefined;
   measured = /** @type {Element} */ (this);
 
   constructor() {
@@ -115,7 +115,7 @@ export class Stage extends BaseElement {
     const look = getComputedStyle(this);
     const type = [1, 2, 3, 4].map((n) => Number.parseFloat(look.getPropertyValue(`--s${n}`)));
     // Fall back to the layout's defaults if the page doesn't define font sizes.
-    this.type = type[3] ? type : undefined;
+    this.fontSizes = type[3] ? type : undefined;
     const { width, height } = this.size;
     this.renderRoot.querySelector("svg")?.setAttribute("viewBox", `0 0 ${width} ${height}`);
     this.draw();
@@ -138,8 +138,8 @@ export class Stage extends BaseElement {
     const plan = this.planFor(view);
     this.plan = plan;
     // Removing the focused shape fires an event that would re-enter this method.
-    if (this.drawing) return;
-    this.drawing = true;
+    if (this.isDrawing) return;
+    this.isDrawing = true;
     const { activeElement } = this.renderRoot;
     const held = activeElement?.getAttribute("data-target") ?? null;
     const { pointedAt: focus } = this;
@@ -159,7 +159,7 @@ export class Stage extends BaseElement {
     const shapes = picture(scene);
     this.showsAllLogs = !this.preset.logs || fixedParts(scene).showsAllLogs;
     this.texts.during(() => draw(ground, shapes));
-    this.drawing = false;
+    this.isDrawing = false;
 
     // The focus passes from a message that has arrived to its recipient, and from Retry to its client.
     if (activeElement?.isConnected === false)
@@ -177,7 +177,7 @@ export class Stage extends BaseElement {
     if (this.plan && key === this.planKey) return this.plan;
 
     this.planKey = key;
-    return layout(frame, this.preset, this.size.width, this.size.height, { type: this.type, seats });
+    return layout(frame, this.preset, this.size.width, this.size.height, { type: this.fontSizes, seats });
   }
 
   /** @param {string} [endpoint] a server or a client */
@@ -273,7 +273,7 @@ export class Stage extends BaseElement {
   /** True if the pointer has moved too far to count as a click. */
   get isStroke() {
     const [start] = this.stroke;
-    return this.stroke.some((point) => distance(start, point) > DRAG);
+    return this.stroke.some((point) => distance(start, point) > DRAG_THRESHOLD);
   }
 
   /** @param {PointerEvent} event */

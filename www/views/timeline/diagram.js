@@ -35,14 +35,14 @@ import { LEADING, lanesOf, rows, termText } from "./window.js";
  */
 
 /** Lanes don't get any thicker in rows that are taller than this. */
-const THICK = 32;
+const MAX_THICKNESS_ROW = 32;
 /**
  * The shortest segment to draw, in pixels. A long imported log has thousands of shorter ones, which would
  * slow down the page.
  */
-const SHORTEST = 0.3;
+const MIN_SEGMENT_WIDTH = 0.3;
 const SEEKING = 1;
-const DRAWN = new Set([MARK.committed, MARK.crashed, MARK.restarted, MARK.truncated, MARK.compacted]);
+const DRAWN_MARKS = new Set([MARK.committed, MARK.crashed, MARK.restarted, MARK.truncated, MARK.compacted]);
 /** Actions that don't get a marker, because their effects are already visible. */
 const UNMARKED = {
   time: /^(submit|drop)\b/,
@@ -184,7 +184,7 @@ function laneStrokes(chart, room) {
     const x2 = Math.min(chart.width + 20, xOf(chart, to));
     const y = yOf(chart, lane);
     const before = last.get(lane);
-    if (before && x2 - before.x < SHORTEST && !isOpen) return [];
+    if (before && x2 - before.x < MIN_SEGMENT_WIDTH && !isOpen) return [];
     const leading = role === LEADING;
     const isNew = before?.name !== name || (leading && !before.leading);
     const text = `${chart.info.protocol.term[0]}${name}${leading ? ` ${chart.info.protocol.leads}` : ""}`;
@@ -192,7 +192,7 @@ function laneStrokes(chart, room) {
     if (isNew && term > 0 && x2 > 8 && x < chart.width && chart.row >= 20)
       names[leading ? 0 : 1].push({ lane, text: words(x, y - (leading ? 9 : 6.5), text) });
     last.set(lane, { name, leading, x: x2 });
-    return [laneStroke(x1, x2, y, hueName(colour), role, flags, Math.min(chart.row, THICK))];
+    return [laneStroke(x1, x2, y, hueName(colour), role, flags, Math.min(chart.row, MAX_THICKNESS_ROW))];
   });
   const fits = names
     .flat()
@@ -273,7 +273,7 @@ const shown = new SmallCache(4);
  * @param {Float64Array} marks
  */
 function shownMarks(marks) {
-  return shown.get(marks, () => rows(marks, WIDTHS.marks).filter(([, , kind]) => DRAWN.has(kind)));
+  return shown.get(marks, () => rows(marks, WIDTHS.marks).filter(([, , kind]) => DRAWN_MARKS.has(kind)));
 }
 
 /**
@@ -312,7 +312,7 @@ const NAMELESS = [];
  * @returns {Stroke[]}
  */
 function commitStrokes(x, y, names, lane, room, chart) {
-  if (names.length === 0) return [tick(x, y, Math.min(chart.row, THICK) * 0.16, 1.4)];
+  if (names.length === 0) return [tick(x, y, Math.min(chart.row, MAX_THICKNESS_ROW) * 0.16, 1.4)];
   const now = xOf(chart, chart.at);
   /**
    * Returns a label's centre, shifted so that a recent commit's label stays left of the playhead.
@@ -323,7 +323,7 @@ function commitStrokes(x, y, names, lane, room, chart) {
     room.take(lane, middle(text) - textWidth(text, SIZE) / 2, middle(text) + textWidth(text, SIZE) / 2);
   const name = chart.row < 20 ? undefined : names.find(takes);
   /** @type {Stroke[]} */
-  const strokes = [tick(x, y, Math.min(chart.row, THICK) * 0.34, 2)];
+  const strokes = [tick(x, y, Math.min(chart.row, MAX_THICKNESS_ROW) * 0.34, 2)];
   if (name)
     strokes.push({
       ...words(middle(name), y - chart.row * 0.38, name),
@@ -385,9 +385,9 @@ function opStrokes(op, chart) {
   const whole = `${answerText({ ...op, outcome }) || op.text}${outcome === "ok" ? mark : ""}`;
   const brief = `${said.replace(/^\S+ /, "")}${mark}`;
   const written =
-    place(whole, placeBehind) ??
-    place(brief, placeBehind) ??
-    place(answer, placeBehind) ??
+    place(whole, placeAfter) ??
+    place(brief, placeAfter) ??
+    place(answer, placeAfter) ??
     place(whole, placeBefore);
   if (chart.row >= 18 && written)
     strokes.push({ ...words(0, y + h / 2 + 4, ""), ...written, colour: isWrong ? "red" : "ink" });
@@ -399,25 +399,25 @@ function opStrokes(op, chart) {
  * @param {TimelineWindow["ops"][number]} op
  * @param {number} x1
  * @param {number} x2
- * @param {number} wide
+ * @param {number} width
  * @param {Chart} chart
  * @returns {{ x: number, align?: "right" } | null}
  */
-function placeBehind(op, x1, x2, wide, chart) {
+function placeAfter(op, x1, x2, width, chart) {
   // The next operation may start before this one ends.
   const next = nextOf(op, chart);
-  if (wide + 8 < Math.min(x2, next) - x1) return { x: Math.max(4, x1 + 5) };
+  if (width + 8 < Math.min(x2, next) - x1) return { x: Math.max(4, x1 + 5) };
   const free = Math.min(xOf(chart, chart.at), next);
-  return x2 + 4 + wide <= free ? { x: x2 + 4 } : null;
+  return x2 + 4 + width <= free ? { x: x2 + 4 } : null;
 }
 
 /**
  * Finds a position before the operation's box. This is a last resort, as the label could be mistaken for an
  * earlier operation's.
- * @type {typeof placeBehind}
+ * @type {typeof placeAfter}
  */
-function placeBefore(op, x1, _, wide, chart) {
-  return x1 - 4 - wide > Math.max(0, endBefore(op, chart)) ? { x: x1 - 4, align: "right" } : null;
+function placeBefore(op, x1, _, width, chart) {
+  return x1 - 4 - width > Math.max(0, endBefore(op, chart)) ? { x: x1 - 4, align: "right" } : null;
 }
 
 /**
@@ -466,12 +466,12 @@ function actionStrokes(chart, bottom) {
     const strokes = [
       line(x, 16, x, bottom, { colour, width: 1, alpha: 0.8, dash: refused ? DASHES.refused : undefined }),
     ];
-    const wide = textWidth(words, SIZE);
+    const width = textWidth(words, SIZE);
     const now = xOf(chart, chart.at);
-    const start = x + 4 + wide < now - 9 || x - 4 - wide < 0 ? x + 4 : x - 4 - wide;
+    const start = x + 4 + width < now - 9 || x - 4 - width < 0 ? x + 4 : x - 4 - width;
     if (start > free) {
       strokes.push({ kind: "text", x: start, y: 14, text: words, colour, size: SIZE, bold: true });
-      free = start + wide + 8;
+      free = start + width + 8;
     }
     return strokes;
   });
@@ -492,10 +492,10 @@ export function whyStrokes(step, chart) {
   /** @type {Stroke[]} */
   const strokes = [{ kind: "box", x: 0, y: 0, w: width, h: bottomOf(chart), fill: "ground", alpha: 0.62 }];
   const colour = "ink";
-  const way = step.message;
-  if (way) {
-    const from = xOf(chart, scale === "time" ? way.sentAt : way.sentIn);
-    const line = { x1: from, y1: yOf(chart, lane(way.from)), x2: x, y2: yOf(chart, lane(way.to)) };
+  const message = step.message;
+  if (message) {
+    const from = xOf(chart, scale === "time" ? message.sentAt : message.sentIn);
+    const line = { x1: from, y1: yOf(chart, lane(message.from)), x2: x, y2: yOf(chart, lane(message.to)) };
     strokes.push({ kind: "line", ...line, colour, width: 2.6 });
     strokes.push({ kind: "dot", x: line.x1, y: line.y1, r: 3, colour });
   }

@@ -11,7 +11,7 @@ import { rows } from "./window.js";
 /** @import { Chart } from "./diagram.js" */
 
 /** Routine messages within this many pixels of the pointer are drawn individually. */
-const OPENS = 60;
+const EXPAND_DISTANCE = 60;
 const TOOTH = { colour: "dim", width: 1, alpha: 0.65 };
 /** An upper bound on the number of lanes. */
 const MAX_LANES = 64;
@@ -35,7 +35,7 @@ export function isFolded([, , , sent, ended, flags], chart) {
   if (!(flags & MESSAGE.routine) || flags & MESSAGE.lost) return false;
   const { hover } = chart;
   if (hover == null) return true;
-  const near = (/** @type {number} */ at) => Math.abs(xOf(chart, at) - hover) < OPENS;
+  const near = (/** @type {number} */ at) => Math.abs(xOf(chart, at) - hover) < EXPAND_DISTANCE;
   return !(near(sent) || near(ended));
 }
 
@@ -43,7 +43,7 @@ export function isFolded([, , , sent, ended, flags], chart) {
  * Caches the rounds for each list of messages, for use while the pointer is off the timeline.
  * @type {SmallCache<number[][], number[][]>}
  */
-const unopened = new SmallCache(4);
+const foldedRounds = new SmallCache(4);
 
 /**
  * Returns the rounds of routine messages as `[lane, time, count]`, ignoring replies.
@@ -52,7 +52,7 @@ const unopened = new SmallCache(4);
  */
 function roundsOf(messages, chart) {
   const fresh = () => roundsAmong(messages.filter((message) => isFolded(message, chart)));
-  return chart.hover == null ? unopened.get(messages, fresh) : fresh();
+  return chart.hover == null ? foldedRounds.get(messages, fresh) : fresh();
 }
 
 /** @param {number[][]} messages */

@@ -13,9 +13,9 @@ import { rows } from "./window.js";
 
 const DASHES = { reply: [3, 3], ahead: [1.5, 4] };
 /** How far to the right of the playhead a message ends if its arrival time is unknown, in pixels. */
-const NEXT = 36;
+const OPEN_END_LENGTH = 36;
 /** With more messages in flight than this, their remaining paths aren't drawn. */
-const CROWD = 24;
+const MAX_REMAINING_PATHS = 24;
 
 /** @type {SmallCache<TimelineWindow, { over: number[][], inFlight: number[][] }>} */
 const parted = new SmallCache(4);
@@ -53,7 +53,7 @@ function pathOf(row, chart) {
   const lane = yOf(chart, toLane);
   const y3 = flags & MESSAGE.lost ? lane - Math.sign(lane - y1) * chart.row * 0.42 : lane;
   const isOpen = (flags & MESSAGE.inFlight) !== 0 && ended <= sent;
-  const x3 = isOpen ? Math.max(x1, seen) + NEXT : xOf(chart, ended);
+  const x3 = isOpen ? Math.max(x1, seen) + OPEN_END_LENGTH : xOf(chart, ended);
   const x2 = Math.min(x3, seen);
   const part = x2 < x3 ? Math.max(0, (x2 - x1) / (x3 - x1)) : 1;
   // A message that has reached its recipient may still be held there.
@@ -105,7 +105,7 @@ export function remainingPathStrokes(chart) {
     .inFlight.filter(([, , , , , flags]) => !(flags & MESSAGE.routine))
     .map((row) => ({ colour: colourOf(row), isLost: (row[5] & MESSAGE.lost) !== 0, ...pathOf(row, chart) }))
     .filter(({ x2, x3 }) => x2 < x3);
-  if (flights.length > CROWD) return [];
+  if (flights.length > MAX_REMAINING_PATHS) return [];
   return flights.flatMap(({ colour, isLost, x2, y2, x3, y3 }) => [
     line(x3, y3, x2, y2, { colour, width: 1.3, alpha: 0.8, dash: DASHES.ahead }),
     ...(isLost ? [] : [{ kind: /** @type {const} */ ("dot"), x: x3, y: y3, r: 2.5, colour, hollow: true }]),

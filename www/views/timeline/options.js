@@ -12,7 +12,7 @@ import { SPEEDS } from "../player/player.js";
 
 /** The value in the speed list that plays at a constant rate. */
 const EVEN = "even";
-const NAMES = new Map([
+const SPEED_NAMES = new Map([
   [0.25, "¼×"],
   [0.5, "½×"],
 ]);
@@ -111,7 +111,7 @@ export class HistoryOptions extends BaseElement {
         <p>${this.pace(player)}</p>
         <label>Speed
           <select id="speed" @change=${this.onSpeed}>
-            ${SPEEDS.map((speed) => html`<option value=${speed} ?selected=${speed === player.speed && !player.pacing.even}>${NAMES.get(speed) ?? `${speed}×`}</option>`)}
+            ${SPEEDS.map((speed) => html`<option value=${speed} ?selected=${speed === player.speed && !player.pacing.even}>${SPEED_NAMES.get(speed) ?? `${speed}×`}</option>`)}
             <option value=${EVEN} ?selected=${player.pacing.even} title="Play at a constant rate, without speeding through quiet periods">${EVEN}</option>
           </select>
         </label>

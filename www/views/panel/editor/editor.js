@@ -107,7 +107,7 @@ class TextEditor extends BaseElement {
     remarks: { attribute: false },
     line: { attribute: false },
     newest: { attribute: false },
-    praise: { attribute: false },
+    statusMessage: { attribute: false },
   };
 
   static styles = [base, controls, codeStyles, styles];
@@ -158,7 +158,7 @@ class TextEditor extends BaseElement {
      * The status message to show when there are no remarks.
      * @type {string | import("lit").TemplateResult}
      */
-    this.praise = "";
+    this.statusMessage = "";
   }
 
   disconnectedCallback() {
@@ -252,11 +252,11 @@ class TextEditor extends BaseElement {
 
   /**
    * @param {Remark[]} remarks
-   * @param {string | import("lit").TemplateResult} [praise]
+   * @param {string | import("lit").TemplateResult} [statusMessage]
    */
-  show(remarks, praise = "") {
+  show(remarks, statusMessage = "") {
     this.remarks = remarks;
-    this.praise = praise;
+    this.statusMessage = statusMessage;
     if (this.view) mark(this.view, remarks);
   }
 
@@ -279,8 +279,8 @@ class TextEditor extends BaseElement {
     this.bubble("write", detail);
     const { remarks, stuck } = await this.author.do("verify", text);
     const isTrue = remarks.every(({ kind }) => kind === "hint") && /^\s*expect /m.test(text);
-    const praise = isTrue ? "All expectations are met." : "";
-    if (text === this.text) this.show(remarks, stuck ?? praise);
+    const statusMessage = isTrue ? "All expectations are met." : "";
+    if (text === this.text) this.show(remarks, stuck ?? statusMessage);
   }
 
   /** @param {Remark} remark */
@@ -326,7 +326,7 @@ class TextEditor extends BaseElement {
           : html`<p class="behind">This text doesn't match the run on screen. <button @click=${() => this.take(this.newest ?? "")}>Show that run's text</button></p>`
       }
       <div class="code" @keydown=${keepAllButEscape}></div>
-      <div class="said" role="status">${this.remarks.length ? this.renderRemark(this.remarks[0]) : this.praise}</div>`;
+      <div class="said" role="status">${this.remarks.length ? this.renderRemark(this.remarks[0]) : this.statusMessage}</div>`;
   }
 
   /** @param {Remark} remark */

@@ -61,9 +61,9 @@ const DESTRUCTIVE_GUARD_MS = 800;
 /** The maximum length of a step's text in the step list. */
 const MAX_STEP_LABEL = 64;
 
-const ALL = new Set(["caption", "transport", "story"]);
+const ALL_PARTS = new Set(["caption", "transport", "story"]);
 
-const ON = svg`<path d="M6 3l5 5-5 5"></path>`;
+const FORWARD_ARROW = svg`<path d="M6 3l5 5-5 5"></path>`;
 
 export class StoryBar extends BaseElement {
   static properties = {
@@ -83,9 +83,9 @@ export class StoryBar extends BaseElement {
    * The timer for the period in which presses are ignored.
    * @type {import("../../../ui/pending.js").Delay | null}
    */
-  freshness = null;
+  guardTimer = null;
   /** The time at which that period ends. */
-  freshUntil = 0;
+  guardedUntil = 0;
   /** True if the focus was inside the bar, on an element that rendering may remove. */
   hadFocus = false;
   /** The text that was last fitted into the bar. */
@@ -96,7 +96,7 @@ export class StoryBar extends BaseElement {
     /** @type {Content | null} */
     this.content = null;
     /** The parts to show: the caption, the buttons and the step list. */
-    this.parts = ALL;
+    this.parts = ALL_PARTS;
     /** The key of the protocol whose glossary is used, or an empty string if none is needed. */
     this.protocol = "";
     /**
@@ -119,7 +119,7 @@ export class StoryBar extends BaseElement {
    * period. Key presses check the clock instead, because the timer can fire late on a busy machine.
    */
   get isFresh() {
-    return performance.now() < this.freshUntil;
+    return performance.now() < this.guardedUntil;
   }
 
   /**
@@ -127,11 +127,11 @@ export class StoryBar extends BaseElement {
    * @param {"" | "pressed"} [why]
    */
   freshen(ms = GUARD_MS, why = "") {
-    this.freshness?.cancel();
-    this.freshUntil = performance.now() + ms;
+    this.guardTimer?.cancel();
+    this.guardedUntil = performance.now() + ms;
     this.setAttribute("fresh", why);
-    this.freshness = delay(() => {
-      this.freshUntil = 0;
+    this.guardTimer = delay(() => {
+      this.guardedUntil = 0;
       this.removeAttribute("fresh");
     }, ms);
   }
@@ -212,7 +212,7 @@ export class StoryBar extends BaseElement {
         <div class="lead">${parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing}${content.lastAction ? html`<span>${content.lastAction}</span>` : nothing}${this.renderVerdict(content)}</div>
         ${parts.has("caption") ? this.renderText(content) : nothing}
       </div>
-      ${parts.has("transport") ? this.renderActs(content) : nothing}
+      ${parts.has("transport") ? this.renderActions(content) : nothing}
       ${this.tip.render()}`;
   }
 
@@ -238,7 +238,7 @@ export class StoryBar extends BaseElement {
    * the first to be dropped, because it has a keyboard shortcut.
    * @param {Content} content
    */
-  renderActs({ offer, lastAction, answers, links, note, tone, isAlone }) {
+  renderActions({ offer, lastAction, answers, links, note, tone, isAlone }) {
     const go = answers.length ? "plain" : offer.lit ? "first" : "";
     return html`
       <div class="acts">
@@ -262,7 +262,7 @@ export class StoryBar extends BaseElement {
    * @param {string} look its class
    */
   renderButton(offer, look) {
-    return html`<button class="go ${look}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace} @click=${() => this.press()}>${offer.words}${look === "plain" ? nothing : html`<svg viewBox="0 0 16 16" aria-hidden="true">${ON}</svg>`}</button>`;
+    return html`<button class="go ${look}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace} @click=${() => this.press()}>${offer.words}${look === "plain" ? nothing : html`<svg viewBox="0 0 16 16" aria-hidden="true">${FORWARD_ARROW}</svg>`}</button>`;
   }
 
   /** @param {Content["answers"]} answers */

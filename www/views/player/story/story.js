@@ -94,7 +94,7 @@ export class Story {
    * The captions with values filled in, by line.
    * @type {Map<number, string>}
    */
-  said = new Map();
+  filledCaptions = new Map();
   /** The story's last line, the number of lines executed, and whether the script has finished. */
   end = -1;
   line = 0;
@@ -136,7 +136,8 @@ export class Story {
     // The link was created after its author left the story.
     const openedOffStory = !frame.onStory && !frame.storyWaits && this.now < 0;
     if (frame.onStory || openedOffStory) this.now = stepAt(this.steps, frame.line, frame.pause);
-    if (frame.onStory || openedOffStory) for (const { line, text } of frame.said) this.said.set(line, text);
+    if (frame.onStory || openedOffStory)
+      for (const { line, text } of frame.said) this.filledCaptions.set(line, text);
     if (frame.onStory && frame.question) this.asked.set(frame.question.line, frame.question);
   }
 
@@ -145,7 +146,7 @@ export class Story {
    * @param {Step} step
    */
   textOf({ line, text }) {
-    return this.said.get(line) ?? text;
+    return this.filledCaptions.get(line) ?? text;
   }
 
   /** True once the story has shown all its steps and performed all its actions. */
@@ -256,7 +257,7 @@ export class Story {
   }
 
   /** How long autoplay waits at the current pause, in milliseconds. */
-  get patience() {
+  get autoplayDelay() {
     const answers = this.pause?.answers.map(({ text }) => text) ?? [];
     return readingTime([this.step?.text, ...answers].join(" "));
   }
@@ -268,12 +269,12 @@ export class Story {
    */
   watch(held, goOn) {
     const { pause } = this;
-    const goes = this.autoplay && this.onStory && !held && pause && !isPersonal(pause);
-    const waiting = goes ? `${this.now} ${pause.line}` : "";
+    const advances = this.autoplay && this.onStory && !held && pause && !isPersonal(pause);
+    const waiting = advances ? `${this.now} ${pause.line}` : "";
     if (waiting === this.waiting) return;
     this.stopTimer();
     this.waiting = waiting;
-    if (waiting) this.timer = setTimeout(goOn, this.patience);
+    if (waiting) this.timer = setTimeout(goOn, this.autoplayDelay);
   }
 
   /** Cancels the autoplay timer. */

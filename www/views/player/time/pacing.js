@@ -9,12 +9,12 @@ export const EVEN_RATE = 4 / (1_000 * SLOW);
 /** The maximum screen time between beats, in milliseconds. */
 const QUIET_MS = 1_200;
 /** A gap longer than this many microseconds means the cluster is idle. */
-const LONG = 5_000_000;
+const IDLE_GAP = 5_000_000;
 /** The rate for an idle cluster: 0.6 s of simulated time per `QUIET_MS`. */
-const IDLE = QUIET_MS / 600_000;
+const IDLE_RATE = QUIET_MS / 600_000;
 /** How far around the cursor the beats must be known, and how far ahead they are fetched. */
-const NEED = LONG;
-export const AHEAD = 2 * LONG;
+const MARGIN = IDLE_GAP;
+export const AHEAD = 2 * IDLE_GAP;
 
 export class Pacing {
   /** True to play at a constant rate. */
@@ -42,9 +42,9 @@ export class Pacing {
    */
   wants(at, end = 0) {
     if (this.even || this.isShared) return null;
-    if (this.from <= Math.max(0, at - NEED) && this.to >= Math.max(at + NEED, end)) return null;
-    const begun = at - (at % NEED);
-    return { from: Math.max(0, at - NEED), to: Math.max(begun + AHEAD, end) };
+    if (this.from <= Math.max(0, at - MARGIN) && this.to >= Math.max(at + MARGIN, end)) return null;
+    const begun = at - (at % MARGIN);
+    return { from: Math.max(0, at - MARGIN), to: Math.max(begun + AHEAD, end) };
   }
 
   /**
@@ -78,7 +78,7 @@ export class Pacing {
       if (at < end) return { rate: SLOW, until: end };
       from = end;
     }
-    return { rate: IDLE, until: Math.max(at + 1, this.to) };
+    return { rate: IDLE_RATE, until: Math.max(at + 1, this.to) };
   }
 
   /**
@@ -130,7 +130,7 @@ export class Pacing {
  * @param {number} to
  */
 function quietRate(from, to) {
-  const long = to - from;
-  if (long > LONG) return IDLE;
-  return Math.min(SLOW, QUIET_MS / Math.max(1, long));
+  const gap = to - from;
+  if (gap > IDLE_GAP) return IDLE_RATE;
+  return Math.min(SLOW, QUIET_MS / Math.max(1, gap));
 }
