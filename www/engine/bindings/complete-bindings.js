@@ -2,16 +2,34 @@
 // types.d.ts and makes every method validate its arguments, whether the caller is the page, the npm package
 // or other code that loads the engine's files.
 
-import { LINES } from "./action-lines.js";
 import { ALIASES } from "./aliases.js";
 import { CLASSES, checkAnswer, checkedArguments } from "./arguments.js";
 
 /** @typedef {Record<string, (...args: any[]) => any>} Methods */
 
+/**
+ * The compiled engine only accepts actions as lines of scenario text. This table maps each convenience method
+ * to its line, so that `crash("n1")` becomes `act("crash n1")`.
+ * @type {Record<string, (...args: any[]) => string>}
+ */
+const ACTION_LINES = {
+  crash: (node) => `crash ${node}`,
+  restart: (node) => `restart ${node}`,
+  pause: (node) => `pause ${node}`,
+  resume: (node) => `resume ${node}`,
+  sync: (node) => `sync ${node}`,
+  wipe: (node) => `wipe ${node}`,
+  fire: (node, timer) => `fire ${node} ${timer}`,
+  cut: (from, to, both) => `cut ${from}${both ? "<->" : "->"}${to}`,
+  mend: (a, b) => `mend ${a}<->${b}`,
+  heal: () => "heal",
+};
+
 /** @param {Record<string, *>} classes the classes exported by the bindings, by name */
 export default function completeBindings(classes) {
   for (const [name, engineClass] of Object.entries(classes)) {
     if ("act" in engineClass.prototype) addMethods(engineClass.prototype);
+
     // Only our own workers call `Program` and `Attack`, so they have no signatures.
     for (const method of Object.keys(CLASSES[name] ?? {}))
       for (const holder of [engineClass, engineClass.prototype])
@@ -21,10 +39,11 @@ export default function completeBindings(classes) {
 
 /** @param {Methods} run */
 function addMethods(run) {
-  for (const [method, line] of Object.entries(LINES))
+  for (const [method, line] of Object.entries(ACTION_LINES))
     define(run, method, function (...args) {
       return this.act(line(...args));
     });
+
   for (const [method, name] of Object.entries(ALIASES)) define(run, name, run[method]);
 }
 
