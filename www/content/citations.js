@@ -49,6 +49,7 @@ export function partsOf(source) {
     parts.push({ text: source.slice(end, index) }, { text, ...link });
     end = index + text.length;
   }
+
   return [...parts, { text: source.slice(end) }].filter(({ text }) => text);
 }
 

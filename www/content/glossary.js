@@ -48,8 +48,9 @@ export function glossaryOf(text) {
 export function explained(text, glossary, known = new Set(), names = []) {
   /** @type {{ text: string, entry: Entry | null }[]} */
   const parts = [];
-  const lookUp = (/** @type {string} */ term) =>
-    glossary.get(term) ?? glossary.get(term[0].toLowerCase() + term.slice(1));
+  /** @param {string} term */
+  const lookUp = (term) => glossary.get(term) ?? glossary.get(term[0].toLowerCase() + term.slice(1));
+
   let from = 0;
   for (const { 0: word, index } of text.matchAll(/\p{L}[\p{L}-]*/gu)) {
     if (index < from) continue;
@@ -58,11 +59,13 @@ export function explained(text, glossary, known = new Set(), names = []) {
     const term = phrasesAt(text, index).findLast(lookUp) ?? word;
     const entry = name ?? lookUp(term);
     if (!entry || known.has(entry)) continue;
+
     known.add(entry);
     const end = index + (name?.word ?? term).length;
     parts.push({ text: text.slice(from, index), entry: null }, { text: text.slice(index, end), entry });
     from = end;
   }
+
   parts.push({ text: text.slice(from), entry: null });
   return parts.filter((part) => part.text);
 }

@@ -28,8 +28,9 @@ function nearest(key) {
   const candidates = [...KEYS.keys()].map((name) => ({ name, count: distance(key, name) }));
   const [near] = candidates.sort((a, b) => a.count - b.count);
   if (near.count <= key.length / 3) return near.name;
-  const begun = candidates.filter(({ name }) => name.startsWith(key));
-  return begun.length === 1 ? begun[0].name : "";
+
+  const completions = candidates.filter(({ name }) => name.startsWith(key));
+  return completions.length === 1 ? completions[0].name : "";
 }
 
 /**

@@ -6,7 +6,8 @@ const KEY = "consensus-playground.lessons";
 /** The version of the stored format. Progress that was stored without a version number has version 1. */
 const VERSION = 1;
 const NEWER =
-  "Your progress was saved by a newer version of this site, so it can't be shown or updated here. It hasn't been changed. Reload the page to get the latest version.";
+  "Your progress was saved by a newer version of this site, so it can't be shown or updated here. " +
+  "It hasn't been changed. Reload the page to get the latest version.";
 
 /**
  * @typedef {object} LessonProgress
@@ -50,21 +51,22 @@ function store(progress) {
 }
 
 /**
- * @param {any} kept
+ * @param {any} stored
  * @returns {CourseProgress}
  */
 function checked({ last, lessons }) {
   const isCount = (/** @type {unknown} */ value) => Number.isInteger(value) && Number(value) > 0;
   const valid = Object.entries(lessons ?? {}).filter(([, one]) => isCount(one?.step) && isCount(one?.of));
+
   return {
     last: typeof last === "string" ? last : "",
     lessons: Object.fromEntries(
       valid.map(([key, { step, of, isDone, moves }]) => [
         key,
         {
-          step: Math.min(step, of),
+          step: Math.min(step, of), // the lesson may have been shortened
           of,
-          isDone: isDone === true, // the lesson may have been shortened
+          isDone: isDone === true,
           ...(isCount(moves) && { moves }),
         },
       ]),
@@ -81,6 +83,7 @@ export function moveProgress(moved) {
   const { last, lessons } = courseProgress();
   const former = Object.keys(lessons).filter((key) => Object.hasOwn(moved, key));
   if (former.length === 0) return;
+
   for (const key of former) {
     const [target, first] = moved[key].split("/");
     const step = Number(first);
@@ -90,6 +93,7 @@ export function moveProgress(moved) {
     if (!own || (carried.isDone && !own.isDone)) lessons[target] = carried;
     delete lessons[key];
   }
+
   store({ last: Object.hasOwn(moved, last) ? moved[last].split("/")[0] : last, lessons });
 }
 

@@ -111,6 +111,7 @@ function following(lesson) {
   const after = (/** @type {Lesson[]} */ plan) => plan.slice(lesson ? plan.indexOf(lesson) + 1 : 0);
   const session = planned();
   if (session.length > 0 && (!lesson || session.includes(lesson))) return after(session)[0] ?? null;
+
   const { lessons: seen } = courseProgress();
   const isInHour = !lesson || hourLessons.includes(lesson);
   if (lesson === hourLessons.at(-1)) return COURSE_PAGE;

@@ -9,12 +9,18 @@
  * @returns {Call | null}
  */
 export function dueCall({ nodes, messages }) {
-  const byTime = (/** @type {{ dueAt: number }} */ a, /** @type {{ dueAt: number }} */ b) =>
-    a.dueAt - b.dueAt;
+  /**
+   * @param {{ dueAt: number }} a
+   * @param {{ dueAt: number }} b
+   */
+  const byTime = (a, b) => a.dueAt - b.dueAt;
+
   const [message] = messages.filter(({ lost }) => !lost).sort(byTime);
   if (message) return ["deliver", [message.id]];
+
   const busy = nodes.find(({ unsynced, disk }) => unsynced > 0 && !disk?.faulty);
   if (busy) return ["sync", [busy.name]];
+
   const timers = nodes.flatMap(({ name, timers }) => timers.map(({ key, dueAt }) => ({ name, key, dueAt })));
   const [timer] = timers.sort(byTime);
   return timer ? ["fire", [timer.name, timer.key]] : null;

@@ -21,8 +21,8 @@ import { EngineDied, Superseded } from "./errors.js";
  *   { step?: number, program?: { source: string, stage: string } }} Source
  */
 
-/** A filter applied to the engine's results. It may make further calls through `ask`. */
 /**
+ * A filter applied to the engine's results. It may make further calls through `ask`.
  * @typedef {(calls: Call[], results: unknown[],
  *   ask: (calls: Call[]) => Promise<unknown[]>) => Promise<unknown[]>} AnswerFilter
  */
@@ -109,6 +109,7 @@ export class Engine {
      * cursor and would hit the same hang repeatedly. Every call fails at once until another run is opened.
      */
     this.stopped = "";
+
     /** @type {Host | null} */
     this.host = null;
     /** How many hosts have been closed. A run opened before the latest close no longer exists. */
@@ -118,14 +119,16 @@ export class Engine {
      * @type {Map<number, Lists>}
      */
     this.lists = new Map();
+
     /** @type {Source | null} the source from which a new engine would restore the run */
     this.source = null;
     /** The run's number in its host. */
     this.run = 0;
+
     /**
      * A suspended run that resumes when the source it was opened from is opened again.
-     * @type {{ opened: Source } & Pick<Engine, "closeCount" | "run" | "source" | "cursor" | "clockIsBehind"> |
-     *   null}
+     * @type {{ opened: Source } & Pick<Engine, "closeCount" | "run" | "source" | "cursor" | "clockIsBehind">
+     *   | null}
      */
     this.suspended = null;
     /**
@@ -133,16 +136,20 @@ export class Engine {
      * @type {Source | null}
      */
     this.keeps = null;
+
     /** The run's position and time. */
     this.cursor = { position: 0, at: 0 };
     /** True if the clock has advanced without the engine, which must catch up before the next call. */
     this.clockIsBehind = false;
+
     /**
+     * The call to `latest` that is waiting for the request in flight.
      * @type {{ calls: Call[], settle: (results: unknown[] | null) => void, fail: (error: unknown) => void } |
      *   null}
      */
     this.queued = null;
     this.isSending = false;
+
     /**
      * Hides parts of the results while the quiz is running.
      * @type {AnswerFilter | null}
@@ -157,22 +164,31 @@ export class Engine {
    */
   async open(source) {
     if (this.suspended?.opened === source) return this.resume(this.suspended);
-    const isNew = this.host === null;
+
+    const isFirstOpen = this.host === null;
     const { closeCount } = this;
+    // A run that is being suspended keeps its number in the host, so the new run needs another.
     const run = this.run + (this.keeps ? 1 : 0);
+
     try {
       await this.unlessCancelled(this.send([openingCall(source)], run));
     } catch (error) {
-      if (error instanceof EngineDied) await this.recover(closeCount, error);
-      else if (isNew && !(error instanceof Superseded)) await this.revive();
-      if (!(error instanceof EngineDied)) throw error;
+      if (!(error instanceof EngineDied)) {
+        if (isFirstOpen && !(error instanceof Superseded)) await this.revive();
+        throw error;
+      }
+
+      await this.recover(closeCount, error);
+      // Another run crashed the engine, so try this source again.
       if (!error.byThis) return this.open(source);
       throw error.cause ?? new Error(`The engine stopped: ${error.message}.`);
     }
+
     const { keeps, source: before, cursor, clockIsBehind } = this;
     if (keeps)
       this.suspended = { opened: keeps, closeCount, run: this.run, source: before, cursor, clockIsBehind };
     this.keeps = null;
+
     Object.assign(this, { run, source, cursor: { position: 0, at: 0 }, clockIsBehind: false, stopped: "" });
     return false;
   }
@@ -186,6 +202,7 @@ export class Engine {
     this.suspended = null;
     // Restore the state first, because the page may make calls while we wait.
     Object.assign(this, { run, source, cursor, clockIsBehind });
+
     if (this.closeCount === closeCount) await this.send([["free"]], opened);
     else await this.revive(); // its engine crashed while it was suspended
     return true;
@@ -201,6 +218,7 @@ export class Engine {
       this.cancelOpen = () => reject(new Superseded("A newer run was opened instead."));
     });
     const { cancelOpen } = this;
+
     try {
       await Promise.race([opening, ended]);
     } finally {
@@ -212,9 +230,12 @@ export class Engine {
   endOpening() {
     const { cancelOpen } = this;
     if (!cancelOpen) return;
+
     setTimeout(() => {
       if (this.cancelOpen !== cancelOpen) return;
-      this.needsOwnHost = true; // a shared engine stays busy with the cancelled run, so switch to a separate one
+
+      // A shared engine stays busy with the cancelled run, so switch to a separate one.
+      this.needsOwnHost = true;
       this.close();
       cancelOpen();
     }, CANCEL_DELAY_MS);
@@ -249,24 +270,29 @@ export class Engine {
    */
   async all(calls) {
     if (this.stopped) throw new Error(this.stopped);
-    const changes = calls.some(([method]) => !READ_ONLY.has(method));
-    const asked = changes ? [...calls, /** @type {Call} */ (["text"])] : calls;
+
+    const mayChangeRun = calls.some(([method]) => !READ_ONLY.has(method));
+    // A changed run's scenario is fetched in the same request, so that a crash can't come between the two.
+    const requested = mayChangeRun ? [...calls, /** @type {Call} */ (["text"])] : calls;
+
     if (!this.host && this.source) await this.revive();
     const { closeCount } = this;
     try {
-      const results = await this.send([...this.catchUp(calls), ...asked]);
-      results.splice(0, results.length - asked.length);
-      if (changes) this.save(String(results.pop()));
+      const results = await this.send([...this.catchUp(calls), ...requested]);
+      results.splice(0, results.length - requested.length); // drops the result of catching up
+      if (mayChangeRun) this.save(String(results.pop()));
       this.rememberPosition(calls, results);
       return this.hideAnswer ? await this.hideAnswer(calls, results, (more) => this.send(more)) : results;
     } catch (error) {
       if (!(error instanceof EngineDied)) throw error;
+
       if (error.cause instanceof Error) this.stopped = error.cause.message;
       await this.recover(closeCount, error);
       if (this.stopped) throw new Error(this.stopped);
+
       // Another run crashed the engine before it reached these calls.
       if (!error.byThis) return this.all(calls);
-      const undone = changes ? " while doing that, so nothing was changed" : "";
+      const undone = mayChangeRun ? " while doing that, so nothing was changed" : "";
       throw new Error(`The engine stopped${undone}: ${error.message}. The run is back where it was.`);
     }
   }
@@ -316,9 +342,10 @@ export class Engine {
    */
   async send(calls, run = this.run) {
     const results = await this.connect().call(run, calls);
-    return results.map((result, n) =>
-      calls[n][0] === "frame" && typeof result === "string" ? this.frameOf(run, result) : result,
-    );
+    return results.map((result, n) => {
+      const [method] = calls[n];
+      return method === "frame" && typeof result === "string" ? this.frameOf(run, result) : result;
+    });
   }
 
   /**
@@ -335,6 +362,7 @@ export class Engine {
       lists[name] = lists[name].map((/** @type {unknown} */ part) =>
         typeof part === "number" ? this.lists.get(run)?.[name][part] : part,
       );
+
     this.lists.set(run, lists);
     frame.checks.promises = lists.promises;
     return Object.assign(frame, { nodes: lists.nodes, messages: lists.messages });
@@ -352,9 +380,10 @@ export class Engine {
    * @returns {Call[]}
    */
   catchUp(calls) {
-    const behind = this.clockIsBehind && calls[0]?.[0] !== "run";
+    const [firstMethod] = calls[0] ?? [];
+    const mustCatchUp = this.clockIsBehind && firstMethod !== "run";
     this.clockIsBehind = false;
-    return behind ? [["run", [this.cursor.at]]] : [];
+    return mustCatchUp ? [["run", [this.cursor.at]]] : [];
   }
 
   /**
@@ -363,8 +392,8 @@ export class Engine {
    * @param {unknown[]} results
    */
   rememberPosition(calls, results) {
-    const at = calls.findLastIndex(([method]) => method === "frame");
-    if (at >= 0) this.cursor = /** @type {Frame} */ (results[at]);
+    const lastFrame = calls.findLastIndex(([method]) => method === "frame");
+    if (lastFrame >= 0) this.cursor = /** @type {Frame} */ (results[lastFrame]);
   }
 
   /**
@@ -387,15 +416,17 @@ export class Engine {
   async revive() {
     this.clockIsBehind = false;
     if (!this.source || this.stopped) return;
+
     const { position, at } = this.cursor;
-    const opens = openingCall(this.source);
+    const opening = openingCall(this.source);
     try {
-      const [, , frame] = await this.send([opens, ["seekTime", [at]], ["frame"]]);
+      const [, , frame] = await this.send([opening, ["seekTime", [at]], ["frame"]]);
+      // Several events can share one time, and seeking to that time may have passed too many of them.
       if (/** @type {Frame} */ (frame).position > position) await this.send([["seek", [position]]]);
     } catch (error) {
       this.close();
       if (!(error instanceof EngineDied)) throw error;
-      await this.send([opens]);
+      await this.send([opening]);
       this.cursor = { position: 0, at: 0 };
     }
   }

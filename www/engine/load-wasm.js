@@ -48,6 +48,7 @@ let isPrefetched = false;
  */
 export function prefetchEngine() {
   if (isPrefetched || globalThis.origin === "null" || !urlOf("engine")) return;
+
   isPrefetched = true;
   fetch(urlOf("engine")).then(
     (response) => (response.ok ? trackDownload(response, sizeOf("engine")) : undefined),
@@ -69,6 +70,7 @@ async function load(name, copy = 0) {
   const bindings = await importBindings(name, copy);
   const instance = instances.get(bindings) ?? bindings.default({ module_or_path: download(name) });
   instances.set(bindings, instance);
+
   try {
     await instance;
   } catch (error) {
@@ -77,6 +79,7 @@ async function load(name, copy = 0) {
     if (isFatal(error) || error instanceof WebAssembly.CompileError) throw error;
     throw new Error(`The engine could not be loaded (${messageOf(error)})`); // ui/failure.js recognises this
   }
+
   return bindings;
 }
 

@@ -17,6 +17,7 @@ const PREVIEW_BYTES = 16 * 1024;
 export async function runOfFiles(files, engine = loadFiles()) {
   const { Logs } = await engine;
   const logs = new Logs();
+
   try {
     for (const file of files) logs.preview(file.name, await readBytes(file, 0, PREVIEW_BYTES));
     for (const index of logs.readingOrder()) {
@@ -30,5 +31,6 @@ export async function runOfFiles(files, engine = loadFiles()) {
     logs.free();
     throw error;
   }
+
   return logs.read();
 }

@@ -59,12 +59,14 @@ export class MainThreadHost {
    */
   async doAll(run, calls) {
     if (this.died) throw new EngineDied(this.died);
+
     const results = [];
     try {
-      for (const call of calls)
-        results.push(
-          await (LONG_METHODS.has(call[0]) ? this.inSlices(run, call) : this.table.doAnywhere(run, call)),
-        );
+      for (const call of calls) {
+        const [method] = call;
+        const result = LONG_METHODS.has(method) ? this.inSlices(run, call) : this.table.doAnywhere(run, call);
+        results.push(await result);
+      }
     } catch (error) {
       if (!isFatal(error)) throw error;
       this.died = messageOf(error);
@@ -83,6 +85,7 @@ export class MainThreadHost {
     const goal = Number(args[0]);
     // Let the engine report the invalid argument.
     if (!Number.isFinite(goal)) return this.table.do(run, [method, args]);
+
     let at = /** @type {{ at: number }} */ (this.table.do(run, ["frame"])).at;
     let step = 20_000;
     for (;;) {
@@ -92,11 +95,14 @@ export class MainThreadHost {
         const before = this.clock();
         const reached = Number(this.table.do(run, [method, [next]]));
         const took = this.clock() - before;
+
         if (next >= goal || reached < next) return reached;
         at = next;
+        // The cost of simulated time varies from run to run, so the step adapts to what the last one took.
         if (took < 1) step *= 2;
         else if (took > SLICE_MS / 2) step = Math.max(1_000, Math.floor(step / 2));
       }
+
       await new Promise((resolve) => setTimeout(resolve));
     }
   }

@@ -16,9 +16,13 @@ import { leadersOf } from "./leaders.js";
  * @returns {Call[]}
  */
 export function toggled({ cuts }, from, to) {
-  const isCut = (/** @type {string} */ a, /** @type {string} */ b) =>
-    cuts.some((cut) => cut.from === a && cut.to === b);
+  /**
+   * @param {string} a
+   * @param {string} b
+   */
+  const isCut = (a, b) => cuts.some((cut) => cut.from === a && cut.to === b);
   if (!isCut(from, to)) return [["cut", [from, to, false]]];
+
   const back = /** @type {Call[]} */ (isCut(to, from) ? [["cut", [to, from, false]]] : []);
   return [["mend", [from, to]], ...back];
 }
@@ -30,8 +34,9 @@ export function toggled({ cuts }, from, to) {
  * @returns {Call[]}
  */
 export function toggledAll(frame, links) {
-  const isCut = (/** @type {string[]} */ [from, to]) =>
-    frame.cuts.some((cut) => cut.from === from && cut.to === to);
+  /** @param {string[]} link */
+  const isCut = ([from, to]) => frame.cuts.some((cut) => cut.from === from && cut.to === to);
+
   const open = links.filter((link) => !isCut(link));
   return (open.length ? open : links).flatMap(([from, to]) => toggled(frame, from, to));
 }
@@ -44,6 +49,7 @@ export function toggledAll(frame, links) {
 export function presets({ nodes, cuts }) {
   const names = nodes.map(({ name }) => name);
   if (names.length < 2) return [];
+
   const leader = leadersOf({ nodes })[0]?.name;
   const half = Math.floor(names.length / 2);
   const first = leader ?? names[0];
@@ -51,6 +57,7 @@ export function presets({ nodes, cuts }) {
     { name: "Halves", calls: partitionInto([names.slice(0, half), names.slice(half)]) },
     { name: `Isolate ${first}`, calls: partitionInto([[first]]) },
   ];
+
   if (names.length > 2) {
     const middle = names[half];
     const without = names.filter((name) => name !== middle);
@@ -67,12 +74,14 @@ export function presets({ nodes, cuts }) {
       calls: cutAll(pairs(names).filter((pair) => !pair.includes(first))),
     });
   }
+
   if (leader) {
-    const deaf = names
+    const incomingCuts = names
       .filter((name) => name !== leader)
       .map((name) => /** @type {Call} */ (["cut", [name, leader, false]]));
-    list.push({ name: `Half-deaf ${leader}`, calls: [...restoreAll(), ...deaf] });
+    list.push({ name: `Half-deaf ${leader}`, calls: [...restoreAll(), ...incomingCuts] });
   }
+
   return list;
 
   /**
@@ -113,7 +122,9 @@ function pairs(names) {
  */
 export function networkLine(ends, { least, most, jitter, loss, duplicate, reorder }) {
   const percent = (/** @type {number} */ millionths) => `${millionths / 10_000}%`;
-  return `network ${ends} latency ${least}us..${most}us jitter ${jitter}us loss ${percent(loss)} duplicate ${percent(duplicate)} reorder ${percent(reorder)}`;
+  const delays = `latency ${least}us..${most}us jitter ${jitter}us`;
+  const faults = `loss ${percent(loss)} duplicate ${percent(duplicate)} reorder ${percent(reorder)}`;
+  return `network ${ends} ${delays} ${faults}`;
 }
 
 /**
@@ -130,8 +141,11 @@ export function cutsOf({ nodes, cuts }, links) {
     nodes.map(({ name }) => name),
     (a, b) => !closed.has(`${a}-${b}`) || !closed.has(`${b}-${a}`),
   );
-  const inside = links.some(([a, b]) => groups.some((group) => group.includes(a) && group.includes(b)));
-  if (groups.length > 1 && !inside) return [["partition", [groups]]];
+
+  const cutsWithinGroup = links.some(([a, b]) =>
+    groups.some((group) => group.includes(a) && group.includes(b)),
+  );
+  if (groups.length > 1 && !cutsWithinGroup) return [["partition", [groups]]];
   return links.map(([a, b]) => ["cut", [a, b, true]]);
 }
 
@@ -141,14 +155,16 @@ export function cutsOf({ nodes, cuts }, links) {
  * @param {(a: string, b: string) => boolean} joined
  */
 function components(names, joined) {
-  const left = new Set(names);
+  const unvisited = new Set(names);
   /** @type {string[][]} */
   const groups = [];
+
   for (const first of names) {
-    if (!left.delete(first)) continue;
+    if (!unvisited.delete(first)) continue;
     const group = [first];
     for (const name of group)
-      for (const other of [...left]) if (joined(name, other) && left.delete(other)) group.push(other);
+      for (const other of [...unvisited])
+        if (joined(name, other) && unvisited.delete(other)) group.push(other);
     groups.push(group.sort());
   }
   return groups;

@@ -4,10 +4,10 @@
 
 /** @param {Pick<Frame, "nodes" | "clients">} frame */
 export function nextValue({ nodes, clients }) {
-  const asked = clients.flatMap(({ ops }) => ops.map(({ text }) => text));
+  const requested = clients.flatMap(({ ops }) => ops.map(({ text }) => text));
   const stored = nodes.flatMap(({ cells, state }) => [state, ...cells.map(({ text }) => text)]);
-  const had = [...[...asked, ...stored].join(" ").matchAll(/\bx=(\d{1,9})\b/g)];
-  return 1 + Math.max(0, ...had.map(([, number]) => Number(number)));
+  const written = [...[...requested, ...stored].join(" ").matchAll(/\bx=(\d{1,9})\b/g)];
+  return 1 + Math.max(0, ...written.map(([, number]) => Number(number)));
 }
 
 /**

@@ -9,7 +9,8 @@ export async function readBytes(file, from, to) {
     return new Uint8Array(await file.slice(from, to).arrayBuffer());
   } catch {
     throw new Error(
-      `“${file.name}” can't be read. It may be a folder, it may have changed, or the browser may not have access to it.`,
+      `“${file.name}” can't be read. It may be a folder, it may have changed, ` +
+        "or the browser may not have access to it.",
     );
   }
 }

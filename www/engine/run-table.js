@@ -39,10 +39,12 @@ export class RunTable {
     const results = [];
     try {
       for (const call of calls) {
-        const isFrame = call[0] === "frame";
-        results.push(
-          await this.doAnywhere(number, isFrame ? ["frameDelta", [!this.upToDate.has(number)]] : call),
-        );
+        const [method] = call;
+        const isFrame = method === "frame";
+        /** @type {Call} */
+        const forwarded = isFrame ? ["frameDelta", [!this.upToDate.has(number)]] : call;
+
+        results.push(await this.doAnywhere(number, forwarded));
         if (isFrame) this.upToDate.add(number);
       }
     } catch (error) {
@@ -50,6 +52,7 @@ export class RunTable {
       this.upToDate.delete(number);
       throw error;
     }
+
     return results;
   }
 
@@ -65,6 +68,7 @@ export class RunTable {
       const { runOfFiles } = await import("./log-files.js");
       return this.put(number, validated(await runOfFiles(/** @type {File[]} */ (args[0]))));
     }
+
     if (!this.maker && this.load) this.maker = await this.load();
     if (method === "repairLink") return this.maker.repairLink(String(args[0]));
     if (method === "fromBranches") {
@@ -72,6 +76,7 @@ export class RunTable {
       const [branches, seen] = /** @type {[import("./types").NamedBranch[], any]} */ (args);
       return this.put(number, runOfBranches(this.maker, branches, seen));
     }
+
     return OPENING_METHODS.includes(method) ? this.open(number, method, args) : this.do(number, call);
   }
 
@@ -81,14 +86,20 @@ export class RunTable {
    * @param {string} method
    * @param {unknown[]} args
    */
-  async open(number, method, [source, others]) {
-    const text = others
-      ? (await importComparison()).withOthers(String(source), /** @type {string[]} */ (others))
-      : source;
-    this.do(number, [method, [await text]]);
+  async open(number, method, [source, otherProtocols]) {
+    let text = source;
+    if (otherProtocols) {
+      const { withOthers } = await importComparison();
+      text = await withOthers(String(source), /** @type {string[]} */ (otherProtocols));
+    }
+    this.do(number, [method, [text]]);
+
+    // Only the opened run can say whether its scenario, which may have come as a link, names other protocols.
     const run = this.runs.get(number);
-    if (this.load && run?.info().beside?.length)
-      this.put(number, await (await importComparison()).runComparison(run.text()));
+    if (this.load && run?.info().beside?.length) {
+      const { runComparison } = await importComparison();
+      this.put(number, await runComparison(run.text()));
+    }
     return null;
   }
 
@@ -101,12 +112,16 @@ export class RunTable {
     if (method === "free") return this.put(number, null);
     if (OPENING_METHODS.includes(method))
       return this.put(number, validated(this.maker[/** @type {"fromText"} */ (method)](String(args[0]))));
+
     const run = this.runs.get(number);
     if (!run) throw new Error("That run is closed.");
-    const found = Reflect.get(run, method);
+
+    const implementation = Reflect.get(run, method);
     const context = "comparison" in run ? " in a side-by-side comparison" : "";
-    if (typeof found !== "function") throw new Error(`The engine doesn't support “${method}”${context}.`);
-    return found.apply(run, args);
+    if (typeof implementation !== "function")
+      throw new Error(`The engine doesn't support “${method}”${context}.`);
+
+    return implementation.apply(run, args);
   }
 
   /**

@@ -24,6 +24,7 @@ const startAny = globalThis.parent === globalThis.self ? startHost : startFrameH
  */
 export function shareHost(alone = false, start = startAny) {
   if (alone) return new SharedHost(new SharedEngine(start()));
+
   current ??= new SharedEngine(start());
   return new SharedHost(current);
 }
@@ -48,6 +49,7 @@ class SharedEngine {
     if (this.dead) return;
     this.dead = true;
     this.why = why;
+
     // Otherwise its last error would keep the affected figure from being garbage-collected.
     if (current === this) current = null;
     try {
@@ -60,12 +62,12 @@ class SharedEngine {
 
 /** @implements {Host} */
 class SharedHost {
-  /** @param {SharedEngine} pool */
-  constructor(pool) {
-    this.engine = pool;
-    pool.users += 1;
-    pool.runs += 1;
-    this.run = pool.runs;
+  /** @param {SharedEngine} engine */
+  constructor(engine) {
+    this.engine = engine;
+    engine.users += 1;
+    engine.runs += 1;
+    this.run = engine.runs;
     this.closed = false;
   }
 
@@ -77,6 +79,7 @@ class SharedHost {
   async call(_run, calls) {
     const { engine } = this;
     if (engine.dead) throw new EngineDied(engine.why);
+
     try {
       return await engine.host.call(this.run, calls);
     } catch (error) {
@@ -89,6 +92,7 @@ class SharedHost {
   close() {
     if (this.closed) return;
     this.closed = true;
+
     const { engine } = this;
     engine.users -= 1;
     if (engine.users === 0) engine.close();

@@ -21,13 +21,17 @@ import { byTerm, leadersOf } from "./leaders.js";
 export function termsOf({ nodes, quorums }) {
   const leaders = leadersOf({ nodes });
   const voters = nodes.filter(({ membership }) => !membership);
-  const isStale = (/** @type {NodeFrame} */ leader) => {
+
+  /** @param {NodeFrame} leader */
+  const isStale = (leader) => {
     const moved = voters.filter((other) => byTerm(other, leader) < 0).length;
     if (quorums) return voters.length - moved < quorums.commit;
     return byTerm(leaders[0], leader) < 0 || moved * 2 > voters.length;
   };
+
   const [first] = nodes.filter(({ hue }) => hue > 0).sort(byTerm);
   const working = leaders.filter((leader) => !isStale(leader));
+
   return {
     newest: first?.term ?? "",
     current: new Set([...(first ? [first] : []), ...working].map(({ term }) => term)),

@@ -114,10 +114,12 @@ const HUE_NAMES = Array.from({ length: HUES + 1 }, (_, hue) => `t${hue}`);
  * @returns {[name: string, colour: "now" | "past"][]}
  */
 export function termColoursOf(nodes) {
-  const newestOf = (/** @type {InTerm[]} */ [first, ...others]) =>
+  /** @param {InTerm[]} servers */
+  const newestOf = ([first, ...others]) =>
     others.reduce((a, b) => (b.term.localeCompare(a.term, "en", { numeric: true }) > 0 ? b : a), first);
   const leaders = nodes.filter(({ up, kind }) => up && kind === "leading");
   const hues = [newestOf(nodes), newestOf(leaders)].map((node) => hueOf(node?.hue ?? 0));
+
   return HUE_NAMES.map((name, hue) => [name, hue > 0 && hues.includes(hue) ? "now" : "past"]);
 }
 

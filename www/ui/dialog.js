@@ -89,10 +89,12 @@ export class Dialog extends BaseElement {
   }
 
   render() {
-    return html`<dialog aria-labelledby="title" @close=${() => this.bubble("dismiss")} @click=${this.onClick} @keydown=${keepKey}>
-      <h2 id="title">${this.heading}</h2>
-      ${this.content()}
-    </dialog>`;
+    return html`
+      <dialog aria-labelledby="title" @close=${() => this.bubble("dismiss")} @click=${this.onClick}
+        @keydown=${keepKey}>
+        <h2 id="title">${this.heading}</h2>
+        ${this.content()}
+      </dialog>`;
   }
 
   /** @returns {unknown} */

@@ -14,20 +14,25 @@ let previousDrag = new AbortController();
  */
 export function drag(press, follow) {
   if (press.button !== 0 || !press.isPrimary) return;
+
   previousDrag.abort();
   previousDrag = new AbortController();
   const { signal } = previousDrag;
+
   const element = /** @type {HTMLElement} */ (press.currentTarget);
   let isDrag = press.pointerType !== "touch";
-  const onMove = (/** @type {PointerEvent} */ event) => {
+  /** @param {PointerEvent} event */
+  const onMove = (event) => {
     const [x, y] = [event.clientX - press.clientX, event.clientY - press.clientY].map(Math.abs);
     isDrag ||= x > Math.max(y, SIDEWAYS_THRESHOLD);
     if (isDrag) follow(event);
   };
+
   element.setPointerCapture(press.pointerId);
   element.addEventListener("pointermove", onMove, { signal });
   for (const name of ["pointerup", "pointercancel"])
     element.addEventListener(name, () => element.removeEventListener("pointermove", onMove), { signal });
+
   if (isDrag) follow(press);
   else element.addEventListener("click", follow, { signal });
 }

@@ -26,7 +26,8 @@ export function addStyles(root, ...styles) {
 }
 
 /**
- * Limits styles to a media query. Writing the query into their own template would stop the formatter from formatting it.
+ * Limits styles to a media query. Writing the query into their own template would stop the formatter from
+ * formatting it.
  * @param {string} query
  * @param {import("lit").CSSResult} styles
  */

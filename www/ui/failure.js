@@ -107,8 +107,12 @@ class LostPart extends BaseElement {
   render() {
     const { what, online } = this;
     if (online === null) return nothing;
+
     const why = online ? "the site has probably changed since this page was opened" : "there is no network";
-    return html`${what || "This couldn't be loaded"}: ${why}. <button @click=${() => this.goOn()}>${online ? "Reload the page" : "Try again"}</button>`;
+    const action = online ? "Reload the page" : "Try again";
+
+    return html`
+      ${what || "This couldn't be loaded"}: ${why}. <button @click=${() => this.goOn()}>${action}</button>`;
   }
 }
 

@@ -17,6 +17,7 @@ export class FocusKeeper {
     const body = /** @type {HTMLElement | null} */ (root.querySelector(".body"));
     this.remembered = null;
     if (!(element instanceof HTMLElement) || !body?.contains(element) || element === body) return;
+
     const rows = [...body.querySelectorAll("li")];
     const at = rows.findIndex((row) => row.contains(element));
     this.remembered = {
@@ -31,6 +32,7 @@ export class FocusKeeper {
     const { remembered } = this;
     this.remembered = null;
     if (!remembered || remembered.element.isConnected) return;
+
     const row = remembered.rows.find(({ isConnected }) => isConnected);
     const buttons = /** @type {HTMLElement[]} */ ([...(row?.querySelectorAll(FOCUSABLE) ?? [])]);
     const label = remembered.element.textContent;

@@ -18,13 +18,11 @@ export function chosen({ target }) {
  */
 export function bringIntoView(element, scroller) {
   const observer = new IntersectionObserver(
-    ([
-      {
-        boundingClientRect: { top, bottom },
-        rootBounds: room,
-      },
-    ]) => {
+    ([entry]) => {
       observer.disconnect();
+
+      const { top, bottom } = entry.boundingClientRect;
+      const room = entry.rootBounds;
       if (room && element.isConnected && (bottom > room.bottom || top < room.top))
         scroller.scrollTop += top - room.top - room.height / 2;
     },

@@ -137,11 +137,16 @@ export class Menu extends BaseElement {
 
   render() {
     if (!this.view) return nothing;
+
+    const items = this.view.items.map((item) => [
+      renderSection(item),
+      item.row ? this.renderRow(item) : this.renderItem(item),
+    ]);
     return html`
       <div class="box" @keydown=${this.onKey}>
         <div class="title" id="title">${this.view.title}</div>
         <div role="menu" aria-labelledby="title">
-          ${this.view.items.map((item) => [renderSection(item), item.row ? this.renderRow(item) : this.renderItem(item)])}
+          ${items}
         </div>
       </div>`;
   }
@@ -149,10 +154,13 @@ export class Menu extends BaseElement {
   /** @param {MenuItem} item */
   renderItem(item) {
     const note = item.enabled ? item.note : item.why;
-    return html`<button role=${`menuitem${item.control ?? ""}`} tabindex="-1" aria-checked=${item.control ? item.checked === true : nothing}
-      aria-haspopup=${item.more ? "menu" : nothing} aria-disabled=${!item.enabled} @click=${() => this.choose(item)}>
-      ${item.label}${item.more ? "…" : ""}${note ? html`<small>${note}</small>` : nothing}
-    </button>`;
+    return html`
+      <button role=${`menuitem${item.control ?? ""}`} tabindex="-1"
+        aria-checked=${item.control ? item.checked === true : nothing}
+        aria-haspopup=${item.more ? "menu" : nothing} aria-disabled=${!item.enabled}
+        @click=${() => this.choose(item)}>
+        ${item.label}${item.more ? "…" : ""}${note ? html`<small>${note}</small>` : nothing}
+      </button>`;
   }
 
   /** @param {MenuItem} item */
@@ -167,6 +175,7 @@ export class Menu extends BaseElement {
     this.popover = "manual"; // use the top layer, so that the container can't clip the menu
     // Missing before Safari 17 and Firefox 125, where the menu only covers earlier elements.
     this.showPopover?.();
+
     this.addEventListener("pointerdown", this.onOutside);
     this.addEventListener("contextmenu", this.onOutside);
     // The browser's Back and Forward buttons replace the view that the items act on.
@@ -193,10 +202,12 @@ export class Menu extends BaseElement {
   place() {
     const box = /** @type {HTMLElement | null} */ (this.renderRoot.querySelector(".box"));
     if (!box || !this.view) return;
+
     const { width, height } = box.getBoundingClientRect();
     const { currentCSSZoom: zoom = 1 } = box; // presentation mode zooms the page
     const { x, y: below, above } = this.view.at;
     const y = above !== undefined && below + height + 8 > window.innerHeight ? above - height : below;
+
     box.style.left = `${Math.max(8, Math.min(x, window.innerWidth - width - 8)) / zoom}px`;
     box.style.top = `${Math.max(8, Math.min(y, window.innerHeight - height - 8)) / zoom}px`;
   }
@@ -222,6 +233,7 @@ export class Menu extends BaseElement {
       ? { ArrowRight: at + 1, ArrowLeft: at - 1 }[event.key]
       : undefined;
     const to = along ?? { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
+
     event.stopPropagation();
     if (event.key === "Escape" || event.key === "Tab") this.dismiss();
     else if (to !== undefined) items[(to + items.length) % items.length].focus();

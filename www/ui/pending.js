@@ -43,6 +43,7 @@ export function delay(work, ms) {
     cancel();
     track(Promise.resolve(work()));
   };
+
   const handle = { cancel, run };
   const timer = setTimeout(run, ms);
   delays.add(handle);

@@ -1,6 +1,6 @@
-// The site's sections and the header's icons. The live page renders its header with Lit (playground/app/top-bar.js), and
-// the static pages get theirs at build time (scripts/build/header.mjs). Both are made from this data and
-// styled by header.css.
+// The site's sections and the header's icons. The live page renders its header with Lit
+// (playground/app/top-bar.js), and the static pages get theirs at build time (scripts/build/header.mjs).
+// Both are made from this data and styled by header.css.
 
 import { courseAt, landingAt, playgroundAt, writeAt } from "./urls.js";
 

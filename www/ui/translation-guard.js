@@ -33,8 +33,10 @@ export class TranslationGuard {
       font,
       paragraph: paragraphText(text),
     }));
+
     draw();
     this.translations.clear();
+
     const unchanged = replaced.filter(
       ({ text, paragraph }) => text.isConnected && paragraphText(text) === paragraph,
     );
@@ -43,6 +45,7 @@ export class TranslationGuard {
       text.replaceWith(font);
       this.translations.set(text, font);
     }
+
     this.observer.takeRecords(); // discard the mutations caused by this render
   }
 }

@@ -45,7 +45,7 @@ test("an invalid command shows an error, and a valid one gets a response", async
   await lead(page);
   await ask(page, "sett y=2");
   // A typed command has no line number.
-  await expect(page.getByRole("alert")).toContainText(/^Unknown operation sett/);
+  await expect(page.getByRole("alert").locator("p")).toContainText(/^Unknown operation sett/);
   await ask(page, "set y=2");
   await expect(page.getByRole("alert")).toBeHidden();
   await goOnTo(page, client(page, "y=2.* (is saved|committed)"));

@@ -14,14 +14,21 @@ import { KINDS, SIGNATURES } from "./signatures.js";
 /** The largest number that fits in a 32-bit WebAssembly argument. */
 const MAX_UINT32 = 2 ** 32 - 1;
 
-const isString = (/** @type {unknown} */ value) => typeof value === "string";
-const isAmount = (/** @type {unknown} */ value) =>
-  typeof value === "number" && value >= 0 && value <= MAX_UINT32;
-/** Uses `Array.from` because `every` skips the holes in a sparse array. */
-const isListOf = (/** @type {unknown} */ value, /** @type {(item: unknown) => boolean} */ fits) =>
-  Array.isArray(value) && Array.from(value).every(fits);
-const isGroup = (/** @type {unknown} */ value) =>
-  isListOf(value, isString) && /** @type {[]} */ (value).length > 0;
+/** @param {unknown} value */
+const isString = (value) => typeof value === "string";
+
+/** @param {unknown} value */
+const isAmount = (value) => typeof value === "number" && value >= 0 && value <= MAX_UINT32;
+
+/**
+ * Uses `Array.from` because `every` skips the holes in a sparse array.
+ * @param {unknown} value
+ * @param {(item: unknown) => boolean} fits
+ */
+const isListOf = (value, fits) => Array.isArray(value) && Array.from(value).every(fits);
+
+/** @param {unknown} value */
+const isGroup = (value) => isListOf(value, isString) && /** @type {[]} */ (value).length > 0;
 
 /**
  * A validator for each type.
@@ -49,6 +56,7 @@ function kindOf(name) {
   const [type, expected] = KINDS[name.replace("?", "")];
   const fits = VALIDATORS[type];
   if (!name.endsWith("?")) return { expected, fits };
+
   return {
     expected: `${expected}, or nothing`,
     fits: (value) => value === undefined || value === null || fits(value),
@@ -85,9 +93,11 @@ CLASSES.Observed = PARAMETERS; // `Observed` has a subset of the same methods
  */
 export function checkCall(method, args, methods = PARAMETERS) {
   if (!Object.hasOwn(methods, method)) throw new Error(`The engine doesn't support “${method}”.`);
+
   const parameters = Object.entries(methods[method]);
   for (const [n, [name, { expected, fits }]] of parameters.entries()) {
     if (fits(args[n])) continue;
+
     const names = parameters.map(([known]) => known).join(", ");
     const which = parameters.length > 1 ? ` as ${name}` : "";
     throw new Error(`${method}(${names}): expected ${expected}${which}, got ${formatValue(args[n])}`);
@@ -102,6 +112,7 @@ export function checkCall(method, args, methods = PARAMETERS) {
 export function checkAnswer({ pause }, answer) {
   const count = pause?.answers.length ?? 0;
   if (answer === undefined || answer === null || Number(answer) < count) return;
+
   const expected = count > 0 ? `an answer from 0 to ${count - 1}` : "no answer (there is no question here)";
   throw new Error(`proceed(answer): expected ${expected}, got ${formatValue(answer)}`);
 }
@@ -138,6 +149,7 @@ const MAX_QUOTED_LENGTH = 60;
 function formatValue(value) {
   if (value === undefined) return "nothing";
   if (typeof value === "function") return "a function";
+
   const shown = typeof value === "object" || typeof value === "string" ? asJson(value) : String(value);
   return shown.length > MAX_QUOTED_LENGTH ? `${shown.slice(0, MAX_QUOTED_LENGTH)}…` : shown;
 }

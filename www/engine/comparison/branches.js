@@ -18,6 +18,7 @@ export class BranchSides {
   constructor(maker, branches, seen) {
     this.branches = branches;
     this.seen = seen;
+
     this.runs = branches.map(({ text }) => maker.fromText(text));
     this.infos = this.runs.map((run) => run.info());
     /**
@@ -41,34 +42,33 @@ export class BranchSides {
     const fork = this.fork();
     const forkAt = this.coordinateOf(fork);
     const until = Math.max(seen[scale], forkAt) + EXTENSION[scale];
+
     for (const [side, run] of runs.entries()) {
       const moments = run.moments(fork.position, this.frame(side, until).position);
       this.turns.push(
         ...moments.filter(({ grade }) => grade === "turning").map((turn) => this.coordinateOf(turn)),
       );
     }
+
     const { text, at } = runs[0].difference(this.branches[1].text);
     const openAt = scale === "time" && at ? at : forkAt;
     const sides = this.branches.map(({ name }, n) => {
       return { key: "", name: `${LETTERS[n]}: ${name}`, gaps: [], without: 0, lacks: [] };
     });
+
     return {
-      ...{
-        title: this.infos[0].title,
-        until,
-        openAt,
-        sides,
-        sentence: text,
-        difference: { at: openAt, text },
-      },
-      ...{
-        story: { steps: [], lines: 0, endsAt: 0 },
-        passed: 0,
-        terms: "",
-        faults: [],
-        counters: [],
-        words: [],
-      },
+      title: this.infos[0].title,
+      until,
+      openAt,
+      sides,
+      sentence: text,
+      difference: { at: openAt, text },
+      story: { steps: [], lines: 0, endsAt: 0 },
+      passed: 0,
+      terms: "",
+      faults: [],
+      counters: [],
+      words: [],
     };
   }
 
@@ -80,6 +80,7 @@ export class BranchSides {
       const [one, other] = runs.map((run) => run.lines(from, CHUNK));
       const mismatch = one.findIndex((line, n) => line !== other[n]);
       if (mismatch < 0 && one.length === CHUNK) continue;
+
       runs[0].seek(Math.max(1, from + (mismatch < 0 ? one.length : mismatch)));
       return runs[0].frame();
     }

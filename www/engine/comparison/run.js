@@ -21,18 +21,19 @@ const STRETCH = { time: 1_500_000, steps: 30 };
 const FULL_DETAIL_PIXELS = 20_000;
 /** Empty values for the fields that only a single run has. Each side reports its own violated invariants. */
 const NONE = {
-  ...{
-    off: [],
-    extra: [],
-    cuts: [],
-    holds: [],
-    looks: [],
-    said: [],
-    failures: [],
-    told: null,
-    attempt: null,
-  },
-  ...{ harm: undefined, outcome: undefined, onStory: true, storyWaits: false },
+  off: [],
+  extra: [],
+  cuts: [],
+  holds: [],
+  looks: [],
+  said: [],
+  failures: [],
+  told: null,
+  attempt: null,
+  harm: undefined,
+  outcome: undefined,
+  onStory: true,
+  storyWaits: false,
   checks: { holds: 0, of: 0, broken: [], promises: [] },
 };
 
@@ -44,6 +45,7 @@ export class ComparisonRun {
     this.comparison = source.comparison();
     const { openAt, passed, until, sides, faults, difference, story } = this.comparison;
     this.infos = sides.map((_, side) => source.info(side));
+
     const gaps = sides.flatMap((side) =>
       side.gaps.flatMap(({ lost, again, answer }) => [lost, again, answer]),
     );
@@ -51,6 +53,7 @@ export class ComparisonRun {
     const all = [0, until, difference?.at ?? null, ...gaps, ...instants, ...(source.turns ?? [])];
     /** Every time at which something starts or ends. */
     this.milestones = [...new Set(all.filter((at) => at !== null))].sort((a, b) => a - b);
+
     this.at = 0;
     /** The user has passed every story pause before this line. */
     this.passedLine = 0;
@@ -64,7 +67,11 @@ export class ComparisonRun {
     const { title, openAt, until, sides, story } = comparison;
     return {
       ...infos[0],
-      ...{ title, comparison, sides: infos, story: story.steps, byHand: scale === "steps" },
+      title,
+      comparison,
+      sides: infos,
+      story: story.steps,
+      byHand: scale === "steps",
       openAt: openAt === null ? null : { at: openAt, position: openAt },
       beside: sides.slice(1).flatMap(({ key }) => key || []),
       windows: sides.map((_, side) => source.window(side, 0, until, FULL_DETAIL_PIXELS)),
@@ -100,23 +107,32 @@ export class ComparisonRun {
   frame() {
     const { at, next, pause, line, comparison } = this;
     const { story, until, difference, sentence } = comparison;
+
     const done = story.steps.filter((step) => step.line < line);
     const caption = done.findLast(({ kind }) => kind === "caption");
     const asked = done.findLast(({ kind }) => kind === "ask");
     const step = pause?.kind === "ask" ? pause : done.findLast((one) => one === caption || one === asked);
+
     const sides = this.infos.map((_, side) => {
       const places = (step?.looks ?? []).flatMap((look) => look.places[side] ?? []);
       const looks = places.map((place) => ({ kind: /** @type {const} */ ("place"), place }));
       return { ...this.source.frame(side, at), looks };
     });
+
     const changes = sides.flatMap(({ nextAt }) => nextAt ?? []);
     const isOver = line === story.lines;
     const right = asked?.decided && (asked.decided.line < line || isOver) ? asked.decided.right : null;
     const text = caption?.text ?? (story.steps.length ? "" : difference?.text || sentence);
+
     return /** @type {Frame} */ ({
       ...sides[0],
       ...NONE,
-      ...{ at, position: at, line, sides, scriptDone: isOver, ended: at >= until },
+      at,
+      position: at,
+      line,
+      sides,
+      scriptDone: isOver,
+      ended: at >= until,
       nextAt: Math.min(until, next && next.at > at ? next.at : until, ...changes),
       pause: pause && { ...pause, does: pause.kind === "invite" ? "act" : "" },
       caption: text
@@ -149,8 +165,9 @@ export class ComparisonRun {
   /** @param {boolean} [atCursor] */
   link(atCursor = false) {
     const { at, source, comparison } = this;
-    const isPassed = (/** @type {BesideStep} */ step) =>
-      step.at === at && step.kind !== "caption" && !this.holds(step);
+    /** @param {BesideStep} step */
+    const isPassed = (step) => step.at === at && step.kind !== "caption" && !this.holds(step);
+
     return atCursor ? source.link(at, comparison.story.steps.filter(isPassed).length) : source.link();
   }
 
@@ -205,6 +222,7 @@ export class ComparisonRun {
     const { until, story } = this.comparison;
     if (line >= story.lines)
       throw new Error(`seekLine(line): the script has ${story.lines} lines, numbered from 0, got ${line}`);
+
     const step = story.steps.find((one) => one.line >= line);
     this.seekTime(step?.at ?? until);
     if (step) this.passedLine = step.kind === "caption" ? step.line + 1 : step.line;

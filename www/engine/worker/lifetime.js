@@ -10,7 +10,8 @@
 export async function holdLock(copy = 0) {
   const name = `consensus-playground.worker.${performance.timeOrigin}.${copy}`;
   const isHeld = await new Promise((resolve) => {
-    const hold = (/** @type {Lock | null} */ lock) => {
+    /** @param {Lock | null} lock */
+    const hold = (lock) => {
       resolve(lock !== null);
       return lock && new Promise(() => {});
     };
@@ -18,6 +19,7 @@ export async function holdLock(copy = 0) {
       navigator.locks.request(name, { ifAvailable: true }, hold).catch(() => resolve(null));
     else resolve(null);
   });
+
   if (isHeld === null) return "";
   return isHeld ? name : holdLock(copy + 1); // another worker started at the same instant
 }

@@ -33,6 +33,7 @@ export async function trackDownload({ body }, size) {
       reportLoading({ loaded: Math.round(sent / 1000), total: Math.round((size?.sent ?? 0) / 1000) });
     },
   });
+
   await body?.pipeTo(counter).catch(() => {}); // the consumer of the other copy reports the error
   reportLoading(null);
 }

@@ -9,8 +9,7 @@ import { reportLoading } from "./loading.js";
 
 /** @import { Loading } from "./loading.js" */
 
-/** A single method call. */
-/** @typedef {{ ticket: number, method: string, args: unknown[] }} Request */
+/** @typedef {{ ticket: number, method: string, args: unknown[] }} Request a single method call */
 /**
  * @typedef {{ ticket: number, result?: unknown, error?: { message: string, fatal: boolean,
  *   byThis: boolean } }} Answer
@@ -18,8 +17,6 @@ import { reportLoading } from "./loading.js";
 /**
  * A message from the worker: a response, progress on a long call, download progress, the name of the lock it
  * holds while alive, or notice that a shared engine has crashed.
- */
-/**
  * @typedef {Answer | { progress: unknown } | { loading: Loading | null } | { lock: string } |
  *   { dead: string }} Message
  */
@@ -51,6 +48,7 @@ export class Remote {
    */
   constructor(connect, fallback, events = {}) {
     this.fallback = fallback;
+
     this.events = events;
     this.tickets = 0;
     /** @type {Map<number, Request & { resolve: (result: any) => void, reject: (error: Error) => void }>} */
@@ -71,6 +69,7 @@ export class Remote {
     this.local = null;
     /** @type {Line | null} */
     this.line = null;
+
     try {
       this.line = connect();
       this.line.onmessage = ({ data }) => this.receive(data);
@@ -89,9 +88,11 @@ export class Remote {
    */
   call(target, ...rest) {
     if (this.died) return Promise.reject(this.died);
+
     this.tickets += 1;
     const [method, args] = typeof target === "string" ? [target, rest] : ["call", [target, ...rest]];
     const request = { ticket: this.tickets, method, args };
+
     const response = new Promise((resolve, reject) => {
       this.pending.set(request.ticket, { ...request, resolve, reject });
       if (this.loading) this.followLoading(this.loading);
@@ -105,11 +106,14 @@ export class Remote {
     if ("dead" in message) return this.lose(message.dead);
     if ("lock" in message) return this.watch(message.lock);
     if ("loading" in message) return this.followLoading(message.loading);
+
     this.hasResponded = true;
     if ("progress" in message) return this.events.onprogress?.(message.progress);
+
     const { ticket, result, error } = message;
     // Browsers retain an event's data for a long time, along with everything it references.
     delete message.result;
+
     const call = this.pending.get(ticket);
     this.pending.delete(ticket);
     if (!error) call?.resolve(result);
@@ -141,6 +145,7 @@ export class Remote {
    */
   lose(why, byThis = false) {
     this.disconnect();
+
     if (!this.hasResponded) return this.takeOver();
     const [first] = this.pending.values();
     if (byThis) first?.reject(new EngineDied(why, true));
@@ -152,6 +157,7 @@ export class Remote {
     /** @type {Port} */
     const port = { onmessage: null, postMessage: (message) => this.receive(message) };
     const postMessage = (/** @type {Request} */ data) => port.onmessage?.({ data });
+
     this.local = answerCalls(port, this.fallback);
     this.line = { onmessage: null, postMessage, terminate() {} };
     for (const request of this.pending.values()) postMessage(request);
@@ -187,6 +193,7 @@ export class Remote {
 export function answerCalls(port, make, { onfatal, onclose } = {}) {
   const service = make((progress) => port.postMessage({ progress }));
   service.catch(() => {}); // each call reports the error
+
   /** @param {Request} request */
   const answer = async ({ ticket, method, args }) => {
     try {
@@ -199,14 +206,16 @@ export function answerCalls(port, make, { onfatal, onclose } = {}) {
       if (fatal) onfatal?.(messageOf(error));
     }
   };
+
   const close = async () => {
     (await service).close?.();
     onclose?.();
   };
+
   /** @type {Promise<void>} */
-  let last = Promise.resolve();
+  let queue = Promise.resolve();
   port.onmessage = (/** @type {{ data: Request | "close" }} */ { data }) => {
-    last = last.then(() => (data === "close" ? close() : answer(data))).catch(() => {});
+    queue = queue.then(() => (data === "close" ? close() : answer(data))).catch(() => {});
   };
   return service;
 }

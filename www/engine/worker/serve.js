@@ -18,11 +18,13 @@ export function serve(make) {
    * @param {Port} port
    */
   const sendLock = (port) => holding.then((lock) => lock && port.postMessage({ lock }));
+
   /** @type {Set<Port>} */
   const ports = new Set();
   listeners.add((loading) => {
     for (const port of ports) port.postMessage({ loading });
   });
+
   if (!("onconnect" in globalThis)) {
     const port = /** @type {*} */ (globalThis);
     ports.add(port);
@@ -30,6 +32,7 @@ export function serve(make) {
     answerCalls(port, make);
     return;
   }
+
   /**
    * Notifies every page that the engine has crashed. The next page to connect starts a new worker.
    * @param {string} why
@@ -38,6 +41,7 @@ export function serve(make) {
     for (const port of ports) port.postMessage({ dead: why });
     globalThis.close();
   };
+
   /** @type {*} */ (globalThis).onconnect = (/** @type {MessageEvent} */ { ports: [port] }) => {
     ports.add(port);
     sendLock(port);

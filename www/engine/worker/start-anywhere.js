@@ -13,10 +13,11 @@ export function startAnywhere(start, address) {
   const { href, origin, protocol } = new URL(address, import.meta.url);
   // A bundler that inlines the script as a `data:` URL has also bundled the worker for `start`.
   if (origin === globalThis.origin || protocol === "data:") return start();
+
   const source = `import ${JSON.stringify(href)};`;
-  const own = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
-  setTimeout(() => URL.revokeObjectURL(own), REVOKE_AFTER_MS);
-  return new Worker(trusted(own), { type: "module" });
+  const blobUrl = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
+  setTimeout(() => URL.revokeObjectURL(blobUrl), REVOKE_AFTER_MS);
+  return new Worker(trusted(blobUrl), { type: "module" });
 }
 
 /**
@@ -32,6 +33,7 @@ let policy;
 function trusted(address) {
   const { trustedTypes } = /** @type {*} */ (globalThis);
   if (!trustedTypes) return address;
+
   policy ??= trustedTypes.createPolicy("consensus-playground", {
     createScriptURL: (/** @type {string} */ one) => one,
   });

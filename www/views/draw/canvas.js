@@ -23,8 +23,10 @@ export function paint(canvas, strokes, look) {
   const w = Math.round(look.width * scale);
   const h = Math.round(look.height * scale);
   if (canvas.width !== w || canvas.height !== h) [canvas.width, canvas.height] = [w, h];
+
   const pen = canvas.getContext("2d");
   if (!pen) return;
+
   const brush = new Brush(pen);
   pen.setTransform(scale, 0, 0, scale, 0, 0);
   pen.clearRect(0, 0, look.width, look.height);
@@ -130,8 +132,10 @@ function paintDots(brush, dots, colours) {
     pen.moveTo(x + r, y);
     pen.arc(x, y, r, 0, 2 * Math.PI);
   }
+
   brush.set("fillStyle", hollow ? colours.ground : colours[colour]);
   pen.fill();
+
   if (!hollow) return;
   brush.line(colours[colour], 1.6);
   pen.stroke();

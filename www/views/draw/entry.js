@@ -26,15 +26,27 @@ const LOOKS = {
 
 /** The CSS for HTML elements whose classes are `entry` and a state. */
 export const ENTRY_CSS = rules(
-  (entry, { fill, edge, ink, isDashed, isStruck }) =>
-    `${entry} { border: 1px ${isDashed ? "dashed" : "solid"} var(--${edge}); background: var(--${fill}); color: var(--${ink}); text-decoration-line: ${isStruck ? "line-through" : "none"}; }`,
+  (entry, { fill, edge, ink, isDashed, isStruck }) => `
+    ${entry} {
+      border: 1px ${isDashed ? "dashed" : "solid"} var(--${edge});
+      background: var(--${fill});
+      color: var(--${ink});
+      text-decoration-line: ${isStruck ? "line-through" : "none"};
+    }`,
 );
 
 /** The CSS for SVG groups whose classes are `entry` and a state, and which contain a `rect` and `text`. */
 export const ENTRY_SVG_CSS = rules(
-  (entry, { fill, edge, ink, isDashed, isStruck }) =>
-    `${entry} rect { fill: var(--${fill}); stroke: var(--${edge}); stroke-dasharray: ${isDashed ? "3 2" : "none"}; }
-     ${entry} text { fill: var(--${ink}); ${isStruck ? "text-decoration: line-through;" : ""} }`,
+  (entry, { fill, edge, ink, isDashed, isStruck }) => `
+    ${entry} rect {
+      fill: var(--${fill});
+      stroke: var(--${edge});
+      stroke-dasharray: ${isDashed ? "3 2" : "none"};
+    }
+    ${entry} text {
+      fill: var(--${ink});
+      ${isStruck ? "text-decoration: line-through;" : ""}
+    }`,
 );
 
 /** @param {(selector: string, look: EntryLook) => string} rule */

@@ -10,6 +10,7 @@ export function isEqual(a, b) {
   if (a === b) return true;
   if (typeof a !== "object" || typeof b !== "object" || a === null || b === null) return false;
   if (Array.isArray(a) || Array.isArray(b)) return areEqualLists(a, b);
+
   const one = /** @type {Record<string, unknown>} */ (a);
   const two = /** @type {Record<string, unknown>} */ (b);
   for (const name in one) if (!isEqual(one[name], two[name])) return false;

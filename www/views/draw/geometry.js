@@ -33,7 +33,9 @@ export function lerp(a, b, t) {
 export function hull(points) {
   const sorted = [...points].sort((p, q) => p.x - q.x || p.y - q.y);
   if (sorted.length < 3) return sorted;
-  const half = (/** @type {Point[]} */ list) => {
+
+  /** @param {Point[]} list */
+  const half = (list) => {
     /** @type {Point[]} */
     const chain = [];
     for (const point of list) {
@@ -43,6 +45,7 @@ export function hull(points) {
     }
     return chain.slice(0, -1);
   };
+
   return [...half(sorted), ...half(sorted.reverse())];
 }
 
@@ -64,8 +67,10 @@ function turn(a, b, c) {
 export function outline(corners, pad) {
   if (corners.length === 1) {
     const [{ x, y }] = corners;
-    return `M${round(x - pad)} ${round(y)}a${pad} ${pad} 0 1 1 ${2 * pad} 0a${pad} ${pad} 0 1 1 ${-2 * pad} 0Z`;
+    const halfCircle = `a${pad} ${pad} 0 1 1`;
+    return `M${round(x - pad)} ${round(y)}${halfCircle} ${2 * pad} 0${halfCircle} ${-2 * pad} 0Z`;
   }
+
   const parts = corners.map((a, n) => {
     const b = corners[(n + 1) % corners.length];
     const length = distance(a, b) || 1;
@@ -75,6 +80,7 @@ export function outline(corners, pad) {
     const arc = n === 0 ? `M${start}` : `A${pad} ${pad} 0 0 1 ${start}`;
     return `${arc}L${round(b.x + dx)} ${round(b.y + dy)}`;
   });
+
   const [, first] = /^M([^L]+)L/.exec(parts[0]) ?? [];
   return `${parts.join("")}A${pad} ${pad} 0 0 1 ${first}Z`;
 }
@@ -86,8 +92,8 @@ export function outline(corners, pad) {
  * @param {Point} b
  */
 export function distanceToSegment(p, a, b) {
-  const length = distance(a, b) ** 2 || 1;
-  const t = Math.max(0, Math.min(1, ((p.x - a.x) * (b.x - a.x) + (p.y - a.y) * (b.y - a.y)) / length));
+  const squaredLength = distance(a, b) ** 2 || 1;
+  const t = Math.max(0, Math.min(1, ((p.x - a.x) * (b.x - a.x) + (p.y - a.y) * (b.y - a.y)) / squaredLength));
   return distance(p, lerp(a, b, t));
 }
 
@@ -108,7 +114,8 @@ export function distanceOutside(p, corners) {
  * @param {Point[]} b
  */
 export function distanceBetween(a, b) {
-  const edges = (/** @type {Point[]} */ corners) =>
+  /** @param {Point[]} corners */
+  const edges = (corners) =>
     corners.map((p, n) => /** @type {const} */ ([p, corners[(n + 1) % corners.length]]));
   const isCrossed = edges(a).some(([p, q]) => edges(b).some(([r, s]) => segmentsCross(p, q, r, s)));
   if (isCrossed) return 0;
@@ -140,10 +147,13 @@ export function curveBetween(from, to, gapFrom, gapTo, bow = 0) {
   const length = distance(from, to) || 1;
   const ux = (to.x - from.x) / length;
   const uy = (to.y - from.y) / length;
-  const shift = (/** @type {Point} */ p, /** @type {number} */ along, /** @type {number} */ aside) => ({
+
+  /** @type {(p: Point, along: number, aside: number) => Point} */
+  const shift = (p, along, aside) => ({
     x: p.x + ux * along - uy * aside,
     y: p.y + uy * along + ux * aside,
   });
+
   const middle = lerp(from, to, 0.5);
   return { a: shift(from, gapFrom, 4), c: shift(middle, 0, 4 + bow), b: shift(to, -gapTo, 4) };
 }
@@ -180,7 +190,9 @@ export function curvePart(curve, t0, t1) {
   const start = pointAt(curve, t0);
   const end = pointAt(curve, t1);
   const control = lerp(lerp(curve.a, curve.c, t0), lerp(curve.c, curve.b, t0), t1);
-  return `M${round(start.x)} ${round(start.y)}Q${round(control.x)} ${round(control.y)} ${round(end.x)} ${round(end.y)}`;
+
+  const text = (/** @type {Point} */ { x, y }) => `${round(x)} ${round(y)}`;
+  return `M${text(start)}Q${text(control)} ${text(end)}`;
 }
 
 /**
@@ -189,11 +201,16 @@ export function curvePart(curve, t0, t1) {
  * @param {number} share the fraction of a full circle
  */
 export function arc(radius, share) {
-  /** Continues the path to a fraction of the circle, at most half a turn further on. */
-  const arcTo = (/** @type {number} */ end) => {
+  /**
+   * Continues the path to a fraction of the circle, at most half a turn further on.
+   * @param {number} end
+   */
+  const arcTo = (end) => {
     const angle = end * 2 * Math.PI;
-    return `A${radius} ${radius} 0 0 1 ${round(radius * Math.sin(angle))} ${round(-radius * Math.cos(angle))}`;
+    const [x, y] = [radius * Math.sin(angle), -radius * Math.cos(angle)];
+    return `A${radius} ${radius} 0 0 1 ${round(x)} ${round(y)}`;
   };
+
   // SVG omits an arc that ends where it starts, so a long one is drawn in two parts.
   const end = Math.min(share, 1);
   return `M0 ${-radius}${end > 0.5 ? arcTo(0.5) : ""}${arcTo(end)}`;

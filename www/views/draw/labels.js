@@ -19,6 +19,7 @@ const MAX_WIDTHS = 2_000;
 export function textWidth(text, size) {
   const known = widths.get(text);
   if (known !== undefined) return known * size;
+
   if (widths.size >= MAX_WIDTHS) widths.clear();
   const units = unitsOf(text);
   widths.set(text, units);

@@ -25,6 +25,7 @@ export class SmallCache {
   get(key, make) {
     const at = this.keys.indexOf(key);
     if (at >= 0) return this.values[at];
+
     const value = make();
     this.keys[this.next] = key;
     this.values[this.next] = value;

@@ -71,11 +71,13 @@ export function groupedByLook(strokes) {
   const others = [];
   /** @type {Stroke[] | undefined} */
   let group;
+
   for (const stroke of strokes) {
     if (stroke.kind !== "line" && stroke.kind !== "dot") {
       others.push(stroke);
       continue;
     }
+
     if (!group || !looksLike(group[0], stroke)) group = groups.find(([first]) => looksLike(first, stroke));
     if (!group) {
       group = [];
@@ -83,6 +85,7 @@ export function groupedByLook(strokes) {
     }
     group.push(stroke);
   }
+
   const sorted = groups
     .map((list) => ({ look: lookOf(list[0]), list }))
     .sort((a, b) => (a.look < b.look ? -1 : 1));
@@ -94,8 +97,10 @@ export function groupedByLook(strokes) {
  * @param {Stroke} stroke
  */
 function lookOf(stroke) {
-  if (stroke.kind === "line")
-    return `${stroke.colour === "red" ? 2 : 1} ${stroke.colour} ${stroke.width} ${stroke.alpha} ${stroke.dash}`;
+  if (stroke.kind === "line") {
+    const { colour, width, alpha, dash } = stroke;
+    return `${colour === "red" ? 2 : 1} ${colour} ${width} ${alpha} ${dash}`;
+  }
   return stroke.kind === "dot" ? `3 ${stroke.colour} ${stroke.hollow}` : "";
 }
 

@@ -110,6 +110,7 @@ export function entryCell(cell, state, node, input) {
     answer >= 0 && "answer",
   ];
   const disk = cell.damaged ? ", damaged on disk" : cell.durable ? "" : ", not on disk yet";
+
   return {
     kind: "entry",
     state,
@@ -151,6 +152,7 @@ function summaryCell(slot, column, context) {
     const text = span > 1 ? `snapshot 1–${to}` : "snapshot";
     return { kind: "snapshot", state, flags: ["plain"], text, label, span };
   }
+
   if (slot.kind === "fold") {
     const { state, count, isMixed } = slot;
     const all = slot.to - slot.from + 1;
@@ -159,6 +161,7 @@ function summaryCell(slot, column, context) {
     const label = `${count} of ${all} entries, ${which} ${describe(state, context)}`;
     return { kind: "fold", state, flags: isMixed ? ["plain", "mixed"] : ["plain"], text, label, fold };
   }
+
   return slot.kind === "empty"
     ? { kind: "empty", text: "", label: "", fold }
     : { kind: "unknown", text: "…", label: "not shown", fold };

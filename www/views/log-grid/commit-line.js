@@ -43,11 +43,15 @@ export class CommitLine {
   render() {
     if (!this.isAsked) return nothing;
     return html`
-      <div class="commit-line" aria-hidden="true" @pointerdown=${this.onPress} @pointermove=${this.onMove} @pointerup=${this.onLift} @pointercancel=${this.onCancel}><i></i></div>`;
+      <div class="commit-line" aria-hidden="true" @pointerdown=${this.onPress} @pointermove=${this.onMove}
+        @pointerup=${this.onLift} @pointercancel=${this.onCancel}><i></i></div>`;
   }
 
   renderHint() {
-    return html`<p class="legend" aria-hidden="true">Drag the line to your answer, or click the last entry before it.</p>`;
+    return html`
+      <p class="legend" aria-hidden="true">
+        Drag the line to your answer, or click the last entry before it.
+      </p>`;
   }
 
   /** Computes the line's stops. Call this after the table has rendered. */
@@ -55,6 +59,7 @@ export class CommitLine {
     const { frame, renderRoot } = this.table;
     const table = renderRoot.querySelector("table");
     if (!this.line || !table) return;
+
     const heads = /** @type {HTMLElement[]} */ ([...renderRoot.querySelectorAll("th[data-index]")]);
     const cells = frame?.nodes.flatMap(({ cells }) => cells) ?? [];
     // Cell offsets are relative to the table, but the line's position isn't.
@@ -64,6 +69,7 @@ export class CommitLine {
       const answer = here.map((cell) => answerOfEntry(this.answers, cell)).find((one) => one >= 0);
       return answer === undefined ? [] : [{ answer, x: left + head.offsetLeft + head.offsetWidth }];
     });
+
     this.start = left + (heads[0]?.offsetLeft ?? 0);
     this.chosen = null;
     this.moveTo(this.start);
@@ -92,10 +98,12 @@ export class CommitLine {
    */
   onMove = (event) => {
     if (!this.isMoving) return;
+
     const logs = /** @type {HTMLElement} */ (this.line?.offsetParent);
     const box = logs.getBoundingClientRect();
     // The table may be scaled up, for example on a slide.
     const x = ((event.clientX - box.x) * logs.offsetWidth) / box.width;
+
     const away = (/** @type {{ x: number }} */ stop) => Math.abs(stop.x - x);
     const [near] = [...this.stops].sort((a, b) => away(a) - away(b));
     this.chosen = near && away(near) < Math.abs(this.start - x) ? near : null;

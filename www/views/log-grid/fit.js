@@ -39,8 +39,11 @@ export function fitColumns(logs, context) {
   const { layout, stateWidth } = unfolded(logs, context) ?? folded(logs, context);
   const { spans, widths, cells } = layout;
 
-  const hasRoom = (/** @type {GridCell} */ cell, /** @type {Column} */ column) =>
-    cellWidth(cell, size) <= widths[spans.indexOf(column)];
+  /**
+   * @param {GridCell} cell
+   * @param {Column} column
+   */
+  const hasRoom = (cell, column) => cellWidth(cell, size) <= widths[spans.indexOf(column)];
   const showsTerms = repeatsTerms && pins.indexes.length > 0;
 
   return {
@@ -68,7 +71,7 @@ function unfolded(logs, context) {
   const layout = measured(rows, singles(1, last), context);
   const { spans, widths, cells } = layout;
   for (const span of singles(last + 1, MAX_COLUMNS)) {
-    const width = leastWidth(span, context);
+    const width = minWidth(span, context);
     if (sum(widths) + width > room - stateWidth) break;
 
     spans.push(span);
@@ -92,11 +95,14 @@ function folded(logs, context) {
   const ends = [...pinned.slice(-1), ...pinned.slice(0, 1)];
   const difference = firstDifference(rows);
   const wanted = [...ends, ...pinned.toReversed(), last, ...(difference ? [difference] : [])];
-  const countPins = (/** @type {Layout} */ { spans }) =>
+
+  /** @param {Layout} layout */
+  const countPins = ({ spans }) =>
     spans.filter(({ from, to }) => from === to && pinned.includes(from)).length;
 
   const fewest = Math.max(MIN_COLUMNS, foldedAround(ends, last).length);
-  const attempt = (/** @type {number} */ stateWidth) => ({
+  /** @param {number} stateWidth */
+  const attempt = (stateWidth) => ({
     stateWidth,
     ...widest({ ...logs, stateWidth }, wanted, fewest, context),
   });
@@ -130,13 +136,14 @@ function folded(logs, context) {
 function widest(logs, wanted, fewest, context) {
   const { rows, last, room, stateWidth } = logs;
 
-  const layOut = (/** @type {number} */ count, /** @type {Row[]} */ some, isNarrow = false) =>
+  /** @type {(count: number, some: Row[], isNarrow?: boolean) => Layout} */
+  const layOut = (count, some, isNarrow = false) =>
     measured(some, columnsOf(last, count, wanted, context.start ?? null), context, isNarrow);
 
   // Whatever doesn't fit for one row can't fit for all, so the longest log rules out most counts cheaply.
   const longest = rows.reduce((a, b) => (b.cells.size > a.cells.size ? b : a));
-  const most = context.reserve ? MAX_COLUMNS : Math.floor((room - stateWidth) / usualWidth(context));
-  let count = Math.max(fewest, Math.min(MAX_COLUMNS, most, last));
+  const maxCount = context.reserve ? MAX_COLUMNS : Math.floor((room - stateWidth) / usualWidth(context));
+  let count = Math.max(fewest, Math.min(MAX_COLUMNS, maxCount, last));
   while (count > fewest && sum(layOut(count, [longest]).widths) > room - stateWidth) count -= 1;
 
   let layout = layOut(count, rows);
@@ -160,7 +167,7 @@ function widest(logs, wanted, fewest, context) {
 function measured(rows, spans, context, isNarrow = false) {
   const cells = rows.map((row) => cellsOf(row, spans, context));
   const needed = columnWidths(spans.map(titleOf), cells, context.size);
-  const widths = isNarrow ? needed : spans.map((span, n) => Math.max(needed[n], leastWidth(span, context)));
+  const widths = isNarrow ? needed : spans.map((span, n) => Math.max(needed[n], minWidth(span, context)));
   return { spans, cells, widths };
 }
 
@@ -169,7 +176,7 @@ function measured(rows, spans, context, isNarrow = false) {
  * @param {Column} column
  * @param {Context} context
  */
-function leastWidth({ from, to }, context) {
+function minWidth({ from, to }, context) {
   return (from === to && context.reserve?.widths[from - 1]) || usualWidth(context);
 }
 

@@ -129,6 +129,7 @@ export class LogGrid extends BaseElement {
     this.player = null;
     /** Changes whenever the run or the moment does. */
     this.stamp = 0;
+
     /**
      * The step card on screen, if any.
      * @type {StepCard | null}
@@ -136,10 +137,12 @@ export class LogGrid extends BaseElement {
     this.card = null;
     /** An author's text that is on screen instead of the headline. */
     this.caption = "";
+
     /** True to show the leader's variables for each server. Pressing the switch emits `progress`. */
     this.showsProgress = false;
     /** True to leave out the title, the switch and the legend. */
     this.compact = false;
+
     /**
      * What to show if there is no player.
      * @type {LogSource | null}
@@ -151,6 +154,7 @@ export class LogGrid extends BaseElement {
      * @type {Survey | null}
      */
     this.survey = null;
+
     /** True to start each row with its server, because there is no ring. */
     this.servers = false;
     /** True to leave out the title and the switch, but not the legend. */
@@ -256,8 +260,8 @@ export class LogGrid extends BaseElement {
     const seenAs = player?.seenAs ?? "";
     const names = this.servers ? serverSpace(width).names : NAMES_WIDTH;
     const leader = this.needsLeader ? leadersOf(frame)[0]?.name : undefined;
-    const isWanted = (/** @type {{ name: string }} */ { name }) =>
-      decidesOneValue(info) || (name === leader && (!seenAs || seenAs === name));
+    /** @param {{ name: string }} server */
+    const isWanted = ({ name }) => decidesOneValue(info) || (name === leader && (!seenAs || seenAs === name));
 
     return {
       frame,
@@ -357,8 +361,10 @@ export class LogGrid extends BaseElement {
     const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;
     const renderName = ring ? this.serverRenderer(ring) : renderPill;
 
+    const style = ring ? `--margin:${ring.margin}px;--indent:${ring.hasDetails ? names : 0}px` : "";
+
     return html`
-      <div class="box ${look}" .style=${ring ? `--margin:${ring.margin}px;--indent:${ring.hasDetails ? names : 0}px` : ""}>
+      <div class="box ${look}" .style=${style}>
         <i class="ruler" ${this.ruler.target}></i>
         ${hasHeading ? this.renderHeading(shown) : nothing}
         <div class="logs">
@@ -385,7 +391,8 @@ export class LogGrid extends BaseElement {
   /** Dims the rows that `looks` doesn't point at as a whole. Their outlined entries stay bright. */
   dimRows() {
     const { looks, shown } = this;
-    const isPointedAt = (/** @type {string} */ name) => {
+    /** @param {string} name */
+    const isPointedAt = (name) => {
       const own = looks?.filter((look) => "place" in look && look.place === name) ?? [];
       return own.length > 0 && own.every(({ kind }) => kind === "place");
     };
@@ -399,7 +406,8 @@ export class LogGrid extends BaseElement {
    * @returns {(row: GridRow, n: number) => unknown}
    */
   serverRenderer({ heads, hasDetails }) {
-    const press = (/** @type {string} */ target, /** @type {Event} */ { currentTarget }) => {
+    /** @type {(target: string, event: Event) => void} */
+    const press = (target, { currentTarget }) => {
       const element = /** @type {HTMLElement} */ (currentTarget);
       const { x, top, bottom } = element.getBoundingClientRect();
       this.bubble("ask", { target, at: { x, y: bottom + 4, above: top - 4 }, element });
@@ -409,13 +417,15 @@ export class LogGrid extends BaseElement {
 
   /** @param {string} label */
   renderLatest(label) {
-    return html`<button class="latest" aria-label="Show latest" @click=${() => this.scrollLogs(null)}>${label}</button>`;
+    return html`
+      <button class="latest" aria-label="Show latest"
+        @click=${() => this.scrollLogs(null)}>${label}</button>`;
   }
 
   /** @param {NonNullable<LogGrid["shown"]>} shown */
   renderHeading({ grid: { corner }, title, barName, scroll, peerNames, showsProgress }) {
-    const onSlide = (/** @type {Event} */ { target }) =>
-      this.scrollLogs(/** @type {HTMLInputElement} */ (target).valueAsNumber);
+    /** @param {Event} event */
+    const onSlide = ({ target }) => this.scrollLogs(/** @type {HTMLInputElement} */ (target).valueAsNumber);
     const onSwitch = () => {
       this.showsProgress = !showsProgress;
       this.emit("progress", this.showsProgress);
@@ -424,11 +434,20 @@ export class LogGrid extends BaseElement {
     const slider =
       scroll &&
       html`
-      <input type="range" aria-label="First ${corner} shown" min="1" max=${scroll.end} .value=${String(scroll.start)} @input=${onSlide} @keydown=${keepKey}>
-      ${this.renderLatest("Show latest")}`;
-    const toggle = html`<button role="switch" aria-checked=${showsProgress} @click=${onSwitch}><span>${this.progressLabel}</span><i></i></button>`;
+        <input type="range" aria-label="First ${corner} shown" min="1" max=${scroll.end}
+          .value=${String(scroll.start)} @input=${onSlide} @keydown=${keepKey}>
+        ${this.renderLatest("Show latest")}`;
+    const toggle = html`
+      <button role="switch" aria-checked=${showsProgress} @click=${onSwitch}>
+        <span>${this.progressLabel}</span><i></i>
+      </button>`;
     const key = html`<span class="commit" aria-hidden="true">${barName}</span>`;
-    return html`<header><h2>${title}</h2>${slider || [barName ? key : nothing, peerNames.length > 0 ? toggle : nothing]}</header>`;
+
+    return html`
+      <header>
+        <h2>${title}</h2>
+        ${slider || [barName ? key : nothing, peerNames.length > 0 ? toggle : nothing]}
+      </header>`;
   }
 
   /**
@@ -444,7 +463,9 @@ export class LogGrid extends BaseElement {
     const markers = grid.markers.map(
       (key) => html`<li><u class=${pointerKind(key) ?? ""}></u>${leader}’s ${variableName(key)}</li>`,
     );
-    return html`<ul class="legend" aria-hidden="true">${states}${markers}${note ? html`<li class="note">${note}</li>` : nothing}</ul>`;
+    const remark = note ? html`<li class="note">${note}</li>` : nothing;
+
+    return html`<ul class="legend" aria-hidden="true">${states}${markers}${remark}</ul>`;
   }
 
   /** @param {GridCell} cell */
@@ -474,6 +495,7 @@ export class LogGrid extends BaseElement {
     this.start = start;
     this.requestUpdate();
     await this.updateComplete;
+
     if (!hadFocus || this.renderRoot.activeElement) return;
     /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("input, th button"))?.focus();
   }

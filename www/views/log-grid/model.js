@@ -96,15 +96,29 @@ const CELL_FIELDS = /** @type {const} */ ([
  */
 export function haveSameLogs(a, b, showsAcks = false) {
   if (a === b) return true;
-  const isSameCell = (/** @type {Cell} */ one, /** @type {Cell} */ other) =>
+
+  /**
+   * @param {Cell} one
+   * @param {Cell} other
+   */
+  const isSameCell = (one, other) =>
     CELL_FIELDS.every((field) => one[field] === other[field]) &&
     (!showsAcks || isEqual(one.acks, other.acks));
-  const isSameLog = (/** @type {Cell[]} */ one, /** @type {Cell[]} */ other) =>
+  /**
+   * @param {Cell[]} one
+   * @param {Cell[]} other
+   */
+  const isSameLog = (one, other) =>
     one.length === other.length && one.every((cell, n) => isSameCell(cell, other[n]));
-  const isSameNode = (/** @type {NodeFrame} */ node, /** @type {number} */ n) =>
+  /**
+   * @param {NodeFrame} node
+   * @param {number} n
+   */
+  const isSameNode = (node, n) =>
     node === b.nodes[n] ||
     (NODE_FIELDS.every((field) => node[field] === b.nodes[n][field]) &&
       isSameLog(node.cells, b.nodes[n].cells));
+
   return (
     a.nodes.length === b.nodes.length &&
     FRAME_FIELDS.every((field) => isEqual(a[field], b[field])) &&
@@ -158,7 +172,9 @@ function logGrid(rows, pins, input) {
   // A leader may point just past the end of its log. A card's markers only last for a step, so they don't get a column.
   const lasting = input.showsProgress === false && !input.repeatsTerms ? [] : pointers;
   const last = Math.max(frame.log.last, ...lasting.map(({ index }) => index));
-  const layOut = (/** @type {boolean} */ isTerse) => {
+
+  /** @param {boolean} isTerse */
+  const layOut = (isTerse) => {
     const context = { ...input, isTerse, pins, pointers };
     const removals = rows.map((row) => removalOf(row, context));
     const room = width - names - sum(values.map((value) => value.width));
@@ -178,6 +194,7 @@ function logGrid(rows, pins, input) {
       .filter((pointer) => pointer.node === node.id)
       .map(({ key, index }) => `${variableName(key)} ${index}`),
   ];
+
   const space = { columns, room: width - names, values: sum(values.map((value) => value.width)) };
   return {
     corner: info.protocol.slots ? info.protocol.index : "index", // the feed's word for it
@@ -230,7 +247,8 @@ function proposalGrid(rows, pins, input) {
   const { names = NAMES_WIDTH } = input;
   const titles = proposalTitles(input);
   const width = Math.floor((input.width - names) / titles.length);
-  const marked = (/** @type {GridCell} */ cell) =>
+  /** @param {GridCell} cell */
+  const marked = (cell) =>
     cell.kind === "entry" && pins.has({ index: 1, chip: cell.text }) ? { ...cell, isPinned: true } : cell;
 
   return {
@@ -261,13 +279,18 @@ export function commitName({ protocol }) {
  * @returns {Omit<GridRow, "cells" | "values" | "removed">}
  */
 function headOf({ node, startsSide, isSeen }, positions, { frame, info }) {
-  const head = (/** @type {GridRow["badge"]} */ badge, /** @type {string} */ role) => ({
+  /**
+   * @param {GridRow["badge"]} badge
+   * @param {string} role
+   */
+  const head = (badge, role) => ({
     name: node.name,
     badge,
     role: badge === "stale" ? "stale" : role,
     startsSide,
     description: [role, ...positions].join(", "),
   });
+
   const role = node.role.toLowerCase();
   if (!isSeen) return head("", "role unknown");
   if (!node.up) return head("down", "crashed");

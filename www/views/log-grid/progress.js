@@ -36,14 +36,19 @@ export function progressOf(leader) {
   const pointers = [];
   /** @type {{ title: string, values: Map<number, string> }[]} */
   const columns = [];
+
   for (const key of progressKeys(leader)) {
     const values = new Map();
-    for (const { node, facts } of leader?.peers ?? [])
-      values.set(node, facts.find(([name]) => name === key)?.[1]);
+    for (const { node, facts } of leader?.peers ?? []) {
+      const [, value] = facts.find(([name]) => name === key) ?? [];
+      values.set(node, value);
+    }
+
     const kind = pointerKind(key);
     if (!kind) columns.push({ title: key.replace(/^slots_/, "").replaceAll("_", " "), values });
     else for (const [node, value] of values) pointers.push({ node, key, kind, index: Number(value) });
   }
+
   return { pointers: pointers.filter(({ index }) => Number.isInteger(index)), columns };
 }
 

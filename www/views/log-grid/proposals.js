@@ -25,13 +25,15 @@ export function proposalTitles({ insides }) {
 export function proposalCells({ node, cells, isSeen }, input) {
   const { info, insides } = input;
   if (!isSeen) return proposalTitles(input).map(() => ({ kind: "unknown", text: "?", label: "unknown" }));
+
   const entry = (/** @type {Cell} */ cell) => entryCell(cell, stateOfCopy(cell, node), node, input);
   const held = cells.get(1);
-  const words = `${info.protocol.term} ${node.promised}`;
+  const label = `${info.protocol.term} ${node.promised}`;
   /** @type {GridCell} */
-  const promise = node.promised ? { kind: "promise", flags: ["plain"], text: words, label: words } : EMPTY;
+  const promise = node.promised ? { kind: "promise", flags: ["plain"], text: label, label: label } : EMPTY;
   if (!insides) return [promise, held ? entry(held) : EMPTY];
   if (!held?.committed) return [promise, held ? entry(held) : EMPTY, EMPTY];
+
   // The engine lists a server's promise first, followed by the term and value that it has accepted.
   const facts = insides.find(({ name }) => name === node.name)?.facts ?? [];
   const [, term, text] = facts.map(({ value }) => (value === "none" ? "" : value));

@@ -53,6 +53,7 @@ export class LogQueries {
     const asked = { calls: JSON.stringify(calls), version };
     // Imported logs and comparisons don't support these queries.
     if (player.isFixed || (asked.calls === this.asked.calls && asked.version === this.asked.version)) return;
+
     this.asked = asked;
     this.next = calls.length ? { player, calls } : null;
     if (!calls.length) Object.assign(this, { logs: [], insides: [] });
@@ -65,6 +66,7 @@ export class LogQueries {
       const { player, calls } = this.next;
       const { info } = this;
       this.next = null;
+
       const began = performance.now();
       // The run may be replaced while we wait. The player reports any real failure of the engine.
       const results = await player.engine.all(calls).catch(() => null);
@@ -74,6 +76,7 @@ export class LogQueries {
         this.insides = /** @type {Inside[]} */ (of("inside"));
         this.onchange();
       }
+
       const pause = Math.max(PAUSE_MS, BACK_OFF * (performance.now() - began));
       if (player.moving) await new Promise((resolve) => delay(() => resolve(null), pause));
     }

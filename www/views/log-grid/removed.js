@@ -55,7 +55,11 @@ export function removalOf({ node, isSeen }, { info, losses, size, isTerse, menti
   const brief = named.length > 0 || cells.length === 1 ? list : `${nameOf(cells[0])}…`;
   const how = !by ? "lost" : info.protocol.slots ? "overwritten" : "truncated";
 
-  const wording = (/** @type {string} */ text, /** @type {string} */ where) => {
+  /**
+   * @param {string} text
+   * @param {string} where
+   */
+  const wording = (text, where) => {
     const width = NOTE_GAP + paddedWidth(text, size) + (where ? CELL_GAP + textWidth(where, size) : 0);
     return { text, where, width: Math.ceil(width) };
   };
@@ -94,8 +98,11 @@ export function placedAfter(cells, removal, { columns, room, values }) {
   const { text, where, width } = left + full.width <= room ? full : short;
   if (left + width > room && !isPinned) return { cells };
 
-  // Empty cells never span columns, so they can be counted from the end.
-  const isCovered = (/** @type {number} */ n) => {
+  /**
+   * Empty cells never span columns, so they can be counted from the end.
+   * @param {number} n
+   */
+  const isCovered = (n) => {
     const column = columns.length - cells.length + n;
     return column >= used && edgeAt(column) < left + width;
   };

@@ -46,9 +46,10 @@ export function reserveFor(steps, grid, wantsState = true) {
     { needed: withoutTerms, stateWidth: 0, notes },
     { needed: withoutTerms, stateWidth: 0, notes: notes.filter(({ isPinned }) => isPinned) },
   ];
+
   for (const { needed, stateWidth, notes } of choices)
-    for (let least = Math.floor(ROOMY_WIDTH * size); least >= 0; least -= 1) {
-      const widths = needed.map((one) => Math.max(one, least));
+    for (let minWidth = Math.floor(ROOMY_WIDTH * size); minWidth >= 0; minWidth -= 1) {
+      const widths = needed.map((one) => Math.max(one, minWidth));
       const hasRoomForNotes = notes.every((note) => sum(widths.slice(0, note.after)) + note.width <= room);
       if (hasRoomForNotes && sum(widths) + stateWidth <= room) return { widths, stateWidth };
     }
@@ -95,7 +96,8 @@ function needsOf(steps, { info, size }) {
   });
 
   const titles = spans.map(({ from }) => `${from}`);
-  const widthsOf = (/** @type {"cells" | "tabbed"} */ form) =>
+  /** @param {"cells" | "tabbed"} form */
+  const widthsOf = (form) =>
     columnWidths(
       titles,
       rows.map((row) => row[form]),

@@ -43,6 +43,7 @@ export function rowsOf(frame, logs, seenAs) {
   const { nodes, groups, log } = frame;
   const sideOf = (/** @type {NodeFrame} */ { name }) => groups.findIndex((group) => group.includes(name));
   const shown = withoutSpoilers(frame);
+
   const rows = nodes.map((node, n) => {
     const pages = logs.filter(({ name }) => name === node.name);
     const outline = pages.at(0);
@@ -51,6 +52,7 @@ export function rowsOf(frame, logs, seenAs) {
     const before = earlier
       .filter(({ from }) => from < log.from && !snapshot)
       .map((segment) => ({ ...segment, to: Math.min(segment.to, log.from - 1) }));
+
     const cells = [
       ...pages.flatMap((page) => page.cells).filter(({ index }) => index < log.from),
       ...node.cells,
@@ -64,6 +66,7 @@ export function rowsOf(frame, logs, seenAs) {
       isSeen: true,
     };
   });
+
   const viewer = nodes.find(({ name }) => name === seenAs);
   return seenAs ? rows.map((row) => knownTo(viewer, row)) : rows;
 }
@@ -78,8 +81,10 @@ function knownTo(viewer, row) {
   /** @type {<T extends Cell | LogSegment>(entry: T) => T} */
   const believed = (entry) => ({ ...entry, conflicts: false, chosen: entry.chosen && entry.committed });
   const byIndex = (/** @type {Cell[]} */ cells) => new Map(cells.map((cell) => [cell.index, believed(cell)]));
+
   if (viewer === row.node)
     return { ...row, cells: byIndex([...row.cells.values()]), segments: row.segments.map(believed) };
+
   const counted = viewer?.kind === "leading" ? viewer.cells : [];
   const acknowledged = byIndex(counted.filter(({ acks }) => acks.includes(row.node.id)));
   // The leader doesn't know whether the server has learned of a commit.
@@ -154,6 +159,7 @@ export function slotsOf(row, columns) {
   const rest = columns.slice(covered.length).map((column) => ({ slot: slotOf(row, column), column }));
   const column = covered.at(-1);
   if (!snapshot || !column) return rest;
+
   const state = stateOfCopy(snapshot, row.node);
   return [{ slot: { kind: "snapshot", to: snapshot.to, columns: covered.length, state }, column }, ...rest];
 }
@@ -167,9 +173,11 @@ function slotOf({ node, cells, segments, outlined }, { from, to }) {
   const cell = from === to ? cells.get(from) : undefined;
   if (cell) return { kind: "entry", cell, state: stateOfCopy(cell, node) };
   if (from < outlined) return { kind: "unknown" };
+
   const inside = segments.filter((segment) => segment.from <= to && segment.to >= from);
   if (inside.length === 0) return { kind: "empty" };
   if (from === to) return { kind: "unknown" };
+
   const count = inside.reduce((sum, one) => sum + Math.min(to, one.to) - Math.max(from, one.from) + 1, 0);
   const states = inside.map((segment) => stateOfCopy(segment, node));
   const state = URGENCY.find((one) => states.includes(one)) ?? "uncommitted";

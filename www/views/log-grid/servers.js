@@ -86,8 +86,11 @@ export function sharedTerm({ nodes: [first, ...others] }, { protocol }) {
 export function bundlesOf(frame) {
   const { current } = termsOf(frame);
   const rowOf = (/** @type {string} */ name) => frame.nodes.findIndex((node) => node.name === name);
-  const routineLast = (/** @type {MessageFrame} */ a, /** @type {MessageFrame} */ b) =>
-    Number(a.routine) - Number(b.routine);
+  /**
+   * @param {MessageFrame} a
+   * @param {MessageFrame} b
+   */
+  const routineLast = (a, b) => Number(a.routine) - Number(b.routine);
 
   /** @type {Map<string, Bundle>} */
   const bundles = new Map();
@@ -112,11 +115,17 @@ export function bundlesOf(frame) {
  * @param {(name: string, event: Event) => void} press
  */
 export function renderServer({ name, description }, { look, role, term, isAnswer }, hasDetails, press) {
-  const label = `${[`${name} ${description}`, term].filter(Boolean).join(", ")}. ${isAnswer ? "An answer" : "Actions"}`;
-  return html`<span class="server ${look}">
-    <button aria-label=${label} aria-haspopup=${isAnswer ? nothing : "menu"} @click=${(/** @type {Event} */ event) => press(name, event)}>${name}</button>
-    ${hasDetails ? html`<span class="details" aria-hidden="true"><span>${role}</span><b>${term}</b></span>` : nothing}
-  </span>`;
+  const about = [`${name} ${description}`, term].filter(Boolean).join(", ");
+  const label = `${about}. ${isAnswer ? "An answer" : "Actions"}`;
+  const onClick = (/** @type {Event} */ event) => press(name, event);
+  const details = html`<span class="details" aria-hidden="true"><span>${role}</span><b>${term}</b></span>`;
+
+  return html`
+    <span class="server ${look}">
+      <button aria-label=${label} aria-haspopup=${isAnswer ? nothing : "menu"}
+        @click=${onClick}>${name}</button>
+      ${hasDetails ? details : nothing}
+    </span>`;
 }
 
 /** @param {Bundle[]} bundles */
@@ -129,17 +138,18 @@ export function renderBundles(bundles) {
  * @param {number} lane 0 for the lane next to the servers
  */
 function renderBundle({ kind, look, routes }, lane) {
-  const spanning = (/** @type {number[]} */ rows) =>
-    `--top:${Math.min(...rows)};--bottom:${Math.max(...rows)}`;
-  const arrows = routes.map(
-    ({ from, to, isLost }) =>
-      html`<i class=${classes(to > from ? "downwards" : "upwards", isLost && "lost")} .style=${spanning([from, to])}></i>`,
-  );
+  /** @param {number[]} rows */
+  const spanning = (rows) => `--top:${Math.min(...rows)};--bottom:${Math.max(...rows)}`;
+  const arrows = routes.map(({ from, to, isLost }) => {
+    const classNames = classes(to > from ? "downwards" : "upwards", isLost && "lost");
+    return html`<i class=${classNames} .style=${spanning([from, to])}></i>`;
+  });
 
-  return html`<div class="bundle ${look}" .style=${`--reach:${(lane + 1) * WIDTH.bundle}px`}>
-    ${arrows}
-    <b .style=${spanning(routes.flatMap(({ from, to }) => [from, to]))}>${kind}</b>
-  </div>`;
+  return html`
+    <div class="bundle ${look}" .style=${`--reach:${(lane + 1) * WIDTH.bundle}px`}>
+      ${arrows}
+      <b .style=${spanning(routes.flatMap(({ from, to }) => [from, to]))}>${kind}</b>
+    </div>`;
 }
 
 export const serverStyles = css`

@@ -147,7 +147,8 @@ function namesFoldedEntry({ frame, mentions }) {
  */
 function showsRing({ cuts, looks, clients }) {
   const isClient = (/** @type {string} */ place) => clients.some(({ name }) => name === place);
-  const isOnRing = (/** @type {Frame["looks"][number]} */ look) =>
+  /** @param {Frame["looks"][number]} look */
+  const isOnRing = (look) =>
     look.kind === "message" || look.kind === "group" || (look.kind === "place" && isClient(look.place));
   return cuts.length > 0 || looks.some(isOnRing);
 }

@@ -34,16 +34,21 @@ import { CELL_GAP, sum } from "./widths.js";
  */
 export function renderTable({ grid, title, names, renderName, lastHead }, actions) {
   const { corner, columns, values, rows } = grid;
-  const leastWidth = names + sum([...columns, ...values].map(({ width }) => width));
+  const minWidth = names + sum([...columns, ...values].map(({ width }) => width));
+  const tableWidth = values.length ? `max(100%,${minWidth}px)` : `${minWidth}px`;
+
   // The last column takes the spare width, so that the entries stay still as the logs grow.
   const valueHeads = values.map(({ title, width }, n) =>
     n < values.length - 1
       ? html`<th scope="col" class="value" .style=${`width:${width}px`}>${title}</th>`
       : html`<th scope="col" class="value">${lastHead ?? title}</th>`,
   );
+  const bodyRows = rows.map((row, n) =>
+    guard([row, renderName], () => renderRow(row, renderName(row, n), actions)),
+  );
 
   return html`
-    <table translate="no" aria-label=${title} .style=${`width:${values.length ? `max(100%,${leastWidth}px)` : `${leastWidth}px`}`} @wheel=${actions.onWheel}>
+    <table translate="no" aria-label=${title} .style=${`width:${tableWidth}`} @wheel=${actions.onWheel}>
       <thead>
         <tr>
           <td .style=${`width:${names}px`}>${corner}</td>
@@ -51,7 +56,7 @@ export function renderTable({ grid, title, names, renderName, lastHead }, action
           ${valueHeads}
         </tr>
       </thead>
-      <tbody>${rows.map((row, n) => guard([row, renderName], () => renderRow(row, renderName(row, n), actions)))}</tbody>
+      <tbody>${bodyRows}</tbody>
     </table>`;
 }
 
@@ -71,9 +76,13 @@ function renderHead(column, { open }) {
   const { from, to, title, width, isPinned } = column;
   const style = `width:${width}px`;
   if (from === to)
-    return html`<th scope="col" class=${isPinned ? "named" : ""} data-index=${from} .style=${style}>${title}</th>`;
+    return html`
+      <th scope="col" class=${isPinned ? "named" : ""} data-index=${from} .style=${style}>${title}</th>`;
 
-  return html`<th scope="col" .style=${style}><button aria-label="${title}, show these entries" @click=${() => open(column)}>${title}</button></th>`;
+  return html`
+    <th scope="col" .style=${style}>
+      <button aria-label="${title}, show these entries" @click=${() => open(column)}>${title}</button>
+    </th>`;
 }
 
 /**
@@ -83,6 +92,8 @@ function renderHead(column, { open }) {
  */
 function renderRow(row, name, actions) {
   const { badge, startsSide, description, cells, values, removed } = row;
+  const valueLook = classes("value", removed?.coversValues && "covered");
+
   return html`
     <tr class=${classes(badge, startsSide && "apart")}>
       <th scope="row" title=${description}>${name}${removed ? renderRemoved(removed) : nothing}</th>
@@ -91,15 +102,18 @@ function renderRow(row, name, actions) {
         (cell, n) => cell.index ?? n,
         (cell) => guard([cell], () => renderCell(cell, actions)),
       )}
-      ${values.map((value) => html`<td class=${classes("value", removed?.coversValues && "covered")} title=${value}>${value}</td>`)}
+      ${values.map((value) => html`<td class=${valueLook} title=${value}>${value}</td>`)}
     </tr>`;
 }
 
 /** @param {Removed} removed */
 function renderRemoved({ text, where, label, isPinned, left }) {
   const style = `margin-left:${left + NOTE_GAP}px;gap:${CELL_GAP}px`;
-  return html`<span class="sr">, ${label}</span>
-    <span class="removed" title=${label} aria-hidden="true" .style=${style}><s class="entry discarded" ?data-pinned=${isPinned}>${text}</s>${where}</span>`;
+  return html`
+    <span class="sr">, ${label}</span>
+    <span class="removed" title=${label} aria-hidden="true" .style=${style}>
+      <s class="entry discarded" ?data-pinned=${isPinned}>${text}</s>${where}
+    </span>`;
 }
 
 /**
@@ -114,12 +128,23 @@ function renderCell(cell, { press }) {
     ...flags,
     (fold || about) && "pressable",
   );
+  const edges = classes(
+    bar && `bar ${bar}`,
+    cell.joinsLeft && "joins-left",
+    cell.joinsRight && "joins-right",
+  );
 
-  return html`<td colspan=${span ?? nothing} class=${classes(bar && `bar ${bar}`, cell.joinsLeft && "joins-left", cell.joinsRight && "joins-right")}>
-    <div class="cell ${look}" ?data-pinned=${cell.isPinned} title=${label || nothing} aria-hidden="true" @click=${() => press(cell)}>${mark ? html`<small class=${tab ?? ""}>${mark}</small>` : nothing}${text ? html`<span>${text}</span>` : nothing}</div>
-    ${label ? html`<span class="sr">${label}</span>` : nothing}
-    ${pointers ? html`<span class="pointers">${pointers.map((pointer) => html`<u class=${pointer}></u>`)}</span>` : nothing}
-  </td>`;
+  const term = mark ? html`<small class=${tab ?? ""}>${mark}</small>` : nothing;
+  const command = text ? html`<span>${text}</span>` : nothing;
+  const markers = pointers?.map((pointer) => html`<u class=${pointer}></u>`);
+
+  return html`
+    <td colspan=${span ?? nothing} class=${edges}>
+      <div class="cell ${look}" ?data-pinned=${cell.isPinned} title=${label || nothing} aria-hidden="true"
+        @click=${() => press(cell)}>${term}${command}</div>
+      ${label ? html`<span class="sr">${label}</span>` : nothing}
+      ${markers ? html`<span class="pointers">${markers}</span>` : nothing}
+    </td>`;
 }
 
 /** @param {unknown[]} names class names, or falsy values to leave out */

@@ -20,8 +20,12 @@ export function checksTab({ frame, info, declines }, send) {
   const violated = invariants.filter(({ holds }) => !holds);
   violated.sort((a, b) => first.indexOf(a.key) - first.indexOf(b.key));
   const holding = invariants.filter(({ holds }) => holds);
+
   return html`
-    <p class="hint">These invariants are checked after every event, using the servers’ disks and messages and the clients’ results.</p>
+    <p class="hint">
+      These invariants are checked after every event, using the servers’ disks and messages and the clients’
+      results.
+    </p>
     ${meterTemplate(frame, info.byHand, send)}
     ${failures.length ? failuresTemplate(failures) : nothing}
     ${violated.map((invariant) => {
@@ -36,7 +40,10 @@ export function checksTab({ frame, info, declines }, send) {
 function failuresTemplate(failures) {
   return html`
     <h2>Failed expectations</h2>
-    ${failures.map((failure) => html`<div class="check broken"><span class="glyph" aria-hidden="true">✕</span><p>${failure}</p></div>`)}
+    ${failures.map(
+      (failure) => html`
+        <div class="check broken"><span class="glyph" aria-hidden="true">✕</span><p>${failure}</p></div>`,
+    )}
     <h2>Invariants</h2>`;
 }
 
@@ -49,6 +56,8 @@ function failuresTemplate(failures) {
  */
 function violatedTemplate({ name, words, source }, violation, more, byHand, send) {
   const { text, position, witnesses } = violation;
+  const repeats = more === 1 ? "once more" : `${more} more times`;
+
   return html`
     <section class="check broken">
       <span class="glyph" aria-hidden="true">✕</span>
@@ -56,11 +65,13 @@ function violatedTemplate({ name, words, source }, violation, more, byHand, send
         <h3 class="name">${name}<span class="sr">, violated</span></h3>
         <p class="hint">${words}${source ? html` · ${renderCitation(source)}` : nothing}</p>
         <p class="summary">${text}.</p>
-        <p class="since"><button @click=${send("jump", position)}>Violated at ${formatMoment(violation, byHand)}</button>
-          ${more ? html`<span class="hint">and ${more === 1 ? "once more" : `${more} more times`} by other servers</span>` : nothing}</p>
+        <p class="since">
+          <button @click=${send("jump", position)}>Violated at ${formatMoment(violation, byHand)}</button>
+          ${more ? html`<span class="hint">and ${repeats} by other servers</span>` : nothing}
+        </p>
       </div>
       <div class="witnesses" role="group" aria-label="Two facts that contradict each other">
-        ${witnesses.map((witness, place) => witnessTemplate(witness, `${name}: go to witness ${place + 1}`, send))}
+        ${witnesses.map((witness, n) => witnessTemplate(witness, `${name}: go to witness ${n + 1}`, send))}
       </div>
     </section>`;
 }
@@ -92,17 +103,24 @@ function witnessTemplate({ text, place, position, era: term, command }, label, s
 function holdingTemplate({ name, words, source, since, doubt }, byHand, send) {
   const glyph = doubt ? "?" : since ? "✓" : "·";
   const state = doubt ? "unknown" : since ? "holds" : "not tested yet";
+  const firstTest =
+    since &&
+    html`
+      <p class="since">
+        <button class="plain" @click=${send("jump", since.position)}>
+          tested since ${formatMoment(since, byHand)}<span class="sr">: go to the first test of ${name}</span>
+        </button>
+      </p>`;
+
   return html`
     <div class="check ${since ? "" : "untried"}">
       <span class="glyph" aria-hidden="true">${glyph}</span>
-      <div><span class="name">${name}</span><span class=${since ? "sr" : "hint"}>, ${state}</span>
+      <div>
+        <span class="name">${name}</span><span class=${since ? "sr" : "hint"}>, ${state}</span>
         <p class="hint">${words}${source ? html` · ${renderCitation(source)}` : nothing}</p>
         ${doubt ? html`<p>Unknown: ${doubt}.</p>` : nothing}
-        ${
-          since
-            ? html`<p class="since"><button class="plain" @click=${send("jump", since.position)}>tested since ${formatMoment(since, byHand)}<span class="sr">: go to the first test of ${name}</span></button></p>`
-            : nothing
-        }</div>
+        ${firstTest ?? nothing}
+      </div>
     </div>`;
 }
 

@@ -17,17 +17,24 @@ export function clientState({ frame, info, clients, server, asked }, send) {
   // The frame only holds the last few operations, so show those until the full list has loaded.
   const client = (clients.length ? clients : frame.clients).find(({ name }) => name === server);
   if (!client) return nothing;
+
   const { retriesManually = false } = client;
   const onTimeout = retriesManually
     ? "reports that the outcome is unknown"
     : `retries with another server up to ${counted(info.clientRetries, "time")}`;
+  const toggleRetry = send("do", ["act", [`switch auto-retry ${retriesManually ? "on" : "off"}`]]);
+
   return html`
     ${clientTemplate(client, servers, info, asked, send)}
     <div class="switch-row">
-      <label>Retry automatically <input type="checkbox" role="switch" .checked=${!retriesManually} @change=${send("do", ["act", [`switch auto-retry ${retriesManually ? "on" : "off"}`]])}></label>
+      <label>
+        Retry automatically
+        <input type="checkbox" role="switch" .checked=${!retriesManually} @change=${toggleRetry}>
+      </label>
     </div>
     <p class="hint">
-      A client waits ${formatTime(info.clientTimeout)} for an answer, then ${onTimeout}. Commands: ${info.protocol.operations}.
+      A client waits ${formatTime(info.clientTimeout)} for an answer, then ${onTimeout}.
+      Commands: ${info.protocol.operations}.
     </p>`;
 }
 
@@ -40,11 +47,17 @@ export function clientState({ frame, info, clients, server, asked }, send) {
  */
 function clientTemplate({ name, leader, session, ops }, servers, { protocol, byHand }, asked, send) {
   const earlier = (ops[0]?.seq ?? 1) - 1;
+  const target = leader ? `Will ask ${leader} first.` : "Will ask any server.";
+  const rows = ops
+    .toReversed()
+    .map((op) => opTemplate(op, byHand, send("why", `${name}.op[${op.seq}].outcome`)));
+
   return html`
     <section aria-label="Client ${name}">
-      <p class="hint">${leader ? `Will ask ${leader} first.` : "Will ask any server."}${session ? ` Its session started at entry ${session}.` : ""}</p>
-      <playground-command .client=${name} .servers=${servers} .finds=${protocol.findsLeader} .asked=${asked?.client === name ? asked : null}></playground-command>
-      <ol class="ops" reversed>${[...ops].reverse().map((op) => opTemplate(op, byHand, send("why", `${name}.op[${op.seq}].outcome`)))}</ol>
+      <p class="hint">${target}${session ? ` Its session started at entry ${session}.` : ""}</p>
+      <playground-command .client=${name} .servers=${servers} .finds=${protocol.findsLeader}
+        .asked=${asked?.client === name ? asked : null}></playground-command>
+      <ol class="ops" reversed>${rows}</ol>
       ${ops.length ? nothing : html`<p class="hint">No requests yet.</p>`}
       ${earlier > 0 ? html`<p class="hint">Plus ${counted(earlier, "earlier command")}.</p>` : nothing}
     </section>`;
@@ -59,8 +72,10 @@ function opTemplate(op, byHand, why) {
   const took = op.endedAt === null ? "" : `, took ${formatTime(op.endedAt - op.invokedAt)}`;
   const when = byHand ? "" : `at ${formatTime(op.invokedAt)}${took}, `; // time doesn't pass in manual mode
   const tries = op.tries ? `sent ${counted(op.tries, "time")}` : "queued";
-  return html`<li class="op ${op.outcome}">
-    <button class="value what" title="Explain this outcome" @click=${why}>${opText(op)}</button>
-    <span class="hint">${when}${tries}</span>
-  </li>`;
+
+  return html`
+    <li class="op ${op.outcome}">
+      <button class="value what" title="Explain this outcome" @click=${why}>${opText(op)}</button>
+      <span class="hint">${when}${tries}</span>
+    </li>`;
 }

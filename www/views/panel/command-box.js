@@ -51,7 +51,8 @@ export class CommandBox extends BaseElement {
   render() {
     return html`
       <form @submit=${this.onSubmit} aria-label="Send a command from ${this.client}">
-        <input id="command" type="text" aria-label="Command" value="set x=1" maxlength="256" spellcheck="false" autocomplete="off">
+        <input id="command" type="text" aria-label="Command" value="set x=1" maxlength="256"
+          spellcheck="false" autocomplete="off">
         <select id="target" aria-label="Target server">
           <option value="">${this.finds ? "to the leader" : "to any server"}</option>
           ${this.servers.map((name) => html`<option value=${name}>to ${name}</option>`)}
@@ -68,13 +69,16 @@ export class CommandBox extends BaseElement {
   /** @param {Event} event */
   onSubmit(event) {
     event.preventDefault();
-    const read = (/** @type {string} */ id) =>
+
+    /** @param {string} id */
+    const read = (id) =>
       /** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)).value.trim();
     const detail = {
       client: this.client,
       target: read("target") || null,
       command: commandOf(read("command")),
     };
+
     if (detail.command) this.bubble("command", detail);
   }
 }

@@ -13,9 +13,13 @@ export function inspectTab(view, send) {
   const names = [...frame.nodes, ...frame.clients].map(({ name }) => name);
   const selected = names.includes(server) ? server : names[0];
   const isClient = frame.clients.some(({ name }) => name === selected);
+  const buttons = names.map(
+    (name) => html`<button aria-pressed=${name === selected} @click=${send("server", name)}>${name}</button>`,
+  );
+
   return html`
     <div class="servers" role="group" aria-label="Select a server or client">
-      ${names.map((name) => html`<button aria-pressed=${name === selected} @click=${send("server", name)}>${name}</button>`)}
+      ${buttons}
     </div>
     ${isClient ? clientState(view, send) : serverState(view, send)}`;
 }

@@ -26,20 +26,25 @@ const FIELDS = [
  */
 export function linkForm({ frame, links: [usual, ...own], ends }, send) {
   if (!usual) return nothing;
+
   const [servers, clients] = [frame.nodes, frame.clients].map((endpoints) =>
     endpoints.map(({ name }) => name),
   );
   const pairs = servers.flatMap((a, n) => [...servers.slice(n + 1), ...clients].map((b) => [a, b]));
-  const ownOf = (/** @type {string[]} */ pair) =>
-    own.find((link) => pair.every((endpoint) => link.ends.includes(endpoint)))?.network;
+
+  /** @param {string[]} pair */
+  const ownOf = (pair) => own.find((link) => pair.every((endpoint) => link.ends.includes(endpoint)))?.network;
   const chosen = pairs.find((pair) => pair.join("-") === ends);
   const settings = (chosen && ownOf(chosen)) ?? usual.network;
-  const choose = (/** @type {Event} */ event) => {
+
+  /** @param {Event} event */
+  const choose = (event) => {
     const { value, form } = /** @type {HTMLSelectElement} */ (event.target);
     form?.reset(); // show the newly selected link's settings
     send("ends", value)();
   };
-  const set = (/** @type {SubmitEvent} */ event) => {
+  /** @param {SubmitEvent} event */
+  const set = (event) => {
     event.preventDefault();
     const fields = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
     const link = { ...settings };
@@ -47,21 +52,27 @@ export function linkForm({ frame, links: [usual, ...own], ends }, send) {
       link[name] = Math.round(Math.max(0, Number(fields.get(name))) * unit);
     send("do", ["act", [networkLine(chosen?.join("<->") ?? "all", link)]])();
   };
+
+  const options = pairs.map((pair) => {
+    const own = ownOf(pair);
+    const label = `${pair.join(" ↔ ")}${own ? `: ${describeLink(own)}` : ""}`;
+    return html`<option value=${pair.join("-")} ?selected=${pair === chosen}>${label}</option>`;
+  });
+  const inputs = FIELDS.map(
+    ([name, label, unit]) => html`
+      <label for=${name}>${label}</label>
+      <input id=${name} name=${name} type="number" min="0" step="any" required
+        .defaultValue=${String(settings[name] / unit)}>`,
+  );
+
   return html`
     <form class="link" @submit=${set} @keydown=${keepKey}>
       <label for="ends">Apply to</label>
       <select id="ends" @change=${choose}>
         <option value="">All links</option>
-        ${pairs.map((pair) => {
-          const settings = ownOf(pair);
-          return html`<option value=${pair.join("-")} ?selected=${pair === chosen}>${pair.join(" ↔ ")}${settings ? `: ${describeLink(settings)}` : ""}</option>`;
-        })}
+        ${options}
       </select>
-      ${FIELDS.map(
-        ([name, words, unit]) => html`
-          <label for=${name}>${words}</label>
-          <input id=${name} name=${name} type="number" min="0" step="any" required .defaultValue=${String(settings[name] / unit)}>`,
-      )}
+      ${inputs}
       <button>Apply</button>
     </form>`;
 }

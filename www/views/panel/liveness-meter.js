@@ -62,6 +62,7 @@ export const meterStyles = css`
  */
 export function meterTemplate(frame, byHand, send) {
   if (!frame?.meter) return nothing;
+
   const { connected, who, wanted, since, longest } = frame.meter;
   const measure = byHand ? "events" : "time";
   const stall = since && {
@@ -72,25 +73,27 @@ export function meterTemplate(frame, byHand, send) {
   const now = stall?.[measure] ?? 0;
   const scale = Math.max(MIN_SCALE[measure], longest?.[measure] ?? 0, now);
   const status = stall ? `No progress for ${size(stall, byHand)}` : connected ? "Nothing is stalled" : "";
+
+  const gauge = html`
+    <div class="gauge" role="meter" aria-label="Time without progress"
+      aria-valuemin="0" aria-valuemax=${scale} aria-valuenow=${now} aria-valuetext=${status}>
+      <span .style=${`width: ${Math.round((100 * now) / scale)}%`}></span>
+    </div>
+    <p><span class="stands">${status}.</span> ${wanted} ${since ? startButton(since, send) : nothing}</p>`;
+  const record =
+    longest && longest[measure] > now
+      ? html`
+          <p class="longest">
+            Longest stall so far: ${size(longest, byHand)}. ${startButton(longest, send)}
+          </p>`
+      : nothing;
+
   return html`
     <section class="progress" aria-label="Progress">
       <h2>Progress</h2>
       <p>${who}</p>
-      ${
-        connected
-          ? html`
-            <div class="gauge" role="meter" aria-label="Time without progress"
-              aria-valuemin="0" aria-valuemax=${scale} aria-valuenow=${now} aria-valuetext=${status}>
-              <span .style=${`width: ${Math.round((100 * now) / scale)}%`}></span>
-            </div>
-            <p><span class="stands">${status}.</span> ${wanted} ${since ? startButton(since, send) : nothing}</p>`
-          : nothing
-      }
-      ${
-        longest && longest[measure] > now
-          ? html`<p class="longest">Longest stall so far: ${size(longest, byHand)}. ${startButton(longest, send)}</p>`
-          : nothing
-      }
+      ${connected ? gauge : nothing}
+      ${record}
     </section>`;
 }
 

@@ -15,21 +15,26 @@ import { messageText } from "../stage/message-text.js";
  * @param {Sender} send
  */
 export function messagesTab({ frame }, send) {
-  const on = !isManual(frame);
+  const isTimed = !isManual(frame);
   const messages = [...frame.messages].sort((a, b) => a.dueAt - b.dueAt);
+  const order = isTimed && messages.length > 1 ? ", in order of arrival" : "";
+  const toggle = send("manual", { calls: manualModeCalls(frame, isTimed), on: isTimed });
+
   return html`
     <div class="switch-row">
-      <p class="hint">${messages.length} in flight${on && messages.length > 1 ? ", in order of arrival" : ""}</p>
-      <label>Deliver manually <input type="checkbox" role="switch" .checked=${!on} @change=${send("manual", { calls: manualModeCalls(frame, on), on })}></label>
+      <p class="hint">${messages.length} in flight${order}</p>
+      <label>
+        Deliver manually <input type="checkbox" role="switch" .checked=${!isTimed} @change=${toggle}>
+      </label>
     </div>
     <ul class="held">
       ${repeat(
         messages,
         ({ id }) => id,
-        (message) => messageTemplate(message, on, send),
+        (message) => messageTemplate(message, isTimed, send),
       )}
       ${repeat(
-        on ? [] : frame.nodes,
+        isTimed ? [] : frame.nodes,
         ({ name }) => name,
         (node) => serverTemplate(node, send),
       )}
@@ -44,24 +49,29 @@ export function messagesTab({ frame }, send) {
 function messageTemplate(message, isTimed, send) {
   const { id, from, to, kind, says, lost, sentAt, dueAt } = message;
   const text = messageText(message);
-  const more = (/** @type {Event} */ event) => {
+  /** @param {Event} event */
+  const openMenu = (event) => {
     const element = /** @type {HTMLElement} */ (event.currentTarget);
     const { left, top, bottom } = element.getBoundingClientRect();
     send("ask", { target: `m${id}`, at: { x: left, y: bottom + 4, above: top - 4 }, element })();
   };
   const times = `Sent at ${formatTime(sentAt)}, ${lost ? "lost" : "arrives"} at ${formatTime(dueAt)}.`;
-  return html`<li>
-    <span class="route" translate="no">${from} → ${to}</span>
-    <details>
-      <summary><b>${kind}</b>${lost ? html` <span class="dim">will be lost</span>` : nothing}</summary>
-      <p class="hint">${says}${says ? ". " : ""}${isTimed ? times : ""}</p>
-    </details>
-    <span class="moves">
-      <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost} @click=${send("step", ["deliver", [id]])}>Deliver</button>
-      <button class="plain" aria-label="Drop ${text}" @click=${send("do", ["drop", [id]])}>Drop</button>
-      <button class="plain" aria-haspopup="menu" aria-label="More actions for ${kind} to ${to}" @click=${more}>More</button>
-    </span>
-  </li>`;
+
+  return html`
+    <li>
+      <span class="route" translate="no">${from} → ${to}</span>
+      <details>
+        <summary><b>${kind}</b>${lost ? html` <span class="dim">will be lost</span>` : nothing}</summary>
+        <p class="hint">${says}${says ? ". " : ""}${isTimed ? times : ""}</p>
+      </details>
+      <span class="moves">
+        <button class="plain" aria-label="Deliver ${text}" ?disabled=${lost}
+          @click=${send("step", ["deliver", [id]])}>Deliver</button>
+        <button class="plain" aria-label="Drop ${text}" @click=${send("do", ["drop", [id]])}>Drop</button>
+        <button class="plain" aria-haspopup="menu" aria-label="More actions for ${kind} to ${to}"
+          @click=${openMenu}>More</button>
+      </span>
+    </li>`;
 }
 
 /**
@@ -70,11 +80,17 @@ function messageTemplate(message, isTimed, send) {
  * @param {Sender} send
  */
 function serverTemplate({ name, timers, unsynced }, send) {
-  const row = (/** @type {string} */ text, /** @type {unknown} */ button) =>
+  /** @type {(text: string, button: unknown) => unknown} */
+  const row = (text, button) =>
     html`<li><span class="route" translate="no">${name}</span><span>${text}</span>${button}</li>`;
-  const fire = (/** @type {NodeFrame["timers"][number]} */ timer) =>
-    html`<button class="plain" aria-label="Fire ${name}'s ${timer.name}" @click=${send("step", ["fire", [name, timer.key]])}>Fire</button>`;
-  const sync = html`<button class="plain" aria-label="Sync ${name}'s disk" @click=${send("step", ["sync", [name]])}>Sync</button>`;
+  /** @param {NodeFrame["timers"][number]} timer */
+  const fire = (timer) => html`
+    <button class="plain" aria-label="Fire ${name}'s ${timer.name}"
+      @click=${send("step", ["fire", [name, timer.key]])}>Fire</button>`;
+  const sync = html`
+    <button class="plain" aria-label="Sync ${name}'s disk"
+      @click=${send("step", ["sync", [name]])}>Sync</button>`;
+
   return html`
     ${repeat(
       timers,

@@ -13,13 +13,18 @@ import { linkForm } from "./link-form.js";
  */
 export function networkTab(view, send) {
   const { frame } = view;
+  const heal = html`<button @click=${send("do", ["heal", []])}>Heal the partition</button>`;
+
   return html`
     <h2>Who can reach whom</h2>
-    <p class="hint">Rows send and columns receive. Click a cell to cut or restore that direction, or click a name to change its whole row or column.</p>
+    <p class="hint">
+      Rows send and columns receive. Click a cell to cut or restore that direction, or click a name to change
+      its whole row or column.
+    </p>
     ${matrixTemplate(frame, send)}
     <div class="presets" role="group" aria-label="Network topologies">
       ${presets(frame).map(({ name, calls }) => html`<button @click=${send("do", calls)}>${name}</button>`)}
-      ${frame.cuts.length ? html`<button @click=${send("do", ["heal", []])}>Heal the partition</button>` : nothing}
+      ${frame.cuts.length ? heal : nothing}
     </div>
     <h2>Latency and loss</h2>
     ${linkForm(view, send)}`;
@@ -34,29 +39,59 @@ function matrixTemplate(frame, send) {
   const clients = frame.clients.map(({ name }) => name);
   const names = [...servers, ...clients];
   const cut = new Set(frame.cuts.map(({ from, to }) => `${from} ${to}`));
-  const isLink = (/** @type {string} */ a, /** @type {string} */ b) =>
-    a !== b && (servers.includes(a) || servers.includes(b));
-  const head = (/** @type {string} */ name, /** @type {boolean} */ sends) => {
+
+  /**
+   * @param {string} a
+   * @param {string} b
+   */
+  const isLink = (a, b) => a !== b && (servers.includes(a) || servers.includes(b));
+
+  /**
+   * @param {string} name
+   * @param {boolean} sends
+   */
+  const head = (name, sends) => {
     const others = names.filter((other) => isLink(name, other));
     const links = others.map((other) => (sends ? [name, other] : [other, name]));
-    const all = links.every((link) => cut.has(link.join(" ")));
-    const words = `${all ? "Restore" : "Cut"} everything ${name} ${sends ? "sends" : "receives"}`;
-    return html`<button tabindex="-1" aria-label=${words} title=${words} @click=${send("do", toggledAll(frame, links))}>${name}</button>`;
+    const isAllCut = links.every((link) => cut.has(link.join(" ")));
+    const label = `${isAllCut ? "Restore" : "Cut"} everything ${name} ${sends ? "sends" : "receives"}`;
+    return html`
+      <button tabindex="-1" aria-label=${label} title=${label} @click=${send("do", toggledAll(frame, links))}>
+        ${name}
+      </button>`;
   };
-  const cell = (/** @type {string} */ a, /** @type {string} */ b) => {
+
+  /**
+   * @param {string} a
+   * @param {string} b
+   */
+  const cell = (a, b) => {
     if (!isLink(a, b)) return html`<td></td>`;
-    const is = cut.has(`${a} ${b}`);
+    const isCut = cut.has(`${a} ${b}`);
     const isFirst = a === names[0] && b === names[1];
-    return html`<td>
-      <button class=${is ? "cut" : ""} tabindex=${isFirst ? 0 : -1} aria-pressed=${is}
-        aria-label="${a} to ${b} cut" title="${a} to ${b}"
-        @click=${send("do", toggled(frame, a, b))}>${is ? "✕" : "→"}</button>
-    </td>`;
+    return html`
+      <td>
+        <button class=${isCut ? "cut" : ""} tabindex=${isFirst ? 0 : -1} aria-pressed=${isCut}
+          aria-label="${a} to ${b} cut" title="${a} to ${b}"
+          @click=${send("do", toggled(frame, a, b))}>${isCut ? "✕" : "→"}</button>
+      </td>`;
   };
-  return html`<div class="wide"><table class="matrix" aria-label="Who can reach whom" @keydown=${onKey}>
-    <thead><tr><th scope="col"><span class="sr">from, to</span></th>${names.map((name) => html`<th scope="col">${head(name, false)}</th>`)}</tr></thead>
-    <tbody>${names.map((a) => html`<tr><th scope="row">${head(a, true)}</th>${names.map((b) => cell(a, b))}</tr>`)}</tbody>
-  </table></div>`;
+
+  const rows = names.map(
+    (a) => html`<tr><th scope="row">${head(a, true)}</th>${names.map((b) => cell(a, b))}</tr>`,
+  );
+  return html`
+    <div class="wide">
+      <table class="matrix" aria-label="Who can reach whom" @keydown=${onKey}>
+        <thead>
+          <tr>
+            <th scope="col"><span class="sr">from, to</span></th>
+            ${names.map((name) => html`<th scope="col">${head(name, false)}</th>`)}
+          </tr>
+        </thead>
+        <tbody>${rows}</tbody>
+      </table>
+    </div>`;
 }
 
 /**
@@ -64,14 +99,15 @@ function matrixTemplate(frame, send) {
  * @param {KeyboardEvent} event
  */
 function onKey(event) {
-  const [dx, dy] = { ArrowRight: [1, 0], ArrowLeft: [-1, 0], ArrowDown: [0, 1], ArrowUp: [0, -1] }[
-    event.key
-  ] ?? [0, 0];
+  const directions = { ArrowRight: [1, 0], ArrowLeft: [-1, 0], ArrowDown: [0, 1], ArrowUp: [0, -1] };
+  const [dx, dy] = directions[/** @type {keyof typeof directions} */ (event.key)] ?? [0, 0];
   const table = /** @type {HTMLTableElement} */ (event.currentTarget);
   const from = /** @type {HTMLElement} */ (event.target).closest("td, th");
   if ((!dx && !dy) || !(from instanceof HTMLTableCellElement)) return;
+
   event.preventDefault();
   event.stopPropagation();
+
   const row = /** @type {HTMLTableRowElement} */ (from.parentElement).rowIndex;
   for (let n = 1; n < table.rows.length; n++) {
     const button = table.rows[row + dy * n]?.cells[from.cellIndex + dx * n]?.querySelector("button");

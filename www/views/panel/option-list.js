@@ -37,9 +37,11 @@ export function renderOption(option, send) {
  * @param {() => void} toggle
  */
 export function renderSwitch({ label, title, isOn, isChanged }, toggle) {
-  return html`<button role="switch" aria-checked=${isOn} aria-label=${label} title=${title} @click=${toggle}>
-    <span class=${isChanged ? "changed" : ""}>${isOn ? "on" : "off"}</span><span class="knob" aria-hidden="true"></span>
-  </button>`;
+  return html`
+    <button role="switch" aria-checked=${isOn} aria-label=${label} title=${title} @click=${toggle}>
+      <span class=${isChanged ? "changed" : ""}>${isOn ? "on" : "off"}</span>
+      <span class="knob" aria-hidden="true"></span>
+    </button>`;
 }
 
 /**
@@ -56,8 +58,9 @@ export function renderCode(text) {
  */
 function renderControl({ key, value, choices, values, default: standard }, send) {
   const label = `Option: ${key}`;
-  const onChange = (/** @type {Event} */ event) =>
-    optionSetter(send, key, /** @type {HTMLInputElement} */ (event.target).value)();
+  /** @param {Event} event */
+  const onChange = (event) => optionSetter(send, key, /** @type {HTMLInputElement} */ (event.target).value)();
+
   if (choices.join() === "off,on") {
     const isOn = value === "on";
     const title = `Switch this option ${isOn ? "off" : "on"} and replay the run`;
@@ -66,9 +69,14 @@ function renderControl({ key, value, choices, values, default: standard }, send)
       optionSetter(send, key, isOn ? "off" : "on"),
     );
   }
+
   if (choices.length > 0)
-    return html`<select aria-label=${label} @change=${onChange}>
-      ${choices.map((choice) => html`<option .selected=${live(choice === value)}>${choice}</option>`)}
-    </select>`;
-  return html`<input type="text" aria-label=${label} title=${values} .value=${value} maxlength="20" autocomplete="off" spellcheck="false" @change=${onChange}>`;
+    return html`
+      <select aria-label=${label} @change=${onChange}>
+        ${choices.map((choice) => html`<option .selected=${live(choice === value)}>${choice}</option>`)}
+      </select>`;
+
+  return html`
+    <input type="text" aria-label=${label} title=${values} .value=${value} maxlength="20"
+      autocomplete="off" spellcheck="false" @change=${onChange}>`;
 }

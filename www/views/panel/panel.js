@@ -142,7 +142,8 @@ export class Panel extends BaseElement {
   renderTab(key, isTabStop) {
     return html`
       <button role="tab" id="tab-${key}" aria-selected=${key === this.shown} aria-controls="body"
-        tabindex=${isTabStop ? 0 : -1} data-name=${NAMES[key]} @click=${this.sender("tab", key)}>${NAMES[key]}</button>`;
+        tabindex=${isTabStop ? 0 : -1} data-name=${NAMES[key]}
+        @click=${this.sender("tab", key)}>${NAMES[key]}</button>`;
   }
 
   /**
@@ -175,6 +176,7 @@ export class Panel extends BaseElement {
       if (text) this.bodies = { ...this.bodies, text };
       return;
     }
+
     const { tabs, tabStyles, meterStyles } = await track(import("./tabs.js"));
     addStyles(this.renderRoot, tabStyles, meterStyles);
     this.bodies = { ...this.bodies, ...tabs };
@@ -187,9 +189,11 @@ export class Panel extends BaseElement {
   updated() {
     if (this.view) colourTerms(this, this.view.frame.nodes);
     this.focused.restore();
+
     const part = this.shown === "text" ? "text" : "others";
     const isLoaded = SLOTTED.includes(this.shown) || this.bodies[this.shown];
     if (this.view && !isLoaded) this.loading[part] ??= this.load(part);
+
     const body = this.renderRoot.querySelector(".body");
     if (body && this.opened !== this.shown) body.scrollTop = 0;
     this.opened = this.shown;
@@ -199,8 +203,10 @@ export class Panel extends BaseElement {
   onKey(event) {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
     if (!step) return;
+
     event.stopPropagation();
     event.preventDefault();
+
     const tabs = this.tabsInBar;
     const from = Math.max(0, tabs.indexOf(this.shown));
     const to = tabs[(from + step + tabs.length) % tabs.length];

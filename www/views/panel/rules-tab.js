@@ -39,7 +39,9 @@ function isListed({ kind, on }) {
  * @param {Sender} send
  */
 export function rulesTab({ rules, options, info, frame, hasTools }, send) {
-  return html`<playground-rules .rules=${rules} .options=${options} .info=${info} .frame=${frame} .send=${send} .hasTools=${hasTools}></playground-rules>`;
+  return html`
+    <playground-rules .rules=${rules} .options=${options} .info=${info} .frame=${frame} .send=${send}
+      .hasTools=${hasTools}></playground-rules>`;
 }
 
 /**
@@ -252,29 +254,32 @@ class RulesTab extends BaseElement {
   render() {
     const { info, text, kind } = this;
     if (!info) return nothing;
+
     const rules = kind === OPTIONS ? [] : matching(this.rules, text).filter(KINDS[kind]?.holds ?? isListed);
     const options = kind in KINDS ? [] : matching(this.options, text);
     const found = `${counted(rules.length, "rule")} and ${counted(options.length, "option")}`;
+    const hasNoMatch = this.rules.length > 0 && rules.length + options.length === 0;
+    const extraHint = html`
+      <p class="hint">
+        Rules that ${info.protocol.name} doesn't have. Switch one on to see what it changes.
+      </p>`;
+    const keyOf = (/** @type {{ key: string }} */ { key }) => key;
+
     return html`
       <div class="find" role="search">
-        <input type="text" aria-label="Find a rule" placeholder="Find a rule" .value=${text} maxlength="60" autocomplete="off" spellcheck="false" @input=${this.onText}>
+        <input type="text" aria-label="Find a rule" placeholder="Find a rule" .value=${text} maxlength="60"
+          autocomplete="off" spellcheck="false" @input=${this.onText}>
         ${this.renderFilter(OPTIONS, "Options")}
         ${Object.keys(KINDS).map((key) => this.renderKind(key))}
       </div>
       <p class="sr" role="status">${text || kind ? found : ""}</p>
-      ${kind === "extra" ? html`<p class="hint">Rules that ${info.protocol.name} doesn't have. Switch one on to see what it changes.</p>` : nothing}
-      <ul class="body" tabindex="-1" aria-label="Rules">${repeat(
-        rules,
-        ({ key }) => key,
-        (rule) => this.renderRule(rule),
-      )}</ul>
+      ${kind === "extra" ? extraHint : nothing}
+      <ul class="body" tabindex="-1" aria-label="Rules">
+        ${repeat(rules, keyOf, (rule) => this.renderRule(rule))}
+      </ul>
       ${options.length > 0 && rules.length > 0 ? html`<h2>Options</h2>` : nothing}
-      <ul aria-label="Options">${repeat(
-        options,
-        ({ key }) => key,
-        (option) => renderOption(option, this.send),
-      )}</ul>
-      ${this.rules.length > 0 && rules.length + options.length === 0 ? html`<p class="hint">No rules match.</p>` : nothing}`;
+      <ul aria-label="Options">${repeat(options, keyOf, (option) => renderOption(option, this.send))}</ul>
+      ${hasNoMatch ? html`<p class="hint">No rules match.</p>` : nothing}`;
   }
 
   /**
@@ -300,19 +305,26 @@ class RulesTab extends BaseElement {
     const { key, words, on, kind, now, inactiveWithout } = rule;
     const isChanged = on === (kind === "extra");
     if (inactiveWithout && !isChanged) return this.renderInactive(rule, inactiveWithout);
+
     const counts = [
       rule.held ? `applied ${rule.held}` : "",
       rule.refused ? `refused ${rule.refused}` : "",
       rule.overridden ? `would have refused ${rule.overridden}` : "",
     ].filter(Boolean);
     const state = { label: `Rule: ${words}`, title: titleOf(rule), isOn: on, isChanged };
+    const here = now ? html` · <span class="applied">${VERDICT_LABELS[now]} here</span>` : nothing;
+    const meter =
+      kind === "liveness" && !on && this.info
+        ? meterTemplate(this.frame, this.info.byHand, this.send)
+        : nothing;
+
     return html`
       <li class="rule ${counts.length > 0 ? "" : "silent"} ${now ? "now" : ""}">
         <p class="words">${words}</p>
         ${renderSwitch(state, this.send("rule", [key, !on]))}
         ${kind === "extra" ? html`<p class="about">${rule.whenOff}</p>` : this.renderConsequence(rule)}
-        ${kind === "liveness" && !on && this.info ? meterTemplate(this.frame, this.info.byHand, this.send) : nothing}
-        <p class="meta">${renderCitation(rule.source)}${counts.map((count) => ` · ${count}`)}${now ? html` · <span class="applied">${VERDICT_LABELS[now]} here</span>` : nothing}</p>
+        ${meter}
+        <p class="meta">${renderCitation(rule.source)}${counts.map((count) => ` · ${count}`)}${here}</p>
         <span class="firings">
           ${rule.before ? this.renderFiring(rule, false) : nothing}
           ${rule.after ? this.renderFiring(rule, true) : nothing}
@@ -330,7 +342,12 @@ class RulesTab extends BaseElement {
       <li class="rule silent inactive">
         <p class="words">${words}</p>
         <span>inactive</span>
-        <p class="about">This run's options don't use it. <button class="plain" @click=${optionSetter(this.send, option, value)}>Set ${option} to ${value}</button></p>
+        <p class="about">
+          This run's options don't use it.
+          <button class="plain" @click=${optionSetter(this.send, option, value)}>
+            Set ${option} to ${value}
+          </button>
+        </p>
       </li>`;
   }
 
@@ -340,18 +357,23 @@ class RulesTab extends BaseElement {
    * @param {RuleView} rule
    */
   renderConsequence({ key, whenOff, invariant, needs, kind, on }) {
-    const button = (/** @type {string} */ label, /** @type {() => void} */ act) =>
-      html`<button class="plain" @click=${act}>${label}</button>`;
+    /**
+     * @param {string} label
+     * @param {() => void} act
+     */
+    const button = (label, act) => html`<button class="plain" @click=${act}>${label}</button>`;
     const search = (/** @type {boolean} */ own) => this.send("breaks", { keys: [key], own });
     const canSearch = this.hasTools && kind === "safety";
-    return html`<p class="about">
-      <span class="dim">Without this rule:</span> ${whenOff}
-      ${invariant ? html`That can violate <b>${invariant}</b>.` : nothing}
-      ${needs ? renderCode(conditionOf(needs)) : nothing}
-      ${canSearch ? button("Show what breaks", search(false)) : nothing}
-      ${canSearch && !on ? button("Break it yourself", search(true)) : nothing}
-      ${!canSearch && on ? button("Try without it", this.send("rule", [key, false])) : nothing}
-    </p>`;
+
+    return html`
+      <p class="about">
+        <span class="dim">Without this rule:</span> ${whenOff}
+        ${invariant ? html`That can violate <b>${invariant}</b>.` : nothing}
+        ${needs ? renderCode(conditionOf(needs)) : nothing}
+        ${canSearch ? button("Show what breaks", search(false)) : nothing}
+        ${canSearch && !on ? button("Break it yourself", search(true)) : nothing}
+        ${!canSearch && on ? button("Try without it", this.send("rule", [key, false])) : nothing}
+      </p>`;
   }
 
   /**
@@ -363,7 +385,9 @@ class RulesTab extends BaseElement {
     const [label, title] = forward
       ? ["Next time", "Go to the next time it applies"]
       : ["Previous time", "Go to the last time it applied"];
-    return html`<button class="plain firing" aria-label="${label}: ${words}" title=${title} @click=${this.send("firing", [key, forward])}>${forward ? "›" : "‹"}</button>`;
+    return html`
+      <button class="plain firing" aria-label="${label}: ${words}" title=${title}
+        @click=${this.send("firing", [key, forward])}>${forward ? "›" : "‹"}</button>`;
   }
 
   /** @param {Event} event */

@@ -19,32 +19,30 @@ const RATES = [50, 100, 200];
 export function serverState({ frame, info, server, inside }, send) {
   const node = frame.nodes.find(({ name }) => name === server) ?? frame.nodes[0];
   if (!node) return nothing;
+
   const { facts, peers, ahead } = inside?.name === node.name ? inside : { facts: [], peers: [], ahead: 0 };
-  const marked = facts.some(isNew) || peers.some(({ facts }) => facts.some(([, , was]) => was !== null));
+  const hasChanges = facts.some(isNew) || peers.some(({ facts }) => facts.some(([, , was]) => was !== null));
+  const durable = facts.filter((fact) => fact.durable);
+  const volatile = facts.filter((fact) => !fact.durable);
+
+  const status = [node.up ? node.role : "Down", `${info.protocol.term} ${node.term}`, node.note];
+  const memory = node.up
+    ? factsTemplate(volatile, node.name, send)
+    : html`<p class="hint">The server is down, so its memory is gone.</p>`;
+  const changeHint = html`<p class="hint"><span class="new">Highlighted</span> values have just changed.</p>`;
+
   return html`
-    <p><span class="swatch h${hueOf(node.hue)}"></span>${node.up ? node.role : "Down"}, ${info.protocol.term} ${node.term}${node.note ? `, ${node.note}` : ""}</p>
+    <p><span class="swatch h${hueOf(node.hue)}"></span>${status.filter(Boolean).join(", ")}</p>
     <section class="kept" aria-labelledby="kept">
       <h2 id="kept">On disk</h2>
-      ${factsTemplate(
-        facts.filter(({ durable }) => durable),
-        node.name,
-        send,
-      )}
+      ${factsTemplate(durable, node.name, send)}
       ${unsyncedTemplate(node, send)}
     </section>
     <section class="lost" aria-labelledby="lost">
       <h2 id="lost">Lost in a crash</h2>
-      ${
-        node.up
-          ? factsTemplate(
-              facts.filter(({ durable }) => !durable),
-              node.name,
-              send,
-            )
-          : html`<p class="hint">The server is down, so its memory is gone.</p>`
-      }
+      ${memory}
     </section>
-    ${marked ? html`<p class="hint"><span class="new">Highlighted</span> values have just changed.</p>` : nothing}
+    ${hasChanges ? changeHint : nothing}
     ${timersTemplate(node, frame.at, send)}
     ${clockTemplate(node, ahead, send)}
     ${peersTemplate(peers)}`;
@@ -62,7 +60,11 @@ function isNew({ was, synced }) {
  */
 function factsTemplate(facts, serverName, send) {
   if (facts.length === 0) return html`<p class="hint">Nothing.</p>`;
-  return html`<dl>${facts.map((fact) => html`<dt>${fact.label}</dt><dd>${valueTemplate(fact, serverName, send)}</dd>`)}</dl>`;
+
+  const rows = facts.map(
+    (fact) => html`<dt>${fact.label}</dt><dd>${valueTemplate(fact, serverName, send)}</dd>`,
+  );
+  return html`<dl>${rows}</dl>`;
 }
 
 /**
@@ -74,9 +76,13 @@ function factsTemplate(facts, serverName, send) {
  */
 function valueTemplate(fact, serverName, send) {
   const title = `Explain ${serverName}'s ${fact.label}`;
-  const value = html`<button class="value" title=${title} @click=${send("why", `${serverName}.${fact.key}`)}>${isNew(fact) ? html`<span class="new">${fact.value}</span>` : fact.value}</button>`;
-  if (!isNew(fact)) return value;
-  return html`${value} <span class="was">${fact.was === null ? "written just now" : `was ${fact.was}`}</span>`;
+  const explain = send("why", `${serverName}.${fact.key}`);
+  const value = isNew(fact) ? html`<span class="new">${fact.value}</span>` : fact.value;
+  const button = html`<button class="value" title=${title} @click=${explain}>${value}</button>`;
+  if (!isNew(fact)) return button;
+
+  const change = fact.was === null ? "written just now" : `was ${fact.was}`;
+  return html`${button} <span class="was">${change}</span>`;
 }
 
 /**
@@ -86,16 +92,25 @@ function valueTemplate(fact, serverName, send) {
  */
 function unsyncedTemplate({ name, unsynced, up, disk }, send) {
   const fault = disk?.faulty
-    ? html`<p class="unsynced"><b>The disk ${disk.state}.</b>
-        <button @click=${send("do", ["act", [`disk ${name} sync`]])}>Repair the disk</button></p>`
+    ? html`
+        <p class="unsynced">
+          <b>The disk ${disk.state}.</b>
+          <button @click=${send("do", ["act", [`disk ${name} sync`]])}>Repair the disk</button>
+        </p>`
     : nothing;
   if (!up) return fault;
   if (unsynced === 0) return html`${fault}<p class="hint">No writes are pending.</p>`;
+
   const waiting = disk?.waiting.length
     ? html`<p class="hint">Waiting to be sent after the sync: ${disk.waiting.join("; ")}.</p>`
     : nothing;
-  return html`${fault}<p class="unsynced"><b>${counted(unsynced, "write")} not yet on disk</b>: a crash would lose them.
-    <button @click=${send("do", ["sync", [name]])}>Sync now</button></p>${waiting}`;
+  return html`
+    ${fault}
+    <p class="unsynced">
+      <b>${counted(unsynced, "write")} not yet on disk</b>: a crash would lose them.
+      <button @click=${send("do", ["sync", [name]])}>Sync now</button>
+    </p>
+    ${waiting}`;
 }
 
 /**
@@ -105,16 +120,19 @@ function unsyncedTemplate({ name, unsynced, up, disk }, send) {
  */
 function timersTemplate(node, at, send) {
   if (node.timers.length === 0) return nothing;
-  const left = (/** @type {number} */ dueAt) =>
-    formatTime(Math.max(0, Math.floor((dueAt - at) / 1000) * 1000));
+
+  /** @param {number} dueAt */
+  const remaining = (dueAt) => formatTime(Math.max(0, Math.floor((dueAt - at) / 1000) * 1000));
   const timers = node.timers.map(({ key, name, dueAt, held }) => {
-    const state = held ? "held" : `fires in ${left(dueAt)}`;
+    const state = held ? "held" : `fires in ${remaining(dueAt)}`;
     const explain = send("why", `${node.name} ${key}`);
     return html`
       <dt>${name}</dt>
       <dd><button class="value" title="Explain this timer" @click=${explain}>${state}</button></dd>`;
   });
-  return html`<h2>Timers</h2>
+
+  return html`
+    <h2>Timers</h2>
     <dl>${timers}</dl>`;
 }
 
@@ -126,14 +144,21 @@ function timersTemplate(node, at, send) {
  */
 function clockTemplate({ name, rate }, ahead, send) {
   const act = (/** @type {string} */ change) => send("do", ["act", [`clock ${name} ${change}`]]);
-  const runs = rate === TRUE_RATE ? "Runs at normal speed" : `Runs at ${rate / 10_000}% of normal speed`;
-  const shows =
+  const speed = rate === TRUE_RATE ? "Runs at normal speed" : `Runs at ${rate / 10_000}% of normal speed`;
+  const offset =
     Math.abs(ahead) < 1_000 ? "" : `, ${formatTime(Math.abs(ahead))} ${ahead < 0 ? "behind" : "ahead"}`;
   const rates = RATES.filter((percent) => percent * 10_000 !== rate);
-  return html`<h2>Clock</h2>
-    <p class="clock"><span>${runs}${shows}.</span>
+  const jumps = ["ahead", "back"].map(
+    (direction) => html`<button @click=${act(`${direction} 200ms`)}>200 ms ${direction}</button>`,
+  );
+
+  return html`
+    <h2>Clock</h2>
+    <p class="clock">
+      <span>${speed}${offset}.</span>
       ${rates.map((percent) => html`<button @click=${act(`${percent}%`)}>${percent}%</button>`)}
-      ${["ahead", "back"].map((way) => html`<button @click=${act(`${way} 200ms`)}>200 ms ${way}</button>`)}</p>`;
+      ${jumps}
+    </p>`;
 }
 
 /**
@@ -156,7 +181,9 @@ function peersTemplate(peers) {
   return html`
     <h2>Its view of the other servers</h2>
     <table>
-      <thead><tr><th scope="col">server</th>${names.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
+      <thead>
+        <tr><th scope="col">server</th>${names.map((name) => html`<th scope="col">${name}</th>`)}</tr>
+      </thead>
       <tbody>${peers.map(peerTemplate)}</tbody>
     </table>`;
 }

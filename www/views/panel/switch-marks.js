@@ -10,8 +10,13 @@ import { html, nothing } from "../../ui/element.js";
  * @param {Sender} send
  */
 export function renderSwitchMarks({ frame, options, openedOptions }, send) {
-  const mark = (/** @type {string} */ label, /** @type {string} */ text, /** @type {() => void} */ undo) =>
-    html`<li><p title=${text}><b>${label}</b> ${text}</p><button class="plain" aria-label="Switch back: ${text}" @click=${undo}>Switch back</button></li>`;
+  /** @type {(label: string, text: string, undo: () => void) => unknown} */
+  const mark = (label, text, undo) => html`
+    <li>
+      <p title=${text}><b>${label}</b> ${text}</p>
+      <button class="plain" aria-label="Switch back: ${text}" @click=${undo}>Switch back</button>
+    </li>`;
+
   const marks = [
     ...frame.off.map(({ key, words }) => mark("Rule off:", words, send("rule", [key, true]))),
     ...frame.extra.map(({ key, words }) => mark("Rule added:", words, send("rule", [key, false]))),
@@ -22,6 +27,7 @@ export function renderSwitchMarks({ frame, options, openedOptions }, send) {
         : [mark("Option set:", `${key} ${value}`, send("do", ["setOption", [key, original]]))];
     }),
   ];
+
   return marks.length > 0
     ? html`<ul class="switched" aria-label="Switched for the whole run">${marks}</ul>`
     : nothing;

@@ -67,17 +67,19 @@ function ruleOf(selector, values) {
  * Returns the shapes with the rules applied. Invisible shapes are omitted.
  * @param {Shape[]} shapes
  * @param {Rule[]} rules
- * @param {Part[]} [around] the shapes' ancestors
+ * @param {Part[]} [ancestors] the shapes' ancestors
  * @param {Variables} [variables]
  * @returns {Shape[]}
  */
-export function styled(shapes, rules, around = [], variables = {}) {
+export function styled(shapes, rules, ancestors = [], variables = {}) {
   return shapes.flatMap((shape) => {
     const classes = String(shape.attrs.class ?? "").split(" ");
-    const path = [...around, { tag: shape.tag, classes }];
+    const path = [...ancestors, { tag: shape.tag, classes }];
     const values = rules.filter(({ parts }) => matchesPath(parts, path)).flatMap((rule) => rule.values);
+
     const own = values.filter(([name]) => name.startsWith("--"));
     const here = own.length ? { ...variables, ...Object.fromEntries(own) } : variables;
+
     const plain = Object.entries(shape.attrs).filter(([name]) => !INTERACTIVE.test(name));
     const look = values.filter(([name]) => !name.startsWith("--"));
     const attrs = Object.fromEntries([
@@ -85,6 +87,7 @@ export function styled(shapes, rules, around = [], variables = {}) {
       ...look.map(([name, value]) => [name, resolve(value, here)]),
     ]);
     if (isInvisible(shape, attrs)) return [];
+
     const children = shape.children && styled(shape.children, rules, path, here);
     return [{ ...shape, attrs, ...(children && { children }) }];
   });
@@ -97,10 +100,10 @@ export function styled(shapes, rules, around = [], variables = {}) {
  */
 function matchesPath(parts, path) {
   if (!matchesElement(parts[parts.length - 1], path[path.length - 1])) return false;
-  let left = parts.length - 2;
-  for (let n = path.length - 2; n >= 0 && left >= 0; n -= 1)
-    if (matchesElement(parts[left], path[n])) left -= 1;
-  return left < 0;
+  let unmatched = parts.length - 2;
+  for (let n = path.length - 2; n >= 0 && unmatched >= 0; n -= 1)
+    if (matchesElement(parts[unmatched], path[n])) unmatched -= 1;
+  return unmatched < 0;
 }
 
 /**
@@ -121,10 +124,10 @@ const VARIABLE = /var\((--[\w-]+)(?:, ?((?:[^()]|\((?:[^()]|\([^()]*\))*\))*))?\
  * @returns {string}
  */
 function resolve(value, variables) {
-  return value.replace(VARIABLE, (_, name, otherwise) => {
+  return value.replace(VARIABLE, (_, name, fallback) => {
     if (name in variables) return resolve(variables[name], variables);
-    const isColour = !otherwise || name.slice(2) in PALETTE.light;
-    return isColour ? `var(${name})` : resolve(otherwise, variables);
+    const isColour = !fallback || name.slice(2) in PALETTE.light;
+    return isColour ? `var(${name})` : resolve(fallback, variables);
   });
 }
 

@@ -34,11 +34,13 @@ export function comparisonStill({ frame, info, window }, text, colours = "auto")
     const timeline = window?.sides?.[n];
     return { name, info: sideInfo, frame: frames[n], window: timeline && upTo(timeline, at) };
   });
+
   const width = sides.length * COLUMN;
   const head = heading(title, formatTime(at), width, commandStates(frame), [[text, "ink"]]);
   const top = head.height;
+
   const columns = sides.map((side) => columnOf(side));
-  /** The logs start at the same height in every column, and so do the lanes. */
+  // The logs start at the same height in every column, and so do the lanes.
   const logs = Math.max(...columns.map((column) => column.logs.height));
   const lanes = Math.max(...columns.map((column) => column.lanes.height));
   const shapes = columns.map(({ name, stage, ...below }, n) =>
@@ -49,6 +51,7 @@ export function comparisonStill({ frame, info, window }, text, colours = "auto")
       placed("lanes", EDGE, NAME + STAGE + logs + 18, below.lanes.shapes),
     ]),
   );
+
   const height = top + NAME + STAGE + logs + lanes + 30;
   return sheet(width, height, `${title}: ${text}`, [...head.shapes, ...shapes], colours);
 }
@@ -80,12 +83,12 @@ function withoutClients(frame) {
 
 /** @param {Side} side */
 function columnOf(side) {
-  const wide = COLUMN - 2 * EDGE;
-  const logs = logShapes(side, wide);
+  const width = COLUMN - 2 * EDGE;
+  const logs = logShapes(side, width);
   return {
     name: side.name,
     stage: stageShapes({ ...side, frame: withoutClients(side.frame) }, COLUMN, STAGE, logs.height > 0),
     logs,
-    lanes: laneShapes(side, wide),
+    lanes: laneShapes(side, width),
   };
 }

@@ -9,7 +9,7 @@ import { paragraph, SMALL } from "./words.js";
 /** @import { Shape } from "../stage/scene.js" */
 
 const CURVE_HEIGHT = 36;
-const TEXT_STYLE = { size: SMALL, most: 3 };
+const TEXT_STYLE = { size: SMALL, maxLines: 3 };
 
 /**
  * @param {FuturesView} view
@@ -22,7 +22,8 @@ export function futuresShapes(view, width) {
   const top = head.bottom + 6;
   const foot = top + (isFlat ? 6 : CURVE_HEIGHT);
   const more = [told, rarity].filter(Boolean).join(" ");
-  const said = paragraph(more, 0, foot + 8, { ...TEXT_STYLE, width, colour: "dim" });
+  const explanation = paragraph(more, 0, foot + 8, { ...TEXT_STYLE, width, colour: "dim" });
+
   const area = { d: outlineOf(view), fill: "var(--red)", "fill-opacity": 0.4 };
   const box = { y: top, width, height: CURVE_HEIGHT, viewBox: "0 0 100 100", preserveAspectRatio: "none" };
   /** @type {Shape[]} */
@@ -36,5 +37,6 @@ export function futuresShapes(view, width) {
     const cx = (width * acrossOf(view, fault)) / 100;
     shapes.push({ key: "fault", tag: "circle", attrs: { cx, cy, r: 5, fill: "var(--red)" } });
   }
-  return { shapes: [...shapes, ...said.shapes], height: said.bottom };
+
+  return { shapes: [...shapes, ...explanation.shapes], height: explanation.bottom };
 }

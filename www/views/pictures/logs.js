@@ -62,12 +62,14 @@ export function logShapes({ frame, info, losses = new Map(), headline }, width, 
     ),
     ...grid.values.map(({ title }) => note(title, width, SMALL + 2, title, "dim", { "text-anchor": "end" })),
   ];
+
   let top = HEAD;
   for (const row of grid.rows) {
     if (row.startsSide) shapes.push(divider(row.name, top - (pitch - CELL) / 2, width));
     shapes.push(group(row.name, movedTo(0, top), rowShapes(row, grid, edges, width)));
     top += pitch;
   }
+
   const hasBar = grid.rows.some(({ cells }) => cells.some(({ bar }) => bar));
   const legend = legendShapes(grid, hasBar ? commitName(info) : "", width);
   shapes.push(group("legend", movedTo(0, top + 2), legend.shapes));
@@ -138,12 +140,14 @@ function cellShapes({ kind, state, flags = [], text, mark = "", tab, joinsLeft, 
   const label = shortened(text, width - tabWidth);
   const rx = joinsLeft || joinsRight ? 2 : RADIUS;
   const blank = kind === "promise" ? { ...filled("raised"), stroke: "var(--edge)" } : filled("press");
+
   const body = [
     box("box", 0, 0, width, CELL, { rx, ...(state ? {} : blank) }),
     ...(label ? [note("text", (tabWidth + width) / 2, baseline, label, "ink", { ...CENTRED, ...face })] : []),
     ...(mark && !(tab && text) ? [words("mark", mark, tabWidth / 2, baseline, SMALL, CENTRED)] : []),
   ];
   const shapes = [group("body", { class: state ? `entry ${state}` : "" }, body)];
+
   if (tab && !text) shapes.push(box("tab", 0, 0, STRIPE, CELL, { rx: STRIPE / 2, ...filled(FILLS[tab]) }));
   if (mark && tab && text)
     shapes.push(
@@ -168,6 +172,7 @@ function legendShapes({ legend }, barName, width) {
     ]),
   }));
   if (barName) items.push({ text: barName, sample: commitBar(SAMPLE.width - BAR, 0, SAMPLE.height) });
+
   const indent = SAMPLE.width + SAMPLE.gap;
   let left = 0;
   let top = 0;
@@ -177,11 +182,13 @@ function legendShapes({ legend }, barName, width) {
       left = 0;
       top += LEGEND;
     }
+
     const label = note("label", indent, SAMPLE.height / 2 + BASELINE, text, "dim");
     const item = group(text, movedTo(left, top), [sample, label]);
     left += needed + SAMPLE.after;
     return item;
   });
+
   return { shapes, height: top + LEGEND };
 }
 
@@ -224,4 +231,4 @@ const filled = (colour) => ({ fill: `var(--${colour})` });
  * @param {string} text
  * @param {number} width
  */
-const shortened = (text, width) => wrapped(text, { size: SMALL, width, colour: "ink", most: 1 })[0] ?? "";
+const shortened = (text, width) => wrapped(text, { size: SMALL, width, colour: "ink", maxLines: 1 })[0] ?? "";

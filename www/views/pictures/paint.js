@@ -20,6 +20,7 @@ export function painted(shapes, colours) {
   /** @type {Map<string, string>} the dark theme's rules and their class names */
   const dark = new Map();
   const light = shapes.map((shape) => paintedIn(shape, "light", dark));
+
   const rules = [...dark].map(([rule, name]) => `.${name}{${rule}}`).join("");
   return [
     { key: "dark", tag: "style", attrs: {}, text: `@media (prefers-color-scheme:dark){${rules}}` },
@@ -42,12 +43,14 @@ function paintedIn(shape, theme, dark) {
     const { colour, share } = colourOf(paint, PALETTE[theme]);
     attrs[name] = colour;
     if (share < 1) attrs[`${name}-opacity`] = share;
+
     const other = colourOf(paint, PALETTE.dark).colour;
     if (!dark || other === colour) continue;
     const rule = `${name}:${other}`;
     if (!dark.has(rule)) dark.set(rule, `d${dark.size}`);
     classes.push(dark.get(rule));
   }
+
   if (classes.length) attrs.class = classes.join(" ");
   const children = shape.children?.map((child) => paintedIn(child, theme, dark));
   return { ...shape, attrs, ...(children && { children }) };

@@ -1,6 +1,5 @@
 // Prints a story as a strip of its steps, and any other run as a static image of the current moment.
-// Browsers print synchronously, so everything needed
-// must already be loaded, and the engine is never called.
+// Browsers print synchronously, so everything needed must already be loaded, and the engine is never called.
 
 import { FeedSource } from "../player/feed-source.js";
 import { hasHeadline } from "../player/headline.js";
@@ -70,9 +69,11 @@ function stripOf({ player: { frame, info }, survey, stage, cover }) {
 function pictureOf({ player, stage, cover }) {
   const { frame, info, window } = player;
   if (cover || !frame || !info) return null;
+
   const headline = hasHeadline({ frame, info }) ? FeedSource.of(player).headline : null;
   const losses = player.losses.recent(frame, window?.actions);
   const moment = { frame, info, headline, losses, preset: stage?.preset, ...(window && { window }) };
+
   try {
     if (!frame.sides) return still(moment, { colours: "light" });
     return comparisonStill(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");

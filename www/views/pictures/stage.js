@@ -28,11 +28,11 @@ export function asOnStage(shapes, { isHarmed } = {}) {
  * @param {Moment} moment
  * @param {number} width
  * @param {number} height
- * @param {boolean} bare true if the logs are drawn separately
+ * @param {boolean} hasLogGrid true if the logs are drawn separately
  */
-export function stageShapes({ frame: original, info, preset = SANDBOX }, width, height, bare) {
+export function stageShapes({ frame: original, info, preset = SANDBOX }, width, height, hasLogGrid) {
   const frame = explainViolation({ frame: original })?.picture ?? original;
-  const plan = layout(frame, { ...preset, logs: !bare }, width, height, {
+  const plan = layout(frame, { ...preset, logs: !hasLogGrid }, width, height, {
     seats: info.seats,
   });
   const scene = { frame, info, at: frame.at, plan, still: true, focus: null, isFixed: true };

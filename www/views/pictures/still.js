@@ -31,7 +31,8 @@ import { note, paragraph, SMALL, STRONG } from "./words.js";
  * @property {FuturesView | null} [futures]
  * @property {Headline | null} [headline] shown instead of the frame's caption
  * @property {import("../log-grid/model.js").Input["losses"]} [losses] the entries to strike out
- * @property {Preset} [preset] the detail of the picture. It's the sandbox's, with the protocol's own message names, unless set
+ * @property {Preset} [preset] the detail of the picture. Unless set, it's the sandbox's, with the protocol's own
+ *   message names
  */
 /** @typedef {"caption" | "stage" | "logs" | "lanes"} Part */
 /**
@@ -82,15 +83,18 @@ export function still(moment, { width = 640, height, colours = "auto", parts = P
   const lanes = has("lanes") && moment.window ? laneShapes(moment, width - 2 * EDGE) : NONE;
   const futures = moment.futures ? futuresShapes(moment.futures, width - 2 * EDGE) : NONE;
   const below = [logs, lanes, futures].filter((part) => part.height > 0);
+
   const others = head.height + below.reduce((sum, part) => sum + part.height + 12, 0);
   const room = height ? Math.max(STAGE.minHeight, height - others) : STAGE.height;
   const stage = has("stage") ? stageShapes(moment, width, room, logs.height > 0) : NONE;
+
   let top = head.height + stage.height;
   const rest = below.map((part, n) => {
     const shape = placed(`below ${n}`, EDGE, top + 6, part.shapes);
     top += part.height + 12;
     return shape;
   });
+
   const shapes = [...head.shapes, placed("stage", 0, head.height, stage.shapes), ...rest];
   return sheet(width, height ?? top, nameOf(moment), shapes, colours);
 }
@@ -112,7 +116,11 @@ export function sheet(width, height, name, shapes, colours) {
     attrs: {
       xmlns: "http://www.w3.org/2000/svg",
       direction: "ltr", // regardless of the host page's direction
-      ...{ width, height, viewBox: `0 0 ${width} ${height}`, "font-family": FONT, role: "img" },
+      width,
+      height,
+      viewBox: `0 0 ${width} ${height}`,
+      "font-family": FONT,
+      role: "img",
     },
     children: [
       { key: "title", tag: "title", attrs: {}, text: name },
@@ -132,8 +140,8 @@ const titleOf = ({ title }) => (title === FREE ? "" : title);
  * @param {Moment} moment
  */
 export function nameOf({ frame, info, headline }) {
-  const said = headline?.title || frame.pause?.text || frame.caption?.text || "";
-  return [titleOf(info), said].filter(Boolean).join(": ") || "A cluster";
+  const caption = headline?.title || frame.pause?.text || frame.caption?.text || "";
+  return [titleOf(info), caption].filter(Boolean).join(": ") || "A cluster";
 }
 
 /**
@@ -174,8 +182,9 @@ function headShapes({ frame, info, headline }, width, isTimed) {
  */
 export function heading(title, when, width, stateOf, paragraphs) {
   const room = width - 2 * EDGE;
-  const face = { width: room - TIME.width, size: SMALL, colour: "dim", bold: true, most: 2 };
+  const face = { width: room - TIME.width, size: SMALL, colour: "dim", bold: true, maxLines: 2 };
   const { shapes, bottom } = paragraph(title, EDGE, 12, face);
+
   let top = title ? bottom + 4 : bottom;
   for (const [text, colour] of paragraphs.filter(([text]) => text.length > 0)) {
     const bold = colour !== "dim";
@@ -190,6 +199,7 @@ export function heading(title, when, width, stateOf, paragraphs) {
     shapes.push(...next.shapes);
     top = next.bottom + 4;
   }
+
   shapes.push(note("when", width - EDGE, TIME.baseline, when, "dim", { "text-anchor": "end" }));
   return { shapes, height: Math.max(top, 34) + 8 };
 }
@@ -207,6 +217,7 @@ export function laneShapes({ frame, info, window }, width) {
   const scale = inSteps ? "steps" : "time";
   const now = playheadAt(scale, inSteps ? frame.position : frame.at);
   const seen = /** @type {TimelineWindow} */ (window);
+
   // Later clients have no operations to show.
   const clients = Math.max(0, ...seen.ops.map(({ client }) => client));
   const chartInfo = { ...info, clients };
@@ -224,6 +235,7 @@ export function laneShapes({ frame, info, window }, width) {
     at: now,
     scale,
   };
+
   const endpoints = [...frame.nodes, ...frame.clients.slice(0, clients)];
   const bottom = head + endpoints.length * row;
   // The label may extend beyond the lanes.
@@ -233,6 +245,7 @@ export function laneShapes({ frame, info, window }, width) {
   const labels = endpoints.map(({ name }, n) =>
     note(name, 0, head + (n + 0.5) * row + 4, name, "ink", { "font-weight": 700 }),
   );
+
   const children = strokeShapes(timelineStrokes(chart), frame.nodes);
   return { shapes: [...labels, { key: "lanes", tag: "svg", attrs: size, children }, when], height };
 }

@@ -172,7 +172,7 @@ test("text never exceeds its width and is truncated if too long", () => {
   expect(wrapped("one two", face)).toEqual(["one two"]);
   expect(wrapped("one two three four five six", face).length).toBe(2);
   expect(wrapped("x".repeat(100), face)).toEqual([expect.stringMatching(/^x{8,20}…$/)]);
-  const lines = wrapped("word ".repeat(200), { ...face, most: 3 });
+  const lines = wrapped("word ".repeat(200), { ...face, maxLines: 3 });
   expect(lines.length).toBe(3);
   expect(lines[2]).toMatch(/…$/);
 });

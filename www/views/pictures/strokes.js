@@ -38,6 +38,7 @@ function shapeOf(stroke) {
     const look = { stroke: colour(stroke.colour), "stroke-width": round(width) };
     return { tag: "line", attrs: { ...ends, ...look, ...dashes(dash), ...faint(alpha) } };
   }
+
   if (stroke.kind === "dot") {
     const { x, y, r, hollow } = stroke;
     /** @type {Shape["attrs"]} */
@@ -46,12 +47,14 @@ function shapeOf(stroke) {
       : { fill: colour(stroke.colour) };
     return { tag: "circle", attrs: { cx: round(x), cy: round(y), r, ...look } };
   }
+
   if (stroke.kind === "box") {
     const { x, y, w, h, radius = 0, dash = [], alpha = 1 } = stroke;
     const size = { x: round(x), y: round(y), width: round(w), height: round(h), rx: radius };
     const edge = stroke.stroke ? { stroke: colour(stroke.stroke), ...dashes(dash) } : {};
     return { tag: "rect", attrs: { ...size, fill: colour(stroke.fill), ...edge, ...faint(alpha) } };
   }
+
   const { x, y, size, text, align = "left", bold } = stroke;
   const words = { x: round(x), y: round(y), "font-size": size, "text-anchor": ANCHORS[align] };
   const look = { fill: colour(stroke.colour), "font-weight": bold ? 600 : 400 };

@@ -29,7 +29,7 @@ export const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
  * @property {number} width
  * @property {string} colour
  * @property {boolean} [bold]
- * @property {number} [most] the maximum number of lines
+ * @property {number} [maxLines] the maximum number of lines
  */
 
 /**
@@ -45,13 +45,14 @@ export const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
 function wordsOf(sentence) {
   /** @type {Piece[][]} */
   const found = [[]];
-  for (const { text, state } of /** @type {Piece[]} */ (
-    typeof sentence === "string" ? [{ text: sentence }] : sentence
-  )) {
+  const pieces = /** @type {Piece[]} */ (typeof sentence === "string" ? [{ text: sentence }] : sentence);
+
+  for (const { text, state } of pieces) {
     const [first, ...others] = state ? [text] : text.split(/\s+/);
     found.at(-1)?.push({ text: first, state });
     found.push(...others.map((word) => [{ text: word }]));
   }
+
   return found.map(joined).filter((word) => word.length > 0);
 }
 
@@ -87,9 +88,9 @@ function widthOf({ text, state }, { size, bold }) {
  * @param {Face} face
  */
 function linesOf(sentence, face) {
-  const { width, most = 8 } = face;
-  const isWide = (/** @type {Piece[]} */ line) =>
-    line.reduce((sum, piece) => sum + widthOf(piece, face), 0) > width;
+  const { width, maxLines = 8 } = face;
+  /** @param {Piece[]} line */
+  const isWide = (line) => line.reduce((sum, piece) => sum + widthOf(piece, face), 0) > width;
 
   /** @type {Piece[][]} */
   const lines = [];
@@ -99,9 +100,9 @@ function linesOf(sentence, face) {
     if (longer && !isWide(longer)) lines[lines.length - 1] = longer;
     else lines.push(cut(word, isWide));
   }
-  if (lines.length <= most) return lines;
+  if (lines.length <= maxLines) return lines;
 
-  return [...lines.slice(0, most - 1), cut(joined([...lines[most - 1], { text: " …" }]), isWide)];
+  return [...lines.slice(0, maxLines - 1), cut(joined([...lines[maxLines - 1], { text: " …" }]), isWide)];
 }
 
 /**
@@ -138,18 +139,20 @@ function cut(line, isWide) {
  */
 export function paragraph(sentence, x, top, face) {
   const { size, colour, bold } = face;
-  const high = Math.round(size * 1.4);
+  const lineHeight = Math.round(size * 1.4);
   const lines = linesOf(sentence, face);
   const look = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})` };
   const hasChips = lines.flat().some(({ state }) => state);
+
   const shapes = lines.map((line, n) => {
     const key = `${top} ${n}`;
-    const baseline = top + n * high + Math.round(size * 1.05);
+    const baseline = top + n * lineHeight + Math.round(size * 1.05);
     return hasChips
       ? group(key, look, lineWithChips(line, x, baseline, face))
       : words(key, textOf(line), x, baseline, size, look);
   });
-  return { shapes, bottom: top + lines.length * high };
+
+  return { shapes, bottom: top + lines.length * lineHeight };
 }
 
 /**
@@ -163,6 +166,7 @@ export function paragraph(sentence, x, top, face) {
  */
 function lineWithChips(line, x, baseline, face) {
   const lengthOf = (/** @type {string} */ text) => widthOf({ text }, face) * TYPICAL_WIDTH;
+
   const shapes = [];
   let left = x;
   for (const [n, { text, state }] of line.entries()) {
@@ -177,6 +181,7 @@ function lineWithChips(line, x, baseline, face) {
     }
     left += width;
   }
+
   return styled(shapes, ENTRY_RULES);
 }
 

@@ -35,7 +35,11 @@ export function pageTitle(title, { synthetic }, off, added) {
  * @param {Pick<Frame, "off" | "extra">} frame
  */
 export function changedRules({ off, extra }) {
-  const describe = (/** @type {string} */ head, /** @type {Frame["off"]} */ rules) =>
+  /**
+   * @param {string} head
+   * @param {Frame["off"]} rules
+   */
+  const describe = (head, rules) =>
     rules.length > 0 ? [`${head} in this run: ${rules.map(({ words }) => words).join(" ")}`] : [];
   return [...describe("Off", off), ...describe("Added", extra)];
 }
@@ -61,13 +65,16 @@ export class Captions {
   follow(player) {
     const { frame, isPlaying, target } = player;
     if (!frame) return;
+
     const said = frame.caption?.authored ? frame.caption : null;
     const isNew = !isSame(said, this.said);
     this.said = said;
+
     const forks = player.isWithoutRule && !this.hasForked;
     this.hasForked = player.isWithoutRule;
-    if (!isPlaying || target)
-      player.toRead = 0; // playback is stopped or heading for a target, so there is no need to wait
+
+    // There is no need to wait if playback is stopped or heading for a target.
+    if (!isPlaying || target) player.toRead = 0;
     else if (forks) player.toRead = Math.max(readingTime(WITHOUT), readingTime(AHEAD));
     else if (isNew && !player.isWithoutRule) player.toRead = said ? readingTime(said.text) : 0;
   }

@@ -41,9 +41,23 @@ export function withChips(sentence, stateOf) {
   );
 }
 
-export const chipStyles = css`
-  ${unsafeCSS(ENTRY_CSS)}
-  .chip { padding: 0 0.2em; border-radius: 0.28em; font-weight: 700; white-space: nowrap; }
-  .chip:not(.entry) { border: solid var(--edge); background: var(--raised); color: var(--ink); }
-  .chip.entry, .chip:not(.entry) { border-width: max(1px, 0.06em); text-decoration-thickness: 0.07em; }
+const shapeStyles = css`
+  .chip {
+    padding: 0 0.2em;
+    border-radius: 0.28em;
+    font-weight: 700;
+    white-space: nowrap;
+  }
+  .chip:not(.entry) {
+    border: solid var(--edge);
+    background: var(--raised);
+    color: var(--ink);
+  }
+  .chip.entry,
+  .chip:not(.entry) {
+    border-width: max(1px, 0.06em);
+    text-decoration-thickness: 0.07em;
+  }
 `;
+
+export const chipStyles = css`${unsafeCSS(ENTRY_CSS)}${shapeStyles}`;

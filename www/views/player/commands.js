@@ -67,18 +67,18 @@ function sharedState([first = null, ...others]) {
  * @returns {EntryState | null}
  */
 function stateIn(frame, command, history) {
-  const isIt = (/** @type {{ chip: string }} */ { chip }) => chip === command;
-  const requests = frame.clients.flatMap(({ ops }) => ops.filter(isIt));
+  const matches = (/** @type {{ chip: string }} */ { chip }) => chip === command;
+  const requests = frame.clients.flatMap(({ ops }) => ops.filter(matches));
   // The sentence could mean any of several identical requests.
   if (requests.length > 1 && requests.some(({ outcome }) => outcome !== "ok")) return null;
 
-  const copies = frame.nodes.flatMap(({ cells }) => cells.filter(isIt));
+  const copies = frame.nodes.flatMap(({ cells }) => cells.filter(matches));
   // Anything that no server knows yet could give away the answer to the story's question.
   if (openAnswers(frame).length > 0)
     return copies.some(({ chosen, committed }) => chosen && committed) ? "committed" : null;
 
   const states = copies.map((copy) => stateOfEntry(isChosenLater(copy, copies) ? { chosen: true } : copy));
-  const removed = frame.nodes.flatMap(({ lost }) => lost?.cells.filter(isIt) ?? []);
+  const removed = frame.nodes.flatMap(({ lost }) => lost?.cells.filter(matches) ?? []);
   // An entry that one server has removed isn't discarded while another still has it.
   if (removed.some(({ index }) => copies.every((copy) => copy.index !== index))) states.push("discarded");
   if (states.length > 0) return sharedState(states);

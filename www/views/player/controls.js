@@ -78,12 +78,14 @@ export function proceed(player) {
   const { line, does } = player.frame?.pause ?? {};
   // A quick double press must not skip the next pause.
   const isHere = () => player.frame?.pause?.line === line;
+
   const staysHere = player.scale === "time" && does !== "back" && does !== "without";
   /**
    * Also runs the story's next action if it is due right now, so that the next frame shows it.
    * @type {Call[]}
    */
   const act = staysHere ? [["run", [player.at]]] : [];
+
   return player.jumpAndPlay(() => (isHere() ? [["proceed"], ...act] : []));
 }
 
@@ -93,10 +95,12 @@ export function proceed(player) {
  * @param {Player} player
  */
 async function next(player) {
-  const went = await player.next();
+  const hasMoved = await player.next();
   const { frame } = player;
-  if (went || !frame || frame.attempt || !isManual(frame)) return;
-  const call = (await track(import("../../engine/due-next.js"))).dueCall(frame);
+  if (hasMoved || !frame || frame.attempt || !isManual(frame)) return;
+
+  const { dueCall } = await track(import("../../engine/due-next.js"));
+  const call = dueCall(frame);
   if (call) await player.act(call);
 }
 
@@ -120,6 +124,7 @@ export async function toFirstStep(player, isPlaying = false) {
   const { frame, info } = player;
   const [first] = info ? stepsOf(info) : [];
   if (!first || info?.openAt || !frame?.onStory || frame.pause || frame.position > 1) return;
+
   await (isPlaying ? player.jumpAndPlay(() => [["seekLine", [first.line]]]) : toStep(player, first.line));
 }
 
@@ -142,11 +147,13 @@ export async function goBack(player, { steps, now, onStory }) {
     await player.previous();
     return;
   }
+
   const from = positionKey(player);
   for (let n = now; n >= 0; n -= 1) {
     await toStep(player, steps[n].line);
     if (positionKey(player) !== from) return;
   }
+
   await player.first();
 }
 

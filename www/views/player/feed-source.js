@@ -41,6 +41,7 @@ export class FeedSource {
     const { feed, request, player } = this;
     if (!player.frame || player.isFixed) return false;
     if (!feed || request.run !== player.engine.source || request.limit !== this.limit) return true;
+
     const { position } = player.frame;
     // Later events depend on how far the user has been, which only matters beyond the valid range.
     const reach = (/** @type {number} */ visited) => Math.max(visited, feed.validUntil - 1);

@@ -89,7 +89,9 @@ export function isTaken(key, target) {
 export function keepKeys(root, passesOn) {
   /** @type {Set<string>} */
   const captured = new Set();
-  const note = (/** @type {KeyboardEvent} */ event) => {
+
+  /** @param {KeyboardEvent} event */
+  const note = (event) => {
     const target = event.composedPath()[0];
     const modified = event.ctrlKey || event.altKey || event.metaKey;
     const leaves = event.key === "Tab" || event.key === "Escape" || passesOn(event);
@@ -97,10 +99,13 @@ export function keepKeys(root, passesOn) {
     if (used) captured.add(event.code);
     else captured.delete(event.code);
   };
-  const keep = (/** @type {KeyboardEvent} */ event) => {
+
+  /** @param {KeyboardEvent} event */
+  const keep = (event) => {
     if (event.type === "keypress" ? captured.size > 0 : captured.has(event.code)) event.stopPropagation();
     if (event.type === "keyup") captured.delete(event.code);
   };
+
   root.addEventListener("keydown", /** @type {EventListener} */ (note), { capture: true });
   for (const type of ["keydown", "keypress", "keyup"])
     root.addEventListener(type, /** @type {EventListener} */ (keep));

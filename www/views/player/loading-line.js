@@ -82,6 +82,7 @@ class LoadingLine extends BaseElement {
       }, SHORT_MS);
       return;
     }
+
     clearTimeout(this.timer);
     this.timer = 0;
     this.isLong = false;
@@ -90,12 +91,18 @@ class LoadingLine extends BaseElement {
   render() {
     const { loading, isLong } = this;
     if (!loading || !isLong) return html`<slot></slot>`;
+
     const { loaded, total, isBuilding } = loading;
     const label = isBuilding ? "Building the engine" : "Loading the engine";
     const unit = isBuilding ? "steps" : "kB";
     const amount = total ? `${loaded} of ${total} ${unit}` : isBuilding ? "starting" : `${loaded} ${unit}`;
-    return html`<div><span>${label}<span aria-hidden="true">: ${amount}</span></span>
-      <progress aria-label=${label} aria-valuetext=${amount} max=${total || 1} value=${total ? loaded : nothing}></progress></div>`;
+
+    return html`
+      <div>
+        <span>${label}<span aria-hidden="true">: ${amount}</span></span>
+        <progress aria-label=${label} aria-valuetext=${amount} max=${total || 1}
+          value=${total ? loaded : nothing}></progress>
+      </div>`;
   }
 }
 

@@ -45,6 +45,7 @@ export class Losses {
    */
   recent({ position, nodes }, actions = []) {
     const actedAt = actions.findLast((action) => action.position <= position)?.at ?? 0;
+
     const recent = new Map();
     for (const [name, { at, lost }] of this.known) if (at >= actedAt) recent.set(name, lost);
     for (const { name, lost } of nodes) if (lost) recent.set(name, lost);
@@ -62,11 +63,13 @@ export class Losses {
     const [feed] = /** @type {Feed[]} */ (await engine.all([["feed", [position, RECENT_EVENTS]]]));
     const stops = positionsToReplay(feed, position);
     if (stops.length === 0) return;
+
     const results = await engine.all(
       stops.flatMap((stop) => /** @type {Call[]} */ ([["seek", [stop]], ["frame"]])),
     );
     const frames = /** @type {Frame[]} */ (results.filter((_, n) => n % 2 === 1));
     if (frames[frames.length - 1].at < at) await engine.all([["seekTime", [at]]]);
+
     this.forget();
     for (const one of frames) this.follow(one, slots);
   }
@@ -79,12 +82,15 @@ export class Losses {
   follow(frame, slots = false) {
     if (frame === this.before) return;
     if (this.before && frame.position < this.before.position) this.rewindTo(frame.position);
+
     const { before } = this;
     this.before = frame;
+
     const moment = frame.told?.moment ?? 0;
     const from = Math.max(before?.log.from ?? 0, frame.log.from);
     // Entries lost since the first violation are evidence of it, so they stay visible.
     const violatedAt = Math.min(...frame.checks.broken.map(({ at }) => at));
+
     frame.nodes = frame.nodes.map((node) => {
       const old = before?.nodes.find(({ name }) => name === node.name);
       const cells = old && old !== node ? goneFrom(old, node, from, slots) : [];
@@ -95,15 +101,18 @@ export class Losses {
           moment,
           lost: { by: causeOf(node, frame), cells },
         });
+
       if (this.known.get(node.name)?.lost.cells.some((cell) => isBack(cell, node)))
         this.known.delete(node.name);
+
       const loss = this.known.get(node.name);
-      const isSeen =
+      const isVisible =
         loss &&
         (frame.at < loss.at + VISIBLE_MICROS ||
           moment <= loss.moment + VISIBLE_MOMENTS ||
           loss.at >= violatedAt);
-      return isSeen ? { ...node, lost: loss.lost } : node; // copy the node, because other frames may share it
+      // The node is copied, because other frames may share it.
+      return isVisible ? { ...node, lost: loss.lost } : node;
     });
   }
 }
@@ -120,6 +129,7 @@ export function positionsToReplay({ events }, end) {
   const latest = discards.filter(
     (event) => event === discards.find(({ servers }) => servers[0] === event.servers[0]),
   );
+
   if (latest.length === 0) return [];
   return [...latest.toReversed().flatMap(({ position }) => [position - 1, position]), end];
 }
@@ -134,10 +144,12 @@ export function positionsToReplay({ events }, end) {
  */
 function goneFrom(old, now, from, slots) {
   const last = now.cells.at(-1)?.index ?? 0;
-  const isGone = (/** @type {Cell} */ { index, term, text }) => {
+  /** @param {Cell} cell */
+  const isGone = ({ index, term, text }) => {
     const here = now.cells.find((cell) => cell.index === index);
     return here ? here.text !== text || (!slots && here.term !== term) : index > last;
   };
+
   const covered = now.cells.find(({ snapshotFrom }) => snapshotFrom)?.index ?? 0;
   return old.cells.filter((cell) => cell.index >= from && cell.index > covered && isGone(cell));
 }

@@ -43,12 +43,14 @@ export class Player {
   constructor(engine, onchange) {
     this.engine = engine;
     this.onchange = onchange;
+
     this.pacing = new Pacing();
     this.views = { time: new Viewport(1_500_000, 20_000, 600_000_000), steps: new Viewport(30, 10, 100_000) };
     /** The timeline's width in pixels, which limits how much detail the engine sends. */
     this.pixels = 800;
     /** True if the timeline shows the whole run. */
     this.showsAll = true;
+
     this.speed = 1;
     this.clock = new Clock(() => this.changed());
     /**
@@ -61,6 +63,7 @@ export class Player {
      * @type {{ isThere: (frame: Frame) => boolean, arrive: (isThere: boolean) => void } | null}
      */
     this.target = null;
+
     /** @type {Frame | null} */
     this.frame = null;
     /** @type {Info | null} */
@@ -69,22 +72,28 @@ export class Player {
     this.window = null;
     /** @type {Scale} */
     this.scale = "time";
+
     /** The furthest point the cursor has reached. */
     this.visited = { time: 0, steps: 0 };
     /** The time at which the story is paused. Its next action must not be visible yet. */
     this.storyPausedAt = -1;
     /** The time of a scheduled action, in microseconds. A single tick never advances past it. */
     this.deadline = Number.POSITIVE_INFINITY;
+
+    /** True while a tick is waiting for the engine. */
     this.busy = false;
     /** Screen time that hasn't been played yet, in milliseconds. */
     this.pendingMs = 0;
+    /** How long the current moment has been shown on the step scale, in milliseconds. */
     this.stepElapsedMs = 0;
     /** How much longer playback waits for the user to read a caption, in milliseconds. */
     this.toRead = 0;
+
     /** True if the run is read-only, because it is a side-by-side comparison or was imported from logs. */
     this.isFixed = false;
     /** True if this run was opened to show the consequences of a wrong answer. */
     this.isWhatIf = false;
+
     /**
      * The known positions of story steps, by script line.
      * @type {Map<number, import("./time/stretch.js").Mark>}
@@ -100,12 +109,15 @@ export class Player {
      * @type {Stretch | null}
      */
     this.stretch = null;
+
     /** Incremented whenever anything other than the clock changes. */
     this.edition = 0;
+
     /** The server or client whose point of view is shown, or an empty string for the overview. */
     this.seenAs = "";
     /** @type {import("../../engine/point-of-view.js").PointOfView | null} */
     this.pointOfView = null;
+
     /** @type {Companion | null} */
     this.companion = null;
     this.losses = new Losses();
@@ -131,6 +143,7 @@ export class Player {
     this.marks.clear();
     this.goal = null;
     this.stretch = null;
+
     for (const view of Object.values(this.views)) view.reset();
     this.losses.forget();
     this.pacing.forget();
@@ -140,19 +153,23 @@ export class Player {
   async begin() {
     this.clock.send("leave");
     this.reset();
+
     const [info, text] = await this.engine.all([["info"], ["text"]]);
     this.info = /** @type {Info} */ (info);
     this.info.byHand ||= !this.info.comparison && isManualText(String(text));
     this.pacing.isShared = this.info.comparison !== undefined;
     this.isFixed = this.pacing.isShared || "files" in (this.engine.source ?? {});
     this.scale = this.info.byHand ? "steps" : "time";
+
     await this.go(); // the engine has already moved to the moment stored in a link
     if (this.frame) this.info.seats = seatsFor(this.frame, this.info, String(text));
     await this.restoreLosses();
+
     // A script may contain waits that take no time. If a whole election and a commit have happened at time zero,
     // a time axis would show nothing.
     const { openAt, byHand, synthetic } = this.info;
     if (byHand || synthetic || this.isFixed || openAt?.at !== 0 || !this.frame?.chosen.length) return;
+
     this.info.byHand = true;
     await this.setScale("steps");
   }
@@ -270,10 +287,13 @@ export class Player {
   async show(...calls) {
     if (calls.some(([method]) => BRANCH_SWITCHES.includes(method))) this.losses.forget();
     this.goal = null;
+
     const view = this.viewCalls();
     const results = await this.engine.all([...calls, ["frame"], ...view]);
-    this.setFrame(/** @type {Frame} */ (results[calls.length]));
-    await this.showView(view, results.slice(calls.length + 1));
+    const [frame, ...viewResults] = results.slice(calls.length);
+
+    this.setFrame(/** @type {Frame} */ (frame));
+    await this.showView(view, viewResults);
     return results[0];
   }
 
@@ -285,8 +305,10 @@ export class Player {
   async act(...calls) {
     const { visited, storyPausedAt } = this;
     const { position = 0 } = this.frame ?? {};
+    // The action replaces the old future, so nothing after it has been visited.
     this.visited = { time: this.at, steps: position + calls.length };
     this.storyPausedAt = -1;
+
     this.clock.hold("answer");
     try {
       await this.show(...calls);
@@ -326,15 +348,17 @@ export class Player {
   async navigateAndPlay(navigate) {
     const { info } = this;
     this.clock.send("go");
+
     const before = this.navigation.catch(() => {});
     // Skip it if another run was opened in the meantime.
-    const mine = before.then(() => info === this.info && navigate());
-    this.navigation = mine;
+    const navigation = before.then(() => info === this.info && navigate());
+    this.navigation = navigation;
+
     let isPlaying = false;
     try {
-      isPlaying = await mine;
+      isPlaying = await navigation;
     } finally {
-      if (this.navigation === mine) this.clock.send(isPlaying ? "arrive" : "rest");
+      if (this.navigation === navigation) this.clock.send(isPlaying ? "arrive" : "rest");
     }
   }
 
@@ -405,7 +429,8 @@ export class Player {
   /** The story's next step. An accepted invitation counts as passed even if its action hasn't run yet. */
   get nextStoryStep() {
     const { frame, info } = this;
-    const isAhead = (/** @type {Info["story"][number]} */ { line, kind }) =>
+    /** @param {Info["story"][number]} step */
+    const isAhead = ({ line, kind }) =>
       line > (frame?.line ?? 0) || (line === frame?.line && (kind !== "invite" || frame.pause !== null));
     return frame?.onStory ? info?.story.find(isAhead) : undefined;
   }
@@ -417,6 +442,7 @@ export class Player {
   findStretch() {
     const { frame, marks, nextStoryStep: next } = this;
     if (frame && this.goal && frame.position >= this.goal.position) this.goal = null;
+
     const mark = this.goal ?? (next ? marks.get(next.line) : undefined);
     if (!frame || !mark) this.stretch = null;
     else if (this.stretch?.end !== mark) this.stretch = new Stretch(mark, markOf(-1, frame));
@@ -425,19 +451,23 @@ export class Player {
 
   /**
    * Follows the playhead as the user drags it. Only the latest position matters.
-   * @param {number} place
+   * @param {number} cursor
    */
-  async scrub(place) {
+  async scrub(cursor) {
     this.clock.send("jump");
     this.endTarget(false);
+
     const call = /** @type {Call} */ (
       this.scale === "time"
-        ? ["seekTime", [Math.max(0, Math.round(place))]]
-        : ["seek", [Math.max(0, Math.floor(place))]]
+        ? ["seekTime", [Math.max(0, Math.round(cursor))]]
+        : ["seek", [Math.max(0, Math.floor(cursor))]]
     );
+
     const results = await this.engine.latest([call, ["frame"]]);
     if (!results) return;
-    this.setFrame(/** @type {Frame} */ (results[1]));
+
+    const [, frame] = results;
+    this.setFrame(/** @type {Frame} */ (frame));
     await this.refresh();
   }
 
@@ -485,13 +515,17 @@ export class Player {
    */
   async showView(calls, answers) {
     const wanted = this.viewCalls();
-    const same = JSON.stringify(wanted) === JSON.stringify(calls);
-    const results = same ? answers : await this.engine.all(wanted);
+    const isCurrent = JSON.stringify(wanted) === JSON.stringify(calls);
+    const results = isCurrent ? answers : await this.engine.all(wanted);
+
+    // The results are in the order of `viewCalls`: the window, what was heard if it was asked for, and the rest.
     const window = /** @type {TimelineWindow} */ (results[0]);
+    const hasHeard = wanted[1]?.[0] === "heard";
+    const companionStart = hasHeard ? 2 : 1;
+
     this.window = this.hiddenMicros ? this.withoutNext(window) : window;
-    const heard = wanted[1]?.[0] === "heard" ? 1 : 0;
-    this.setHeard(heard ? results[1] : null);
-    this.companion?.take(wanted.slice(1 + heard), results.slice(1 + heard));
+    this.setHeard(hasHeard ? results[1] : null);
+    this.companion?.take(wanted.slice(companionStart), results.slice(companionStart));
     this.changed();
   }
 
@@ -503,6 +537,7 @@ export class Player {
    */
   withoutNext(window) {
     const actions = window.actions.filter(({ position }) => position <= this.visited.steps);
+
     if (this.visited.time > 0) return { ...window, actions };
     const none = new Float64Array();
     return { ...window, actions, ops: [], messages: none, marks: none, comb: none, beats: none };
@@ -514,9 +549,11 @@ export class Player {
     frame.storyWaits &&= this.info !== null && stepsOf(this.info).length > 0;
     this.losses.follow(frame, this.info?.protocol.slots);
     this.frame = frame;
+
     this.visited.time = Math.max(this.visited.time, frame.at);
     this.visited.steps = Math.max(this.visited.steps, frame.position);
     if (frame.at === this.visited.time) this.storyPausedAt = frame.pause ? frame.at : -1;
+
     this.view.follow(this.cursor);
   }
 
@@ -567,14 +604,16 @@ export class Player {
   async tick(ms) {
     this.pendingMs = Math.min(this.pendingMs + ms, MAX_FRAME_MS);
     if (!this.moving || this.busy || !this.frame) return;
-    const passed = this.pendingMs * this.speed;
+
+    const elapsedMs = this.pendingMs * this.speed;
     this.pendingMs = 0;
-    this.toRead -= passed;
+    this.toRead -= elapsedMs;
     if (this.toRead > 0) return;
+
     this.busy = true;
     try {
-      this.findStretch()?.pass(passed);
-      await (this.scale === "time" ? this.tickTime(passed) : this.tickSteps(passed));
+      this.findStretch()?.pass(elapsedMs);
+      await (this.scale === "time" ? this.tickTime(elapsedMs) : this.tickSteps(elapsedMs));
     } catch (error) {
       this.clock.send("rest");
       throw error;
@@ -587,8 +626,10 @@ export class Player {
   async tickTime(ms) {
     await this.lookAhead();
     if (!this.moving) return;
+
     const goal = this.goalIn(ms);
     if (this.advanceClock(goal)) return;
+
     this.view.follow(goal);
     const before = this.frame;
     const [reached, frame, window, heard] = await this.engine.all([
@@ -599,9 +640,11 @@ export class Player {
     ]);
     const shown = /** @type {Frame} */ (frame);
     if (this.frame !== before) return; // the user navigated elsewhere in the meantime
+
     this.setFrame(shown);
     this.window = /** @type {TimelineWindow} */ (window);
     this.setHeard(heard);
+
     this.stopIfArrived(shown, before, Number(reached) === goal);
     if (shown.pause) await this.refresh();
     else this.changed();
@@ -649,14 +692,17 @@ export class Player {
   /** @param {number} ms */
   async tickSteps(ms) {
     const call = this.nextStep();
+    const [method] = call;
     this.stepElapsedMs += ms;
-    if (this.stepElapsedMs < (call[0] === "nextMoment" ? STEP_MS : GROUP_MS)) return;
+    if (this.stepElapsedMs < (method === "nextMoment" ? STEP_MS : GROUP_MS)) return;
     this.stepElapsedMs = 0;
+
     const before = this.frame;
     const view = this.viewCalls();
     const [answer, frame, ...answers] = await this.engine.all([call, ["frame"], ...view]);
     const hasMoved = answer !== false;
-    if (this.frame !== before) return;
+    if (this.frame !== before) return; // the user navigated elsewhere in the meantime
+
     const shown = /** @type {Frame} */ (frame);
     this.setFrame(shown);
     this.stopIfArrived(shown, before, hasMoved);
@@ -668,7 +714,7 @@ export class Player {
    * once it has replayed the whole script, so that the user can find the way back.
    * @param {Frame} frame
    * @param {Frame | null} before
-   * @param {boolean} hasMoved
+   * @param {boolean} hasMoved false if the run couldn't advance as far as requested
    */
   stopIfArrived(frame, before, hasMoved) {
     const isPlayedOut = this.isWithoutRule && frame.scriptDone && !before?.scriptDone && !before?.pause;
@@ -686,8 +732,10 @@ export class Player {
     const { frame, stretch } = this;
     // Only show the turning points that lead to the violation.
     if (this.isWithoutRule) return ["nextMoment", [true]];
+
     const moments = (stretch?.end.moment ?? 0) - (frame?.told?.moment ?? 0);
     if (!frame || !stretch || moments * STEP_MS <= stretch.left) return ["nextMoment", [false]];
+
     const { line, position } = stretch.end;
     const events = Math.ceil((position - frame.position) / Math.max(1, Math.floor(stretch.left / GROUP_MS)));
     const to = frame.position + Math.max(1, events);
@@ -698,6 +746,7 @@ export class Player {
   async lookAhead() {
     const wanted = this.pacing.wants(this.at, this.stretch?.end.at);
     if (!wanted) return;
+
     const { from, to } = wanted;
     const [, window] = await this.engine.all([
       ["ahead", [to]],

@@ -32,9 +32,11 @@ export class Presenter {
     this.player = player;
     this.story = story;
     this.reportErrors = reportErrors;
+
     this.captions = new Captions();
     /** Follows the results of the user's actions. */
     this.reaction = new Reaction(player);
+
     /**
      * The damage caused by a violated invariant.
      * @type {import("./violation.js").Impact | null}
@@ -55,6 +57,7 @@ export class Presenter {
      * so landing on one of its pauses must not start playback.
      */
     this.isReviewing = false;
+
     /** How many times the user has restarted an unsolved puzzle. A hint appears after the second time. */
     this.restarts = 0;
   }
@@ -82,9 +85,11 @@ export class Presenter {
   followStory(frame) {
     const { story, player, reaction } = this;
     story.update(frame);
+
     this.isReviewing = player.isWithoutRule && !player.isPlaying && (this.isReviewing || frame.scriptDone);
     // Keep going until the clients get their replies.
     const isPlaying = player.isWithoutRule && !this.isReviewing && reaction.phase !== "tells";
+
     const { state, holds } = player.clock;
     if (isPlaying && frame.pause && state !== "leads") this.reportErrors(proceed(player));
     story.watch(player.moving || holds.length > 0, () => this.reportErrors(proceed(player)));
@@ -100,13 +105,17 @@ export class Presenter {
     const isFree = story.isFree && !player.isFixed;
     this.followImpact(frame);
     captions.follow(player);
+
     if (!isFree || player.target) this.reaction.forget();
     else if (!player.clock.holds.includes("answer") && (this.reaction.phase || !player.isWithoutRule))
       this.reaction.follow(frame, now);
     if (this.isNarrating) this.refreshHeadline();
   }
 
-  /** True if the headline describes the user's own run. A puzzle, a switched rule and a violation have their own text. */
+  /**
+   * True if the headline describes the user's own run. A puzzle, a switched rule and a violation have their
+   * own text.
+   */
   get isNarrating() {
     const { player, story, reaction } = this;
     const { frame } = player;
@@ -141,6 +150,7 @@ export class Presenter {
       this.difference = null;
       return;
     }
+
     this.without ??= frame.position;
     if (frame.scriptDone && frame.storyWaits && !this.impact && this.difference === null) this.compare();
   }
@@ -150,6 +160,7 @@ export class Presenter {
     const { player } = this;
     this.difference = "";
     const found = await player.engine.do("difference", "").catch(() => null); // the bar works without it
+
     if (this.difference === "" && found) this.difference = found.text;
     player.changed();
   }
@@ -167,6 +178,7 @@ export class Presenter {
     const { player, story, impact, difference } = this;
     const { frame, info, isPlaying: moving, scale } = player;
     if (!frame || !info) return null;
+
     const paused = player.clock.state === "paused";
     const feed = this.isNarrating && !context.offer ? FeedSource.of(player).latest : null;
     const here = {
@@ -179,6 +191,7 @@ export class Presenter {
       paused,
       reaction: context.offer ? null : this.shownReaction,
     };
+
     const offer = context.offer ?? offerOf({ ...here, byHand: isManual(frame) });
     const isStepped = paused || scale === "steps";
     return contentOf({ ...here, offer, isStepped, impact, difference, isAhead: this.isAhead });
@@ -212,11 +225,13 @@ export class Presenter {
     const { player } = this;
     const { frame: before, info } = player;
     const isAct = calls.every(([method]) => method !== "switchBranch");
+
     await player.act(
       ["narrate"],
       ...calls,
       ...(isAct && player.clock.state !== "paused" ? releaseOf(before) : []),
     );
+
     if (!before || !isAct) return;
     // Skip this if another run was opened in the meantime.
     if (player.info === info) this.reaction.begin(before, calls);
@@ -230,6 +245,7 @@ export class Presenter {
     const { player, reaction } = this;
     const act = reaction.next;
     if (kind === "return" && player.frame?.attempt?.reached === false) this.restarts += 1;
+
     if (kind === "act" && act)
       await this.act(act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]]);
     else if (kind === "rewatch") {

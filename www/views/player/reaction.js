@@ -36,6 +36,7 @@ export class Reaction {
     this.player = player;
     /** @type {Phase} */
     this.phase = "";
+
     /**
      * The user's actions. Each has its calls, the moment before it, and the position after which it is
      * visible.
@@ -47,9 +48,11 @@ export class Reaction {
      * @type {Frame | null}
      */
     this.from = null;
+
     /** The caption for the result, and the subject for the *why?* link. */
     this.text = "";
     this.about = "";
+
     /** Screen time since this phase began, and the timestamp of the last frame, in milliseconds. */
     this.elapsedMs = 0;
     this.lastFrameAt = 0;
@@ -103,11 +106,13 @@ export class Reaction {
     const { player } = this;
     const { frame } = player;
     if (!frame) return;
+
     const { at, position } = before;
     this.acts = this.acts.filter((act) => act.position < position);
     // Switching a rule rewinds the run to an earlier moment.
     const since = Math.min(position, frame.position - 1);
     this.acts.push({ calls, at, position, since });
+
     this.from = frame;
     this.enterPhase({ text: frame.outcome?.watch ?? "", about: "" }, "awaits");
     player.clock.send(isManual(frame) || awaitsPuzzleMove(frame) ? "rest" : "act");
@@ -142,19 +147,23 @@ export class Reaction {
     const { player } = this;
     const ms = Math.min(MAX_FRAME_MS, now - this.lastFrameAt);
     this.lastFrameAt = now;
+
     if (!this.phase && player.moving) this.join();
     if (!this.phase || this.phase === "solved") return;
     if (frame.attempt?.reached) return this.solve(frame);
+
     // The engine may not have had this caption ready earlier.
     if (this.phase === "awaits") this.text ||= frame.outcome?.watch ?? "";
     // There is no next event.
     const isStuck = player.clock.state === "rests" && !isManual(frame) && !awaitsPuzzleMove(frame);
     if (this.phase === "awaits" && isStuck) this.reportResult(frame, true);
+
     if (!player.moving) {
       // Also report results while the user steps through the run.
       if (this.phase === "awaits" && this.isHere) this.reportResult(frame, false);
       return;
     }
+
     this.elapsedMs += ms * player.speed;
     const isQuiet = this.phase === "awaits" && this.elapsedMs > this.resultTimeout(frame);
     if (this.phase === "tells" && player.toRead <= 0) this.enterPhase(this, "runs");
@@ -180,12 +189,14 @@ export class Reaction {
     const { from } = this;
     const { outcome } = frame;
     if (!from || !outcome) return false;
+
     const isBroken = frame.checks.broken.length > from.checks.broken.length;
-    const said = firstResult(from, outcome) ?? (isOver ? outcome.rest : NOTHING);
-    if (!said.text && !isBroken) return false;
+    const result = firstResult(from, outcome) ?? (isOver ? outcome.rest : NOTHING);
+    if (!result.text && !isBroken) return false;
+
     this.from = frame;
-    this.enterPhase(said, "tells");
-    this.player.toRead = readingTime(said.text);
+    this.enterPhase(result, "tells");
+    this.player.toRead = readingTime(result.text);
     if (frame.attempt || isBroken) this.player.clock.send("rest"); // give the user time to think
     this.player.changed();
     return true;
@@ -218,11 +229,13 @@ export class Reaction {
     for (let n = 0; n < MAX_MOMENTS && player.frame; n += 1) {
       if (player.frame.attempt?.reached) return this.solve(player.frame);
       if (this.reportResult(player.frame, false)) return;
-      const [went, frame] = await player.engine.all([["nextMoment", [false]], ["frame"]]);
+
+      const [hasMoved, frame] = await player.engine.all([["nextMoment", [false]], ["frame"]]);
       player.setFrame(/** @type {Frame} */ (frame));
       if (player.clock.state !== "leads" || this.from !== from) return;
-      if (!went) break;
+      if (!hasMoved) break;
     }
+
     if (player.frame) this.reportResult(player.frame, true);
   }
 
@@ -252,17 +265,20 @@ export class Reaction {
     const position = player.frame?.position ?? 0;
     const last = acts.findLast(({ since }) => since < position);
     if (!last) return false;
-    const left = acts.slice(0, acts.indexOf(last));
-    if (left.length === 0 && player.frame?.storyWaits) await player.jump(["toStory"]);
+
+    const remaining = acts.slice(0, acts.indexOf(last));
+    if (remaining.length === 0 && player.frame?.storyWaits) await player.jump(["toStory"]);
     else {
-      const [[, [key, on] = []]] = last.calls;
+      const [firstCall] = last.calls;
+      const [, [key, on] = []] = firstCall;
       /** @type {Call[]} */
       const back = isSwitch(last) ? [["switchRule", [key, !on]]] : [];
       await player.jump(...back, ["seek", [last.position]], ["leave"], ["run", [last.at]]);
     }
     if (player.info !== info) return true; // another run was opened in the meantime
+
     this.forget();
-    this.acts = left;
+    this.acts = remaining;
     this.join();
     return true;
   }
@@ -278,7 +294,8 @@ function awaitsPuzzleMove({ attempt, nextAt }) {
 
 /** @param {{ calls: Call[] } | undefined} act */
 function isSwitch(act) {
-  return act?.calls[0][0] === "switchRule";
+  const [method] = act?.calls[0] ?? [];
+  return method === "switchRule";
 }
 
 /**

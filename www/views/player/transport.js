@@ -66,12 +66,18 @@ export class Transport extends BaseElement {
   render() {
     const { player } = this;
     if (!player?.frame) return nothing;
+
     // At a story pause, the story's own button continues.
-    const steps = !player.isPlaying && (player.clock.state === "paused" || !player.frame.pause);
+    const canStep = !player.isPlaying && (player.clock.state === "paused" || !player.frame.pause);
+    const stepKeys = STEP_KEYS.map(([move, label]) => this.renderKey(move, label, move, !canStep));
+    const playKey = player.isPlaying
+      ? this.renderKey("play", "Pause (space)", "halt")
+      : this.renderKey("play", "Play (space)");
+
     return html`
       <div role="group" aria-label="Playback">
-        ${player.isPlaying ? this.renderKey("play", "Pause (space)", "halt") : this.renderKey("play", "Play (space)")}
-        ${steps || this.steady ? STEP_KEYS.map(([move, label]) => this.renderKey(move, label, move, !steps)) : nothing}
+        ${playKey}
+        ${canStep || this.steady ? stepKeys : nothing}
       </div>`;
   }
 
@@ -83,7 +89,10 @@ export class Transport extends BaseElement {
    */
   renderKey(move, label, icon = move, isDisabled = false) {
     const send = () => this.emit("move", move);
-    return html`<button title=${label} aria-label=${label} ?disabled=${isDisabled} @click=${send}><svg viewBox="0 0 16 16" aria-hidden="true">${ICONS[icon]}</svg></button>`;
+    return html`
+      <button title=${label} aria-label=${label} ?disabled=${isDisabled} @click=${send}>
+        <svg viewBox="0 0 16 16" aria-hidden="true">${ICONS[icon]}</svg>
+      </button>`;
   }
 }
 

@@ -44,6 +44,7 @@ export class Viewport {
     if (this.whole && this.from === 0)
       while (this.span < this.whole && at > this.span * CURSOR_ANCHOR)
         this.span = Math.min(this.whole, this.span * GROWTH_FACTOR);
+
     if (at > this.from + this.span * CURSOR_ANCHOR) this.from = at - this.span * CURSOR_ANCHOR;
     if (at < this.from) this.from = Math.max(0, at - this.span * (1 - CURSOR_ANCHOR));
   }

@@ -33,8 +33,9 @@ export function explainViolation({ frame }) {
  * @returns {Frame}
  */
 function pictureOf(frame, { faults, falseAnswers }) {
-  const isWrong = (/** @type {string} */ name, /** @type {number} */ place) =>
-    falseAnswers.some(({ client, seq }) => client === name && seq === place);
+  /** @type {(name: string, number: number) => boolean} */
+  const isWrong = (name, number) => falseAnswers.some(({ client, seq }) => client === name && seq === number);
+
   return {
     ...frame,
     isHarmed: true,

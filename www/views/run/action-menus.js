@@ -7,24 +7,28 @@ import { submenu } from "../../ui/menu-item.js";
 import { messageText } from "../stage/message-text.js";
 
 /** @import { ActionView } from "../../engine/types" */
-/** @import { MenuView } from "../../ui/menu.js" */
+/** @import { MenuItem, MenuView } from "../../ui/menu.js" */
+/** @import { Call } from "../../engine/worker-host.js" */
 
 /**
  * A menu item that the page handles itself. It goes below the engine's actions unless `isFirst` is set.
- * @typedef {import("../../ui/menu.js").MenuItem & { open: () => unknown, isFirst?: boolean }} OwnItem
+ * @typedef {MenuItem & { open: () => unknown, isFirst?: boolean }} OwnItem
  */
 
 /**
  * A menu item that opens a submenu.
- * @typedef {import("../../ui/menu.js").MenuItem & { more: Item[] }} MoreItem
+ * @typedef {MenuItem & { more: Item[] }} MoreItem
  */
 
-/** @typedef {ActionView | OwnItem | MoreItem | import("../../ui/menu.js").MenuItem} Item */
+/** @typedef {ActionView | OwnItem | MoreItem | MenuItem} Item */
 
 /**
- * @typedef
- *   {{ target: string, at: import("../../ui/menu.js").MenuView["at"] | null, menu?: boolean, element: Element | null }}
- *   Question
+ * A request for a target's menu.
+ * @typedef {object} Question
+ * @property {string} target a server, client, message or link; empty for the whole cluster
+ * @property {MenuView["at"] | null} at where the menu opens
+ * @property {boolean} [menu] true to open the menu even if the target answers the story's question
+ * @property {Element | null} element gets the focus back when the menu closes
  */
 
 /**
@@ -66,24 +70,28 @@ export class ActionMenus {
   async show(title, pending, { at, element }) {
     const { owner } = this;
     if (this.view) return;
+
     owner.player.clock.hold("menu");
     try {
       const items = await pending;
-      const place = at ?? { x: innerWidth / 2 - 100, y: innerHeight / 3 };
-      this.view = { title, at: place, items, back: element };
+      const position = at ?? { x: innerWidth / 2 - 100, y: innerHeight / 3 };
+      this.view = { title, at: position, items, back: element };
     } catch (error) {
       owner.player.clock.release("menu");
       throw error;
     }
+
     owner.requestUpdate();
   }
 
   /** @param {string} target */
   title(target) {
     if (!target) return "Break it";
+
     const { frame } = this.owner.player;
     const message = frame?.messages.find(({ id }) => `m${id}` === target);
     if (message) return messageText(message);
+
     if (target.includes("-")) return `Link between ${target.replace("-", " and ")}`;
     const node = frame?.nodes.find(({ name }) => name === target);
     return node ? `${node.name} · ${node.up ? node.role : "down"}` : `client ${target}`;
@@ -98,11 +106,13 @@ export class ActionMenus {
     const { owner, ownItems } = this;
     const own = ownItems?.(target) ?? [];
     if (!target && own.length > 0) return own;
+
     const actions = await owner.engine.do("actions", target);
     const rank = (/** @type {ActionView} */ { line }) => COMMON_ORDER.findIndex((kind) => kind.test(line));
     const common = actions.filter(({ line }) => !RARE_ACTION.test(line)).sort((a, b) => rank(a) - rank(b));
-    const more = actions.filter(({ line }) => RARE_ACTION.test(line));
-    const rest = more.length > 1 ? [submenu(MORE, more)] : more;
+    const rare = actions.filter(({ line }) => RARE_ACTION.test(line));
+    const rest = rare.length > 1 ? [submenu(MORE, rare)] : rare;
+
     return [
       ...own.filter(({ isFirst }) => isFirst),
       ...common,
@@ -116,6 +126,7 @@ export class ActionMenus {
     this.view = null;
     this.owner.player.clock.release("menu");
     this.owner.requestUpdate();
+
     if (back instanceof HTMLElement || back instanceof SVGElement) back.focus();
   }
 
@@ -129,6 +140,7 @@ export class ActionMenus {
       };
       return this.owner.requestUpdate();
     }
+
     this.close();
     if ("open" in item) item.open();
     else if ("line" in item) this.owner.act(...this.owner.placeClients([callOf(item.line)]));
@@ -136,8 +148,12 @@ export class ActionMenus {
 
   render() {
     if (!this.view) return nothing;
-    return html`<playground-menu .view=${this.view} @dismiss=${() => this.close()}
-      @choose=${(/** @type {CustomEvent<Item>} */ event) => this.choose(event.detail)}></playground-menu>`;
+
+    /** @param {CustomEvent<Item>} event */
+    const onChoose = ({ detail }) => this.choose(detail);
+    return html`
+      <playground-menu .view=${this.view} @dismiss=${() => this.close()}
+        @choose=${onChoose}></playground-menu>`;
   }
 }
 
@@ -145,7 +161,7 @@ export class ActionMenus {
  * Returns the call that performs a scenario line. Isolating a server becomes a `partition` call, so that the
  * owner can put clients on its sides.
  * @param {string} line
- * @returns {import("../../engine/worker-host.js").Call}
+ * @returns {Call}
  */
 function callOf(line) {
   const [, server] = /^partition (n\d+)$/.exec(line) ?? [];

@@ -103,8 +103,8 @@ export class RunElement extends BaseElement {
   player = new Player(this.engine, () => this.onChange());
   story = new Story();
   presenter = new Presenter(this.player, this.story, (task) => this.reportErrors(task));
-  /** Whether an animation frame has been requested, and when the last one was drawn. */
   isFrameRequested = false;
+  /** The screen time at which the last animation frame was drawn, in milliseconds. */
   drawnAt = 0;
   /** True while drawing is suspended because a run is still opening. */
   isHeld = false;
@@ -144,6 +144,7 @@ export class RunElement extends BaseElement {
       slice: (links) => this.cut(links),
       scrub: (to) => this.reportErrors(player.scrub(to)),
     };
+
     for (const [type, handle] of Object.entries(handlers))
       this.renderRoot.addEventListener(type, (event) => handle(/** @type {CustomEvent} */ (event).detail));
   }
@@ -199,18 +200,23 @@ export class RunElement extends BaseElement {
   /** Draws once per animation frame while there is something new, and advances the player's clock. */
   requestFrame() {
     if (this.isFrameRequested) return;
+
     this.isFrameRequested = true;
     noteActivity();
     requestAnimationFrame((frameTime) => {
       this.isFrameRequested = false;
       if (this.isHeld) return;
+
       const now = testControls?.screenTime ?? frameTime;
       this.advance(now);
       this.draw();
+
+      // A test advances the clock itself, through `playFor`.
       if (this.player.moving && !testControls) {
         this.tick(now - this.drawnAt);
         this.requestFrame();
       }
+
       this.drawnAt = now;
     });
   }
@@ -230,13 +236,15 @@ export class RunElement extends BaseElement {
    */
   async playFor(ms) {
     if (!testControls) throw new Error("Animation frames are driving the clock.");
-    for (let left = ms; left > 0; left -= MAX_FRAME_MS) {
-      const frameMs = Math.min(left, MAX_FRAME_MS);
+
+    for (let remainingMs = ms; remainingMs > 0; remainingMs -= MAX_FRAME_MS) {
+      const frameMs = Math.min(remainingMs, MAX_FRAME_MS);
       await idle();
       testControls.screenTime += frameMs;
       await this.tick(frameMs);
       this.advance(testControls.screenTime);
     }
+
     this.requestFrame();
   }
 
@@ -256,6 +264,7 @@ export class RunElement extends BaseElement {
     const { frame, info, at, scale } = this.player;
     const view = frame && info && this.drawAround(frame, info);
     if (!view) return;
+
     const { winner: won } = this.presenter;
     const still = prefersReducedMotion() || scale === "steps";
     this.stage?.show({
@@ -270,8 +279,8 @@ export class RunElement extends BaseElement {
   }
 
   /**
-   * Returns a frame with its violation and the subject of a step marked, and with
-   * the cause that is selected in “Why?” highlighted.
+   * Returns a frame with its violation and the subject of a step marked, and with the cause that is selected in
+   * “Why?” highlighted.
    * @param {Frame} frame
    */
   pictureOf(frame) {
@@ -297,12 +306,15 @@ export class RunElement extends BaseElement {
   followRun(frame, now) {
     const { presenter, story, player } = this;
     presenter.followStory(frame);
+
     // Without a story bar there is nothing to read, so playback doesn't wait for the user.
     if (!this.hasStoryBar) return presenter.followImpact(frame);
-    if (story.hasJustEnded && story.endsFree)
-      // The cluster keeps running, now under the user's control.
-      player.clock.send("act");
-    else if (story.hasJustEnded && player.moving && !player.target) player.clock.send("rest");
+
+    if (story.hasJustEnded) {
+      // After a free ending, the cluster keeps running under the user's control.
+      if (story.endsFree) player.clock.send("act");
+      else if (player.moving && !player.target) player.clock.send("rest");
+    }
     presenter.follow(frame, now);
   }
 
@@ -336,8 +348,12 @@ export class RunElement extends BaseElement {
   renderNotice() {
     const { notice, quiet } = this;
     if (!notice) return nothing;
-    return html`<div class="notice ${quiet ? "quiet" : ""}" role=${quiet ? "status" : "alert"}><p>${typeof notice === "string" ? withCode(notice) : notice}</p>
-      <button aria-label="Close this message" @click=${() => this.notify("")}>✕</button></div>`;
+
+    return html`
+      <div class="notice ${quiet ? "quiet" : ""}" role=${quiet ? "status" : "alert"}>
+        <p>${typeof notice === "string" ? withCode(notice) : notice}</p>
+        <button aria-label="Close this message" @click=${() => this.notify("")}>✕</button>
+      </div>`;
   }
 
   /**
@@ -376,11 +392,13 @@ export class RunElement extends BaseElement {
    * @returns {Promise<boolean>} whether they succeeded
    */
   async act(...calls) {
+    // This must be asked first, because acting changes the answer.
     const isBranching = this.sandbox?.wouldBranch(calls) ?? false;
     const acting = this.presenter.act(...calls).then(() => {
       if (!this.quiet) this.notify("");
       this.sandbox?.noteBranch(isBranching);
     });
+
     await this.reportErrors(acting);
     return acting.then(
       () => true,
@@ -427,8 +445,10 @@ export class RunElement extends BaseElement {
    */
   async ask(question) {
     if (this.player.isFixed) return this.askOfFixed(question);
+
     const answer = question.menu ? -1 : this.story.answerAt(question.target);
     if (answer >= 0) return this.reportErrors(this.presenter.answer(answer));
+
     await this.withMenus((menus) => menus.ask(question));
   }
 
@@ -455,6 +475,7 @@ export class RunElement extends BaseElement {
         track(import("./action-menus.js")),
         this.loadOwnItems(),
       ]);
+
       this.menus ??= new ActionMenus(this, ownItems);
       await open(this.menus);
     } catch (error) {

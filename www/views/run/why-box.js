@@ -225,11 +225,14 @@ export class WhyBox extends BaseElement {
     const frame = this.page.presenter.impact?.picture ?? plain;
     this.position = frame.position;
     if (!step || (why?.about === VIOLATION && step.position !== frame.position)) return frame;
+
     if (this.marked?.frame === frame && this.marked.step === step) return this.marked.marked;
+
     const endpoints = [step.place, step.message?.from ?? null].filter((endpoint) => endpoint !== null);
     /** @type {Look[]} */
     const looks = endpoints.map((place) => ({ kind: "place", place }));
     const marked = { ...frame, looks: [...frame.looks, ...looks] };
+
     this.marked = { frame, step, marked };
     return marked;
   }
@@ -250,7 +253,9 @@ export class WhyBox extends BaseElement {
     const { why, selected } = this;
     if (!why) return nothing;
     if (why.about === VIOLATION) return this.renderChain(why);
+
     const first = Math.max(0, selected - MAX_VISIBLE + 1);
+    const visible = why.steps.slice(first, selected + 1);
     return html`
       <section aria-label="Why">
         <header>
@@ -258,7 +263,7 @@ export class WhyBox extends BaseElement {
           <button aria-label="Close" @click=${() => this.close()}>✕</button>
         </header>
         ${why.steps.length === 0 ? html`<p>It has been this way since the start of the run.</p>` : nothing}
-        <ol start=${first + 1}>${why.steps.slice(first, selected + 1).map((step, n) => this.renderStep(step, first + n))}</ol>
+        <ol start=${first + 1}>${visible.map((step, n) => this.renderStep(step, first + n))}</ol>
         ${this.renderMissing(why.lacks)}
       </section>`;
   }
@@ -274,19 +279,29 @@ export class WhyBox extends BaseElement {
   /** @param {Why} why */
   renderChain({ steps }) {
     const { askedAt, position } = this;
-    const renderSentence = (/** @type {WhyStep} */ step, /** @type {number} */ index) => {
+
+    /**
+     * @param {WhyStep} step
+     * @param {number} index
+     */
+    const renderSentence = (step, index) => {
       const isHere = index === this.selected && step.position === position;
       return html`
         <li class=${step.rule ? "fault" : ""}>
-          <button aria-current=${isHere ? "step" : nothing} @click=${() => this.visit(index)}>${this.withChips(step.text)} <span class="when">${formatMoment(step, this.byHand)}</span></button>
-          ${step.rule ? html`<p class="rule">The rule: ${step.rule.words}${step.rule.source ? html` · ${renderCitation(step.rule.source)}` : nothing}</p>` : nothing}
+          <button aria-current=${isHere ? "step" : nothing} @click=${() => this.visit(index)}>
+            ${this.withChips(step.text)} <span class="when">${formatMoment(step, this.byHand)}</span>
+          </button>
+          ${step.rule ? html`<p class="rule">The rule: ${renderRule(step.rule)}</p>` : nothing}
         </li>`;
     };
+
+    const back = html`<button aria-label="Back to the failure" @click=${() => this.goBack()}>Back</button>`;
+
     return html`
       <section class="chain" aria-label="Why">
         <header>
           <h2>Why it happened</h2>
-          ${position === askedAt.position ? nothing : html`<button aria-label="Back to the failure" @click=${() => this.goBack()}>Back</button>`}
+          ${position === askedAt.position ? nothing : back}
           <button aria-label="Close" @click=${() => this.close()}>✕</button>
         </header>
         <ol aria-live="polite">${steps.map(renderSentence)}</ol>
@@ -308,18 +323,23 @@ export class WhyBox extends BaseElement {
    * @param {number} index
    */
   renderStep(step, index) {
-    const { selected } = this;
-    const next = this.why?.steps[index + 1];
-    const opens = index === selected && next;
+    const isSelected = index === this.selected;
+    const hasCause = isSelected && this.why?.steps[index + 1];
+
+    const because = step.because ? html`<span class="because">Because ${step.because}:</span> ` : nothing;
+    const seek = () => this.page.player.go(["seek", [step.position]]);
+    const toCause = html`<button class="next" @click=${() => this.select(index + 1)}>Show the cause</button>`;
+    const back = html`<button @click=${() => this.select(index)}>Back to this step</button>`;
+
     return html`
-      <li class=${index === selected ? "hand" : ""} aria-current=${index === selected ? "step" : nothing}>
-        ${step.because ? html`<span class="because">Because ${step.because}:</span> ` : nothing}${this.withChips(step.text)}
-        ${step.rule ? html`<p class="rule">${step.rule.words}${step.rule.source ? html` · ${renderCitation(step.rule.source)}` : nothing}</p>` : nothing}
-        ${index === selected ? this.renderRules(step) : nothing}
+      <li class=${isSelected ? "hand" : ""} aria-current=${isSelected ? "step" : nothing}>
+        ${because}${this.withChips(step.text)}
+        ${step.rule ? html`<p class="rule">${renderRule(step.rule)}</p>` : nothing}
+        ${isSelected ? this.renderRules(step) : nothing}
         <div class="moves">
-          <button @click=${() => this.page.player.go(["seek", [step.position]])}>Go to ${formatMoment(step, this.byHand)}</button>
-          ${opens ? html`<button class="next" @click=${() => this.select(index + 1)}>Show the cause</button>` : nothing}
-          ${index < selected ? html`<button @click=${() => this.select(index)}>Back to this step</button>` : nothing}
+          <button @click=${seek}>Go to ${formatMoment(step, this.byHand)}</button>
+          ${hasCause ? toCause : nothing}
+          ${index < this.selected ? back : nothing}
         </div>
       </li>`;
   }
@@ -331,16 +351,29 @@ export class WhyBox extends BaseElement {
   renderRules(step) {
     const { said } = this;
     if (said?.position !== step.position || said.sentences.length === 0) return nothing;
-    return html`<details><summary>${counted(said.sentences.length, "rule")} applied</summary>
-      <ul>${said.sentences.map(renderDecision)}</ul>
-    </details>`;
+
+    return html`
+      <details>
+        <summary>${counted(said.sentences.length, "rule")} applied</summary>
+        <ul>${said.sentences.map(renderDecision)}</ul>
+      </details>`;
   }
 
   /** @param {string[]} lacks */
   renderMissing(lacks) {
     if (lacks.length === 0) return nothing;
-    return html`<h3>What's still missing</h3><ul>${lacks.map((line) => html`<li>${this.withChips(line)}</li>`)}</ul>`;
+    return html`
+      <h3>What's still missing</h3>
+      <ul>${lacks.map((line) => html`<li>${this.withChips(line)}</li>`)}</ul>`;
   }
+}
+
+/**
+ * Renders a rule's text, followed by its source if it has one.
+ * @param {NonNullable<WhyStep["rule"]>} rule
+ */
+function renderRule({ words, source }) {
+  return html`${words}${source ? html` · ${renderCitation(source)}` : nothing}`;
 }
 
 /**

@@ -35,10 +35,12 @@ export function arrowsOn(routes, scene) {
   const { at, still } = scene;
   /** @type {Map<Route["path"], number>} */
   const queues = new Map();
+
   return routes.map(({ message, path, end, tone }) => {
     const isStationary = message.waiting || still;
     const ahead = isStationary ? (queues.get(path) ?? 0) : 0;
     if (isStationary) queues.set(path, ahead + 1);
+
     const gap = still ? STILL_BEHIND / Math.max(1, distance(path.a, path.b)) : WAITING_BEHIND;
     const t = Math.max(JUST_SENT, progress(message, at, still) * end - ahead * gap);
     const hasHead = !message.routine || isStationary || isFull(scene);

@@ -26,14 +26,19 @@ const ARM = 7;
  * @returns {Shape[]}
  */
 export function arrowShapes(arrows, scene) {
-  const separate = (/** @type {Arrow} */ arrow, /** @type {number} */ reach) =>
-    arrowShape(arrow, scene, [trailShape(arrow, reach)]);
+  /**
+   * @param {Arrow} arrow
+   * @param {number} reach
+   */
+  const separate = (arrow, reach) => arrowShape(arrow, scene, [trailShape(arrow, reach)]);
   if (arrows.length <= MAX_FULL_ARROWS)
     return [...falseAnswerShapes(scene), ...arrows.map((arrow) => separate(arrow, 1))];
+
   const shared = arrows.filter((arrow) => sharesPath(arrow, scene));
   const others = arrows.filter((arrow) => !sharesPath(arrow, scene));
   // Nobody can pick one of so many arrows while they move, so they only become buttons when playback stops.
   const buttons = scene.isMoving ? [] : shared.map((arrow) => arrowShape(arrow, scene, []));
+
   return [
     ...falseAnswerShapes(scene),
     ...sharedPaths(shared, scene),
@@ -51,6 +56,7 @@ function falseAnswerShapes(scene) {
   return scene.frame.clients.flatMap((client) => {
     const { name, leader } = client;
     if (!currentOp(client)?.isWrong || !leader) return [];
+
     const { path } = linkOf(leader, name, scene.plan);
     const points = cornersAt(PLAIN_HEAD, path, 1, path.b, scene);
     const children = [
@@ -87,6 +93,7 @@ function sharedPaths(arrows, scene) {
     paths.trails += trailOf(arrow, SHORT_REACH);
     if (scene.isMoving) paths.heads += `M${cornersAt(PLAIN_HEAD, arrow.path, arrow.t, arrow.head, scene)}Z`;
   }
+
   return [...styles].map(([look, { trails, heads }]) =>
     group(`trails ${look}`, silent(`trails ${look}`), [
       part("trail", "path", { d: trails }),
@@ -101,8 +108,8 @@ function sharedPaths(arrows, scene) {
  * @param {Scene} scene
  */
 function classesOf({ message, tone }, { pointOfView = null }) {
-  const form = `${message.reply ? " reply" : ""}${message.routine ? " routine" : ""}${message.waiting ? " waiting" : ""}`;
-  return `${tone}${form}${unseenClass(knowsMessage(pointOfView, message))}`;
+  const forms = [message.reply && "reply", message.routine && "routine", message.waiting && "waiting"];
+  return [tone, ...forms].filter(Boolean).join(" ") + unseenClass(knowsMessage(pointOfView, message));
 }
 
 /**
@@ -137,11 +144,13 @@ function arrowShape(arrow, scene, trail) {
     scene,
   );
   const key = `m${message.id}`;
+
   const children = [...trail, part("head", "polygon", { points, class: hasHead ? "head" : "head hidden" })];
   if (scene.focus === key || scene.held === key)
     children.unshift(part("ring", "circle", { cx: head.x, cy: head.y, r: 15 }));
   if (message.waiting) children.push(part("outline", "polygon", { points }));
   if (message.lost && !scene.pointOfView) children.push(...lostShapes(path, t, end));
+
   return group(key, flightAttrs(arrow, scene), children);
 }
 
@@ -159,6 +168,7 @@ function cornersAt(corners, path, t, head, { plan }) {
   const size = headOf(plan) / 8;
   const along = x * size;
   const across = y * size;
+
   return corners
     .map(
       ([on, aside]) =>
@@ -182,6 +192,7 @@ function flightAttrs(arrow, scene) {
   const { pointOfView } = scene;
   const known = flights.get(message);
   if (known && known.pointOfView === pointOfView && known.tone === tone) return known.attrs;
+
   const look = `flight ${classesOf(arrow, scene)}`;
   const attrs = pressable(`m${message.id}`, look, `${messageText(message)}. Actions`);
   flights.set(message, { pointOfView, tone, attrs });

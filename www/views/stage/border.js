@@ -20,9 +20,10 @@ import { enclosure } from "./enclosure.js";
 
 /** Where a straight line may pass through a gap between two servers, as a fraction of the gap. */
 const THROUGH = [0.5, 0.58, 0.42, 0.65, 0.35];
-const TILTS = THROUGH.flatMap((s) => THROUGH.map((t) => [s, t])).sort(
-  (a, b) => Math.hypot(a[0] - 0.5, a[1] - 0.5) - Math.hypot(b[0] - 0.5, b[1] - 0.5),
-);
+/** @param {number[]} tilt */
+const offCentre = ([s, t]) => Math.hypot(s - 0.5, t - 0.5);
+/** Every pair of such positions for the line's two gaps, most central first. */
+const TILTS = THROUGH.flatMap((s) => THROUGH.map((t) => [s, t])).sort((a, b) => offCentre(a) - offCentre(b));
 /** How far to pull a curve towards the centre of the ring, shallowest first. */
 const DEPTHS = [0.3, 0.45, 0.6, 0.75, 0.9, 1];
 /** The number of straight pieces in a curve. It is odd, so that no joint lies on an axis of symmetry. */
@@ -69,8 +70,11 @@ export function borderOf(sides, order, points, clients, plan) {
   const count = points.length;
   const starts = sides.map(({ servers }) => order.indexOf(servers[0]));
   const members = sides.map(({ servers }) => servers.map((name) => points[order.indexOf(name)]));
-  const inGap = (/** @type {number} */ seat, /** @type {number} */ t) =>
-    lerp(points[(seat + count - 1) % count], points[seat % count], t);
+  /**
+   * @param {number} seat
+   * @param {number} t
+   */
+  const inGap = (seat, t) => lerp(points[(seat + count - 1) % count], points[seat % count], t);
 
   if (sides.length === 2) {
     const lines = TILTS.map(([s, t]) => {
@@ -138,8 +142,9 @@ function curveRound(corners, from, to, { centre, halo }) {
       return lerp(lerp(lerp(from, p, t), middle, t), lerp(middle, lerp(q, to, t), t), t);
     });
   });
-  const isClear = (/** @type {Point[]} */ curve) =>
-    distanceOutside(curve[(PIECES - 1) / 2], corners) >= halo * 1.5;
+
+  /** @param {Point[]} curve */
+  const isClear = (curve) => distanceOutside(curve[(PIECES - 1) / 2], corners) >= halo * 1.5;
   return curves.find(isClear) ?? curves[curves.length - 1];
 }
 
@@ -150,7 +155,12 @@ function curveRound(corners, from, to, { centre, halo }) {
  * @param {{ width: number, height: number }} stage
  */
 function toEdge(from, through, { width, height }) {
-  const reach = (/** @type {number} */ start, /** @type {number} */ next, /** @type {number} */ size) =>
+  /**
+   * @param {number} start
+   * @param {number} next
+   * @param {number} size
+   */
+  const reach = (start, next, size) =>
     next === start ? size : ((next > start ? size - INSET : INSET) - start) / (next - start);
   return lerp(from, through, Math.min(reach(from.x, through.x, width), reach(from.y, through.y, height)));
 }
@@ -187,11 +197,11 @@ export function crosses(border, { x, y, w, h }) {
  * @param {Point} point
  */
 export function distanceToBorder(border, point) {
-  let least = Number.POSITIVE_INFINITY;
+  let nearest = Number.POSITIVE_INFINITY;
   for (const line of border)
     for (let n = 1; n < line.length; n += 1)
-      least = Math.min(least, distanceToSegment(point, line[n - 1], line[n]));
-  return least;
+      nearest = Math.min(nearest, distanceToSegment(point, line[n - 1], line[n]));
+  return nearest;
 }
 
 /**
@@ -202,6 +212,7 @@ export function distanceToBorder(border, point) {
  */
 export function crossingAt(border, a, b) {
   if (!separates(border, a, b)) return null;
+
   let before = 0;
   let after = 1;
   while ((after - before) * distance(a, b) > 0.5) {

@@ -29,12 +29,14 @@ const GAP = 3;
  */
 export function cargoShapes(arrows, scene, fixed) {
   if (isFull(scene)) return [];
+
   const { plan, pointOfView = null } = scene;
   const { small } = plan.sizes;
   const boxOfHead = (/** @type {Arrow} */ { head }) => squareAround(head, headOf(plan));
   // Moving arrowheads may pass under other messages' commands.
   const heads = scene.still ? arrows.filter(({ message }) => !message.routine).map(boxOfHead) : [];
   const taken = [...fixed, ...heads];
+
   return arrows.flatMap((arrow) => {
     const { message } = arrow;
     const entries = cargoOf(message)
@@ -45,10 +47,12 @@ export function cargoShapes(arrows, scene, fixed) {
         text: entry.chip.length > MAX_LENGTH ? `${entry.chip.slice(0, MAX_LENGTH - 1)}…` : entry.chip,
       }));
     if (entries.length === 0) return [];
+
     const widths = entries.map((entry) => entryWidth(entry, small));
     const size = { w: widths.reduce((a, b) => a + GAP + b), h: entryHeight(small) };
     const box = boxAt(size, pointAt(arrow.path, arrow.t / 2));
     if (overlap(box, boxOfHead(arrow)) || !isFree(box, taken, plan)) return [];
+
     taken.push(box);
     const look = `label cargo${unseenClass(knowsMessage(pointOfView, message))}`;
     return group(`label m${message.id}`, { ...movedTo(box.x, box.y), ...silent(look) }, [

@@ -12,8 +12,8 @@ const SIGNS = { pending: "…", ok: "✓", failed: "×", unknown: "?" };
  * @param {Pick<ClientFrame, "ops">} client
  */
 export function startedOps({ ops }) {
-  const waits = ops.findIndex(({ outcome }) => outcome === "pending");
-  return waits < 0 ? ops : ops.slice(0, waits + 1);
+  const firstPending = ops.findIndex(({ outcome }) => outcome === "pending");
+  return firstPending < 0 ? ops : ops.slice(0, firstPending + 1);
 }
 
 /**
@@ -61,12 +61,15 @@ export function statesOf(op, { off, extra }, { protocol }) {
   if (!op) return ["no requests yet", "idle"];
   const { kind, outcome, replyKind, tries, isWrong } = op;
   const sign = signOf(op);
+
   if (outcome === "pending")
     return tries > 1 ? [`pending · attempt ${tries}`, "retrying…", sign] : ["pending", sign];
   if (outcome === "failed") return [`failed ${sign}`, sign];
   if (outcome === "unknown") return ["outcome unknown", "unknown", sign];
+
   if (replyKind !== "done" && isWrong) return [`wrong: ${answerText(op)}`, "wrong answer", sign];
   if (replyKind !== "done") return [`${answerText(op)} ${sign}`, `→ ${op.reply} ${sign}`, sign];
+
   // If the rules have been changed, a reply doesn't prove that anything was committed.
   const isProof = !isWrong && off.length + extra.length === 0 && kind === "set";
   const done = `${isProof ? protocol.committed : "acknowledged"} ${sign}`;

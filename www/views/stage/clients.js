@@ -35,17 +35,20 @@ export function clientShapes(client, scene) {
   const ops = shownOps(client, scene);
   const op = ops.at(-1);
   const states = statesOf(op, frame, info);
+
   const distant = distantSide(name, scene);
   const reach = distant ? `reaches ${distant.join(", ")}` : reachOf(name, scene);
   const lists = distant ? serverLists(distant) : [];
   const title = frame.clients.length > 1 || isFull(scene) ? `client ${name}` : "client";
   const titles = titlesOf(name, title, reach, lists);
+
   const retry = scene.isFixed || pointOfView ? undefined : client.retry;
   const reserved = retry ? plan.sizes.small * RETRY_WIDTH : 0;
   const listsReplies = !isFull(scene) && !retry && plan.client.lines === 3;
   const summary = listsReplies
     ? ops.map((one) => answerText(one) || `${one.text} is pending`)
     : [op?.text, states[0]];
+
   const parts =
     plan.client.lines < 3
       ? chipParts(name, op, states, lists, reserved, plan)
@@ -53,11 +56,13 @@ export function clientShapes(client, scene) {
           ...titleParts(titles, plan),
           ...(listsReplies ? replyParts(ops, plan) : cardParts(op, states, reserved, plan)),
         ];
+
   const look = `client ${ops.some(({ isWrong }) => isWrong) ? "wrong" : (op?.outcome ?? "unused")}`;
-  const seen = unseenClass(!pointOfView || pointOfView.place === name);
-  const said = [...summary, reach].filter(Boolean).join(", ") || "idle";
-  const label = labelOf(title, said, parts);
-  const attrs = pressable(name, look + seen, `${label}. Actions`);
+  const unseen = unseenClass(!pointOfView || pointOfView.place === name);
+  const description = [...summary, reach].filter(Boolean).join(", ") || "idle";
+  const label = labelOf(title, description, parts);
+  const attrs = pressable(name, look + unseen, `${label}. Actions`);
+
   return [
     group(name, { ...movedTo(x, y), ...attrs }, parts),
     ...(retry ? [retryShape(name, retry, plan)] : []),
@@ -67,14 +72,14 @@ export function clientShapes(client, scene) {
 /**
  * Returns a client's accessible name. It has to contain the visible text, so that comes first if it's abbreviated.
  * @param {string} title
- * @param {string} said the client's state in full
+ * @param {string} description the client's state in full
  * @param {Shape[]} drawn
  */
-function labelOf(title, said, drawn) {
+function labelOf(title, description, drawn) {
   const wordsIn = (/** @type {string} */ text) => text.match(/[\p{L}\d]+/gu)?.join(" ") ?? "";
   const visible = drawn.flatMap(({ text }) => text?.trim() || []).join(" ");
-  if (wordsIn(`${title} ${said}`).includes(wordsIn(visible))) return `${title} ${said}`;
-  return `client ${visible.replace(/^client /, "")}: ${said}`;
+  if (wordsIn(`${title} ${description}`).includes(wordsIn(visible))) return `${title} ${description}`;
+  return `client ${visible.replace(/^client /, "")}: ${description}`;
 }
 
 /**
@@ -85,7 +90,8 @@ function labelOf(title, said, drawn) {
  */
 function shownOps(client, scene) {
   const falseAnswers = scene.frame.harm?.falseAnswers ?? [];
-  const isFalse = (/** @type {OpView} */ op) =>
+  /** @param {OpView} op */
+  const isFalse = (op) =>
     falseAnswers.some((answer) => answer.client === client.name && answer.seq === op.seq);
   return startedOps(client)
     .slice(isFull(scene) || scene.plan.client.lines < 3 ? -1 : -MAX_REPLIES)
@@ -140,8 +146,10 @@ function reachOf(name, scene) {
 function titleParts(titles, { client: { w, h }, sizes: { small } }) {
   const left = -w / 2;
   const top = -h / 2;
-  const body = `M${round(left + small * 0.1)} ${round(top + small * 1.15)}a${small * 0.5} ${round(small * 0.55)} 0 0 1 ${small} 0z`;
+  const shoulder = `${round(left + small * 0.1)} ${round(top + small * 1.15)}`;
+  const body = `M${shoulder}a${small * 0.5} ${round(small * 0.55)} 0 0 1 ${small} 0z`;
   const face = { cx: round(left + small * 0.6), cy: round(top + small * 0.32), r: round(small * 0.26) };
+
   return [
     part("face", "circle", { ...face, class: "person" }),
     part("person", "path", { d: body }),
@@ -165,6 +173,7 @@ function cardOf(lines, { client: { w, h }, sizes: { small, text } }) {
   const lineHeight = (fullHeight - small * 0.7) / 2;
   const top = -h / 2 + small * HEAD;
   const height = round(lines > 1 ? fullHeight : fullHeight - lineHeight);
+
   return {
     box: part("box", "rect", { x: round(-w / 2), y: round(top), width: w, height, rx: 12 }),
     left: -w / 2 + small * PADDING,
@@ -191,6 +200,7 @@ function replyParts(ops, plan) {
       words(`sign ${op.seq}`, sign, -left, y, size, { ...look, "text-anchor": "end" }),
     ];
   });
+
   return [ops.length > 0 ? box : { ...box, attrs: { ...box.attrs, class: "box empty" } }, ...lines];
 }
 
@@ -212,6 +222,7 @@ function cardParts(op, states, reserved, plan) {
     small,
   );
   if (!op) return [box, state];
+
   const command = fitted([op.text, op.chip], (room - reserved) / BOLD, size);
   return [box, words("command", `${command} `, left, middleOf(0) + size * 0.4, size), state];
 }
@@ -231,6 +242,7 @@ function chipParts(name, op, states, lists, reserved, { client: { w, h, lines },
   const left = -w / 2 + padding;
   const baseline = lines > 1 ? -h / 2 + small * 1.35 : small * 0.36;
   const start = left + textWidth(`${name} `, small);
+
   const box = part("box", "rect", {
     x: round(-w / 2),
     y: round(-h / 2),
@@ -238,6 +250,7 @@ function chipParts(name, op, states, lists, reserved, { client: { w, h, lines },
     height: round(h),
     rx: 10,
   });
+
   const below = baseline + small * 1.25;
   const reach = lists.map((list) => `→ ${list}`);
   const details = reach.length > 0 ? reach : states;
@@ -263,6 +276,7 @@ function chipParts(name, op, states, lists, reserved, { client: { w, h, lines },
   const sign = hasSign ? states[states.length - 1] : "";
   const end = w / 2 - padding - Math.max(reserved, textWidth(sign, small));
   const command = op && end - start > small ? fitted([op.chip], end - start, small) : "";
+
   return [
     box,
     words("name", `${name} `, left, baseline, small),
@@ -286,8 +300,10 @@ function retryShape(name, line, plan) {
   const h = sizes.small * (client.lines === 3 ? 1.6 : 1.4);
   const inCard = cardOf(2, plan).middleOf(0) + 1;
   const middle = [0, -client.h / 2 + h / 2 + 2, inCard][client.lines - 1];
+
   const attrs = { class: "retry", tabindex: 0, role: "button", "aria-label": `Retry ${name}'s request` };
   const spot = movedTo(x + client.w / 2 - w / 2 - (client.lines === 3 ? 6 : 2), y + middle);
+
   return group(`${name} retry`, { ...spot, ...attrs, "data-action": line, "data-client": name }, [
     part("button", "rect", { x: round(-w / 2), y: round(-h / 2), width: round(w), height: round(h), rx: 8 }),
     words("text", "Retry", 0, sizes.small * 0.35, sizes.small),

@@ -84,7 +84,8 @@ function armsOf(points, isInside) {
  */
 function around(corners) {
   const line = corners.flatMap((corner, n) => {
-    const at = (/** @type {number} */ angle, far = corner.pad) => ({
+    /** @param {number} angle */
+    const at = (angle, far = corner.pad) => ({
       x: corner.x + far * Math.cos(angle),
       y: corner.y + far * Math.sin(angle),
     });

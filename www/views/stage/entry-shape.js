@@ -57,8 +57,15 @@ export function entryShape(key, entry, { x, y, w }, size) {
   const height = entryHeight(size);
   const baseline = height / 2 + size * 0.36;
   const tab = text ? markWidth(mark, size) : w;
-  const centred = (/** @type {string} */ name, /** @type {string} */ said, /** @type {number} */ middle) =>
-    words(name, said, middle, baseline, size, { ...CENTRED, class: name });
+
+  /**
+   * @param {string} name
+   * @param {string} label
+   * @param {number} middle
+   */
+  const centred = (name, label, middle) =>
+    words(name, label, middle, baseline, size, { ...CENTRED, class: name });
+
   const look = ["entry", state, isPlain && "plain", isUnsaved && "unsaved"].filter(Boolean).join(" ");
   return group(key, { ...movedTo(x, y), class: look }, [
     part("cell", "rect", { width: round(w), height, rx: round(height * 0.28) }),

@@ -88,6 +88,7 @@ export function groupShapes(scene) {
         ? [bandShape(`named ${n}`, n % 2 ? "named second" : "named", members, scene, 5 * n)]
         : [];
     });
+
   const majority = bandOf(scene);
   if (!majority) return [];
   const look = `${bandClass(majority)}${unseenClass(knowsMajority(pointOfView, frame))}`;
@@ -175,11 +176,13 @@ export function groupLabels(scene, routes, taken) {
   const last = lastSpots.get(plan);
   const spots = new Map();
   lastSpots.set(plan, spots);
+
   const labels = labelsOf(scene);
   const avoided = labels.length > 0 && routes.length <= MAX_AVOIDED ? routes : [];
   const busy = avoided
     .filter(({ message }) => !message.routine)
     .flatMap(({ path }) => pointsAlong(path).map((point) => squareAround(point, headOf(plan))));
+
   return labels.flatMap((label) => {
     // The first candidate changes when the label belongs to different servers.
     const key = `${label.key} ${label.candidates[0]?.x} ${label.candidates[0]?.y}`;
@@ -187,6 +190,7 @@ export function groupLabels(scene, routes, taken) {
     const free = candidates.filter((spot) => isFree(boxAt(label, spot), taken, plan));
     const spot = free.find((one) => isFree(boxAt(label, one), busy, plan)) ?? free[0];
     if (!spot) return [];
+
     spots.set(key, spot);
     taken.push(boxAt(label, spot));
     return [labelShape(label, boxAt(label, spot))];
@@ -201,9 +205,10 @@ export function groupLabels(scene, routes, taken) {
 function labelsOf(scene) {
   const { frame, plan, pointOfView = null } = scene;
   const { small, text } = plan.sizes;
+
   const names = namedGroups(frame).map((one, n, all) => {
-    const isShared = (/** @type {string} */ place) =>
-      all.some((other) => other !== one && other.places.includes(place));
+    /** @param {string} place */
+    const isShared = (place) => all.some((other) => other !== one && other.places.includes(place));
     const own = one.places.filter((place) => !isShared(place));
     return labelAt(own.length ? own : one.places, scene, {
       key: `group ${n}`,
@@ -212,13 +217,15 @@ function labelsOf(scene) {
       size: small,
     });
   });
+
   const majority = bandOf(scene);
   if (names.length > 0 || !majority) return names;
+
   const { nodes, need, of, groups, what, data } = majority;
   const more = !isEnough(majority) ? `${need} needed` : data ? "is enough" : what;
   const look = `plain count${unseenClass(knowsMajority(pointOfView, frame))}`;
-  const words = { key: "count", class: look, text: groups ?? `${nodes.length} of ${of}`, more, size: text };
-  return [labelAt(namesOf(majority), scene, words)];
+  const label = { key: "count", class: look, text: groups ?? `${nodes.length} of ${of}`, more, size: text };
+  return [labelAt(namesOf(majority), scene, label)];
 }
 
 /**
@@ -226,36 +233,39 @@ function labelsOf(scene) {
  * member.
  * @param {string[]} members
  * @param {Scene} scene
- * @param {Label} words
+ * @param {Label} label
  * @returns {GroupLabel}
  */
-function labelAt(members, { plan }, words) {
+function labelAt(members, { plan }, label) {
   const { small } = plan.sizes;
-  const w = Math.max(textWidth(words.text, words.size), textWidth(words.more ?? "", small)) * 1.08 + 6;
-  const h = words.size * 1.25 + (words.more ? small * 1.25 : 0);
+  const w = Math.max(textWidth(label.text, label.size), textWidth(label.more ?? "", small)) * 1.08 + 6;
+  const h = label.size * 1.25 + (label.more ? small * 1.25 : 0);
+
   const spots = members.map((name) => positionOf(plan, name));
   const away = headOf(plan) + 8;
   const inside = spots.flatMap((a, n) =>
     spots.slice(n + 1).flatMap((b) => {
-      const long = distance(a, b) || 1;
-      const x = (b.y - a.y) / long;
-      const y = (a.x - b.x) / long;
-      const off = away + (Math.abs(x) * w + Math.abs(y) * h) / 2;
+      const length = distance(a, b) || 1;
+      const x = (b.y - a.y) / length;
+      const y = (a.x - b.x) / length;
+      const offset = away + (Math.abs(x) * w + Math.abs(y) * h) / 2;
       return [0.5, 0.4, 0.6].flatMap((t) =>
         [1, -1].map((side) => ({
-          x: a.x + (b.x - a.x) * t + side * off * x,
-          y: a.y + (b.y - a.y) * t + side * off * y,
+          x: a.x + (b.x - a.x) * t + side * offset * x,
+          y: a.y + (b.y - a.y) * t + side * offset * y,
         })),
       );
     }),
   );
+
   const outside = spots.flatMap(({ x, y }) => [
     ...[1, -1].map((side) => ({ x: x + side * (plan.halo + 8 + w / 2), y })),
     { x, y: y - plan.halo - h / 2 - 4 },
   ]);
+
   const middle = { x: average(spots.map(({ x }) => x)), y: average(spots.map(({ y }) => y)) };
   const candidates = [...(spots.length > 2 ? [middle] : []), ...inside, ...outside];
-  return { ...words, small, w, h, candidates: candidates.map(({ x, y }) => onStage({ x, y }, w, h, plan)) };
+  return { ...label, small, w, h, candidates: candidates.map(({ x, y }) => onStage({ x, y }, w, h, plan)) };
 }
 
 /** @param {number[]} values */
@@ -270,7 +280,7 @@ const average = (values) => values.reduce((sum, value) => sum + value, 0) / valu
  * @returns {Point}
  */
 function onStage({ x, y }, w, h, { width, height }) {
-  const within = (/** @type {number} */ value, /** @type {number} */ least, /** @type {number} */ long) =>
-    round(Math.max(least, Math.min(long - least, value)));
+  /** @type {(value: number, margin: number, size: number) => number} */
+  const within = (value, margin, size) => round(Math.max(margin, Math.min(size - margin, value)));
   return { x: within(x, 4 + w / 2, width), y: within(y, 4 + h / 2, height) };
 }

@@ -14,6 +14,7 @@ import { answerOfEntry, asksForLine, openAnswers, targetOfAnswer } from "../play
 export function highlighted(shapes, frame) {
   const answers = openAnswers(frame);
   if (answers.length + frame.looks.length === 0) return shapes;
+
   const logs = new Map(frame.nodes.map((node) => [`${node.name} log`, node]));
   return shapes.map((shape) => {
     const node = logs.get(shape.key);
@@ -32,6 +33,7 @@ function markTarget(shape, answers, { looks }) {
   const { "data-target": target = "", "aria-label": label = "" } = shape.attrs;
   const asAnswer = { "aria-label": String(label).replace(/\. Actions$/, ". An answer") };
   const marked = answers.some(({ place }) => place === target) ? withClass(shape, "answer", asAnswer) : shape;
+
   const isLookedAt = looks.some((look) =>
     look.kind === "place" ? look.place === target : look.kind === "message" && `m${look.id}` === target,
   );
@@ -48,6 +50,7 @@ function markTarget(shape, answers, { looks }) {
 function markEntry(shape, { name, cells }, answers, frame) {
   const cell = cells.find(({ index }) => shape.key === `entry ${index}`);
   if (!cell) return shape;
+
   const answer = answers.some(({ place }) => place) ? -1 : answerOfEntry(answers, cell);
   const kind = asksForLine(answers) ? "answer line" : "answer";
   const marked = answer < 0 ? shape : withClass(shape, kind, { "data-target": targetOfAnswer(answer) });

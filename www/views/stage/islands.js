@@ -30,10 +30,11 @@ const MAX_GAP = 110;
  */
 export function quorumOf(side, { nodes, groups, meter, quorums }) {
   const voters = nodes.filter(({ membership }) => !membership);
-  const running = (/** @type {string[]} */ names) =>
-    voters.filter(({ name, up, paused }) => up && !paused && names.includes(name));
+  /** @param {string[]} names */
+  const running = (names) => voters.filter(({ name, up, paused }) => up && !paused && names.includes(name));
   const isEnough = (/** @type {string[]} */ names) => isQuorum(running(names), { nodes, quorums });
   const count = `${running(side).length} of ${voters.length}`;
+
   // The engine knows whether any side has a quorum, even if that takes two majorities.
   if (!meter.connected) return { count, status: "no quorum" };
   return { count, status: isEnough(side) ? "quorum" : groups.some(isEnough) ? "no quorum" : "" };
@@ -82,9 +83,11 @@ export function islandLabels(scene, taken) {
   const { frame, plan, pointOfView } = scene;
   const boxes = labelBoxes.get(plan) ?? placeLabels(plan);
   labelBoxes.set(plan, boxes);
+
   return plan.sides.flatMap(({ servers: side }, n) => {
     const box = boxes[n];
     if (!box || pointOfView || isCounted(side, scene) || !isFree(box, taken, plan)) return [];
+
     taken.push(box);
     const { count: text, status: more } = quorumOf(side, frame);
     const { small } = plan.sizes;
@@ -100,9 +103,9 @@ export function islandLabels(scene, taken) {
  * @param {Point[]} servers
  */
 function nearest({ x, y }, servers) {
-  let least = Number.POSITIVE_INFINITY;
-  for (const server of servers) least = Math.min(least, (server.x - x) ** 2 + (server.y - y) ** 2);
-  return Math.sqrt(least);
+  let smallest = Number.POSITIVE_INFINITY;
+  for (const server of servers) smallest = Math.min(smallest, (server.x - x) ** 2 + (server.y - y) ** 2);
+  return Math.sqrt(smallest);
 }
 
 /** @type {WeakMap<Layout, (Box | undefined)[]>} */
@@ -127,6 +130,7 @@ function placeLabels(plan) {
     for (let y = size.h / 2 + 2; y < plan.height; y += STEP)
       if (isFree(boxAt(size, { x, y }), taken, plan))
         spots.push({ spot: { x, y }, toBorder: isEnclosed ? 0 : distanceToBorder(plan.border, { x, y }) });
+
   /** @type {Point | null} */
   let previous = null;
   const everyone = plan.sides.flatMap(({ servers }) => servers.map((name) => positionOf(plan, name)));
@@ -136,14 +140,20 @@ function placeLabels(plan) {
   return plan.sides.map((side) => {
     const servers = side.servers.map((name) => positionOf(plan, name));
     const others = everyone.filter((server) => !servers.includes(server));
-    // An enclosure rarely has room inside, so the nearest server shows which side a label is about.
-    const isOwn = (/** @type {Point} */ spot) => {
+
+    /**
+     * An enclosure rarely has room inside, so the nearest server shows which side a label is about.
+     * @param {Point} spot
+     */
+    const isOwn = (spot) => {
       const isNearest = nearest(spot, servers) * 1.15 < nearest(spot, others);
       const isOffshore = isNearest && distanceOutside(spot, mainland) > plan.radius;
       if (side.enclosure) return isOffshore || isOnSide(plan.border, spot, servers);
       return isOnSide(plan.border, spot, servers) && (isNearest || !isEnclosed);
     };
-    const cost = (/** @type {(typeof spots)[number]} */ { spot, toBorder }) => {
+
+    /** @param {(typeof spots)[number]} candidate */
+    const cost = ({ spot, toBorder }) => {
       const toServer = nearest(spot, servers);
       const isOnLink = servers.some((a, n) =>
         servers.slice(n + 1).some((b) => distanceToSegment(spot, a, b) < size.w * 0.6),
@@ -153,6 +163,7 @@ function placeLabels(plan) {
       const cost = isEnclosed ? toServer : toBorder + toServer * 0.5 + toOther * 0.4;
       return cost + (isOnLink ? 120 : 0) - spot.y * 0.05;
     };
+
     // A label that is far from its servers wouldn't seem to be about them.
     const nearby = spots.filter(({ spot }) => nearest(spot, servers) < plan.shore + MAX_GAP);
     const ranked = nearby.map((one) => ({ ...one, cost: cost(one) })).sort((a, b) => a.cost - b.cost);
@@ -163,6 +174,7 @@ function placeLabels(plan) {
         !crosses(plan.border, boxAt({ w: size.w + 8, h: size.h + 6 }, spot)),
     );
     if (!best) return undefined;
+
     previous = best.spot;
     taken.push(boxAt(size, best.spot));
     return taken.at(-1);

@@ -68,8 +68,8 @@ export function layoutKey(frame, { detail, terms, logs }, { servers, clients } =
  * @param {Pick<Frame, "groups" | "cuts">} frame
  */
 export function sidesReached(client, { groups, cuts }) {
-  const isOpen = (/** @type {string} */ server) =>
-    !cuts.some(({ from, to }) => from === client && to === server);
+  /** @param {string} server */
+  const isOpen = (server) => !cuts.some(({ from, to }) => from === client && to === server);
   return groups.flatMap((group, side) => (group.some(isOpen) ? [side] : []));
 }
 

@@ -82,16 +82,23 @@ function sampleScene(preset, protocol) {
 function serverSigns(scene, nodes) {
   const { term } = scene.info.protocol;
   const { terms } = scene.plan.preset;
-  const sign = (/** @type {string} */ text, /** @type {Partial<NodeFrame>} */ fields) => {
+
+  /**
+   * @param {string} text
+   * @param {Partial<NodeFrame>} fields
+   */
+  const sign = (text, fields) => {
     const { role = "" } = nodes.find(({ up, kind }) => up && kind === fields.kind) ?? {};
     const node = /** @type {NodeFrame} */ ({ name: "n1", up: true, term: "2", role, timers: [], ...fields });
     const timer = timerRing(node, scene, TERMS)?.(0);
     return { text, shapes: [...(timer ? [timer] : []), serverShape(node, scene, TERMS)] };
   };
+
   const timers = /** @type {NodeFrame["timers"]} */ ([{ ring: true, setAt: -1, dueAt: 2 }]);
   const current = `Blue means ${terms ? `the current ${term}` : "up to date"}.`;
   const old = `Grey means ${terms ? `an old ${term}` : "out of date"}.`;
   const texts = decidesOneValue(scene.info) ? WITHOUT_LEADER : WITH_LEADER;
+
   return [
     sign(`${texts.leading} ${current}`, { kind: "leading" }),
     sign(texts.idle, { kind: "idle", timers }),
@@ -108,14 +115,20 @@ function serverSigns(scene, nodes) {
 function entrySigns({ info, plan: { preset } }) {
   const names = stateWords(info, {});
   const { committed, slots } = info.protocol;
-  const sign = (/** @type {string} */ text, /** @type {Omit<DrawnEntry, "text">} */ look) => {
+  /**
+   * @param {string} text
+   * @param {Omit<DrawnEntry, "text">} look
+   */
+  const sign = (text, look) => {
     const entry = { ...look, text: "x=1" };
     const w = entryWidth(entry, SMALL);
     const place = { x: CENTRE.x - w / 2, y: CENTRE.y - entryHeight(SMALL) / 2, w };
     return { text, shapes: [entryShape("entry", entry, place, SMALL)] };
   };
+
   // Only the plain picture's own logs leave out what each server knows.
   const showsKnowledge = preset.detail === "full" || !preset.logs;
+
   return [
     sign(`${capital(committed)}, and therefore permanent.`, { state: "committed" }),
     ...(showsKnowledge
@@ -153,12 +166,17 @@ function commitBarSign(entrySign, committed) {
  */
 function messageSigns(scene) {
   const path = curveBetween({ x: 0, y: CENTRE.y - 4 }, { x: SIGN.width, y: CENTRE.y - 4 }, 12, 12);
-  const sign = (/** @type {string} */ text, /** @type {string} */ tone, fields = {}) => {
+  /**
+   * @param {string} text
+   * @param {string} tone
+   */
+  const sign = (text, tone, fields = {}) => {
     const message = /** @type {MessageFrame} */ ({ id: 1, sentAt: -9, dueAt: 1, ...fields });
     const route = { message, path, tone, end: message.lost ? 0.9 : 1 };
     const at = message.lost ? -3 : 0;
     return { text, shapes: arrowShapes(arrowsOn([route], { ...scene, at }), scene) };
   };
+
   return [
     sign("A message from one server to another.", "current"),
     sign("A reply.", "current", { reply: true }),
@@ -174,14 +192,20 @@ function messageSigns(scene) {
  */
 function groupSigns({ info, plan }) {
   const corners = [CENTRE.x - 20, CENTRE.x + 20].map((x) => ({ x, y: CENTRE.y }));
-  const sign = (/** @type {string} */ text, /** @type {number} */ of, data = false) => {
+  /**
+   * @param {string} text
+   * @param {number} of
+   */
+  const sign = (text, of, data = false) => {
     const majority = { what: "", text: "", nodes: [1, 2], of, need: Math.ceil(of / 2), data, reached: true };
     const band = part("body", "path", { d: outline(corners, 20) });
     const count = words("count", `2 of ${of}`, CENTRE.x, CENTRE.y + 4, SMALL, { "text-anchor": "middle" });
     return { text, shapes: [group("band", { class: bandClass(majority) }, [band]), count] };
   };
+
   const border = part("border", "path", { d: `M${CENTRE.x - 12} ${CENTRE.y + 20}l24 -40` });
   const holders = `These servers have stored an entry, and that makes it ${info.protocol.committed}.`;
+
   return [
     sign("A quorum: enough servers to decide.", 3),
     sign("Too few for a quorum.", 5),

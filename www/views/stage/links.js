@@ -33,6 +33,7 @@ export function linksShape(scene) {
   const cuts = `${!pointOfView} ${crossed} ${frame.cuts.map(({ from, to }) => `${from}-${to}`)}`;
   const last = cache.get(plan);
   if (last?.cuts === cuts) return last.shape;
+
   const servers = frame.nodes.map((node) => node.name);
   const cut = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
   const shapes = servers.flatMap((a, n) =>
@@ -45,6 +46,7 @@ export function linksShape(scene) {
       return shape;
     }),
   );
+
   const looks = [
     "links",
     isFull(scene) && "faint",
@@ -66,26 +68,20 @@ export function linksShape(scene) {
  * @returns {Shape}
  */
 function linkShape(a, b, isCutThere, isCutBack, plan, isKnown) {
+  const isOpen = !isCutThere && !isCutBack;
+  const isOneWay = isCutThere !== isCutBack;
+
   const path = straightBetween(a, b, plan);
   const d = curvePart(path, 0, 1);
-  const isOpen = !isCutThere && !isCutBack;
-  const line = part("line", "path", {
-    d,
-    class: isOpen ? "open" : isCutThere && isCutBack ? "cut" : "open half",
-  });
+  const line = part("line", "path", { d, class: isOpen ? "open" : isOneWay ? "open half" : "cut" });
   const children = [line, part("hit", "path", { d })];
-  if (isCutThere !== isCutBack) children.push(barShape(path, isCutThere ? 0.62 : 0.38, isCutThere ? 1 : -1));
-  const words = isOpen
-    ? ". Cut it"
-    : isCutThere && isCutBack
-      ? ", cut both ways. Actions"
-      : `, cut from ${isCutThere ? a : b} to ${isCutThere ? b : a}. Actions`;
+  if (isOneWay) children.push(isCutThere ? barShape(path, 0.62, 1) : barShape(path, 0.38, -1));
+
+  const [from, to] = isCutThere ? [a, b] : [b, a];
+  const cut = isOneWay ? `cut from ${from} to ${to}` : "cut both ways";
+  const label = `Link between ${a} and ${b}${isOpen ? ". Cut it" : `, ${cut}. Actions`}`;
   const look = `link${isOpen ? "" : unseenClass(isKnown)}`;
-  return group(
-    `${a}-${b}`,
-    pressable(`${a}-${b}`, look, `Link between ${a} and ${b}${words}`, !isOpen),
-    children,
-  );
+  return group(`${a}-${b}`, pressable(`${a}-${b}`, look, label, !isOpen), children);
 }
 
 /**
@@ -104,12 +100,13 @@ function straightBetween(a, b, plan) {
  * Draws the marker for a one-way cut, open towards the side that receives nothing.
  * @param {import("../draw/geometry.js").Curve} path
  * @param {number} t the position along the path
- * @param {number} way 1, or −1 if it points back
+ * @param {number} direction 1, or −1 if it points back
  * @returns {Shape}
  */
-function barShape(path, t, way) {
+function barShape(path, t, direction) {
   const at = pointAt(path, t);
   const { x, y } = directionAt(path, t);
-  const transform = `matrix(${way * x} ${way * y} ${-way * y} ${way * x} ${at.x} ${at.y})`;
+  const [dx, dy] = [direction * x, direction * y];
+  const transform = `matrix(${dx} ${dy} ${-dy} ${dx} ${at.x} ${at.y})`;
   return part("bar", "path", { d: "M0 -9V9M-7 -5L0 0L-7 5", transform });
 }

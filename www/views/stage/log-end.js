@@ -56,7 +56,8 @@ export function marksOf(frame, { protocol }, hasOne = hasOneTerm(frame)) {
  * @param {Pick<Frame, "nodes">} frame
  */
 function hasOneTerm({ nodes }) {
-  const isFirst = (/** @type {{ term: string, hue: number }} */ { term, hue }) =>
+  /** @param {{ term: string, hue: number }} holder */
+  const isFirst = ({ term, hue }) =>
     // A competing ballot in the first round has its own colour, so it counts as a second term.
     hue <= 1 && Number.parseInt(term, 10) <= 1;
   return nodes.every((node) => isFirst(node) && node.cells.every(isFirst));
@@ -81,11 +82,13 @@ export function logEnd({ cells, lost }, before, { folds, longest, size, alone },
   const gone = (lost?.cells ?? []).filter((cell) => !isRead(cell)).slice(0, MAX_LOST);
   const data = cells.filter((cell) => !isRead(cell));
   if (data.length + gone.length === 0) return null;
+
   const kept = data.filter(({ index }) => index > folds);
   // A snapshot covers all entries up to its index, regardless of where the frame starts.
   const count = data[0]?.snapshotFrom && data[0].index <= folds ? data[0].index - 1 : before;
-  const left = count + data.length - kept.length;
-  const folded = left > 0 ? `+${left}` : "";
+  const hidden = count + data.length - kept.length;
+  const folded = hidden > 0 ? `+${hidden}` : "";
+
   let x = folded ? entryWidth({ text: folded }, size) + GAP : 0;
   /** @type {LogEnd["holes"]} */
   const holes = [];
@@ -94,12 +97,18 @@ export function logEnd({ cells, lost }, before, { folds, longest, size, alone },
     before,
     ...cells.filter(({ index }) => index <= folds).map(({ index }) => index),
   );
-  const isThere = (/** @type {number} */ index) =>
-    index <= last || cells.some((cell) => cell.index === index);
+
+  /** @param {number} index */
+  const isThere = (index) => index <= last || cells.some((cell) => cell.index === index);
   const isAlone = (/** @type {Cell} */ { index }) => longest > 0 || !alone || alone.includes(index);
-  const isMore = (/** @type {Cell} */ cell, /** @type {Cell | undefined} */ before) =>
+  /**
+   * @param {Cell} cell
+   * @param {Cell | undefined} before
+   */
+  const joinsPrevious = (cell, before) =>
     before?.term === cell.term && !isAlone(before) && !isAlone(cell) && stateOf(before) === stateOf(cell);
-  const firsts = kept.filter((cell, n) => !isMore(cell, kept[n - 1]));
+  const firsts = kept.filter((cell, n) => !joinsPrevious(cell, kept[n - 1]));
+
   const entries = [...firsts, ...gone].map((cell) => {
     const isLost = gone.includes(cell);
     if (!isLost && !cell.snapshotFrom && !isThere(cell.index - 1)) {
@@ -107,16 +116,19 @@ export function logEnd({ cells, lost }, before, { folds, longest, size, alone },
       x += size + GAP;
     }
     last = Math.max(last, cell.index);
+
     const text = commandOf(cell, longest);
     const next = firsts[firsts.indexOf(cell) + 1]?.index ?? Number.POSITIVE_INFINITY;
     const count = isLost ? 1 : kept.filter(({ index }) => index >= cell.index && index < next).length;
     const mark = isLost && text ? "" : `${marks(cell, text)}${count > 1 ? `×${count}` : ""}`;
     const w = entryWidth({ mark, text }, size);
+
     /** @type {Entry} */
     const entry = { cell, x: round(x), w, mark, text, state: isLost ? "discarded" : stateOf(cell) };
     x += w + GAP;
     return entry;
   });
+
   return { entries, holes, folded, w: x - GAP, size };
 }
 
@@ -150,14 +162,26 @@ function commandOf({ chip, brief, snapshotFrom, index }, longest) {
  */
 export function logEndShape({ name, up }, { entries, holes, folded, lack, w, size }, corner) {
   const height = entryHeight(size);
-  const box = (/** @type {string} */ key, /** @type {number} */ x, /** @type {number} */ width) =>
+
+  /**
+   * @param {string} key
+   * @param {number} x
+   * @param {number} width
+   */
+  const box = (key, x, width) =>
     part(key, "rect", { x: round(x), width: round(width), height, rx: round(height * 0.28) });
-  /** Draws a box with a text that isn't an entry. */
-  const tag = (/** @type {string} */ key, /** @type {string} */ text) => {
+
+  /**
+   * Draws a box with a text that isn't an entry.
+   * @param {string} key
+   * @param {string} text
+   */
+  const tag = (key, text) => {
     const width = entryWidth({ text }, size);
     const label = words("text", text, width / 2, height / 2 + size * 0.36, size, MIDDLE);
     return group(key, { class: key }, [box("box", 0, width), label]);
   };
+
   return group(`${name} log`, { ...movedTo(corner.x, corner.y), ...silent(up ? "log" : "log down") }, [
     box("moat", 0, w),
     ...(folded ? [tag("fold", folded)] : []),

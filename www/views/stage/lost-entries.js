@@ -11,11 +11,15 @@ import { isRead } from "./log-end.js";
  */
 export function lossWords({ lost, up }, { nodes }) {
   if (!lost) return "";
+
   const [first, ...others] = lost.cells;
   const what = others.length ? `${lost.cells.length} entries` : first.text;
   if (!lost.by && up) return `${what} lost`;
-  if (!lost.by)
-    return `${what} lost${lost.cells.every(({ durable }) => durable) ? " with the disk" : ": not on disk yet"}`;
+  if (!lost.by) {
+    const wasOnDisk = lost.cells.every(({ durable }) => durable);
+    return wasOnDisk ? `${what} lost with the disk` : `${what} lost: not on disk yet`;
+  }
+
   const there = nodes.find(({ name }) => name === lost.by)?.cells.find(({ index }) => index === first.index);
   if (!there) return `${what} lost: not in ${lost.by}'s log`;
   const same = there.term === first.term && there.text === first.text;

@@ -50,6 +50,7 @@ export function messageLabelShapes(routes, scene, taken) {
   const last = lastSpots.get(plan);
   const spots = new Map();
   lastSpots.set(plan, spots);
+
   const crossMarks = routes.filter(({ message }) => message.lost).map(({ path, end }) => pointAt(path, end));
   const heads = scene.still ? arrowsOn(routes, scene).map(({ head }) => head) : [];
   const blocked = [
@@ -58,12 +59,14 @@ export function messageLabelShapes(routes, scene, taken) {
     ...heads.map((point) => squareAround(point, 5)),
   ];
   const avoided = routes.length > MAX_AVOIDED ? [] : routes;
+
   return bundlesOf(routes, scene).flatMap(([key, bundle]) => {
     const { message } = bundle[0];
     for (const [text, more] of textsOf(bundle, scene)) {
       const { small } = plan.sizes;
       const w = Math.max(textWidth(text, small) * 1.04, textWidth(more, small)) + small * 0.9;
       const size = { w, h: small * (more ? 2.8 : 1.5) };
+
       const before = last?.get(key);
       const isKept = bundle.some((one) => one.message.id === before?.id);
       const place =
@@ -71,10 +74,12 @@ export function messageLabelShapes(routes, scene, taken) {
           ? before
           : bestPlace(bundle, size, blocked, avoided, scene);
       if (!place) continue;
+
       const box = boxAt(size, place.spot);
       spots.set(key, place);
       for (const list of [taken, blocked]) list.push(box);
-      const look = `message${message.routine ? " routine" : ""}${unseenClass(knowsMessage(pointOfView, message))}`;
+      const unseen = unseenClass(knowsMessage(pointOfView, message));
+      const look = `message${message.routine ? " routine" : ""}${unseen}`;
       return [labelShape({ key: `label ${key}`, class: look, text, more, size: small, ...size }, box)];
     }
     return [];
@@ -93,27 +98,30 @@ function bundlesOf(routes, scene) {
     frame.nodes.length > CROWD.servers[plan.preset.detail] ||
     links > CROWD.links ||
     (plan.isCompact && isFull(scene));
+
   /** @type {Map<string, Route[]>} */
   const bundles = new Map();
   for (const route of routes) {
     const { message } = route;
     const { id, kind, from, to, reply, lost, routine } = message;
     if (!isLabelled(route, scene)) continue;
-    const detail = isFull(scene)
-      ? plan.isCompact
-        ? ""
-        : detailOf(message, info)
-      : plainTextOf(message, info);
+
+    const fullDetail = () => (plan.isCompact ? "" : detailOf(message, info));
+    const detail = isFull(scene) ? fullDetail() : plainTextOf(message, info);
+
     const ends = isCrowded ? `${reply ? to : from} ${detail}` : `${from} ${to} ${lost}`;
     const key = isCrowded && isPicked(route, scene) ? `m${id}` : `${kind} ${ends} ${routine}`;
     const bundle = bundles.get(key);
     if (bundle) bundle.push(route);
     else bundles.set(key, [route]);
   }
-  const rank = (/** @type {Route[]} */ bundle) =>
-    bundle.some((route) => isPicked(route, scene))
-      ? 0
-      : 1 + 2 * Number(bundle[0].message.routine) + Number(bundle[0].message.lost);
+
+  /** @param {Route[]} bundle */
+  const rank = (bundle) => {
+    if (bundle.some((route) => isPicked(route, scene))) return 0;
+    const { routine, lost } = bundle[0].message;
+    return 1 + 2 * Number(routine) + Number(lost);
+  };
   return [...bundles].sort(([, a], [, b]) => rank(a) - rank(b)).slice(0, MAX_LABELS);
 }
 
@@ -165,9 +173,11 @@ function textsOf(bundle, scene) {
     const plain = [joined(bundle.map((route) => plainTextOf(route.message, info))), ""];
     return picked ? [[picked.kind, picked.says], [picked.kind, detailOf(picked, info)], plain] : [plain];
   }
+
   const { kind, reply } = message;
   const short = [[kind, ""], ...(reply ? [["Reply", ""]] : [])];
   if (plan.isCompact) return short;
+
   const detail = detailOf(message, info);
   const peers = new Set(bundle.map((one) => (reply ? one.message.from : one.message.to))).size;
   // A shared label can't be next to all of its arrows, so it names the server that they have in common.
@@ -189,8 +199,10 @@ function textsOf(bundle, scene) {
  */
 function bestPlace(bundle, size, blocked, avoided, scene) {
   const { plan, at, still } = scene;
-  const reached = (/** @type {Route} */ { message, end }) =>
+  /** @param {Route} route */
+  const reached = ({ message, end }) =>
     Math.max(isFull(scene) ? 0 : MIDWAY, progress(message, at, still)) * end;
+
   const points = avoided.flatMap((route) => {
     const cost = bundle.includes(route) ? COST.ownLine : COST.line;
     const line = pointsAlong(route.path).filter((_, n, all) => n <= route.end * all.length);
@@ -199,17 +211,18 @@ function bestPlace(bundle, size, blocked, avoided, scene) {
       ...line.map((point) => ({ ...point, cost })),
     ];
   });
+
   let best = null;
   // The messages that arrive last are tried, so that the label doesn't have to move as the others arrive.
   const latest = [...bundle].sort((a, b) => b.message.dueAt - a.message.dueAt).slice(0, MAX_TRIED);
   for (const route of latest)
     for (const t of ALONG.map((along) => along * route.end)) {
       const { x, y } = pointAt(route.path, t);
-      const way = directionAt(route.path, t);
-      const off = (Math.abs(way.y) * size.w + Math.abs(way.x) * size.h) / 2 + 9;
+      const direction = directionAt(route.path, t);
+      const offset = (Math.abs(direction.y) * size.w + Math.abs(direction.x) * size.h) / 2 + 9;
       const lead = t - reached(route) * 0.7;
       for (const side of [1, -1, 0]) {
-        const spot = { x: x - way.y * off * side, y: y + way.x * off * side };
+        const spot = { x: x - direction.y * offset * side, y: y + direction.x * offset * side };
         let cost = lead > 0 ? lead * COST.ahead : -lead * COST.behind;
         if ((best && cost >= best.cost) || !isFree(boxAt(size, spot), blocked, plan)) continue;
         if (crosses(plan.border, boxAt(size, spot))) cost += COST.border;
@@ -219,5 +232,6 @@ function bestPlace(bundle, size, blocked, avoided, scene) {
         if (!best || cost < best.cost) best = { id: route.message.id, spot, cost };
       }
     }
+
   return best;
 }

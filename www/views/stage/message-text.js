@@ -30,6 +30,7 @@ export function plainTextOf(message, { kinds, protocol }) {
   if (family === "propose" && !reply && entries.length > 0) return "store this";
   if (refusal || detail) return label;
   if (reply) return family === "acknowledge" ? "stored" : family === "support" ? protocol.support : label;
+
   // In the protocol's table of message kinds, a response follows its request.
   const answer = kinds[kinds.findIndex(({ name }) => name === kind) + 1];
   return answer?.reply && answer.family === "support" ? `may I ${protocol.leads.replace(/s$/, "")}?` : label;

@@ -55,15 +55,18 @@ export function noteShapes(scene, taken) {
 function noteOf(node, scene) {
   const { frame, info, still, plan, focus, pointOfView } = scene;
   if (pointOfView && pointOfView.place !== node.name) {
-    const when = (/** @type {import("../../engine/types").Heard} */ { sentAt, sentIn }) =>
+    /** @param {import("../../engine/types").Heard} heard */
+    const when = ({ sentAt, sentIn }) =>
       formatMoment({ position: sentIn, at: Math.floor(sentAt / 1000) * 1000 }, still && info.byHand);
     const { role, note } = lastHeardFrom(pointOfView, node.name, info.protocol.term, when);
     return { text: role, more: plan.isCompact ? "" : note };
   }
+
   if (node.fault) return showsLack(node, plan) ? null : { text: node.fault.text, isRed: true };
   if (node.twinOf) return { text: `poses as ${node.twinOf}`, isRed: true };
   if (focus === node.name || node.disk?.faulty)
     return { text: lossWords(node, frame) || node.note, isRed: node.lost !== undefined };
+
   if (!isCandidate(node) || !isFull(scene) || plan.isCompact || pointOfView) return null;
   return frame.nodes.filter(isCandidate).length <= MAX_COUNTS ? { text: node.note } : null;
 }
@@ -117,16 +120,18 @@ export function timerLabel(scene, taken) {
   const { frame, info, plan, pointOfView } = scene;
   const next = isFull(scene) ? countedTimer(scene) : undefined;
   if (!next || pointOfView || info.byHand || isManual(frame)) return () => [];
+
   const { node, timer } = next;
-  const left = (/** @type {number} */ at) =>
-    formatTime(Math.ceil(Math.max(0, timer.dueAt - at) / 1000) * 1000);
-  const longest = `in ${left(timer.setAt)}`;
+  /** @param {number} at */
+  const remaining = (at) => formatTime(Math.ceil(Math.max(0, timer.dueAt - at) / 1000) * 1000);
+  const longest = `in ${remaining(timer.setAt)}`;
+
   // The short form is for stages that have little room between the servers.
   for (const text of [timer.name.replace(/timer$/, "timeout"), "timeout"]) {
     const box = boxNextTo(node.name, text, longest, plan, taken, true);
     if (!box) continue;
     const label = { key: "timeout", class: "plain remark", text, size: plan.sizes.small };
-    return (at) => [labelShape({ ...label, more: `in ${left(at)}` }, box)];
+    return (at) => [labelShape({ ...label, more: `in ${remaining(at)}` }, box)];
   }
   return () => [];
 }
@@ -145,17 +150,20 @@ function boxNextTo(name, text, more, plan, taken, isUrgent = false) {
   const { small } = plan.sizes;
   const size = { w: Math.max(textWidth(text, small), textWidth(more, small)), h: small * (more ? 2.5 : 1.3) };
   const centre = positionOf(plan, name);
+
   const spots = Array.from({ length: DIRECTIONS }, (_, n) => {
     const angle = (2 * Math.PI * n) / DIRECTIONS;
     const x = Math.cos(angle);
     const y = Math.sin(angle);
-    const far =
+    const offset =
       plan.halo * (1 + 0.2 * Math.abs(2 * x * y)) + 5 + (Math.abs(x) * size.w + Math.abs(y) * size.h) / 2;
-    return { x: centre.x + x * far, y: centre.y + y * far };
+    return { x: centre.x + x * offset, y: centre.y + y * offset };
   });
+
   // A note can also go beyond the server's log or term.
   for (const { y, h } of [plan.log, plan.term].flatMap((space) => space ?? []))
     spots.push({ x: centre.x, y: centre.y + y + Math.sign(y) * (h / 2 + size.h / 2 + 5) });
+
   const others = [...plan.positions].filter(([other]) => other !== name && isServer(other));
   const box = spots
     // A note that is nearer to another server would seem to be about that one.
@@ -168,6 +176,7 @@ function boxNextTo(name, text, more, plan, taken, isUrgent = false) {
     .sort((a, b) => distance(b, plan.centre) - distance(a, plan.centre))
     .map((spot) => boxAt(size, spot))
     .find((one) => isFree(one, taken, plan) && (isUrgent || !crosses(plan.border, one)));
+
   if (box) taken.push(box);
   return box;
 }

@@ -38,6 +38,7 @@ const lastParts = new WeakMap();
 export function picture(scene) {
   const { below, timers, servers, routes, above, taken, timeout } = fixedParts(scene);
   const arrows = arrowsOn(routes, scene);
+
   const shapes = [
     ...below,
     ...timers.map((drawAt) => drawAt(scene.at)),
@@ -48,6 +49,7 @@ export function picture(scene) {
     ...timeout(scene.at),
     ...strokeShapes(scene),
   ];
+
   return highlighted(shapes, scene.frame);
 }
 
@@ -58,6 +60,7 @@ export function picture(scene) {
 export function fixedParts(scene) {
   const last = lastParts.get(scene.plan);
   if (last && sameButClock(last.scene, scene)) return last;
+
   const parts = buildFixedParts(scene, last && sameButFrame(last.scene, scene) ? last : undefined);
   lastParts.set(scene.plan, parts);
   return parts;
@@ -70,11 +73,8 @@ export function fixedParts(scene) {
  * @param {Terms} terms
  */
 function hasSameContext(last, frame, terms) {
-  const contextOf = (/** @type {Scene["frame"]} */ one, /** @type {Terms} */ { current, stale }) => [
-    cutOff(one),
-    [...current],
-    [...stale],
-  ];
+  /** @type {(one: Scene["frame"], terms: Terms) => unknown[]} */
+  const contextOf = (one, { current, stale }) => [cutOff(one), [...current], [...stale]];
   return isEqual(contextOf(last.scene.frame, last.terms), contextOf(frame, terms));
 }
 
@@ -86,8 +86,10 @@ function hasSameContext(last, frame, terms) {
 function buildFixedParts(scene, last) {
   const { frame, plan } = scene;
   const terms = termsOf(frame);
+
   // An event changes one server at most, and the frame keeps the objects of the others.
   const kept = last && hasSameContext(last, frame, terms) ? last : undefined;
+
   const routes = routesOf(scene, terms);
   const logs = serverLogs(scene);
   const taken = [...plan.taken, ...logs.boxes];
@@ -98,6 +100,7 @@ function buildFixedParts(scene, last) {
     ...groupLabels(scene, routes, taken),
     ...messageLabelShapes(routes, scene, taken),
   ];
+
   return {
     scene,
     terms,

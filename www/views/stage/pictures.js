@@ -2,7 +2,7 @@
 // picture is drawn by its own stage element and acts as one button.
 
 import "./stage.js";
-import { BaseElement, css, define, html, nothing, unsafeCSS } from "../../ui/element.js";
+import { BaseElement, css, define, html, media, nothing } from "../../ui/element.js";
 import { PORTRAIT } from "../../ui/media-queries.js";
 import { base, controls } from "../../ui/styles.js";
 import { explainViolation } from "../player/violation.js";
@@ -140,7 +140,7 @@ export class PicturesView extends BaseElement {
     view: { attribute: false },
   };
 
-  static styles = [base, controls, cardStyles, css`@media ${unsafeCSS(PORTRAIT)} { ${portraitStyles} }`];
+  static styles = [base, controls, cardStyles, media(PORTRAIT, portraitStyles)];
 
   constructor() {
     super();
@@ -150,18 +150,30 @@ export class PicturesView extends BaseElement {
 
   render() {
     const { lay, all } = this.view ?? { lay: "steps", all: [] };
-    return html`<ol class=${lay}>${all.map(
-      ({ title, text, look }, n) => html`
-        <li class=${look}>
-          <playground-stage inert></playground-stage>
-          <div><button aria-current=${look === "next" ? "step" : nothing} @click=${() => this.emit("pick", n)}>${look === "seen" ? "✓ " : nothing}${title}</button><p>${text}</p></div>
-        </li>`,
-    )}</ol>`;
+    return html`<ol class=${lay}>${all.map((picture, n) => this.renderCard(picture, n))}</ol>`;
+  }
+
+  /**
+   * @param {Picture} picture
+   * @param {number} n
+   */
+  renderCard({ title, text, look }, n) {
+    return html`
+      <li class=${look}>
+        <playground-stage inert></playground-stage>
+        <div>
+          <button aria-current=${look === "next" ? "step" : nothing} @click=${() => this.emit("pick", n)}>
+            ${look === "seen" ? "✓ " : nothing}${title}
+          </button>
+          <p>${text}</p>
+        </div>
+      </li>`;
   }
 
   updated() {
     // A phone only shows one card at a time.
     this.renderRoot.querySelector(".next")?.scrollIntoView({ block: "nearest", inline: "start" });
+
     const stages = /** @type {NodeListOf<Stage>} */ (this.renderRoot.querySelectorAll("playground-stage"));
     for (const [n, { shows }] of (this.view?.all ?? []).entries())
       if (shows) stages[n].show({ ...shows, frame: serversOf(shows.frame), at: shows.frame.at, still: true });
@@ -179,6 +191,7 @@ export function serversOf(frame) {
     (message) => message.family !== "client" && (cargoOf(message).length > 0 || VOTING.has(message.family)),
   );
   const nodes = picture.nodes.map((node) => ({ ...node, timers: [] }));
+
   return {
     ...picture,
     nodes,

@@ -59,6 +59,7 @@ export function fittedRing(counts, width, height, sizes, preset) {
   const room = { width, height, isCompact, sizes, preset };
   const withoutLogs = { ...room, preset: { ...preset, logs: false } };
   const seatings = seatingsFor(counts.clients, room);
+
   const ring =
     (preset.logs ? largestRing(counts, room, seatings, RADIUS.log) : null) ??
     largestRing(counts, withoutLogs, seatings, RADIUS.min) ??
@@ -82,6 +83,7 @@ function largestRing({ servers, clients }, room, seatings, minRadius) {
   const share = (SHARES[servers] ?? SHARE_OF_MANY) * enlarged;
   const wanted = Math.round(Math.min(width * WIDTH_SHARE[preset.detail], height) * share);
   const largest = Math.max(RADIUS.role + 2, Math.min(RADIUS.max, wanted));
+
   for (let radius = largest; radius >= minRadius; radius -= 1) {
     // Flattening the ring is better than losing the roles.
     const aspects = [
@@ -119,13 +121,18 @@ function seatingsFor(clients, { width, height, isCompact, sizes: { small, text }
   const card = { w: cardWidth, h: Math.round(small * 5.3), lines: 3 };
   const chip = { w: small * (isCompact ? 7.3 : 9), h: small * 3.2, lines: 2 };
   const line = { w: small * 6.4, h: small * 1.7, lines: 1 };
-  const inCorners = (/** @type {Layout["client"]} */ client, narrowings = NARROWINGS) =>
+
+  /** @param {Layout["client"]} client */
+  const inCorners = (client, narrowings = NARROWINGS) =>
     narrowings.map((share) => ({ client, perRow: 0, side: client.w * share, top: 0 }));
-  const inRows = (/** @type {Layout["client"]} */ client) => {
+  /** @param {Layout["client"]} client */
+  const inRows = (client) => {
     const perRow = Math.max(2, Math.min(clients, Math.floor(width / (client.w + CLIENT_GAP))));
     return { client, perRow, side: 0, top: Math.ceil(clients / perRow) * (client.h + CLIENT_GAP) };
   };
+
   if (!isCompact) return [...[card, chip, line].flatMap((one) => inCorners(one)), inRows(chip), inRows(line)];
+
   const cards = preset.detail === "plain" ? inCorners(card, [0]) : [];
   // On a tall, narrow stage, the logs need the whole width, and there is height to spare.
   const unnarrowed = preset.logs && height > width ? [...inCorners(chip, [0]), inRows(chip)] : [];
@@ -154,6 +161,7 @@ function attachmentsOf(radius, { sizes: { small, text, strong }, preset }) {
     y: preset.logs ? -edge : edge,
     size: termSize,
   };
+
   const logSize = radius >= 60 ? strong : radius >= 34 ? text : small;
   const log = {
     w: Math.max(radius * 2.2, 64),
@@ -161,6 +169,7 @@ function attachmentsOf(radius, { sizes: { small, text, strong }, preset }) {
     y: Math.max(radius * 0.98, Math.min(radius + 4, 33)),
     size: logSize,
   };
+
   return { term: radius >= RADIUS.term ? term : null, log: preset.logs ? log : null };
 }
 
@@ -177,18 +186,22 @@ function ringOf(count, radius, aspect, room, { client, perRow, side, top }) {
   const halo = radius + Math.max(Math.min(5, radius / 3), Math.round(radius * 0.15));
   const { term, log } = attachmentsOf(radius, room);
   const attachments = [term, log].flatMap((one) => one ?? []);
+
   const shore = halo + (isCompact ? 2 : 6);
   const margin = shore + 1;
   const above = Math.max(margin, ...attachments.map(({ y, h }) => h / 2 - y + 3));
   const below = Math.max(margin, ...attachments.map(({ y, h }) => h / 2 + y + 3));
+
   const freeHeight = height - top - above - below;
   const w = Math.min(width - 2 * (margin + side + (isCompact ? 4 : 0)), freeHeight * aspect);
   const h = Math.min(freeHeight, w * MAX_TALLNESS);
   const points = ringPoints(count, { x: (width - w) / 2, y: top + above + (freeHeight - h) / 2, w, h });
+
   const areas = points.map((point) => [
     ...circleBoxes(point, halo),
     ...attachments.map((one) => boxAt(one, { x: point.x, y: point.y + one.y })),
   ]);
+
   const apart = Math.min(width, ...points.flatMap((a, n) => points.slice(n + 1).map((b) => distance(a, b))));
   // Neighbours need room for an arrow between them, and for their logs.
   const needed = log
@@ -196,11 +209,13 @@ function ringOf(count, radius, aspect, room, { client, perRow, side, top }) {
     : 2 * halo + Math.min(10, radius);
   const isClear =
     freeHeight >= 0 && w >= 0 && apart >= needed && !doAttachmentsTouch(points, attachments, radius);
+
   const centre = { x: width / 2, y: points.reduce((sum, { y }) => sum + y, 0) / count };
   // On a wide stage, the clients stay near the ring.
   const inset = Math.max(width * MIN_INSET, perRow ? 0 : (width - w) / 2 - margin - client.w - 12);
   const taken = areas.flat();
   const attached = { term: preset.terms ? term : null, log };
+
   return {
     ...room,
     ...attached,
@@ -225,7 +240,8 @@ function ringOf(count, radius, aspect, room, { client, perRow, side, top }) {
  * @param {number} radius
  */
 function doAttachmentsTouch(points, attachments, radius) {
-  const attachedTo = (/** @type {Point} */ { x, y }) =>
+  /** @param {Point} point */
+  const attachedTo = ({ x, y }) =>
     attachments.map((one) => boxAt({ w: one.w * 0.8, h: one.h }, { x, y: y + one.y }));
   return points.some((point) => {
     const others = points.filter((other) => other !== point);

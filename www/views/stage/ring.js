@@ -15,13 +15,12 @@ const PIECES = 180;
  * @returns {Point[]}
  */
 export function ringPoints(count, { x, y, w, h }) {
-  const at = (/** @type {number} */ across, /** @type {number} */ down) => ({
-    x: x + w * across,
-    y: y + h * down,
-  });
+  /** @type {(across: number, down: number) => Point} */
+  const at = (across, down) => ({ x: x + w * across, y: y + h * down });
   if (count === 1) return [at(0.5, 0.5)];
   if (count === 2) return [at(0.06, 0.56), at(0.94, 0.56)];
   if (count === 4) return [at(0.06, 0), at(0.94, 0), at(0.94, 1), at(0.06, 1)];
+
   // Equal angles would crowd the ends of a wide ellipse, so the points are spaced by arc length.
   const outline = Array.from({ length: PIECES + 1 }, (_, n) => {
     const angle = (2 * Math.PI * n) / PIECES;
@@ -29,12 +28,14 @@ export function ringPoints(count, { x, y, w, h }) {
   });
   const lengths = [0];
   for (let n = 1; n <= PIECES; n += 1) lengths.push(lengths[n - 1] + distance(outline[n - 1], outline[n]));
+
   const points = Array.from({ length: count }, (_, n) => {
     // The left half mirrors the right half, so that rounding can't make the ring lopsided.
     const steps = Math.min(n, count - n);
     const point = outline[lengths.findIndex((length) => length >= (lengths[PIECES] * steps) / count - 1e-6)];
     return { x: steps === n ? point.x : -point.x, y: point.y };
   });
+
   const right = Math.max(...points.map((point) => point.x)) || 1;
   const bottom = Math.max(...points.map((point) => point.y));
   return points.map((point) => at(0.5 + point.x / right / 2, (point.y + h) / (bottom + h || 1)));

@@ -46,7 +46,7 @@ const CLEARANCE = 4;
  * Caches each link's path, and how far along it the border is.
  * @type {WeakMap<Layout, Map<string, { path: Curve, border: number | null }>>}
  */
-const known = new WeakMap();
+const linksByLayout = new WeakMap();
 
 /**
  * @param {Scene} scene
@@ -71,8 +71,9 @@ export function routesOf({ frame, plan }, terms) {
  * @param {Layout} plan
  */
 export function linkOf(from, to, plan) {
-  const links = known.get(plan) ?? new Map();
-  if (links.size === 0) known.set(plan, links);
+  const links = linksByLayout.get(plan) ?? new Map();
+  if (links.size === 0) linksByLayout.set(plan, links);
+
   const key = `${from}-${to}`;
   /** @type {ReturnType<typeof newLink>} */
   const link = links.get(key) ?? newLink(from, to, plan);
@@ -93,6 +94,7 @@ function newLink(from, to, plan) {
       boxAt({ w: Math.min(space.w * 0.8, space.size * 5), h: space.h }, { x, y: y + space.y }),
     );
   });
+
   const whole =
     isServer(from) && isServer(to) ? pathPastServers(from, to, plan) : pathOfClient(from, to, plan);
   const steps = Array.from({ length: PIECES + 1 }, (_, n) => n / PIECES);
@@ -100,6 +102,7 @@ function newLink(from, to, plan) {
     (t) => !attached.some((box) => overlap(squareAround(pointAt(whole, t), CLEARANCE), box)),
   );
   const path = clear.length > PIECES / 3 ? section(whole, clear[0], clear[clear.length - 1]) : whole;
+
   for (const t of steps.slice(1)) {
     const share = crossingAt(plan.border, pointAt(path, t - 1 / PIECES), pointAt(path, t));
     if (share !== null) return { path, border: Math.max(t - (1 - share) / PIECES, MIN_FLIGHT) };
@@ -117,8 +120,10 @@ function pathPastServers(from, to, plan) {
   const gap = plan.halo + CLEARANCE;
   const straight = curveBetween(positionOf(plan, from), positionOf(plan, to), gap, gap);
   const others = [...plan.positions].filter(([name]) => isServer(name) && name !== from && name !== to);
-  const isClear = (/** @type {Curve} */ path) =>
+  /** @param {Curve} path */
+  const isClear = (path) =>
     pointsAlong(path).every((point) => others.every(([, server]) => distance(point, server) > plan.halo));
+
   const bent = BENDS.map((bend) => ({ ...straight, c: lerp(straight.c, plan.centre, bend) }));
   return bent.find(isClear) ?? straight;
 }
@@ -134,11 +139,13 @@ function pathOfClient(from, to, plan) {
   const others = [...plan.positions.keys()].filter((name) => name !== from && name !== to);
   const obstacles = others.map((name) => boxOf(plan, name));
   const isHit = (/** @type {Point} */ point) => !isFree(squareAround(point, head), obstacles, plan);
+
   const start = positionOf(plan, from);
   const end = positionOf(plan, to);
   const paths = BOWS.map((bow) =>
     curveBetween(start, end, gapAt(from, to, plan), gapAt(to, from, plan), bow),
   );
+
   const hits = paths.map((path) => pointsAlong(path).filter(isHit).length);
   return paths[hits.indexOf(Math.min(...hits))];
 }
@@ -153,10 +160,10 @@ function gapAt(place, other, plan) {
   if (isServer(place)) return plan.halo + CLEARANCE;
   const here = positionOf(plan, place);
   const there = positionOf(plan, other);
-  const long = distance(here, there) || 1;
-  const across = ((plan.client.w / 2 + 6) * long) / Math.abs(there.x - here.x);
-  const down = ((plan.client.h / 2 + 6) * long) / Math.abs(there.y - here.y);
-  return Math.min(across, down, long / 2.5);
+  const length = distance(here, there) || 1;
+  const across = ((plan.client.w / 2 + 6) * length) / Math.abs(there.x - here.x);
+  const down = ((plan.client.h / 2 + 6) * length) / Math.abs(there.y - here.y);
+  return Math.min(across, down, length / 2.5);
 }
 
 /**

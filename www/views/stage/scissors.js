@@ -21,16 +21,19 @@ export function strokeShapes({ stroke = [], hintsAtCuts, plan, frame }) {
     const d = `M${stroke.map(({ x, y }) => `${round(x)} ${round(y)}`).join("L")}`;
     return [part("knife", "path", { d }), scissors(end, before, 1.3)];
   }
+
   const [, a, b] = frame.nodes;
   if (!hintsAtCuts || !b || frame.cuts.length) return [];
+
   const from = positionOf(plan, a.name);
   const to = positionOf(plan, b.name);
   const middle = lerp(from, to, 0.5);
   const { x, y } = directionAt({ a: from, c: middle, b: to }, 0.5);
   const arm = Math.max(20, Math.min(40, plan.radius * 0.46));
-  const at = (/** @type {number} */ far) => ({ x: middle.x - y * far, y: middle.y + x * far });
+  const at = (/** @type {number} */ offset) => ({ x: middle.x - y * offset, y: middle.y + x * offset });
   const top = at(arm);
   const foot = at(-arm);
+
   const { small } = plan.sizes;
   const look = { "text-anchor": "middle", class: "note" };
   const hint = group("hint", { ...silent("hint"), "data-target": `${a.name}-${b.name}` }, [

@@ -34,14 +34,20 @@ export function serverLogs(scene) {
   const space = plan.log;
   if (!space)
     return { shapes: [], boxes: [], isComplete: frame.nodes.every(({ cells }) => cells.every(isRead)) };
+
   const logs = logsOf(scene, space);
   const placed = frame.nodes.flatMap((node) => {
     const log = showsLack(node, plan) ? lackOf(node.fault?.text ?? "", space.size) : logs.get(node.name);
     return log ? [{ node, log, box: boxOfLog(node.name, log, plan) }] : [];
   });
-  // Folding a single entry that all servers share doesn't hide anything of interest.
-  const isWhole = (/** @type {LogEnd} */ { folded, entries }) =>
+
+  /**
+   * Folding a single entry that all servers share doesn't hide anything of interest.
+   * @param {LogEnd} log
+   */
+  const isWhole = ({ folded, entries }) =>
     (!folded || (folded === "+1" && commonOf(frame.nodes, [1]) === 1)) && entries.every(({ text }) => text);
+
   return {
     shapes: placed.map(({ node, log, box }) => logEndShape(node, log, box)),
     boxes: placed.map(({ box: { x, y, w, h } }) => ({ x: x - 3, y: y - 3, w: w + 6, h: h + 6 })),
@@ -84,12 +90,15 @@ function logsOf(scene, space) {
   const cells = all.filter((cell) => !isRead(cell));
   const hasOneTerm = cells.every(({ term }) => term === cells[0].term);
   const marks = marksOf(frame, info, hasOneTerm);
+
   const widest = Math.max(plan.apart - SPACE, TWO_ENTRIES * plan.sizes.small);
   const usual = Math.min(plan.apart - SPACE, Math.max(WIDE.radii * plan.radius, WIDE.pixels));
+
   /** @type {Map<string, LogEnd | null>} */
   let logs = new Map();
   for (const extent of extentsOf(seen, cells, space.size, plan, askedFor(cells, frame))) {
-    const logOf = (/** @type {NodeFrame} */ node) =>
+    /** @param {NodeFrame} node */
+    const logOf = (node) =>
       logEnd(extent.hidesLost ? { cells: node.cells } : node, frame.log.from - 1, extent, marks, (cell) =>
         stateOf(cell, node, scene),
       );
@@ -112,6 +121,7 @@ function boxOfLog(name, { w, size }, plan) {
   const { x, y } = positionOf(plan, name);
   const h = entryHeight(size);
   const centred = { x: x - w / 2, y: y + (plan.log?.y ?? 0) - h / 2, w, h };
+
   const others = [...plan.positions.keys()].filter((other) => other !== name);
   const obstacle = others.map((other) => boxOf(plan, other)).find((box) => overlap(box, centred));
   let left = centred.x;
@@ -119,6 +129,7 @@ function boxOfLog(name, { w, size }, plan) {
     const clear = obstacle.x < x ? obstacle.x + obstacle.w + 1 : obstacle.x - w - 1;
     if (Math.abs(clear - left) <= plan.radius) left = clear;
   }
+
   return { ...centred, x: Math.max(SPACE / 2, Math.min(plan.width - w - SPACE / 2, left)) };
 }
 
@@ -150,17 +161,19 @@ function askedFor(cells, frame) {
 /**
  * Returns the last index up to which all logs are identical.
  * @param {NodeFrame[]} nodes
- * @param {number[]} places
+ * @param {number[]} indexes
  */
-function commonOf(nodes, places) {
-  const holds = (/** @type {NodeFrame} */ { cells }, /** @type {number} */ place) => {
-    const cell = cells.find(({ index }) => index === place);
+function commonOf(nodes, indexes) {
+  /** @type {(node: NodeFrame, wanted: number) => string | undefined} */
+  const holds = ({ cells }, wanted) => {
+    const cell = cells.find(({ index }) => index === wanted);
     return cell && `${cell.term} ${cell.text}`;
   };
-  const isSame = (/** @type {number} */ place) =>
-    nodes.every((node) => holds(node, place) !== undefined && holds(node, place) === holds(nodes[0], place));
-  const other = places.findIndex((place) => !isSame(place));
-  return (other < 0 ? places.at(-1) : places[other - 1]) ?? 0;
+  /** @param {number} index */
+  const isSame = (index) =>
+    nodes.every((node) => holds(node, index) !== undefined && holds(node, index) === holds(nodes[0], index));
+  const other = indexes.findIndex((index) => !isSame(index));
+  return (other < 0 ? indexes.at(-1) : indexes[other - 1]) ?? 0;
 }
 
 /**
@@ -175,24 +188,28 @@ function commonOf(nodes, places) {
  */
 function* extentsOf(nodes, cells, size, plan, alone) {
   const { small, text } = plan.sizes;
-  const places = [...new Set(cells.map(({ index }) => index))].sort((a, b) => a - b);
-  const most = (/** @type {number} */ stay) =>
-    Math.min(places.at(-1 - stay) ?? 0, ...alone.map((place) => place - 1));
-  const common = Math.min(commonOf(nodes, places), most(2));
+  const indexes = [...new Set(cells.map(({ index }) => index))].sort((a, b) => a - b);
+  /** @param {number} kept */
+  const foldKeeping = (kept) => Math.min(indexes.at(-1 - kept) ?? 0, ...alone.map((index) => index - 1));
+  const common = Math.min(commonOf(nodes, indexes), foldKeeping(2));
+
   // A scenario that presets a log of no-ops only cares about the terms.
-  const saysNothing = places.length > 1 && cells.every(({ kind }) => kind === "noop");
+  const saysNothing = indexes.length > 1 && cells.every(({ kind }) => kind === "noop");
   const [whole, ...shorter] = saysNothing ? [0] : LONGEST;
   for (const smaller of new Set([size, Math.min(size, text), small]))
     yield { folds: 0, longest: whole, size: smaller };
+
   const less = { size: small, alone };
   // Fold the shared prefix before hiding any commands.
-  const all = Math.min(commonOf(nodes, places), most(1));
-  const ways = [...[whole, ...shorter].map((longest) => [common, longest]), [all, whole], [common, 0]];
-  for (const [folds, longest] of ways)
+  const all = Math.min(commonOf(nodes, indexes), foldKeeping(1));
+  const attempts = [...[whole, ...shorter].map((longest) => [common, longest]), [all, whole], [common, 0]];
+  for (const [folds, longest] of attempts)
     for (const isWide of [false, true]) yield { ...less, folds, longest, isWide };
-  for (const stay of [3, 2, 1])
-    for (const longest of [whole, ...shorter]) yield { ...less, folds: most(stay), longest };
-  yield { ...less, folds: most(1), longest: 0 };
+
+  for (const kept of [3, 2, 1])
+    for (const longest of [whole, ...shorter]) yield { ...less, folds: foldKeeping(kept), longest };
+  yield { ...less, folds: foldKeeping(1), longest: 0 };
+
   // Even a highlighted or lost entry is better folded away than drawn over something else.
-  yield { size: small, alone: [], folds: places.at(-1) ?? 0, longest: 0, hidesLost: true };
+  yield { size: small, alone: [], folds: indexes.at(-1) ?? 0, longest: 0, hidesLost: true };
 }

@@ -45,6 +45,7 @@ export function serverShape(node, scene, terms) {
   const form = node.up ? node.kind : "down";
   const isOrdinary = form === "idle" && !node.paused && !node.membership && !node.isLiar;
   const showsRole = !isOrdinary || (isFull(scene) && plan.radius >= TIGHT_RADIUS);
+
   const children = [
     part("halo", "circle", { r: plan.halo + 2 }),
     part("body", "circle", { r: form === "leading" ? plan.radius : plan.radius - 1.5 }),
@@ -53,6 +54,7 @@ export function serverShape(node, scene, terms) {
     ...(pointOfView && pointOfView.place !== node.name ? [] : voteShapes(node, plan)),
     ...diskShapes(node, plan.radius),
   ];
+
   const kinds = [
     node.paused && "paused",
     node.membership,
@@ -109,6 +111,7 @@ function rolesOf({ up, sealed, silent, paused, role, kind, membership, isLiar },
   if (isSuperseded) return ["stale leader", "stale"];
   if (membership && kind !== "leading")
     return membership === "learner" ? ["learner"] : ["non-member", "outside"];
+
   const name = role.toLowerCase();
   return [name, kind === "syncing" ? "syncing" : (name.split(" ").at(-1) ?? name)];
 }
@@ -128,6 +131,7 @@ function textShapes(name, roles, plan) {
     const lift = plan.log ? radius * 0.05 : 0;
     return [nameShape(name, nameSize * 0.35 - lift, nameSize, plan)];
   }
+
   const roleSize = radius >= LARGE_RADIUS ? sizes.text : sizes.small;
   const isTight = radius < TIGHT_RADIUS;
   const baseline = isTight ? radius * 0.3 : radius * 0.14 + roleSize * 0.62;
@@ -146,6 +150,7 @@ function textShapes(name, roles, plan) {
  */
 function nameShape(name, y, largest, { radius, sizes }) {
   if (name.length <= MAX_NUMBERED) return words("name", `${name} `, 0, y, largest);
+
   const room = 2 * (radius - EDGE);
   const fits = (/** @type {number} */ size) => size <= largest && textWidth(name, size) * BOLD <= room;
   const size = [sizes.title, sizes.strong, sizes.text, sizes.small].find(fits);
@@ -202,7 +207,12 @@ function termShape(term, word, { w: room, h, y, size }) {
 function voteShapes({ up, supporters = [] }, { radius }) {
   const r = round(Math.max(4, Math.min(11, radius * 0.2)));
   const step = (2 * r + 1.5) / radius;
-  const tick = `M${round(-r * 0.45)} 0l${round(r * 0.32)} ${round(r * 0.36)}l${round(r * 0.58)} ${round(-r * 0.7)}`;
+  const tick = [
+    `M${round(-r * 0.45)} 0`,
+    `l${round(r * 0.32)} ${round(r * 0.36)}`,
+    `l${round(r * 0.58)} ${round(-r * 0.7)}`,
+  ].join("");
+
   return (up ? supporters : []).map((name, n) => {
     const angle = (n - (supporters.length - 1) / 2) * step;
     const spot = movedTo(radius * Math.cos(angle), radius * Math.sin(angle));
@@ -221,12 +231,16 @@ function voteShapes({ up, supporters = [] }, { radius }) {
  */
 function diskShapes({ up, disk }, radius) {
   if (!up || !disk || (!disk.faulty && disk.state === "works")) return [];
+
   const offset = round(radius * 0.74);
   const halfWidth = round(radius * 0.15);
   const halfHeight = round(radius * 0.11);
+
   const rim = `a${halfWidth} ${round(halfWidth * 0.42)} 0 0 `;
-  const top = `M${-offset - halfWidth} ${-offset - halfHeight}${rim}1 ${2 * halfWidth} 0${rim}1 ${-2 * halfWidth} 0`;
+  const start = `M${-offset - halfWidth} ${-offset - halfHeight}`;
+  const top = `${start}${rim}1 ${2 * halfWidth} 0${rim}1 ${-2 * halfWidth} 0`;
   const drum = `${top}v${2 * halfHeight}${rim}0 ${2 * halfWidth} 0v${-2 * halfHeight}`;
+
   const kind = disk.faulty ? "disk faulty" : "disk";
   return [
     part("disk", "circle", { cx: -offset, cy: -offset, r: round(radius * 0.3), class: kind }),
@@ -246,10 +260,12 @@ export function timerRing(node, scene, terms) {
   const timer = node.timers.find(({ ring, dueAt, setAt }) => ring && dueAt > setAt);
   const shown = timer ?? node.lease;
   if (!node.up || node.paused || !shown || (still && (info.byHand || isManual(frame)))) return null;
+
   const { x, y } = positionOf(plan, node.name);
   const r = round(Math.min(plan.radius + Math.max(5, plan.radius * 0.1), plan.halo - 1));
   const kind = timer ? (timer.held ? "timer held" : "timer") : `timer lease ${toneOf(node, scene, terms)}`;
   const attrs = { ...movedTo(x, y), ...silent(kind + seenClass(node, scene)) };
+
   return (at) => {
     const left = Math.max(0, Math.min(1, (shown.dueAt - at) / (shown.dueAt - shown.setAt)));
     return part(`${node.name} timer`, "path", { ...attrs, d: arc(r, left) });
@@ -264,11 +280,10 @@ export function timerRing(node, scene, terms) {
  */
 function serverText(node, scene, drawn) {
   const { frame, info, pointOfView } = scene;
-  const textsOf = (/** @type {Shape} */ { text, children = [] }) => [
-    text,
-    ...children.map((one) => one.text),
-  ];
+  /** @param {Shape} shape */
+  const textsOf = ({ text, children = [] }) => [text, ...children.map((one) => one.text)];
   const [name, ...parts] = drawn.flatMap(textsOf).flatMap((text) => text?.trim() || []);
+
   if (!node.up) parts.push(node.sealed ? "sealed" : node.silent ? "silent" : "down");
   if (node.paused) parts.push("paused");
   if (node.up) parts.push(`${info.protocol.term} ${node.term}`);
@@ -279,6 +294,7 @@ function serverText(node, scene, drawn) {
   // Servers can't know that they are cut off.
   if (!pointOfView && cutOff(frame).some((side) => side.includes(node.name))) parts.push("cut off");
   parts.push(node.note);
+
   return `${name} ${[...new Set(parts)].filter(Boolean).join(", ")}. Actions`;
 }
 

@@ -12,14 +12,15 @@ import { STORY } from "./presets.js";
 import { stageStyles } from "./stage-styles.js";
 import { draw } from "./svg.js";
 
-/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Frame } from "../../engine/types" */
 /** @import { Layout } from "./layout.js" */
 /** @import { Point } from "../draw/geometry.js" */
+/** @import { Scene } from "./scene.js" */
 
 /**
- * @typedef
- *   {{ frame: Frame, info: Info, at: number, still: boolean, pointOfView?: import("../../engine/point-of-view.js").PointOfView | null, won?: string | null, hintsAtCuts?: boolean, isMoving?: boolean }}
- *   StageView `won` is the server that a solved puzzle is about
+ * What the stage is asked to draw. It adds the layout and the user's pointer and focus to make a scene.
+ * @typedef {Pick<Scene,
+ *   "frame" | "info" | "at" | "still" | "pointOfView" | "won" | "hintsAtCuts" | "isMoving">} StageView
  */
 
 /** A pointer that moves less than this many pixels counts as a click. */
@@ -64,7 +65,7 @@ export class Stage extends BaseElement {
 
   /** @type {StageView | null} */
   view = null;
-  /** @type {import("./scene.js").Scene | null} what was drawn last */
+  /** @type {Scene | null} what was drawn last */
   scene = null;
   /** @type {Layout | null} */
   plan = null;
@@ -99,8 +100,10 @@ export class Stage extends BaseElement {
     return html`
       <svg translate="no" role="group" aria-label="Servers, clients and messages in flight"
         @click=${this.onClick} @keydown=${this.onKey} @contextmenu=${this.onContext}
-        @pointerdown=${this.onPress} @pointermove=${this.onMove} @pointerup=${this.onRelease} @pointercancel=${this.onCancel}
-        @focusin=${this.onPoint} @focusout=${this.onPoint} @pointerover=${this.onPoint} @pointerleave=${this.onPoint}>
+        @pointerdown=${this.onPress} @pointermove=${this.onMove}
+        @pointerup=${this.onRelease} @pointercancel=${this.onCancel}
+        @focusin=${this.onPoint} @focusout=${this.onPoint}
+        @pointerover=${this.onPoint} @pointerleave=${this.onPoint}>
         <g id="shapes"></g>
       </svg>`;
   }
@@ -112,10 +115,12 @@ export class Stage extends BaseElement {
   measure() {
     this.plan = null;
     this.size = { width: this.clientWidth, height: this.clientHeight };
-    const look = getComputedStyle(this);
-    const type = [1, 2, 3, 4].map((n) => Number.parseFloat(look.getPropertyValue(`--s${n}`)));
+
+    const style = getComputedStyle(this);
+    const sizes = [1, 2, 3, 4].map((n) => Number.parseFloat(style.getPropertyValue(`--s${n}`)));
     // Fall back to the layout's defaults if the page doesn't define font sizes.
-    this.fontSizes = type[3] ? type : undefined;
+    this.fontSizes = sizes.at(-1) ? sizes : undefined;
+
     const { width, height } = this.size;
     this.renderRoot.querySelector("svg")?.setAttribute("viewBox", `0 0 ${width} ${height}`);
     this.draw();
@@ -130,16 +135,19 @@ export class Stage extends BaseElement {
   }
 
   draw() {
-    const ground = this.renderRoot.querySelector("#shapes");
+    const container = this.renderRoot.querySelector("#shapes");
     const { view } = this;
     // Use the cached size, because measuring the element would force a layout.
     const { width, height } = this.size;
-    if (!ground || !view || width < 40 || height < 40) return;
+    if (!container || !view || width < 40 || height < 40) return;
+
     const plan = this.planFor(view);
     this.plan = plan;
+
     // Removing the focused shape fires an event that would re-enter this method.
     if (this.isDrawing) return;
     this.isDrawing = true;
+
     const { activeElement } = this.renderRoot;
     const held = activeElement?.getAttribute("data-target") ?? null;
     const { pointedAt: focus } = this;
@@ -154,11 +162,13 @@ export class Stage extends BaseElement {
       crossed: crossed.join(" "),
       isFixed: this.fixed || this.inert,
     };
+
     const { messages = [] } = this.scene?.frame ?? {};
     this.scene = scene;
+
     const shapes = picture(scene);
     this.showsAllLogs = !this.preset.logs || fixedParts(scene).showsAllLogs;
-    this.texts.during(() => draw(ground, shapes));
+    this.texts.during(() => draw(container, shapes));
     this.isDrawing = false;
 
     // The focus passes from a message that has arrived to its recipient, and from Retry to its client.
@@ -214,10 +224,15 @@ export class Stage extends BaseElement {
   /** @param {MouseEvent} event */
   onClick(event) {
     if (this.pressButton(event)) return;
+
     const target = this.targetOf(event);
-    if (target && event.target instanceof Element && event.target.closest(".hint")) this.slice([target]);
-    else if (target)
-      this.ask(target, event.target, event.detail === 0 ? null : { x: event.clientX, y: event.clientY });
+    if (!target) return;
+
+    const isOnHint = event.target instanceof Element && event.target.closest(".hint");
+    // A click that comes from the keyboard or a screen reader has no position.
+    const point = event.detail === 0 ? null : { x: event.clientX, y: event.clientY };
+    if (isOnHint) this.slice([target]);
+    else this.ask(target, event.target, point);
   }
 
   /** @param {MouseEvent} event */
@@ -233,12 +248,15 @@ export class Stage extends BaseElement {
   onKey(event) {
     const target = this.targetOf(event);
     if ((event.key !== "Enter" && event.key !== " ") || !(target || this.pressButton(event))) return;
+
     event.preventDefault();
     event.stopPropagation();
     if (!target) return;
+
     const isCut = this.view?.frame.cuts.some(({ from, to }) =>
       [`${from}-${to}`, `${to}-${from}`].includes(target),
     );
+    // The keyboard can't draw a stroke, so pressing a working link cuts it.
     if (target.includes("-") && !isCut && !this.fixed) this.slice([target]);
     else this.ask(target, event.target, null);
   }
@@ -254,9 +272,10 @@ export class Stage extends BaseElement {
     const element = origin instanceof Element ? (origin.closest("[data-target]") ?? origin) : this;
     const box = element.getBoundingClientRect();
     const at = point ?? { x: box.x + box.width / 2, y: box.y + box.height * 0.8 };
+
     // Focus only needs restoring if the menu was opened with the keyboard.
     const detail = { target, at, menu, element: target && !point ? element : null };
-    this.dispatchEvent(new CustomEvent("ask", { detail, bubbles: true, composed: true }));
+    this.bubble("ask", detail);
   }
 
   /**
@@ -278,10 +297,12 @@ export class Stage extends BaseElement {
 
   /** @param {PointerEvent} event */
   onPress(event) {
-    if (this.fixed || event.button !== 0 || (this.targetOf(event) && !this.targetOf(event)?.includes("-")))
-      return;
+    const target = this.targetOf(event);
+    const isOnBackgroundOrLink = !target || target.includes("-");
+    if (this.fixed || event.button !== 0 || !isOnBackgroundOrLink) return;
+
     this.stroke = [this.pointOf(event)];
-    this.dispatchEvent(new CustomEvent("press", { bubbles: true, composed: true }));
+    this.bubble("press");
   }
 
   /** @param {PointerEvent} event */
@@ -289,6 +310,7 @@ export class Stage extends BaseElement {
     if (!this.stroke.length) return;
     this.stroke.push(this.pointOf(event));
     if (!this.isStroke) return;
+
     if (event.target instanceof Element && !event.target.hasPointerCapture(event.pointerId))
       this.renderRoot.querySelector("svg")?.setPointerCapture(event.pointerId);
     // Redraw, so that crossed links turn red before the user lets go.
@@ -300,6 +322,7 @@ export class Stage extends BaseElement {
     if (this.stroke.length) this.stroke.push(this.pointOf(event));
     const { plan, view } = this;
     const links = plan && view && this.isStroke ? linksCrossed(plan, view.frame, this.stroke) : [];
+
     this.onCancel();
     this.slice(links);
   }
@@ -308,7 +331,7 @@ export class Stage extends BaseElement {
     if (!this.stroke.length) return;
     this.stroke = [];
     this.draw();
-    this.dispatchEvent(new CustomEvent("lift", { bubbles: true, composed: true }));
+    this.bubble("lift");
   }
 
   /**
@@ -317,7 +340,7 @@ export class Stage extends BaseElement {
    */
   slice(links) {
     const detail = links.map((link) => link.split("-"));
-    if (links.length) this.dispatchEvent(new CustomEvent("slice", { detail, bubbles: true, composed: true }));
+    if (links.length) this.bubble("slice", detail);
   }
 }
 
@@ -338,8 +361,12 @@ function isSameView(a, b) {
  * @param {Point[]} stroke
  */
 export function linksCrossed(plan, { nodes }, stroke) {
-  const isCut = (/** @type {Point} */ a, /** @type {Point} */ b) =>
-    stroke.some((point, n) => n > 0 && segmentsCross(a, b, stroke[n - 1], point));
+  /**
+   * @param {Point} a
+   * @param {Point} b
+   */
+  const isCut = (a, b) => stroke.some((point, n) => n > 0 && segmentsCross(a, b, stroke[n - 1], point));
+
   return nodes.flatMap(({ name: a }, n) =>
     nodes
       .slice(n + 1)

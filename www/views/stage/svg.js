@@ -15,9 +15,10 @@ const children = new WeakMap();
  */
 export function draw(parent, shapes) {
   const before = children.get(parent) ?? [];
-  if (before.length === shapes.length && shapes.every((shape, n) => isKept(before[n], shape)))
-    // This is the common case: no shape was added, removed or reordered.
-    for (const [n, shape] of shapes.entries()) update(before[n], shape);
+  const hasSameKeys = before.length === shapes.length && shapes.every((shape, n) => isKept(before[n], shape));
+
+  // In most frames, no shape is added, removed or reordered.
+  if (hasSameKeys) for (const [n, shape] of shapes.entries()) update(before[n], shape);
   else children.set(parent, arrange(parent, before, shapes));
 }
 
@@ -41,6 +42,7 @@ function arrange(parent, before, shapes) {
     const old = known.get(shape.key);
     return old && isKept(old, shape) ? update(old, shape) : drawNew(shape);
   });
+
   const kept = new Set(now);
   for (const drawn of before) if (!kept.has(drawn)) drawn.element.remove();
   order(parent, now);
@@ -65,12 +67,14 @@ function update(drawn, shape) {
   const { element, shape: old } = drawn;
   if (old === shape) return drawn;
   drawn.shape = shape;
+
   const before = old.attrs;
   const now = shape.attrs;
   if (before !== now) {
     for (const name in now) if (before[name] !== now[name]) element.setAttribute(name, String(now[name]));
     for (const name in before) if (now[name] === undefined) element.removeAttribute(name);
   }
+
   if (old.text !== shape.text) element.textContent = shape.text ?? "";
   if (shape.children && shape.children !== old.children) draw(element, shape.children);
   return drawn;
@@ -82,14 +86,15 @@ function update(drawn, shape) {
  * @param {Drawn[]} drawn
  */
 function order(parent, drawn) {
-  let at = parent.firstElementChild;
+  let next = parent.firstElementChild;
   for (const { element } of drawn) {
-    if (at && at.nextElementSibling === element) {
+    if (next && next.nextElementSibling === element) {
       // Moving this one element to the end lets the others stay in place.
-      parent.append(at);
-      at = element;
+      parent.append(next);
+      next = element;
     }
-    if (element === at) at = at.nextElementSibling;
-    else parent.insertBefore(element, at);
+
+    if (element === next) next = next.nextElementSibling;
+    else parent.insertBefore(element, next);
   }
 }

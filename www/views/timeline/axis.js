@@ -33,12 +33,12 @@ export function playheadWords(chart) {
 const WORD = { kind: /** @type {const} */ ("text"), size: SIZE, align: /** @type {const} */ ("center") };
 
 /**
- * Returns the smallest round interval that is at least `least`.
+ * Returns the smallest round interval that is at least `minimum`.
  * @param {Chart["scale"]} scale
- * @param {number} least
+ * @param {number} minimum
  */
-export function stepOf(scale, least) {
-  return (scale === "time" ? TIME_STEPS : COUNT_STEPS).find((size) => size >= least) ?? Math.ceil(least);
+export function stepOf(scale, minimum) {
+  return (scale === "time" ? TIME_STEPS : COUNT_STEPS).find((size) => size >= minimum) ?? Math.ceil(minimum);
 }
 
 /**
@@ -51,17 +51,20 @@ export function axisStrokes(chart, bottom) {
   const { from, to, width, scale } = chart;
   const step = stepOf(scale, ((to - from) / width) * 92);
   const now = playheadWords(chart);
+
   /** @type {Stroke[]} */
   const strokes = [];
   for (let value = Math.ceil(from / step) * step; value <= to; value += step) {
     const x = xOf(chart, value);
     strokes.push(line(x, 20, x, bottom + 4, { colour: "line", width: 1 }));
+
     const text = formatPosition(scale, value);
     const half = textWidth(text, SIZE) / 2;
     const isFree = text !== now.text && Math.abs(x - now.x) > half + now.half + 8;
     if (isFree && x + half < width)
       strokes.push({ ...WORD, x: Math.max(x, half), y: bottom + 17, text, colour: "dim" });
   }
+
   return strokes;
 }
 

@@ -11,7 +11,7 @@ import { axisStrokes, SIZE } from "./axis.js";
 import { heartbeatStrokes, isFolded } from "./heartbeats.js";
 import { messageStrokes, messagesOf, remainingPathStrokes } from "./messages.js";
 import { bottomOf, xOf, yOf } from "./view.js";
-import { LEADING, lanesOf, rows, termText } from "./window.js";
+import { DOWN, LEADING, lanesOf, PAUSED, rows, SEEKING, termText } from "./window.js";
 
 /** @import { Info, TimelineWindow, WhyStep } from "../../engine/types" */
 /** @import { Stroke, Text } from "../draw/strokes.js" */
@@ -41,7 +41,6 @@ const MAX_THICKNESS_ROW = 32;
  * slow down the page.
  */
 const MIN_SEGMENT_WIDTH = 0.3;
-const SEEKING = 1;
 const DRAWN_MARKS = new Set([MARK.committed, MARK.crashed, MARK.restarted, MARK.truncated, MARK.compacted]);
 /** Actions that don't get a marker, because their effects are already visible. */
 const UNMARKED = {
@@ -172,11 +171,11 @@ class LabelRoom {
 function laneStrokes(chart, room) {
   /** @type {Map<number, { name: string, leading: boolean, x: number }>} */
   const last = new Map();
-  /**
-   * The term labels. Leaders' labels come first, so that they get priority.
-   * @type {[{ lane: number, text: Text }[], { lane: number, text: Text }[]]}
-   */
-  const names = [[], []];
+  /** @type {{ lane: number, text: Text }[]} */
+  const leaderLabels = [];
+  /** @type {typeof leaderLabels} */
+  const otherLabels = [];
+
   const lines = lanesOf(chart.window, chart.at).flatMap((segment) => {
     const { lane, from, to, term, role, flags, owner, colour, isOpen } = segment;
     const name = termText(term, owner);
@@ -185,18 +184,24 @@ function laneStrokes(chart, room) {
     const y = yOf(chart, lane);
     const before = last.get(lane);
     if (before && x2 - before.x < MIN_SEGMENT_WIDTH && !isOpen) return [];
+
     const leading = role === LEADING;
     const isNew = before?.name !== name || (leading && !before.leading);
     const text = `${chart.info.protocol.term[0]}${name}${leading ? ` ${chart.info.protocol.leads}` : ""}`;
     const x = Math.max(3, x1 + 3);
-    if (isNew && term > 0 && x2 > 8 && x < chart.width && chart.row >= 20)
-      names[leading ? 0 : 1].push({ lane, text: words(x, y - (leading ? 9 : 6.5), text) });
+    const hasRoom = x2 > 8 && x < chart.width && chart.row >= 20;
+    const labels = leading ? leaderLabels : otherLabels;
+    if (isNew && term > 0 && hasRoom)
+      labels.push({ lane, text: labelStroke(x, y - (leading ? 9 : 6.5), text) });
+
     last.set(lane, { name, leading, x: x2 });
     return [laneStroke(x1, x2, y, hueName(colour), role, flags, Math.min(chart.row, MAX_THICKNESS_ROW))];
   });
-  const fits = names
-    .flat()
-    .filter(({ lane, text: { x, text } }) => room.take(lane, x, x + textWidth(text, SIZE)));
+
+  // Leaders' labels come first, so that they get priority.
+  const fits = [...leaderLabels, ...otherLabels].filter(({ lane, text: { x, text } }) =>
+    room.take(lane, x, x + textWidth(text, SIZE)),
+  );
   return [...lines, ...fits.map(({ text }) => text)];
 }
 
@@ -206,7 +211,7 @@ function laneStrokes(chart, room) {
  * @param {string} text
  * @returns {Text}
  */
-function words(x, y, text) {
+function labelStroke(x, y, text) {
   return { kind: "text", x, y, text, colour: "dim", size: SIZE };
 }
 
@@ -222,8 +227,8 @@ function words(x, y, text) {
  */
 function laneStroke(x1, x2, y, colour, role, flags, row) {
   const thin = Math.max(3, row * 0.17);
-  if (flags & 1) return line(x1, y, x2, y, { colour: "red", width: 1.2, dash: DASHES.down, alpha: 0.7 });
-  if (flags & 2) return line(x1, y, x2, y, { colour, width: thin, alpha: 0.3 });
+  if (flags & DOWN) return line(x1, y, x2, y, { colour: "red", width: 1.2, dash: DASHES.down, alpha: 0.7 });
+  if (flags & PAUSED) return line(x1, y, x2, y, { colour, width: thin, alpha: 0.3 });
   if (role === LEADING) return line(x1, y, x2, y, { colour, width: Math.max(7, row * 0.38) });
   if (role === SEEKING) return line(x1, y, x2, y, { colour, width: thin + 1, dash: DASHES.seeking });
   return line(x1, y, x2, y, { colour, width: thin, alpha: 0.75 });
@@ -238,6 +243,7 @@ function laneStroke(x1, x2, y, colour, role, flags, row) {
 function unknownStrokes(chart) {
   const { pointOfView, info, scale, row, at } = chart;
   if (!pointOfView) return [];
+
   const lanes = info.servers + info.clients;
   /** @type {Stroke[]} */
   const covers = [];
@@ -249,12 +255,14 @@ function unknownStrokes(chart) {
     if (w > 0)
       covers.push({ kind: "box", x, y: yOf(chart, lane) - row / 2, w, h: row, fill: "ground", alpha: 0.74 });
   }
+
   const own = rows(chart.window.messages, WIDTHS.messages).filter((message) => {
     const [, from, to, , ended, flags] = message;
     const hasArrived = !(flags & (MESSAGE.lost | MESSAGE.inFlight)) && ended <= at;
     const got = nameOf(to, info) === pointOfView.place && hasArrived;
     return (nameOf(from, info) === pointOfView.place || got) && !isFolded(message, chart);
   });
+
   return [
     ...covers,
     ...own.flatMap((message) =>
@@ -282,17 +290,19 @@ function shownMarks(marks) {
  * @returns {Stroke[]}
  */
 function markStrokes(chart, room) {
-  const leads = rows(chart.window.lanes, WIDTHS.lanes).filter((row) => row[4] === LEADING);
+  const leads = rows(chart.window.lanes, WIDTHS.lanes).filter(([, , , , role]) => role === LEADING);
   return shownMarks(chart.window.marks).flatMap(([lane, at, kind, value]) => {
     const x = xOf(chart, at);
     const y = yOf(chart, lane);
     if (x < -4 || x > chart.width + 4) return [];
+
     if (kind === MARK.crashed) return cross(x, y, 4.5);
     if (kind === MARK.restarted) return [{ kind: "dot", x, y, r: 3.4, colour: "ink", hollow: true }];
     if (kind === MARK.truncated)
       return [{ kind: "box", x: x - 3, y: y - 3, w: 6, h: 6, fill: "ground", stroke: "red" }];
     if (kind === MARK.compacted)
       return [{ kind: "box", x: x - 3, y: y - 3, w: 6, h: 6, fill: "ink", stroke: "ground" }];
+
     const led = leads.some(([other, from, to]) => other === lane && from <= at && at <= to);
     const names = led ? [`${value} ${chart.info.protocol.committed}`, String(value)] : NAMELESS;
     return commitStrokes(x, y, names, lane, room, chart);
@@ -313,21 +323,26 @@ const NAMELESS = [];
  */
 function commitStrokes(x, y, names, lane, room, chart) {
   if (names.length === 0) return [tick(x, y, Math.min(chart.row, MAX_THICKNESS_ROW) * 0.16, 1.4)];
+
   const now = xOf(chart, chart.at);
   /**
    * Returns a label's centre, shifted so that a recent commit's label stays left of the playhead.
    * @param {string} text
    */
   const middle = (text) => (x > now ? x : Math.min(x, now - textWidth(text, SIZE) / 2 - 5));
-  const takes = (/** @type {string} */ text) =>
+  /** @param {string} text */
+  const takes = (text) =>
     room.take(lane, middle(text) - textWidth(text, SIZE) / 2, middle(text) + textWidth(text, SIZE) / 2);
   const name = chart.row < 20 ? undefined : names.find(takes);
+
   /** @type {Stroke[]} */
   const strokes = [tick(x, y, Math.min(chart.row, MAX_THICKNESS_ROW) * 0.34, 2)];
   if (name)
     strokes.push({
-      ...words(middle(name), y - chart.row * 0.38, name),
-      ...{ colour: "ink", align: "center", bold: true },
+      ...labelStroke(middle(name), y - chart.row * 0.38, name),
+      colour: "ink",
+      align: "center",
+      bold: true,
     });
   return strokes;
 }
@@ -335,11 +350,11 @@ function commitStrokes(x, y, names, lane, room, chart) {
 /**
  * @param {number} x
  * @param {number} y
- * @param {number} high
+ * @param {number} halfHeight
  * @param {number} width
  */
-function tick(x, y, high, width) {
-  return line(x, y - high, x, y + high, { colour: "ink", width });
+function tick(x, y, halfHeight, width) {
+  return line(x, y - halfHeight, x, y + halfHeight, { colour: "ink", width });
 }
 
 /**
@@ -351,6 +366,7 @@ function opStrokes(op, chart) {
   const lane = chart.info.servers + op.client - 1;
   const x1 = Math.max(-10, xOf(chart, op.from));
   if (op.from > chart.at) return [];
+
   const ended = op.to !== null && op.to <= chart.at;
   const outcome = ended ? op.outcome : "pending";
   const x2 = xOf(chart, ended ? (op.to ?? 0) : chart.at);
@@ -360,10 +376,11 @@ function opStrokes(op, chart) {
   const isWrong =
     ended && chart.wrong?.some(({ client, seq }) => client === `c${op.client}` && seq === op.seq);
   const mark = isWrong ? " ✕" : { ok: " ✓", failed: " ✕", unknown: " ?", pending: "" }[outcome];
-  const said = operationText({ ...op, outcome });
+  const description = operationText({ ...op, outcome });
   // The reply alone is the fallback when there is no room for the request.
-  const answer = said.slice(op.text.length).trim().replace("nothing there", "none");
+  const answer = description.slice(op.text.length).trim().replace("nothing there", "none");
   const w = Math.max(3, x2 - x1);
+
   /** @type {Stroke[]} */
   const strokes = [
     {
@@ -378,19 +395,25 @@ function opStrokes(op, chart) {
       dash: open ? DASHES.open : undefined,
     },
   ];
-  const place = (/** @type {string} */ text, /** @type {typeof placeBefore} */ find) => {
+
+  /**
+   * @param {string} text
+   * @param {typeof placeBefore} find
+   */
+  const place = (text, find) => {
     const spot = text && find(op, x1, x2, textWidth(text, SIZE), chart);
     return spot ? { text, ...spot } : null;
   };
   const whole = `${answerText({ ...op, outcome }) || op.text}${outcome === "ok" ? mark : ""}`;
-  const brief = `${said.replace(/^\S+ /, "")}${mark}`;
-  const written =
+  const brief = `${description.replace(/^\S+ /, "")}${mark}`;
+  const label =
     place(whole, placeAfter) ??
     place(brief, placeAfter) ??
     place(answer, placeAfter) ??
     place(whole, placeBefore);
-  if (chart.row >= 18 && written)
-    strokes.push({ ...words(0, y + h / 2 + 4, ""), ...written, colour: isWrong ? "red" : "ink" });
+
+  if (chart.row >= 18 && label)
+    strokes.push({ ...labelStroke(0, y + h / 2 + 4, ""), ...label, colour: isWrong ? "red" : "ink" });
   return strokes;
 }
 
@@ -460,19 +483,21 @@ export function markedActions(chart) {
  * @returns {Stroke[]}
  */
 function actionStrokes(chart, bottom) {
-  let free = -1000;
+  let freeFrom = -1000;
   return markedActions(chart).flatMap(({ x, colour, refused, words }) => {
     /** @type {Stroke[]} */
     const strokes = [
       line(x, 16, x, bottom, { colour, width: 1, alpha: 0.8, dash: refused ? DASHES.refused : undefined }),
     ];
+
     const width = textWidth(words, SIZE);
     const now = xOf(chart, chart.at);
     const start = x + 4 + width < now - 9 || x - 4 - width < 0 ? x + 4 : x - 4 - width;
-    if (start > free) {
+    if (start > freeFrom) {
       strokes.push({ kind: "text", x: start, y: 14, text: words, colour, size: SIZE, bold: true });
-      free = start + width + 8;
+      freeFrom = start + width + 8;
     }
+
     return strokes;
   });
 }
@@ -486,19 +511,22 @@ function actionStrokes(chart, bottom) {
  */
 export function whyStrokes(step, chart) {
   const { scale, width, info } = chart;
-  const lane = (/** @type {string} */ place) =>
-    Number(place.slice(1)) - 1 + (place.startsWith("c") ? info.servers : 0);
+  /** @param {string} place */
+  const lane = (place) => Number(place.slice(1)) - 1 + (place.startsWith("c") ? info.servers : 0);
   const x = xOf(chart, scale === "time" ? step.at : step.position);
+
   /** @type {Stroke[]} */
   const strokes = [{ kind: "box", x: 0, y: 0, w: width, h: bottomOf(chart), fill: "ground", alpha: 0.62 }];
   const colour = "ink";
-  const message = step.message;
+
+  const { message } = step;
   if (message) {
     const from = xOf(chart, scale === "time" ? message.sentAt : message.sentIn);
     const line = { x1: from, y1: yOf(chart, lane(message.from)), x2: x, y2: yOf(chart, lane(message.to)) };
     strokes.push({ kind: "line", ...line, colour, width: 2.6 });
     strokes.push({ kind: "dot", x: line.x1, y: line.y1, r: 3, colour });
   }
+
   if (step.place) strokes.push({ kind: "dot", x, y: yOf(chart, lane(step.place)), r: 4.5, colour });
   else strokes.push({ kind: "line", x1: x, y1: 20, x2: x, y2: bottomOf(chart), colour, width: 1.4 });
   return strokes;

@@ -221,10 +221,13 @@ export class FuturesCurve extends BaseElement {
   render() {
     const { view, player } = this;
     if (!view || !player) return html`<p class="said" role="status">Simulating possible futures…</p>`;
+
     return html`
       <h2>${view.isFlat ? "When was it too late?" : view.question}</h2>
       <button class="close" aria-label="Close" @click=${() => this.emit("close")}>✕</button>
-      <div class="plot ${view.isFlat ? "flat" : ""}" @pointerdown=${this.onPress}>${this.renderCurve(view, player)}</div>
+      <div class="plot ${view.isFlat ? "flat" : ""}" @pointerdown=${this.onPress}>
+        ${this.renderCurve(view, player)}
+      </div>
       ${this.renderWords(view)}`;
   }
 
@@ -238,16 +241,28 @@ export class FuturesCurve extends BaseElement {
     const x = (/** @type {number} */ index) => `${across(index).toFixed(2)}%`;
     const y = (/** @type {number} */ share) => `${(100 - share).toFixed(1)}%`;
     const here = `${(100 * clamped(this.axisOf()?.placeOf(player.cursor) ?? 0)).toFixed(2)}%`;
-    const tick = (/** @type {number} */ share) =>
-      svg`<line x2="100%" y1=${y(share)} y2=${y(share)}></line><text class="tick" x="-8" y=${y(share)}>${share}%</text>`;
-    return svg`<svg aria-hidden="true">
-      ${isFlat ? nothing : TICKS.map(tick)}
-      <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path d=${outlineOf(view, across)}></path></svg>
-      <line class="base" x2="100%" y1="100%" y2="100%"></line>
-      ${rescues.map(([index, text]) => svg`<text class="rescue" x=${x(index)} dx="8" y="1.2em">${text}</text>`)}
-      <line class="here" x1=${here} x2=${here} y1="-6" y2="100%"></line>
-      ${turn ? svg`<circle cx=${x(turn[0])} cy=${y(isFlat ? 0 : shareOf(moments[turn[0]]))} r="7"></circle>` : nothing}
-    </svg>`;
+
+    /** @param {number} share */
+    const tick = (share) => svg`
+      <line x2="100%" y1=${y(share)} y2=${y(share)}></line>
+      <text class="tick" x="-8" y=${y(share)}>${share}%</text>`;
+    const rescueLabels = rescues.map(
+      ([index, text]) => svg`<text class="rescue" x=${x(index)} dx="8" y="1.2em">${text}</text>`,
+    );
+    /** @param {number} index */
+    const dot = (index) =>
+      svg`<circle cx=${x(index)} cy=${y(isFlat ? 0 : shareOf(moments[index]))} r="7"></circle>`;
+    const [turnIndex] = turn ?? [];
+
+    return svg`
+      <svg aria-hidden="true">
+        ${isFlat ? nothing : TICKS.map(tick)}
+        <svg viewBox="0 0 100 100" preserveAspectRatio="none"><path d=${outlineOf(view, across)}></path></svg>
+        <line class="base" x2="100%" y1="100%" y2="100%"></line>
+        ${rescueLabels}
+        <line class="here" x1=${here} x2=${here} y1="-6" y2="100%"></line>
+        ${turnIndex === undefined ? nothing : dot(turnIndex)}
+      </svg>`;
   }
 
   /**
@@ -256,15 +271,20 @@ export class FuturesCurve extends BaseElement {
    */
   renderWords({ turn, moments, rarity, isDone }) {
     const { here } = this;
-    const isAtTurn = here === turn?.[0];
+    const [turnIndex] = turn ?? [];
+    const isAtTurn = here === turnIndex;
     const count = !isAtTurn && moments[here]?.of ? moments[here].text : "";
-    const way = (/** @type {string} */ name, /** @type {string} */ words, /** @type {number} */ index) =>
-      html`<button class="plain" @click=${() => this.emit(name, moments[index].position)}>${words}</button>`;
+    /** @type {(event: string, label: string, index: number) => unknown} */
+    const link = (event, label, index) =>
+      html`<button class="plain" @click=${() => this.emit(event, moments[index].position)}>${label}</button>`;
+
     return html`
-      <p class="said" role="status">${count}
-        ${turn && !isAtTurn ? way("pick", "Go to the dot", turn[0]) : nothing}
-        ${isDone ? way("compare", "See two futures", here >= 0 ? here : (turn?.[0] ?? 0)) : nothing}
-        <span class="dim">${rarity}</span></p>`;
+      <p class="said" role="status">
+        ${count}
+        ${turnIndex !== undefined && !isAtTurn ? link("pick", "Go to the dot", turnIndex) : nothing}
+        ${isDone ? link("compare", "See two futures", here >= 0 ? here : (turnIndex ?? 0)) : nothing}
+        <span class="dim">${rarity}</span>
+      </p>`;
   }
 
   /**
@@ -275,12 +295,15 @@ export class FuturesCurve extends BaseElement {
     const { view, player } = this;
     const { x, y, width, height } = /** @type {HTMLElement} */ (press.currentTarget).getBoundingClientRect();
     if (!view || !player) return;
+
     // The axis may shift as the playhead moves, so keep the positions fixed during the drag.
     const places = view.moments.map((_, index) => index).map(this.scaleOf(view, player));
-    const momentAt = (/** @type {number} */ clientX) => {
+    /** @param {number} clientX */
+    const momentAt = (clientX) => {
       const index = places.findLastIndex((place) => place <= (100 * (clientX - x)) / width);
       return view.moments[Math.max(0, index)];
     };
+
     const pressed = momentAt(press.clientX);
     const isOnArea = !view.isFlat && 100 * (1 - (press.clientY - y) / height) < shareOf(pressed);
     if (view.turn && press.target instanceof SVGCircleElement)

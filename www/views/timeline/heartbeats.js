@@ -62,9 +62,8 @@ function roundsAmong(messages) {
   for (const [, lane, , sent, , flags] of messages) {
     if (flags & MESSAGE.reply) continue;
     const key = sent * MAX_LANES + lane;
-    const round = rounds.get(key) ?? [lane, sent, 0];
-    round[2] += 1;
-    rounds.set(key, round);
+    const [, , count = 0] = rounds.get(key) ?? [];
+    rounds.set(key, [lane, sent, count + 1]);
   }
   return [...rounds.values()];
 }

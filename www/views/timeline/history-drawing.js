@@ -132,15 +132,25 @@ export function draw(picture, room, step) {
   const now = step === null ? Number.POSITIVE_INFINITY : (done.at(-1)?.x ?? 0);
   const isOver = step === null || step > dots.length;
   const waits = (/** @type {Bar} */ bar) => !isOver && !done.some((dot) => dot.bar === bar);
+
   const names = stretches.length > 0 ? ["value", ...clients] : clients;
   const height = ROW * names.length;
   const top = ROW * (clients.length + 1) - height;
+  const headings = names.length - clients.length;
+  const nameItems = names.map(
+    (name, n) => html`<li class=${n < headings ? "heading" : ""} title=${name}>${name}</li>`,
+  );
+  const rowLines = clients.map(
+    (_, row) => svg`<line class="row" x2=${width} y1=${middle(row)} y2=${middle(row)} />`,
+  );
+
   return html`
     <div class="picture">
-      <ol class="names">${names.map((name, n) => html`<li class=${n < names.length - clients.length ? "heading" : ""} title=${name}>${name}</li>`)}</ol>
-      <div class="scrolled" tabindex="0" role="img" aria-label=${picture.why ?? "An order that explains every result"}>
+      <ol class="names">${nameItems}</ol>
+      <div class="scrolled" tabindex="0" role="img"
+        aria-label=${picture.why ?? "An order that explains every result"}>
         <svg width=${width} height=${height} viewBox="0 ${top} ${width} ${height}">
-          ${clients.map((_, row) => svg`<line class="row" x2=${width} y1=${middle(row)} y2=${middle(row)} />`)}
+          ${rowLines}
           ${bars.map((bar) => (bar.to === null ? drawRest(bar, width) : nothing))}
           ${stretches.map((stretch) => (isOver || stretch.x <= now ? drawStretch(stretch) : nothing))}
           ${bars.map((bar) => drawBar(bar, waits(bar)))}
@@ -161,6 +171,7 @@ export function describeStep(picture, step) {
   const dot = dots[step - 1];
   const bar = dot?.bar ?? bars.find(({ role }) => role === "misfit");
   if (!bar) return "";
+
   const operation = `${clients[bar.row]}: ${bar.text}`;
   if (!dot) return `${operation}. But the value is ${bar.value}.`;
   return bar.writes
@@ -194,9 +205,11 @@ function foot(row) {
  * @param {Stretch} stretch
  */
 function drawStretch({ x, width, value, hue }) {
-  return svg`<g class="value h${hue}">
-    <rect x=${x} y="8" width=${width} height=${ROW - 16} />
-    ${label([value], x, width, ROW / 2)}</g>`;
+  return svg`
+    <g class="value h${hue}">
+      <rect x=${x} y="8" width=${width} height=${ROW - 16} />
+      ${label([value], x, width, ROW / 2)}
+    </g>`;
 }
 
 /**
@@ -215,10 +228,12 @@ function drawRest({ x, width, row }, end) {
  */
 function drawBar({ x, width, row, hue, role, text, told, writes }, waits) {
   const kind = `${role} ${writes ? "writes" : "reads"} ${waits ? "waits" : ""}`;
-  return svg`<g class="bar ${kind} h${hue}" data-x=${x}>
-    <title>${told}</title>
-    <rect x=${x + 1} y=${middle(row) - BAR / 2} width=${Math.max(4, width - 2)} height=${BAR} rx="6" />
-    ${label([text, text.replace(/^\w+ /, "")], x, width, middle(row) - 1)}</g>`;
+  return svg`
+    <g class="bar ${kind} h${hue}" data-x=${x}>
+      <title>${told}</title>
+      <rect x=${x + 1} y=${middle(row) - BAR / 2} width=${Math.max(4, width - 2)} height=${BAR} rx="6" />
+      ${label([text, text.replace(/^\w+ /, "")], x, width, middle(row) - 1)}
+    </g>`;
 }
 
 /**

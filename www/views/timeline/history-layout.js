@@ -33,13 +33,16 @@ const MAX_COLUMN = 92;
 export function layOut({ clients, bars: all, values, places }, room) {
   const columnWidth = Math.min(MAX_COLUMN, Math.max(MIN_COLUMN, room / places));
   const rows = rowsOf(clients, all);
+
   /** @type {string[]} */
   const known = [];
-  const hueOf = (/** @type {string | null} */ value) => {
+  /** @param {string | null} value */
+  const hueOf = (value) => {
     if (value === null) return 0;
     if (!known.includes(value)) known.push(value);
     return 1 + (known.indexOf(value) % HUES);
   };
+
   /** @type {Stretch[]} */
   const stretches = values.map(({ from, value }, n) => {
     const end = n + 1 < values.length ? values[n + 1].from / 100 : lastKnown(all, places);
@@ -50,6 +53,7 @@ export function layOut({ clients, bars: all, values, places }, room) {
       hue: hueOf(value),
     };
   });
+
   const bars = all.map((bar) => {
     const at = bar.effect ?? (bar.role === "misfit" ? Number.POSITIVE_INFINITY : -1);
     const there = values.findLast(({ from }) => from <= at)?.value ?? null;
@@ -62,9 +66,11 @@ export function layOut({ clients, bars: all, values, places }, room) {
       value: there ?? "nothing",
     };
   });
+
   const dots = bars.flatMap((bar) =>
     bar.effect === null ? [] : [{ x: (bar.effect / 100) * columnWidth, bar }],
   );
+
   return {
     width: Math.max(room, places * columnWidth),
     clients: rows.map((client) => clients[client]),
@@ -102,7 +108,8 @@ function lastKnown(bars, places) {
  * @param {HistoryBar[]} bars
  */
 function rowsOf(clients, bars) {
-  const rank = (/** @type {number} */ client) => {
+  /** @param {number} client */
+  const rank = (client) => {
     const roles = bars.filter((bar) => bar.client === client).map(({ role }) => role);
     return roles.includes("misfit") ? 0 : roles.includes("witness") ? 1 : 2;
   };

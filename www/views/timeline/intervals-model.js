@@ -55,6 +55,7 @@ function isOrdered(events) {
 export function intervalsOf(frame) {
   const events = eventsOf(frame);
   if (!isOrdered(events)) return null;
+
   /** @type {Map<OpView, number>} */
   const starts = new Map();
   /** @type {Map<OpView, number>} */
@@ -64,6 +65,7 @@ export function intervalsOf(frame) {
     column += !isRequest && events[n - 1].isRequest ? SPACING.label : SPACING.gap;
     (isRequest ? starts : ends).set(op, column);
   }
+
   const bars = frame.clients.flatMap(({ name, ops }, client) =>
     ops.map((op) => ({
       client,
@@ -76,6 +78,7 @@ export function intervalsOf(frame) {
       effect: null,
     })),
   );
+
   const last = events.at(-1)?.isRequest ? SPACING.label : SPACING.gap;
   return {
     why: describe(frame, events),

@@ -10,22 +10,28 @@ import { intervalsOf } from "./intervals-model.js";
 /** The width of the column of client names, in pixels. */
 const NAMES = 36;
 
+const styles = css`
+  :host {
+    display: block;
+    min-width: 0;
+  }
+  .names li {
+    padding: 0 0 0 6px;
+  }
+  p {
+    padding: 4px 0;
+    color: var(--dim);
+    font-size: var(--s1);
+  }
+`;
+
 class Intervals extends BaseElement {
   static properties = {
     frame: { attribute: false },
     room: { attribute: false },
   };
 
-  static styles = [
-    base,
-    historyStyles,
-    css`
-      :host { display: block; min-width: 0; }
-      .names { width: ${NAMES}px; }
-      .names li { padding: 0 0 0 6px; }
-      p { padding: 4px 0; color: var(--dim); font-size: var(--s1); }
-    `,
-  ];
+  static styles = [base, historyStyles, styles, css`.names { width: ${NAMES}px; }`];
 
   measured = /** @type {Element} */ (this);
 
@@ -43,7 +49,8 @@ class Intervals extends BaseElement {
   render() {
     const picture = this.frame && intervalsOf(this.frame);
     if (!picture) return nothing;
-    return html`<p>Each bar runs from a request to its response.</p>
+    return html`
+      <p>Each bar runs from a request to its response.</p>
       ${draw(picture, this.room, null)}`;
   }
 }

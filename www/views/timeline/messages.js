@@ -26,7 +26,8 @@ const parted = new SmallCache(4);
  */
 export function messagesOf(window) {
   return parted.get(window, () => {
-    const isOver = (/** @type {number[]} */ row) => row[4] <= window.to && !(row[5] & MESSAGE.inFlight);
+    /** @param {number[]} row */
+    const isOver = ([, , , , ended, flags]) => ended <= window.to && !(flags & MESSAGE.inFlight);
     const all = rows(window.messages, WIDTHS.messages);
     return { over: all.filter(isOver), inFlight: all.filter((row) => !isOver(row)) };
   });
@@ -54,6 +55,7 @@ function pathOf(row, chart) {
   const y3 = flags & MESSAGE.lost ? lane - Math.sign(lane - y1) * chart.row * 0.42 : lane;
   const isOpen = (flags & MESSAGE.inFlight) !== 0 && ended <= sent;
   const x3 = isOpen ? Math.max(x1, seen) + OPEN_END_LENGTH : xOf(chart, ended);
+
   const x2 = Math.min(x3, seen);
   const part = x2 < x3 ? Math.max(0, (x2 - x1) / (x3 - x1)) : 1;
   // A message that has reached its recipient may still be held there.
@@ -79,6 +81,7 @@ export function messageStrokes(row, chart) {
       dash: flags & MESSAGE.reply ? DASHES.reply : undefined,
     }),
   ];
+
   if (!isOver) return strokes;
   if (flags & MESSAGE.lost) return [...strokes, ...cross(x2, y2, routine ? 2.2 : 3.4, routine ? 0.55 : 1)];
   return routine ? strokes : [...strokes, { kind: "dot", x: x2, y: y2, r: 2, colour }];
@@ -101,11 +104,16 @@ function colourOf([, , , , , flags, hue]) {
  */
 export function remainingPathStrokes(chart) {
   if (chart.pointOfView || chart.at < frontOf(chart)) return [];
+
   const flights = messagesOf(chart.window)
     .inFlight.filter(([, , , , , flags]) => !(flags & MESSAGE.routine))
-    .map((row) => ({ colour: colourOf(row), isLost: (row[5] & MESSAGE.lost) !== 0, ...pathOf(row, chart) }))
+    .map((row) => {
+      const [, , , , , flags] = row;
+      return { colour: colourOf(row), isLost: (flags & MESSAGE.lost) !== 0, ...pathOf(row, chart) };
+    })
     .filter(({ x2, x3 }) => x2 < x3);
   if (flights.length > MAX_REMAINING_PATHS) return [];
+
   return flights.flatMap(({ colour, isLost, x2, y2, x3, y3 }) => [
     line(x3, y3, x2, y2, { colour, width: 1.3, alpha: 0.8, dash: DASHES.ahead }),
     ...(isLost ? [] : [{ kind: /** @type {const} */ ("dot"), x: x3, y: y3, r: 2.5, colour, hollow: true }]),

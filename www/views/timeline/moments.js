@@ -29,6 +29,7 @@ export const PACE = { time: 300_000, steps: 5 };
  */
 export function momentsOf({ window, frame, info, cursor = 0 }) {
   if (!window || !frame || !info) return [];
+
   const wrong = frame.harm?.falseAnswers ?? [];
   const answers = window.ops.flatMap((op) => {
     const isFailure = wrong.some(({ client, seq }) => client === `c${op.client}` && seq === op.seq);
@@ -37,6 +38,7 @@ export function momentsOf({ window, frame, info, cursor = 0 }) {
     if (!counts || op.to === null || op.to > Math.max(window.to, cursor)) return [];
     return [{ at: op.to, text: answerText(op), isFailure }];
   });
+
   /** @type {Map<number, string>} */
   const last = new Map();
   // Logs from a real cluster have no seed, and their servers are often shut down on purpose.
@@ -48,6 +50,7 @@ export function momentsOf({ window, frame, info, cursor = 0 }) {
     const name = info.labels?.[lane] ?? `n${lane + 1}`;
     return text && isNew ? [{ at: from, text: `${name} ${text}`, isFailure: isDown }] : [];
   });
+
   return [...answers, ...turns].sort((a, b) => a.at - b.at).slice(-MAX_MOMENTS);
 }
 
@@ -70,6 +73,7 @@ export function positionOf(moments, at, pace, end) {
   const before = next < 0 ? moments.length - 1 : next - 1;
   const [from, start] = before < 0 ? [0, 0] : [moments[before].at, placeOfMoment(before)];
   if (next >= 0) return start + ((before < 0 ? FIRST : STEP) * (at - from)) / (moments[next].at - from);
+
   const elapsed = Math.max(at, end) - from;
   if (elapsed <= 0) return start;
   const width = (before < 0 ? FIRST : STEP * TAIL) * (1 - Math.exp(-elapsed / pace));
@@ -77,18 +81,18 @@ export function positionOf(moments, at, pace, end) {
 }
 
 /**
- * Returns the time at a position on the axis, but no later than `most`.
+ * Returns the time at a position on the axis, but no later than `latest`.
  * @param {Moment[]} moments
  * @param {number} place
  * @param {number} pace
- * @param {number} most
+ * @param {number} latest
  */
-export function timeAt(moments, place, pace, most) {
+export function timeAt(moments, place, pace, latest) {
   let low = 0;
-  let high = most;
+  let high = latest;
   for (let n = 0; n < BISECTIONS; n += 1) {
     const middle = (low + high) / 2;
-    if (positionOf(moments, middle, pace, most) < place) low = middle;
+    if (positionOf(moments, middle, pace, latest) < place) low = middle;
     else high = middle;
   }
   return high;

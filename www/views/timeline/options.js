@@ -105,21 +105,21 @@ export class HistoryOptions extends BaseElement {
   render() {
     const { player } = this;
     if (!player?.frame) return nothing;
+
+    const scales = SCALES.map(([scale, name]) => {
+      const choose = () => this.bubble("scale", scale);
+      return html`<button aria-pressed=${player.scale === scale} @click=${choose}>${name}</button>`;
+    });
+
     return html`
       <button class="open" popovertarget="options" title="History options" aria-label="History">⋯</button>
-      <div id="options" popover role="group" aria-label="History" @beforetoggle=${this.place} @keydown=${keepKey}>
+      <div id="options" popover role="group" aria-label="History"
+        @beforetoggle=${this.place} @keydown=${keepKey}>
         <p>${this.pace(player)}</p>
-        <label>Speed
-          <select id="speed" @change=${this.onSpeed}>
-            ${SPEEDS.map((speed) => html`<option value=${speed} ?selected=${speed === player.speed && !player.pacing.even}>${SPEED_NAMES.get(speed) ?? `${speed}×`}</option>`)}
-            <option value=${EVEN} ?selected=${player.pacing.even} title="Play at a constant rate, without speeding through quiet periods">${EVEN}</option>
-          </select>
-        </label>
+        ${this.renderSpeed(player)}
         ${this.renderPointOfView(player)}
         <div class="row">Counted in
-          <span class="switch" role="group" aria-label="Scale">
-            ${SCALES.map(([scale, name]) => html`<button aria-pressed=${player.scale === scale} @click=${() => this.bubble("scale", scale)}>${name}</button>`)}
-          </span>
+          <span class="switch" role="group" aria-label="Scale">${scales}</span>
         </div>
         <div class="row">Zoom
           <span class="switch" role="group" aria-label="Zoom">
@@ -128,8 +128,32 @@ export class HistoryOptions extends BaseElement {
           </span>
         </div>
         ${this.renderBranches()}
-        ${this.logs === null ? nothing : html`<label>Logs <input type="checkbox" role="switch" .checked=${this.logs} @change=${() => this.bubble("logs", !this.logs)}></label>`}
+        ${this.renderLogsSwitch()}
       </div>`;
+  }
+
+  /** @param {Player} player */
+  renderSpeed({ speed: current, pacing }) {
+    const options = SPEEDS.map((speed) => {
+      const label = SPEED_NAMES.get(speed) ?? `${speed}×`;
+      return html`<option value=${speed} ?selected=${speed === current && !pacing.even}>${label}</option>`;
+    });
+
+    return html`
+      <label>Speed
+        <select id="speed" @change=${this.onSpeed}>
+          ${options}
+          <option value=${EVEN} ?selected=${pacing.even}
+            title="Play at a constant rate, without speeding through quiet periods">${EVEN}</option>
+        </select>
+      </label>`;
+  }
+
+  renderLogsSwitch() {
+    if (this.logs === null) return nothing;
+    const toggle = () => this.bubble("logs", !this.logs);
+    return html`
+      <label>Logs <input type="checkbox" role="switch" .checked=${this.logs} @change=${toggle}></label>`;
   }
 
   /**
@@ -149,13 +173,20 @@ export class HistoryOptions extends BaseElement {
 
   renderBranches() {
     if (this.branches.length < 2) return nothing;
+
+    const onChange = (/** @type {Event} */ event) => this.bubble("branch", Number(chosen(event)));
+    const options = this.branches.map(
+      ({ id, name, current }) => html`<option value=${id} ?selected=${current}>${name}</option>`,
+    );
+
     return html`
       <label>Branch
-        <select id="branch" @change=${(/** @type {Event} */ event) => this.bubble("branch", Number(chosen(event)))}>
-          ${this.branches.map((branch) => html`<option value=${branch.id} ?selected=${branch.current}>${branch.name}</option>`)}
-        </select>
+        <select id="branch" @change=${onChange}>${options}</select>
       </label>
-      <div class="row"><span></span><button @click=${() => this.bubble("together", null)}>Compare</button></div>`;
+      <div class="row">
+        <span></span>
+        <button @click=${() => this.bubble("together", null)}>Compare</button>
+      </div>`;
   }
 
   /**

@@ -1,7 +1,7 @@
 // Works out what the full timeline shows: its extent, the pins for the user's actions, and the periods in
 // which the network was partitioned.
 
-import { WIDTHS } from "../../engine/window-format.js";
+import { MARK, WIDTHS } from "../../engine/window-format.js";
 import { capital } from "../../ui/format.js";
 import { rows } from "./window.js";
 
@@ -16,8 +16,6 @@ const GROWTH = 1.5;
 const MARK_ROOM = 9;
 /** The minimum gap between two labels, in pixels. */
 const LABEL_GAP = 3;
-/** The kind of mark for a commit. */
-const COMMITTED = 0;
 /** Commits that are closer than this many pixels share a mark. */
 const COMMIT_GAP = 6;
 
@@ -57,8 +55,9 @@ export function placeOf({ at, position }, scale) {
  */
 export function pinOf({ text }) {
   const [, keyword = "", rest = ""] = /^(\S+) ?(.*)$/.exec(text) ?? [];
-  const laneOf = (/** @type {string | undefined} */ server) =>
-    Number(/^n(\d+)$/.exec(server ?? "")?.[1] ?? 0) - 1;
+  /** @param {string | undefined} server */
+  const laneOf = (server) => Number(/^n(\d+)$/.exec(server ?? "")?.[1] ?? 0) - 1;
+
   if (keyword === "submit") {
     const [, server, command = ""] = /^\S+ (?:-> (\S+) )?(.*)$/.exec(rest) ?? [];
     const label = command.replace(/^set /, "");
@@ -68,6 +67,7 @@ export function pinOf({ text }) {
       isFault: false,
     };
   }
+
   const [server] = rest.split(" ");
   const lane = keyword === "partition" ? -1 : laneOf(server);
   const name = LABELS[keyword] ?? capital(keyword);
@@ -99,6 +99,7 @@ export function mergeLabels(pins, widthOf) {
     }
     merged.push(next);
   }
+
   return merged.map(({ x, label, isFault }) => ({ x, label, isFault }));
 }
 
@@ -130,6 +131,7 @@ export function partitionsOf(actions, scale) {
     const { groups = [] } = action;
     if (JSON.stringify(groups) === current) continue;
     current = JSON.stringify(groups);
+
     const last = periods.at(-1);
     if (last) last.to ??= placeOf(action, scale);
     if (groups.length > 0) periods.push({ from: placeOf(action, scale), to: null, groups });
@@ -143,12 +145,12 @@ export function partitionsOf(actions, scale) {
  * @param {(place: number) => number} x converts a time or event number to pixels
  */
 export function commitsOf({ marks }, x) {
-  const all = rows(marks, WIDTHS.marks).filter(([, , kind]) => kind === COMMITTED);
+  const all = rows(marks, WIDTHS.marks).filter(([, , kind]) => kind === MARK.committed);
 
   /** @type {{ x: number, lane: number }[]} */
   const commits = [];
   let highest = 0;
-  for (const [lane, at, , index] of all.sort((a, b) => a[1] - b[1])) {
+  for (const [lane, at, , index] of all.sort(([, a], [, b]) => a - b)) {
     if (index <= highest) continue;
     highest = index;
     const last = commits.at(-1);

@@ -1,5 +1,5 @@
-// The timeline by server, which shows the whole run to scale: who led when, the commits, a pin for every action, and the
-// partitions. Dragging across it moves through time.
+// The timeline by server, which shows the whole run to scale: who led when, the commits, a pin for every action,
+// and the partitions. Dragging across it moves through time.
 //
 // With the `compact` attribute, it only shows leaders and crashes, and labels the latest moments instead of an axis.
 
@@ -12,7 +12,7 @@ import { textWidth } from "../draw/labels.js";
 import { stepOf } from "./axis.js";
 import { momentsOf, PACE, placeOfMoment, positionOf, timeAt } from "./moments.js";
 import { commitsOf, extentOf, mergeLabels, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
-import { lanesOf, rankOf, termText } from "./window.js";
+import { lanesOf, rankOf, SEEKING, termText } from "./window.js";
 
 /** @import { Info, TimelineWindow } from "../../engine/types" */
 /** @import { Player, Scale } from "../player/player.js" */
@@ -60,8 +60,6 @@ const PLAYHEAD_RISE = { full: 4, compact: 8 };
 const COMPACT_HEIGHT = { small: 60, large: 75 };
 const LARGE_CLUSTER = 5;
 const FONT = 14;
-/** The role number of a server that is trying to become leader. */
-const SEEKING = 1;
 /** The room after a server's name, in pixels. It also allows for the name's bold type. */
 const NAME_GAP = 12;
 
@@ -271,17 +269,20 @@ export class Overview extends BaseElement {
     const { compact, width } = this;
     const { scale, visited, frame } = player;
     const count = frame?.nodes.length ?? 1;
+
     const end = visited[scale];
     const extent = extentOf(scale, end);
     const moments = compact ? momentsOf(player) : [];
-    const shareOf = (/** @type {number} */ at) =>
-      compact ? positionOf(moments, at, PACE[scale], end) : at / extent;
+    /** @param {number} at */
+    const shareOf = (at) => (compact ? positionOf(moments, at, PACE[scale], end) : at / extent);
+
     const top = compact ? 0 : TOP;
     const row = this.rowHeight(count);
     // A real cluster's servers have their own names, which need more room.
     const labels = player.info?.labels ?? [];
     const names = Array.from({ length: count }, (_, lane) => labels[lane] ?? `n${lane + 1}`);
     const left = Math.max(LEFT, ...labels.map((label) => Math.ceil(textWidth(label, FONT)) + NAME_GAP));
+
     return {
       scale,
       extent,
@@ -309,6 +310,7 @@ export class Overview extends BaseElement {
   render() {
     const { player, width, compact } = this;
     if (!player?.frame || !player.window || !player.info) return nothing;
+
     const { cursor, scale, window, info } = player;
     const geometry = this.geometryOf(player);
     const { count } = geometry;
@@ -320,10 +322,16 @@ export class Overview extends BaseElement {
         : this.renderFull(geometry, player, window, info),
       renderPlayhead(geometry, cursor, compact ? PLAYHEAD_RISE.compact : PLAYHEAD_RISE.full),
     ];
+
     return html`
-      <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move between ${compact ? "moments" : "events"}" aria-valuemin="0" aria-valuemax=${Math.max(1, player.visited[scale])}
-        aria-valuenow=${cursor} aria-valuetext=${formatPosition(scale, cursor)} .style=${`--lanes:${count};--height:${height}px`} @pointerdown=${this.onPress}>
-        <svg height=${compact ? nothing : geometry.bottom + AXIS} aria-hidden="true" translate="no">${width > 0 ? parts() : nothing}</svg>
+      <div role="slider" tabindex="0"
+        aria-label="Playhead: use the arrow keys to move between ${compact ? "moments" : "events"}"
+        aria-valuemin="0" aria-valuemax=${Math.max(1, player.visited[scale])}
+        aria-valuenow=${cursor} aria-valuetext=${formatPosition(scale, cursor)}
+        .style=${`--lanes:${count};--height:${height}px`} @pointerdown=${this.onPress}>
+        <svg height=${compact ? nothing : geometry.bottom + AXIS} aria-hidden="true" translate="no">
+          ${width > 0 ? parts() : nothing}
+        </svg>
       </div>`;
   }
 
@@ -364,6 +372,7 @@ export class Overview extends BaseElement {
     const { player, slider } = this;
     if (!player || !slider) return;
     const box = slider.getBoundingClientRect();
+
     // The axis stays fixed during the drag.
     const { at, scale, left: inset } = this.geometryOf(player);
     const left = box.x + (inset * box.width) / this.width; // the page may be zoomed
@@ -387,6 +396,7 @@ function renderMoments({ moments, bottom, left, right }, cursor, clock) {
     const hasRoom =
       textWidth(text, FONT) + NAME_GAP <= (placeOfMoment(3) - placeOfMoment(0)) * (right - left);
     const isSpaced = n === moments.length - 1 || (n === moments.length - 4 && hasRoom);
+
     return svg`
       <g class="moment">
         <line x1=${x} x2=${x} y1="-4" y2=${bottom}></line>
@@ -440,21 +450,27 @@ function renderLanes({ count, row, right, names, x, y }, end) {
 function renderRoles({ count, bar: height, x, y }, window, { protocol }, end, marks) {
   const segments = lanesOf(window, end).filter(({ lane }) => lane < count);
   const newest = segments.reduce((most, one) => (one.leads ? Math.max(most, rankOf(one)) : most), 0);
+
   return segments.map(({ lane, from, to, term, owner, role, leads, isDown }) => {
     const left = x(from);
     const right = x(Math.min(to, end));
     const middle = y(lane);
-    const across = (/** @type {string} */ look, thickness = 0) =>
-      svg`<line class=${look} stroke-width=${thickness || nothing} x1=${left} x2=${right} y1=${middle} y2=${middle}></line>`;
+    /** @param {string} look */
+    const across = (look, thickness = 0) => svg`
+      <line class=${look} stroke-width=${thickness || nothing}
+        x1=${left} x2=${right} y1=${middle} y2=${middle}></line>`;
     if (isDown) return [across("gap"), across("down")];
     if (!leads) return marks && role === SEEKING ? across("seeks", height * 0.6) : nothing;
+
     const label = `${protocol.term} ${termText(term, owner)}`;
     const { commits = [], pins = [] } = marks ?? {};
     const obstacles = [...commits, ...pins.filter((pin) => pin.lane === lane || pin.lane < 0)];
     const places = obstacles.map((mark) => mark.x).sort((a, b) => a - b);
     const start = height >= BAR.labelled ? roomOn([left, right], places, textWidth(label, FONT)) : null;
+
     return svg`
-      <rect class=${rankOf({ term, owner }) === newest ? "leads" : "led"} x=${left} y=${middle - height / 2} width=${Math.max(1, right - left)} height=${height}></rect>
+      <rect class=${rankOf({ term, owner }) === newest ? "leads" : "led"}
+        x=${left} y=${middle - height / 2} width=${Math.max(1, right - left)} height=${height}></rect>
       ${start === null ? nothing : svg`<text class="term" x=${start} y=${middle}>${label}</text>`}`;
   });
 }
@@ -475,9 +491,12 @@ function renderPartitions({ scale, count, row, x }, { actions }, end) {
       const top = TOP + lane * row;
       const isMinority = 2 * (sideOf(lane)?.length ?? 0) <= count;
       const isDivided = lane > 0 && sideOf(lane) !== sideOf(lane - 1);
+      const divider = svg`<line class="divide" x1=${left} x2=${right} y1=${top} y2=${top}></line>`;
+
       return svg`
-        <rect class="partition ${isMinority ? "minority" : ""}" x=${left} y=${top} width=${Math.max(0, right - left)} height=${row}></rect>
-        ${isDivided ? svg`<line class="divide" x1=${left} x2=${right} y1=${top} y2=${top}></line>` : nothing}`;
+        <rect class="partition ${isMinority ? "minority" : ""}"
+          x=${left} y=${top} width=${Math.max(0, right - left)} height=${row}></rect>
+        ${isDivided ? divider : nothing}`;
     });
   });
 }
@@ -498,7 +517,8 @@ function pinsOf({ scale, x }, { actions }) {
 function renderCommits({ row, y }, { commits }) {
   const size = Math.min(6, row / 2);
   const sides = `l${size} ${size}l${-size} ${size}l${-size} ${-size}z`;
-  return svg`<path class="commit" d=${commits.map(({ x, lane }) => `M${x} ${y(lane) - size}${sides}`).join("")}></path>`;
+  const diamonds = commits.map(({ x, lane }) => `M${x} ${y(lane) - size}${sides}`);
+  return svg`<path class="commit" d=${diamonds.join("")}></path>`;
 }
 
 /**
@@ -508,6 +528,7 @@ function renderCommits({ row, y }, { commits }) {
 function renderPins({ count, bottom, y }, { pins }) {
   const distinct = new Map(pins.map((pin) => [`${Math.round(pin.x / 2)} ${pin.lane}`, pin]));
   const labels = mergeLabels(pins, (text) => textWidth(text, FONT));
+
   return [
     Array.from(distinct.values(), ({ x, lane, isFault, spansLanes }) => {
       const hasLane = lane >= 0 && lane < count;
@@ -533,11 +554,17 @@ function renderAxis({ scale, extent, bottom, x }, cursor) {
   const now = scale === "time" ? formatSeconds(cursor) : formatPosition(scale, cursor);
   const half = textWidth(now, FONT) / 2;
   const here = Math.max(half, Math.min(x(cursor), x(extent) - half));
+
   const step = stepOf(scale, (extent * 100) / (x(extent) - x(0)));
   const ticks = Array.from({ length: Math.floor((extent * 0.97) / step) + 1 }, (_, n) => n * step);
   const labelOf = (/** @type {number} */ at) => (scale === "time" && at > 0 ? `${at / 1e6} s` : String(at));
+  const tickLabels = ticks.map((at) => {
+    const isCovered = Math.abs(x(at) - here) <= half + 22;
+    return svg`<text class="tick" x=${x(at)} y=${bottom + 17}>${isCovered ? "" : labelOf(at)}</text>`;
+  });
+
   return svg`
-    ${ticks.map((at) => svg`<text class="tick" x=${x(at)} y=${bottom + 17}>${Math.abs(x(at) - here) > half + 22 ? labelOf(at) : ""}</text>`)}
+    ${tickLabels}
     <text class="clock" x=${here} y=${bottom + 17}>${now}</text>`;
 }
 
@@ -547,7 +574,11 @@ function renderAxis({ scale, extent, bottom, x }, cursor) {
  * @param {number} rise how far it extends above the lanes
  */
 function renderPlayhead({ top, bottom, x }, cursor, rise) {
-  return svg`<g class="playhead" transform="translate(${x(cursor)})"><line y1=${top - rise} y2=${bottom + 3}></line><circle cy=${top - rise} r="4.5"></circle></g>`;
+  return svg`
+    <g class="playhead" transform="translate(${x(cursor)})">
+      <line y1=${top - rise} y2=${bottom + 3}></line>
+      <circle cy=${top - rise} r="4.5"></circle>
+    </g>`;
 }
 
 define("playground-overview", Overview);

@@ -23,6 +23,7 @@ export const HEAD = 30;
 export const AXIS = 24;
 /** At or below this screen width, in pixels, the log grid replaces the lanes. */
 const NARROW = 720;
+
 export class Timeline extends BaseElement {
   static properties = {
     player: { attribute: false },
@@ -163,6 +164,7 @@ export class Timeline extends BaseElement {
     /** The height of a row. */
     this.row = 30;
     this.stamp = 0;
+
     /**
      * The selected cause of a “why?”.
      * @type {import("../../engine/types").WhyStep | null}
@@ -170,6 +172,7 @@ export class Timeline extends BaseElement {
     this.why = null;
     /** @type {import("./options.js").Branch[]} */
     this.branches = [];
+
     /** False if the screen already has a log grid. */
     this.offersLogs = true;
     /** True if the user has asked for the log grid. */
@@ -212,6 +215,7 @@ export class Timeline extends BaseElement {
     const { clientWidth: width, clientHeight: height } = this.lanes;
     this.size = { width, height };
     this.font = getComputedStyle(this).fontFamily;
+
     const { player } = this;
     if (player && width > 0 && width !== player.pixels) {
       player.pixels = width;
@@ -247,10 +251,12 @@ export class Timeline extends BaseElement {
   willUpdate() {
     this.toggleAttribute("tabled", this.showsLogs);
     if (this.isCrowded) this.crowded = this.player?.info ?? null;
+
     const { nodes = [], clients = [] } = this.player?.frame ?? {};
     const rows = nodes.length + clients.length;
     const key = `${rows} of ${this.row}`;
     if (key === this.sized) return;
+
     this.sized = key;
     this.style.setProperty("--row", `${this.row}px`);
     this.style.setProperty("--head", `${HEAD}px`);
@@ -260,20 +266,26 @@ export class Timeline extends BaseElement {
 
   render() {
     const { frame = null, info = null } = this.player ?? {};
+    const grid = html`
+      <playground-log-grid .player=${this.player} .stamp=${this.stamp}></playground-log-grid>`;
+    const onZoom = (/** @type {CustomEvent<number>} */ { detail }) => this.zoom(detail);
+    const onLogs = (/** @type {CustomEvent<boolean>} */ { detail }) => (this.wantsLogs = detail);
+
     return html`
       <div class="names" translate="no">
         ${frame?.nodes.map(({ id, name }) => this.renderName(name, info?.labels?.[id - 1] ?? name, ""))}
         ${frame?.clients.map(({ name }) => this.renderName(name, name, "client"))}
       </div>
-      <div class="lanes" @pointerdown=${this.onPress} @pointermove=${this.onMove} @pointerleave=${() => this.pointAt(null)} @wheel=${this.onWheel}>
+      <div class="lanes" @pointerdown=${this.onPress} @pointermove=${this.onMove}
+        @pointerleave=${() => this.pointAt(null)} @wheel=${this.onWheel}>
         <canvas class="lines" aria-hidden="true"></canvas>
         <span class="clock" aria-hidden="true"></span>
         ${this.renderScrubber()}
       </div>
-      ${this.showsLogs ? html`<playground-log-grid .player=${this.player} .stamp=${this.stamp}></playground-log-grid>` : nothing}
-      <playground-history-options .player=${this.player} .branches=${this.branches} .logs=${this.offersLogs ? this.wantsLogs : null} .stamp=${this.stamp}
-        @zoom=${(/** @type {CustomEvent<number>} */ { detail }) => this.zoom(detail)}
-        @logs=${(/** @type {CustomEvent<boolean>} */ { detail }) => (this.wantsLogs = detail)}></playground-history-options>`;
+      ${this.showsLogs ? grid : nothing}
+      <playground-history-options .player=${this.player} .branches=${this.branches}
+        .logs=${this.offersLogs ? this.wantsLogs : null} .stamp=${this.stamp}
+        @zoom=${onZoom} @logs=${onLogs}></playground-history-options>`;
   }
 
   /**
@@ -283,13 +295,20 @@ export class Timeline extends BaseElement {
    */
   renderName(place, name, kind) {
     if (this.fixed) return html`<span class=${kind}>${name}</span>`;
-    return html`<button class=${kind} aria-haspopup="menu" aria-label="${name}, actions" @click=${(/** @type {Event} */ event) => this.ask(place, event)}>${name}</button>`;
+
+    const ask = (/** @type {Event} */ event) => this.ask(place, event);
+    return html`
+      <button class=${kind} aria-haspopup="menu" aria-label="${name}, actions"
+        @click=${ask}>${name}</button>`;
   }
 
   renderScrubber() {
     const { cursor: now = 0, visited, scale = "time" } = this.player ?? {};
-    return html`<div class="scrubber" role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move between moments" aria-valuemin="0"
-      aria-valuemax=${Math.max(1, now, visited?.[scale] ?? 0)} aria-valuenow=${now} aria-valuetext=${formatPosition(scale, now)}></div>`;
+    return html`
+      <div class="scrubber" role="slider" tabindex="0"
+        aria-label="Playhead: use the arrow keys to move between moments"
+        aria-valuemin="0" aria-valuemax=${Math.max(1, now, visited?.[scale] ?? 0)}
+        aria-valuenow=${now} aria-valuetext=${formatPosition(scale, now)}></div>`;
   }
 
   /**
@@ -300,6 +319,7 @@ export class Timeline extends BaseElement {
     const { width, height } = this.size;
     const plain = chartOf(this.player, { width, top: HEAD, row: this.row });
     if (!plain || width < 20) return;
+
     if (!sameWindow(this.window, plain.window)) this.window = plain.window;
     const window = this.window ?? plain.window;
     const chart = {
@@ -309,17 +329,23 @@ export class Timeline extends BaseElement {
       hover: this.hover,
       why: this.why,
     };
+
     const { info, from, to, at, scale, edge, pointOfView, hover, why } = chart;
-    const looks = [from, to, this.player?.moving ? edge : at, hover, this.row, width, height];
-    const lines = [window, info, scale, pointOfView, why, ...looks];
-    const isNew = (/** @type {unknown} */ part, /** @type {number} */ n) => part !== this.painted[n];
-    const all = [...lines, at];
-    if (!all.some(isNew)) return;
+    const geometry = [from, to, this.player?.moving ? edge : at, hover, this.row, width, height];
+    const canvasInputs = [window, info, scale, pointOfView, why, ...geometry];
+    /**
+     * @param {unknown} part
+     * @param {number} n
+     */
+    const isNew = (part, n) => part !== this.painted[n];
+    const inputs = [...canvasInputs, at];
+    if (!inputs.some(isNew)) return;
+
     const colours = coloursOfRun(palette(), this.player?.frame?.nodes);
     const look = { width, height, colours, font: this.font };
     const canvas = /** @type {HTMLCanvasElement} */ (this.renderRoot.querySelector("canvas"));
-    if (lines.some(isNew)) paint(canvas, timelineStrokes(chart), look);
-    this.painted = all;
+    if (canvasInputs.some(isNew)) paint(canvas, timelineStrokes(chart), look);
+    this.painted = inputs;
     this.placeClock(chart);
   }
 
@@ -359,6 +385,7 @@ export class Timeline extends BaseElement {
     const player = this.player;
     const sideways = Math.abs(event.deltaX) > Math.abs(event.deltaY) || event.shiftKey;
     if (!player || (!event.ctrlKey && !sideways)) return;
+
     event.preventDefault();
     if (event.ctrlKey) this.zoom(event.deltaY > 0 ? 1.2 : 1 / 1.2);
     else {

@@ -217,7 +217,8 @@ export class Track extends BaseElement {
 
     return svg`
       ${guard([version, width, height, flags, stops], history)}
-      <line class="playhead" transform="translate(${x(player.cursor)})" y1=${LABELS - 3} y2=${height - 1}></line>`;
+      <line class="playhead" transform="translate(${x(player.cursor)})"
+        y1=${LABELS - 3} y2=${height - 1}></line>`;
   }
 
   /** @param {PointerEvent} press */
@@ -274,7 +275,8 @@ function renderLeaders({ end, row: pitch, x, y }, window, { protocol }) {
 
     return svg`
       <g class="reign ${isNewest ? "newest" : ""}">
-        <rect x=${left} y=${y(row) - thickness / 2} width=${Math.max(1, right - left)} height=${thickness} rx="3"></rect>
+        <rect x=${left} y=${y(row) - thickness / 2}
+          width=${Math.max(1, right - left)} height=${thickness} rx="3"></rect>
         ${label ? svg`<text x=${label.start} y=${y(row)}>${label.name}</text>` : nothing}
       </g>`;
   });

@@ -6,9 +6,12 @@ import { SmallCache } from "../draw/small-cache.js";
 
 /** @import { TimelineWindow } from "../../engine/types" */
 
-/** The role number of a leader, and the flag for a crashed server. */
+/** The role numbers of a server that is trying to become leader, and of a leader. */
+export const SEEKING = 1;
 export const LEADING = 2;
-const DOWN = 1;
+/** The flags of a crashed server and of a paused one. */
+export const DOWN = 1;
+export const PAUSED = 2;
 
 /**
  * Caches the rows of recent arrays, since many frames draw the same ones.
@@ -22,9 +25,11 @@ const known = new SmallCache(16);
  * @returns {number[][]}
  */
 export function rows(array, width) {
-  const row = (/** @type {unknown} */ _, /** @type {number} */ n) => [
-    ...array.subarray(n * width, (n + 1) * width),
-  ];
+  /**
+   * @param {unknown} _
+   * @param {number} n
+   */
+  const row = (_, n) => [...array.subarray(n * width, (n + 1) * width)];
   return known.get(array, () => Array.from({ length: Math.floor(array.length / width) }, row));
 }
 
@@ -38,7 +43,11 @@ export function lanesOf({ lanes, to: end }, now = end) {
   const all = rows(lanes, WIDTHS.lanes);
   /** @type {Map<number, number[]>} */
   const lastRows = new Map();
-  for (const row of all) lastRows.set(row[0], row);
+  for (const row of all) {
+    const [lane] = row;
+    lastRows.set(lane, row);
+  }
+
   return all.map((row) => {
     const [lane, from, to, term, role, flags, owner, colour] = row;
     const isOpen = lastRows.get(lane) === row && to >= end;

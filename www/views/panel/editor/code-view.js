@@ -70,6 +70,7 @@ export function codeView({ root, parent, onchange, onrun, offers }) {
     onrun();
     return true;
   };
+
   return new EditorView({
     root,
     parent,
@@ -104,9 +105,11 @@ async function complete(context, offers) {
   const begun = context.matchBefore(/[\w-]*/)?.text ?? "";
   const follows = context.matchBefore(/[ .({]/) !== null && !context.matchBefore(/^ +/);
   if (!explicit && !begun && !follows) return null;
+
   const known = await offers(state.sliceDoc(0, pos));
   const isWhole = !explicit && known.some(({ word }) => word === begun);
   if (known.length === 0 || isWhole) return null; // so that Enter starts a new line
+
   return {
     from: pos - begun.length,
     // keep the engine's order
@@ -146,9 +149,11 @@ export function markHere(view, line) {
 export function replace(view, text) {
   const before = view.state.doc.toString();
   if (text === before) return;
+
   const changes = difference(before, text);
   const isNew = changes.from === 0; // show a completely new text from the top
   const anchor = isNew ? 0 : changes.from + changes.insert.trimEnd().length;
+
   view.dispatch({
     changes,
     selection: { anchor },

@@ -32,6 +32,7 @@ export function saveDraft(text, isPlayed = false) {
   } catch {
     unstored = text; // kept in memory until the page closes
   }
+
   if (unstored && !isPlayed) addEventListener("beforeunload", ask);
   else removeEventListener("beforeunload", ask);
 }

@@ -145,6 +145,7 @@ class TextEditor extends BaseElement {
      * @type {{ text: string } | null}
      */
     this.handed = null;
+
     /** @type {Remark[]} */
     this.remarks = [];
     /** The line that the cursor is on. */
@@ -180,6 +181,7 @@ class TextEditor extends BaseElement {
       onrun: () => this.run(),
       offers: (text) => this.author.do("offers", text),
     });
+
     const draft = savedDraft();
     if (draft) this.put(draft);
   }
@@ -201,11 +203,13 @@ class TextEditor extends BaseElement {
   async follow() {
     const { own, now, played } = this;
     if (!now) return;
+
     const text = await this.author.do("written", own, now).catch(() => now);
     // Don't overwrite text that was played in the meantime with the previous run.
     if (own !== this.own || now !== this.now || played !== this.played) return;
-    const isWritten = this.text !== this.taken && this.text !== text;
-    if (isWritten) this.newest = text;
+
+    const hasEdits = this.text !== this.taken && this.text !== text;
+    if (hasEdits) this.newest = text;
     else this.take(text);
   }
 
@@ -228,6 +232,7 @@ class TextEditor extends BaseElement {
   onChange() {
     const { view } = this;
     if (!view) return;
+
     this.line = view.state.doc.lineAt(view.state.selection.main.head).number;
     this.timer?.cancel();
     this.timer = delay(() => this.check(), DEBOUNCE_MS);
@@ -241,8 +246,10 @@ class TextEditor extends BaseElement {
     const { text } = this;
     const isPlayed = text === this.played;
     saveDraft(text === this.taken && !isPlayed ? "" : text, isPlayed);
+
     const { remarks, lines } = await this.author.do("check", text);
     if (text !== this.text) return false;
+
     if (this.checked !== text) this.show(remarks);
     this.checked = text;
     this.lines = lines;
@@ -271,15 +278,17 @@ class TextEditor extends BaseElement {
       if (this.remarks[0]) this.goTo(this.remarks[0]);
       return;
     }
+
     const scriptLine = from === undefined ? -1 : this.lines.findIndex((line) => line >= from);
     this.taken = text;
     this.played = text;
     saveDraft(text, true);
     const detail = { text, line: scriptLine < 0 ? null : scriptLine };
     this.bubble("write", detail);
+
     const { remarks, stuck } = await this.author.do("verify", text);
-    const isTrue = remarks.every(({ kind }) => kind === "hint") && /^\s*expect /m.test(text);
-    const statusMessage = isTrue ? "All expectations are met." : "";
+    const meetsExpectations = remarks.every(({ kind }) => kind === "hint") && /^\s*expect /m.test(text);
+    const statusMessage = meetsExpectations ? "All expectations are met." : "";
     if (text === this.text) this.show(remarks, stuck ?? statusMessage);
   }
 
@@ -313,26 +322,37 @@ class TextEditor extends BaseElement {
 
   render() {
     const choose = () => /** @type {HTMLElement} */ (this.renderRoot.querySelector("input")).click();
+    const [remark] = this.remarks;
+
     return html`
       <div class="row">
         <button class="first" title="Ctrl+Enter" @click=${() => this.run()}>Run</button>
         <button @click=${() => this.run(this.line)}>Run from line ${this.line}</button>
         <button class="open" @click=${choose}>Open a file…</button>
-        <input type="file" hidden accept=".scenario,.txt,text/plain" aria-label="Scenario file" @change=${this.onFile}>
+        <input type="file" hidden accept=".scenario,.txt,text/plain" aria-label="Scenario file"
+          @change=${this.onFile}>
       </div>
-      ${
-        this.newest === null
-          ? nothing
-          : html`<p class="behind">This text doesn't match the run on screen. <button @click=${() => this.take(this.newest ?? "")}>Show that run's text</button></p>`
-      }
+      ${this.newest === null ? nothing : this.renderMismatch()}
       <div class="code" @keydown=${keepAllButEscape}></div>
-      <div class="said" role="status">${this.remarks.length ? this.renderRemark(this.remarks[0]) : this.statusMessage}</div>`;
+      <div class="said" role="status">${remark ? this.renderRemark(remark) : this.statusMessage}</div>`;
+  }
+
+  renderMismatch() {
+    return html`
+      <p class="behind">
+        This text doesn't match the run on screen.
+        <button @click=${() => this.take(this.newest ?? "")}>Show that run's text</button>
+      </p>`;
   }
 
   /** @param {Remark} remark */
   renderRemark(remark) {
     const more = this.remarks.length - 1;
-    return html`<button class=${remark.kind} @click=${() => this.goTo(remark)}><span class="line">Line ${remark.line}</span>: ${remark.text}</button>${more ? ` (and ${more} more)` : nothing}`;
+    return html`
+      <button class=${remark.kind} @click=${() => this.goTo(remark)}>
+        <span class="line">Line ${remark.line}</span>: ${remark.text}
+      </button>
+      ${more ? `(and ${more} more)` : nothing}`;
   }
 }
 

@@ -13,11 +13,13 @@ export function rangeOf(text, { line, column }) {
   const lines = text.split("\n");
   const row = Math.min(line, lines.length) - 1;
   const begins = lines.slice(0, row).reduce((sum, above) => sum + above.length + 1, 0);
+
   const written = lines[row];
   const before = Array.from(written)
     .slice(0, column - 1)
     .join("").length;
   const word = /^[\w.-]+|^"(?:[^"\\]|\\.)*"?/.exec(written.slice(before))?.[0].length ?? 1;
+
   const to = Math.min(written.length, before + word);
   // If something is missing at the end of the line, underline the last character.
   const from = Math.min(before, Math.max(0, to - 1));
@@ -33,7 +35,9 @@ export function difference(text, other) {
   const maxLength = Math.min(text.length, other.length);
   let from = 0;
   while (from < maxLength && text[from] === other[from]) from += 1;
+
   let same = 0;
   while (same < maxLength - from && text.at(-1 - same) === other.at(-1 - same)) same += 1;
+
   return { from, to: text.length - same, insert: other.slice(from, other.length - same) };
 }

@@ -6,5 +6,6 @@ import "./editor.js";
 
 /** @param {import("../panel.js").PanelView} view */
 export function textTab({ text, own, handed, frame }) {
-  return html`<playground-text .own=${own} .now=${text} .at=${frame.line} .handed=${handed}></playground-text>`;
+  return html`
+    <playground-text .own=${own} .now=${text} .at=${frame.line} .handed=${handed}></playground-text>`;
 }

@@ -44,7 +44,9 @@ export function renderBand(bar, content, band) {
     <div class="words">
       ${guard([band.samples], () => band.samples.map(renderSample))}
       <div class="current">
-        <div class="said">${bar.renderVerdict(content)}${parts.has("caption") ? bar.renderText(content) : nothing}</div>
+        <div class="said">
+          ${bar.renderVerdict(content)}${parts.has("caption") ? bar.renderText(content) : nothing}
+        </div>
         ${answers.length > 0 ? bar.renderAnswers(answers) : nothing}
       </div>
     </div>`;
@@ -60,18 +62,24 @@ export function renderBand(bar, content, band) {
  */
 function renderSample({ text, headline, verdict, answers }) {
   const { above, title, below, size } = captionParts({ text, headline, tone: "" });
-  const blank = (/** @type {string} */ words) =>
+  /** @param {string} words */
+  const blank = (words) =>
     partsOf(words, () => null).map(
       (part) => html`<i class=${part.kind === "entry" ? "command" : nothing} data-text=${part.text}></i>`,
     );
+
+  const choices = answers.map(
+    (answer, n) => html`<div class="choice"><i data-text=${n + 1}></i><i data-text=${answer}></i></div>`,
+  );
 
   return html`
     <div class="sample" aria-hidden="true">
       <div>
         ${verdict ? html`<div class="verdict-line">${blank(verdict)}</div>` : nothing}
-        ${above ? html`<span>${blank(above)}</span> ` : nothing}<b class=${size}>${blank(plainText(title))}</b> <span>${blank(below)}</span>
+        ${above ? html`<span>${blank(above)}</span> ` : nothing}
+        <b class=${size}>${blank(plainText(title))}</b> <span>${blank(below)}</span>
       </div>
-      ${answers.length > 0 ? html`<div class="choices">${answers.map((answer, n) => html`<div class="choice"><i data-text=${n + 1}></i><i data-text=${answer}></i></div>`)}</div>` : nothing}
+      ${answers.length > 0 ? html`<div class="choices">${choices}</div>` : nothing}
     </div>`;
 }
 
@@ -83,12 +91,13 @@ function renderSample({ text, headline, verdict, answers }) {
 function renderControls(bar, content, band) {
   const hasTransport = bar.parts.has("transport");
   const links = hasTransport ? content.links : [];
+
   return html`
     <div class="acts" ?data-linked=${links.length > 0}>
       <slot name="play"></slot>
       ${bar.parts.has("story") && band.steps.length > 0 ? renderSteps(bar, band) : nothing}
       <div class="links">
-        ${links.map(({ kind, words }) => html`<button class="plain link" @click=${() => bar.emit("go", kind)}>${words}</button>`)}
+        ${links.map((link) => bar.renderLink(link))}
         <slot name="tools"></slot>
       </div>
       <slot name="out"></slot>
@@ -102,9 +111,11 @@ function renderControls(bar, content, band) {
  */
 function renderSteps(bar, { steps, now, isAway }) {
   const choose = (/** @type {CustomEvent<number>} */ { detail }) => bar.emit("step", detail);
+  const count = html`<span class="count" aria-hidden="true">${now + 1} of ${steps.length}</span>`;
+
   return html`
     <playground-steps dots ?away=${isAway} .steps=${steps} .now=${now} @step=${choose}></playground-steps>
-    ${isAway || now < 0 ? nothing : html`<span class="count" aria-hidden="true">${now + 1} of ${steps.length}</span>`}`;
+    ${isAway || now < 0 ? nothing : count}`;
 }
 
 /**
@@ -116,8 +127,11 @@ function renderSteps(bar, { steps, now, isAway }) {
 function renderButtons(bar, { offer, lastAction }, { samples }) {
   const back = lastAction ? "Undo" : "Back";
   const labels = new Set(samples.map(({ button }) => button));
+
   return html`
-    <button class="back" aria-label=${back} title="${back} (←)" @click=${() => bar.emit("back", null)}><svg viewBox="0 0 16 16" aria-hidden="true">${BACK}</svg></button>
+    <button class="back" aria-label=${back} title="${back} (←)" @click=${() => bar.emit("back", null)}>
+      <svg viewBox="0 0 16 16" aria-hidden="true">${BACK}</svg>
+    </button>
     <div class="main">
       ${[...labels].map((label) => html`<i class="label" aria-hidden="true" data-text=${label}></i>`)}
       ${bar.renderButton(offer, offer.lit ? "lit" : "")}

@@ -5,8 +5,8 @@ import { plainText } from "../commands.js";
 /** @import { Content } from "./story-bar.js" */
 
 /**
- * If a text has more than `MAX_UNSPLIT_LENGTH` characters, only its first sentence becomes the title. A title with more than
- * `MAX_LARGE_TITLE` characters is set in smaller type.
+ * If a text has more than `MAX_UNSPLIT_LENGTH` characters, only its first sentence becomes the title. A title
+ * with more than `MAX_LARGE_TITLE` characters is set in smaller type.
  */
 const MAX_UNSPLIT_LENGTH = 56;
 const MAX_LARGE_TITLE = 90;

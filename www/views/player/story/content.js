@@ -66,7 +66,8 @@ export const VIOLATION = "violation";
 
 /**
  * The part of the content that depends on the bar's state.
- * @typedef {Partial<Pick<Content, "text" | "headline" | "tone" | "detail" | "about" | "isCommandLost" | "isPast">>} Wording
+ * @typedef {Partial<Pick<Content,
+ *   "text" | "headline" | "tone" | "detail" | "about" | "isCommandLost" | "isPast">>} Wording
  */
 
 /** @type {Record<BarState, (context: Context) => Wording>} */
@@ -91,6 +92,7 @@ const WORDINGS = {
 export function contentOf(context) {
   const { story, frame, offer, reaction, title = "" } = context;
   const { steps, now, onStory, pause } = story;
+
   return {
     steps,
     pastCaptions: steps.slice(0, Math.max(now, 0)).map((step) => story.textOf(step)),
@@ -128,11 +130,13 @@ function linksOf({ story: { onStory, pause, end }, frame, offer, away = "", movi
   // A story that ends with its goal has no solution to show.
   if (onStory && pause?.kind === "goal")
     return pause.line === end ? [] : [{ kind: "proceed", words: "Show me one way" }];
+
   if (offer.kind === "return" && impact && !moving && !away)
     return [
       { kind: "rewatch", words: "Watch it again" },
       ...(searches ? [/** @type {const} */ ({ kind: "breaks", words: "What else can break?" })] : []),
     ];
+
   if (onStory || !frame.storyWaits || away || offer.kind === "return") return [];
   return [{ kind: "return", words: frame.attempt ? "Back to the puzzle" : "Back to the story" }];
 }
@@ -232,11 +236,13 @@ function stepWording({ story, frame, moving, ending, impact }) {
 function headlineWording({ headline, keyEvent, frame, moving, reaction, isStepped }) {
   const { titleParts, body } = /** @type {Headline} */ (headline);
   const { told: latest, position, at } = frame;
+
   // Playback that stops by itself at a result has done so for what the headline says.
   const isOnEvent =
     !moving && (isStepped || !reaction?.text) && latest?.position === position && latest.at === at;
-  const isTold = keyEvent && keyEvent.position === position && keyEvent.kind !== "action";
-  const event = isOnEvent && !isTold ? partsOf(` ${latest.text}`, commandStates(frame)) : [];
+  const isInHeadline = keyEvent && keyEvent.position === position && keyEvent.kind !== "action";
+  const event = isOnEvent && !isInHeadline ? partsOf(` ${latest.text}`, commandStates(frame)) : [];
+
   return {
     headline: titleParts,
     detail: [...body, ...event],

@@ -39,6 +39,7 @@ export function keySteps(events, actions) {
   const between = moments.filter(
     ({ position }) => position > ends[0].position && position < ends[1].position,
   );
+
   /** @param {number} tier */
   const inTier = (tier) =>
     withoutRepeats(
@@ -82,6 +83,7 @@ function onePerPosition(events, tierOf) {
     const rival = best.get(event.position);
     if (!rival || tierOf(event) < tierOf(rival)) best.set(event.position, event);
   }
+
   return [...best.values()];
 }
 

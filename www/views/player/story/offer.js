@@ -42,10 +42,12 @@ export function offerOf(context) {
   const { story, frame, moving, away = "", next = null } = context;
   const { pause, onStory } = story;
   const isOver = onStory && story.isOver;
+
   if (!away && frame.attempt) return offerInPuzzle(context, frame.attempt);
   if (away) return offer("return", away, !moving);
   if (!onStory && frame.storyWaits && frame.off.length > 0 && !context.reaction?.phase)
     return moving ? offer("ahead", "Skip to the damage", false) : offer("return", "Switch it on again", true);
+
   if (isOver && next && !story.isFree)
     return offer("lesson", next.words ?? (next.isQuestion ? "Go to the question" : "Next lesson"), true);
   if (onStory && pause && !isOver) return offerAt(pause);
@@ -73,8 +75,10 @@ export function offerAt({ kind, text }) {
 function offerInOwnRun({ frame, moving, byHand, paused, reaction, searches }) {
   if (frame.ended) return offer("again", "Start again", true);
   if (byHand) return moving ? offer("halt", "Pause", false) : offer("moment", "Next", true);
+
   const act = reaction?.phase ? reaction.next : null;
   if (!act || paused) return moving ? offer("halt", "Pause", false) : offer("play", "Let time run", true);
+
   const { phase, seeksHarm } = reaction ?? {};
   if (phase === "awaits") return offer("ahead", seeksHarm ? "Skip to the damage" : "Skip ahead", false);
   if (seeksHarm && searches) return offer("breaks", "What breaks?", true);

@@ -81,10 +81,10 @@ export class StepTrack extends BaseElement {
 
   render() {
     const { steps, now } = this;
-    const segments = steps.map(
-      (_, n) =>
-        html`<span class=${n === now ? "now" : n < now ? "past" : ""} title="Step ${n + 1}" @click=${() => this.choose(n)}></span>`,
-    );
+    const segments = steps.map((_, n) => {
+      const look = n === now ? "now" : n < now ? "past" : "";
+      return html`<span class=${look} title="Step ${n + 1}" @click=${() => this.choose(n)}></span>`;
+    });
 
     return html`
       <div role="slider" tabindex="0" aria-label="Steps" aria-valuemin="1" aria-valuemax=${steps.length}

@@ -145,6 +145,7 @@ export class StoryBar extends BaseElement {
     this.tip.learn(this.protocol);
     const { text = "", headline = "", answers = [] } = this.content ?? {};
     this.toggleAttribute("asks", answers.length > 0);
+
     // The focused glossary term is about to disappear.
     if (this.tip.follow(`${text} ${plainText(headline)}`)) this.focusButton();
     this.hadFocus = this.renderRoot.activeElement !== null;
@@ -154,14 +155,16 @@ export class StoryBar extends BaseElement {
     const { content } = this;
     if (!content) return;
     if (this.hadFocus && !this.renderRoot.activeElement) this.focusButton();
+
     const { offer, now, headline } = content;
     // These offers mean the same at every step.
     const isSame = ["return", "act", "ahead", "moment", "event"].includes(offer.kind);
-    const what = isSame ? offer.words : `${offer.words} ${now} ${plainText(headline)}`;
+    const meaning = isSame ? offer.words : `${offer.words} ${now} ${plainText(headline)}`;
     // The first label needs no delay, because it doesn't replace another.
-    if (this.offered && what !== this.offered)
+    if (this.offered && meaning !== this.offered)
       this.freshen(offer.isDestructive ? DESTRUCTIVE_GUARD_MS : GUARD_MS);
-    this.offered = what;
+    this.offered = meaning;
+
     this.fitText();
   }
 
@@ -176,6 +179,7 @@ export class StoryBar extends BaseElement {
   fitText() {
     const said = this.renderRoot.querySelector(".said");
     if (this.band || !said || said.textContent === this.fitted) return;
+
     this.fitted = said.textContent;
     said.removeAttribute("data-tight");
     said.toggleAttribute("data-tight", said.scrollHeight > said.clientHeight + 1);
@@ -207,9 +211,13 @@ export class StoryBar extends BaseElement {
     if (!content) return nothing;
     if (this.band) return html`${renderBand(this, content, this.band)}${this.tip.render()}`;
 
+    const step = parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing;
+    const lastAction = content.lastAction ? html`<span>${content.lastAction}</span>` : nothing;
+
+    // `.lead` is hidden while it is `:empty`, so it must not contain whitespace.
     return html`
       <div class="said">
-        <div class="lead">${parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing}${content.lastAction ? html`<span>${content.lastAction}</span>` : nothing}${this.renderVerdict(content)}</div>
+        <div class="lead">${step}${lastAction}${this.renderVerdict(content)}</div>
         ${parts.has("caption") ? this.renderText(content) : nothing}
       </div>
       ${parts.has("transport") ? this.renderActions(content) : nothing}
@@ -223,14 +231,24 @@ export class StoryBar extends BaseElement {
   renderText({ text, headline, detail, tone, violated, more, isCommandLost, isPast, stateOfCommand }) {
     const known = new Set();
     const withTips = (/** @type {string} */ words) => this.tip.mark(words, known, violated);
-    const marked = (/** @type {string | Part[]} */ words, stateOf = stateOfCommand) =>
+    /** @param {string | Part[]} words */
+    const marked = (words, stateOf = stateOfCommand) =>
       typeof words === "string"
         ? withTips(words).map((piece) => (typeof piece === "string" ? withChips(piece, stateOf) : piece))
         : words.map((part) => (part.kind === "entry" ? chip(part.text, part.state) : withTips(part.text)));
 
     const { above, title, below, size } = captionParts({ text, headline, tone });
-    const heading = html`<b class=${size}>${marked(title, isCommandLost ? () => "discarded" : stateOfCommand)}</b>`;
-    return html`<p class="text" data-tone=${tone || nothing} ?data-past=${isPast}>${above ? html`<span>${marked(above)}</span> ` : nothing}${heading}${below ? html` <span>${marked(below)}</span>` : nothing}${detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing}<slot></slot></p>${more ?? nothing}`;
+    const titleStates = isCommandLost ? () => /** @type {const} */ ("discarded") : stateOfCommand;
+    // Each term only gets a tooltip at its first mention, so the title is marked before the lines around it.
+    const heading = html`<b class=${size}>${marked(title, titleStates)}</b>`;
+    const before = above ? html`<span>${marked(above)}</span> ` : nothing;
+    const after = below ? html` <span>${marked(below)}</span>` : nothing;
+    const small = detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing;
+    const lines = html`${before}${heading}${after}${small}`;
+
+    return html`
+      <p class="text" data-tone=${tone || nothing} ?data-past=${isPast}>${lines}<slot></slot></p>
+      ${more ?? nothing}`;
   }
 
   /**
@@ -239,21 +257,33 @@ export class StoryBar extends BaseElement {
    * @param {Content} content
    */
   renderActions({ offer, lastAction, answers, links, note, tone, isAlone }) {
-    const go = answers.length ? "plain" : offer.lit ? "first" : "";
+    const look = answers.length ? "plain" : offer.lit ? "first" : "";
+
+    const hasBack = !isAlone && tone !== "dare" && links.length <= 2;
+    const backLabel = lastAction ? "Undo" : "Back";
+    const goBack = () => this.emit("back", null);
+    const back = html`
+      <button class="back plain" title="${backLabel} (←)" @click=${goBack}>${backLabel}</button>`;
+
     return html`
       <div class="acts">
         ${answers.length ? this.renderAnswers(answers) : nothing}
-        ${this.renderButton(offer, go)}
+        ${this.renderButton(offer, look)}
         ${answers.length ? nothing : html`<hr>`}
         <div class="links">
-        ${note ? html`<p class="note">${note}</p>` : nothing}
-        <slot name="play"></slot>
-        ${isAlone || tone === "dare" || links.length > 2 ? nothing : html`<button class="back plain" title=${lastAction ? "Undo (←)" : "Back (←)"} @click=${() => this.emit("back", null)}>${lastAction ? "Undo" : "Back"}</button>`}
-        ${links.map(({ kind, words }) => html`<button class="plain link" @click=${() => this.emit("go", kind)}>${words}</button>`)}
-        ${isAlone ? nothing : html`<slot name="tools"></slot>`}
+          ${note ? html`<p class="note">${note}</p>` : nothing}
+          <slot name="play"></slot>
+          ${hasBack ? back : nothing}
+          ${links.map((link) => this.renderLink(link))}
+          ${isAlone ? nothing : html`<slot name="tools"></slot>`}
         </div>
         <slot name="under"></slot>
       </div>`;
+  }
+
+  /** @param {Content["links"][number]} link */
+  renderLink({ kind, words }) {
+    return html`<button class="plain link" @click=${() => this.emit("go", kind)}>${words}</button>`;
   }
 
   /**
@@ -262,15 +292,24 @@ export class StoryBar extends BaseElement {
    * @param {string} look its class
    */
   renderButton(offer, look) {
-    return html`<button class="go ${look}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace} @click=${() => this.press()}>${offer.words}${look === "plain" ? nothing : html`<svg viewBox="0 0 16 16" aria-hidden="true">${FORWARD_ARROW}</svg>`}</button>`;
+    const arrow = html`<svg viewBox="0 0 16 16" aria-hidden="true">${FORWARD_ARROW}</svg>`;
+    return html`
+      <button class="go ${look}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace}
+        @click=${() => this.press()}>${offer.words}${look === "plain" ? nothing : arrow}</button>`;
   }
 
   /** @param {Content["answers"]} answers */
   renderAnswers(answers) {
-    return html`
-      <div class="answers" role="group" aria-label="Answers">
-        ${answers.map(({ text, out, more }, n) => html`<button class="answer" ?disabled=${out !== undefined} @click=${() => this.answer(n)}><kbd aria-hidden="true">${n + 1}</kbd><span>${out === undefined ? text : html`<s>${text}</s> <small>${out}</small>`}</span></button>${more ?? nothing}`)}
-      </div>`;
+    const buttons = answers.map(({ text, out, more }, n) => {
+      const label = out === undefined ? text : html`<s>${text}</s> <small>${out}</small>`;
+      return html`
+        <button class="answer" ?disabled=${out !== undefined} @click=${() => this.answer(n)}>
+          <kbd aria-hidden="true">${n + 1}</kbd><span>${label}</span>
+        </button>
+        ${more ?? nothing}`;
+    });
+
+    return html`<div class="answers" role="group" aria-label="Answers">${buttons}</div>`;
   }
 
   /**
@@ -280,11 +319,16 @@ export class StoryBar extends BaseElement {
   renderVerdict({ verdict, outcome }) {
     if (outcome) return html`<p class="verdict" role="status">✓ ${outcome}</p>`;
     if (!verdict) return nothing;
+
     const { isRight, line, question, words, shown } = verdict;
-    const button = isRight ? "See it go wrong without the rule" : "See what would happen";
+    const label = isRight ? "See it go wrong without the rule" : "See what would happen";
+    const showRun = () => this.emit("whatif", { line, answer: shown });
+
     return html`
-      <p class="verdict" role="status" title=${question}>${isRight ? "✓ You were right." : html`Not quite. You said: ${words}`}
-        ${shown < 0 ? nothing : html`<button class="plain" @click=${() => this.emit("whatif", { line, answer: shown })}>${button}</button>`}</p>`;
+      <p class="verdict" role="status" title=${question}>
+        ${isRight ? "✓ You were right." : html`Not quite. You said: ${words}`}
+        ${shown < 0 ? nothing : html`<button class="plain" @click=${showRun}>${label}</button>`}
+      </p>`;
   }
 }
 
@@ -295,11 +339,16 @@ export class StoryBar extends BaseElement {
  */
 function renderStep({ steps, pastCaptions, now, heading }, go) {
   if (heading || steps.length === 0) return heading ? html`<span class="heading">${heading}</span>` : nothing;
-  const nameOf = (/** @type {number} */ n) =>
+
+  /** @param {number} n */
+  const nameOf = (n) =>
     n < now ? `${n + 1}. ${truncate(pastCaptions[n] ?? "")}` : `Step ${n + 1} of ${steps.length}`;
+  const placeholder = html`
+    <option value="" disabled .selected=${true}>${counted(steps.length, "step")}</option>`;
+
   return html`
     <select aria-label="Story step" @change=${(/** @type {Event} */ event) => go(Number(chosen(event)))}>
-      ${now < 0 ? html`<option value="" disabled .selected=${true}>${counted(steps.length, "step")}</option>` : nothing}
+      ${now < 0 ? placeholder : nothing}
       ${steps.map(({ line }, n) => html`<option value=${line} .selected=${n === now}>${nameOf(n)}</option>`)}
     </select>`;
 }

@@ -6,8 +6,10 @@ import { answerAt, openAnswers } from "./picture-answers.js";
 
 /** @import { Frame, Info, Pause } from "../../../engine/types" */
 
-/** `waits` is true if the story pauses for the user between this step and the next. */
-/** @typedef {{ line: number, kind: "caption" | "ask" | "goal", text: string, waits: boolean }} Step */
+/**
+ * `waits` is true if the story pauses for the user between this step and the next.
+ * @typedef {{ line: number, kind: "caption" | "ask" | "goal", text: string, waits: boolean }} Step
+ */
 
 /** @typedef {NonNullable<Frame["question"]>} Question */
 
@@ -15,8 +17,8 @@ import { answerAt, openAnswers } from "./picture-answers.js";
  * `question` is the question's last sentence. `shown` is the index of a wrong answer that comes true with a
  * rule switched off: the user's own answer, or another one if the user was right. It is −1 if there is no
  * such run.
+ * @typedef {{ isRight: boolean, line: number, question: string, words: string, shown: number }} Verdict
  */
-/** @typedef {{ isRight: boolean, line: number, question: string, words: string, shown: number }} Verdict */
 
 /**
  * Returns the steps that have text. Pauses and invitations belong to the step before them. A lone caption
@@ -27,6 +29,7 @@ export function stepsOf({ story }) {
   /** @type {Step[]} */
   const steps = [];
   if (story.length === 1 && story[0].kind === "caption") return steps;
+
   for (const { line, kind, text } of story) {
     const last = steps.at(-1);
     if (kind !== "stop" && kind !== "invite") steps.push({ line, kind, text, waits: false });
@@ -85,6 +88,7 @@ export class Story {
   asked = new Map();
   /** True if the story advances automatically. */
   autoplay = false;
+  /** Identifies the pause for which the autoplay timer is running, or is empty. */
   waiting = "";
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   timer = undefined;
@@ -126,18 +130,22 @@ export class Story {
   /** @param {Frame} frame */
   update(frame) {
     const wasOver = this.onStory && this.isOver;
+
     if (frame.onStory) this.last = frame;
     this.onStory = frame.onStory;
     this.pause = frame.pause;
     this.line = frame.line;
     this.isDone = frame.scriptDone;
+
     if (frame.scriptDone && frame.onStory) this.length = Math.min(this.length, frame.line);
     this.hasJustEnded = frame.onStory && this.isOver && !wasOver;
+
     // The link was created after its author left the story.
     const openedOffStory = !frame.onStory && !frame.storyWaits && this.now < 0;
-    if (frame.onStory || openedOffStory) this.now = stepAt(this.steps, frame.line, frame.pause);
-    if (frame.onStory || openedOffStory)
+    if (frame.onStory || openedOffStory) {
+      this.now = stepAt(this.steps, frame.line, frame.pause);
       for (const { line, text } of frame.said) this.filledCaptions.set(line, text);
+    }
     if (frame.onStory && frame.question) this.asked.set(frame.question.line, frame.question);
   }
 
@@ -210,10 +218,12 @@ export class Story {
     const asked = this.decided;
     const answer = this.answers.get(asked?.line ?? -1);
     if (!asked || answer === undefined) return null;
+
     const isRight = answer === asked.right;
     const shown = asked.answers.findIndex(
       ({ without }, n) => without.length > 0 && (isRight ? n !== asked.right : n === answer),
     );
+
     const question = asked.text.split(/(?<=[.!]) /).at(-1) ?? "";
     return { isRight, line: asked.line, question, words: asked.answers[answer].text, shown };
   }
@@ -272,6 +282,7 @@ export class Story {
     const advances = this.autoplay && this.onStory && !held && pause && !isPersonal(pause);
     const waiting = advances ? `${this.now} ${pause.line}` : "";
     if (waiting === this.waiting) return;
+
     this.stopTimer();
     this.waiting = waiting;
     if (waiting) this.timer = setTimeout(goOn, this.autoplayDelay);

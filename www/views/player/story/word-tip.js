@@ -35,9 +35,11 @@ export class WordTip {
   async learn(protocol) {
     if (protocol === this.protocol) return;
     this.protocol = protocol;
+
     // If the download fails, captions simply have no tooltips.
     const glossary = protocol ? await loadGlossary(protocol).catch(() => new Map()) : new Map();
     if (this.protocol !== protocol) return; // another protocol was requested in the meantime
+
     this.glossary = glossary;
     this.bar.requestUpdate();
   }
@@ -64,13 +66,15 @@ export class WordTip {
     return explained(text, this.glossary, known, names).map(({ text: part, entry }) => {
       if (!entry) return part;
       const show = (/** @type {Event} */ event) => this.show(entry, event);
-      return html`<dfn tabindex="0" aria-describedby="tip" @focus=${show} @blur=${this.hide} @pointermove=${show} @pointerleave=${this.onLeave} @keydown=${this.onKey}>${part}</dfn>`;
+      return html`<dfn tabindex="0" aria-describedby="tip" @focus=${show} @blur=${this.hide}
+        @pointermove=${show} @pointerleave=${this.onLeave} @keydown=${this.onKey}>${part}</dfn>`;
     });
   }
 
   render() {
     const { entry } = this;
-    return html`<div id="tip" role="tooltip" popover="manual">${entry ? html`<b>${entry.word}</b> ${entry.says}` : nothing}</div>`;
+    const definition = entry ? html`<b>${entry.word}</b> ${entry.says}` : nothing;
+    return html`<div id="tip" role="tooltip" popover="manual">${definition}</div>`;
   }
 
   /**
@@ -81,14 +85,17 @@ export class WordTip {
    */
   show(entry, { currentTarget }) {
     if (this.entry === entry) return;
+
     // This throws before Firefox 125 and Safari 17, so call it before changing any state.
     this.element.showPopover();
     this.entry = entry;
     this.bar.renderNow();
+
     const { style, currentCSSZoom: zoom = 1 } = this.element; // presentation mode zooms the page
     const { x, y } = /** @type {HTMLElement} */ (currentTarget).getBoundingClientRect();
     const room = innerWidth / zoom - 2 * EDGE;
     const width = Math.min(WIDTH, room);
+
     style.width = `${width}px`;
     style.left = `${Math.max(EDGE, Math.min(x / zoom, EDGE + room - width))}px`;
     style.bottom = `${(innerHeight - y) / zoom + GAP}px`;

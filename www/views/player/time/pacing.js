@@ -55,12 +55,14 @@ export class Pacing {
   learn(from, to, beats) {
     this.from = from;
     this.to = to;
+
     /** @type {[number, number][]} */
     const merged = [];
     for (let n = 0; n + 1 < beats.length; n += 2) {
+      const [start, end] = [beats[n], beats[n + 1]];
       const last = merged.at(-1);
-      if (last && beats[n] <= last[1]) last[1] = Math.max(last[1], beats[n + 1]);
-      else merged.push([beats[n], beats[n + 1]]);
+      if (last && start <= last[1]) last[1] = Math.max(last[1], end);
+      else merged.push([start, end]);
     }
     this.beats = merged;
   }
@@ -72,6 +74,7 @@ export class Pacing {
    */
   rateAt(at) {
     if (this.even || this.isShared) return { rate: SLOW / 4, until: Number.POSITIVE_INFINITY };
+
     let from = Number.NEGATIVE_INFINITY;
     for (const [start, end] of this.beats) {
       if (at < start) return { rate: quietRate(Math.max(from, 0), start), until: start };
@@ -88,12 +91,12 @@ export class Pacing {
    */
   advance(at, ms) {
     let now = at;
-    let left = ms;
-    for (let guard = 0; guard < 1_000 && left > 0; guard++) {
+    let remainingMs = ms;
+    for (let guard = 0; guard < 1_000 && remainingMs > 0; guard++) {
       const { rate, until } = this.rateAt(now);
       const needed = (until - now) * rate;
-      if (needed > left) return now + left / rate;
-      left -= needed;
+      if (needed > remainingMs) return now + remainingMs / rate;
+      remainingMs -= needed;
       now = until;
     }
     return now;
