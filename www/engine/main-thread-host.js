@@ -11,7 +11,7 @@ import { RunTable } from "./run-table.js";
 /** The longest the main thread may be blocked, in milliseconds. */
 const SLICE_MS = 8;
 /** The methods that can take longer than one slice. */
-const LONG = new Set(["run", "ahead"]);
+const LONG_METHODS = new Set(["run", "ahead"]);
 
 /** True once an engine has crashed in this page. Later hosts each get a fresh instance. */
 let isBroken = false;
@@ -48,9 +48,9 @@ export class MainThreadHost {
    * @returns {Promise<unknown[]>}
    */
   call(run, calls) {
-    const turn = this.tail.then(() => this.doAll(run, calls));
-    this.tail = turn.catch(() => {});
-    return turn;
+    const result = this.tail.then(() => this.doAll(run, calls));
+    this.tail = result.catch(() => {});
+    return result;
   }
 
   /**
@@ -59,10 +59,14 @@ export class MainThreadHost {
    */
   async doAll(run, calls) {
     if (this.died) throw new EngineDied(this.died);
+
     const results = [];
     try {
-      for (const call of calls)
-        results.push(await (LONG.has(call[0]) ? this.inSlices(run, call) : this.table.doAnywhere(run, call)));
+      for (const call of calls) {
+        const [method] = call;
+        const result = LONG_METHODS.has(method) ? this.inSlices(run, call) : this.table.doAnywhere(run, call);
+        results.push(await result);
+      }
     } catch (error) {
       if (!isFatal(error)) throw error;
       this.died = messageOf(error);
@@ -81,6 +85,7 @@ export class MainThreadHost {
     const goal = Number(args[0]);
     // Let the engine report the invalid argument.
     if (!Number.isFinite(goal)) return this.table.do(run, [method, args]);
+
     let at = /** @type {{ at: number }} */ (this.table.do(run, ["frame"])).at;
     let step = 20_000;
     for (;;) {
@@ -90,11 +95,14 @@ export class MainThreadHost {
         const before = this.clock();
         const reached = Number(this.table.do(run, [method, [next]]));
         const took = this.clock() - before;
+
         if (next >= goal || reached < next) return reached;
         at = next;
+        // The cost of simulated time varies from run to run, so the step adapts to what the last one took.
         if (took < 1) step *= 2;
         else if (took > SLICE_MS / 2) step = Math.max(1_000, Math.floor(step / 2));
       }
+
       await new Promise((resolve) => setTimeout(resolve));
     }
   }

@@ -36,19 +36,20 @@ export function reserveFor(steps, grid, wantsState = true) {
   const needs = needsOf(steps, grid);
   if (!needs) return null;
 
-  const { withTerms, bare, notes, states, favourite } = needs;
-  const withOneTerm = bare.with(favourite, withTerms[favourite]);
+  const { withTerms, withoutTerms, notes, states, favourite } = needs;
+  const withOneTerm = withoutTerms.with(favourite, withTerms[favourite]);
   const room = width - names;
   const choices = [
     { needed: withTerms, stateWidth: wantsState ? valueWidth(["state", ...states], grid) : 0, notes },
     { needed: withTerms, stateWidth: 0, notes },
     { needed: withOneTerm, stateWidth: 0, notes },
-    { needed: bare, stateWidth: 0, notes },
-    { needed: bare, stateWidth: 0, notes: notes.filter(({ isPinned }) => isPinned) },
+    { needed: withoutTerms, stateWidth: 0, notes },
+    { needed: withoutTerms, stateWidth: 0, notes: notes.filter(({ isPinned }) => isPinned) },
   ];
+
   for (const { needed, stateWidth, notes } of choices)
-    for (let least = Math.floor(ROOMY_WIDTH * size); least >= 0; least -= 1) {
-      const widths = needed.map((one) => Math.max(one, least));
+    for (let minWidth = Math.floor(ROOMY_WIDTH * size); minWidth >= 0; minWidth -= 1) {
+      const widths = needed.map((one) => Math.max(one, minWidth));
       const hasRoomForNotes = notes.every((note) => sum(widths.slice(0, note.after)) + note.width <= room);
       if (hasRoomForNotes && sum(widths) + stateWidth <= room) return { widths, stateWidth };
     }
@@ -95,7 +96,8 @@ function needsOf(steps, { info, size }) {
   });
 
   const titles = spans.map(({ from }) => `${from}`);
-  const widthsOf = (/** @type {"cells" | "tabbed"} */ form) =>
+  /** @param {"cells" | "tabbed"} form */
+  const widthsOf = (form) =>
     columnWidths(
       titles,
       rows.map((row) => row[form]),
@@ -107,7 +109,7 @@ function needsOf(steps, { info, size }) {
     // The column that the story is most about.
     favourite: timesNamed.indexOf(Math.max(...timesNamed)),
     withTerms: widthsOf("tabbed"),
-    bare: widthsOf("cells"),
+    withoutTerms: widthsOf("cells"),
     notes: rows.flatMap(({ cells, removal }) =>
       removal ? { after: usedColumns(cells), width: removal.short.width, isPinned: removal.isPinned } : [],
     ),

@@ -18,7 +18,7 @@ const MAX_MS = 7_500;
 /** How long the cluster keeps running while the user is idle, in milliseconds. */
 const IDLE_MS = 20_000;
 /** The cap on one animation frame's duration, in milliseconds. A longer frame means the page was hidden. */
-const FRAME_MS = 100;
+const MAX_FRAME_MS = 100;
 /** The maximum number of moments to search for the result of an action. */
 const MAX_MOMENTS = 120;
 const NOTHING = { text: "", about: "" };
@@ -36,6 +36,7 @@ export class Reaction {
     this.player = player;
     /** @type {Phase} */
     this.phase = "";
+
     /**
      * The user's actions. Each has its calls, the moment before it, and the position after which it is
      * visible.
@@ -47,12 +48,14 @@ export class Reaction {
      * @type {Frame | null}
      */
     this.from = null;
+
     /** The caption for the result, and the subject for the *why?* link. */
     this.text = "";
     this.about = "";
+
     /** Screen time since this phase began, and the timestamp of the last frame, in milliseconds. */
-    this.passed = 0;
-    this.last = 0;
+    this.elapsedMs = 0;
+    this.lastFrameAt = 0;
   }
 
   /** Resets the reaction when another run is opened or the story resumes. */
@@ -103,14 +106,16 @@ export class Reaction {
     const { player } = this;
     const { frame } = player;
     if (!frame) return;
+
     const { at, position } = before;
     this.acts = this.acts.filter((act) => act.position < position);
     // Switching a rule rewinds the run to an earlier moment.
     const since = Math.min(position, frame.position - 1);
     this.acts.push({ calls, at, position, since });
+
     this.from = frame;
-    this.say({ text: frame.outcome?.watch ?? "", about: "" }, "awaits");
-    player.clock.send(isManual(frame) || isThinking(frame) ? "rest" : "act");
+    this.enterPhase({ text: frame.outcome?.watch ?? "", about: "" }, "awaits");
+    player.clock.send(isManual(frame) || awaitsPuzzleMove(frame) ? "rest" : "act");
     player.changed();
   }
 
@@ -121,7 +126,7 @@ export class Reaction {
     const { frame, info } = this.player;
     this.from = frame;
     const isNarrated = frame?.onStory && info?.story.length;
-    this.say(isNarrated ? NOTHING : eventIn(frame), "runs");
+    this.enterPhase(isNarrated ? NOTHING : eventIn(frame), "runs");
     if (!this.outcome) this.player.engine.do("narrate").catch(() => {}); // the next call reports the error
   }
 
@@ -129,8 +134,8 @@ export class Reaction {
    * @param {{ text: string, about: string }} said
    * @param {Phase} phase
    */
-  say({ text, about }, phase) {
-    Object.assign(this, { text, about, phase, passed: 0 });
+  enterPhase({ text, about }, phase) {
+    Object.assign(this, { text, about, phase, elapsedMs: 0 });
   }
 
   /**
@@ -140,26 +145,30 @@ export class Reaction {
    */
   follow(frame, now) {
     const { player } = this;
-    const ms = Math.min(FRAME_MS, now - this.last);
-    this.last = now;
+    const ms = Math.min(MAX_FRAME_MS, now - this.lastFrameAt);
+    this.lastFrameAt = now;
+
     if (!this.phase && player.moving) this.join();
     if (!this.phase || this.phase === "solved") return;
     if (frame.attempt?.reached) return this.solve(frame);
+
     // The engine may not have had this caption ready earlier.
     if (this.phase === "awaits") this.text ||= frame.outcome?.watch ?? "";
     // There is no next event.
-    const isStuck = player.clock.state === "rests" && !isManual(frame) && !isThinking(frame);
-    if (this.phase === "awaits" && isStuck) this.look(frame, true);
+    const isStuck = player.clock.state === "rests" && !isManual(frame) && !awaitsPuzzleMove(frame);
+    if (this.phase === "awaits" && isStuck) this.reportResult(frame, true);
+
     if (!player.moving) {
       // Also report results while the user steps through the run.
-      if (this.phase === "awaits" && this.isHere) this.look(frame, false);
+      if (this.phase === "awaits" && this.isHere) this.reportResult(frame, false);
       return;
     }
-    this.passed += ms * player.speed;
-    const isQuiet = this.phase === "awaits" && this.passed > this.resultTimeout(frame);
-    if (this.phase === "tells" && player.toRead <= 0) this.say(this, "runs");
-    else if (this.phase === "awaits" || this.phase === "runs") this.look(frame, isQuiet);
-    if (this.phase === "runs" && this.passed > IDLE_MS * player.speed) this.rest();
+
+    this.elapsedMs += ms * player.speed;
+    const isQuiet = this.phase === "awaits" && this.elapsedMs > this.resultTimeout(frame);
+    if (this.phase === "tells" && player.toRead <= 0) this.enterPhase(this, "runs");
+    else if (this.phase === "awaits" || this.phase === "runs") this.reportResult(frame, isQuiet);
+    if (this.phase === "runs" && this.elapsedMs > IDLE_MS * player.speed) this.rest();
   }
 
   /**
@@ -176,16 +185,18 @@ export class Reaction {
    * @param {boolean} isOver true if nothing more will happen
    * @returns {boolean}
    */
-  look(frame, isOver) {
+  reportResult(frame, isOver) {
     const { from } = this;
     const { outcome } = frame;
     if (!from || !outcome) return false;
+
     const isBroken = frame.checks.broken.length > from.checks.broken.length;
-    const said = firstResult(from, outcome) ?? (isOver ? outcome.rest : NOTHING);
-    if (!said.text && !isBroken) return false;
+    const result = firstResult(from, outcome) ?? (isOver ? outcome.rest : NOTHING);
+    if (!result.text && !isBroken) return false;
+
     this.from = frame;
-    this.say(said, "tells");
-    this.player.toRead = readingTime(said.text);
+    this.enterPhase(result, "tells");
+    this.player.toRead = readingTime(result.text);
     if (frame.attempt || isBroken) this.player.clock.send("rest"); // give the user time to think
     this.player.changed();
     return true;
@@ -197,7 +208,7 @@ export class Reaction {
    */
   skip() {
     const { player } = this;
-    return player.lead(async () => {
+    return player.navigateAndPlay(async () => {
       if (this.phase === "awaits") await this.toResult();
       else if (!this.phase) await this.skipToFailure();
       await player.refresh();
@@ -217,13 +228,15 @@ export class Reaction {
     const { player, from } = this;
     for (let n = 0; n < MAX_MOMENTS && player.frame; n += 1) {
       if (player.frame.attempt?.reached) return this.solve(player.frame);
-      if (this.look(player.frame, false)) return;
-      const [went, frame] = await player.engine.all([["nextMoment", [false]], ["frame"]]);
+      if (this.reportResult(player.frame, false)) return;
+
+      const [hasMoved, frame] = await player.engine.all([["nextMoment", [false]], ["frame"]]);
       player.setFrame(/** @type {Frame} */ (frame));
       if (player.clock.state !== "leads" || this.from !== from) return;
-      if (!went) break;
+      if (!hasMoved) break;
     }
-    if (player.frame) this.look(player.frame, true);
+
+    if (player.frame) this.reportResult(player.frame, true);
   }
 
   /** Pauses the cluster until the idle user acts again. */
@@ -252,17 +265,20 @@ export class Reaction {
     const position = player.frame?.position ?? 0;
     const last = acts.findLast(({ since }) => since < position);
     if (!last) return false;
-    const left = acts.slice(0, acts.indexOf(last));
-    if (left.length === 0 && player.frame?.storyWaits) await player.jump(["toStory"]);
+
+    const remaining = acts.slice(0, acts.indexOf(last));
+    if (remaining.length === 0 && player.frame?.storyWaits) await player.jump(["toStory"]);
     else {
-      const [[, [key, on] = []]] = last.calls;
+      const [firstCall] = last.calls;
+      const [, [key, on] = []] = firstCall;
       /** @type {Call[]} */
       const back = isSwitch(last) ? [["switchRule", [key, !on]]] : [];
       await player.jump(...back, ["seek", [last.position]], ["leave"], ["run", [last.at]]);
     }
     if (player.info !== info) return true; // another run was opened in the meantime
+
     this.forget();
-    this.acts = left;
+    this.acts = remaining;
     this.join();
     return true;
   }
@@ -272,13 +288,14 @@ export class Reaction {
  * True if the user has a puzzle move left. The clock stays stopped until they make it or start playback.
  * @param {Pick<Frame, "attempt" | "nextAt">} frame
  */
-function isThinking({ attempt, nextAt }) {
+function awaitsPuzzleMove({ attempt, nextAt }) {
   return !!attempt && !attempt.reached && attempt.moves < attempt.of && nextAt !== null;
 }
 
 /** @param {{ calls: Call[] } | undefined} act */
 function isSwitch(act) {
-  return act?.calls[0][0] === "switchRule";
+  const [method] = act?.calls[0] ?? [];
+  return method === "switchRule";
 }
 
 /**

@@ -21,7 +21,7 @@ const DENSE = 6;
  * Caches the shapes for each layout, since links rarely change.
  * @type {WeakMap<Layout, { cuts: string, shape: Shape }>}
  */
-const made = new WeakMap();
+const cache = new WeakMap();
 
 /**
  * A partition's red line stands for all the links that it cuts, so those only appear on focus.
@@ -31,20 +31,22 @@ const made = new WeakMap();
 export function linksShape(scene) {
   const { frame, plan, pointOfView, crossed = "" } = scene;
   const cuts = `${!pointOfView} ${crossed} ${frame.cuts.map(({ from, to }) => `${from}-${to}`)}`;
-  const last = made.get(plan);
+  const last = cache.get(plan);
   if (last?.cuts === cuts) return last.shape;
+
   const servers = frame.nodes.map((node) => node.name);
   const cut = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
   const shapes = servers.flatMap((a, n) =>
     servers.slice(n + 1).map((b) => {
-      const there = cut.has(`${a}-${b}`);
-      const back = cut.has(`${b}-${a}`);
-      const shape = linkShape(a, b, there, back, plan, !pointOfView);
+      const isCutThere = cut.has(`${a}-${b}`);
+      const isCutBack = cut.has(`${b}-${a}`);
+      const shape = linkShape(a, b, isCutThere, isCutBack, plan, !pointOfView);
       if (crossed.split(" ").includes(shape.key)) shape.attrs.class += " crossed";
-      if (servers.length > MAX_REACHABLE && !there && !back) shape.attrs.tabindex = -1;
+      if (servers.length > MAX_REACHABLE && !isCutThere && !isCutBack) shape.attrs.tabindex = -1;
       return shape;
     }),
   );
+
   const looks = [
     "links",
     isFull(scene) && "faint",
@@ -52,37 +54,34 @@ export function linksShape(scene) {
     plan.sides.length > 0 && "parted",
   ];
   const shape = group("links", { class: looks.filter(Boolean).join(" ") }, shapes);
-  made.set(plan, { cuts, shape });
+  cache.set(plan, { cuts, shape });
   return shape;
 }
 
 /**
  * @param {string} a
  * @param {string} b
- * @param {boolean} there true if a cannot reach b
- * @param {boolean} back true if b cannot reach a
+ * @param {boolean} isCutThere true if a cannot reach b
+ * @param {boolean} isCutBack true if b cannot reach a
  * @param {Layout} plan
  * @param {boolean} isKnown false if the current point of view can't see cuts
  * @returns {Shape}
  */
-function linkShape(a, b, there, back, plan, isKnown) {
+function linkShape(a, b, isCutThere, isCutBack, plan, isKnown) {
+  const isOpen = !isCutThere && !isCutBack;
+  const isOneWay = isCutThere !== isCutBack;
+
   const path = straightBetween(a, b, plan);
   const d = curvePart(path, 0, 1);
-  const isOpen = !there && !back;
-  const line = part("line", "path", { d, class: isOpen ? "open" : there && back ? "cut" : "open half" });
+  const line = part("line", "path", { d, class: isOpen ? "open" : isOneWay ? "open half" : "cut" });
   const children = [line, part("hit", "path", { d })];
-  if (there !== back) children.push(barShape(path, there ? 0.62 : 0.38, there ? 1 : -1));
-  const words = isOpen
-    ? ". Cut it"
-    : there && back
-      ? ", cut both ways. Actions"
-      : `, cut from ${there ? a : b} to ${there ? b : a}. Actions`;
+  if (isOneWay) children.push(isCutThere ? barShape(path, 0.62, 1) : barShape(path, 0.38, -1));
+
+  const [from, to] = isCutThere ? [a, b] : [b, a];
+  const cut = isOneWay ? `cut from ${from} to ${to}` : "cut both ways";
+  const label = `Link between ${a} and ${b}${isOpen ? ". Cut it" : `, ${cut}. Actions`}`;
   const look = `link${isOpen ? "" : unseenClass(isKnown)}`;
-  return group(
-    `${a}-${b}`,
-    pressable(`${a}-${b}`, look, `Link between ${a} and ${b}${words}`, !isOpen),
-    children,
-  );
+  return group(`${a}-${b}`, pressable(`${a}-${b}`, look, label, !isOpen), children);
 }
 
 /**
@@ -101,12 +100,13 @@ function straightBetween(a, b, plan) {
  * Draws the marker for a one-way cut, open towards the side that receives nothing.
  * @param {import("../draw/geometry.js").Curve} path
  * @param {number} t the position along the path
- * @param {number} way 1, or −1 if it points back
+ * @param {number} direction 1, or −1 if it points back
  * @returns {Shape}
  */
-function barShape(path, t, way) {
+function barShape(path, t, direction) {
   const at = pointAt(path, t);
   const { x, y } = directionAt(path, t);
-  const transform = `matrix(${way * x} ${way * y} ${-way * y} ${way * x} ${at.x} ${at.y})`;
+  const [dx, dy] = [direction * x, direction * y];
+  const transform = `matrix(${dx} ${dy} ${-dy} ${dx} ${at.x} ${at.y})`;
   return part("bar", "path", { d: "M0 -9V9M-7 -5L0 0L-7 5", transform });
 }

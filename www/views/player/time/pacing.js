@@ -9,12 +9,12 @@ export const EVEN_RATE = 4 / (1_000 * SLOW);
 /** The maximum screen time between beats, in milliseconds. */
 const QUIET_MS = 1_200;
 /** A gap longer than this many microseconds means the cluster is idle. */
-const LONG = 5_000_000;
+const IDLE_GAP = 5_000_000;
 /** The rate for an idle cluster: 0.6 s of simulated time per `QUIET_MS`. */
-const IDLE = QUIET_MS / 600_000;
+const IDLE_RATE = QUIET_MS / 600_000;
 /** How far around the cursor the beats must be known, and how far ahead they are fetched. */
-const NEED = LONG;
-export const AHEAD = 2 * LONG;
+const MARGIN = IDLE_GAP;
+export const AHEAD = 2 * IDLE_GAP;
 
 export class Pacing {
   /** True to play at a constant rate. */
@@ -42,9 +42,9 @@ export class Pacing {
    */
   wants(at, end = 0) {
     if (this.even || this.isShared) return null;
-    if (this.from <= Math.max(0, at - NEED) && this.to >= Math.max(at + NEED, end)) return null;
-    const begun = at - (at % NEED);
-    return { from: Math.max(0, at - NEED), to: Math.max(begun + AHEAD, end) };
+    if (this.from <= Math.max(0, at - MARGIN) && this.to >= Math.max(at + MARGIN, end)) return null;
+    const begun = at - (at % MARGIN);
+    return { from: Math.max(0, at - MARGIN), to: Math.max(begun + AHEAD, end) };
   }
 
   /**
@@ -55,12 +55,14 @@ export class Pacing {
   learn(from, to, beats) {
     this.from = from;
     this.to = to;
+
     /** @type {[number, number][]} */
     const merged = [];
     for (let n = 0; n + 1 < beats.length; n += 2) {
+      const [start, end] = [beats[n], beats[n + 1]];
       const last = merged.at(-1);
-      if (last && beats[n] <= last[1]) last[1] = Math.max(last[1], beats[n + 1]);
-      else merged.push([beats[n], beats[n + 1]]);
+      if (last && start <= last[1]) last[1] = Math.max(last[1], end);
+      else merged.push([start, end]);
     }
     this.beats = merged;
   }
@@ -72,13 +74,14 @@ export class Pacing {
    */
   rateAt(at) {
     if (this.even || this.isShared) return { rate: SLOW / 4, until: Number.POSITIVE_INFINITY };
+
     let from = Number.NEGATIVE_INFINITY;
     for (const [start, end] of this.beats) {
       if (at < start) return { rate: quietRate(Math.max(from, 0), start), until: start };
       if (at < end) return { rate: SLOW, until: end };
       from = end;
     }
-    return { rate: IDLE, until: Math.max(at + 1, this.to) };
+    return { rate: IDLE_RATE, until: Math.max(at + 1, this.to) };
   }
 
   /**
@@ -88,12 +91,12 @@ export class Pacing {
    */
   advance(at, ms) {
     let now = at;
-    let left = ms;
-    for (let guard = 0; guard < 1_000 && left > 0; guard++) {
+    let remainingMs = ms;
+    for (let guard = 0; guard < 1_000 && remainingMs > 0; guard++) {
       const { rate, until } = this.rateAt(now);
       const needed = (until - now) * rate;
-      if (needed > left) return now + left / rate;
-      left -= needed;
+      if (needed > remainingMs) return now + remainingMs / rate;
+      remainingMs -= needed;
       now = until;
     }
     return now;
@@ -130,7 +133,7 @@ export class Pacing {
  * @param {number} to
  */
 function quietRate(from, to) {
-  const long = to - from;
-  if (long > LONG) return IDLE;
-  return Math.min(SLOW, QUIET_MS / Math.max(1, long));
+  const gap = to - from;
+  if (gap > IDLE_GAP) return IDLE_RATE;
+  return Math.min(SLOW, QUIET_MS / Math.max(1, gap));
 }
