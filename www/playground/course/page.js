@@ -6,7 +6,6 @@ import { pathProgress } from "../../content/main-path.js";
 import { courseProgress, moveProgress } from "../../content/progress.js";
 import { playgroundAt } from "../../ui/urls.js";
 import { followPictures } from "./card-pictures.js";
-import { askFirst } from "./guess.js";
 import { markLessons } from "./marks.js";
 import { nextStep } from "./next-lesson.js";
 import { enableSearch } from "./search-field.js";
@@ -19,22 +18,47 @@ function show() {
   const stages = pathProgress();
   const { words, address, key } = nextStep(stages, hour, lessons, progress);
   markLessons(progress, key);
+
   for (const stage of stages) {
     const link = /** @type {HTMLElement} */ (document.querySelector(`[data-stage="${stage.key}"]`));
     link.dataset.state = stage.state;
     link.setAttribute("aria-description", stage.state);
     link.ariaCurrent = stage.key === key ? "step" : null;
   }
+
   const button = /** @type {HTMLAnchorElement} */ (document.querySelector("#front .go"));
   button.textContent = words;
   button.href = playgroundAt(address);
+}
+
+/** Hides each “True or false?” answer until the user has guessed. Without JavaScript, they are all visible. */
+function hideAnswersUntilGuessed() {
+  for (const claim of document.querySelectorAll("#often-said li")) {
+    const answer = /** @type {HTMLElement} */ (claim.querySelector("p"));
+    const verdict = answer.querySelector("b")?.textContent?.toLowerCase().replace(".", "") ?? "";
+
+    const guesses = ["True", "False"].map((label) => {
+      const button = Object.assign(document.createElement("button"), { textContent: label });
+      button.addEventListener("click", () => {
+        const isRight = label.toLowerCase() === verdict;
+        answer.prepend(isRight ? "You're right. " : "");
+        answer.hidden = false;
+        for (const one of guesses) one.remove();
+        answer.querySelector("a")?.focus();
+      });
+      return button;
+    });
+
+    answer.hidden = true;
+    answer.before(...guesses);
+  }
 }
 
 moveProgress(moved);
 show();
 planSessions(chapters);
 enableSearch();
-askFirst();
+hideAnswersUntilGuessed();
 followPictures();
 // Refresh the progress when the page is restored from the back/forward cache.
 addEventListener("pageshow", ({ persisted }) => persisted && show());

@@ -9,6 +9,7 @@ import "./playback.js";
 import "./toolbar.js";
 import { addStyles, html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
+import { menuItem } from "../../ui/menu-item.js";
 import { SANDBOX } from "../../views/stage/presets.js";
 import { experimentStyles, renderExperimentProgress } from "./experiment-controls.js";
 import { icon, iconStyles } from "./icons.js";
@@ -19,11 +20,11 @@ import { renderTabs } from "./tabs.js";
 import { renderTimeBar } from "./time-bar.js";
 
 export { onKey } from "./keys.js";
-export { serverItems } from "./server-items.js";
 export { renderSetup } from "./setup.js";
 export { focusTabs } from "./tabs.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
+/** @import { OwnItem } from "../../views/run/action-menus.js" */
 /** @import { Sandbox } from "./sandbox.js" */
 
 /**
@@ -32,6 +33,23 @@ export { focusTabs } from "./tabs.js";
  */
 export function adoptStyles(root) {
   addStyles(root, iconStyles, sandboxStyles, setupStyles, experimentStyles);
+}
+
+/**
+ * Returns the items that the sandbox puts at the top of a server's menu.
+ * @param {Sandbox} sandbox
+ * @param {string} server
+ * @returns {OwnItem[]}
+ */
+export function serverItems({ owner }, server) {
+  const toolbar = owner.renderRoot.querySelector("playground-toolbar");
+  const { nodes = [], clients = [] } = owner.player.frame ?? {};
+  if (!toolbar || clients.length === 0 || !nodes.some(({ name }) => name === server)) return [];
+
+  return [
+    menuItem(`Submit ${toolbar.shortCommand}`, () => toolbar.submit(server)),
+    menuItem("Read x", () => toolbar.submit(server, "get x")),
+  ].map((item) => ({ ...item, isFirst: true }));
 }
 
 /**
@@ -56,7 +74,10 @@ export function renderSandbox(sandbox) {
           ${isCompact(size) || size === "beside" ? nothing : renderChecks(sandbox, frame)}
         </div>
         <div class="head">${sandbox.host.renderStory() ?? renderHeadline(sandbox, info)}</div>
-        ${renderTimeBar(sandbox)} ${renderCluster(sandbox, info)} ${renderLogs(sandbox)} ${renderTabs(sandbox)}
+        ${renderTimeBar(sandbox)}
+        ${renderCluster(sandbox, info)}
+        ${renderLogs(sandbox)}
+        ${renderTabs(sandbox)}
         ${owner.renderNotice()}
       </div>
     </div>
@@ -122,7 +143,8 @@ export function renderChecks(sandbox, { checks, off, extra }) {
     ...(extra.length > 0 ? [`${counted(extra.length, "rule")} added`] : []),
   ];
   const changedRules = [...off, ...extra].map(({ words }) => words).join(" ");
-  const rules = html`<button class="plain red" title=${changedRules} @click=${reveal("rules")}>${changes.join(", ")}</button>`;
+  const rules = html`<button class="plain red" title=${changedRules}
+    @click=${reveal("rules")}>${changes.join(", ")}</button>`;
 
   const isViolated = checks.broken.length > 0;
   return html`

@@ -9,7 +9,7 @@ import { html } from "../../../ui/element.js";
 import { Losses } from "../../../views/player/losses.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { markOf } from "../../../views/player/time/stretch.js";
-import { copyDare } from "../run/dare.js";
+import { copyDare } from "../run/copy-links.js";
 import { VisitingMode } from "../visiting-mode.js";
 
 /** @import { Frame } from "../../../engine/types" */
@@ -85,7 +85,7 @@ export class DropMode extends VisitingMode {
     pick: (/** @type {number} */ card) => this.play(card),
     cards: () => this.page.modes.open("drop"),
     rules: () => this.allRules(),
-    dare: () => this.dare(),
+    challenge: () => this.challenge(),
     build: () => this.build(),
   };
 
@@ -111,6 +111,7 @@ export class DropMode extends VisitingMode {
     if (lesson.isFirst) noteCard(RULE_CARDS[0]);
     sandbox.close();
     redraw();
+
     if (!this.shown.length) this.played = this.playAll();
     await this.played;
   }
@@ -122,8 +123,10 @@ export class DropMode extends VisitingMode {
       for (const [n, { line }] of CARDS.entries()) {
         await engine.open({ text: TEXTS[n] });
         const info = await engine.do("info");
+
         const losses = new Losses(); // tracks lost entries, which are drawn struck through
         for (let done = 0; done <= line; done += 1) losses.follow(await frameAt(engine, done));
+
         this.shown[n] = { info, frame: /** @type {Frame} */ (losses.before) };
         this.ends[n] = await frameAt(engine, info.story.at(-1)?.line ?? 0);
         this.page.redraw();
@@ -135,6 +138,7 @@ export class DropMode extends VisitingMode {
 
   get picture() {
     if (this.card >= 0) return null;
+
     const { next, shown } = this;
     const seen = seenCards();
     const all = CARDS.map(({ name, summary, rule }, n) => {
@@ -154,6 +158,7 @@ export class DropMode extends VisitingMode {
     this.plays = true;
     noteCard(RULE_CARDS[card]);
     this.page.redraw();
+
     await this.played;
     if (this.card === card) await playToLoss(this.page.player, this.ends[card]);
   }
@@ -164,27 +169,31 @@ export class DropMode extends VisitingMode {
    */
   words(content) {
     const { next } = this;
-    const dare = { kind: "dare", words: "Challenge a friend" };
-    const on = { lit: true, ...(next < 0 ? BUILD : { kind: "card", words: TITLES[next] }) };
+    const challenge = { kind: "challenge", words: "Challenge a friend" };
+    const onward = { lit: true, ...(next < 0 ? BUILD : { kind: "card", words: TITLES[next] }) };
+
     if (this.card >= 0) {
       const { frame, moving } = this.page.player;
       const titled = { ...content, heading: TITLES[this.card], note: "" };
       const all = { kind: "cards", words: "Show all six" };
       if (moving || !frame?.scriptDone) return { ...titled, offer: { ...all, lit: !moving }, links: [] };
-      const offer = next < 0 ? on : { ...on, words: "Try the next one" };
-      const more = html`<p class="takeaway" role="status"><strong>The rule:</strong> ${CARDS[this.card].rule}</p>`;
-      return { ...titled, tone: "failure", more, offer, links: [dare, all] };
+
+      const offer = next < 0 ? onward : { ...onward, words: "Try the next one" };
+      const { rule } = CARDS[this.card];
+      const more = html`<p class="takeaway" role="status"><strong>The rule:</strong> ${rule}</p>`;
+      return { ...titled, tone: "failure", more, offer, links: [challenge, all] };
     }
+
     return {
       ...ALONE,
       heading: next > 0 ? "Without just one rule, x=1 was lost." : "",
-      offer: on,
+      offer: onward,
       headline: next < 0 ? "Six rules, six ways to lose x=1." : "Which rule would you drop?",
       detail:
         next < 0
           ? "Raft needs every one of them."
           : "Each one loses x=1 in a different way, in under ten seconds.",
-      links: [...(next < 0 ? [] : [dare]), { kind: "rules", words: "Show all rules" }],
+      links: [...(next < 0 ? [] : [challenge]), { kind: "rules", words: "Show all rules" }],
     };
   }
 
@@ -195,7 +204,7 @@ export class DropMode extends VisitingMode {
   }
 
   /** Copies a link to the current card's run, or to the page if the grid is shown. */
-  async dare() {
+  async challenge() {
     const { engine, address } = this.page;
     const card = this.card < 0 ? this.next : this.card;
     const link = this.card < 0 ? "" : await engine.do("link", false);

@@ -17,6 +17,8 @@ const TRIES_BEFORE_DARE = 3;
 /** The number of failed attempts after which a puzzle shows its hint. */
 const FAILURES_BEFORE_HINT = 2;
 
+const loadLinks = () => track(import("./copy-links.js"));
+
 export class RunMode {
   /**
    * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" | "front"
@@ -58,6 +60,7 @@ export class RunMode {
     const { player, modes, story, presenter, front, lesson } = this.page;
     const { info } = player;
     if (modes.cover || !info) return modes.words(null);
+
     const { next, ending } = lessonAfter(info.title);
     const offer = modes.on.find((mode) => mode.offer)?.offer;
     const showsViolation = modes.on.some((mode) => mode.showsViolation);
@@ -70,12 +73,16 @@ export class RunMode {
       ending,
       title: info.title,
     });
-    const outcome = modes.isProjected ? story.outcome : "";
-    const note =
-      content?.offer.kind === "lesson" && next && content.tone !== "failure" ? `Next: ${next.title}` : "";
+
     if (!content) return null;
+
+    const outcome = modes.isProjected ? story.outcome : "";
+    const leadsOn = content.offer.kind === "lesson" && content.tone !== "failure";
+    const note = leadsOn && next ? `Next: ${next.title}` : "";
     const links = [...content.links, ...this.analysisLinks];
     const detail = (story.pause?.kind === "goal" && this.hint) || content.detail;
+
+    // Each stage adjusts the result of the one before, and the open modes have the last word.
     const scored = { ...content, links, detail, outcome, note, ...this.scoreContent(content) };
     const guided = { ...scored, ...this.towardsCards(scored) };
     return modes.words(front.content({ ...guided, ...this.whilePresenting(guided) }));
@@ -90,6 +97,7 @@ export class RunMode {
   towardsCards({ tone, offer, links }) {
     const { lesson, story, presenter } = this.page;
     if (!lesson.isFirst || this.left) return {};
+
     const cards = { kind: "cards", words: "Drop another rule", lit: true };
     if (tone === "failure" && !story.onStory)
       return offer.kind === "return"
@@ -143,16 +151,18 @@ export class RunMode {
    */
   scoreContent({ tone, links }) {
     const { story, presenter, lesson } = this.page;
-    if (tone !== "solved" && !(story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_DARE))
-      return {};
+    const hasKeptTrying = story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_DARE;
+    if (tone !== "solved" && !hasKeptTrying) return {};
+
     if (tone === "solved" && !lesson.key)
       return { links: [...links, { kind: "hand-in", words: "Copy the link to your solution" }] };
+
     const { lessons } = courseProgress();
     const solved = puzzleKeys().filter((key) => lessons[key]?.moves || key === lesson.key).length;
     return {
       lastAction:
         tone === "solved" ? `${solved} of ${puzzleKeys().length} solved` : `${presenter.tries} tries`,
-      links: [...links, { kind: "dare", words: "Challenge a friend" }],
+      links: [...links, { kind: "challenge", words: "Challenge a friend" }],
     };
   }
 
@@ -172,6 +182,7 @@ export class RunMode {
   async do(kind, detail) {
     const { front, modes, player, presenter } = this.page;
     await front.ended;
+
     const own = modes.actOf(kind);
     if (own) await own(detail);
     else if (kind === "back") await presenter.goBack();
@@ -188,10 +199,11 @@ export class RunMode {
     else if (kind === "cards") await modes.open("drop");
     else if (kind === "late") await modes.open(kind);
     else if (kind === "lesson") await lesson.pick(lessonAfter(player.info?.title ?? "").next?.key ?? "");
-    else if (kind === "dare") await (await track(import("./dare.js"))).dareFriend(this.page, presenter.tries);
-    else if (kind === "hand-in") await (await track(import("./hand-in.js"))).copySolution(this.page);
+    else if (kind === "challenge") await (await loadLinks()).challengeFriend(this.page, presenter.tries);
+    else if (kind === "hand-in") await (await loadLinks()).copySolution(this.page);
     else if (kind === "return" && this.left) await this.restore(this.left);
     else await presenter.goOn(kind);
+
     if (kind === "return") await this.loadHint();
   }
 
@@ -203,10 +215,12 @@ export class RunMode {
     const { player, story, modes, reportErrors } = this.page;
     const answer = answerKey(event, this.content?.answers.length ?? 0);
     const move = moveOf(event);
-    const isPlayingStory = story.onStory && player.isPlaying; // a digit may be an early answer to the next question
+    // During a story, a digit may be an early answer to the next question.
+    const isPlayingStory = story.onStory && player.isPlaying;
     const pointOfView = isPlayingStory || modes.cover ? null : pointOfViewKey(event);
-    const known = pointOfView === "" || player.frame?.nodes.some(({ name }) => name === pointOfView);
-    if (answer < 0 && !move && !known) return false;
+    const isPointOfView = pointOfView === "" || player.frame?.nodes.some(({ name }) => name === pointOfView);
+    if (answer < 0 && !move && !isPointOfView) return false;
+
     event.preventDefault();
     if (answer >= 0) this.bar?.answer(answer);
     else if (!move) reportErrors(player.seeAs(pointOfView ?? ""));
@@ -218,6 +232,7 @@ export class RunMode {
   move(name) {
     const { player, story, modes, reportErrors } = this.page;
     const { isPlaying: playing, isAtItsEnd } = player;
+
     if (name === "back" && (modes.actOf(name) || !modes.picture)) return reportErrors(this.do(name));
     if (modes.picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
     const takesSpace = !playing && (isAtItsEnd || story.takesSpace);
@@ -230,6 +245,7 @@ export class RunMode {
     const { engine, sandbox, story, player } = this.page;
     if (this.left) return;
     if (player.frame?.storyWaits) await engine.all([["toStory"]]);
+
     const { source } = this;
     this.left = { source, visited: player.visited, tab: sandbox.tab, hasStory: story.steps.length > 0 };
     engine.keeps = source;
@@ -244,9 +260,11 @@ export class RunMode {
     const { engine } = this.page;
     const before = this.left;
     await this.remember();
+
     this.isVisiting = true;
     const isOpen = await this.page.open(source, true, plays);
     this.isVisiting = false;
+
     if (!isOpen) this.left = before;
     engine.keeps = null;
     return isOpen;
@@ -270,6 +288,7 @@ export class RunMode {
     const { page } = this;
     page.notify("");
     if (!(await page.open(source, false))) return;
+
     page.player.visited = visited;
     await page.player.refresh();
     page.sandbox.select({ tab });

@@ -1,4 +1,4 @@
-// Builds the challenge that a user sends to a friend: their result, and a link to try the same thing.
+// Copies the links that a user sends to somebody else: a challenge for a friend, or the solution to a puzzle.
 
 import { copyText } from "../../../ui/copy.js";
 import { counted } from "../../../ui/format.js";
@@ -10,12 +10,12 @@ import { counted } from "../../../ui/format.js";
  * @param {Pick<Page, "player" | "lesson" | "address" | "notify">} page
  * @param {number} tries the number of attempts on the first screen
  */
-export async function dareFriend({ player, lesson, address, notify }, tries) {
+export async function challengeFriend({ player, lesson, address, notify }, tries) {
   const { attempt } = player.frame ?? {};
-  const did = attempt
+  const result = attempt
     ? `“${player.info?.title}”: I did it in ${counted(attempt.moves, "move")}.`
     : `I tried ${tries} times to make Raft lose x=1.`;
-  await copyDare({ notify }, `${did} Can you? ${address.withLink(lesson.key)}`);
+  await copyDare({ notify }, `${result} Can you? ${address.withLink(lesson.key)}`);
 }
 
 /**
@@ -27,4 +27,14 @@ export async function copyDare({ notify }, text) {
     (await copyText(text)) ? `Link copied. Send it to a friend: ${text}` : `Send this to a friend: ${text}`,
     true,
   );
+}
+
+/**
+ * Copies the link to a solved puzzle, which a student hands in and `consensus grade` replays.
+ * @param {Pick<Page, "engine" | "address" | "notify">} page
+ */
+export async function copySolution({ engine, address, notify }) {
+  const link = address.withLink(await engine.do("link", true));
+  const isCopied = await copyText(link);
+  notify(isCopied ? "Link copied. It replays your moves." : `This link replays your moves: ${link}`, true);
 }
