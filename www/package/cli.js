@@ -93,9 +93,9 @@ async function preview(paths) {
       return { text: "", remarks: [{ line: 0, kind: "error", text: messageOf(error) }] };
     }
   };
-  console.log(
-    `${(await server.preview(paths, check)).address} reloads whenever you save. Press Ctrl+C to stop.`,
-  );
+
+  const { address } = await server.preview(paths, check);
+  console.log(`${address} reloads whenever you save. Press Ctrl+C to stop.`);
   return 0;
 }
 
@@ -133,10 +133,12 @@ async function main([command, ...rest]) {
   if (command === "picture" && rest.length > 0) return picture(rest);
   if (command === "preview" && rest.length > 0) return preview(rest);
   if (command === "attack") return attack(rest, manifest().version);
+
   if (RUST_COMMANDS.includes(command)) {
     console.error(`\`${command}\` is a command of the Rust CLI, \`consensus\`. ${installHint()}`);
     return 2;
   }
+
   const wantsHelp = command === "help" || isHelpFlag(command);
   console[wantsHelp ? "log" : "error"](USAGE);
   return wantsHelp ? 0 : 2;

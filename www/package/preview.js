@@ -35,12 +35,14 @@ const PAGE = `<!doctype html>
 <script type="module">
   import "/element/embed.js";
 
-  const words = ({ line, kind, text }) => (line ? "Line " + line + ": " : "") + (kind === "hint" ? "hint: " : "") + text;
+  function describe({ line, kind, text }) {
+    return (line ? "Line " + line + ": " : "") + (kind === "hint" ? "hint: " : "") + text;
+  }
 
   function sectionOf(name) {
     const section = document.createElement("section");
     section.id = name;
-    section.append(document.createElement("h2"), document.createElement("consensus-playground"), document.createElement("ul"));
+    section.append(...["h2", "consensus-playground", "ul"].map((tag) => document.createElement(tag)));
     section.firstChild.textContent = name;
     document.body.append(section);
     return section;
@@ -59,16 +61,20 @@ const PAGE = `<!doctype html>
     const lessons = await (await fetch("/lessons")).json();
     for (const section of document.querySelectorAll("section"))
       if (!lessons.some(({ name }) => name === section.id)) section.remove();
+
     for (const { name, text, remarks } of lessons) {
       const [, figure, list] = (document.getElementById(name) ?? sectionOf(name)).children;
       const isPlayable = !remarks.some(({ kind }) => kind === "error");
       // The figure displays the error.
       if (isPlayable && shown.get(name) !== text) renew(figure, text).catch(() => {});
       if (isPlayable) shown.set(name, text);
-      const said = remarks.length ? remarks.map(words) : ["All expectations are met."];
-      list.replaceChildren(...said.map((one) => Object.assign(document.createElement("li"), { textContent: one })));
+
+      const messages = remarks.length ? remarks.map(describe) : ["All expectations are met."];
+      const items = messages.map((textContent) => Object.assign(document.createElement("li"), { textContent }));
+      list.replaceChildren(...items);
     }
   }
+
   const changes = new EventSource("/changes");
   changes.onopen = changes.onmessage = show;
 </script>
@@ -95,6 +101,7 @@ function sendElement(response, name) {
   const file = path.join(ELEMENT, name);
   const type = TYPES[path.extname(file)];
   if (!file.startsWith(ELEMENT) || !type) return response.writeHead(404).end();
+
   try {
     const bytes = readFileSync(file);
     response.writeHead(200, { "content-type": type }).end(bytes);
@@ -112,36 +119,44 @@ function sendElement(response, name) {
  */
 export async function preview(paths, check, port = PORT) {
   filesOf(paths); // fail immediately if a path doesn't exist
+
   /** @type {Set<import("node:http").ServerResponse>} */
   const pages = new Set();
+
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://localhost");
     if (pathname.startsWith("/element/")) return sendElement(response, pathname.slice("/element/".length));
+
     if (pathname === "/changes") {
       response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-store" });
       response.write("\n");
       pages.add(response);
       return request.on("close", () => pages.delete(response));
     }
+
     if (pathname === "/lessons") {
       const lessons = filesOf(paths).map((file) => ({ name: file, ...check(file) }));
       return response.writeHead(200, { "content-type": TYPES[".json"] }).end(JSON.stringify(lessons));
     }
+
     if (pathname !== "/") return response.writeHead(404).end();
     response.writeHead(200, { "content-type": "text/html" }).end(PAGE);
   });
-  let settling;
+
+  let debounce;
   const notify = () => {
-    clearTimeout(settling);
-    settling = setTimeout(() => {
+    clearTimeout(debounce);
+    debounce = setTimeout(() => {
       for (const page of pages) page.write("data: changed\n\n");
     }, DEBOUNCE_MS);
   };
+
   // Watch each file's folder, because many editors save by replacing the file.
   const folders = new Set(
     paths.map((entry) => (statSync(entry).isDirectory() ? entry : path.dirname(entry))),
   );
   const watchers = [...folders].map((folder) => watch(folder, notify));
+
   const listen = (at) =>
     new Promise((resolve, reject) => {
       server.once("error", reject);
@@ -149,6 +164,7 @@ export async function preview(paths, check, port = PORT) {
     });
   await listen(port).catch(() => listen(0)); // if the port is in use, pick a free one
   const address = `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (server.address()).port}/`;
+
   const close = () => {
     for (const watcher of watchers) watcher.close();
     server.closeAllConnections();

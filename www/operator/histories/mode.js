@@ -81,6 +81,7 @@ export class HistoryMode {
       sandbox.close();
       redraw();
     }
+
     if (file) await this.read(file);
   }
 
@@ -98,13 +99,13 @@ export class HistoryMode {
 
   /**
    * Checks a file, or rechecks the current one with a different initial value.
-   * @param {"read" | "judge"} how
-   * @param {unknown} of
+   * @param {"read" | "judge"} method
+   * @param {unknown} input the file, or the initial value
    */
-  async judge(how, of) {
+  async judge(method, input) {
     this.page.notify("");
     /** @type {HistoryView} */
-    const history = await this.session?.call(how, of);
+    const history = await this.session?.call(method, input);
     await this.look(history.keys[0].number);
     this.set({ history });
   }
@@ -140,10 +141,12 @@ export class HistoryMode {
         ...ALONE,
         headline: "Did your database keep its word?",
         detail:
-          "Drop a history here: a record of clients' requests to a key-value store and the responses they got, like the ones Jepsen writes. Nothing leaves your browser.",
+          "Drop a history here: a record of clients' requests to a key-value store and the responses they got, " +
+          "like the ones Jepsen writes. Nothing leaves your browser.",
         offer: { kind: "choose", words: "Choose a file", lit: true },
         links: [{ kind: "example", words: "Show an example" }, BACK],
       };
+
     const links = [{ kind: "others", words: "Check another history" }, BACK];
     const offer = { kind: "step", words: step === null ? "Show the order" : "Next", lit: true };
     if (shown && step !== null)
@@ -154,10 +157,13 @@ export class HistoryMode {
         offer,
         links: [{ kind: "back", words: "Back" }, ...links],
       };
-    const [verdict, words] = VERDICTS[history.odd ? "unknown" : history.verdict];
-    const why = history.odd ?? (shown?.why ? `${shown.why.replace(/^p(?=rocess \d)/, "P")}.` : words);
+
+    const [verdict, explanation] = VERDICTS[history.odd ? "unknown" : history.verdict];
+    const contradiction = shown?.why ? `${shown.why.replace(/^p(?=rocess \d)/, "P")}.` : null;
+    const why = history.odd ?? contradiction ?? explanation;
     const { first } = history;
-    const isFirst = first === null ? [] : [{ kind: "first", words: `Yes, start with ${first}` }];
+    const initialValueLinks = first === null ? [] : [{ kind: "first", words: `Yes, start with ${first}` }];
+
     return {
       ...ALONE,
       heading: `${name}: ${history.size}`,
@@ -167,13 +173,14 @@ export class HistoryMode {
       tone: history.verdict === "not linearizable" ? "failure" : "dare",
       detail: first === null ? "" : `${first} was read but never written. Was it the initial value?`,
       offer: shown && countSteps(shown) ? offer : { ...links[0], lit: true },
-      links: [...isFirst, ...links],
+      links: [...initialValueLinks, ...links],
     };
   }
 
   get picture() {
     if (!this.history || !this.shown) return renderDrop("Drop a file here");
-    return html`<playground-history .mode=${this} .history=${this.history} .shown=${this.shown} .step=${this.step}></playground-history>`;
+    return html`<playground-history .mode=${this} .history=${this.history} .shown=${this.shown}
+      .step=${this.step}></playground-history>`;
   }
 
   leave() {

@@ -13,7 +13,10 @@ import { draw, historyStyles } from "../../views/timeline/history-drawing.js";
 /** How many operations the Earlier and Later buttons move by. */
 const STEP = 40;
 /** The width reserved for client names, in pixels. */
-const NAMES = 132;
+const NAMES_WIDTH = 132;
+const DOT_EXPLANATION =
+  "Its dot marks when it takes effect, in an order that explains the results, " +
+  "and its colour shows the key's value at that point.";
 
 class HistoryElement extends BaseElement {
   static properties = {
@@ -101,7 +104,7 @@ class HistoryElement extends BaseElement {
   }
 
   measure() {
-    this.room = Math.max(200, this.clientWidth - NAMES - 66);
+    this.room = Math.max(200, this.clientWidth - NAMES_WIDTH - 66);
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -115,7 +118,12 @@ class HistoryElement extends BaseElement {
   render() {
     const { history, shown } = this;
     if (!history || !shown) return nothing;
+
     const hasOrder = shown.values.length > 0 && shown.bars.some(({ effect }) => effect !== null);
+    const operations = shown.bars.map(
+      ({ told, role }) => html`<li class=${role === "misfit" ? "red" : ""}>${told}</li>`,
+    );
+
     return html`
       <div class="keys">
         ${history.keys.length > 1 ? this.renderKeys(history) : nothing}
@@ -123,11 +131,11 @@ class HistoryElement extends BaseElement {
       </div>
       ${draw(shown, this.room, this.step)}
       <div class="below">
-        <p>Each bar runs from a request to its response. ${hasOrder ? "Its dot marks when it takes effect, in an order that explains the results, and its colour shows the key's value at that point." : ""}</p>
+        <p>Each bar runs from a request to its response. ${hasOrder ? DOT_EXPLANATION : ""}</p>
         ${history.notes.map((note) => html`<p class="dim">${note}</p>`)}
         <details>
           <summary>Show these operations as text</summary>
-          <ol>${shown.bars.map(({ told, role }) => html`<li class=${role === "misfit" ? "red" : ""}>${told}</li>`)}</ol>
+          <ol>${operations}</ol>
         </details>
       </div>`;
   }
@@ -142,10 +150,15 @@ class HistoryElement extends BaseElement {
 
   /** @param {HistoryView} history */
   renderKeys({ keys, more }) {
-    return html`<label>Key <select @change=${(/** @type {Event} */ event) => this.look(Number(chosen(event)))}>${keys.map(
-      ({ number, name, operations, verdict }) =>
-        html`<option value=${number} ?selected=${number === this.mode?.key}>${name} (${grouped(operations)}${verdict === "linearizable" ? "" : `, ${verdict}`})</option>`,
-    )}</select></label>${more ? html`<span class="dim">and ${grouped(more)} more</span>` : nothing}`;
+    const choose = (/** @type {Event} */ event) => this.look(Number(chosen(event)));
+    const options = keys.map(({ number, name, operations, verdict }) => {
+      const label = `${name} (${grouped(operations)}${verdict === "linearizable" ? "" : `, ${verdict}`})`;
+      return html`<option value=${number} ?selected=${number === this.mode?.key}>${label}</option>`;
+    });
+
+    return html`
+      <label>Key <select @change=${choose}>${options}</select></label>
+      ${more ? html`<span class="dim">and ${grouped(more)} more</span>` : nothing}`;
   }
 
   /** @param {HistoryPicture} shown */
@@ -154,7 +167,8 @@ class HistoryElement extends BaseElement {
     return html`<span class="moves">
       <button ?disabled=${!before} @click=${move(-STEP)}>Earlier</button>
       <button ?disabled=${!after} @click=${move(STEP)}>Later</button>
-      <span class="dim">${grouped(bars.length)} of ${grouped(before + after + bars.length)} operations</span></span>`;
+      <span class="dim">${grouped(bars.length)} of ${grouped(before + after + bars.length)} operations</span>
+    </span>`;
   }
 }
 

@@ -23,6 +23,7 @@ export class HistorySession {
     const history = new this.engine.History();
     const pieces = file.stream().getReader();
     for (let piece = await pieces.read(); !piece.done; piece = await pieces.read()) history.push(piece.value);
+
     const view = history.judge();
     this.history = history;
     return view;

@@ -8,7 +8,8 @@ import { LEADERS, renderDetails, renderDiagnosis, renderLegend, renderViolation 
 /** @import { LogsMode } from "./mode.js" */
 
 const SUPPORTED =
-  "Tested with etcd, Consul, Nomad, Vault, ZooKeeper, MongoDB and NATS. Support for Kafka, TiKV, CockroachDB, RabbitMQ and several others is experimental.";
+  "Tested with etcd, Consul, Nomad, Vault, ZooKeeper, MongoDB and NATS. " +
+  "Support for Kafka, TiKV, CockroachDB, RabbitMQ and several others is experimental.";
 
 class LogDetails extends BaseElement {
   static properties = {
@@ -175,17 +176,22 @@ class LogDetails extends BaseElement {
     const { mode } = this;
     const { observed = null, hasMoved = false } = mode ?? {};
     if (!mode || !observed || mode.isAsking) return html`<p class="dim">${SUPPORTED}</p>`;
+
     const { page, line, showsAll } = mode;
     const seek = (/** @type {number} */ position) => page.reportErrors(page.player.go(["seek", [position]]));
-    const more = () => {
+    const showMoreLeaders = () => {
       this.leaders += LEADERS;
     };
+    const details = () => html`
+      <div class="verdict">${renderDetails(observed, seek, this.leaders, showMoreLeaders)}</div>
+      ${this.renderEvents(mode, seek)}`;
+
     return html`
       ${renderLegend(observed)}
       ${hasMoved ? html`<section class="log-line"><h3>Log line</h3><code>${line}</code></section>` : nothing}
       ${observed.broken.length ? renderViolation(observed.broken[0], seek, "first") : nothing}
       ${hasMoved ? nothing : renderDiagnosis(observed, seek)}
-      ${showsAll ? html`<div class="verdict">${renderDetails(observed, seek, this.leaders, more)}</div>${this.renderEvents(mode, seek)}` : nothing}`;
+      ${showsAll ? details() : nothing}`;
   }
 
   /**
@@ -195,13 +201,19 @@ class LogDetails extends BaseElement {
   renderEvents({ page, moments, clock }, seek) {
     const { position = 0 } = page.player.frame ?? {};
     const now = moments.findLast((moment) => moment.position <= position);
+    const items = moments.map(
+      (moment) => html`
+        <li>
+          <button class=${moment.grade} aria-current=${moment === now ? "step" : nothing}
+            @click=${() => seek(moment.position)}>
+            <span class="when">${clock(moment.at)}</span><span>${moment.text}</span>
+          </button>
+        </li>`,
+    );
+
     return html`
       <h3>All events</h3>
-      <ol class="events" aria-label="Events">${moments.map(
-        (moment) =>
-          html`<li><button class=${moment.grade} aria-current=${moment === now ? "step" : nothing} @click=${() => seek(moment.position)}>
-          <span class="when">${clock(moment.at)}</span><span>${moment.text}</span></button></li>`,
-      )}</ol>`;
+      <ol class="events" aria-label="Events">${items}</ol>`;
   }
 }
 

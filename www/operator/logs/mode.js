@@ -3,7 +3,7 @@
 
 import "./lines.js";
 import { VisitingMode } from "../../playground/modes/visiting-mode.js";
-import { css, html, unsafeCSS } from "../../ui/element.js";
+import { css, html, media } from "../../ui/element.js";
 import { formatPosition } from "../../ui/format.js";
 import { hasMouse, PORTRAIT } from "../../ui/media-queries.js";
 import { Viewport } from "../../views/player/viewport.js";
@@ -36,7 +36,7 @@ const portraitStyles = css`
     }
   }
 `;
-const styles = css`${dropStyles} @media ${unsafeCSS(PORTRAIT)} { ${portraitStyles} }`;
+const styles = css`${dropStyles} ${media(PORTRAIT, portraitStyles)}`;
 
 export class LogsMode extends VisitingMode {
   title = "A recorded cluster";
@@ -109,16 +109,19 @@ export class LogsMode extends VisitingMode {
   async read(files) {
     const { engine, player } = this.page;
     if (!(await this.visit({ files }))) return;
+
     /** @type {ObservedView} */
     const observed = JSON.parse(await engine.do("text"));
     const { lines } = observed;
     const [, last] = await engine.all([["seek", [lines]], ["frame"]]);
     const { at: end } = /** @type {Frame} */ (last);
+
     player.views = { time: viewOf(end, 20_000), steps: viewOf(lines, 10) };
     player.visited = { time: end, steps: lines }; // the whole run is in the past
     player.companion = this;
     if (player.info) player.info.labels = observed.labels;
     this.decided = observed.broken[0]?.position ?? observed.decided;
+
     await this.showAnswer();
     Object.assign(this, { observed, isAsking: false, showsAll: false });
     this.page.redraw();
@@ -173,8 +176,10 @@ export class LogsMode extends VisitingMode {
   clock = (at) => {
     const begins = this.observed?.begins ?? null;
     if (begins === null) return formatPosition("time", at);
+
     const last = begins + this.page.player.visited.time / 1000;
-    return (dayOf(begins) === dayOf(last) ? timeOfDay : dayAndTime)((Math.round(begins * 1000) + at) / 1000);
+    const format = dayOf(begins) === dayOf(last) ? timeOfDay : dayAndTime;
+    return format((Math.round(begins * 1000) + at) / 1000);
   };
 
   words() {
@@ -182,6 +187,7 @@ export class LogsMode extends VisitingMode {
     const { frame } = page.player;
     if (!observed || this.isAsking) return question();
     if (!this.hasMoved || !frame) return answer(observed);
+
     const { told, position, at } = frame;
     // A timeline event needn't change any server, so the frame's caption may belong to an earlier line.
     const step = told?.position === position ? null : observed.steps.find((it) => it.position === position);
@@ -190,10 +196,12 @@ export class LogsMode extends VisitingMode {
 
   get picture() {
     if (!this.isAsking) return null;
+
     const read = () => {
       const text = this.page.root.querySelector("textarea")?.value ?? "";
       if (text.trim()) this.page.reportErrors(this.read([new File([text], "pasted lines")]));
     };
+
     return renderDrop(
       html`${WAITING}${hasMouse() ? "Drop them here" : ""}`,
       html`<textarea aria-label="Log lines" placeholder="… or paste some lines" spellcheck="false"></textarea>
@@ -201,10 +209,11 @@ export class LogsMode extends VisitingMode {
     );
   }
 
-  /** @param {string} place */
-  render(place) {
-    if (place !== "under") return null;
-    return html`<playground-observed slot="under" .mode=${this} .stamp=${`${this.page.player.edition} ${this.showsAll} ${this.isAsking}`}></playground-observed>`;
+  /** @param {string} slot */
+  render(slot) {
+    if (slot !== "under") return null;
+    const stamp = `${this.page.player.edition} ${this.showsAll} ${this.isAsking}`;
+    return html`<playground-observed slot="under" .mode=${this} .stamp=${stamp}></playground-observed>`;
   }
 
   close() {

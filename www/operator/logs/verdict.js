@@ -23,14 +23,21 @@ export const LEADERS = 200;
  */
 export function renderDiagnosis(observed, seek) {
   const { details, unknown, advice, proof, errors, broken } = observed;
-  const findings = [...details.slice(1), ...unknown];
+  const findings = [...details.slice(1), ...unknown].map((text) => html`<li>${text}</li>`);
   const [lesson, title] = advice?.lesson ?? [];
+  const evidence = html`<section class="proof"><h3>Evidence</h3>${renderLines(proof, seek)}</section>`;
+  const recentErrors = html`
+    <section class="errors">
+      <h3>Most frequent recent warnings and errors</h3>
+      ${errors.map(renderErrors)}
+    </section>`;
+
   return html`
-    ${findings.length ? html`<ul class="findings">${findings.map((text) => html`<li>${text}</li>`)}</ul>` : nothing}
+    ${findings.length ? html`<ul class="findings">${findings}</ul>` : nothing}
     ${lesson ? html`<p>Related lesson: <a href=${playgroundAt(`#${lesson}`)}>${title}</a></p>` : nothing}
     ${renderStall(observed)}
-    ${proof.length && !broken.length ? html`<section class="proof"><h3>Evidence</h3>${renderLines(proof, seek)}</section>` : nothing}
-    ${errors.length ? html`<section class="errors"><h3>Most frequent recent warnings and errors</h3>${errors.map(renderErrors)}</section>` : nothing}`;
+    ${proof.length && !broken.length ? evidence : nothing}
+    ${errors.length ? recentErrors : nothing}`;
 }
 
 /**
@@ -43,7 +50,8 @@ export function renderLegend({ program, names, labels }) {
   );
   return html`<div class="legend dim">
     ${program ? html`<p>Program: ${program}</p>` : nothing}
-    ${renamed.length ? html`<p>In the picture: ${renamed.join(", ")}</p>` : nothing}</div>`;
+    ${renamed.length ? html`<p>In the picture: ${renamed.join(", ")}</p>` : nothing}
+  </div>`;
 }
 
 /**
@@ -55,11 +63,12 @@ export function renderLegend({ program, names, labels }) {
  */
 export function renderDetails(observed, seek, limit, showMore) {
   const { broken, notes } = observed;
+  const paragraphs = notes.map((note) => html`<p>${note}</p>`);
   return html`
     ${renderTimeline(observed, seek)}
     ${broken.slice(1).map((violation) => renderViolation(violation, seek, "later"))}
     ${renderLeaders(observed, seek, limit, showMore)}
-    ${notes.length ? html`<section><h3>Notes on the input</h3>${notes.map((note) => html`<p>${note}</p>`)}</section>` : nothing}
+    ${notes.length ? html`<section><h3>Notes on the input</h3>${paragraphs}</section>` : nothing}
     ${renderInvariants(observed)}`;
 }
 
@@ -69,10 +78,13 @@ export function renderDetails(observed, seek, limit, showMore) {
  * @param {"first" | "later"} order
  */
 export function renderViolation({ text, rule, witnesses }, seek, order) {
-  return html`<section class=${order}><h3>Violation of “${rule.name}”</h3>
-    <p class="what">${text}</p>
-    <p class="rule">${rule.words} <span class="dim">${renderCitation(rule.source)}</span></p>
-    ${renderLines(witnesses, seek)}</section>`;
+  return html`
+    <section class=${order}>
+      <h3>Violation of “${rule.name}”</h3>
+      <p class="what">${text}</p>
+      <p class="rule">${rule.words} <span class="dim">${renderCitation(rule.source)}</span></p>
+      ${renderLines(witnesses, seek)}
+    </section>`;
 }
 
 /**
@@ -82,7 +94,8 @@ export function renderViolation({ text, rule, witnesses }, seek, order) {
 function renderStall({ pause, names }) {
   if (!pause) return nothing;
   const name = names[Number(pause.server.slice(1)) - 1];
-  return html`<p>The longest stall was ${pause.length}, on ${name}. <a href=${playgroundAt(`#${pause.plan}`)}>Plan timeouts for it</a></p>`;
+  const planner = html`<a href=${playgroundAt(`#${pause.plan}`)}>Plan timeouts for it</a>`;
+  return html`<p>The longest stall was ${pause.length}, on ${name}. ${planner}</p>`;
 }
 
 /**
@@ -91,19 +104,40 @@ function renderStall({ pause, names }) {
  * @param {Seek} seek
  */
 function renderLines(lines, seek) {
-  return html`<ul class="lines">${lines.map(
-    ({ place, text, position, when }) =>
-      html`<li><button @click=${() => seek(position)}><span class="place">${place} <span>${when}</span></span><code>${text}</code></button></li>`,
-  )}</ul>`;
+  const items = lines.map(
+    ({ place, text, position, when }) => html`
+      <li>
+        <button @click=${() => seek(position)}>
+          <span class="place">${place} <span>${when}</span></span><code>${text}</code>
+        </button>
+      </li>`,
+  );
+  return html`<ul class="lines">${items}</ul>`;
 }
 
 /** @param {ObservedErrors} errors */
 function renderErrors({ source, partial, kinds }) {
-  return html`<h4>${source}</h4><ul class="lines">${kinds.map(
-    ({ count, location, text, detail }) =>
-      html`<li class="error"><span class="place">${grouped(count)}${partial ? "+" : ""}×, most recently in ${location}</span>
-        <code>${text}</code>${detail ? html`<code>${detail}</code>` : nothing}</li>`,
-  )}</ul>`;
+  const items = kinds.map(
+    ({ count, location, text, detail }) => html`
+      <li class="error">
+        <span class="place">${grouped(count)}${partial ? "+" : ""}×, most recently in ${location}</span>
+        <code>${text}</code>${detail ? html`<code>${detail}</code>` : nothing}
+      </li>`,
+  );
+  return html`<h4>${source}</h4><ul class="lines">${items}</ul>`;
+}
+
+/**
+ * Renders a list item that moves the cursor to its event.
+ * @param {{ position: number, when: string }} event
+ * @param {unknown} label
+ * @param {Seek} seek
+ */
+function renderEvent({ position, when }, label, seek) {
+  return html`
+    <li>
+      <button @click=${() => seek(position)}><span class="when">${when}</span><span>${label}</span></button>
+    </li>`;
 }
 
 /**
@@ -112,11 +146,11 @@ function renderErrors({ source, partial, kinds }) {
  */
 function renderTimeline({ steps }, seek) {
   if (steps.length === 0) return nothing;
-  return html`<section class="story"><h3>Timeline</h3>
-    <ol class="steps">${steps.map(
-      ({ text, position, when }) =>
-        html`<li><button @click=${() => seek(position)}><span class="when">${when}</span><span>${text}</span></button></li>`,
-    )}</ol></section>`;
+  return html`
+    <section class="story">
+      <h3>Timeline</h3>
+      <ol class="steps">${steps.map((step) => renderEvent(step, step.text, seek))}</ol>
+    </section>`;
 }
 
 /**
@@ -141,25 +175,41 @@ export function listedLeaders({ leaders, broken }, limit) {
 function renderLeaders(observed, seek, limit, showMore) {
   const count = observed.leaders.length;
   if (count === 0) return html`<section><h3>Leaders</h3><p>These logs don't identify a leader.</p></section>`;
-  const rows = listedLeaders(observed, limit).map(({ term, server, position, when }) => {
+
+  const rows = listedLeaders(observed, limit).map((leader) => {
+    const { term, server } = leader;
     const name = observed.names[Number(server.slice(1)) - 1];
-    return html`<li><button @click=${() => seek(position)}><span class="when">${when}</span><span><b>${name}</b>${term === null ? "" : ` in term ${term}`}</span></button></li>`;
+    return renderEvent(leader, html`<b>${name}</b>${term === null ? "" : ` in term ${term}`}`, seek);
   });
-  const more = html`<p>Showing the first ${grouped(limit)} of ${grouped(count)}${observed.broken.length ? ", and those involved in a violation" : ""}.</p>
+
+  const others = observed.broken.length ? ", and those involved in a violation" : "";
+  const more = html`
+    <p>Showing the first ${grouped(limit)} of ${grouped(count)}${others}.</p>
     <button @click=${showMore}>Show ${grouped(Math.min(LEADERS, count - limit))} more</button>`;
-  return html`<section><h3>Leaders</h3><ol class="leaders">${rows}</ol>${count > limit ? more : nothing}</section>`;
+
+  return html`
+    <section>
+      <h3>Leaders</h3>
+      <ol class="leaders">${rows}</ol>
+      ${count > limit ? more : nothing}
+    </section>`;
 }
 
 /** @param {Pick<ObservedView, "kept" | "untested" | "broken">} observed */
 function renderInvariants({ kept, untested, broken }) {
   /** @param {ObservedRule} rule */
   const renderUnchecked = ({ name, needs }) => html`<dt>${name}</dt><dd>Needs ${needs}.</dd>`;
-  return html`<section class="kept"><h3>Invariants</h3>
-    ${broken.length ? nothing : html`<p>No safety violation was found in these logs.</p>`}
-    ${kept.length ? html`<p>These hold: ${kept.map(({ name }) => name).join(", ")}.</p>` : nothing}
-    ${
-      untested.length
-        ? html`<details><summary>${untested.length} couldn't be checked</summary><dl class="untested">${untested.map(renderUnchecked)}</dl></details>`
-        : nothing
-    }</section>`;
+  const unchecked = html`
+    <details>
+      <summary>${untested.length} couldn't be checked</summary>
+      <dl class="untested">${untested.map(renderUnchecked)}</dl>
+    </details>`;
+
+  return html`
+    <section class="kept">
+      <h3>Invariants</h3>
+      ${broken.length ? nothing : html`<p>No safety violation was found in these logs.</p>`}
+      ${kept.length ? html`<p>These hold: ${kept.map(({ name }) => name).join(", ")}.</p>` : nothing}
+      ${untested.length ? unchecked : nothing}
+    </section>`;
 }

@@ -62,6 +62,7 @@ export function customRegion(used) {
 export function withServers(answer, key, change) {
   const plan = parse(answer.words);
   const before = plan.sites.map(([name]) => name);
+
   const site = plan.sites.find(([name]) => name === key);
   if (site) site[1] = String(Number(site[1]) + change);
   else plan.sites.push([key, "1"]);
@@ -72,11 +73,13 @@ export function withServers(answer, key, change) {
     const [name, value] = setting.split("=");
     return name !== "rtt" && (name !== "leads" || after.includes(value));
   });
+
   const hadRoundTrips = plan.settings.some((setting) => nameOf(setting) === "rtt");
   const [first] = answer.places;
   // A plan with a single custom region needs no round trips until a second region is added.
   const needsRoundTrips = hadRoundTrips || key.startsWith(CUSTOM_REGION) || first.isCustom;
   if (needsRoundTrips && after.length > 1) settings.push(`rtt=${carriedOver(answer, before, after).join()}`);
+
   return format({ ...plan, sites, settings });
 }
 
@@ -89,7 +92,7 @@ export function withServers(answer, key, change) {
 function carriedOver({ links }, before, after) {
   return after.flatMap((high, index) =>
     after.slice(0, index).map((low) => {
-      const link = links.find(({ ends }) => before[ends[0]] === low && before[ends[1]] === high);
+      const link = links.find(({ ends: [from, to] }) => before[from] === low && before[to] === high);
       return link?.roundTrip ?? PLACEHOLDER_ROUND_TRIP;
     }),
   );

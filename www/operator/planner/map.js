@@ -49,26 +49,34 @@ export function renderMap({ places, links }, edits) {
   const points = LAYOUTS[places.length] ?? [];
   const leader = places.findIndex(({ leads }) => leads);
   const isMany = places.length > 3;
+
   // On a phone, a crowded map becomes a list.
   const isWide = (/** @type {Region} */ { servers, name }) =>
     places.length > 1 ? servers > 2 || name.length > MAX_NAME_ON_PHONE : servers > 5;
   const isCrowded = isMany || places.some(isWide);
+
   // With many regions, only the leader's links are drawn. The others matter less and would hide the names.
   const lines = links
     .map(({ ends, roundTrip }, index) => {
-      const [from, to] = (ends[1] === leader ? [ends[1], ends[0]] : ends).map((end) => points[end]);
+      const [one, other] = ends;
+      const [from, to] = (other === leader ? [other, one] : ends).map((end) => points[end]);
       return { ends, roundTrip, index, from, to };
     })
     .filter(({ ends }) => !isMany || ends.includes(leader));
-  return html`<div class="map ${isMany ? "many" : ""} ${places.length === 2 ? "two" : ""} ${isCrowded ? "crowded" : ""}">
-    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-      ${lines.map(({ from, to }) => svg`<line x1=${from[0]} y1=${from[1]} x2=${to[0]} y2=${to[1]} />`)}
-    </svg>
-    ${lines.map(({ ends, roundTrip, index, from, to }) => {
-      const names = ends.map((end) => places[end].name).join(" and ");
-      const point = labelPoint(from, to, isMany);
-      return renderRoundTrip(names, roundTrip, point, (input) => edits.setRoundTrip(index, input));
-    })}
+
+  const strokes = lines.map(
+    ({ from: [x1, y1], to: [x2, y2] }) => svg`<line x1=${x1} y1=${y1} x2=${x2} y2=${y2} />`,
+  );
+  const roundTrips = lines.map(({ ends, roundTrip, index, from, to }) => {
+    const names = ends.map((end) => places[end].name).join(" and ");
+    const point = labelPoint(from, to, isMany);
+    return renderRoundTrip(names, roundTrip, point, (input) => edits.setRoundTrip(index, input));
+  });
+
+  const layout = `${isMany ? "many" : ""} ${places.length === 2 ? "two" : ""} ${isCrowded ? "crowded" : ""}`;
+  return html`<div class="map ${layout}">
+    <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">${strokes}</svg>
+    ${roundTrips}
     ${points.map((point, index) => renderRegion(places, index, point, edits))}
   </div>`;
 }
@@ -80,8 +88,10 @@ export function renderMap({ places, links }, edits) {
  * @param {boolean} isMany
  */
 function labelPoint(from, to, isMany) {
-  const offCentre = from[1] > to[1] ? 0.38 : 0.64;
-  const fraction = !isMany && from[1] === to[1] ? 0.5 : offCentre;
+  const [, fromY] = from;
+  const [, toY] = to;
+  const offCentre = fromY > toY ? 0.38 : 0.64;
+  const fraction = !isMany && fromY === toY ? 0.5 : offCentre;
   return from.map((start, axis) => start + (to[axis] - start) * fraction);
 }
 
@@ -97,9 +107,14 @@ function renderRoundTrip(names, roundTrip, point, set) {
     // The field always shows the value in use. If the engine accepts the new one, the next render shows it.
     target.value = roundTrip;
   };
-  return html`<label class="trip" .style=${positioned(point)} data-ends=${names} title="Round trip between ${names}. You can paste a ping summary.">
-    <span class="sr">Round trip between ${names}, in ms</span>
-    <input inputmode="decimal" .value=${roundTrip} size=${Math.max(2, roundTrip.length)} @change=${change}> ms</label>`;
+
+  return html`
+    <label class="trip" .style=${positioned(point)} data-ends=${names}
+      title="Round trip between ${names}. You can paste a ping summary.">
+      <span class="sr">Round trip between ${names}, in ms</span>
+      <input inputmode="decimal" .value=${roundTrip} size=${Math.max(2, roundTrip.length)} @change=${change}>
+      ms
+    </label>`;
 }
 
 /**
@@ -112,18 +127,26 @@ function renderRegion(regions, index, point, edits) {
   const { key, name, servers, leads, write, fate, isVital } = regions[index];
   const total = countServers(regions);
   const first = countServers(regions.slice(0, index)) + 1;
-  const renderServer = (/** @type {number} */ number) => {
+
+  /** @param {number} number */
+  const renderServer = (number) => {
     const isLeader = leads && number === first;
     const title = isLeader ? `n${number} is the leader` : `Move the leader to ${name}`;
-    return html`<button class="server ${isLeader ? "leads" : ""}" aria-pressed=${isLeader} title=${title} @click=${() => edits.moveLeader(key)}>n${number}${isLeader ? html`<small>leader</small>` : nothing}</button>`;
+    const label = html`n${number}${isLeader ? html`<small>leader</small>` : nothing}`;
+    return html`<button class="server ${isLeader ? "leads" : ""}" aria-pressed=${isLeader} title=${title}
+      @click=${() => edits.moveLeader(key)}>${label}</button>`;
   };
+
   const loss = isVital ? "Losing it stops the cluster" : "Losing it leaves a quorum";
-  return html`<section class="place" .style=${positioned(point)} aria-label="${name}, ${servers === 1 ? "1 server" : `${servers} servers`}. ${fate}">
+  const description = `${name}, ${servers === 1 ? "1 server" : `${servers} servers`}. ${fate}`;
+  return html`<section class="place" .style=${positioned(point)} aria-label=${description}>
     <div class="patch">
       ${Array.from({ length: servers }, (_, offset) => renderServer(first + offset))}
       <p class="count">
-        <button aria-label="Remove a server from ${name}" ?disabled=${total === 1} @click=${() => edits.changeServers(key, -1)}>−</button>
-        <button aria-label="Add a server to ${name}" ?disabled=${total >= MAX_SERVERS} @click=${() => edits.changeServers(key, 1)}>+</button>
+        <button aria-label="Remove a server from ${name}" ?disabled=${total === 1}
+          @click=${() => edits.changeServers(key, -1)}>−</button>
+        <button aria-label="Add a server to ${name}" ?disabled=${total >= MAX_SERVERS}
+          @click=${() => edits.changeServers(key, 1)}>+</button>
       </p>
     </div>
     <h3>${name}</h3>

@@ -103,6 +103,7 @@ export class PlanMode extends LinkedMode {
     this.rejection = "";
     page.notify("");
     page.redraw();
+
     try {
       if (!this.choices[0].length) this.choices = await session?.call("choices");
       /** @type {Progress | null} */
@@ -132,16 +133,20 @@ export class PlanMode extends LinkedMode {
    * @returns {Content}
    */
   words(base) {
-    const { answer, choices } = this;
+    const { answer } = this;
     if (!answer)
       return { ...base, headline: "How long do writes stop when the leader crashes?", offer: LEAVE };
+
     const choose = (/** @type {Event} */ event) => this.edit(withSystem(answer.words, chosen(event)));
-    const systems = choices[0].map(
+    const [knownSystems] = this.choices;
+    const systems = knownSystems.map(
       ([key, name]) => html`<option value=${key} .selected=${key === answer.system}>${name}</option>`,
     );
-    const recovers = answer.rows.some(({ isChosen, bar }) => isChosen && bar[0]);
+
+    const recovers = answer.rows.some(({ isChosen, bar: [median] }) => isChosen && median);
     const worst = { kind: "worst", words: recovers ? "Watch the slowest crash" : "Watch it fail", lit: true };
     const copy = { kind: "copy", words: this.copied === this.summary ? "Copied" : "Copy the answer" };
+
     return {
       ...base,
       heading: html`<select class="system" aria-label="System" @change=${choose}>${systems}</select>`,
@@ -157,7 +162,8 @@ export class PlanMode extends LinkedMode {
     const pending = errors ? "Correct the plan to get a recommendation." : "Comparing timeouts…";
     const button =
       offer &&
-      html`<button class="plain" @click=${() => this.edit(withSetting(words, offer.setting))}>${offer.label}</button>`;
+      html`<button class="plain"
+        @click=${() => this.edit(withSetting(words, offer.setting))}>${offer.label}</button>`;
     return html`<p class="recommendation">${verdict || pending} ${button ?? nothing}</p>`;
   }
 
@@ -172,11 +178,17 @@ export class PlanMode extends LinkedMode {
   render(slot) {
     const configuration = this.answer?.configuration;
     if (slot !== "under" || !configuration?.text) return null;
+
     const { alternatives, caution } = configuration;
+    const others = alternatives.map(
+      (snippet) =>
+        html`<details><summary>${snippet.question}</summary>${this.renderSnippet(snippet)}</details>`,
+    );
+
     return html`<div slot="under" class="footnote configuration">
       ${this.renderSnippet(configuration)}
       ${caution ? html`<p class="caution">${caution}</p>` : nothing}
-      ${alternatives.map((snippet) => html`<details><summary>${snippet.question}</summary>${this.renderSnippet(snippet)}</details>`)}
+      ${others}
     </div>`;
   }
 

@@ -51,6 +51,7 @@ export class PlanSession {
       if (isFatal(error)) throw error;
       rejection = messageOf(error);
     }
+
     const progress = this.advance();
     return progress && { ...progress, rejection };
   }
@@ -62,6 +63,7 @@ export class PlanSession {
   advance() {
     const { planner } = this;
     if (!planner) return null;
+
     const end = performance.now() + SLICE_MS;
     let isDone = false;
     while (!isDone && performance.now() < end) isDone = planner.work(TRIALS_PER_BATCH);

@@ -41,9 +41,11 @@ export class PlanView extends BaseElement {
   render() {
     const { answer } = this;
     if (!answer) return nothing;
+
+    const rejection = html`<p class="error" role="alert">That change wasn't applied: ${this.rejection}.</p>`;
     return html`
       <div class="problems">
-        ${this.rejection ? html`<p class="error" role="alert">That change wasn't applied: ${this.rejection}.</p>` : nothing}
+        ${this.rejection ? rejection : nothing}
         ${answer.errors ? this.renderErrors(answer.errors) : nothing}
         ${answer.warnings.map((warning) => html`<p class="warning">${warning}</p>`)}
       </div>
@@ -68,9 +70,11 @@ export class PlanView extends BaseElement {
       event.preventDefault();
       this.mode?.load(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get("plan")));
     };
+
     return html`<form class="error" @submit=${submit}>
       <p role="alert">This link has a mistake: ${errors[0]}. The plan below is a best guess, which you can edit.</p>
-      <input name="plan" aria-label="Plan" spellcheck="false" autocapitalize="off" .value=${this.mode?.source} @keydown=${keepKey}>
+      <input name="plan" aria-label="Plan" spellcheck="false" autocapitalize="off" .value=${this.mode?.source}
+        @keydown=${keepKey}>
       <button>Apply</button>
     </form>`;
   }
@@ -82,11 +86,17 @@ export class PlanView extends BaseElement {
       this.edit(withServers(answer, chosen(event), 1));
       /** @type {HTMLSelectElement} */ (event.target).value = "";
     };
-    const option = (/** @type {string} */ key, /** @type {string} */ label) =>
+
+    /**
+     * @param {string} key
+     * @param {string} label
+     */
+    const option = (key, label) =>
       html`<option value=${key} ?disabled=${used.includes(key)}>${label}</option>`;
     const group = (/** @type {Choices[1][number]} */ [key, name, regions]) => html`<optgroup label=${name}>
       ${option(key, name)}${regions.map(([region, city]) => option(region, `${region} (${city})`))}
     </optgroup>`;
+
     return html`<select class="more" aria-label="Add a region" @change=${add}>
       <option value="">Add a region</option>
       ${option(customRegion(used), "Custom region")}
@@ -97,7 +107,7 @@ export class PlanView extends BaseElement {
   /** @param {Answer} answer */
   renderRows({ words, rows, heads }) {
     if (!rows.some(({ median }) => median)) return html`<div class="rows"></div>`;
-    const longest = Math.max(...rows.map(({ bar }) => bar[1]), 1);
+    const longest = Math.max(...rows.map(({ bar: [, p95] }) => p95), 1);
     return html`<fieldset class="rows">
       <legend class="sr">${heads}</legend>
       <p class="heads dim" aria-hidden="true"><span>${heads}</span><span>median failover</span></p>
@@ -110,10 +120,12 @@ export class PlanView extends BaseElement {
     const { words, detail, hint, pause, note, places, validation } = answer;
     const setStall = (/** @type {Event} */ event) => this.edit(withSetting(words, `pause=${chosen(event)}`));
     const stalls = STALLS.includes(pause) ? STALLS : [pause, ...STALLS];
+
     return html`<div class="notes">
       ${detail || hint ? html`<p>${detail} ${hint}</p>` : nothing}
       <p class="dim">The simulation covers network latency and leader stalls of
-        <select aria-label="Longest leader stall" title="For example, a slow disk, garbage collection or a VM migration" @change=${setStall}>
+        <select aria-label="Longest leader stall" @change=${setStall}
+          title="For example, a slow disk, garbage collection or a VM migration">
           ${stalls.map((stall) => html`<option .selected=${stall === pause}>${stall}</option>`)}
         </select>, but not load, full disks or slow clients. ${validation.text} ${note}</p>
       <details>
@@ -136,7 +148,9 @@ function renderRow({ label, median, slow, bar, note, isBad, isChosen, isRecommen
   const [medianWidth, p95Width] = bar.map((micros) => (100 * micros) / longest);
   // There's no room for a label after a long bar, and the notes give the figure anyway.
   const showsP95 = isChosen && slow !== median && p95Width < 70;
-  return html`<label class="row ${isBad ? "bad" : ""} ${isChosen ? "chosen" : ""} ${isRecommended ? "recommended" : ""}">
+
+  const state = `${isBad ? "bad" : ""} ${isChosen ? "chosen" : ""} ${isRecommended ? "recommended" : ""}`;
+  return html`<label class="row ${state}">
     <input class="sr" type="radio" name="value" .checked=${isChosen} @change=${choose}>
     <span class="label">${label}</span>
     <b>${median}</b>
@@ -153,17 +167,35 @@ function renderRow({ label, median, slow, bar, note, isBad, isChosen, isRecommen
  * @param {Answer} answer
  */
 function renderWrites({ places }) {
-  return html`<table><caption>Write latency</caption>
+  const rows = places.map(
+    (leader, index) => html`
+      <tr>
+        <th>Leader in ${leader.name}</th>
+        ${places.map(({ writes }) => html`<td>${writes[index]}</td>`)}
+      </tr>`,
+  );
+
+  return html`<table>
+    <caption>Write latency</caption>
     <tr><th></th>${places.map(({ name }) => html`<th>from ${name}</th>`)}</tr>
-    ${places.map((leader, index) => html`<tr><th>Leader in ${leader.name}</th>${places.map(({ writes }) => html`<td>${writes[index]}</td>`)}</tr>`)}
+    ${rows}
   </table>`;
 }
 
 /** @param {Answer} answer */
 function renderTrials({ heads, rows }) {
-  const row = (/** @type {Row} */ { label, median, slow, trials: [crashes, stalls, deposed] }) =>
-    html`<tr><th>${label}</th><td>${median}</td><td>${slow}</td><td>${crashes}</td><td>${deposed} of ${stalls}</td></tr>`;
-  return html`<table><caption>Trials</caption>
+  /** @param {Row} row */
+  const row = ({ label, median, slow, trials: [crashes, stalls, deposed] }) => html`
+    <tr>
+      <th>${label}</th>
+      <td>${median}</td>
+      <td>${slow}</td>
+      <td>${crashes}</td>
+      <td>${deposed} of ${stalls}</td>
+    </tr>`;
+
+  return html`<table>
+    <caption>Trials</caption>
     <tr><th>${heads}</th><th>median</th><th>p95</th><th>crashes</th><th>deposed by a stall</th></tr>
     ${rows.map(row)}
   </table>`;
@@ -171,8 +203,12 @@ function renderTrials({ heads, rows }) {
 
 /** @param {Answer} answer */
 function renderSources({ sources }) {
+  const items = sources.map(
+    ({ fact, address, version }) =>
+      html`<li>${fact}: <a href=${address}>${new URL(address).host}</a> (${version})</li>`,
+  );
   return html`<ul>
-    ${sources.map(({ fact, address, version }) => html`<li>${fact}: <a href=${address}>${new URL(address).host}</a> (${version})</li>`)}
+    ${items}
     <li>Round trips: <a href=${LATENCY_SOURCE}>medians between Azure regions</a> (July 2026)</li>
   </ul>`;
 }

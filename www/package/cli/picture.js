@@ -36,6 +36,7 @@ export function readPicture(args) {
   const { values, positionals } = parsed({ args, options, allowPositionals: true });
   const { colours = "auto", width = "640" } = values;
   const [run, file = ""] = positionals;
+
   if (!run || positionals.length > 2) throw new UserError(`expected ${PICTURE_USAGE}`);
   if (file && !/\.(svg|png|gif)$/.test(file))
     throw new UserError(`${file}: the file name must end in .svg, .png or .gif`);
@@ -46,6 +47,7 @@ export function readPicture(args) {
   const [min, max] = WIDTHS;
   if (!(Number(width) >= min && Number(width) <= max))
     throw new UserError(`--width ${width}: expected a number from ${min} to ${max}`);
+
   return { run, file, where: values.at, look: { colours, width: Math.round(Number(width)) } };
 }
 
@@ -74,15 +76,19 @@ export function momentOf(run, where) {
   const text = run.text();
   info.byHand ||= isManualText(text);
   info.seats = seatsFor(frame, info, text);
+
   const window = run.window(...stretchBefore(frame, info));
   if (!hasHeadline({ frame, info })) return { frame, info, window };
+
   const feed = run.feed(frame.position, RECENT_EVENTS);
   const losses = new Losses();
   for (const position of positionsToReplay(feed, frame.position)) {
     run.seek(position);
     losses.follow(run.frame(), info.protocol.slots);
   }
+
   if (run.frame().at < frame.at) run.seekTime(frame.at);
+
   return { frame, info, window, headline: feed.headline, losses: losses.recent(frame, window.actions) };
 }
 
@@ -94,8 +100,10 @@ function goTo(run, where) {
   const info = run.info();
   const steps = stepsOf(info);
   const [, time, unit] = /^(\d+(?:\.\d+)?)(us|ms|s)$/.exec(where ?? "") ?? [];
+
   if (time) return run.seekTime(Math.round(Number(time) * UNITS[unit]));
   if (where === undefined) return info.openAt ? undefined : toEnd(run);
+
   const step = /^\d+$/.test(where) && steps[Number(where) - 1];
   if (!step)
     throw new UserError(

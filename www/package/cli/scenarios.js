@@ -40,6 +40,7 @@ async function verifyOne(file) {
     print(`${file}:${line}:${column}: ${kind === "hint" ? "hint: " : ""}${text}`);
     annotate(kind === "hint" ? "notice" : "error", file, remark, text);
   }
+
   return remarks.some(({ kind }) => kind === "error") ? 2 : Number(!passed);
 }
 

@@ -103,6 +103,7 @@ export class Address {
   writeSoon(make, moving = false) {
     if (this.isHeld || this.isProtected || (moving && this.timer)) return;
     this.quiet();
+
     const { generation } = this;
     this.timer = delay(
       async () => {
@@ -124,12 +125,12 @@ export class Address {
 
   /**
    * Adds an entry to the browser's history.
-   * @param {string | null} left the link of the run being left, if known
+   * @param {string | null} previous the link of the run being left, if known
    * @param {string} [link] the new entry's link until another is written; defaults to the current one
    */
-  step(left, link) {
+  step(previous, link) {
     this.quiet();
-    if (left !== null && !this.isProtected) this.write(left);
+    if (previous !== null && !this.isProtected) this.write(previous);
     this.protectedLink = null;
     this.change("pushState", link ?? this.fragment);
   }

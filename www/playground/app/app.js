@@ -74,12 +74,14 @@ export class App extends RunElement {
     this.busy = true;
     /** @type {import("lit").TemplateResult | null} */
     this.dialog = null;
+
     this.working = new Working(this);
     this.page = pageOf(this);
     this.sandbox = this.page.sandbox;
     this.firstVisit = new FirstVisit(this.page);
     this.branches = new Branches(this.page);
     this.details = new Details(this.page);
+
     /** The latest document title. */
     this.documentTitle = "";
     /**
@@ -122,10 +124,12 @@ export class App extends RunElement {
     const poster = findPoster();
     if (!poster) this.activity.listen();
     this.engine.connect();
+
     if (fragment) await this.openLink(fragment);
     if (route) await this.enter(route, false);
     // This leaves any error message about a bad link on screen.
     if (!this.wanted && !this.cover) await this.openText(start(), true, false);
+
     if (!poster) return;
     await this.reportErrors(track(replacePoster(poster, this)));
     if (!this.activity.acted) this.activity.listen();
@@ -198,12 +202,14 @@ export class App extends RunElement {
     player.clock.send("leave");
     front.stop();
     const waiting = setTimeout(() => player.frame && this.notify(SLOW_OPEN, true), SLOW_OPEN_MS);
+
     try {
-      const left = addsHistory ? await lesson.linkHere() : null;
+      const previousLink = addsHistory ? await lesson.linkHere() : null;
       const isBack = await this.engine.open(source);
       // Keep the old link until the new one is ready, because the editor discards its draft when the link
       // changes.
-      if (addsHistory && this.wanted === source) address.step(left, address.fragment);
+      if (addsHistory && this.wanted === source) address.step(previousLink, address.fragment);
+
       modes.leave();
       await this.beginRun(async () => {
         for (const part of [run, lesson, written]) part.arrive(source);
@@ -214,9 +220,11 @@ export class App extends RunElement {
         else if (!isBack) await this.startStory(plays);
         if (!isBack) await lesson.toFirstStep(source);
       });
+
       const here = addsHistory ? await lesson.linkHere() : null;
       // Skip the write if the user has gone back in the meantime.
       if (addsHistory && this.wanted === source) address.write(here ?? "");
+
       const differs = player.isFixed ? "" : await this.engine.do("differs");
       if (differs) this.notify(differs, true);
       if (player.info) await modes.receive(player.info);
@@ -245,6 +253,7 @@ export class App extends RunElement {
     // The author of a custom run wants to see all of it, so only built-in runs skip ahead.
     const isBundled = isBuiltIn(player.info?.title ?? "");
     if (!plays || isBundled) await toFirstStep(player, plays && !this.page.lesson.key);
+
     if ((!plays && !this.startsEmpty) || player.frame?.pause || player.isFixed) return;
     if (this.page.sandbox.isWanted) this.page.sandbox.autoplay();
     else player.clock.send("play");
@@ -300,10 +309,12 @@ export class App extends RunElement {
     const { frame, moving } = this.player;
     const { modes, sandbox, lesson } = this.page;
     if (!frame) return;
+
     this.followRun(frame, now);
     this.firstVisit.follow(frame);
     modes.onFrame(frame);
     if (sandbox.follow(frame, now)) this.requestUpdate();
+
     if ((this.activity.acted || lesson.key) && !modes.cover)
       this.address.writeSoon(async () => (await lesson.linkHere()) ?? "", moving);
   }
@@ -317,6 +328,7 @@ export class App extends RunElement {
     // Draw the timeline first, because drawing text on a canvas forces the browser to recalculate any styles
     // that have changed.
     this.rows?.draw();
+
     const { text = "", headline = "" } = this.hasStoryBar
       ? (this.page.run.content ?? {})
       : { text: "Sandbox" };
@@ -326,14 +338,18 @@ export class App extends RunElement {
       frame.off.length > 0 || this.engine.hideAnswer !== null,
       frame.extra.length > 0,
     );
+
     if (documentTitle !== this.documentTitle) this.titleTimer ??= delay(() => this.nameTab(), TITLE_DELAY_MS);
     this.documentTitle = documentTitle;
+
     const isViolated = this.pictureOf(frame).isHarmed === true && !modes.picture;
     if (!modes.cover) this.toggleAttribute("violated", isViolated);
+
     const { edition, pointOfView } = this.player;
     if (edition !== this.edition) this.stamp += 1;
     else for (const part of this.clocks) part.requestUpdate();
     this.edition = edition;
+
     if (!this.showsStage) return null;
     return { pointOfView, hintsAtCuts: front.hintsAtCuts };
   }

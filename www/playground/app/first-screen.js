@@ -55,10 +55,12 @@ export class FirstScreen {
     const { player, story, reportErrors } = this.page;
     this.round += 1;
     if (prefersReducedMotion()) return this.end();
+
     const [first] = story.steps;
     if (!first) return; // another run was opened in the meantime
     await player.go(["seekLine", [first.line]]);
     if (!this.round) return; // the user interacted in the meantime
+
     player
       .playTo(({ pause }) => pause !== null)
       .then((isThere) => {
@@ -90,6 +92,7 @@ export class FirstScreen {
   content(content) {
     const { invitation } = this;
     if (!invitation) return content;
+
     const { text } = content.steps[0] ?? content;
     const offer = { kind: "proceed", words: invitation.text, lit: true };
     return {

@@ -22,9 +22,11 @@ export class FirstVisit {
    */
   follow(frame) {
     if (this.isOver) return;
-    this.isOver = this.isLeft(frame);
+
+    this.isOver = this.hasMovedOn(frame);
     this.page.root.host.toggleAttribute("quiet", !this.isOver);
     if (!this.isOver) return;
+
     this.page.redraw();
     storeText(KEY, "yes");
   }
@@ -33,7 +35,7 @@ export class FirstVisit {
    * True once the user has finished the story or done something that it didn't offer.
    * @param {Frame} frame
    */
-  isLeft({ off, storyWaits }) {
+  hasMovedOn({ off, storyWaits }) {
     const { run, lesson, story, modes, sandbox } = this.page;
     if (run.left || modes.cover || sandbox.isOpen || !lesson.isFirst || story.isOver) return true;
     // A run with a rule off is part of the story, so it doesn't count.

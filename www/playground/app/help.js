@@ -46,16 +46,49 @@ export class HelpDialog extends Dialog {
   static styles = [
     ...Dialog.styles,
     stageStyles,
+    css`.groups { --sign-width: ${SIGN.width}px; --sign-height: ${SIGN.height}px; }`,
     css`
-      dialog { width: min(720px, calc(100vw - 24px)); }
-      .groups { display: grid; grid-template-columns: repeat(auto-fit, minmax(270px, 1fr)); gap: 4px 28px; }
-      h3 { margin: 12px 0 2px; font-size: inherit; }
-      li { display: grid; grid-template-columns: ${SIGN.width}px minmax(0, 1fr); align-items: center; gap: 12px; min-height: 48px; padding: 2px 0; }
-      .dim { margin-top: 14px; }
-      dl { display: grid; grid-template-columns: max-content 1fr; gap: 4px 18px; }
-      dt { font-weight: 600; }
-      .drawn { position: relative; height: 48px; overflow: hidden; border-radius: 8px; background: var(--ground); }
-      section:first-child .drawn { height: ${SIGN.height}px; }
+      dialog {
+        width: min(720px, calc(100vw - 24px));
+      }
+      .groups {
+        display: grid;
+        grid-template-columns: repeat(auto-fit, minmax(270px, 1fr));
+        gap: 4px 28px;
+      }
+      h3 {
+        margin: 12px 0 2px;
+        font-size: inherit;
+      }
+      li {
+        display: grid;
+        grid-template-columns: var(--sign-width) minmax(0, 1fr);
+        align-items: center;
+        gap: 12px;
+        min-height: 48px;
+        padding: 2px 0;
+      }
+      .dim {
+        margin-top: 14px;
+      }
+      dl {
+        display: grid;
+        grid-template-columns: max-content 1fr;
+        gap: 4px 18px;
+      }
+      dt {
+        font-weight: 600;
+      }
+      .drawn {
+        position: relative;
+        height: 48px;
+        overflow: hidden;
+        border-radius: 8px;
+        background: var(--ground);
+      }
+      section:first-child .drawn {
+        height: var(--sign-height);
+      }
     `,
   ];
 
@@ -88,7 +121,7 @@ export class HelpDialog extends Dialog {
         network. Drag along the timeline to move through time.
       </p>
       <h3>Keyboard shortcuts</h3>
-      <dl>${KEYS.map(([name, words]) => html`<dt>${name}</dt><dd>${words}</dd>`)}</dl>
+      <dl>${KEYS.map(([keys, description]) => html`<dt>${keys}</dt><dd>${description}</dd>`)}</dl>
       <div class="row end"><button @click=${() => this.box.close()}>Close</button></div>`;
   }
 }
@@ -98,7 +131,10 @@ function renderGroup({ title, signs }) {
   const items = signs.map(
     ({ text }) => html`
       <li>
-        <span class="drawn" inert><svg viewBox="0 0 ${SIGN.width} ${SIGN.height}" preserveAspectRatio="xMidYMid slice" aria-hidden="true"></svg></span>
+        <span class="drawn" inert>
+          <svg viewBox="0 0 ${SIGN.width} ${SIGN.height}" preserveAspectRatio="xMidYMid slice"
+            aria-hidden="true"></svg>
+        </span>
         <span>${text}</span>
       </li>`,
   );

@@ -72,16 +72,21 @@ export class LessonScreen {
 
     // Only the course's own lessons use everyday words for messages.
     const preset = isBuiltIn(player.info?.title ?? "") ? STORY : SANDBOX;
-    const stage = html`<playground-stage .preset=${{ ...preset, logs: arrangement === "ring" }}></playground-stage>`;
+    const stage = html`
+      <playground-stage .preset=${{ ...preset, logs: arrangement === "ring" }}></playground-stage>`;
     const grid = html`
       <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey} .caption=${this.caption}
-        ?compact=${isCompact} ?servers=${arrangement === "logs"} .style=${`--pitch:${pitch}px;--rows:${frame.nodes.length}`}></playground-log-grid>`;
+        ?compact=${isCompact} ?servers=${arrangement === "logs"}
+        .style=${`--pitch:${pitch}px;--rows:${frame.nodes.length}`}></playground-log-grid>`;
+    const intervals = html`
+      <playground-intervals .frame=${frame} .style=${`--clients:${frame.clients.length}`}></playground-intervals>`;
 
     return html`
       <div class="picture" data-arrangement=${arrangement} ${box.target}>
-        ${arrangement === "logs" ? nothing : stage} ${arrangement === "ring" || box.width === 0 ? nothing : grid}
+        ${arrangement === "logs" ? nothing : stage}
+        ${arrangement === "ring" || box.width === 0 ? nothing : grid}
       </div>
-      ${hasIntervals ? html`<playground-intervals .frame=${frame} .style=${`--clients:${frame.clients.length}`}></playground-intervals>` : nothing}`;
+      ${hasIntervals ? intervals : nothing}`;
   }
 
   /** Renders the bar along the bottom. Once the user has left the story, it shows their own run. */
@@ -114,6 +119,7 @@ export class LessonScreen {
 
     return html`
       <button class="plain to-sandbox" @click=${toSandbox}>Open in Sandbox</button>
-      <button class="options" aria-haspopup="menu" aria-label="Options" title="Options" @click=${offer}>${icon("dots")}</button>`;
+      <button class="options" aria-haspopup="menu" aria-label="Options" title="Options"
+        @click=${offer}>${icon("dots")}</button>`;
   }
 }

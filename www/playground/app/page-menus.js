@@ -15,10 +15,15 @@ import { breakItems } from "./tools/break-menu.js";
  */
 export function ownItems(target, page) {
   if (!target) return breakItems(page);
-  const question = (/** @type {string} */ label, /** @type {string} */ about) =>
-    menuItem(label, () => page.askWhy(about));
+
+  /**
+   * @param {string} label
+   * @param {string} about
+   */
+  const question = (label, about) => menuItem(label, () => page.askWhy(about));
   const { frame, info } = page.player;
   if (!frame || !info) return [];
+
   const node = frame.nodes.find(({ name }) => name === target);
   if (node) {
     const verb = info.protocol.leads.replace(/s$/, "");
@@ -29,8 +34,10 @@ export function ownItems(target, page) {
       menuItem(`Inspect ${target}`, () => page.sandbox.reveal("server", { server: target })),
     ];
   }
+
   if (/^\w+-\w+$/.test(target))
     return [menuItem("Latency and loss…", () => page.sandbox.reveal("network", { ends: target }))];
+
   const client = frame.clients.find(({ name }) => name === target);
   if (client) {
     const last = currentOp(client);

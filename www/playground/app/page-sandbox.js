@@ -27,6 +27,7 @@ export class PageSandbox extends Sandbox {
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
       written: () => app.page.written,
     });
+
     this.app = app;
     /** True if the user has taken a story or a mode into the sandbox. */
     this.isChosen = app.address.has(OPTION);
@@ -102,10 +103,13 @@ export class PageSandbox extends Sandbox {
    */
   enter(addsHistory) {
     if (!addsHistory) this.isChosen = this.app.address.has(OPTION);
-    else
-      this.setChosen(
-        this.tab === "text" && this.wasOpen && this.app.story.steps.length > 0 && !this.app.page.lesson.key,
-      );
+    else {
+      const { story, page } = this.app;
+      const isEditingStory =
+        this.tab === "text" && this.wasOpen && story.steps.length > 0 && !page.lesson.key;
+      this.setChosen(isEditingStory);
+    }
+
     return this.arrive();
   }
 }

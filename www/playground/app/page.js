@@ -11,6 +11,22 @@ import { TextOfRun } from "./text-of-run.js";
 /** @import { App } from "./app.js" */
 /** @import { Page } from "../modes/types" */
 
+/** The app's methods that the page exposes. */
+const APP_METHODS = /** @type {const} */ ([
+  "open",
+  "openText",
+  "openLink",
+  "enter",
+  "act",
+  "submit",
+  "askWhy",
+  "show",
+  "notify",
+  "fail",
+  "reportErrors",
+  "redraw",
+]);
+
 /**
  * @param {App} app
  * @returns {Page}
@@ -18,23 +34,11 @@ import { TextOfRun } from "./text-of-run.js";
 export function pageOf(app) {
   const { renderRoot: root, engine, player, story, presenter, address } = app;
   const page = /** @type {Page} */ ({ root, engine, player, story, presenter, address });
-  for (const name of /** @type {const} */ ([
-    "open",
-    "openText",
-    "openLink",
-    "enter",
-    "act",
-    "submit",
-    "askWhy",
-    "show",
-    "notify",
-    "fail",
-    "reportErrors",
-    "redraw",
-  ]))
-    Object.assign(page, { [name]: app[name].bind(app) });
+
+  for (const name of APP_METHODS) Object.assign(page, { [name]: app[name].bind(app) });
   page.drawSoon = () => app.onChange();
   page.stage = () => app.stage;
+
   page.modes = new Modes(page);
   page.lesson = new ShownLesson(page);
   page.lessonScreen = new LessonScreen(app);

@@ -3,26 +3,79 @@
 import { css, unsafeCSS } from "../../ui/element.js";
 import shared from "../../ui/header.css?inline";
 
-export const pathStyles = css`
-  ${unsafeCSS(shared)}
-  header.site .path { display: flex; flex: 0 1 auto; align-items: center; min-width: 0; padding-right: var(--header-gap); background: linear-gradient(var(--line) 0 0) right / 1px 20px no-repeat; color: var(--dim); }
-  .path > * { min-width: 0; overflow: hidden; text-overflow: ellipsis; }
-  .path .chapter { flex-shrink: 9; min-width: 2.2em; }
-  .path .chapter + span::before { content: "›" / ""; margin: 0 10px; }
-  header.site > .cluster { display: flex; align-items: center; gap: 6px; }
-  header.site > button.cluster.off:enabled { color: var(--red); font-weight: 650; }
-  header.site .cluster svg { width: 14px; stroke-width: 2; }
-  :host([quiet]) header.site > .cluster { display: none; }
-  header.site #menu { right: min(140px, 100vw - 296px); }
-  #menu p { padding: 6px 10px; color: var(--red); font-size: var(--s1); }
-  @media (max-width: 1199px) {
-    .path .chapter { display: none; }
-    .path .chapter + span::before { content: none; }
+const liveHeader = css`
+  header.site .path {
+    display: flex;
+    flex: 0 1 auto;
+    align-items: center;
+    min-width: 0;
+    padding-right: var(--header-gap);
+    background: linear-gradient(var(--line) 0 0) right / 1px 20px no-repeat;
+    color: var(--dim);
   }
-  @media (max-width: 959.98px) { header.site #menu { inset: 48px 8px auto auto; } }
-  @media (max-width: 599px) { header.site .path { display: none; } }
+  .path > * {
+    min-width: 0;
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .path .chapter {
+    flex-shrink: 9;
+    min-width: 2.2em;
+  }
+  .path .chapter + span::before {
+    content: "›" / "";
+    margin: 0 10px;
+  }
+  header.site > .cluster {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+  }
+  header.site > button.cluster.off:enabled {
+    color: var(--red);
+    font-weight: 650;
+  }
+  header.site .cluster svg {
+    width: 14px;
+    stroke-width: 2;
+  }
+  :host([quiet]) header.site > .cluster {
+    display: none;
+  }
+  header.site #menu {
+    right: min(140px, 100vw - 296px);
+  }
+  #menu p {
+    padding: 6px 10px;
+    color: var(--red);
+    font-size: var(--s1);
+  }
+  @media (max-width: 1199px) {
+    .path .chapter {
+      display: none;
+    }
+    .path .chapter + span::before {
+      content: none;
+    }
+  }
+  @media (max-width: 959.98px) {
+    header.site #menu {
+      inset: 48px 8px auto auto;
+    }
+  }
+  @media (max-width: 599px) {
+    header.site .path {
+      display: none;
+    }
+  }
   @media (max-width: 429px) {
-    header.site:has(.cluster.off) { gap: 12px; }
-    header.site .cluster.off svg { display: none; }
+    header.site:has(.cluster.off) {
+      gap: 12px;
+    }
+    header.site .cluster.off svg {
+      display: none;
+    }
   }
 `;
+
+export const pathStyles = css`${unsafeCSS(shared)} ${liveHeader}`;

@@ -22,7 +22,9 @@ const TOO_LONG = "This run’s link is too long for a QR code that phones can re
 export async function phoneLink(page) {
   const { shortAddress: short, isAsItCame } = page.lesson;
   if (short !== null && isAsItCame) return linkTo(page, short, SAME);
-  const own = linkTo(page, (await page.lesson.links())[1], SAME);
+
+  const [, fromStart] = await page.lesson.links();
+  const own = linkTo(page, fromStart, SAME);
   if (own.code || short === null) return own;
   return linkTo(page, short, LESSON);
 }

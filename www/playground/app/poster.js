@@ -26,6 +26,7 @@ export async function replacePoster(poster, app) {
   const pressed = poster.querySelector("[aria-busy]")?.getAttribute("data-press");
   const hadFocus = document.activeElement?.matches(".poster .go");
   const hadMenu = poster.querySelector(":popover-open") !== null;
+
   poster.inert = true;
   poster.ariaHidden = "true";
   delay(() => poster.remove(), FADE_MS);

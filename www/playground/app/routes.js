@@ -39,11 +39,14 @@ export async function openRoute(page, name, addsHistory = true) {
   if (page.modes.linked(name)) return page.openLink(name);
   if (PROTOCOLS.some(({ key }) => key === name))
     return page.openText(await firstStory(name), true, addsHistory);
+
   const current = page.player.info?.protocol.key ?? FIRST;
   if (name === "free") return page.openText(freshCluster(current), true, addsHistory);
   if (name === "hand") return openManual(page, current, addsHistory);
+
   const [, protocol, rule] = RULE_ROUTE.exec(name) ?? [];
   if (rule) return page.sandbox.hideWhile(() => openRule(page, protocol, rule, addsHistory));
+
   if (!Object.hasOwn(ROUTES, name)) return;
   await page.sandbox.hideWhile(async () => {
     if (await page.openText(await freePlay(current), false, addsHistory)) await ROUTES[name](page);

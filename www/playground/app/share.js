@@ -156,17 +156,25 @@ function teachingUses({ modes }) {
  */
 async function sharedRun(page) {
   const [here, whole, text] = await page.lesson.links();
-  const addresses = page.lesson.addressesOf(String(here), String(whole));
+  const addresses = page.lesson.addressesOf(here, whole);
   const shown = page.player.info?.comparison
-    ? await (await track(import("../modes/comparison/shared.js"))).sharedComparison(
-        page,
-        addresses.here,
-        String(whole),
-      )
-    : await singleRun(page, addresses.here, String(whole), page.lesson.title);
+    ? await comparedRuns(page, addresses.here, whole)
+    : await singleRun(page, addresses.here, whole, page.lesson.title);
+
   // A story is embedded from its beginning.
   const fragment = isOnStory(page) ? whole : here;
-  return { ...addresses, fragment, text: String(text), phone: await phoneLink(page), ...shown };
+  return { ...addresses, fragment, text, phone: await phoneLink(page), ...shown };
+}
+
+/**
+ * Returns the image and the transcript writer for a side-by-side comparison.
+ * @param {Page} page
+ * @param {string} address a link to this moment
+ * @param {string} whole a link to the start of the run
+ */
+async function comparedRuns(page, address, whole) {
+  const { sharedComparison } = await track(import("../modes/comparison/shared.js"));
+  return sharedComparison(page, address, whole);
 }
 
 /**
@@ -180,9 +188,11 @@ async function sharedRun(page) {
 async function singleRun(page, address, whole, title, sentence = "") {
   const { question, told, rarity } = page.modes.futures ?? {};
   const more = [question, told, rarity].filter(Boolean).join(" ");
+
   const headline = sentence.trim() ? null : await headlineOnScreen(page);
   const finding = headline ? `${headline.title} ${detailsOf(headline)}` : sentence;
   const words = { address, whole, title, finding: finding.trim(), more };
+
   return {
     // Still offer the links if drawing fails.
     picture: await pictureOf(page, title, sentence || ownWords(page), headline).catch(() => ""),
@@ -210,11 +220,13 @@ async function headlineOnScreen({ root, engine, player: { frame } }) {
 async function pictureOf({ player, engine, modes, stage }, title, sentence, headline) {
   const { frame, info } = player;
   if (!frame || !info) return "";
+
   const window = await engine.do("window", ...stretchBefore(frame, info));
   const caption = sentence ? /** @type {Caption} */ ({ ...frame.caption, text: sentence }) : frame.caption;
   const { futures } = modes;
   const losses = player.losses.recent(frame, player.window?.actions);
   const moment = { frame: { ...frame, caption }, info: { ...info, title }, window, futures, losses };
+
   return pictureFile(still({ ...moment, headline, preset: stage()?.preset }));
 }
 
@@ -229,6 +241,7 @@ async function reworded(page, title, sentence) {
   const isNew = sentence.trim() || title.trim() !== page.lesson.title;
   if (!isNew) return sharedRun(page);
   const { here, whole, text } = await page.engine.do("shared", title, sentence);
+
   const link = page.address.withLink(here);
   return {
     here: link,

@@ -63,8 +63,10 @@ export class ShownLesson {
     const { key } = this;
     const { story, player } = this.page;
     if (this.isFirst && (story.isOver || player.frame?.harm)) noteCard(RULE_CARDS[0]);
+
     if (this.position === this.jumpedTo) return;
     this.jumpedTo = "";
+
     const { now, steps, isOver, onStory } = story;
     const of = steps.length;
     const isPuzzle = puzzleKeys().includes(key); // a puzzle is only done once the user solves it
@@ -135,6 +137,7 @@ export class ShownLesson {
     const { address, key } = this;
     const site = this.page.address;
     if (!address || !this.isAsItCame) return { here: site.withLink(here), whole: site.withLink(whole) };
+
     const page = site.hasOptions ? "" : lessonPage(key);
     if (!page) return { here: site.withLink(address), whole: site.withLink(key) };
     const [, step = ""] = address.split("/");

@@ -1,5 +1,5 @@
-// The page's template: the top bar, and below it the sandbox, a lesson, or another story with its stage and timeline. Events are handled by the
-// app's methods.
+// The page's template: the top bar, and below it the sandbox, a lesson, or another story with its stage and
+// timeline. Events are handled by the app's methods.
 
 import "../../views/timeline/overview.js";
 import { SHARED } from "../../content/glossary.js";
@@ -26,7 +26,9 @@ export function renderPage(app) {
   const { page } = app;
   const { modes, sandbox } = page;
   return html`
-    ${renderBar(page, sandbox.renderSetup())} ${sandbox.isOpen ? renderSandbox(app) : renderStoryScreen(app)} ${modes.render("page")}
+    ${renderBar(page, sandbox.renderSetup())}
+    ${sandbox.isOpen ? renderSandbox(app) : renderStoryScreen(app)}
+    ${modes.render("page")}
     <div @dismiss=${app.onDismiss}>${app.dialog}</div>`;
 }
 
@@ -35,13 +37,16 @@ export function renderPage(app) {
  * @param {App} app
  */
 function renderSandbox({ page }) {
-  const handle = (/** @type {(detail: any) => unknown} */ handler) => (/** @type {Event} */ event) =>
-    page.reportErrors(Promise.resolve(handler(/** @type {CustomEvent} */ (event).detail)));
+  /** @type {(handler: (detail: any) => unknown) => (event: CustomEvent) => unknown} */
+  const handle = (handler) => (event) => page.reportErrors(Promise.resolve(handler(event.detail)));
+
   return html`
     <main class="sandboxed" aria-label="Sandbox"
       @rewrite=${() => page.address.onAct()}
       @write=${handle((text) => page.written.play(text))}
-      @breaks=${handle((request) => page.modes.open("counterexample", request))}>${page.sandbox.render()}</main>`;
+      @breaks=${handle((request) => page.modes.open("counterexample", request))}>
+      ${page.sandbox.render()}
+    </main>`;
 }
 
 /** @param {App} app */
@@ -49,13 +54,15 @@ function renderStoryScreen(app) {
   const { player, page } = app;
   const { modes } = page;
   const lesson = page.lessonScreen.isOpen ? page.lessonScreen : null;
+  const status = player.frame || modes.cover || !app.busy ? nothing : "Starting the engine…";
+
   return html`
     ${renderStory(app)}
     <main aria-label=${modes.on.find(({ title }) => title)?.title ?? nothing}>
       <div class="marks">${renderMarks(app)} ${app.renderNotice()}</div>
       ${lesson && !modes.picture ? lesson.renderPicture() : renderStage(app)}
       ${renderPicture(app)}
-      <playground-loading class="wait" role="status">${player.frame || modes.cover || !app.busy ? nothing : "Starting the engine…"}</playground-loading>
+      <playground-loading class="wait" role="status">${status}</playground-loading>
       ${app.menus?.render() ?? nothing}
     </main>
     ${lesson?.renderBar() ?? (modes.picture ? nothing : renderRun(app))}
@@ -93,10 +100,13 @@ function renderPicture({ page }) {
 function renderRun(app) {
   const { player, page, details } = app;
   const { areOpen } = details;
+  const overview = html`<playground-overview compact labelled .player=${player} .stamp=${app.stamp}
+    .clock=${page.modes.clock}></playground-overview>`;
+
   return html`
     <section class="run" aria-label="History">
       ${renderPlayback(page)}
-      ${areOpen ? details.render?.(app) : html`<playground-overview compact labelled .player=${player} .stamp=${app.stamp} .clock=${page.modes.clock}></playground-overview>`}
+      ${areOpen ? details.render?.(app) : overview}
       ${renderMore(app)}
       ${page.modes.render("history")}
     </section>`;
@@ -109,10 +119,15 @@ function renderRun(app) {
  */
 function renderMore({ player, page, details }) {
   const hasSwitch = player.isFixed || details.areWanted;
+  const toSandbox = html`<button class="plain" @click=${() => page.reportErrors(page.sandbox.reveal("events"))}
+    aria-label="Open in Sandbox"><span class="lead-in">Open in </span>Sandbox</button>`;
+  const label = details.areWanted ? "Hide the diagram" : "Message diagram";
+  const diagramSwitch = html`<button class="plain" @click=${() => details.toggle()}>${label}</button>`;
+
   return html`
     <span class="more">
-      ${player.isFixed ? nothing : html`<button class="plain" @click=${() => page.reportErrors(page.sandbox.reveal("events"))} aria-label="Open in Sandbox"><span class="lead-in">Open in </span>Sandbox</button>`}
-      ${hasSwitch ? html`<button class="plain" @click=${() => details.toggle()}>${details.areWanted ? "Hide the diagram" : "Message diagram"}</button>` : nothing}
+      ${player.isFixed ? nothing : toSandbox}
+      ${hasSwitch ? diagramSwitch : nothing}
     </span>`;
 }
 
@@ -124,17 +139,20 @@ export function renderStory(app) {
   const { run, modes } = app.page;
   const { content } = run;
   const { info } = app.player;
-  const own = info?.comparison ? SHARED : (info?.protocol.key ?? "");
+  const glossary = info?.comparison ? SHARED : (info?.protocol.key ?? "");
   // In a diagnosis, “log” means a log file, so the glossary's definitions would mislead.
   const hasGlossary = !modes.cover && !(app.player.isFixed && !info?.comparison);
-  const does = (/** @type {Event} */ event) => {
-    const { type, detail } = /** @type {CustomEvent} */ (event);
+
+  /** @param {CustomEvent} event */
+  const handle = ({ type, detail }) => {
     app.reportErrors(
       type === "whatif" ? run.showWhatIf(detail) : run.do(type === "go" ? detail : type, detail),
     );
   };
+
   return html`
-    <playground-story .content=${content} .protocol=${hasGlossary ? own : ""} @go=${does} @back=${does} @answer=${does} @whatif=${does} @step=${does}>
+    <playground-story .content=${content} .protocol=${hasGlossary ? glossary : ""}
+      @go=${handle} @back=${handle} @answer=${handle} @whatif=${handle} @step=${handle}>
       ${renderWhy(app, content)}
       ${app.page.sandbox.isOpen ? nothing : renderTools(app.page)}
       ${modes.render("under")}
@@ -151,14 +169,19 @@ function renderWhy(app, content) {
   const { looks = [], told } = app.player.frame ?? {};
   const { about = "", answers = [] } = content ?? {};
   const rule = about === `event ${told?.position}` ? told?.rule : null;
+  const whyButton = html`<button class="plain" title=${rule?.words ?? nothing}
+    aria-expanded=${app.why?.why != null} @click=${() => app.toggleWhy()}>Why?</button>`;
+
   const { sandbox } = app.page;
   const look = sandbox.isOpen || content?.isAlone ? undefined : looks.find(({ kind }) => kind === "panel");
-  const inside = look?.kind === "panel" ? look.panel : "";
-  const open = () => app.reportErrors(sandbox.reveal(inside));
+  const tab = look?.kind === "panel" ? look.panel : "";
+  const open = () => app.reportErrors(sandbox.reveal(tab));
+  const tabButton = html`<button class="plain" @click=${open}>${TAB_LINKS[tab] ?? "Look in the sandbox"}</button>`;
+
   return html`
     <span class="why">
-      ${inside ? html`<button class="plain" @click=${open}>${TAB_LINKS[inside] ?? "Look in the sandbox"}</button>` : nothing}
-      ${about && !answers.length ? html`<button class="plain" title=${rule?.words ?? nothing} aria-expanded=${app.why?.why != null} @click=${() => app.toggleWhy()}>Why?</button>` : nothing}
+      ${tab ? tabButton : nothing}
+      ${about && !answers.length ? whyButton : nothing}
     </span>`;
 }
 

@@ -19,13 +19,17 @@ import { chooser, icon, renderOptions } from "./top-menu.js";
 export function renderBar(page, controls = nothing) {
   const section = sectionOf(page);
   const here = SECTIONS.find(({ key }) => key === section);
+
+  const sectionName = here ? html`<span class="here">${here.name}</span>` : nothing;
+
   const choose = chooser(page);
   const links = SECTIONS.map(
-    ({ key, name, href }) =>
-      html`<a href=${href} aria-current=${key === section ? "true" : nothing} @click=${choose((event) => follow(page, key, event))}>${name}</a>`,
+    ({ key, name, href }) => html`<a href=${href} aria-current=${key === section ? "true" : nothing}
+      @click=${choose((event) => follow(page, key, event))}>${name}</a>`,
   );
   const onHelp = choose(() => help(page));
   const onTheme = choose(() => changeTheme(page));
+
   return html`
     <header class="site">
       <button class="icon" popovertarget="sections" aria-label="Menu">${icon(ICONS.menu)}</button>
@@ -33,12 +37,13 @@ export function renderBar(page, controls = nothing) {
         <a href=${playgroundAt()}>Home</a>${links}<hr>
         <button @click=${onHelp}>Help</button><button @click=${onTheme}>Switch theme</button>
       </nav>
-      <h1 class="name"><a href=${playgroundAt()}>${SITE_NAME}</a>${here ? html`<span class="here">${here.name}</span>` : nothing}</h1>
+      <h1 class="name"><a href=${playgroundAt()}>${SITE_NAME}</a>${sectionName}</h1>
       <nav class="sections" aria-label="Sections">${links}</nav>
       <span class="space"></span>
       ${renderPath(page)} ${controls} ${renderOptions(page)}
       <button data-press="help" @click=${onHelp}>Help</button>
-      <button class="icon" data-press="theme" title="Switch theme" aria-label="Switch theme" @click=${onTheme}>${icon(ICONS.theme)}</button>
+      <button class="icon" data-press="theme" title="Switch theme" aria-label="Switch theme"
+        @click=${onTheme}>${icon(ICONS.theme)}</button>
       <button data-press="share" @click=${choose(() => share(page))}>Share</button>
     </header>`;
 }
@@ -71,9 +76,9 @@ function follow(page, section, event) {
  */
 async function help(page) {
   await track(import("./help.js"));
-  page.show(
-    html`<playground-help .protocol=${page.player.info?.protocol ?? null} .scene=${page.stage()?.scene ?? null}></playground-help>`,
-  );
+  const protocol = page.player.info?.protocol ?? null;
+  const scene = page.stage()?.scene ?? null;
+  page.show(html`<playground-help .protocol=${protocol} .scene=${scene}></playground-help>`);
 }
 
 /** @param {Page} page */

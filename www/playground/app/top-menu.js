@@ -19,9 +19,10 @@ export function icon(path) {
 /**
  * Returns a wrapper for handlers that closes the open menu before running them.
  * @param {Page} page
+ * @returns {(choice: (event: Event) => unknown) => (event: Event) => void}
  */
 export function chooser(page) {
-  return (/** @type {(event: Event) => unknown} */ choice) => (/** @type {Event} */ event) => {
+  return (choice) => (event) => {
     openMenu(page.root)?.hidePopover();
     choice(event);
   };
@@ -36,25 +37,26 @@ export function renderOptions(page) {
   const choose = chooser(page);
   const showsRun = !modes.cover && !isInSandbox(page) && (!modes.picture || player.info?.comparison);
   const { off = [], extra = [] } = (showsRun && player.frame) || {};
+
   const changes = changesOf({ off, extra });
   const rules = [...off.map(({ words }) => `Off: ${words}`), ...extra.map(({ words }) => `Added: ${words}`)];
   const choices = modes.render("cluster").filter((part) => part && part !== nothing);
   const isStart = showsRun && player.info?.title === START_TITLE && !player.info.comparison;
+
+  const showRules = choose(() => page.reportErrors(page.sandbox.reveal("rules")));
   const items = [
     ...modes.offers.map(([name, handler]) => html`<button @click=${choose(handler)}>${name}</button>`),
     ...choices,
     ...rules.map((rule) => html`<p>${rule}</p>`),
-    ...(changes && !player.isFixed
-      ? [
-          html`<button @click=${choose(() => page.reportErrors(page.sandbox.reveal("rules")))}>Show all rules</button>`,
-        ]
-      : []),
+    ...(changes && !player.isFixed ? [html`<button @click=${showRules}>Show all rules</button>`] : []),
     ...(isStart ? otherStories(page) : []),
   ];
   if (items.length === 0) return nothing;
+
   const subject = choices.length ? "Protocols" : isStart ? player.info?.protocol.name : "Options";
   return html`
-    <button class="cluster ${changes ? "off" : ""}" popovertarget="menu" title=${rules.join(" ") || nothing}>${changes || subject}${icon(ICONS.open)}</button>
+    <button class="cluster ${changes ? "off" : ""}" popovertarget="menu"
+      title=${rules.join(" ") || nothing}>${changes || subject}${icon(ICONS.open)}</button>
     <div id="menu" popover role="group" aria-label="Options" @keydown=${keepAllButEscape}>${items}</div>`;
 }
 
@@ -63,8 +65,9 @@ export function renderOptions(page) {
  * @param {Pick<Frame, "off" | "extra">} frame
  */
 function changesOf({ off, extra }) {
-  const count = (/** @type {unknown[]} */ { length }, /** @type {string} */ how) =>
-    length > 0 ? [`${length} ${length === 1 ? "rule" : "rules"} ${how}`] : [];
+  /** @type {(rules: unknown[], change: string) => string[]} */
+  const count = ({ length }, change) =>
+    length > 0 ? [`${length} ${length === 1 ? "rule" : "rules"} ${change}`] : [];
   return [...count(off, "off"), ...count(extra, "added")].join(", ");
 }
 
@@ -78,6 +81,7 @@ function otherStories(page) {
     page.run.bar?.focusButton(); // so that key presses go to the player
     page.enter(key);
   };
+
   return PROTOCOLS.filter(({ key }) => key !== page.player.info?.protocol.key).map(
     ({ key, name }) => html`<button @click=${choose(() => open(key))}>Watch ${name}</button>`,
   );

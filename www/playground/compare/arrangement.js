@@ -35,7 +35,11 @@ export function arrangeLogs(widths, servers, { width, height }) {
  * @returns {Arrangement}
  */
 export function arrangeRings(count, { width, height }) {
-  const fits = (/** @type {number} */ across, /** @type {number} */ down) =>
+  /**
+   * @param {number} across
+   * @param {number} down
+   */
+  const fits = (across, down) =>
     (width - GAP * (across - 1)) / across >= MIN_RING.width && height / down - HEADING >= MIN_RING.height;
   if (fits(count, 1) && width >= height) return "columns";
   return fits(1, count) ? "rows" : fits(count, 1) ? "columns" : "turns";

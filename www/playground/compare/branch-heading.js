@@ -26,9 +26,13 @@ export function branchHeading({ all, shown }, side, show, take) {
   const choices = all.filter((branch) => branch.id !== other);
   const isOnPage = all.some((branch) => branch.id === id && branch.current);
   const choose = (/** @type {Event} */ event) => show(shown.with(side, Number(chosen(event))));
-  return html`${letter}: ${
-    choices.length > 1
-      ? html`<select aria-label="Branch ${letter}" @change=${choose}>${choices.map((branch) => html`<option value=${branch.id} .selected=${branch.id === id}>${branch.name}</option>`)}</select>`
-      : choices.map(({ name }) => name)
-  } ${isOnPage ? nothing : html`<button @click=${() => take(id)}>Continue with this branch</button>`}`;
+
+  const options = choices.map(
+    (branch) => html`<option value=${branch.id} .selected=${branch.id === id}>${branch.name}</option>`,
+  );
+  const picker = html`<select aria-label="Branch ${letter}" @change=${choose}>${options}</select>`;
+  const takeButton = html`<button @click=${() => take(id)}>Continue with this branch</button>`;
+
+  const name = choices.length > 1 ? picker : choices.map((branch) => branch.name);
+  return html`${letter}: ${name} ${isOnPage ? nothing : takeButton}`;
 }

@@ -135,7 +135,8 @@ export class LaneTrack extends BaseElement {
     return html`
       <ul class="names" aria-hidden="true">${sides.map(({ name }) => html`<li title=${name}>${name}</li>`)}</ul>
       <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move between milestones"
-        aria-valuemin="0" aria-valuemax=${until} aria-valuenow=${Math.round(at)} aria-valuetext=${positionLabel}
+        aria-valuemin="0" aria-valuemax=${until} aria-valuenow=${Math.round(at)}
+        aria-valuetext=${positionLabel}
         @pointerdown=${this.onPress} ${this.axis.target}>
         ${sides.map((_, n) => this.renderBar(info, comparison, n))}
         ${this.renderFaults(comparison)}
@@ -186,15 +187,15 @@ export class LaneTrack extends BaseElement {
   renderFaults({ faults, until }) {
     const { seen } = this;
     const { width } = this.axis;
-    let free = 0;
+    let labelsEnd = 0;
 
     return groupedFaults(faults.filter(({ at }) => at <= seen)).map(({ at, isFailure, text }) => {
       const line = html`<i class=${isFailure ? "failure" : ""} .style=${`left:${(100 * at) / until}%`}></i>`;
       const needed = textWidth(text, FONT);
       const left = Math.min((width * at) / until, width - needed);
-      if (!isFailure || left < free) return line;
+      if (!isFailure || left < labelsEnd) return line;
 
-      free = left + needed + PADDING;
+      labelsEnd = left + needed + PADDING;
       return html`${line}<span class="fault" .style=${`left:${left}px`}>${text}</span>`;
     });
   }

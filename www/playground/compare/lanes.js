@@ -99,16 +99,19 @@ export class Lanes extends BaseElement {
     const shown = arrangement === "turns" ? [turn] : sides.map((_, n) => n);
     const columns =
       showsLogs && arrangement === "columns" ? widths.map((width) => `${width}fr`).join(" ") : "";
+    const track = html`
+      <playground-lane-track .player=${this.player} .stamp=${this.player?.cursor}></playground-lane-track>`;
 
     return html`
-      <div class="room ${showsLogs ? "logs" : "rings"} ${arrangement}" .style=${`--rows:${frame.nodes.length}`} ${box.target}>
+      <div class="room ${showsLogs ? "logs" : "rings"} ${arrangement}"
+        .style=${`--rows:${frame.nodes.length}`} ${box.target}>
         ${arrangement === "turns" ? this.renderTurns(sides, turn) : nothing}
         <div class="sides" .style=${`grid-template-columns:${columns}`}>
           ${box.width > 0 ? shown.map((n) => this.renderSide(frame, info, n)) : nothing}
         </div>
         ${showsLogs && arrangement === "columns" ? renderLegend(frame.sides, info) : nothing}
       </div>
-      ${this.trackless ? nothing : html`<playground-lane-track .player=${this.player} .stamp=${this.player?.cursor}></playground-lane-track>`}`;
+      ${this.trackless ? nothing : track}`;
   }
 
   /**
@@ -135,10 +138,14 @@ export class Lanes extends BaseElement {
     const answer = answerNamed(openAnswers(frame), name);
     const side = sideOf(frame, n);
     const roles = side.nodes.map((node) => `${node.name} ${node.up ? node.role : "down"}`);
-    const ring = html`<div class="ring" role="img" aria-label="${name}: ${roles.join(", ")}"><playground-stage data-side=${n} inert></playground-stage></div>`;
+    const ring = html`
+      <div class="ring" role="img" aria-label="${name}: ${roles.join(", ")}">
+        <playground-stage data-side=${n} inert></playground-stage>
+      </div>`;
 
     return html`
-      <section class="side ${answer < 0 ? "" : "answer"}" aria-label=${name} @click=${() => answer >= 0 && this.emit("answer", answer)}>
+      <section class="side ${answer < 0 ? "" : "answer"}" aria-label=${name}
+        @click=${() => answer >= 0 && this.emit("answer", answer)}>
         <header class=${this.headings ? "custom" : ""}>
           <h2>${this.headings?.(n) ?? name}</h2>
           ${renderLeader(side, infos[n])}
@@ -158,7 +165,8 @@ export class Lanes extends BaseElement {
     const step = survey?.steps.findLast((one) => one.frame.at <= frame.at);
     /** @type {LogSource} */
     const source = { frame, info, losses: step?.losses ?? new Map() };
-    return html`<playground-log-grid compact outlined .source=${source} .survey=${survey} .caption=${this.caption}></playground-log-grid>`;
+    return html`<playground-log-grid compact outlined .source=${source} .survey=${survey}
+      .caption=${this.caption}></playground-log-grid>`;
   }
 
   updated() {
@@ -206,7 +214,7 @@ function renderLegend(sides, info) {
   const states = Object.entries(stateWords(info, {})).filter(([state]) => shown.has(state));
 
   return html`<ul class="legend" aria-hidden="true">
-    ${states.map(([state, words]) => html`<li><i class="entry ${state}"></i>${words}</li>`)}
+    ${states.map(([state, label]) => html`<li><i class="entry ${state}"></i>${label}</li>`)}
     ${nodes.some(({ up }) => !up) ? html`<li><i class="down"></i>down</li>` : nothing}
   </ul>`;
 }

@@ -82,7 +82,18 @@ export class ComparisonTables extends BaseElement {
   render() {
     const { comparison } = this;
     if (!comparison) return nothing;
+
     const names = comparison.sides.map(({ name }) => name);
+    const statistics = comparison.counters.map(
+      ({ name, words, values }) => html`
+        <tr><th scope="row">${name}</th>${values.map((value) => html`<td>${value}</td>`)}</tr>
+        <tr class="why"><td colspan=${values.length + 1}>${words}</td></tr>`,
+    );
+    const terminology = comparison.words.map(
+      ({ idea, words }) => html`
+        <tr><th scope="row">${idea}</th>${words.map((word) => html`<td>${word || "–"}</td>`)}</tr>`,
+    );
+
     return html`
       <p>${comparison.sentence}</p>
       <p class="dim">${comparison.terms}</p>
@@ -90,19 +101,12 @@ export class ComparisonTables extends BaseElement {
       <h2 id="counted">Statistics</h2>
       <table class="counts" aria-labelledby="counted">
         ${head("Measure", names)}
-        <tbody>${comparison.counters.map(
-          ({ name, words, values }) =>
-            html`<tr><th scope="row">${name}</th>${values.map((value) => html`<td>${value}</td>`)}</tr>
-              <tr class="why"><td colspan=${values.length + 1}>${words}</td></tr>`,
-        )}</tbody>
+        <tbody>${statistics}</tbody>
       </table>
       <h2 id="words">Terminology</h2>
       <table aria-labelledby="words">
         ${head("Concept", names)}
-        <tbody>${comparison.words.map(
-          ({ idea, words }) =>
-            html`<tr><th scope="row">${idea}</th>${words.map((word) => html`<td>${word || "–"}</td>`)}</tr>`,
-        )}</tbody>
+        <tbody>${terminology}</tbody>
       </table>`;
   }
 
@@ -112,9 +116,13 @@ export class ComparisonTables extends BaseElement {
    */
   renderLacks({ sides }) {
     if (sides.every(({ lacks }) => lacks.length === 0)) return nothing;
+
+    const items = sides.flatMap(({ name, lacks }) =>
+      [...new Set(lacks)].map((lack) => html`<li>${name}: ${lack}</li>`),
+    );
     return html`
       <h2>Settings that have no effect here</h2>
-      <ul class="lacks">${sides.flatMap(({ name, lacks }) => [...new Set(lacks)].map((lack) => html`<li>${name}: ${lack}</li>`))}</ul>`;
+      <ul class="lacks">${items}</ul>`;
   }
 }
 
@@ -123,7 +131,8 @@ export class ComparisonTables extends BaseElement {
  * @param {string[]} names
  */
 function head(what, names) {
-  return html`<thead><tr><th scope="col">${what}</th>${names.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>`;
+  const columns = names.map((name) => html`<th scope="col">${name}</th>`);
+  return html`<thead><tr><th scope="col">${what}</th>${columns}</tr></thead>`;
 }
 
 define("playground-comparison-tables", ComparisonTables);

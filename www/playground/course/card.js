@@ -150,12 +150,14 @@ function between(a, b, from, to) {
 function messages({ frame, at, r }) {
   const visible = frame.messages.filter(({ from, to, routine }) => !routine && from in at && to in at);
   if (visible.length > MAX_MESSAGES) return [];
+
   return visible.map(({ id, from, to, term, lost, refusal }) => {
     const a = at[from];
     const b = at[to];
     const tip = lerp(a, b, 1 - (r + 5) / distance(a, b));
     const angle = round((Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI);
     const transform = `translate(${round(tip.x)} ${round(tip.y)}) rotate(${angle})`;
+
     const head = part("head", "path", { d: "M0 0L-8 -5V5z", transform });
     const trail = part("trail", "path", { d: between(a, b, r + 4, r + 11) });
     return styled(

@@ -36,6 +36,7 @@ function mark(link, progress) {
   const solved = moves ? `solved in ${moves}` : "";
   link.dataset.state = isDone ? "done" : step ? "begun" : "";
   link.setAttribute("aria-description", isDone ? solved || "done" : step ? `step ${step} of ${of}` : "");
+
   const bar = link.querySelector("progress");
   if (bar) Object.assign(bar, { value: step, max: of });
   const minutes = link.querySelector(".minutes");

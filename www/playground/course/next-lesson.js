@@ -21,9 +21,11 @@ export function nextStep(stages, essentials, all, { last, lessons: seen }) {
     const { key, name, address } = stage;
     return { key, address, words: stage === stages[0] ? "Start here" : `Continue: ${name}` };
   }
+
   const isOpen = (/** @type {Lesson} */ { key }) => !seen[key]?.isDone;
   const next = all.find((one) => one.key === last && isOpen(one)) ?? [...essentials, ...all].find(isOpen);
   if (!next) return { key: "", words: "Open the sandbox", address: "?play=free" };
+
   const { key, name } = next;
   const { step = 1 } = seen[key] ?? {};
   return {

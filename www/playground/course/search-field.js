@@ -15,6 +15,7 @@ export function enableSearch() {
   const field = /** @type {HTMLInputElement} */ (document.querySelector("[type=search]"));
   const found = /** @type {HTMLElement} */ (document.querySelector("#found"));
   const [, status, list] = found.children;
+
   /** @type {Promise<SearchIndex | null> | undefined} */
   let loading;
   const load = () => {
@@ -23,11 +24,13 @@ export function enableSearch() {
       .catch(() => null);
     return loading;
   };
+
   const show = async () => {
     const index = field.value.trim() ? await load() : null;
     const query = field.value.trim(); // the user may have typed more in the meantime
     found.hidden = !query;
     if (!query) return;
+
     const { results = [], isPartial = false } = index?.search(query) ?? {};
     status.textContent = index
       ? summaryOf(query, results.length, isPartial)
@@ -35,11 +38,13 @@ export function enableSearch() {
     const topics = results.length ? [] : (index?.topics(SUGGESTIONS) ?? []);
     list.replaceChildren(...groupsOf(results), suggestionsOf(topics, searchFor));
   };
+
   const searchFor = (/** @type {string} */ query) => {
     field.value = query;
     if (query) field.focus();
     show();
   };
+
   field.hidden = false;
   field.addEventListener("focus", load);
   field.addEventListener("input", show);
@@ -96,6 +101,7 @@ function cardOf({ kind, key, name, note, excerpt }) {
     element("p", { className: "minutes" }, note),
   );
   if (kind === "term") return element("li", { className: kind }, text);
+
   const src = kind === "lesson" ? thumbnailAt(key) : "";
   const picture = src ? [element("img", { src, alt: "", width: 140, height: 128 })] : [];
   const href =

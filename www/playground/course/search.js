@@ -116,6 +116,7 @@ export class SearchIndex {
     // Swapping two letters takes two edits.
     const fuzzy = (/** @type {string} */ word) =>
       word.length > 3 && !isKnown(word) && (word.length > 5 ? 2 : 1);
+
     const words = wordsOf(query).filter(normalise);
     const phrase = words.length > 1 ? [wordsOf(query).join("")] : [];
     return this.index.search(

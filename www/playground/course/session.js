@@ -46,30 +46,36 @@ export function planSessions(chapters) {
   const bar = /** @type {HTMLElement} */ (document.querySelector("#session"));
   const [present, begin] = /** @type {HTMLAnchorElement[]} */ ([...bar.querySelectorAll("a")]);
   const copy = /** @type {HTMLButtonElement} */ (bar.querySelector("button"));
-  const words = /** @type {HTMLElement} */ (bar.querySelector("output"));
+  const summary = /** @type {HTMLElement} */ (bar.querySelector("output"));
+
   /** @type {Set<string>} */
   const chosen = new Set();
+
   const show = () => {
     const session = sessionOf(chapters, chosen);
-    words.textContent = session
+    summary.textContent = session
       ? `${counted(session.count, "lesson")}, ${session.minutes} min to read`
       : "Tick the lessons for your lecture.";
     for (const one of [begin, present, copy]) one.hidden = !session;
     if (!session) return;
+
     begin.href = playgroundAt(session.address);
     present.href = playgroundAt(presented(session));
     copy.textContent = "Copy link";
   };
+
   const tick = (/** @type {Event} */ { target }) => {
     const { value, checked } = /** @type {HTMLInputElement} */ (target);
     if (checked) chosen.add(value);
     else chosen.delete(value);
     show();
   };
+
   const open = (/** @type {boolean} */ isOpen) => {
     if (isOpen === !bar.hidden) return;
     button.setAttribute("aria-expanded", String(isOpen));
     bar.hidden = !isOpen;
+
     const links = /** @type {NodeListOf<HTMLElement>} */ (
       document.querySelectorAll("#lessons [data-lesson]")
     );
@@ -78,13 +84,16 @@ export function planSessions(chapters) {
       else link.previousElementSibling?.remove();
     show();
   };
+
   const follow = () => {
     if (location.hash === `#${button.id}`) open(true); // the course's front page links here
   };
+
   button.hidden = false;
   button.addEventListener("click", () => open(button.ariaExpanded !== "true"));
   addEventListener("hashchange", follow);
   follow();
+
   copy.addEventListener("click", async () => {
     copy.textContent = (await copyText(begin.href)) ? "Copied" : "Copy the “Start” link instead";
   });

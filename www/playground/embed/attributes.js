@@ -24,6 +24,7 @@ export async function sourceOf(element) {
   if (text !== null) return { text: dedent(text) };
   const src = element.getAttribute("src");
   if (src !== null) return { text: await fetchText(new URL(src, document.baseURI)) };
+
   await parsed();
   const inside = inlineSource(element);
   if (inside && "link" in inside) return runOf(inside.link);
@@ -50,13 +51,16 @@ async function parsed() {
 async function fetchText(address) {
   const response = await fetch(address).catch(() => {
     throw new Error(
-      `${address} couldn't be fetched: the server didn't respond, or CORS or this page's security policy blocked the request.`,
+      `${address} couldn't be fetched: the server didn't respond, ` +
+        "or CORS or this page's security policy blocked the request.",
     );
   });
+
   if (!response.ok)
     throw new Error(`${address} couldn't be fetched: the server returned ${response.status}.`);
   const bytes = await readUpTo(response, MAX_BYTES);
   if (!bytes) throw new Error(`${address} is larger than the ${MAX_BYTES / 1000} kB limit for a scenario.`);
+
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
@@ -74,6 +78,7 @@ export async function readUpTo(response, maxBytes) {
   /** @type {BlobPart[]} */
   const parts = [];
   let length = 0;
+
   for (;;) {
     const { done, value } = (await reader?.read()) ?? { done: true, value: undefined };
     if (done) break;
@@ -84,6 +89,7 @@ export async function readUpTo(response, maxBytes) {
     }
     parts.push(value);
   }
+
   return new Blob(parts).arrayBuffer();
 }
 
@@ -100,11 +106,11 @@ const PARTS = [...USUAL_PARTS, "servers", "logs"];
  */
 
 /**
- * @param {string | null} words the attribute's value; null or empty selects the usual parts
+ * @param {string | null} value the attribute's value; null or empty selects the usual parts
  * @returns {Shown}
  */
-export function partsOf(words) {
-  const named = words?.split(/[\s,]+/).filter(Boolean) ?? [];
+export function partsOf(value) {
+  const named = value?.split(/[\s,]+/).filter(Boolean) ?? [];
   return {
     parts: new Set(named.length ? named.filter((word) => PARTS.includes(word)) : USUAL_PARTS),
     isChosen: named.length > 0,

@@ -18,17 +18,23 @@ import { hasPicture } from "./attributes.js";
 export function figureMarks(figure, parts, content) {
   const { frame, info } = figure.player;
   if (!frame || !info) return nothing;
+
   // The user switched the rule off, and the story bar reports the consequences.
   const { isWithoutRule } = figure.player;
   const [broken] = isWithoutRule || content?.tone === "failure" ? [] : frame.checks.broken;
   const rules = isWithoutRule && frame.storyWaits ? [] : changedRules(frame);
+
   const lines = [...(hasPicture(parts) ? [] : highlightedEntries(frame, info)), ...rules];
   // A story that leads to a violation keeps a line free for it, so that the picture doesn't move.
   const willBreak = figure.survey?.steps.some((step) => step.frame.checks.broken.length > 0);
   if (!broken && !willBreak && lines.length === 0) return nothing;
+
+  const violation = broken
+    ? html`<p class="broken" title=${broken.text}>✕ ${broken.name} is broken: ${broken.text}</p>`
+    : html`<p class="reserved"></p>`;
   return html`
     <div class="marks">
-      ${broken ? html`<p class="broken" title=${broken.text}>✕ ${broken.name} is broken: ${broken.text}</p>` : willBreak ? html`<p class="reserved"></p>` : nothing}
+      ${broken || willBreak ? violation : nothing}
       ${lines.map((line) => html`<p>${line}</p>`)}
     </div>`;
 }
@@ -51,6 +57,7 @@ export function figureOrigin({ player: { info } }) {
 export function highlightedEntries({ looks, nodes }, { protocol }) {
   return looks.flatMap((look) => {
     if (look.kind !== "entry") return [];
+
     /** @type {Map<string, string[]>} the servers that hold each version of the entry */
     const holders = new Map();
     for (const { name, cells } of nodes) {
@@ -65,6 +72,7 @@ export function highlightedEntries({ looks, nodes }, { protocol }) {
           : "nothing";
       holders.set(what, [...(holders.get(what) ?? []), name]);
     }
+
     const parts = [...holders].map(([what, names]) => `${what} on ${names.join(" ")}`);
     return [`${capital(protocol.index)} ${look.index}: ${parts.join("; ")}.`];
   });

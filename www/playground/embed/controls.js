@@ -81,11 +81,15 @@ export function figureBar(figure, content, parts, tools = nothing, band = null) 
   const { info } = figure.player;
   const has = (/** @type {string} */ part) => parts.has(part);
   if (!["caption", "transport", "story"].some(has)) return nothing;
-  const detail = (/** @type {Event} */ event) => /** @type {CustomEvent} */ (event).detail;
+
+  const protocol = info?.comparison ? SHARED : (info?.protocol.key ?? "");
   return html`
-    <playground-story role="group" .band=${band} .content=${content} .parts=${parts} .protocol=${info?.comparison ? SHARED : (info?.protocol.key ?? "")} @go=${(/** @type {Event} */ event) => figure.go(detail(event))} @back=${() => figure.back()}
-      @answer=${(/** @type {Event} */ event) => figure.answer(detail(event))} @step=${(/** @type {Event} */ event) => figure.toStep(detail(event))}
-      @whatif=${(/** @type {Event} */ event) => figure.showWhatIf(detail(event))}>
+    <playground-story role="group" .band=${band} .content=${content} .parts=${parts} .protocol=${protocol}
+      @go=${(/** @type {CustomEvent} */ { detail }) => figure.go(detail)}
+      @back=${() => figure.back()}
+      @answer=${(/** @type {CustomEvent} */ { detail }) => figure.answer(detail)}
+      @step=${(/** @type {CustomEvent} */ { detail }) => figure.toStep(detail)}
+      @whatif=${(/** @type {CustomEvent} */ { detail }) => figure.showWhatIf(detail)}>
       ${has("transport") ? playButton(figure) : nothing}
       ${tools}
     </playground-story>`;
@@ -95,5 +99,8 @@ export function figureBar(figure, content, parts, tools = nothing, band = null) 
 function playButton(figure) {
   const { isPlaying } = figure;
   const name = isPlaying ? "Pause (space)" : "Play";
-  return html`<button slot="play" class="play" title=${name} aria-label=${name} @click=${() => figure.toggle()}><svg viewBox="0 0 16 16" aria-hidden="true">${isPlaying ? PAUSE : PLAY}</svg></button>`;
+  return html`
+    <button slot="play" class="play" title=${name} aria-label=${name} @click=${() => figure.toggle()}>
+      <svg viewBox="0 0 16 16" aria-hidden="true">${isPlaying ? PAUSE : PLAY}</svg>
+    </button>`;
 }

@@ -18,10 +18,33 @@ const SANDBOX_HEIGHT = 880;
 
 /** The element fills its container even when centred. Otherwise its width would change with every caption. */
 const STYLES = `
-  :host { display: block; box-sizing: border-box; width: -moz-available; width: -webkit-fill-available; color: inherit; contain: style; column-rule-color: Canvas; /* read by theme.js */ }
-  slot { display: block; box-sizing: border-box; height: 100%; padding: 12px; border: 1px solid #8884; border-radius: 12px; } /* placeholder while loading */
-  :host([hidden]) { display: none; }
-  @media print { :host { height: auto !important; break-inside: avoid; } }`;
+  :host {
+    display: block;
+    box-sizing: border-box;
+    width: -moz-available;
+    width: -webkit-fill-available;
+    color: inherit;
+    contain: style;
+    column-rule-color: Canvas; /* read by theme.js */
+  }
+  /* The placeholder while the figure is loading. */
+  slot {
+    display: block;
+    box-sizing: border-box;
+    height: 100%;
+    padding: 12px;
+    border: 1px solid #8884;
+    border-radius: 12px;
+  }
+  :host([hidden]) {
+    display: none;
+  }
+  @media print {
+    :host {
+      height: auto !important;
+      break-inside: avoid;
+    }
+  }`;
 
 /**
  * Resolves in a new task, so that the host page's pending work runs first.
@@ -31,6 +54,7 @@ const STYLES = `
  */
 const inNextTask = (value) => new Promise((go) => setTimeout(go, 0, value));
 
+/** Node doesn't have `HTMLElement`, but this module must still load there, for server-side rendering. */
 const Base = globalThis.HTMLElement ?? /** @type {typeof HTMLElement} */ (/** @type {unknown} */ (class {}));
 
 export class ConsensusPlayground extends Base {
@@ -43,6 +67,7 @@ export class ConsensusPlayground extends Base {
     this.root.append(document.createElement("slot"));
     this.sheet = new CSSStyleSheet();
     this.root.adoptedStyleSheets = [this.sheet];
+
     /**
      * The figure that displays the run, once loaded.
      * @type {Figure | null}
@@ -50,6 +75,7 @@ export class ConsensusPlayground extends Base {
     this.figure = null;
     /** @type {Promise<Figure> | null} */
     this.loading = null;
+
     this.sizes = new ResizeObserver(() => this.measure());
     this.isNarrow = false;
     /** True once the element has been connected. If it is disconnected after that, it has been removed. */
@@ -58,6 +84,7 @@ export class ConsensusPlayground extends Base {
       (entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.load().catch(() => {}),
       { rootMargin: "120px" },
     );
+
     this.layOut();
   }
 

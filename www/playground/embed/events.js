@@ -23,8 +23,10 @@ export class EventReporter {
     const moment = caption ? `${caption.position} ${caption.text}` : "";
     if (caption && moment !== this.moment) this.figure.dispatch("moment", caption);
     this.moment = moment;
+
     if (pause && pause.line !== this.line) this.figure.dispatch("pause", pause);
     this.line = pause?.line ?? -1;
+
     for (const violation of checks.broken)
       if (!this.broken.has(violation.key)) this.figure.dispatch("violation", violation);
     this.broken = new Set(checks.broken.map(({ key }) => key));

@@ -26,10 +26,13 @@ const frameStyles = css`
   }
   /* A figure may be higher than the window, so its controls come right after the cluster and the logs. */
   .frame .sandbox[data-size="stack"] {
-    grid-template: "head" var(--head) "stage" minmax(170px, 52fr) "logs" var(--logs) "bar" 92px "panel" minmax(
-        0,
-        48fr
-      ) / minmax(0, 1fr);
+    grid-template:
+      "head" var(--head)
+      "stage" minmax(170px, 52fr)
+      "logs" var(--logs)
+      "bar" 92px
+      "panel" minmax(0, 48fr)
+      / minmax(0, 1fr);
   }
 `;
 

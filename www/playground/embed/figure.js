@@ -51,25 +51,24 @@ const TIMELINE_HEIGHT = 518;
 const GONE = "This figure has been removed from the page.";
 
 const SOURCES = ["link", "text", "src"];
-/** Internal events between a figure's parts. They don't reach the host page. */
-const INTERNAL_EVENTS = [
-  ...["ask", "press", "lift", "slice", "scrub", "choose", "dismiss"],
-  ...[
-    "tab",
-    "do",
-    "step",
-    "close-card",
-    "manual",
-    "firing",
-    "rule",
-    "command",
-    "ends",
-    "server",
-    "jump",
-    "why",
-    "rewrite",
-  ], // from the sandbox's tabs
+/** The events from the sandbox's tabs. */
+const TAB_EVENTS = [
+  "tab",
+  "do",
+  "step",
+  "close-card",
+  "manual",
+  "firing",
+  "rule",
+  "command",
+  "ends",
+  "server",
+  "jump",
+  "why",
+  "rewrite",
 ];
+/** Internal events between a figure's parts. They don't reach the host page. */
+const INTERNAL_EVENTS = ["ask", "press", "lift", "slice", "scrub", "choose", "dismiss", ...TAB_EVENTS];
 
 export class Figure extends RunElement {
   static properties = {
@@ -90,6 +89,7 @@ export class Figure extends RunElement {
   steps = new FigureSteps(this);
   picture = new FigurePicture(this);
   playgroundLink = new PlaygroundLink(this);
+
   /** @param {ConsensusPlayground} host the element that contains the figure */
   constructor(host) {
     super();
@@ -134,14 +134,18 @@ export class Figure extends RunElement {
      * @type {(() => void) | null}
      */
     this.stopPrinting = null;
+    /** True while the figure is scrolled out of view. */
     this.away = false;
+    /** True while the scenario is about to be reopened, so that several changes only reopen it once. */
     this.stale = false;
+
     this.edits = new MutationObserver(() => this.onContent());
     // A busy page gets several changes at once, of which the last one counts.
     this.visibility = new IntersectionObserver(
       (entries) => this.onVisibilityChange(entries[entries.length - 1].isIntersecting),
       { rootMargin: "120px" },
     );
+
     for (const name of INTERNAL_EVENTS)
       this.renderRoot.addEventListener(name, (event) => event.stopPropagation());
     keepKeys(this.renderRoot, (event) => this.passesOn(event));
@@ -239,6 +243,7 @@ export class Figure extends RunElement {
     this.renderRoot.adoptedStyleSheets = [];
     addStyles(this.renderRoot, ...Figure.styles, stylesFor(this.colours));
     if (this.program) addStyles(this.renderRoot, this.program.styles);
+
     const problem = unknownText(this.shown.unknown);
     if (problem) this.notify(problem);
     this.requestUpdate();
@@ -268,6 +273,7 @@ export class Figure extends RunElement {
    */
   openNext(find) {
     if (this.isGone) return Promise.reject(new Error(GONE));
+
     const before = this.opening ?? Promise.resolve();
     this.engine.endOpening();
     this.program?.withdraw();
@@ -280,16 +286,19 @@ export class Figure extends RunElement {
   async open(find) {
     const { player } = this;
     this.stopTime();
-    const before = this.isOpen;
+    const wasOpen = this.isOpen;
     this.isOpen = false; // a run's events are only dispatched after its `open` event
+
     try {
       const source = await find();
       const wasRun = await this.openInEngine(source);
+
       this.menus?.close(); // its actions belong to the previous run
       this.source = find;
       this.cameFrom = null;
       this.notify(unknownText(this.shown.unknown));
       this.reporter = new EventReporter(this);
+
       await this.beginRun(async () => {
         await this.surveyRun();
         await this.loadSandbox();
@@ -297,19 +306,22 @@ export class Figure extends RunElement {
       });
       const missingStep = await toNamedStep(player, this.story, source.step);
       if (missingStep) this.notify(missingStep, true);
+
       this.program?.setState("running");
       this.dispatch("open", player.info);
       this.isOpen = true;
       this.onChange();
+
       const differs = await this.engine.do("differs");
       if (differs) this.notify(differs, true);
       if (this.host.hasAttribute("autoplay")) this.followAutoplay();
       // The user has pressed Run, so don't make them press Play too if there's nothing to see yet.
       else if (wasRun && this.story.steps.length === 0 && !player.info?.openAt) player.clock.send("play");
+
       await this.playgroundLink.refresh();
       preparePrint(this).catch(() => {}); // if this fails, the figure is printed as it appears on screen
     } catch (error) {
-      this.isOpen = before && player.frame !== null;
+      this.isOpen = wasOpen && player.frame !== null;
       if (error instanceof Superseded) throw error;
       this.failToOpen(error);
       throw error;
@@ -347,6 +359,7 @@ export class Figure extends RunElement {
    */
   async openInEngine(source) {
     if ("link" in source && isProgramLink(source.link)) return this.openProgram(source.link);
+
     const { engine, program } = this;
     const own = program?.adopt(source);
     if (own || !program) await engine.open(own ?? source);
@@ -376,6 +389,7 @@ export class Figure extends RunElement {
       this.program = Object.assign(next, { state: "running" });
       return false;
     }
+
     await this.finishCalls();
     const permission = next.permission();
     if (this.queued > 1 || this.isGone) next.withdraw();
@@ -385,6 +399,7 @@ export class Figure extends RunElement {
       this.switchEngine(next, null);
       preparePrint(this).catch(() => {}); // the page's other figures mustn't wait for this one
     }
+
     await permission;
     await this.engine.open(next.source);
     return true;
@@ -513,14 +528,16 @@ export class Figure extends RunElement {
    * @param {unknown[]} args
    */
   async call(kind, method, args) {
-    const taken = checkedArguments(method, args);
+    const checked = checkedArguments(method, args);
     await this.whenOpen();
+
     /** @type {Call} */
-    const call = [method, taken];
+    const call = [method, checked];
     if (kind === "go") return this.player.go(call);
     if (method === "proceed") return this.proceed(args);
     if (kind === "jump") return this.player.jump(call);
     if (kind === "act") return this.player.act(call);
+
     const [result] = await this.engine.all([call]);
     if (this.program) return structuredClone(this.program.withProgram(method, result));
     const { sides = result } = Object(result); // a side-by-side comparison returns one result per side
@@ -608,10 +625,12 @@ export class Figure extends RunElement {
     }
     if (this.sandbox?.onKey(event)) return;
     if (event.defaultPrevented || this.passesOn(event) || isTaken(event.key, event.composedPath()[0])) return;
+
     const { story } = this;
     const answer = answerKey(event, story.onStory ? (story.pause?.answers.length ?? 0) : 0);
     const name = moveOf(event);
     if (answer < 0 && !name) return;
+
     event.preventDefault();
     if (answer >= 0) this.bar?.answer(answer);
     else if (name && (name !== "go" || !event.repeat)) this.move(name);
@@ -635,6 +654,7 @@ export class Figure extends RunElement {
     const takesSpace = !this.isPlaying && (this.player.isAtItsEnd || story.takesSpace);
     if (name === "go" || (name === "toggle" && takesSpace)) return this.bar?.press();
     if (name === "toggle" || name === "play") return this.toggle();
+
     this.story.autoplay = false; // users who step through the run set their own pace
     return name === "back" ? this.back() : this.reportErrors(move(this.player, name));
   }
@@ -706,8 +726,12 @@ export class Figure extends RunElement {
   render() {
     if (this.program && this.program.state !== "running") return this.program.renderGate();
     if (!this.sandbox?.isOpen) return this.renderFigure();
+
     return html`
-      <div class="figure sandboxed" ?data-violated=${this.presenter.impact !== null} role="group" aria-label="Consensus sandbox" tabindex="-1" @keydown=${this.onKey}>${this.sandbox.render()}</div>`;
+      <div class="figure sandboxed" ?data-violated=${this.presenter.impact !== null} role="group"
+        aria-label="Consensus sandbox" tabindex="-1" @keydown=${this.onKey}>
+        ${this.sandbox.render()}
+      </div>`;
   }
 
   /** True if the author has asked for the timeline, or has left the choice to a figure with room for it. */
@@ -721,12 +745,19 @@ export class Figure extends RunElement {
     const { player } = this;
     const content = figureContent(this);
     const hasRows = this.hasTimeline && !player.info?.comparison && this.hasWords;
+
+    const timeline = html`<playground-overview compact .player=${player} .stamp=${this.stamp}></playground-overview>`;
+    const loading = html`<playground-loading class="wait" role="status">Starting the engine…</playground-loading>`;
+
     return html`
-      <div class="figure ${hasPicture(parts) ? "staged" : "alone"}" ?data-violated=${this.presenter.impact !== null} role="group" aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1" @keydown=${this.onKey} ${this.box.target}>
+      <div class="figure ${hasPicture(parts) ? "staged" : "alone"}"
+        ?data-violated=${this.presenter.impact !== null} role="group"
+        aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1"
+        @keydown=${this.onKey} ${this.box.target}>
         ${parts.has("caption") ? figureMarks(this, parts, content) : nothing}
         ${this.hasWords ? this.renderPicture(parts, withAnswers(spokenOf(content), player.frame)) : nothing}
-        ${hasRows ? html`<playground-overview compact .player=${player} .stamp=${this.stamp}></playground-overview>` : nothing}
-        ${player.frame || this.notice ? nothing : html`<playground-loading class="wait" role="status">Starting the engine…</playground-loading>`}
+        ${hasRows ? timeline : nothing}
+        ${player.frame || this.notice ? nothing : loading}
         ${content && this.hasWords ? this.renderBand(parts, content) : nothing}
         ${this.renderNotice()}
         ${this.menus?.render() ?? nothing}
@@ -742,14 +773,19 @@ export class Figure extends RunElement {
     const { player, survey, stamp } = this;
     const { frame, info } = player;
     if (info?.comparison && (hasPicture(parts) || parts.has("rows")))
-      return html`<playground-lanes ?trackless=${survey !== null && !this.hasTimeline} .survey=${survey} .caption=${caption} .player=${player} .stamp=${stamp} @answer=${(/** @type {CustomEvent} */ { detail }) => this.answer(detail)}></playground-lanes>`;
+      return html`
+        <playground-lanes ?trackless=${survey !== null && !this.hasTimeline} .survey=${survey}
+          .caption=${caption} .player=${player} .stamp=${stamp}
+          @answer=${(/** @type {CustomEvent} */ { detail }) => this.answer(detail)}></playground-lanes>`;
     if (!hasPicture(parts)) return nothing;
 
     const hasIntervals =
       survey?.needsIntervals && !survey.comparesLogs && parts.has("stage") && parts.has("caption");
+    const intervals = html`<playground-intervals .frame=${frame}
+      .style=${`--clients:${frame?.clients.length}`}></playground-intervals>`;
     return html`
       ${this.picture.render(parts, caption)}
-      ${hasIntervals ? html`<playground-intervals .frame=${frame} .style=${`--clients:${frame?.clients.length}`}></playground-intervals>` : nothing}`;
+      ${hasIntervals ? intervals : nothing}`;
   }
 
   /**
@@ -761,9 +797,11 @@ export class Figure extends RunElement {
     // In a story or a recording, healing the partition would only derail what the figure is showing.
     const isOwnRun = story.isFree && (steps.isAway || !steps.isScripted);
     const canHeal = isOwnRun && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
+    const heal = html`<button class="plain" slot="tools" aria-label="Heal the partition"
+      @click=${() => this.act(["heal"])}>Heal</button>`;
     const tools = html`
       ${figureOrigin(this)} ${this.program?.renderLink() ?? nothing}
-      ${canHeal ? html`<button class="plain" slot="tools" aria-label="Heal the partition" @click=${() => this.act(["heal"])}>Heal</button>` : nothing}
+      ${canHeal ? heal : nothing}
       ${parts.has("link") ? this.playgroundLink.render() : nothing}`;
 
     const band = { samples, steps: steps.list, now: steps.now, isAway: steps.isAway };

@@ -60,6 +60,7 @@ function textOf(node) {
   if (ASIDE.includes(node.nodeName)) return "";
   const holder = node.nodeName === "TEMPLATE" ? /** @type {HTMLTemplateElement} */ (node).content : node;
   if (node.nodeType === 3) return node.nodeValue ?? "";
+
   let text = "";
   for (const child of holder.childNodes) {
     const isInLine = /[^\n\t ][\t ]*$/.test(text);
@@ -74,13 +75,13 @@ function textOf(node) {
  */
 export function plainText(text) {
   const hasMarkup = text.replace(QUOTED, "").search(BLOCK) >= 0;
-  const bare = hasMarkup
+  const withoutMarkup = hasMarkup
     ? text
         .replace(BLOCK, "\n")
         .replace(MARKUP, "")
         .replace(/&(?:lt|gt|quot|#39|amp);/g, (entity) => ENTITIES[entity])
     : text;
-  return dedent(bare.split("\n").map(plainLine).join("\n"));
+  return dedent(withoutMarkup.split("\n").map(plainLine).join("\n"));
 }
 
 /**
@@ -101,6 +102,7 @@ function plainQuotes(line) {
   const [open = ""] = /["“„«]/.exec(line) ?? [];
   const close = TYPOGRAPHIC[open];
   if (!close) return line;
+
   let depth = 0;
   const plain = line.replace(/["“”„«»]/g, (character) => {
     if (character === '"') return depth > 0 ? '\\"' : character;

@@ -20,7 +20,7 @@
  */
 
 /** The space that a ring needs next to the logs, and above them. In pixels, like all sizes here. */
-const RING = { width: 300, height: 150, leastHeight: 140 };
+const RING = { width: 300, height: 150, minHeight: 140 };
 /** Logs next to the ring are at least this wide, which their legend needs, and otherwise take this share. */
 const BESIDE = { width: 244, share: 0.38 };
 /** The margins of the log grid, and the heights of its column titles and of its legend. */
@@ -59,5 +59,5 @@ export function pictureLayout({ servers, logs, insistsOnServers, logsWidth, rows
   if (!insistsOnServers) return alone;
 
   if (isWide) return { ...alone, arrangement: "beside", logsWidth: spare };
-  return ringAbove(PITCH.tight) >= RING.leastHeight ? stacked(PITCH.tight) : alone;
+  return ringAbove(PITCH.tight) >= RING.minHeight ? stacked(PITCH.tight) : alone;
 }

@@ -64,7 +64,7 @@ export class FigurePicture {
     // The stage only redraws for a new object.
     const from = [frame, looks, isQuiet];
     if (!this.prepared?.from.every((input, n) => input === from[n])) {
-      const shown = isQuiet ? quietened(frame, this.figure.story.words) : frame;
+      const shown = isQuiet ? withoutRoutine(frame, this.figure.story.words) : frame;
       this.prepared = { from, frame: { ...shown, looks: looks ?? frame.looks } };
     }
     return this.prepared.frame;
@@ -117,14 +117,21 @@ export class FigurePicture {
     );
     const hasLogsOnRing = arrangement === "ring" && parts.has("stage");
     const preset = { ...(this.isPlain(info) ? STORY : SANDBOX), logs: hasLogsOnRing };
+    const showsServers = arrangement === "logs" && hasHighRows && !isInert && parts.has("stage");
 
-    const stage = html`<playground-stage .preset=${preset} ?inert=${isInert} ?quiet=${this.isQuiet} ?dims=${looks !== null}></playground-stage>`;
+    const stage = html`
+      <playground-stage .preset=${preset} ?inert=${isInert} ?quiet=${this.isQuiet}
+        ?dims=${looks !== null}></playground-stage>`;
     const grid = html`
-      <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey} .caption=${survey ? caption : ""} .looks=${looks}
-        titleless ?compact=${!hasLegend} ?servers=${arrangement === "logs" && hasHighRows && !isInert && parts.has("stage")} .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
+      <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey}
+        .caption=${survey ? caption : ""} .looks=${looks} titleless ?compact=${!hasLegend}
+        ?servers=${showsServers} .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
+
     return html`
-      <div class="picture" data-arrangement=${arrangement} .style=${`--logs-width:${logsWidth}px`} ${box.target}>
-        ${arrangement === "logs" || box.width === 0 ? nothing : stage} ${arrangement === "ring" || box.width === 0 ? nothing : grid}
+      <div class="picture" data-arrangement=${arrangement} .style=${`--logs-width:${logsWidth}px`}
+        ${box.target}>
+        ${arrangement === "logs" || box.width === 0 ? nothing : stage}
+        ${arrangement === "ring" || box.width === 0 ? nothing : grid}
       </div>`;
   }
 }
@@ -140,13 +147,13 @@ function namesEntries({ steps }) {
 /**
  * Returns a frame without its heartbeats and Retry buttons, unless its step is about heartbeats.
  * @param {Frame} frame
- * @param {string} words the step's text
+ * @param {string} caption the step's text
  * @returns {Frame}
  */
-function quietened(frame, words) {
+function withoutRoutine(frame, caption) {
   const isLookedAt = (/** @type {number} */ id) =>
     frame.looks.some((look) => look.kind === "message" && look.id === id);
-  const messages = HEARTBEAT.test(words)
+  const messages = HEARTBEAT.test(caption)
     ? frame.messages
     : frame.messages.filter(({ id, routine }) => !routine || isLookedAt(id));
   return { ...frame, messages, clients: frame.clients.map((client) => ({ ...client, retry: undefined })) };

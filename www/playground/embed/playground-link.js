@@ -37,8 +37,10 @@ export class PlaygroundLink {
     const { url } = import.meta; // with `import.meta.url` inline, the bundler would look for a file
     const { href } = new URL(playgroundAt(`#${this.fragment}`), new URL("..", url));
     const refresh = () => this.refresh();
-    return html`<a class="out" slot="out" href=${href} target="_blank" rel="noopener" aria-label=${LABEL} title=${LABEL} @pointerenter=${refresh} @focus=${refresh}>
-      <span>${LABEL}</span><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 12l8-8M5.5 4H12v6.5"></path></svg>
+    return html`<a class="out" slot="out" href=${href} target="_blank" rel="noopener" aria-label=${LABEL}
+      title=${LABEL} @pointerenter=${refresh} @focus=${refresh}>
+      <span>${LABEL}</span>
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 12l8-8M5.5 4H12v6.5"></path></svg>
     </a>`;
   }
 }

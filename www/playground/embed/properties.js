@@ -32,13 +32,11 @@ const FLAG = {
  * @type {Kind}
  */
 const TEXT_AND_METHOD = {
-  read: (element, name) =>
-    Object.assign(
-      (/** @type {unknown[]} */ ...args) => Reflect.get(element, ALIASES[name]).apply(element, args),
-      {
-        toString: () => TEXT.read(element, name),
-      },
-    ),
+  read(element, name) {
+    /** @param {unknown[]} args */
+    const method = (...args) => Reflect.get(element, ALIASES[name]).apply(element, args);
+    return Object.assign(method, { toString: () => TEXT.read(element, name) });
+  },
   write: toAttribute,
 };
 

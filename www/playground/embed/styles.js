@@ -185,6 +185,7 @@ export const figureStyles = css`
     stroke-width: 1.4;
     stroke-linejoin: round;
   }
+  /* For a figure with no static image yet. */
   @media print {
     :host {
       container-type: normal;
@@ -193,7 +194,7 @@ export const figureStyles = css`
       container-type: size;
       height: 420px;
     }
-  } /* for a figure with no static image yet */
+  }
   .figure .notice {
     position: absolute;
     inset: 10px 12px auto;

@@ -87,12 +87,14 @@ export function stylesFor(theme) {
 export function onPageColours(listener) {
   const faded = (/** @type {TransitionEvent} */ { propertyName }) =>
     propertyName.endsWith("color") && listener();
+
   const changes = new MutationObserver(listener);
   // Sites usually record their theme in an attribute on one of these.
   for (const element of [document.documentElement, document.body])
     changes.observe(element, { attributes: true });
   system?.addEventListener("change", listener);
   document.addEventListener("transitionend", faded);
+
   return () => {
     changes.disconnect();
     system?.removeEventListener("change", listener);

@@ -4,7 +4,9 @@
 import type { Caption, Info, Pause, Run, Violation } from "../../engine/types.js";
 
 export type Asked = {
-  [Method in Exclude<keyof Run, "free" | "frameDelta" | "text" | "link">]: (...args: Parameters<Run[Method]>) => Promise<ReturnType<Run[Method]>>;
+  [Method in Exclude<keyof Run, "free" | "frameDelta" | "text" | "link">]: (
+    ...args: Parameters<Run[Method]>
+  ) => Promise<ReturnType<Run[Method]>>;
 } & {
   /** Starts and stops playback. */
   play(): Promise<void>;
@@ -62,8 +64,16 @@ export interface FigureEvents {
 
 /** Typed listeners for the figure's events. These overloads take precedence over those of `HTMLElement`. */
 export interface FigureListeners {
-  addEventListener<Type extends keyof FigureEvents>(type: Type, listener: (event: FigureEvents[Type]) => unknown, options?: boolean | AddEventListenerOptions): void;
-  removeEventListener<Type extends keyof FigureEvents>(type: Type, listener: (event: FigureEvents[Type]) => unknown, options?: boolean | EventListenerOptions): void;
+  addEventListener<Type extends keyof FigureEvents>(
+    type: Type,
+    listener: (event: FigureEvents[Type]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  removeEventListener<Type extends keyof FigureEvents>(
+    type: Type,
+    listener: (event: FigureEvents[Type]) => unknown,
+    options?: boolean | EventListenerOptions,
+  ): void;
 }
 
 /** The element as the host page sees it. */

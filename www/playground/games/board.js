@@ -92,6 +92,7 @@ export class GameBoard extends BaseElement {
   drawStage() {
     cancelAnimationFrame(this.animation);
     if (!this.view) return;
+
     const { picture, info } = this.view;
     const at = Math.min(1, (performance.now() - this.setOffAt) / FLIGHT_MS);
     this.stage.preset = hasTerms(picture.frame) ? STORY : WITHOUT_TERMS;
@@ -101,6 +102,7 @@ export class GameBoard extends BaseElement {
 
   render() {
     if (!this.view) return nothing;
+
     const { picture, holds } = this.view;
     const { scene } = this.stage;
     const {
@@ -108,18 +110,21 @@ export class GameBoard extends BaseElement {
       notes = [],
       tokens = [],
     } = scene ? overlayOf(scene, picture, holds?.messages ?? []) : {};
+
     this.tokens = tokens;
+    const buttons =
+      holds &&
+      html`<div role="group" aria-label="Messages in the order of arrival">
+        ${tokens.map((token) => this.renderToken(token, holds))}
+      </div>`;
+
     return html`
       <div class="picture" role="img" aria-label=${described(picture)} translate="no">
         ${this.stage}
         ${labels.map(({ text, box }) => html`<p class="note label" .style=${placed(box)}>${text}</p>`)}
         ${notes.map(({ text, box }) => html`<p class="note" .style=${placed(box)}>${text}</p>`)}
       </div>
-      ${
-        holds
-          ? html`<div role="group" aria-label="Messages in the order of arrival">${tokens.map((token) => this.renderToken(token, holds))}</div>`
-          : nothing
-      }`;
+      ${buttons ?? nothing}`;
   }
 
   /**
@@ -134,7 +139,9 @@ export class GameBoard extends BaseElement {
       <button class="token ${isData ? "data" : ""} ${id === next ? "next" : ""}" .style=${placed(box)}
         aria-label="Hold back “${label}” from ${from} to ${to}" aria-pressed=${isHeld}
         @click=${() => this.emit("hold", id)}>
-        <svg viewBox="0 0 16 16" aria-hidden="true" .style=${`rotate: ${isHeld ? 0 : angle}rad`}><path d=${isHeld ? PAUSE : ARROW}></path></svg>
+        <svg viewBox="0 0 16 16" aria-hidden="true" .style=${`rotate: ${isHeld ? 0 : angle}rad`}>
+          <path d=${isHeld ? PAUSE : ARROW}></path>
+        </svg>
         ${label}
       </button>`;
   }
@@ -150,6 +157,7 @@ export class GameBoard extends BaseElement {
         easing: "ease-out",
       });
     }
+
     this.flown = this.tokens.map(({ message }) => message.id);
   }
 }

@@ -75,19 +75,19 @@ export class Game {
     if (this.state === "verdict") return this.afterVerdict();
     if (this.state === "doubt" || (this.state === "network" && !this.isLast))
       return this.enter(this.round + 1);
-    const { state } = this;
-    const beyond = this.isLast ? "network" : "doubt";
+
+    /** @type {Partial<Record<State, State>>} */
     const after = {
       ready: "attack",
       attack: "failure",
       failure: "cards",
       trial: "verdict",
       gate: "end",
-      end: beyond,
+      end: this.isLast ? "network" : "doubt",
       network: "riddle",
       riddle: "dare",
     };
-    if (state in after) this.state = /** @type {State} */ (after[/** @type {keyof typeof after} */ (state)]);
+    this.state = after[this.state] ?? this.state;
   }
 
   afterVerdict() {
@@ -117,6 +117,7 @@ export class Game {
 
   /** Goes back one state, into the previous round if necessary. Returns false at the start of the game. */
   back() {
+    /** @type {Partial<Record<State, State>>} */
     const before = {
       failure: "attack",
       cards: "failure",
@@ -127,8 +128,9 @@ export class Game {
       riddle: "network",
       dare: "riddle",
     };
-    if (this.state in before)
-      this.state = /** @type {State} */ (before[/** @type {keyof typeof before} */ (this.state)]);
+
+    const previous = before[this.state];
+    if (previous) this.state = previous;
     else if (this.state === "attack" && this.round > 0) this.state = "ready";
     else if (this.state === "gate") this.state = "cards";
     else if (this.state === "network") this.state = this.isLast ? "end" : "cards";

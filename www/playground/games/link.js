@@ -49,10 +49,12 @@ export function linkOf(name, tried) {
 export function triedIn(link, rounds) {
   const [, name, edition, cards] = CARDS.exec(link) ?? [];
   if (!(Number(edition) >= 1 && Number(edition) <= EDITION)) return null;
+
   const tried = cards.split(".").map((one, n) => {
     const [card, since] = REPLACED[name]?.[n + 1] ?? ["", 0];
     return Number(edition) < since ? one.replaceAll(card, String(SHOWN)) : one;
   });
+
   const open = rounds.findIndex(({ right }, n) => !tried[n]?.endsWith(String(right)));
   const solved = open < 0 ? rounds.length : open;
   return [...tried.slice(0, solved), open < 0 ? "" : (tried[open] ?? "")];

@@ -42,18 +42,21 @@ export class BuildMode extends LinkedMode {
     const subject = subjectOf(link);
     const addsHistory = link === subject.name;
     this.title = `Build ${subject.name} yourself`;
+
     if (!this.play) await this.takePlace(addsHistory);
     else if (addsHistory && subject !== this.play.session.subject) page.address.step(page.address.fragment);
     if (this.play?.session.subject !== subject) {
       this.play?.close();
       this.play = new Play(subject, page, () => this.openQuiz(subject.name));
     }
+
     this.nameTab();
     migrateGame(subject.link, (old) => linkOf(subject.link, triedIn(old, subject.rounds) ?? [""]));
     const given = triedIn(link, subject.rounds);
     const isNewer = hasNewerGame(subject.link);
     const saved = isNewer ? null : triedIn(savedGame(subject.link), subject.rounds);
     const isOwn = !given || isOwnGame(subject.link, linkOf(subject.link, given));
+
     this.play.begin(given ?? saved ?? [""], {
       isBack: !given && saved !== null,
       isOwn,
@@ -128,6 +131,7 @@ export class BuildMode extends LinkedMode {
     const { play } = this;
     if (event.key === "Escape") this.openMenu(event);
     if (event.defaultPrevented || isTaken(event.key, event.composedPath()[0])) return true;
+
     const chooses = play?.session.state === "cards" && /^(go|toggle)$/.test(moveOf(event) ?? "");
     if (chooses && play.isProjected) play.decide();
     return chooses; // swallow the key, so that an impatient press doesn't reveal the answer

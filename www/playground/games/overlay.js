@@ -41,13 +41,19 @@ const GAP = 4;
 export function overlayOf(scene, { notes, groups = [] }, messages) {
   const taken = [...fixedParts(scene).taken];
   const room = { width: scene.plan.width, height: scene.plan.height + FOOT };
-  /** Takes the first free position, or else the first. */
-  const take = (/** @type {{ w: number, h: number }} */ size, /** @type {Point[]} */ candidates) => {
+
+  /**
+   * Takes the first free position, or else the first.
+   * @param {{ w: number, h: number }} size
+   * @param {Point[]} candidates
+   */
+  const take = (size, candidates) => {
     const boxes = candidates.map((centre) => boxAt(size, centre));
     const box = boxes.find((one) => isFree(one, taken, room)) ?? boxes[0];
     taken.push(box);
     return box;
   };
+
   const { small, text: body } = scene.plan.sizes;
   return {
     labels: groups.map(({ label, servers }) => {
@@ -91,6 +97,7 @@ function around(name, { w, h }, { plan }) {
     const dy = Math.sin((eighth * Math.PI) / 4);
     return { x: x + dx * reach + (Math.round(dx) * w) / 2, y: y + dy * reach + (Math.round(dy) * h) / 2 };
   });
+
   const above = { x, y: y - reach - h / 2 };
   const remoteness = (/** @type {Point} */ spot) =>
     [...plan.positions.values()].reduce((sum, other) => sum + distance(spot, other), 0);

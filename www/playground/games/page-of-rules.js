@@ -28,19 +28,21 @@ export function renderPage({ subject, game, round, given, puzzle }) {
   // A rule only appears on the page once its trial is over.
   const shown = state === "trial" && game.round === solved - 1 ? solved - 1 : solved;
   const next = isOnTrial && game.round === shown ? round.cards[card - 1].words : "";
+
   const off = puzzle?.isFound ? puzzle.puzzle.round - 1 : -1;
   const rules = game.tried.slice(0, shown).map((cards, n) => ({
-    words: ruleOf(subject, cards, n),
+    text: ruleOf(subject, cards, n),
     kind: isNew && n === game.round ? "new" : n === off ? "off" : "",
   }));
-  const all = shown < subject.rounds.length ? [...rules, { words: next, kind: "next" }] : rules;
-  const lines = all.map(
-    ({ words, kind }) =>
-      html`<li class=${kind}>${words || html`<span class="sr">The next rule is missing.</span>`}</li>`,
-  );
+  const all = shown < subject.rounds.length ? [...rules, { text: next, kind: "next" }] : rules;
+
+  const missing = html`<span class="sr">The next rule is missing.</span>`;
+  const lines = all.map(({ text, kind }) => html`<li class=${kind}>${text || missing}</li>`);
+  const count = shown > 0 ? `: ${counted(shown, "rule")}` : "";
+
   return html`
     <section class="page" aria-label="Your rules" @keydown=${keepKeysWhileOpen}>
-      <button class="plain" popovertarget="whole">${titleOf(subject)}${shown > 0 ? `: ${counted(shown, "rule")}` : ""}</button>
+      <button class="plain" popovertarget="whole">${titleOf(subject)}${count}</button>
       <ol>${lines}</ol>
       <div id="whole" class="sheet" role="dialog" aria-label=${titleOf(subject)} popover>
         <header>
@@ -84,7 +86,8 @@ export function renderBuilt({ subject, game }, drop) {
   const items = game.tried.slice(0, game.solved).map(
     (cards, n) => html`
       <li>
-        <button class="plain" title="See what happens without this rule" @click=${() => drop(n)}>${ruleOf(subject, cards, n)}</button>
+        <button class="plain" title="See what happens without this rule"
+          @click=${() => drop(n)}>${ruleOf(subject, cards, n)}</button>
       </li>`,
   );
   return html`

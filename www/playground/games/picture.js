@@ -168,11 +168,13 @@ export function described({ frame, notes, groups = [] }) {
     const answer = answerText(op);
     return [answer ? `${name} was told: ${answer}.` : `${name} is waiting for ${op.text}.`];
   });
+
   const servers = frame.nodes.map(({ name, up, kind, cells, lost }, n) => {
     const has = cells.map(({ text }) => `has ${text}`);
     const had = (lost?.cells ?? []).map(({ text }) => `lost ${text}`);
     const facts = [!up && "down", up && kind === "leading" && "leads", notes[n], ...has, ...had];
     return `${name}: ${facts.filter(Boolean).join(", ") || "nothing stored"}.`;
   });
+
   return [...clients, ...servers, ...groups.map(({ label }) => `${label}.`)].join(" ");
 }

@@ -83,6 +83,7 @@ export class Play {
       this.written = link;
       page.address.write(link);
     }
+
     const vote = `${game.round} ${game.tried[game.round]}`;
     if (state === "cards" && vote !== this.counted) Object.assign(this, { hands: NO_HANDS, counted: vote });
     if (state === "dare" && !this.renderNamed) session.report(this.loadPicture());

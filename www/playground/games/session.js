@@ -20,7 +20,7 @@ import { play } from "./trial.js";
  * How long a step stays on screen, in milliseconds. A beginner reads about 230 words a minute. A sentence
  * that was shown before gets half that time, and steps that a trial repeats are shown only briefly.
  */
-const PACE = { least: 500, word: 260, known: 0.5, again: 450 };
+const PACE = { min: 500, word: 260, known: 0.5, again: 450 };
 /** The number of ticks in the animation that counts up the exhaustive search. */
 export const TICKS = 20;
 const TICK_MS = 90;
@@ -56,6 +56,7 @@ export class Session {
     this.onerror = onerror;
     this.engine = new Engine(startHost);
     this.game = new Game(this.ends, [], this.breaks);
+
     /** True if the player is resuming a saved game. */
     this.isBack = false;
     /** True once the player has tried a card. */
@@ -195,8 +196,10 @@ export class Session {
     if (isDared) game.state = "failure";
     Object.assign(this, { game, isPlayed: false, isDared, riddleGuesses: [] });
     this.isBack = isBack && game.solved > 0;
+
     await this.show();
     if (this.game !== game) return;
+
     await this.preloadTrials();
     const rules = await this.use(() => this.engine.do("rules"));
     const toFind = withoutIn(this.subject.rounds[0]);
@@ -266,10 +269,12 @@ export class Session {
     const { state } = this.game;
     this.isAwaited = true;
     this.onchange();
+
     if (state === "network") return this.startPuzzle(turn);
     const { rest, steps } = await this.attack();
     if (state === "cards") this.report(this.preloadTrials());
     if (turn !== this.turn) return;
+
     const still = state === "ready" || state === "gate" ? rest : null;
     const at = state === "attack" ? 0 : steps.length - 1;
     Object.assign(this, {
@@ -280,6 +285,7 @@ export class Session {
       played: "",
       isAwaited: false,
     });
+
     if (state === "attack") this.wait((step) => this.timeFor(step));
     if (state === "end") this.count();
     this.onchange();
@@ -345,7 +351,7 @@ export class Session {
    */
   timeFor(step) {
     const { text } = this.steps[step];
-    const time = PACE.least + PACE.word * text.split(" ").length;
+    const time = PACE.min + PACE.word * text.split(" ").length;
     return this.read.has(text) ? time * PACE.known : time;
   }
 
@@ -403,11 +409,13 @@ export class Session {
     const { game } = this;
     const wasTrial = game.state === "trial";
     if (this.isCounting) return this.finish();
-    // the attack is still being computed, so there's nothing to skip yet
+    // The attack is still being computed, so there's nothing to skip yet.
     if (this.state !== game.state) return;
+
     this.isBack = false;
     game.next();
     if (!wasTrial) return this.report(this.show());
+
     this.cancelPending();
     this.at = Math.max(0, this.steps.length - 1);
     this.onchange();
@@ -445,11 +453,13 @@ export class Session {
     const turn = this.cancelPending();
     const [attack, trial] = await Promise.all([this.attack(), this.try(this.round.cards[card - 1])]);
     if (turn !== this.turn) return;
+
     const { round } = this.game;
     const { steps: again } = attackOf(trial.attack, this.subject, round, this.round.cards[card - 1]);
     const test = trial.outcome === "strict" ? trial.everyday : null;
     const steps = [...again, ...(test ? everydayOf(test, this.subject, round) : [])];
     const fork = forkOf(again, attack.steps);
+
     this.game.choose(card, trial.outcome, isShown);
     Object.assign(this, {
       isPlayed: true,
@@ -460,6 +470,7 @@ export class Session {
       everydayStart: again.length,
       played: (test ?? trial.attack).text,
     });
+
     this.wait((step) => (step < fork ? PACE.again : this.timeFor(step)));
     this.onchange();
   }

@@ -57,6 +57,7 @@ function laterIn({ moves, frames }, { draw, describeAnswer }, n) {
   if (frames.length < moves.length + 2) return [];
   const [before, { clients, harm }] = frames.slice(-2);
   const picture = draw([...frames.slice(0, -1), { ...before, clients, harm }], n);
+
   return clients.flatMap(({ name, ops }, at) => {
     const was = before.clients[at].ops.at(-1);
     const op = ops.at(-1);
@@ -101,6 +102,7 @@ function stepsOf({ moves, frames }, subject, n, from, sends = false) {
       ? `A message from ${arrived.from} to ${arrived.to} is lost.`
       : changeIn(before, after) || subject.describeChange(before, after, n);
     if (!text) return [];
+
     const arrows = arrived
       ? [arrowOf(arrived, subject.labelOf(arrived, n), isLost ? "lost" : "arrives")]
       : [];
@@ -145,6 +147,7 @@ function withSent(step, request, sent, { describeRequest }) {
   const copies = sent.filter(({ family }) => family === "propose");
   const isAnswered = sent.some(({ family }) => family === "client");
   if (!value || !isAnswered || copies.length === 0) return [step];
+
   const arrows = copies.map((copy) => arrowOf(copy, value, "in flight"));
   return [
     { ...step, text: describeRequest(request) },

@@ -1,6 +1,6 @@
 // Styles for the game's table and board, and for the extra content that it adds to the story bar.
 
-import { css, unsafeCSS } from "../../ui/element.js";
+import { css, media } from "../../ui/element.js";
 import { LOW, PORTRAIT } from "../../ui/media-queries.js";
 import { FOOT } from "./overlay.js";
 
@@ -21,10 +21,11 @@ export const wordStyles = css`
   .goal {
     color: var(--ink);
   }
+  /* Leaves room for all the cards on a projector. */
   :host([present]) playground-story:has(~ main playground-table) {
     width: 47cqw;
     --text-height: 46%;
-  } /* so that all the cards fit on a projector */
+  }
   .answers:has(.hands) {
     grid-template-columns: minmax(0, 1fr) 76px;
   }
@@ -60,53 +61,220 @@ export const wordStyles = css`
   }
 `;
 
-export const boardStyles = css`
-  .picture { position: absolute; inset: 0; }
-  playground-stage { position: absolute; inset: 0 0 ${FOOT}px; }
-  playground-stage[violated] { background: none; } /* the whole page turns red */
-  .note { position: absolute; width: var(--w); color: var(--dim); font-size: var(--s1); line-height: 1.3; text-align: center; white-space: nowrap; }
-  .label { border-radius: 12px; background: var(--data); color: var(--on-data); font-weight: 700; line-height: var(--h); }
-  button.token { position: absolute; display: flex; gap: 0.35em; align-items: center; justify-content: center; width: calc(var(--w) - 4px); height: calc(var(--h) - 4px); margin: 2px; padding: 0; border: 1.5px solid var(--ink); border-radius: 12px; font-size: var(--s1); font-weight: 600; white-space: nowrap; }
-  .token svg { flex: none; width: 1.15em; fill: none; stroke: currentColor; stroke-width: 2; stroke-linecap: round; stroke-linejoin: round; }
-  button.token.data:enabled { background: var(--data); color: var(--on-data); }
-  button.token.next { box-shadow: 0 0 0 1.5px var(--ink); }
-  button.token[aria-pressed="true"] { border-style: dashed; }
-  .token:is(.next, [aria-pressed="true"])::after { content: "next" / ""; position: absolute; top: -0.85em; right: -4px; z-index: 1; padding: 0 0.4em; border-radius: 6px; background: var(--ink); color: var(--ground); line-height: 1.25; }
-  .token[aria-pressed="true"]::after { content: "held" / ""; background: var(--red); }
-`;
-
-export const tableStyles = css`
-  :host { display: grid; grid-template: minmax(0, 1fr) auto / minmax(0, 1fr); min-height: 0; line-height: 1.45; }
-  .small { color: var(--dim); }
-  .stage { position: relative; min-height: 0; overflow: hidden; }
-  .stage > * { position: absolute; inset: 0; margin: auto; }
-
-  .page { min-height: 116px; padding: 0 34px 16px 8px; font-size: var(--s1); }
-  .page > button { min-height: 28px; color: var(--dim); }
-  .page > ol { columns: 16em 3; gap: 16px; line-height: 1.3; }
-  .page > ol > li { margin-bottom: 5px; break-inside: avoid; }
-  ol { list-style: decimal; }
-  ol > li { margin-left: 1.8em; }
-  li::marker { color: var(--dim); }
-  .next { min-height: 1.4em; color: var(--dim); border-bottom: 1px dashed var(--edge); }
-  .off { color: var(--red); text-decoration: line-through; }
-  .new { animation: glow 2.4s ease-out; }
-  @keyframes glow { from { background: var(--band); } }
-
-  .sheet { width: min(620px, 100% - 32px); height: fit-content; max-height: 96%; overflow: auto; padding: 24px 34px; border: 1px solid var(--line); border-radius: 16px; background: var(--raised); color: inherit; font-size: var(--s2); }
-  .sheet::backdrop { background: #0005; }
-  .sheet header { display: flex; gap: 16px; align-items: baseline; justify-content: space-between; margin-bottom: 12px; }
-  .sheet h2 { font-size: var(--s3); letter-spacing: -0.01em; }
-  .sheet :is(ol, ul) { display: grid; gap: 8px; line-height: 1.3; }
-  .sheet details { margin-top: 16px; color: var(--dim); font-size: var(--s1); }
-  .sheet summary { margin-bottom: 8px; cursor: pointer; }
-  .sheet li > button.plain { min-height: 24px; vertical-align: top; text-underline-offset: 0.2em; }
-  .tried { display: grid; align-content: center; gap: 12px; width: min(92%, 760px); text-align: center; }
-  .tried circle { fill: var(--now); }
-
-  @media ${unsafeCSS(PORTRAIT)}, ${unsafeCSS(LOW)} {
-    .page { min-height: 0; padding: 0 16px; }
-    .page > ol { display: none; }
-    .sheet { padding: 12px 16px; }
+const board = css`
+  .picture {
+    position: absolute;
+    inset: 0;
+  }
+  /* The whole page turns red instead. */
+  playground-stage[violated] {
+    background: none;
+  }
+  .note {
+    position: absolute;
+    width: var(--w);
+    color: var(--dim);
+    font-size: var(--s1);
+    line-height: 1.3;
+    text-align: center;
+    white-space: nowrap;
+  }
+  .label {
+    border-radius: 12px;
+    background: var(--data);
+    color: var(--on-data);
+    font-weight: 700;
+    line-height: var(--h);
+  }
+  button.token {
+    position: absolute;
+    display: flex;
+    gap: 0.35em;
+    align-items: center;
+    justify-content: center;
+    width: calc(var(--w) - 4px);
+    height: calc(var(--h) - 4px);
+    margin: 2px;
+    padding: 0;
+    border: 1.5px solid var(--ink);
+    border-radius: 12px;
+    font-size: var(--s1);
+    font-weight: 600;
+    white-space: nowrap;
+  }
+  .token svg {
+    flex: none;
+    width: 1.15em;
+    fill: none;
+    stroke: currentColor;
+    stroke-width: 2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  button.token.data:enabled {
+    background: var(--data);
+    color: var(--on-data);
+  }
+  button.token.next {
+    box-shadow: 0 0 0 1.5px var(--ink);
+  }
+  button.token[aria-pressed="true"] {
+    border-style: dashed;
+  }
+  .token:is(.next, [aria-pressed="true"])::after {
+    content: "next" / "";
+    position: absolute;
+    top: -0.85em;
+    right: -4px;
+    z-index: 1;
+    padding: 0 0.4em;
+    border-radius: 6px;
+    background: var(--ink);
+    color: var(--ground);
+    line-height: 1.25;
+  }
+  .token[aria-pressed="true"]::after {
+    content: "held" / "";
+    background: var(--red);
   }
 `;
+
+export const boardStyles = [css`playground-stage { position: absolute; inset: 0 0 ${FOOT}px; }`, board];
+
+const tableAnySize = css`
+  :host {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    min-height: 0;
+    line-height: 1.45;
+  }
+  .small {
+    color: var(--dim);
+  }
+  .stage {
+    position: relative;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .stage > * {
+    position: absolute;
+    inset: 0;
+    margin: auto;
+  }
+
+  .page {
+    min-height: 116px;
+    padding: 0 34px 16px 8px;
+    font-size: var(--s1);
+  }
+  .page > button {
+    min-height: 28px;
+    color: var(--dim);
+  }
+  .page > ol {
+    columns: 16em 3;
+    gap: 16px;
+    line-height: 1.3;
+  }
+  .page > ol > li {
+    margin-bottom: 5px;
+    break-inside: avoid;
+  }
+  ol {
+    list-style: decimal;
+  }
+  ol > li {
+    margin-left: 1.8em;
+  }
+  li::marker {
+    color: var(--dim);
+  }
+  .next {
+    min-height: 1.4em;
+    color: var(--dim);
+    border-bottom: 1px dashed var(--edge);
+  }
+  .off {
+    color: var(--red);
+    text-decoration: line-through;
+  }
+  .new {
+    animation: glow 2.4s ease-out;
+  }
+  @keyframes glow {
+    from {
+      background: var(--band);
+    }
+  }
+
+  .sheet {
+    width: min(620px, 100% - 32px);
+    height: fit-content;
+    max-height: 96%;
+    overflow: auto;
+    padding: 24px 34px;
+    border: 1px solid var(--line);
+    border-radius: 16px;
+    background: var(--raised);
+    color: inherit;
+    font-size: var(--s2);
+  }
+  .sheet::backdrop {
+    background: #0005;
+  }
+  .sheet header {
+    display: flex;
+    gap: 16px;
+    align-items: baseline;
+    justify-content: space-between;
+    margin-bottom: 12px;
+  }
+  .sheet h2 {
+    font-size: var(--s3);
+    letter-spacing: -0.01em;
+  }
+  .sheet :is(ol, ul) {
+    display: grid;
+    gap: 8px;
+    line-height: 1.3;
+  }
+  .sheet details {
+    margin-top: 16px;
+    color: var(--dim);
+    font-size: var(--s1);
+  }
+  .sheet summary {
+    margin-bottom: 8px;
+    cursor: pointer;
+  }
+  .sheet li > button.plain {
+    min-height: 24px;
+    vertical-align: top;
+    text-underline-offset: 0.2em;
+  }
+  .tried {
+    display: grid;
+    align-content: center;
+    gap: 12px;
+    width: min(92%, 760px);
+    text-align: center;
+  }
+  .tried circle {
+    fill: var(--now);
+  }
+`;
+
+const tableSmall = css`
+  .page {
+    min-height: 0;
+    padding: 0 16px;
+  }
+  .page > ol {
+    display: none;
+  }
+  .sheet {
+    padding: 12px 16px;
+  }
+`;
+
+export const tableStyles = [tableAnySize, media(`${PORTRAIT}, ${LOW}`, tableSmall)];

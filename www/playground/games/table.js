@@ -42,10 +42,12 @@ export class GameTable extends BaseElement {
 function renderStage(play) {
   const { session, ruleSearch } = play;
   const { state, subject, part } = session;
+
   if (["end", "doubt", "riddle"].includes(state))
     return renderTried(subject.parts[part], state === "end" ? session.at : TICKS);
   if (state === "dare" && !ruleSearch?.isWatched)
     return renderBuilt(session, (round) => play.attackWithout(round));
+
   const view = viewOf(play);
   const hold = (/** @type {CustomEvent<number>} */ { detail }) => session.hold(detail);
   return view ? html`<playground-game-board .view=${view} @hold=${hold}></playground-game-board>` : nothing;

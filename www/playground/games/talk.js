@@ -17,7 +17,7 @@ import { handsFor, mostChosen, renderCounter } from "./votes.js";
 
 /**
  * A button or link: its label and handler.
- * @typedef {[words: string, does: () => unknown]} Action
+ * @typedef {[label: string, handler: () => unknown]} Action
  */
 /**
  * One option in a list. `out` explains why it has been ruled out.
@@ -59,7 +59,9 @@ function talkOf(play) {
 export function contentOf(play, alone) {
   const talk = talkOf(play);
   const { large, small = "", more, button, isSteady, choices = [] } = talk;
-  const links = linksOf(talk).map(([words], n) => ({ kind: `link ${n}`, words }));
+  const links = linksOf(talk).map(([label], n) => ({ kind: `link ${n}`, words: label }));
+  const [buttonLabel = ""] = button ?? [];
+
   return {
     ...alone,
     heading: headingOf(play.session),
@@ -70,7 +72,7 @@ export function contentOf(play, alone) {
     answers: choices.map(({ words, ...one }) => ({ ...one, text: words })),
     // Next to a list of choices, the first link takes the main button's place.
     offer: button
-      ? { kind: isSteady ? "moment" : "press", words: button[0], lit: true }
+      ? { kind: isSteady ? "moment" : "press", words: buttonLabel, lit: true }
       : { ...links[0], lit: false },
     links: button ? links : links.slice(1),
   };
@@ -97,13 +99,15 @@ function headingOf({ game, part, state, subject }) {
 export function actsOf(play) {
   const talk = talkOf(play);
   const { button, choices = [] } = talk;
-  const press = () => button?.[1]();
+  const [, onPress] = button ?? [];
+  const press = () => onPress?.();
+
   return {
     press,
     moment: press,
     back: () => play.back(),
     answer: (/** @type {number} */ n) => choices[n].out === undefined && choices[n].pick(),
-    ...Object.fromEntries(linksOf(talk).map(([, does], n) => [`link ${n}`, does])),
+    ...Object.fromEntries(linksOf(talk).map(([, handler], n) => [`link ${n}`, handler])),
   };
 }
 
@@ -156,11 +160,11 @@ const TALKS = {
 /**
  * Returns an action that advances the game to its next state.
  * @param {Session} session
- * @param {string} words
+ * @param {string} label
  * @returns {Action}
  */
-function onward(session, words) {
-  return [words, () => session.go()];
+function onward(session, label) {
+  return [label, () => session.go()];
 }
 
 /**
@@ -188,6 +192,7 @@ function verdictOf({ hands, session }) {
   const { subject, game, round, steps } = session;
   const next = game.breaks.includes(game.round + 1) ? "Now you attack" : "Next attack";
   const { says, words } = round.cards[game.card - 1];
+
   if (game.outcome === "prevented")
     return {
       small: handsFor(hands, game.card),
@@ -196,6 +201,7 @@ function verdictOf({ hands, session }) {
         <blockquote>${round.paper} <cite>${subject.paper}, ${round.source}</cite></blockquote>`,
       button: onward(session, game.isLastOfPart ? "Continue" : next),
     };
+
   const isStrict = game.outcome === "strict";
   return {
     small: `“${words}” ${handsFor(hands, game.card)}`,
@@ -214,6 +220,7 @@ function cardsOf(play) {
   const { game, round, outcomes } = session;
   const heads = { prevented: "", broken: "Still broken.", strict: "Too strict." };
   const winner = isProjected && mostChosen(hands);
+
   return {
     small: "Which rule prevents this and still lets the servers do their job?",
     large: round.hint,
@@ -243,17 +250,20 @@ function endOf({ session }) {
   const { subject, part, score } = session;
   const { situations, bounds, found, isBuilt, says, next } = subject.parts[part];
   const isLast = !next;
+
   if (session.isCounting)
     return {
       large: `${grouped(Math.round((situations * session.at) / TICKS))} situations`,
       button: onward(session, "Skip"),
       isSteady: true,
     };
+
   const outcome = `${grouped(situations)} situations, and ${found}.`;
+  const conclusion = isLast ? `${says} ${capital(rules(subject.rounds.length))}, ${score}.` : "";
   return {
     small: `Checked in advance, in every possible order: ${bounds}. Messages may be delayed, lost or duplicated.`,
     large: isBuilt ? `You've built ${subject.name}.` : outcome,
-    more: html`<p>${isBuilt ? outcome : ""} ${isLast ? `${says} ${capital(rules(subject.rounds.length))}, ${score}.` : ""}</p>`,
+    more: html`<p>${isBuilt ? outcome : ""} ${conclusion}</p>`,
     button: onward(session, isLast ? "Now you attack" : isBuilt ? "Really?" : "Continue"),
   };
 }
@@ -267,6 +277,7 @@ function riddleOf({ session }) {
   const { subject, riddleGuesses } = session;
   const { question, rounds, right, says } = subject.riddle;
   const ruleIn = (/** @type {number} */ round) => rightCardOf(subject.rounds[round - 1]).words;
+
   if (riddleGuesses.includes(right))
     return {
       small: `“${ruleIn(right)}”`,
@@ -274,6 +285,7 @@ function riddleOf({ session }) {
       more: html`<p>${says}</p>`,
       button: onward(session, "Continue"),
     };
+
   return {
     small: "One last riddle.",
     large: question,

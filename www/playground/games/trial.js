@@ -42,10 +42,13 @@ export async function play(ask, { text, everyday, after, later }, card) {
   const settings = card ? settingsWith(header, card) : header;
   const invariant = INVARIANT.exec(text)?.[1];
   const isBroken = (/** @type {Frame} */ { checks }) => checks.broken.some(({ key }) => key === invariant);
+
   const attack = await played(ask, settings, moves.split("\n"), later ? MAX_WAIT_SECONDS : 0);
   if (attack.frames.some(isBroken)) return { outcome: "broken", attack, everyday: null };
+
   const test = await played(ask, settings, everyday.moves, MAX_WAIT_SECONDS);
   if (unservedIn(test).length > 0) return { outcome: "strict", attack, everyday: test };
+
   const all = [...moves.split("\n"), ...(after ?? [])];
   const whole = await played(ask, settings, all, after ? 0 : MAX_WAIT_SECONDS); // until every client has an answer
   return { outcome: "prevented", attack: whole, everyday: test };
@@ -123,12 +126,16 @@ export function arrivalOf({ messages }, { id, kind, from, to }) {
  * @returns {Promise<Played>}
  */
 async function played(ask, settings, moves, seconds = 0) {
-  const text = `${settings}\n\n${moves.map((move) => `try ${move}\n`).join("")}${seconds ? `run ${seconds}s\n` : ""}`;
+  const script = moves.map((move) => `try ${move}\n`).join("");
+  const text = `${settings}\n\n${script}${seconds ? `run ${seconds}s\n` : ""}`;
+
+  // The calls come in pairs, a seek and then a frame, so every second result is a frame.
   /** @type {Call[]} */
-  const looks = [...moves, ""].flatMap((_, n) => [["seek", [n + 1]], ["frame"]]);
+  const eachMove = [...moves, ""].flatMap((_, n) => [["seek", [n + 1]], ["frame"]]);
   /** @type {Call[]} */
   const end = seconds ? [["seekTime", [seconds * 1_000_000]], ["frame"]] : [];
-  const [info, ...answers] = await ask(text, [["info"], ...looks, ...end]);
+  const [info, ...answers] = await ask(text, [["info"], ...eachMove, ...end]);
+
   return {
     text,
     info: /** @type {Info} */ (info),

@@ -33,18 +33,22 @@ export function renderCounter(play, card) {
   const count = hands[card - 1];
   const onInput = (/** @type {Event} */ { target }) =>
     play.count(card, Number(/** @type {HTMLInputElement} */ (target).value));
+
   const onKey = (/** @type {KeyboardEvent} */ event) => {
     const top = mostChosen(play.hands);
     if (event.key !== "Enter" || top === 0) return;
     event.preventDefault(); // otherwise Enter would also press the next button
     session.choose(top);
   };
+
   return html`
     <label class="hands">
       <input type="number" min="0" max="9999" placeholder="0" aria-label="Hands for card ${card}"
         .value=${count ? String(count) : ""} ?disabled=${session.game.isOut(card)}
         @input=${onInput} @keydown=${onKey}>
       hands
-      <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true"><rect width=${(100 * count) / Math.max(1, ...hands)} height="10"></rect></svg>
+      <svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
+        <rect width=${(100 * count) / Math.max(1, ...hands)} height="10"></rect>
+      </svg>
     </label>`;
 }

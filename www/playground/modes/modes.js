@@ -108,6 +108,7 @@ export class Modes {
     return entries.map(([key, { name = "", title = "", end }]) => {
       const mode = this.loaded.get(key);
       const isOpen = mode?.isOpen === true;
+
       const open = (/** @type {unknown} */ request = undefined) =>
         end && isOpen ? mode.leave() : this.open(key, request);
       return { key, name: (isOpen && end) || name, title, isOpen, open };
@@ -169,6 +170,7 @@ export class Modes {
   onKey(event) {
     if (this.on.some((mode) => mode.onKey?.(event))) return true;
     if (event.defaultPrevented || isTaken(event.key, event.composedPath()[0])) return false;
+
     const opened = Object.keys(this.registry).find((name) => this.registry[name].key?.(event));
     if (opened) this.open(opened);
     return !!opened || this.page.run.onKey(event);

@@ -83,7 +83,7 @@ export interface Mode {
   clock?(at: number): string;
 
   /** Returns the mode's template for one location on the page. */
-  render?(place: "history" | "under" | "page" | "cluster"): unknown;
+  render?(location: "history" | "under" | "page" | "cluster"): unknown;
   /** The mode's name in the breadcrumb and the document title. */
   title?: string;
 }

@@ -45,6 +45,7 @@ export const experimentStyles = css`
 function start(sandbox, { text }) {
   const { owner, host } = sandbox;
   owner.notify("");
+
   const focusNext = async () => {
     await owner.updateComplete;
     /** @type {HTMLElement | null} */ (owner.renderRoot.querySelector(".experiment button"))?.focus({
@@ -72,6 +73,7 @@ export function experimentItems(sandbox, { protocol }) {
 function offerOf(sandbox, info) {
   const { owner } = sandbox;
   const { player, story } = owner;
+
   const go = (/** @type {string} */ kind) => () => owner.reportErrors(goOn(player, kind));
   if (!story.onStory) return { label: "Back to the experiment", press: go("return") };
   if (!story.isOver)
@@ -93,6 +95,7 @@ export function renderExperimentProgress(sandbox, info) {
   const { story, player } = sandbox.owner;
   // A link to a run that has left the experiment doesn't contain the rest of it.
   if (!sandbox.hasExperiment || !(story.onStory || player.frame?.storyWaits)) return nothing;
+
   const { label, press } = offerOf(sandbox, info);
   const step = `${Math.max(story.now, 0) + 1} of ${story.steps.length}`;
   return html`

@@ -33,6 +33,7 @@ export class FeedElement extends BaseElement {
   async load() {
     const { player } = this;
     if (!player) return;
+
     const source = FeedSource.of(player);
     const { frame } = player;
     try {
@@ -41,6 +42,7 @@ export class FeedElement extends BaseElement {
       // The player uses the same engine and reports its failures. The next moment tries again.
       return;
     }
+
     if (player !== this.player) return;
     this.feed = source.feed;
     // The player may have moved on while the request was in flight.

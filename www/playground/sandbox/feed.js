@@ -185,6 +185,7 @@ export class PlaygroundFeed extends FeedElement {
       this.explained = null;
       return;
     }
+
     const run = player.engine.source;
     const why = /** @type {Causes} */ (await player.go(["causes", [id]]));
     this.explained = { id, run, why };
@@ -229,18 +230,23 @@ export class PlaygroundFeed extends FeedElement {
 
   render() {
     if (!this.feed) return nothing;
+
     const { events, later, hasEarlier } = this.feed;
     const lastAction = events.find(({ kind }) => kind === "action");
     const rows = [...later, ...events];
-    return html`<ol aria-label="Key events, newest first" tabindex="-1">
+    const empty = html`<p class="empty">Elections, commits and your actions will appear here.</p>`;
+    const earlier = html`<button class="link" @click=${this.showEarlier}>Show earlier events</button>`;
+
+    return html`
+      <ol aria-label="Key events, newest first" tabindex="-1">
         ${repeat(
           rows,
           ({ id }) => id,
           (event, n) => this.row(event, n < later.length, event === lastAction),
         )}
       </ol>
-      ${rows.length === 0 ? html`<p class="empty">Elections, commits and your actions will appear here.</p>` : nothing}
-      ${hasEarlier ? html`<button class="link" @click=${this.showEarlier}>Show earlier events</button>` : nothing}`;
+      ${rows.length === 0 ? empty : nothing}
+      ${hasEarlier ? earlier : nothing}`;
   }
 
   /**
@@ -252,11 +258,15 @@ export class PlaygroundFeed extends FeedElement {
     const isOpen = this.isExplained(event.id);
     const about = plainText(event.sentence);
     const label = isOpen ? "Close" : "Why?";
+
     const why = html`<button class="link" aria-expanded=${isOpen} aria-label="${label} ${about}"
       @click=${() => this.toggleWhy(event)}>${label}</button>`;
-    const undo = html`<button class="link" aria-label="Undo: ${about}" @click=${() => this.undo(event)}>Undo</button>`;
+    const undo = html`<button class="link" aria-label="Undo: ${about}"
+      @click=${() => this.undo(event)}>Undo</button>`;
+    const button = event.kind !== "action" ? why : canUndo ? undo : nothing;
+
     return html`<li class="${event.kind} ${isLater ? "later" : ""}">
-      <div class="row">${this.moment(event, isLater)}${event.kind !== "action" ? why : canUndo ? undo : nothing}</div>
+      <div class="row">${this.moment(event, isLater)}${button}</div>
       ${isOpen && this.explained ? this.explanation(this.explained.why) : nothing}
     </li>`;
   }
@@ -282,11 +292,15 @@ export class PlaygroundFeed extends FeedElement {
       html`<p><b>${isRuleOff ? "Rule (off):" : "Rule:"}</b> ${rule.words}</p>
         <p class="row">
           <span>${renderCitation(rule.source)}</span>
-          <button class="link" @click=${() => this.switchRule(rule.key, isRuleOff)}>Turn this rule ${isRuleOff ? "on" : "off"}</button>
+          <button class="link"
+            @click=${() => this.switchRule(rule.key, isRuleOff)}>Turn this rule ${isRuleOff ? "on" : "off"}</button>
         </p>`;
+
+    const reason = html`<div class="reason">${note ? html`<p>${note}</p>` : nothing}${cited}</div>`;
+
     return html`<div class="why">
       <ol aria-label="Causes">${causes.map((cause) => html`<li>${this.moment(cause)}</li>`)}</ol>
-      ${rule || note ? html`<div class="reason">${note ? html`<p>${note}</p>` : nothing}${cited}</div>` : nothing}
+      ${rule || note ? reason : nothing}
     </div>`;
   }
 
@@ -297,6 +311,7 @@ export class PlaygroundFeed extends FeedElement {
     const [was, is] = [before, this.feed].map((feed) => feed?.events[0]?.id);
     const hasLater = before?.later.length || this.feed?.later.length;
     if (!changed.has("feed") || was === is || !hasLater || this.renderRoot.querySelector(".why")) return;
+
     const row = /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("li:not(.later)"));
     if (!row) return;
     const lowest = row.offsetTop + row.offsetHeight - this.clientHeight;

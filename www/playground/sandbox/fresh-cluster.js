@@ -22,5 +22,6 @@ const WITH_ELECTION_TIMEOUTS = ["raft", "multi-paxos"];
  */
 export function freshCluster(protocol, servers = DEFAULT_SERVERS) {
   const timeouts = WITH_ELECTION_TIMEOUTS.includes(protocol) ? WIDE_TIMEOUTS : "";
-  return `consensus 1\ntitle "${FREE}"\nprotocol ${protocol}\nservers ${servers}\nclients 2\nseed ${SEED}\n${timeouts}auto-retry off\n`;
+  const cluster = `protocol ${protocol}\nservers ${servers}\nclients 2\nseed ${SEED}\n`;
+  return `consensus 1\ntitle "${FREE}"\n${cluster}${timeouts}auto-retry off\n`;
 }

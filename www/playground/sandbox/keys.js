@@ -31,8 +31,10 @@ export function onKey(sandbox, event) {
   const { key, ctrlKey, altKey, metaKey, repeat } = event;
   if (NAVIGATING.includes(key)) sandbox.usesPointer = false;
   if (ctrlKey || altKey || metaKey || event.defaultPrevented) return false;
+
   const isAfterClick = isSpaceAfterClick(sandbox, event);
   if (!isAfterClick && isTaken(key, event.composedPath()[0])) return false;
+
   const { player, renderRoot: root } = owner;
   const toolbar = root.querySelector("playground-toolbar");
   const playback = root.querySelector("playground-playback");
@@ -55,6 +57,7 @@ export function onKey(sandbox, event) {
     }),
     ...((!owner.bar || isAfterClick) && { toggle: () => playback?.move("play") }),
   };
+
   const name = moveOf(event) ?? key.toLowerCase();
   if (!Object.hasOwn(shortcuts, name)) return false;
   event.preventDefault();

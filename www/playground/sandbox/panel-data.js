@@ -88,6 +88,7 @@ export class PanelData {
   update(now, moving) {
     const isNew = this.details !== this.latest;
     this.details = this.latest;
+
     const { frame, calls } = this.shown;
     const isOtherQuery = calls !== JSON.stringify(this.calls());
     // Only refreshes are throttled. A tab that has just been opened has nothing to show in the meantime.
@@ -96,6 +97,7 @@ export class PanelData {
       this.requestedAt = now;
       this.request();
     }
+
     return isNew;
   }
 

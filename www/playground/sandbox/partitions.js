@@ -56,9 +56,10 @@ export function partitionCall({ nodes, clients }, groups, seats = usualSeats({ n
  * @param {Seats} [seats] the run's seats, if it has its own
  */
 export function withClients(frame, calls, seats) {
-  return calls.map((call) =>
-    call[0] === "partition" ? partitionCall(frame, /** @type {string[][]} */ (call[1]?.[0]), seats) : call,
-  );
+  return calls.map((call) => {
+    const [method, [groups] = []] = call;
+    return method === "partition" ? partitionCall(frame, /** @type {string[][]} */ (groups), seats) : call;
+  });
 }
 
 /**

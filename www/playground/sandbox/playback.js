@@ -74,7 +74,8 @@ export class Playback extends BaseElement {
           ${icon("back")}
         </button>
         <button class="first" title="Run the next event (.)" @click=${this.step}>Step${icon("step")}</button>
-        <button aria-label=${isPlaying ? "Pause" : "Play"} title="Play or pause (space)" @click=${() => this.move("play")}>
+        <button aria-label=${isPlaying ? "Pause" : "Play"} title="Play or pause (space)"
+          @click=${() => this.move("play")}>
           ${icon(isPlaying ? "pause" : "play")}
         </button>
       </div>`;

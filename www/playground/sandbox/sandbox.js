@@ -269,13 +269,16 @@ export class Sandbox {
    */
   follow(frame, now) {
     const { player } = this.owner;
+
     this.followPace();
     if (this.isOpen) this.stepper.follow(frame);
     else this.stepper.closeCard();
+
     const { length } = frame.checks.broken;
     // Stop at the first violation, so that it doesn't scroll out of the feed unnoticed.
     if (this.isOpen && length > 0 && this.violations === 0 && !player.target) player.clock.send("jump");
     this.violations = length;
+
     const isNew = this.data.update(now, player.moving);
     if (isNew) this.cachedView = null;
     return isNew;
@@ -304,12 +307,14 @@ export class Sandbox {
     const { player, story } = this.owner;
     const { frame, info } = player;
     const { own, handed } = host.written?.() ?? { own: "", handed: null };
+
     const features = {
       hasTools: host.tools !== undefined,
       hasTask: host.renderTask !== undefined,
       hasRules: this.isBuiltIn,
       loadEditor: host.loadEditor,
     };
+
     if (frame && info)
       this.cachedView ??= {
         frame,

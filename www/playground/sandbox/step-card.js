@@ -54,9 +54,18 @@ export class PlaygroundStepCard extends BaseElement {
       ${renderChecks(checks)}
       ${renderChanges(this.card)}
       ${sent.map((messages) => renderSent(messages, frame))}
-      ${rule ? html`<div class="rule"><h3 class="sr">Rule</h3> ${rule.words} <span class="dim">${renderCitation(rule.source)}</span></div>` : nothing}
+      ${rule ? renderRule(rule) : nothing}
     </article>`;
   }
+}
+
+/** @param {NonNullable<StepCard["rule"]>} rule */
+function renderRule({ words, source }) {
+  return html`
+    <div class="rule">
+      <h3 class="sr">Rule</h3>
+      ${words} <span class="dim">${renderCitation(source)}</span>
+    </div>`;
 }
 
 /**
@@ -66,10 +75,15 @@ export class PlaygroundStepCard extends BaseElement {
  */
 function renderFields(fields, frame) {
   if (fields.length === 0) return nothing;
+
   const cells = fields.map((field) => {
     const { entries = [] } = field;
     const isList = entries.length > 1 || entries.some(({ index }) => index !== null);
-    return html`<div class=${isList ? "list" : nothing}><dt translate="no">${field.name}</dt> <dd>${renderValue(field, frame)}</dd></div> `;
+    return html`
+      <div class=${isList ? "list" : nothing}>
+        <dt translate="no">${field.name}</dt>
+        <dd>${renderValue(field, frame)}</dd>
+      </div>`;
   });
   return html`<dl class="fields" aria-label="The message's fields">${cells}</dl>`;
 }
@@ -81,14 +95,16 @@ function renderFields(fields, frame) {
 function renderValue({ value, entries = [] }, frame) {
   if (entries.length === 0) return withChips(value, commandStates(frame));
 
-  const items = entries.map(
-    (entry) =>
-      html`<span>${entry.index === null ? nothing : html`<span class="dim">${entry.index}</span> `}${renderEntry(entry, frame)}</span> `,
-  );
+  const items = entries.map((entry) => {
+    const index = entry.index === null ? nothing : html`<span class="dim">${entry.index}</span> `;
+    return html`<span>${index}${renderEntry(entry, frame)}</span> `;
+  });
   const folded = items.length > MAX_ENTRIES ? items.splice(MAX_ENTRIES - 1) : [];
+  const more = html`<details><summary>${folded.length} more</summary><div class="entries">${folded}</div></details>`;
+
   return html`<div class="entries" title=${value}>
     ${items}
-    ${folded.length > 0 ? html`<details><summary>${folded.length} more</summary><div class="entries">${folded}</div></details>` : nothing}
+    ${folded.length > 0 ? more : nothing}
   </div>`;
 }
 
@@ -99,7 +115,8 @@ function renderValue({ value, entries = [] }, frame) {
  */
 function renderEntry({ term, mark, text, isCommand, state }, frame) {
   const age = termsOf(frame).current.has(term) ? "current" : "";
-  return html`<span class="cell entry ${state}" translate="no"><span class="mark ${age}">${mark}</span> <span class=${isCommand ? "command" : nothing}>${text}</span></span>`;
+  const content = html`<span class=${isCommand ? "command" : nothing}>${text}</span>`;
+  return html`<span class="cell entry ${state}" translate="no"><span class="mark ${age}">${mark}</span> ${content}</span>`;
 }
 
 /**
@@ -135,9 +152,12 @@ function sharedSection(headings) {
 function renderCheck(check, paper, section) {
   const { test, finding, outcome, rule, isOverridden } = check;
   const [symbol, label] = OUTCOMES[outcome];
+  const prefix = isOverridden ? html`<b>Rule off:</b> ` : nothing;
+  const result = finding ? html`: <b>${finding}</b>` : nothing;
+
   return html`<li class="${outcome} ${isOverridden ? "red" : ""}" title="${rule.words} (${rule.source})">
     ${icon(symbol)}
-    <p><span class="sr">${label}: </span>${isOverridden ? html`<b>Rule off:</b> ` : nothing}${test}${finding ? html`: <b>${finding}</b>` : nothing}</p>
+    <p><span class="sr">${label}: </span>${prefix}${test}${result}</p>
     ${renderHeading(check, paper, section)}
   </li>`;
 }
@@ -195,7 +215,10 @@ function renderChange({ name, before, after, entryBefore, entryAfter }, frame) {
   const now = entryAfter ? renderEntry(entryAfter, frame) : withChips(after ?? "deleted", stateOf);
   return html`<div class="change">
     <dt translate="no">${name}</dt>
-    <dd><span class=${before === null ? "dim" : nothing} title=${(entryBefore && before) ?? nothing}>${old}</span> <span><span class="dim">→</span> <b title=${(entryAfter && after) ?? nothing}>${now}</b></span></dd>
+    <dd>
+      <span class=${before === null ? "dim" : nothing} title=${(entryBefore && before) ?? nothing}>${old}</span>
+      <span><span class="dim">→</span> <b title=${(entryAfter && after) ?? nothing}>${now}</b></span>
+    </dd>
   </div>`;
 }
 

@@ -122,6 +122,7 @@ export class Stepper {
     const hasActed = engine.source !== this.run && this.movesInFlight === 0;
     if (player.isPlaying || hasActed) this.closeCard();
     if (!this.isStepping || frame === this.requested) return;
+
     this.requested = frame;
     // The player uses the same engine, and reports its failures.
     const card = await engine.do("stepCard", frame.position).catch(() => null);

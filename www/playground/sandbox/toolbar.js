@@ -81,6 +81,7 @@ export class Toolbar extends BaseElement {
     const { owner, frame, typed } = this;
     const client = frame && clientFor(frame, server);
     if (!owner || !client) return;
+
     const isDone = await owner.act(["submit", [client, server, commandOf(command)]]);
     if (isDone && typed?.trim() === command)
       this.typed = command.replace(NUMERIC_WRITE, (_, key, value) => key + (Number(value) + 1));
@@ -168,13 +169,19 @@ export class Toolbar extends BaseElement {
     const { stale } = termsOf({ nodes, quorums });
     const buttons = nodes.map(({ name, up }) => {
       const look = !up ? "down" : !leader ? "" : stale.has(name) ? "stale" : name === leader ? "leader" : "";
-      return html`<button class=${look} aria-label="Submit to ${name}" @click=${() => this.submit(name)}>${name}</button>`;
+      return html`<button class=${look} aria-label="Submit to ${name}"
+        @click=${() => this.submit(name)}>${name}</button>`;
     });
+
     return html`
       <form class="group" @submit=${onSubmit}>
-        <input aria-label="Command to submit" maxlength="256" spellcheck="false" autocomplete="off" autocapitalize="off" .value=${live(this.command)} @input=${onInput}>
-        <button title="Submit this command (S)"><span>Submit${this.hasLeaders ? html`<span class="wide"> to leader</span>` : nothing}</span></button>
-        <button type="button" class="more narrow" aria-haspopup="menu" aria-label="Choose a server to submit to" @click=${offerServers}>${icon("down")}</button>
+        <input aria-label="Command to submit" maxlength="256" spellcheck="false" autocomplete="off"
+          autocapitalize="off" .value=${live(this.command)} @input=${onInput}>
+        <button title="Submit this command (S)">
+          <span>Submit${this.hasLeaders ? html`<span class="wide"> to leader</span>` : nothing}</span>
+        </button>
+        <button type="button" class="more narrow" aria-haspopup="menu" aria-label="Choose a server to submit to"
+          @click=${offerServers}>${icon("down")}</button>
       </form>
       <span class="group servers targets" translate="no">${buttons}</span>`;
   }
@@ -187,13 +194,16 @@ export class Toolbar extends BaseElement {
     const toggle = (/** @type {string} */ name) => {
       this.side = side.includes(name) ? side.filter((other) => other !== name) : [...side, name].sort();
     };
+    const buttons = nodes.map(
+      ({ name }) =>
+        html`<button aria-pressed=${side.includes(name)} @click=${() => toggle(name)}>${name}</button>`,
+    );
     const isValid = side.length > 0 && side.length < nodes.length;
+
     return html`
       <div class="chooser ${sizeClass({ nodes })}" role="group" aria-label="Choose the sides of the partition">
         <span class="prompt">Pick the servers on one side:</span>
-        <span class="group servers" translate="no">
-          ${nodes.map(({ name }) => html`<button aria-pressed=${side.includes(name)} @click=${() => toggle(name)}>${name}</button>`)}
-        </span>
+        <span class="group servers" translate="no">${buttons}</span>
         <span class="group">
           <button ?disabled=${!isValid} @click=${() => this.partition(side)}>${icon("cut")}Partition</button>
         </span>
@@ -222,12 +232,15 @@ export class Toolbar extends BaseElement {
   partitionItems() {
     const { leader, frame } = this;
     const follower = frame?.nodes.findLast(({ up, kind }) => up && kind !== "leading")?.name;
-    const isolate = (
-      /** @type {string} */ label,
-      /** @type {string | null} */ name,
-      /** @type {string} */ why,
-    ) =>
+
+    /**
+     * @param {string} label
+     * @param {string | null} name
+     * @param {string} why why the item is disabled if there is no such server
+     */
+    const isolate = (label, name, why) =>
       name ? menuItem(`${label}, ${name}`, () => this.partition([name])) : menuItem(label, () => {}, why);
+
     return [
       ...(this.hasLeaders
         ? [

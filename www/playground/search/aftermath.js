@@ -41,10 +41,12 @@ export async function findAftermath(engine, broken) {
     const impact = explainViolation({ frame });
     return impact?.reachesClient ? { frame, impact, text: descriptions.join(" ") } : null;
   };
+
   const run = await engine.do("text");
   for (const steps of continuations(broken)) {
     await engine.do("seek", broken.position);
     for (const line of RELEASE) await act(engine, line);
+
     descriptions = [];
     let found = steps.length ? null : await advanceUntil(engine, MAX_IDLE, aftermathIn);
     for (const { line, wait = AFTER_STEP } of steps) {
@@ -55,6 +57,7 @@ export async function findAftermath(engine, broken) {
     }
     if (found) return found;
   }
+
   await engine.open({ text: run }); // discard the last attempt
   await engine.do("seek", broken.position);
   return null;
@@ -104,6 +107,7 @@ function continuations({ nodes, clients }) {
     const client = clients[n % clients.length]?.name ?? "c1";
     return { line: `submit ${client} -> ${name} set x=${7 + n}` };
   });
+
   const heal = { line: "heal" };
   const cuts = names.map((name) => {
     const others = names.filter((other) => other !== name).join(" ");
@@ -111,16 +115,20 @@ function continuations({ nodes, clients }) {
   });
   const crashes = names.map((name) => ({ line: `crash ${name}` }));
   const save = { line: `submit ${clients[0]?.name ?? "c1"} -> leader set x=7` };
+
   /**
    * Makes an isolated server miss a committed entry and then compete for leadership. The longer it has waited
    * for a leader, the sooner it starts an election.
+   * @param {Step} cut
+   * @param {number} wait
    */
-  const leaveOut = (/** @type {Step} */ cut, /** @type {number} */ wait) => [
+  const leaveOut = (cut, wait) => [
     { ...cut, wait },
     { ...save, wait: ANSWERED },
     { line: "crash leader", wait: 0 },
     { ...heal, wait: 2 * AFTER_STEP },
   ];
+
   return [
     [],
     asked,

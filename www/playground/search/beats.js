@@ -32,15 +32,18 @@ export async function findBeats({ text, promise: invariant }, keys) {
     await engine.open({ text });
     const info = await engine.do("info");
     const { first, fork, wouldHave, broken, impact } = await turningPoints(engine, keys, invariant);
+
     const forbidden =
       fork === null ? [] : [{ frame: await frameAt(engine, fork), text: wouldHave, impact: null }];
     const happened = await frameAt(engine, broken ?? first);
     const end = await findAftermath(engine, happened);
+
     const consequence = { frame: happened, text: impact?.harm ?? "", impact: end ? null : impact };
     const aftermath = end && { ...end, text: end.text || end.impact.how };
     const isSame = aftermath?.frame.position === happened.position;
     const all = [...forbidden, ...(isSame ? [] : [consequence]), ...(aftermath ? [aftermath] : [])];
     const run = end && !isSame ? await engine.do("text") : text;
+
     return { info, all, impact: end?.impact ?? impact, run, first, broken };
   } finally {
     engine.close();

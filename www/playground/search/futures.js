@@ -28,6 +28,7 @@ export class RunFutures {
     const { workers } = this;
     try {
       await Promise.all(workers.map((worker) => worker.call("open", text, until)));
+
       /** @type {number[] | null} */
       let broken = [];
       while (broken && !this.isClosed) {

@@ -25,9 +25,11 @@ const NO_VERDICT = { holds: 0, of: 0, broken: [], promises: [] };
  */
 export async function hideAnswer(calls, results, ask) {
   if (calls.some(([method]) => REFUSED.has(method))) throw new Error(HIDDEN);
+
   const mentioned = calls.flatMap(([method], n) => positions(method, results[n]));
   const wanted = [...new Set(mentioned)];
   if (wanted.length === 0) return results.map((result, n) => hidden(calls[n][0], result, () => ""));
+
   const questions = wanted.map((position) => /** @type {Call} */ (["explain", [position]]));
   const events = /** @type {Explanation[]} */ (await ask(questions));
   /** @type {Describe} */
@@ -45,7 +47,7 @@ function positions(method, result) {
   if (method === "moments") return /** @type {Moment[]} */ (result).map(({ position }) => position);
   if (method !== "frame") return [];
   const { caption, told } = /** @type {Frame} */ (result);
-  return [caption, told].flatMap((words) => (words ? [words.position] : []));
+  return [caption, told].flatMap((one) => (one ? [one.position] : []));
 }
 
 /**

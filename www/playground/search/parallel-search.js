@@ -57,6 +57,7 @@ export class ParallelSearch {
     this.views[n] = view ?? this.views[n];
     this.error = error;
     this.inPage ||= inPage;
+
     const progress = this.progress();
     if (progress.stand !== "searching" && progress.stand !== "shrinking") this.close();
     this.onprogress(progress);
@@ -131,7 +132,9 @@ function startSearch(order, onupdate) {
     },
     { onprogress: report },
   );
+
   remote.call("search", order).catch((error) => onupdate({ error: messageOf(error) }));
+
   return {
     close: () => {
       over = true;

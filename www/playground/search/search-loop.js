@@ -30,16 +30,19 @@ export async function runSearch(maker, order, pace, report) {
   const search = begin(maker, order);
   let events = 500;
   let reportedAt = clock();
+
   try {
     while (!isOver()) {
       const began = clock();
       const isPlaying = search.advance(events);
       const now = clock();
+
       if (!isPlaying || now - reportedAt >= REPORT_MS) {
         reportedAt = now;
         report(search.view());
       }
       if (!isPlaying) return;
+
       events = paced(events, now - began, sliceMs);
       await rest();
     }

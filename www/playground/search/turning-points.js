@@ -44,16 +44,19 @@ export async function turningPoints(engine, keys, invariant, isShown = () => tru
   const { position } = await engine.do("frame");
   /** @type {TurningPoints} */
   const points = { first: position, fork: null, wouldHave: "", broken: null, impact: null };
+
   for (let n = 0; n < MAX_STEPS && !points.impact && isShown(); n++) {
     const [went, frame, rules] = /** @type {[boolean, Frame, RuleView[]]} */ (
       await engine.all([["step"], ["frame"], ["rules"]])
     );
     if (!went) break;
+
     const applied = rules.some(({ key, overridden }) => keys.includes(key) && overridden > 0);
     if (points.fork === null && applied) {
       points.fork = frame.position;
       points.wouldHave = await overridden(engine, frame.position);
     }
+
     points.broken = violationOf(frame, invariant)?.position ?? null;
     points.impact = points.broken === null ? null : explainViolation({ frame });
   }

@@ -134,7 +134,7 @@ export class ShareDialog extends Dialog {
   renderMoment() {
     const { sharing } = this;
     const { moment, shareable, sentence } = sharing;
-    const words = html`
+    const fields = html`
       ${this.renderTitle()}
       <label class="name" for="sentence">Caption <span>Shown at this moment</span></label>
       <input id="sentence" type="text" maxlength=${MAX_LENGTH.sentence} .value=${sentence}
@@ -142,7 +142,7 @@ export class ShareDialog extends Dialog {
         @input=${(/** @type {Event} */ event) => sharing.reword(typed(event))}>`;
 
     return html`
-      ${shareable.reword ? words : nothing}
+      ${shareable.reword ? fields : nothing}
       ${renderLinkField("here", "Opens at this moment", moment.here, this.copy)}
       ${renderLinkField("whole", "Opens at the beginning", moment.whole, this.copy)}
       <p class="note">${linkNote(moment.whole)}</p>`;

@@ -6,12 +6,14 @@ import { isLocal, siteAddress } from "./site-address.js";
 const NORMAL_NOTE = "Anyone with this link sees the same run, event by event.";
 const LOCAL_NOTE = "Links to this copy of the playground only work on this computer.";
 const FILE_NOTE =
-  "This page was opened from a file, so its links only work on this computer. To open the run elsewhere, add the part starting with # to the file's address there.";
+  "This page was opened from a file, so its links only work on this computer. " +
+  "To open the run elsewhere, add the part starting with # to the file's address there.";
 
 /** Matches the links of runs that are too large for a short link and are stored as text instead. */
 const LONG_LINK = /#text\d*=/;
 const LONG_LINK_NOTE =
-  "Email and chat apps may truncate a link this long. Send the scenario text under More instead. It can be pasted into the Scenario tab.";
+  "Email and chat apps may truncate a link this long. " +
+  "Send the scenario text under More instead. It can be pasted into the Scenario tab.";
 
 /**
  * Says who can open a link.

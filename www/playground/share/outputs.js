@@ -52,7 +52,8 @@ export class Outputs {
     const embed = html`
       <span class="split">
         <button @click=${() => this.copyEmbed()}>Copy embed code</button>
-        <button aria-label="Show the embed code" aria-expanded=${sheet === "embed"} @click=${toggle("embed")}>${DOWN}</button>
+        <button aria-label="Show the embed code" aria-expanded=${sheet === "embed"}
+          @click=${toggle("embed")}>${DOWN}</button>
       </span>`;
     const animation = html`<button @click=${() => this.saveAnimation()}>Save animation</button>`;
     const status = sharing.error || dialog.said;
@@ -117,10 +118,12 @@ export class Outputs {
   /** @param {SharedRun} run */
   renderMore({ here, phone, write, forms, text }) {
     const { dialog, sharing } = this;
+    const code = phone?.code ? renderCode(phone.code) : nothing;
+
     return html`
       <div class="uses">${renderUses(dialog.uses, () => dialog.box.close())}</div>
       ${sharing.mode === "steps" ? renderLinkField("story", "Opens this story", here, dialog.copy) : nothing}
-      ${phone ? html`<div class="phone">${phone.code ? renderCode(phone.code) : nothing}<p>${phone.says}</p></div>` : nothing}
+      ${phone ? html`<div class="phone">${code}<p>${phone.says}</p></div>` : nothing}
       <playground-transcript .write=${write} .forms=${forms}></playground-transcript>
       <details>
         <summary>Scenario text</summary>

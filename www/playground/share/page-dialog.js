@@ -49,10 +49,11 @@ export class PageDialog extends Dialog {
   content() {
     const { embeddable, figure } = this;
     const close = () => this.box.close();
+    const embed = html`<button aria-expanded=${figure !== null} @click=${this.embed}>${embeddable?.name}</button>`;
 
     return html`
       <div class="uses">
-        ${embeddable ? html`<button aria-expanded=${figure !== null} @click=${this.embed}>${embeddable.name}</button>` : nothing}
+        ${embeddable ? embed : nothing}
         ${renderUses(this.uses, close)}
       </div>
       ${renderLinkField("here", "Opens this page", this.address, this.copy)}

@@ -33,6 +33,10 @@ export function qrCode(address) {
  */
 export function renderCode({ size, path }) {
   const side = size + 2 * EDGE;
-  return html`<svg class="qr" viewBox="${-EDGE} ${-EDGE} ${side} ${side}" role="img" aria-label="QR code of the link" shape-rendering="crispEdges">
-    <rect x=${-EDGE} y=${-EDGE} width=${side} height=${side} fill="#fff"></rect><path d=${path} fill="#000"></path></svg>`;
+  return html`
+    <svg class="qr" viewBox="${-EDGE} ${-EDGE} ${side} ${side}" role="img" aria-label="QR code of the link"
+      shape-rendering="crispEdges">
+      <rect x=${-EDGE} y=${-EDGE} width=${side} height=${side} fill="#fff"></rect>
+      <path d=${path} fill="#000"></path>
+    </svg>`;
 }

@@ -88,7 +88,8 @@ export class Sharing {
 
   /** @returns {import("./snippets.js").Embedding | null} null if there's no site that a figure could load from */
   get embedding() {
-    const [root, { run }] = [siteAddress(), this];
+    const { run } = this;
+    const root = siteAddress();
     if (!run || !root) return null;
     return {
       root,

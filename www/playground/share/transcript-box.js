@@ -62,16 +62,22 @@ export class TranscriptBox extends BaseElement {
 
   render() {
     if (!this.write) return nothing;
+
+    /** @param {{ target: HTMLDetailsElement }} event */
+    const onToggle = ({ target }) => {
+      this.open = target.open;
+    };
+    /** @param {{ target: HTMLSelectElement }} event */
+    const onFormat = ({ target }) => {
+      this.form = target.value;
+      this.said = "";
+    };
+
     return html`
-      <details @toggle=${(/** @type {Event} */ event) => {
-        this.open = /** @type {HTMLDetailsElement} */ (event.target).open;
-      }}>
+      <details @toggle=${onToggle}>
         <summary>Transcript</summary>
         <div class="row">
-          <select aria-label="Transcript format" @change=${(/** @type {Event} */ event) => {
-            this.form = /** @type {HTMLSelectElement} */ (event.target).value;
-            this.said = "";
-          }}>
+          <select aria-label="Transcript format" @change=${onFormat}>
             ${this.forms.map((form) => html`<option value=${form}>${FORMS[form].name}</option>`)}
           </select>
           <button aria-label="Copy the transcript" @click=${this.copy}>Copy</button>

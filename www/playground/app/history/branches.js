@@ -27,6 +27,7 @@ export class Branches {
   follow(branches) {
     const { engine, player } = this.page;
     if (branches.length < 2 || engine.hideAnswer) return NONE;
+
     const key = JSON.stringify([player.info?.title, branches.map(({ text }) => text)]);
     if (key !== this.key) this.page.reportErrors(this.name(key));
     return this.named;

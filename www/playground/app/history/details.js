@@ -27,6 +27,7 @@ export class Details {
     const isWanted = sandbox.isOpen ? sandbox.picture === "diagram" : this.areWanted;
     const isOpen = player.frame !== null && isWanted && !modes.isProjected;
     if (isOpen && !this.render) this.page.reportErrors(this.load());
+
     player.showsAll = !(isOpen && this.render);
     return !player.showsAll;
   }

@@ -17,9 +17,14 @@ export function breakItems(page) {
   const { player, modes, sandbox, act } = page;
   const { frame, info } = player;
   if (!frame || !info) return [];
+
   const faults = info.byHand ? [] : modes.menuItems("faults");
-  const action = (/** @type {string} */ label, /** @type {Call[]} */ ...calls) =>
-    menuItem(label, () => act(...calls));
+  /**
+   * @param {string} label
+   * @param {...Call} calls
+   */
+  const action = (label, ...calls) => menuItem(label, () => act(...calls));
+
   const names = frame.nodes.map(({ name }) => name);
   const half = Math.floor(names.length / 2);
   const repairs = repairCalls(frame);
@@ -28,6 +33,7 @@ export function breakItems(page) {
     for (const { isOpen, open } of faults) if (isOpen) open();
     if (repairs.length) act(...repairs);
   };
+
   return [
     ...(isBroken ? [menuItem("Fix everything", fixEverything)] : []),
     ...leaderItems(),
@@ -43,6 +49,7 @@ export function breakItems(page) {
   /** Returns the items that target the leader, if the protocol has one. */
   function leaderItems() {
     if (!info?.protocol.findsLeader) return [];
+
     const leader = leadersOf(/** @type {Frame} */ (frame))[0]?.name;
     if (!leader)
       return [menuItem("Crash the leader", () => {}, `No server ${info.protocol.leads} right now`)];
@@ -76,6 +83,7 @@ function repairCalls({ nodes, cuts }) {
 async function toggleManualMode({ player, sandbox, act, reportErrors }) {
   const { frame } = player;
   if (!frame) return;
+
   const on = !isManual(frame);
   await act(...manualModeCalls(frame, on));
   await reportErrors(player.setScale(on ? "steps" : "time"));

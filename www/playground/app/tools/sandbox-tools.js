@@ -9,15 +9,18 @@ export async function sandboxTools(app) {
   const { page, player } = app;
   const { modes, sandbox } = page;
   const { off = [], harm } = player.frame ?? {};
+
   const findCounterexample = async () => {
     if (off.length > 0) return modes.open("counterexample", { keys: off.map(({ key }) => key) });
     await sandbox.reveal("rules");
     page.notify("Switch a rule off, then press “What breaks?” to search for a run that needs it.", true);
   };
+
   const show = (/** @type {string} */ mode) => () => {
     sandbox.close();
     return modes.open(mode);
   };
+
   const hasRandomFaults = modes.loaded.get("chaos")?.isOpen;
   return [
     menuItem("Find a counterexample", () => page.reportErrors(findCounterexample())),
@@ -42,6 +45,7 @@ async function branchItems(app) {
   const { engine, page } = app;
   const branches = engine.hideAnswer ? [] : await engine.do("ways");
   if (branches.length < 2) return [];
+
   const more = [
     menuItem("Compare side by side", () => page.reportErrors(app.branches.compare())),
     ...branches.map(({ id, name, current }) =>

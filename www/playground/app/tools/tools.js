@@ -13,7 +13,9 @@ import { isLow } from "../../../ui/media-queries.js";
  * @param {boolean} [isSteady] true if they must keep their width
  */
 export function renderPlayback({ player, run }, isSteady = false) {
-  return html`<playground-transport ?steady=${isSteady} .player=${player} .stamp=${player.edition} @move=${(/** @type {CustomEvent} */ { detail }) => run.move(detail)}></playground-transport>`;
+  const move = (/** @type {CustomEvent} */ { detail }) => run.move(detail);
+  return html`<playground-transport ?steady=${isSteady} .player=${player} .stamp=${player.edition}
+    @move=${move}></playground-transport>`;
 }
 
 /**
@@ -24,13 +26,17 @@ export function renderTools(page) {
   const { player, submit, run } = page;
   const { frame } = player;
   if (!frame || player.isFixed) return nothing;
-  const ways = run.content?.links.length ?? 0; // show at most three items below the main button
-  const next = ways < 1 && nextSave(frame);
+
+  // Show at most three items below the main button.
+  const linkCount = run.content?.links.length ?? 0;
+  const next = linkCount < 1 && nextSave(frame);
   const save = () => next && submit({ client: next.client, target: null, command: `set ${next.pair}` });
+  const breakIt = html`<button class="plain" aria-haspopup="menu" @click=${askWhatToBreak}>Break it…</button>`;
+
   return html`
     <span class="tools" slot="tools">
       ${next ? html`<button class="plain" @click=${save}>Write ${next.pair}</button>` : nothing}
-      ${ways < 2 ? html`<button class="plain" aria-haspopup="menu" @click=${askWhatToBreak}>Break it…</button>` : nothing}
+      ${linkCount < 2 ? breakIt : nothing}
       ${isLow() ? renderPlayback(page) : nothing}
     </span>`;
 }

@@ -32,7 +32,7 @@ export class Working {
   constructor(host) {
     this.host = host;
     /** The number of running tasks that are slow enough to show the bar. */
-    this.seen = 0;
+    this.slowTasks = 0;
   }
 
   /**
@@ -41,22 +41,23 @@ export class Working {
    * @returns {Promise<T>}
    */
   async during(task) {
-    let isSeen = false;
+    let isSlow = false;
     const timer = setTimeout(() => {
-      isSeen = true;
+      isSlow = true;
       this.add(1);
     }, DELAY_MS);
+
     try {
       return await task;
     } finally {
       clearTimeout(timer);
-      if (isSeen) this.add(-1);
+      if (isSlow) this.add(-1);
     }
   }
 
   /** @param {number} count */
   add(count) {
-    this.seen += count;
-    this.host.toggleAttribute("works", this.seen > 0);
+    this.slowTasks += count;
+    this.host.toggleAttribute("works", this.slowTasks > 0);
   }
 }

@@ -21,6 +21,7 @@ const NUMBER = 34;
 function pictureOf({ subject, game }, name) {
   const title = `${subject.name}, as built by ${name.trim() || "me"}`;
   const head = paragraph(title, EDGE, 30, { size: 26, width: WIDTH - 2 * EDGE, colour: "ink", bold: true });
+
   let top = head.bottom + 14;
   const rules = game.tried.slice(0, game.solved).flatMap((_, n) => {
     const face = { size: 16, width: WIDTH - 2 * EDGE - NUMBER, colour: "ink" };
@@ -29,6 +30,7 @@ function pictureOf({ subject, game }, name) {
     top = rule.bottom + 9;
     return [...number.shapes, ...rule.shapes];
   });
+
   const shapes = [...head.shapes, ...rules].map((shape, n) => ({ ...shape, key: String(n) }));
   return pictureFile(sheet(WIDTH, top + 26, title, shapes, "light"));
 }
@@ -39,10 +41,14 @@ function pictureOf({ subject, game }, name) {
  */
 export function renderNamed(play) {
   const svg = pictureOf(play.session, play.name);
+  const fileName = `${play.session.subject.name} by ${play.name || "me"}`;
+  const onInput = (/** @type {{ target: HTMLInputElement }} */ { target }) => play.write(target.value);
+
   return html`
-    <details class="named"><summary>Share your rules as a picture</summary>
-      <input type="text" maxlength="40" placeholder="Your name" aria-label="Your name on the picture" .value=${play.name}
-        @input=${(/** @type {Event} */ { target }) => play.write(/** @type {HTMLInputElement} */ (target).value)}>
-      <playground-picture .svg=${svg} .name=${`${play.session.subject.name} by ${play.name || "me"}`} .latest=${async () => svg}></playground-picture>
+    <details class="named">
+      <summary>Share your rules as a picture</summary>
+      <input type="text" maxlength="40" placeholder="Your name" aria-label="Your name on the picture"
+        .value=${play.name} @input=${onInput}>
+      <playground-picture .svg=${svg} .name=${fileName} .latest=${async () => svg}></playground-picture>
     </details>`;
 }

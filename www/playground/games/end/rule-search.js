@@ -31,6 +31,7 @@ export class RuleSearch {
     this.progress = null;
     /** True once the attack has been played. */
     this.isWatched = false;
+
     const order = {
       protocol: "",
       text: `${headerOf(session.subject, [])}\n`,
@@ -57,6 +58,7 @@ export class RuleSearch {
     const small = `Without “${this.card.words}”`;
     /** @type {Action} */
     const back = ["Back to your rules", this.leave];
+
     if (this.isWatched && session.isMoving) {
       const { text } = session.steps[session.at];
       return { small, large: text, button: ["Next", () => session.step()], isSteady: true };
@@ -65,6 +67,7 @@ export class RuleSearch {
       return { small, large: session.picture?.frame.harm?.harm ?? `${found.words}.`, button: back };
     if (found)
       return { small, large: `Broken in ${found.after} steps.`, button: ["Watch it", () => this.watch()] };
+
     const runs = progress?.runs.toLocaleString("en") ?? "0";
     if (progress?.stand === "failed") return { small, large: progress.error, button: back };
     if (progress?.stand === "nothing")
@@ -82,6 +85,7 @@ export class RuleSearch {
     const { session, found } = this;
     if (!found) return;
     const { subject } = session;
+
     const [header, ...rest] = found.text
       .replace(/=([ab])\b/g, (_, value) => `=${value.toUpperCase()}`)
       .split("\n\n");
@@ -89,9 +93,11 @@ export class RuleSearch {
       .join("\n")
       .split("\n")
       .filter((line) => line && !/^(caption|expect) /.test(line));
+
     const played = await settled(session.ask, header, moves, ({ messages }) =>
       messages.find(({ reply, family }) => reply || family === "client"),
     );
+
     const last = subject.rounds.length - 1;
     this.isWatched = true;
     session.playThrough(attackOf(played, subject, last, undefined, 1).steps);

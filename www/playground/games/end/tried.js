@@ -19,17 +19,26 @@ const SIZE = 14;
 export function renderTried({ situations }, tick) {
   const each = 10 ** Math.round(Math.log10(situations / DOTS));
   const dots = Math.round((situations * Math.min(tick, TICKS)) / TICKS / each);
+
   const isMany = situations / each > COLUMNS * ROWS;
   const columns = isMany ? COLUMNS * 1.5 : COLUMNS;
   const rows = Math.floor(dots / columns);
   const rest = dots % columns;
-  const all = Math.ceil(situations / each / columns);
+  const totalRows = Math.ceil(situations / each / columns);
+  const filled = `M0 0H${columns * SIZE}V${rows * SIZE}H${rest * SIZE}v${rest ? SIZE : 0}H0z`;
+
   return html`
     <div class="tried">
-      <svg viewBox="0 0 ${columns * SIZE} ${all * SIZE}" aria-hidden="true">
-        <defs><pattern id="dot" width=${SIZE} height=${SIZE} patternUnits="userSpaceOnUse"><circle cx=${SIZE / 2} cy=${SIZE / 2} r="4"></circle></pattern></defs>
-        <path fill="url(#dot)" d="M0 0H${columns * SIZE}V${rows * SIZE}H${rest * SIZE}v${rest ? SIZE : 0}H0z"></path>
+      <svg viewBox="0 0 ${columns * SIZE} ${totalRows * SIZE}" aria-hidden="true">
+        <defs>
+          <pattern id="dot" width=${SIZE} height=${SIZE} patternUnits="userSpaceOnUse">
+            <circle cx=${SIZE / 2} cy=${SIZE / 2} r="4"></circle>
+          </pattern>
+        </defs>
+        <path fill="url(#dot)" d=${filled}></path>
       </svg>
-      <p class="small">Each dot represents ${each.toLocaleString("en")} situations. A failure would show up in red.</p>
+      <p class="small">
+        Each dot represents ${each.toLocaleString("en")} situations. A failure would show up in red.
+      </p>
     </div>`;
 }

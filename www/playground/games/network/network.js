@@ -170,9 +170,11 @@ export class Network {
   async advance() {
     const { status, next, cue, turn, frame, subject, puzzle } = this;
     if (status !== "open" && status !== "quiet") return;
+
     const { moves } = turn.played;
     const played = await this.play([...moves, next ? arrivalOf(frame, next) : moveOf(puzzle.later[cue])]);
     if (this.turn !== turn) return; // the player has undone the turn or started over in the meantime
+
     const { steps } = attackOf(played, subject, puzzle.after - 1, undefined, moves.length + 1);
     const arrival = next ? `${next.to} receives “${this.labelOf(next)}” from ${next.from}.` : "Time passes.";
     const text = steps.map(({ text }) => text).join(" ") || arrival;

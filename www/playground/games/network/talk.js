@@ -15,8 +15,10 @@ export function networkTalk(session) {
   /** @type {Action} */
   const skip = ["Skip this puzzle", () => session.go()];
   if (!network) return { large: "The puzzle is starting.", button: deliver(session), links: [skip] };
+
   const { status, puzzle, turn, isTouched } = network;
   if (status === "won") return wonTalk(network, session);
+
   /** @type {Action} */
   const restart = ["Start over", () => session.report(session.show())];
   /** @type {Action} */
@@ -28,6 +30,7 @@ export function networkTalk(session) {
       button: restart,
       links: [undo, skip],
     };
+
   const hint = network.hint ? html`<p class="goal">Hint: ${network.hint}</p>` : nothing;
   const controls = { button: buttonOf(network, session), isSteady: true };
   if (isTouched)
@@ -38,6 +41,7 @@ export function networkTalk(session) {
       links: [undo, restart, skip],
       ...controls,
     };
+
   const off = network.isFound ? html`<p>One rule is off: <q>${network.card.words}</q></p>` : nothing;
   const help = html`<p class="goal">Select a message to hold it back, and again to release it.</p>`;
   return {

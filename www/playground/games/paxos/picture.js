@@ -22,6 +22,7 @@ export const PROMISES = 4;
 export function draw(frames, round) {
   const now = plainFrame(frames);
   const chosen = chosenIn(frames);
+
   /** Labels a proposal with its number, which the stage would only show while the numbers differ. */
   const proposal = (/** @type {Cell} */ cell) => {
     const value = writtenBy(cell);
@@ -35,6 +36,7 @@ export function draw(frames, round) {
       chosen: chosen.some((one) => one.value === value),
     };
   };
+
   const nodes = now.nodes.map((node) => ({
     ...node,
     // A server's promise is in its note, once the game has introduced promises.
@@ -43,6 +45,7 @@ export function draw(frames, round) {
     cells: node.cells.map(proposal),
     lost: node.lost && { by: null, cells: node.lost.cells.map(proposal) },
   }));
+
   const clients = now.clients.map((client) => ({ ...client, ops: client.ops.map(withAnswer) }));
   const harm = now.harm && { ...now.harm, faults: [] }; // the outlines already show who chose what
   return {
@@ -94,10 +97,12 @@ function chosenIn(frames) {
   const { nodes, extra } = frames[frames.length - 1];
   const needed = extra.some(({ key }) => key === ALL) ? nodes.length : MAJORITY;
   const accepted = nodes.map((_, n) => frames.flatMap((frame) => frame.nodes[n].cells));
+
   const holdersOf = (/** @type {(cell: Cell) => boolean} */ isIt) =>
     nodes.filter((_, n) => accepted[n].some(isIt));
   const isChosen = (/** @type {Cell} */ { chip, mark, committed }) =>
     committed || holdersOf((cell) => cell.chip === chip && cell.mark === mark).length >= needed;
+
   const values = accepted.flatMap((cells) => cells.filter(isChosen).map(writtenBy));
   return [...new Set(values)]
     .sort()

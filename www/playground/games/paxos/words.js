@@ -103,6 +103,7 @@ function asked({ arrived, sent, before, knowsPromises }) {
   const { to } = arrived;
   const request = describeRequest(arrived);
   const value = valueIn(arrived);
+
   const question = sent.find(({ family }) => family === "solicit");
   if (sent.some(({ family }) => family === "client")) return `${request} ${to} declares ${value} chosen.`;
   if (sent.some(({ family }) => family === "propose"))
@@ -137,11 +138,13 @@ function heard({ arrived, sent, before }) {
   const proposal = valueIn(sent.find(({ family }) => family === "propose"));
   const reported = valueIn(arrived);
   const now = numberOf(before, to);
+
   if (term !== now) {
     const old = `The old answer to ${term} arrives.`;
     if (proposal) return `${old} ${to} counts it for ${now} and proposes ${proposal}.`;
     return `${old} ${to} has moved on to ${now}, so it doesn't count it.`;
   }
+
   if (!proposal) return `${to} hears from ${from} but doesn't propose anything.`;
   if (reported && reported !== proposal && heldBy(before, to) === proposal)
     return `${to} has ${proposal} itself and hears about ${reported}. It proposes ${proposal}.`;

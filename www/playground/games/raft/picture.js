@@ -23,6 +23,7 @@ export function draw(frames, round) {
     // With rules missing, two entries can be committed at one index. The engine only marks the first.
     cells: node.cells.map((cell) => ({ ...cell, chosen: cell.chosen || cell.committed })),
   }));
+
   const clients = now.clients.map((client) => ({ ...client, ops: client.ops.map(withAnswer) }));
   return {
     frame: { ...now, nodes, clients, majority: bandAround(holdersOfSaved(nodes), now) },

@@ -48,10 +48,11 @@ const PARTS = [
  * The technical rules that matter in the game. The rest belong to features it doesn't use, such as snapshots.
  */
 const GIVEN = `
-  adopt-higher-term timeout-starts-election random-timeout heartbeats-restart-timer voting-restarts-timer yield-to-leader
-  send-heartbeats back-up-and-retry resend-until-stored look-past-old-terms redirect-with-hint votes-are-a-set
-  count-what-was-sent refusal-confirms-nothing confirmations-of-this-term-only apply-in-order keep-higher-commit more-than-half
-  compare-term-first refuse-stale-candidates delete-all-that-follows disk-before-send count-itself-when-durable drop-torn-entries
+  adopt-higher-term timeout-starts-election random-timeout heartbeats-restart-timer voting-restarts-timer
+  yield-to-leader send-heartbeats back-up-and-retry resend-until-stored look-past-old-terms
+  redirect-with-hint votes-are-a-set count-what-was-sent refusal-confirms-nothing
+  confirmations-of-this-term-only apply-in-order keep-higher-commit more-than-half compare-term-first
+  refuse-stale-candidates delete-all-that-follows disk-before-send count-itself-when-durable drop-torn-entries
 `
   .trim()
   .split(/\s+/);

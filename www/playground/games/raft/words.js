@@ -43,6 +43,7 @@ export function describeChange(before, after, round) {
   if (round < VOTES && arrived?.family === "support") return `${arrived.to} takes over as leader.`;
   if (round < VOTES && arrived?.family !== "client") return "";
   if (!arrived) return unprompted(before, sent);
+
   const at = after.nodes.findIndex(({ name }) => name === arrived.to);
   return DESCRIBERS[arrived.family]({
     arrived,
@@ -81,6 +82,7 @@ function unprompted({ nodes, messages }, [first]) {
     const isDouble = messages.some(({ from, family }) => family === "client" && from === first.from);
     return isDouble ? `The network duplicates ${first.from}'s request.` : "";
   }
+
   if (first?.family !== "solicit") return "";
   const isAgain = nodes.some(({ name, kind }) => name === first.from && kind === "seeking");
   const term = termOf(first.term);
@@ -95,6 +97,7 @@ function asked({ arrived, sent, was, is, after }) {
   const { to, entries } = arrived;
   const [command] = entries;
   const value = valueIn(arrived);
+
   const isSame = (/** @type {{ chip: string }} */ { chip }) => chip === command.chip;
   const written = was.cells.filter(isSame).length;
   const askers = after.clients.filter(({ ops }) => ops.some(isSame)).length;
@@ -102,6 +105,7 @@ function asked({ arrived, sent, was, is, after }) {
     const isNew = is.cells.length > was.cells.length;
     return `The same request arrives again. ${to} ${isNew ? "logs it again" : "ignores it"}.`;
   }
+
   const request = describeRequest(arrived);
   if (is.kind !== "leading") return `${request} But ${to} isn't the leader.`;
   if (sent.some(({ family }) => family === "client")) return `${request} ${to} answers at once.`;
@@ -123,6 +127,7 @@ function voteRequested({ arrived: { id, from, to, term }, before, sent, was, is 
     (one) => one.id > id && one.from === chosen && one.family === "propose",
   );
   const late = isLate ? `An old request from ${from} reaches ${to}. ` : "";
+
   if (!reply || reply.refusal)
     return late ? `${late}It refuses to vote.` : `${to} refuses to vote for ${from}.`;
   if (late) return `${late}It votes for ${from}.`;
@@ -174,6 +179,7 @@ function copied(event) {
   const isRefused = sent.some(({ refusal }) => refusal);
   const isLate = arrived.term !== is.term || (brought && !won && !isRefused);
   const late = isLate && brought ? `A late message from ${from} brings ${brought}. ` : "";
+
   if (lost) return `${late}${to} ${won ? `replaces ${lost} with ${won}` : `deletes ${lost}`}.`;
   if (won) return `${to} copies ${won} from ${from}.`;
   if (is.commit > was.commit && hasOther(event))
@@ -199,11 +205,13 @@ function acknowledged({ arrived: { to, from, refusal }, sent, was, is, after }) 
   if (was.kind !== "leading") return "";
   if (is.kind !== "leading") return `${to} hears about ${termOf(is.term)} and steps down.`;
   if (refusal) return sent.length > 0 ? `${from} is missing something, so ${to} sends it.` : "";
+
   const all = values.join(" and ");
   const [held, it] =
     holders.length > 1
       ? [`${holders.length > 2 ? "All" : "Two out of"} three have ${all}.`, values.length > 1 ? "them" : "it"]
       : [`${from} acknowledges it.`, all];
+
   if (is.commit > was.commit)
     return writtenBy(is.cells[is.commit - 1]) ? `${held} ${to} declares ${it} saved.` : "";
   return values.length > is.commit ? `${held} ${to} doesn't declare ${it} saved yet.` : "";

@@ -58,6 +58,7 @@ export class Chaos {
     const { player } = this;
     const { frame } = player;
     if (this.busy || !frame || !player.moving || player.at < player.deadline) return;
+
     this.busy = true;
     try {
       for (const line of linesOf(frame, (end) => this.draw(end))) await player.act(["act", [line]]);
@@ -79,6 +80,7 @@ export function linesOf({ nodes, clients, cuts }, draw) {
   const pick = (/** @type {{ name: string }[]} */ list) => list[draw(list.length)].name;
   const idle = clients.filter(({ ops }) => ops.at(-1)?.outcome !== "pending");
   const requests = idle.length ? [`submit ${pick(idle)} set x=${1 + draw(99)}`] : [];
+
   const works = (/** @type {NodeFrame} */ { up, paused, disk }) => up && !paused && !disk?.faulty;
   const working = nodes.filter(works);
   const failed = nodes.filter((node) => !works(node));
@@ -88,6 +90,7 @@ export function linesOf({ nodes, clients, cuts }, draw) {
     return [...requests, !up ? `restart ${name}` : paused ? `resume ${name}` : `disk ${name} sync`];
   }
   if (cuts.length && draw(2)) return [...requests, "heal"];
+
   const node = pick(working);
   const others = nodes.filter(({ name }) => name !== node).map(({ name }) => name);
   const faults = [

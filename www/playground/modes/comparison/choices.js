@@ -14,19 +14,28 @@ export function renderChoices(mode) {
   const { player, reportErrors } = mode.page;
   const { title, sides } = /** @type {import("../../../engine/types").Comparison} */ (mode.comparison);
   const [first, ...others] = sides.map(({ key }) => key);
-  const ready = COMPARISONS.find((one) => one.title === title);
+  const builtIn = COMPARISONS.find((one) => one.title === title);
+
+  const pickScenario = (/** @type {Event} */ event) => reportErrors(mode.pick(chosen(event)));
+  const scenarios = COMPARISONS.map((one) => {
+    const name = lessonWith(one)?.name ?? one.title;
+    return html`<option value=${one.key} .selected=${one === builtIn}>${name}</option>`;
+  });
+
   const switches = othersThan(first).map(({ key, name }) => {
     const isOn = others.includes(key);
     const isStuck = isOn ? others.length === 1 : others.length >= MAX_COMPARED;
     const toggle = () =>
       reportErrors(mode.compareWith(isOn ? others.filter((other) => other !== key) : [...others, key]));
-    return html`<label>Compare with ${name}<input type="checkbox" aria-label=${name} .checked=${isOn} ?disabled=${isStuck} @change=${toggle}></label>`;
+    return html`<label>Compare with ${name}<input type="checkbox" aria-label=${name} .checked=${isOn}
+      ?disabled=${isStuck} @change=${toggle}></label>`;
   });
+
   return html`
     <label>Scenario
-      <select aria-label="Scenario" @change=${(/** @type {Event} */ event) => reportErrors(mode.pick(chosen(event)))}>
-        ${mode.own ? html`<option value="own" .selected=${!ready}>${mode.own.title}</option>` : nothing}
-        ${COMPARISONS.map((one) => html`<option value=${one.key} .selected=${one === ready}>${lessonWith(one)?.name ?? one.title}</option>`)}
+      <select aria-label="Scenario" @change=${pickScenario}>
+        ${mode.own ? html`<option value="own" .selected=${!builtIn}>${mode.own.title}</option>` : nothing}
+        ${scenarios}
       </select>
     </label>
     ${switches}

@@ -60,6 +60,7 @@ export class ComparisonMode extends VisitingMode {
     if (branches) return this.show(branches);
     if (this.isOpen) return;
     if (title === START_TITLE && player.frame?.onStory) return this.pick(COMPARISONS[0].key);
+
     const text = await engine.do("text");
     const isPlain = player.frame?.scriptDone && story.length === 0 && !rival;
     const watched = isPlain ? asWatched(text, player.at, protocol?.findsLeader ?? false) : text;
@@ -96,8 +97,8 @@ export class ComparisonMode extends VisitingMode {
 
   /** @param {string} key the key of a built-in comparison, or "own" */
   async pick(key) {
-    const ready = COMPARISONS.some((one) => one.key === key);
-    const source = ready ? await this.page.lesson.sourceOf(key) : this.own?.source;
+    const isBuiltIn = COMPARISONS.some((one) => one.key === key);
+    const source = isBuiltIn ? await this.page.lesson.sourceOf(key) : this.own?.source;
     if (source) await this.visit(source);
   }
 
@@ -120,6 +121,7 @@ export class ComparisonMode extends VisitingMode {
     const { story, player } = page;
     const hasStory = story.steps.length > 0;
     const { sentence = "", difference } = comparison ?? {};
+
     const links = [
       ...(branches
         ? []
@@ -127,6 +129,7 @@ export class ComparisonMode extends VisitingMode {
       ...(difference && !hasStory ? [{ kind: "difference", words: "Go to the first difference" }] : []),
       { kind: "cancel", words: "Stop comparing" },
     ];
+
     const showsSummary = hasStory ? story.isOver && !player.moving : sentence !== content.text;
     return {
       ...content,
@@ -140,8 +143,11 @@ export class ComparisonMode extends VisitingMode {
   get picture() {
     const { comparison, branches, page } = this;
     if (this.showsTables)
-      return html`<playground-comparison-tables role="complementary" aria-label="Comparison" tabindex="0" .comparison=${comparison}></playground-comparison-tables>`;
-    const heading = (/** @type {number} */ side) =>
+      return html`<playground-comparison-tables role="complementary" aria-label="Comparison" tabindex="0"
+        .comparison=${comparison}></playground-comparison-tables>`;
+
+    /** @param {number} side */
+    const heading = (side) =>
       branches &&
       branchHeading(
         branches,
@@ -149,9 +155,14 @@ export class ComparisonMode extends VisitingMode {
         (shown) => page.reportErrors(this.show(branches.all, shown)),
         (id) => page.reportErrors(this.take(id)),
       );
+    /** @param {CustomEvent} event */
+    const answer = ({ detail }) => page.reportErrors(page.run.do("answer", detail));
+
     const { survey, caption } = page.lessonScreen;
-    return html`<playground-lanes trackless .survey=${survey} .caption=${caption} .player=${page.player} .stamp=${page.player.edition} .headings=${branches ? heading : null}
-      @answer=${(/** @type {CustomEvent} */ { detail }) => page.reportErrors(page.run.do("answer", detail))}></playground-lanes>`;
+    return html`
+      <playground-lanes trackless .survey=${survey} .caption=${caption} .player=${page.player}
+        .stamp=${page.player.edition} .headings=${branches ? heading : null}
+        @answer=${answer}></playground-lanes>`;
   }
 
   /**

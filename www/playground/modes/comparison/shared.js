@@ -19,11 +19,13 @@ export async function sharedComparison({ player, run }, address, whole) {
   const info = /** @type {Info} */ (player.info);
   const { comparison, sides = [], windows = [] } = info;
   const { title = "", story, sides: named = [] } = comparison ?? {};
+
   const said = spokenOf(run.content);
   const draw = async () => pictureFile(comparisonStill({ frame, info, ...(window && { window }) }, said));
   const written = named.map(({ name }, n) => {
     return { name, info: sides[n], window: windows[n], broken: frame.sides?.[n].checks.broken ?? [] };
   });
+
   return {
     picture: await draw().catch(() => ""), // still offer the links if drawing fails
     write: async (/** @type {string} */ form) =>

@@ -95,6 +95,7 @@ export class Counterexample extends VisitingMode {
     this.leave();
     const rules = (await page.engine.do("rules")).filter(({ key }) => keys.includes(key));
     if (!own && !rules.some(({ kind }) => kind === "safety")) return this.explainSafeRules(rules);
+
     this.seed = 1;
     this.view = {
       rules,
@@ -105,6 +106,7 @@ export class Counterexample extends VisitingMode {
       mine: null,
       handed: false,
     };
+
     page.sandbox.close();
     if (own) await this.tryOwn();
     else this.more();
@@ -127,11 +129,13 @@ export class Counterexample extends VisitingMode {
   more() {
     const { view, page } = this;
     if (!view) return;
+
     const seeds = Array.from({ length: SEARCHES }, (_, n) => this.seed + n);
     this.seed += SEARCHES;
     const protocol = page.player.info?.protocol.key ?? "";
     const without = view.rules.map(({ key }) => key);
     const text = view.shows === "own" ? this.task : undefined;
+
     this.search?.close();
     this.search = new ParallelSearch({ protocol, text, without, runs: RUNS }, seeds, (progress) =>
       page.reportErrors(this.update(progress)),
@@ -144,12 +148,14 @@ export class Counterexample extends VisitingMode {
     const found = progress.finder?.found ?? null;
     this.show({ progress, found });
     if (!found || !this.view || this.view.beats) return;
+
     const beats = await findBeats(
       found,
       this.view.rules.map(({ key }) => key),
     );
     if (this.view?.found !== found) return;
     this.show({ beats });
+
     const futures = new RunFutures(({ rarity }) => {
       if (!rarity) return;
       this.show({ rarity });
@@ -195,6 +201,7 @@ export class Counterexample extends VisitingMode {
     const { player } = this.page;
     const { beats, found } = this.view ?? {};
     if (!found) return;
+
     this.show({ shows: "watch" });
     await this.visit({ text: beats?.run ?? found.text });
     await player.go(["seek", [from ?? beats?.first ?? 0]]);
@@ -207,6 +214,7 @@ export class Counterexample extends VisitingMode {
     const { player } = this.page;
     const { beats, rules } = /** @type {View} */ (this.view);
     if (!beats) return;
+
     this.show({ shows: "ruled" });
     await this.visit({ text: beats.run });
     for (const { key } of rules) await player.jump(["switchRule", [key, true]]);
@@ -219,6 +227,7 @@ export class Counterexample extends VisitingMode {
   async tryOwn() {
     const { page, view } = this;
     if (!view) return;
+
     const name = page.player.info?.protocol.name ?? "";
     this.task = challenge(await page.engine.do("text"), view.rules, name);
     this.show({ shows: "own", mine: null });
@@ -257,6 +266,7 @@ export class Counterexample extends VisitingMode {
     const { page } = this;
     const { rival } = page.player.info ?? {};
     if (this.isOpening || !rival) return;
+
     const [rules, text] = /** @type {[RuleView[], string]} */ (await page.engine.all([["rules"], ["text"]]));
     this.mine = { text: text.split(RIVAL, 1)[0], end: 0 };
     const found = /** @type {FoundView} */ ({ promise: "", after: rival.moves, text: rival.text });
@@ -273,6 +283,7 @@ export class Counterexample extends VisitingMode {
   onFrame(frame) {
     const { view } = this;
     if (view?.shows !== "own" || view.mine || !frame.attempt || !violationOf(frame)) return;
+
     const { moves } = frame.attempt;
     this.view = { ...view, mine: { moves, impact: frame.harm?.harm ?? "" } };
     this.page.reportErrors(

@@ -21,6 +21,7 @@ export function searchWords({ rules, progress, beats, rarity = "" }) {
   const heading = `Rule off: ${rules.map(({ words }) => words).join(" ")}`;
   const here = { ...ALONE, heading, links: [BACK] };
   const impact = beats?.impact;
+
   if (impact)
     return {
       ...here,
@@ -35,6 +36,7 @@ export function searchWords({ rules, progress, beats, rarity = "" }) {
         BACK,
       ],
     };
+
   if (progress?.stand === "failed")
     return {
       ...here,
@@ -43,13 +45,15 @@ export function searchWords({ rules, progress, beats, rarity = "" }) {
       offer: { ...BACK, lit: true },
       links: [],
     };
+
   if (progress?.stand === "nothing")
     return {
       ...here,
       headline: "No run broke a guarantee.",
-      text: `That isn't a proof, because other runs still might. ${progress.tried.map((words) => `${words}.`).join(" ")}`,
+      text: `That isn't a proof, because other runs still might. ${progress.tried.map((what) => `${what}.`).join(" ")}`,
       offer: { kind: "more", words: "Keep searching", lit: true },
     };
+
   const offer = { ...BACK, words: "Cancel", lit: false };
   return {
     ...here,
@@ -103,8 +107,10 @@ export function ownWords({ mine, found, handed }, { text, headline, links }) {
       links: found ? [COMPUTER, BACK] : [BACK],
     };
   }
+
   const both = { kind: "both", words: "Share both runs" };
-  const score = `You did it in ${counted(mine.moves, "move")}${computerMoves === null ? "" : `, and the computer took ${computerMoves}`}.`;
+  const rivalScore = computerMoves === null ? "" : `, and the computer took ${computerMoves}`;
+  const score = `You did it in ${counted(mine.moves, "move")}${rivalScore}.`;
   if (!handed)
     return {
       heading: "Break it yourself",
@@ -115,6 +121,7 @@ export function ownWords({ mine, found, handed }, { text, headline, links }) {
       offer: found ? { ...COMPUTER, lit: true } : { ...BACK, lit: true },
       links: found ? [both, BACK] : links,
     };
+
   return {
     ...ALONE,
     heading: "Human versus computer",
@@ -140,6 +147,7 @@ export function foundWords(
   const others = mine ? [shows === "mine" ? COMPUTER : MINE] : [];
   const back = own.filter(({ kind }) => kind === "late");
   const links = [...others, ...(beats ? [{ kind: "pictures", words: "Show the summary" }] : []), ...back];
+
   const holds = shows === "ruled" && !moving && frame?.checks.holds === frame?.checks.of;
   const verdict = holds
     ? {
@@ -148,6 +156,7 @@ export function foundWords(
         detail: "The steps are the same, but nothing is lost.",
       }
     : { text, headline, detail };
+
   return {
     ...verdict,
     heading: shows === "mine" ? "The manual run" : "The computer’s run",

@@ -54,11 +54,13 @@ export class TooLate {
     const { player } = this.page;
     const { title = "", comparison } = player.info ?? {};
     if (comparison) return;
+
     const rules = [...frame.off, ...frame.extra].map(({ key }) => key).join();
     const broken = Math.min(...frame.checks.broken.map(({ position }) => position));
     if (this.run.broken === Number.POSITIVE_INFINITY) this.run.broken = broken;
     const isSame = frame.harm ? broken === this.run.broken : frame.position < this.run.broken;
     if (title !== this.run.title || rules !== this.run.rules || !isSame) this.clear();
+
     if (this.futures || !(frame.harm || this.isFromLink) || player.isPlaying) return;
     this.isFromLink = false;
     this.run = { title, rules, broken };
@@ -87,7 +89,9 @@ export class TooLate {
     this.curve = view;
     page.redraw();
     if (!view.turn) return;
-    if (this.askedAt === page.player.frame?.position) this.goTo(view.moments[view.turn[0]].position);
+
+    const [index] = view.turn;
+    if (this.askedAt === page.player.frame?.position) this.goTo(view.moments[index].position);
     this.askedAt = -1;
   }
 
@@ -105,9 +109,11 @@ export class TooLate {
     const { frame, info, isPlaying } = this.page.player;
     const { curve } = this;
     if (!curve?.turn || isPlaying || info?.comparison) return content;
+
     const [index, what] = curve.turn;
     const { position, of, text } = curve.moments[index];
     if (position !== frame?.position) return content;
+
     const reason =
       curve.fault === null ? "" : "This is the last step at which the rule could have saved the run.";
     const detail = [reason, of > 0 && !curve.isFlat ? text : ""].filter(Boolean).join(" ");

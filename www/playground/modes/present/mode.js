@@ -88,6 +88,7 @@ export class Presentation {
       story.autoplay = !story.autoplay;
       redraw(); // a waiting story starts its countdown on the next frame
     };
+
     /** @type {[string, () => unknown, boolean][]} */
     const all = [
       ["Full screen (F)", () => this.enterFullScreen(), true],
@@ -96,7 +97,7 @@ export class Presentation {
       [story.autoplay ? "Stop autoplay" : "Autoplay", autoplay, story.steps.length > 0 && !modes.cover],
       ["Stop presenting", () => this.leave(), true],
     ];
-    return all.flatMap(([words, handler, isAvailable]) => (isAvailable ? [[words, handler]] : []));
+    return all.flatMap(([label, handler, isAvailable]) => (isAvailable ? [[label, handler]] : []));
   }
 
   /** @param {KeyboardEvent} event */
@@ -174,6 +175,9 @@ export class Presentation {
   /** @param {string} location */
   render(location) {
     if (location !== "page" || this.shown !== "blank") return nothing;
-    return html`<div class="blank" role="status" @click=${() => this.show("")}><span class="sr">The screen is blank. Press B to see the run.</span></div>`;
+    return html`
+      <div class="blank" role="status" @click=${() => this.show("")}>
+        <span class="sr">The screen is blank. Press B to see the run.</span>
+      </div>`;
   }
 }

@@ -76,21 +76,25 @@ export class RuleQuiz extends VisitingMode {
     const { page } = this;
     this.close();
     this.end = Number.POSITIVE_INFINITY;
+
     const protocol = page.player.info?.protocol.key ?? "";
     const rules = (await page.engine.do("rules")).filter(({ kind }) => kind === "safety");
     const fresh = rules.filter(({ key }) => !this.asked.has(key));
     if (fresh.length === 0) this.asked.clear();
+
     const seed = testControls?.seed ?? timeSeed();
     const found = foundRules();
-    // prefer rules that the user found in a game
+    // Prefer rules that the user found in a game.
     const known = fresh.filter(({ key }) => found.includes(key));
     const [off] = shuffled([known, fresh, rules].find(({ length }) => length > 0) ?? [], seed);
     this.asked.add(off.key);
+
     const others = shuffled(
       rules.filter(({ key }) => key !== off.key),
       seed + 1,
     ).slice(0, CHOICES - 1);
     const choices = shuffled([off, ...others], seed + 2);
+
     page.sandbox.close();
     this.view = { phase: "searching", rules: choices, off, picked: "", impact: null, found: null, error: "" };
     const task = { protocol, without: [off.key], runs: MAX_RUNS };
@@ -125,11 +129,13 @@ export class RuleQuiz extends VisitingMode {
     page.engine.hideAnswer = hideAnswer;
     if (!(await this.visit({ text: disguised(found.text) }))) return this.close();
     await page.player.first(); // playback has already started, so rewind
+
     const { source } = page.engine;
     const isShown = () => page.engine.source === source;
     const { broken, impact } = await turningPoints(unfiltered(page.engine), [], found.promise, isShown);
     if (isShown()) await page.player.first();
     if (!isShown() || this.view?.off !== view?.off) return; // the user has left in the meantime
+
     this.end = broken ?? this.end;
     this.play();
     this.show({ phase: "asked", found, impact });
@@ -169,6 +175,7 @@ export class RuleQuiz extends VisitingMode {
     if (!view) return run;
     const { phase, rules, error } = view;
     const here = { ...ALONE, heading: "Spot the rule", links: [LEAVE] };
+
     if (phase === "searching")
       return {
         ...here,
@@ -177,6 +184,7 @@ export class RuleQuiz extends VisitingMode {
         offer: { ...LEAVE, lit: false },
         links: [],
       };
+
     if (phase === "failed")
       return {
         ...here,
@@ -184,6 +192,7 @@ export class RuleQuiz extends VisitingMode {
         offer: { ...ANOTHER, lit: true },
         more: html`<p role="alert">${errorMessage(error, "The search worker failed")}</p>`,
       };
+
     if (phase === "answered") return { ...here, ...answerOf(view) };
     if (phase === "watched") return { ...run, links: [ANOTHER, LEAVE] };
     return {

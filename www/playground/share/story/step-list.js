@@ -173,7 +173,8 @@ export class StepList extends BaseElement {
       <li class="step" aria-current=${isSelected ? "step" : nothing}>
         <span class="mark">${n + 1}</span>
         ${isSelected ? this.renderField(step, n) : this.renderCaption(step, n)}
-        <button class="remove" aria-label="Remove step ${n + 1}" ?disabled=${isOnly} @click=${() => this.choose("remove", n)}>
+        <button class="remove" aria-label="Remove step ${n + 1}" ?disabled=${isOnly}
+          @click=${() => this.choose("remove", n)}>
           <svg viewBox="0 0 12 12" aria-hidden="true"><path d="M1 1l10 10m0-10L1 11"></path></svg>
         </button>
       </li>`;

@@ -54,11 +54,13 @@ const NETWORK = /^(cut|mend|partition|heal)\b/;
 export function comparisonTranscript(sides, form, { title, said, captions, at, address, whole }) {
   const steps = sides.map((side) => stepsUpTo(side, captions, at));
   if (form === "text") return sides.map(({ name }, n) => `${name}\n\n${linesOf(steps[n], false)}`).join("\n");
+
   const parts = sides.flatMap(({ name, broken }, n) => [
     `### ${name}`,
     ...broken.map((one) => escaped(`${one.name} is violated: ${one.text}`)),
     `\`\`\`mermaid\n${mermaid(steps[n])}\`\`\``,
   ]);
+
   const names = sides.map(({ name }) => name).join(", ");
   return [
     `**${escaped(said)}**`,
@@ -80,21 +82,23 @@ function stepsUpTo({ info, window }, captions, at) {
   const arrows = messages.filter(isShown).map((message) => {
     const end = message.endedIn ?? at;
     const took = end - message.sentIn;
-    const way = { end, took, since: formatTime(took) };
-    const sent = message.lost ? "" : sentWhen(message, way, messages, links);
+    const journey = { end, took, since: formatTime(took) };
+    const sent = message.lost ? "" : sentWhen(message, journey, messages, links);
     return { ...arrowOf({ ...message, sent }), at: end };
   });
+
   const actions = window.actions
     .filter(({ text, refused }) => NETWORK.test(text) && !refused)
     .map(({ text, at }) => ({ kind: /** @type {const} */ ("note"), place: null, text, at }));
-  const said = captions.map(({ text, at }) => ({
+  const notes = captions.map(({ text, at }) => ({
     kind: /** @type {const} */ ("note"),
     place: null,
     text,
     isCaption: true,
     at,
   }));
-  const steps = [...arrows, ...actions, ...marksOf(window), ...said]
+
+  const steps = [...arrows, ...actions, ...marksOf(window), ...notes]
     .filter((step) => step.at <= at && (step.kind === "message" || step.text))
     .sort((a, b) => a.at - b.at);
   return latest(steps.map((step) => /** @type {Step} */ ({ ...step, position: 0 })));

@@ -7,8 +7,8 @@
 /**
  * Returns a note on when a late message was sent, or an empty string if it wasn't late.
  * @param {Message} message
- * @param {{ end: number, took: number, since: string }} way when it arrived (or the current position, if it's
- *   in flight), and how long it took, in microseconds and as text
+ * @param {{ end: number, took: number, since: string }} journey when it arrived (or the current position, if
+ *   it's in flight), and how long it took, in microseconds and as text
  * @param {Message[]} all
  * @param {LinkView[]} links
  */

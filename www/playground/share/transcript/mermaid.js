@@ -13,6 +13,7 @@ export function mermaid({ steps, leftOut }) {
   const participants = [...new Set(named)].sort((a, b) => rank(a) - rank(b));
   if (participants.length === 0) participants.push("n1");
   const all = participants.length > 1 ? `${participants[0]},${participants.at(-1)}` : participants[0];
+
   const lines = [
     ...participants.map((place) => `participant ${place}`),
     ...(leftOut ? [`Note over ${all}: ${leftOut} earlier steps omitted`] : []),

@@ -75,6 +75,7 @@ export async function record(ask, maxEvents) {
   const byHand = info.byHand || isManualText(text);
   const first = Math.max(0, frame.position - maxEvents);
   const [captions] = /** @type {[Moment[]]} */ (await ask([["captions", [first]]]));
+
   /** @type {Event[]} */
   const events = [];
   /** @type {Map<number, Message>} */
@@ -90,10 +91,12 @@ export async function record(ask, maxEvents) {
           ["window", [from, to, PIXELS, "steps"]],
         ])
       );
+
     const described = new Map(moments.map((moment) => [moment.position, moment]));
     events.push(...happened.map((event, n) => eventOf(event, lines[n], described)));
     for (const message of messagesOf(window, info, frame.position)) messages.set(message.id, message);
   }
+
   const described = captions.filter(({ position }) => position >= first);
   const run = { info: { ...info, byHand }, frame, text, captions: described };
   const recorded = { ...run, events, messages: [...messages.values()] };
@@ -117,9 +120,10 @@ function complete({ info, frame, events, messages }, links) {
   }
 
   for (const message of messages.filter(({ isRoutine, lost }) => !isRoutine && !lost)) {
-    const left = lines.get(message.sentIn);
-    if (!left) continue; // sent before the first collected event
-    const took = (lines.get(message.endedIn ?? 0) ?? frame).at - left.at;
+    const sending = lines.get(message.sentIn);
+    if (!sending) continue; // sent before the first collected event
+
+    const took = (lines.get(message.endedIn ?? 0) ?? frame).at - sending.at;
     const events = (message.endedIn ?? frame.position) - message.sentIn;
     const since = info.byHand ? counted(events, "event") : formatTime(took);
     const end = message.endedIn ?? frame.position + 1;
@@ -163,6 +167,7 @@ export function messagesOf({ messages: rows }, { servers, kinds }, now) {
       (n + 1) * WIDTHS.messages,
     );
     const isOver = endedIn <= now && !(flags & MESSAGE.inFlight);
+
     return {
       id,
       kind: CLIENT_KINDS[kind] ?? kinds[kind].name,

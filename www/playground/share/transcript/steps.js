@@ -45,6 +45,7 @@ export function stepsOf({ events, messages, frame, captions }) {
   const heartbeats = heartbeatsIn(events, messages);
   const ended = grouped(withoutEchoes(messages, heartbeats), "endedIn");
   const captionsAt = grouped(captions, "position");
+
   /** @type {Step[]} */
   const steps = events
     .filter(({ position }) => position <= end)
@@ -52,6 +53,7 @@ export function stepsOf({ events, messages, frame, captions }) {
       ...stepsIn(event, ended.get(event.position) ?? [], heartbeats.has(event.position)),
       ...(captionsAt.get(event.position) ?? []).map(captionStep),
     ]);
+
   const inFlight = broken ? [] : (ended.get(null) ?? []);
   for (const message of inFlight.filter(isShown))
     steps.push({ ...arrowOf(message), position: frame.position, at: frame.at });

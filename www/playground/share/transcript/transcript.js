@@ -61,11 +61,17 @@ function markdown(recorded, { address, finding, more }, whole) {
     : (frame.caption?.text ??
       `Every invariant ${frame.checks.unjudged ? "that could be checked " : ""}holds.`);
   const title = info.title ? `${escaped(info.title)}. ` : "";
-  const rules = (/** @type {string} */ head, /** @type {typeof frame.off} */ all) =>
+
+  /**
+   * @param {string} head
+   * @param {typeof frame.off} all
+   */
+  const rules = (head, all) =>
     all.map(
       ({ key, words, source }) => `\n${head} in this run: \`${key}\` (${escaped(words)} ${escaped(source)})`,
     );
   const changed = [...rules("Off", frame.off), ...rules("Added", frame.extra)];
+
   return [
     `**${escaped(finding || found)}**`,
     `${title}${info.protocol.name}, ${info.servers} servers.${changed.join("")}`,
@@ -122,13 +128,14 @@ function jsonLines({ info, frame, events, messages }) {
     off: frame.off.map(({ key }) => key),
     ...(frame.extra.length > 0 && { extra: frame.extra.map(({ key }) => key) }),
   };
+
   const sent = grouped(messages, "sentIn");
   const ended = grouped(messages, "endedIn");
   const lines = events.map(({ position, at, place, line, text }) => {
     const over = ended.get(position) ?? [];
     const received = over.find(({ lost }) => !lost);
     const lost = over.filter((message) => message.lost);
-    const left = sent.get(position) ?? [];
+    const outgoing = sent.get(position) ?? [];
     return {
       position,
       at,
@@ -137,9 +144,10 @@ function jsonLines({ info, frame, events, messages }) {
       ...(text && { text }),
       ...(received && { received: ends(received) }),
       ...(lost.length && { lost: lost.map((message) => ({ ...ends(message), why: message.lost })) }),
-      ...(left.length && { sent: left.map(ends) }),
+      ...(outgoing.length && { sent: outgoing.map(ends) }),
     };
   });
+
   return [head, ...lines].map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
@@ -163,15 +171,18 @@ function shiviz({ events, messages }) {
   const known = new Map();
   const sent = grouped(messages, "sentIn");
   const ended = grouped(messages, "endedIn");
+
   const lines = events.flatMap(({ position, place, line, text }) => {
     const over = ended.get(position) ?? [];
     if (!place || over.some(({ lost }) => lost)) return [];
+
     const clock = clocks.get(place) ?? {};
     clock[place] = (clock[place] ?? 0) + 1;
     for (const { id } of over)
       for (const [other, count] of Object.entries(known.get(id) ?? {}))
         clock[other] = Math.max(clock[other] ?? 0, count);
     clocks.set(place, clock);
+
     for (const { id } of sent.get(position) ?? []) known.set(id, { ...clock });
     return [`${text || line}\n${place} ${JSON.stringify(clock)}\n`];
   });
