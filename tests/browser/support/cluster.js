@@ -234,8 +234,8 @@ export async function halt(page) {
   // Not every screen has a pause button.
   await page.evaluate(async () => {
     const { player, page } = document.querySelector("consensus-app");
-    page.front.end(); // otherwise the first screen would loop
-    await page.front.ended;
+    page.firstScreen.end(); // otherwise the first screen would loop
+    await page.firstScreen.ended;
     player.clock.send("stop");
   });
   await settled(page);

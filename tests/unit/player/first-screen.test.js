@@ -15,27 +15,27 @@ function waiting() {
   };
   const story = { onStory: true, line: 9, steps: [{ line: 3 }] };
   const reportErrors = vi.fn(async (doing) => doing);
-  const front = new FirstScreen(
+  const firstScreen = new FirstScreen(
     /** @type {any} */ ({ player, story, lesson: { isFirst: true }, reportErrors }),
   );
-  return { front, player };
+  return { firstScreen, player };
 }
 
 test("the first screen loops after a pause until the user acts", async () => {
-  const { front, player } = waiting();
-  await front.begin();
+  const { firstScreen, player } = waiting();
+  await firstScreen.begin();
   await vi.advanceTimersByTimeAsync(2_500);
   expect(player.go.mock.calls).toEqual([[["seekLine", [3]]], [["seekLine", [3]]]]);
-  front.end();
+  firstScreen.end();
   await vi.runAllTimersAsync();
   expect(player.go).toHaveBeenCalledTimes(3);
   expect(player.go).toHaveBeenLastCalledWith(["run", [5_000_000]]);
 });
 
 test("the first screen doesn't loop once another run has been opened", async () => {
-  const { front, player } = waiting();
-  await front.begin();
-  front.stop();
+  const { firstScreen, player } = waiting();
+  await firstScreen.begin();
+  firstScreen.stop();
   await vi.runAllTimersAsync();
   expect(player.go).toHaveBeenCalledTimes(1);
 });

@@ -2,13 +2,13 @@ import { expect, test, vi } from "vitest";
 import { phoneLink } from "../../../www/playground/app/phone-link.js";
 
 /** Summarises a run's QR code, given the length of its link and, for a built-in lesson, the lesson's name. */
-async function summarise(length, shortAddress, isAsItCame = false, site = "https://playground.example/") {
+async function summarise(length, shortAddress, isUnchanged = false, site = "https://playground.example/") {
   vi.stubGlobal("location", new URL(site));
   const links = async () => ["", "x".repeat(length)];
   const address = { withLink: (link) => `${site}#${link}` };
-  const page = /** @type {any} */ ({ address, lesson: { shortAddress, isAsItCame, links } });
+  const page = /** @type {any} */ ({ address, lesson: { shortAddress, isUnchanged, links } });
   const link = await phoneLink(page);
-  return [link.code !== null, link.address.includes("a-lesson"), link.says];
+  return [link.code !== null, link.address.includes("a-lesson"), link.message];
 }
 
 test("the QR code links to the run, falls back to the original lesson if the link is too long, or is omitted", async () => {

@@ -40,7 +40,7 @@ const styles = css`${dropStyles} ${media(PORTRAIT, portraitStyles)}`;
 
 export class LogsMode extends VisitingMode {
   title = "A recorded cluster";
-  wayBack = "";
+  backLabel = "";
   styles = styles;
 
   /** True while the page is asking for logs. */

@@ -67,10 +67,10 @@ export class PlanMode extends LinkedMode {
 
   /** @param {string} [link] empty to start with the default plan */
   async open(link = "") {
-    if (!this.session) await this.takePlace(!link);
+    if (!this.session) await this.replaceScreen(!link);
     // A second call may have created the session while this one was waiting.
     this.session ??= new Remote(startPlanWorker, openLocalSession);
-    this.nameTab();
+    this.setDocumentTitle();
     this.load(link.split("/").slice(1).join("/"));
   }
 

@@ -44,7 +44,7 @@ export class Address {
      */
     this.protectedLink = null;
     addEventListener("popstate", () => {
-      this.quiet();
+      this.cancelWrite();
       this.protectedLink = null;
       onlink(this.fragment);
     });
@@ -102,7 +102,7 @@ export class Address {
    */
   writeSoon(make, moving = false) {
     if (this.isHeld || this.isProtected || (moving && this.timer)) return;
-    this.quiet();
+    this.cancelWrite();
 
     const { generation } = this;
     this.timer = delay(
@@ -129,7 +129,7 @@ export class Address {
    * @param {string} [link] the new entry's link until another is written; defaults to the current one
    */
   step(previous, link) {
-    this.quiet();
+    this.cancelWrite();
     if (previous !== null && !this.isProtected) this.write(previous);
     this.protectedLink = null;
     this.change("pushState", link ?? this.fragment);
@@ -153,7 +153,7 @@ export class Address {
    * @param {string} link
    */
   protect(link) {
-    this.quiet();
+    this.cancelWrite();
     this.protectedLink = link;
   }
 
@@ -177,7 +177,7 @@ export class Address {
 
   /** Suspends automatic writes until `release` is called, when the new run has opened. */
   hold() {
-    this.quiet();
+    this.cancelWrite();
     this.isHeld = true;
   }
 
@@ -186,7 +186,7 @@ export class Address {
   }
 
   /** Cancels any pending write. */
-  quiet() {
+  cancelWrite() {
     this.timer?.cancel();
     this.timer = undefined;
     this.generation += 1;

@@ -62,7 +62,7 @@ export class App extends RunElement {
 
   constructor() {
     super();
-    this.activity = new UserActivity(() => this.page.front.end());
+    this.activity = new UserActivity(() => this.page.firstScreen.end());
     this.address = new Address((fragment) => this.follow(fragment));
     /** The most recent attempt to open a run. Resolves to true if it succeeded. */
     this.opened = Promise.resolve(false);
@@ -198,9 +198,9 @@ export class App extends RunElement {
    */
   async openNow(source, addsHistory, plays) {
     const { player, address } = this;
-    const { modes, lesson, lessonScreen, sandbox, run, written, front } = this.page;
+    const { modes, lesson, lessonScreen, sandbox, run, written, firstScreen } = this.page;
     player.clock.send("leave");
-    front.stop();
+    firstScreen.stop();
     const waiting = setTimeout(() => player.frame && this.notify(SLOW_OPEN, true), SLOW_OPEN_MS);
 
     try {
@@ -216,7 +216,7 @@ export class App extends RunElement {
         await sandbox.enter(addsHistory);
         this.story.endsFree = lesson.isFirst;
         await lessonScreen.arrive();
-        if (lesson.isFirst && !this.activity.acted) await front.begin();
+        if (lesson.isFirst && !this.activity.acted) await firstScreen.begin();
         else if (!isBack) await this.startStory(plays);
         if (!isBack) await lesson.toFirstStep(source);
       });
@@ -324,7 +324,7 @@ export class App extends RunElement {
    * @param {import("../../engine/types").Info} info
    */
   drawAround(frame, info) {
-    const { modes, front } = this.page;
+    const { modes, firstScreen } = this.page;
     // Draw the timeline first, because drawing text on a canvas forces the browser to recalculate any styles
     // that have changed.
     this.rows?.draw();
@@ -339,7 +339,8 @@ export class App extends RunElement {
       frame.extra.length > 0,
     );
 
-    if (documentTitle !== this.documentTitle) this.titleTimer ??= delay(() => this.nameTab(), TITLE_DELAY_MS);
+    if (documentTitle !== this.documentTitle)
+      this.titleTimer ??= delay(() => this.setDocumentTitle(), TITLE_DELAY_MS);
     this.documentTitle = documentTitle;
 
     const isViolated = this.pictureOf(frame).isHarmed === true && !modes.picture;
@@ -351,14 +352,14 @@ export class App extends RunElement {
     this.edition = edition;
 
     if (!this.showsStage) return null;
-    return { pointOfView, hintsAtCuts: front.hintsAtCuts };
+    return { pointOfView, hintsAtCuts: firstScreen.hintsAtCuts };
   }
 
   /**
    * Sets the document title. Calls are throttled because another browser process displays the title, and
    * waking it for every event would slow the page down.
    */
-  nameTab() {
+  setDocumentTitle() {
     this.titleTimer = null;
     document.title = this.documentTitle;
   }

@@ -37,7 +37,7 @@ export class FirstVisit {
    */
   hasMovedOn({ off, storyWaits }) {
     const { run, lesson, story, modes, sandbox } = this.page;
-    if (run.left || modes.cover || sandbox.isOpen || !lesson.isFirst || story.isOver) return true;
+    if (run.returnPoint || modes.cover || sandbox.isOpen || !lesson.isFirst || story.isOver) return true;
     // A run with a rule off is part of the story, so it doesn't count.
     return !story.onStory && !(off.length > 0 && storyWaits);
   }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { course } from "../../../scripts/build/course.mjs";
 import { Run } from "../../../tests/unit/engines.js";
 import { RunTable } from "../../engine/run-table.js";
-import { dareOf, linkOf } from "../games/link.js";
+import { challengeLinkOf, linkOf } from "../games/link.js";
 import { repaired } from "./open-link.js";
 
 const engine = { send: (calls) => new RunTable(Run).call(0, calls) };
@@ -10,7 +10,7 @@ const run = Run.fromText('consensus 1\ntitle "Plan B"\nprotocol raft\n').link(fa
 
 test("the links that the page writes are the same with or without repair", async () => {
   const lessons = course().flatMap(({ lessons }) => lessons.flatMap(({ key }) => [key, `${key}/12`]));
-  const games = ["build-raft", dareOf("build-raft"), linkOf("build-paxos", ["2", "13", ""])];
+  const games = ["build-raft", challengeLinkOf("build-raft"), linkOf("build-paxos", ["2", "13", ""])];
   for (const link of [...lessons, ...games, run, "plan", "plan/etcd/paris=3/timeout=1.5s", "text2=a%20b"]) {
     expect(Run.repairLink(link)).toBe(link);
     expect(await repaired(engine, link)).toBe(link);

@@ -42,7 +42,7 @@ export function pageOf(app) {
   page.modes = new Modes(page);
   page.lesson = new ShownLesson(page);
   page.lessonScreen = new LessonScreen(app);
-  page.front = new FirstScreen(page);
+  page.firstScreen = new FirstScreen(page);
   page.sandbox = new PageSandbox(app);
   page.written = new TextOfRun(page);
   page.run = new RunMode(page);

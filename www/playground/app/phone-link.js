@@ -7,7 +7,7 @@ import { isLocal } from "../share/site-address.js";
 /** @import { QrCode } from "../share/qr-code.js" */
 /** @import { Page } from "../modes/types" */
 
-/** @typedef {{ code: QrCode | null, address: string, says: string }} PhoneLink */
+/** @typedef {{ code: QrCode | null, address: string, message: string }} PhoneLink */
 
 export const SAME = "Open this run on your phone";
 const LESSON = "Open this lesson on your phone, without the changes made here";
@@ -20,8 +20,8 @@ const TOO_LONG = "This run’s link is too long for a QR code that phones can re
  * @returns {Promise<PhoneLink>}
  */
 export async function phoneLink(page) {
-  const { shortAddress: short, isAsItCame } = page.lesson;
-  if (short !== null && isAsItCame) return linkTo(page, short, SAME);
+  const { shortAddress: short, isUnchanged } = page.lesson;
+  if (short !== null && isUnchanged) return linkTo(page, short, SAME);
 
   const [, fromStart] = await page.lesson.links();
   const own = linkTo(page, fromStart, SAME);
@@ -32,12 +32,12 @@ export async function phoneLink(page) {
 /**
  * @param {Page} page
  * @param {string} fragment
- * @param {string} says
+ * @param {string} message
  * @returns {PhoneLink}
  */
-export function linkTo(page, fragment, says) {
+export function linkTo(page, fragment, message) {
   const address = page.address.withLink(fragment);
-  if (isLocal()) return { code: null, address, says: LOCAL_ONLY };
+  if (isLocal()) return { code: null, address, message: LOCAL_ONLY };
   const code = qrCode(address);
-  return { code, address, says: code ? says : TOO_LONG };
+  return { code, address, message: code ? message : TOO_LONG };
 }

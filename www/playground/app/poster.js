@@ -33,10 +33,10 @@ export async function replacePoster(poster, app) {
   if (hadFocus) app.bar?.focusButton();
   if (hadMenu) app.renderRoot.getElementById("sections")?.showPopover();
 
-  const { front, run } = app.page;
-  if (!pressed || !front.invitation) return;
+  const { firstScreen, run } = app.page;
+  if (!pressed || !firstScreen.invitation) return;
   app.activity.record();
-  await front.ended;
+  await firstScreen.ended;
   const button = app.renderRoot.querySelector(`header > [data-press="${pressed}"]`);
   if (pressed === "go") await run.do("proceed");
   else if (button instanceof HTMLElement) button.click();

@@ -85,7 +85,7 @@ export class ShownLesson {
   }
 
   /** True if the user hasn't changed the built-in run. */
-  get isAsItCame() {
+  get isUnchanged() {
     const { modes, story, player } = this.page;
     return modes.cover ? this.key !== "" : story.onStory && !this.isOwn && !player.frame?.off.length;
   }
@@ -136,7 +136,7 @@ export class ShownLesson {
   addressesOf(here, whole) {
     const { address, key } = this;
     const site = this.page.address;
-    if (!address || !this.isAsItCame) return { here: site.withLink(here), whole: site.withLink(whole) };
+    if (!address || !this.isUnchanged) return { here: site.withLink(here), whole: site.withLink(whole) };
 
     const page = site.hasOptions ? "" : lessonPage(key);
     if (!page) return { here: site.withLink(address), whole: site.withLink(key) };

@@ -5,7 +5,7 @@
 import { track } from "../../ui/pending.js";
 import { addMethods } from "./methods.js";
 import { unopened } from "./printing.js";
-import { ATTRIBUTES, addProperties, takeUpProperties } from "./properties.js";
+import { ATTRIBUTES, addProperties, upgradeProperties } from "./properties.js";
 
 /** @import { Figure } from "./figure.js" */
 /** @import { MethodKind } from "./methods.js" */
@@ -90,7 +90,7 @@ export class ConsensusPlayground extends Base {
 
   connectedCallback() {
     this.wasInPage = true;
-    takeUpProperties(this);
+    upgradeProperties(this);
     this.measure();
     this.sizes.observe(this);
     this.visibility.observe(this);

@@ -88,7 +88,7 @@ export function addProperties(prototype) {
  * accessors.
  * @param {Element} element
  */
-export function takeUpProperties(element) {
+export function upgradeProperties(element) {
   for (const name of ATTRIBUTES) {
     if (!Object.hasOwn(element, name)) continue;
     const value = Reflect.get(element, name);

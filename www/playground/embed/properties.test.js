@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ATTRIBUTES, addProperties, takeUpProperties } from "./properties.js";
+import { ATTRIBUTES, addProperties, upgradeProperties } from "./properties.js";
 
 /** A minimal element that has attributes and a run to query. */
 class Bare {
@@ -21,7 +21,7 @@ test("a property reflects its attribute, whether set before or after the element
     late[name] = value;
     const early = new Bare();
     Object.defineProperty(early, name, { value, configurable: true });
-    takeUpProperties(early);
+    upgradeProperties(early);
     for (const element of [late, early]) {
       expect(element.getAttribute(name)).toBe(value === true ? "" : String(value));
       expect(String(element[name])).toBe(String(value));
@@ -35,7 +35,7 @@ test("a property assigned to itself before the element is defined doesn't change
   const element = new Bare();
   element.setAttribute("src", "crash.scenario");
   Object.defineProperty(element, "src", { value: undefined, configurable: true });
-  takeUpProperties(element);
+  upgradeProperties(element);
   expect(element.src).toBe("crash.scenario");
 });
 

@@ -4,11 +4,11 @@
 /** @import { Outcome } from "./trial.js" */
 
 /**
- * At the end of a part, `gate` offers to try every schedule, `end` shows the result and `doubt` points out
+ * At the end of a part, `checkpoint` offers to try every schedule, `end` shows the result and `doubt` points out
  * what wasn't covered. In `network` the player attacks. After the last round, `riddle` asks which rule isn't
- * needed and `dare` is the closing screen.
- * @typedef {"ready" | "attack" | "failure" | "cards" | "trial" | "verdict" | "gate" | "end" | "doubt"
- *   | "network" | "riddle" | "dare"} State
+ * needed and `finale` is the closing screen.
+ * @typedef {"ready" | "attack" | "failure" | "cards" | "trial" | "verdict" | "checkpoint" | "end" | "doubt"
+ *   | "network" | "riddle" | "finale"} State
  */
 
 /** The pseudo-card that records that the player asked to see the answer. */
@@ -33,7 +33,7 @@ export class Game {
      * The first attack starts automatically.
      * @type {State}
      */
-    this.state = isAtEnd ? "gate" : this.round === 0 ? "attack" : "ready";
+    this.state = isAtEnd ? "checkpoint" : this.round === 0 ? "attack" : "ready";
     /** The card being tested, counting from 1. `outcome` is its result. */
     this.card = 0;
     /** @type {Outcome | null} */
@@ -82,17 +82,17 @@ export class Game {
       attack: "failure",
       failure: "cards",
       trial: "verdict",
-      gate: "end",
+      checkpoint: "end",
       end: this.isLast ? "network" : "doubt",
       network: "riddle",
-      riddle: "dare",
+      riddle: "finale",
     };
     this.state = after[this.state] ?? this.state;
   }
 
   afterVerdict() {
     if (this.outcome !== "prevented") this.state = "cards";
-    else if (this.isLastOfPart) this.state = "gate";
+    else if (this.isLastOfPart) this.state = "checkpoint";
     else if (this.breaks.includes(this.round + 1)) this.state = "network";
     else this.enter(this.round + 1);
   }
@@ -123,16 +123,16 @@ export class Game {
       cards: "failure",
       trial: "cards",
       verdict: "cards",
-      end: "gate",
+      end: "checkpoint",
       doubt: "end",
       riddle: "network",
-      dare: "riddle",
+      finale: "riddle",
     };
 
     const previous = before[this.state];
     if (previous) this.state = previous;
     else if (this.state === "attack" && this.round > 0) this.state = "ready";
-    else if (this.state === "gate") this.state = "cards";
+    else if (this.state === "checkpoint") this.state = "cards";
     else if (this.state === "network") this.state = this.isLast ? "end" : "cards";
     else if (this.state === "ready" && this.round > 0) {
       this.round -= 1;

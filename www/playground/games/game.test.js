@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { MODES } from "../modes/registry.js";
 import { Game } from "./game.js";
-import { dareOf, linkOf, triedIn } from "./link.js";
+import { challengeLinkOf, linkOf, triedIn } from "./link.js";
 import { PAXOS } from "./paxos/paxos.js";
 import { RAFT } from "./raft/raft.js";
 
@@ -37,7 +37,7 @@ test("the last round is followed by the exhaustive search and the ending", () =>
   const game = new Game([1]);
   press(game, 2);
   game.choose(1, "prevented", true);
-  expect(press(game, 7)).toEqual(["verdict", "gate", "end", "network", "riddle", "dare", "dare"]);
+  expect(press(game, 7)).toEqual(["verdict", "checkpoint", "end", "network", "riddle", "finale", "finale"]);
   expect(game.wrong).toBe(1); // showing the answer counts as a wrong card
 });
 
@@ -77,7 +77,7 @@ test("a link holds the tried cards and opens the first unsolved round", () => {
   expect(triedIn("build-paxos-3=2.13.2.", PAXOS.rounds)).toEqual(tried);
   expect(triedIn("build-paxos-3=2.13.2", PAXOS.rounds)).toEqual(tried); // a chat app dropped the last dot
   expect(new Game([6], tried)).toMatchObject({ round: 3, state: "ready", wrong: 1 });
-  expect(new Game([3], tried)).toMatchObject({ round: 2, state: "gate" });
+  expect(new Game([3], tried)).toMatchObject({ round: 2, state: "checkpoint" });
 });
 
 test("a link from an earlier edition keeps its score and doesn't cross out new cards", () => {
@@ -99,7 +99,7 @@ test("game links are distinguished from links to runs with similar names", () =>
     "build-paxos).",
     "build-raft-1=2.",
     "build-raft-1=xyz",
-    dareOf("build-raft"),
+    challengeLinkOf("build-raft"),
   ])
     expect(one).toMatch(link);
   expect("build-paxos-in-an-hour.13rZ3VENZ").not.toMatch(link);

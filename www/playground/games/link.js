@@ -23,12 +23,12 @@ const CARDS = /^([a-z-]+)-(\d+)=([0-3.]{0,80})/;
  * Returns the link that challenges a friend.
  * @param {string} name the game's name
  */
-export function dareOf(name) {
+export function challengeLinkOf(name) {
   return `${name}-${EDITION}=dare`;
 }
 
 /** @param {string} link */
-export function isDare(link) {
+export function isChallengeLink(link) {
   return link.includes("=dare");
 }
 

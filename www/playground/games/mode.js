@@ -6,7 +6,7 @@ import { freePlay } from "../../content/scenarios.js";
 import { html } from "../../ui/element.js";
 import { isTaken, moveOf } from "../../views/player/keys.js";
 import { LinkedMode } from "../modes/linked-mode.js";
-import { isDare, linkOf, triedIn } from "./link.js";
+import { isChallengeLink, linkOf, triedIn } from "./link.js";
 import { Play } from "./play.js";
 import { hasNewerGame, isOwnGame, migrateGame, savedGame } from "./saved-game.js";
 import { wordStyles } from "./styles.js";
@@ -43,14 +43,14 @@ export class BuildMode extends LinkedMode {
     const addsHistory = link === subject.name;
     this.title = `Build ${subject.name} yourself`;
 
-    if (!this.play) await this.takePlace(addsHistory);
+    if (!this.play) await this.replaceScreen(addsHistory);
     else if (addsHistory && subject !== this.play.session.subject) page.address.step(page.address.fragment);
     if (this.play?.session.subject !== subject) {
       this.play?.close();
       this.play = new Play(subject, page, () => this.openQuiz(subject.name));
     }
 
-    this.nameTab();
+    this.setDocumentTitle();
     migrateGame(subject.link, (old) => linkOf(subject.link, triedIn(old, subject.rounds) ?? [""]));
     const given = triedIn(link, subject.rounds);
     const isNewer = hasNewerGame(subject.link);
@@ -60,7 +60,7 @@ export class BuildMode extends LinkedMode {
     this.play.begin(given ?? saved ?? [""], {
       isBack: !given && saved !== null,
       isOwn,
-      isDared: isDare(link),
+      isChallenge: isChallengeLink(link),
     });
     if (isNewer) page.notify(NEWER_GAME);
   }

@@ -4,7 +4,7 @@
 import { copyText } from "../../ui/copy.js";
 import { track } from "../../ui/pending.js";
 import { RuleSearch } from "./end/rule-search.js";
-import { dareOf, linkOf } from "./link.js";
+import { challengeLinkOf, linkOf } from "./link.js";
 import { hasNewerGame, saveFoundRules, saveGame } from "./saved-game.js";
 import { Session } from "./session.js";
 import { mostChosen } from "./votes.js";
@@ -64,13 +64,13 @@ export class Play {
 
   /**
    * @param {string[]} tried the cards tried so far
-   * @param {{ isBack?: boolean, isOwn: boolean, isRestart?: boolean, isDared?: boolean }} whose
+   * @param {{ isBack?: boolean, isOwn: boolean, isRestart?: boolean, isChallenge?: boolean }} whose
    *   `isBack` is true if the player is resuming a saved game
    */
-  begin(tried, { isBack = false, isOwn, isRestart = false, isDared = false }) {
+  begin(tried, { isBack = false, isOwn, isRestart = false, isChallenge = false }) {
     Object.assign(this, { isOwn, isRestart, written: null });
     this.attackWithout(null);
-    this.session.report(this.session.open(tried, isBack, isDared));
+    this.session.report(this.session.open(tried, isBack, isChallenge));
   }
 
   /** Saves the player's progress and redraws the page. */
@@ -86,7 +86,7 @@ export class Play {
 
     const vote = `${game.round} ${game.tried[game.round]}`;
     if (state === "cards" && vote !== this.counted) Object.assign(this, { hands: NO_HANDS, counted: vote });
-    if (state === "dare" && !this.renderNamed) session.report(this.loadPicture());
+    if (state === "finale" && !this.renderNamed) session.report(this.loadPicture());
     page.redraw();
   }
 
@@ -140,9 +140,9 @@ export class Play {
   }
 
   /** Copies a challenge whose link opens at the first failure. */
-  async dare() {
+  async copyChallenge() {
     const { subject } = this.session;
-    const text = `${subject.dare} ${this.page.address.withLink(dareOf(subject.link))}`;
+    const text = `${subject.challenge} ${this.page.address.withLink(challengeLinkOf(subject.link))}`;
     this.copied = (await copyText(text))
       ? "Link copied. It opens just after the first successful attack."
       : text;

@@ -90,9 +90,9 @@ export class Session {
      */
     this.riddleGuesses = [];
     /** True if the player came from a friend's challenge, which starts at the failure. */
-    this.isDared = false;
+    this.isChallenge = false;
     /** True while the engine is still computing the steps for the current state. */
-    this.isAwaited = false;
+    this.isComputing = false;
     /** The index of the everyday test's first step, or infinity if there is no such test. */
     this.everydayStart = Number.POSITIVE_INFINITY;
     /**
@@ -156,7 +156,7 @@ export class Session {
   /** The state to display. A failure isn't announced until its attack has been computed. */
   get state() {
     const { state } = this.game;
-    return state === "failure" && this.isAwaited ? "attack" : state;
+    return state === "failure" && this.isComputing ? "attack" : state;
   }
 
   /** The number of wrong cards, as a phrase. */
@@ -167,7 +167,7 @@ export class Session {
 
   /** The puzzle that is being played, or null. */
   get puzzle() {
-    return this.game.state === "network" && !this.isAwaited ? this.network : null;
+    return this.game.state === "network" && !this.isComputing ? this.network : null;
   }
 
   /**
@@ -189,12 +189,12 @@ export class Session {
    * Starts a game, or resumes it after the given cards.
    * @param {string[]} tried
    * @param {boolean} isBack
-   * @param {boolean} [isDared]
+   * @param {boolean} [isChallenge]
    */
-  async open(tried, isBack, isDared = false) {
+  async open(tried, isBack, isChallenge = false) {
     const game = new Game(this.ends, tried, this.breaks);
-    if (isDared) game.state = "failure";
-    Object.assign(this, { game, isPlayed: false, isDared, riddleGuesses: [] });
+    if (isChallenge) game.state = "failure";
+    Object.assign(this, { game, isPlayed: false, isChallenge, riddleGuesses: [] });
     this.isBack = isBack && game.solved > 0;
 
     await this.show();
@@ -267,7 +267,7 @@ export class Session {
   async show() {
     const turn = this.cancelPending();
     const { state } = this.game;
-    this.isAwaited = true;
+    this.isComputing = true;
     this.onchange();
 
     if (state === "network") return this.startPuzzle(turn);
@@ -275,7 +275,7 @@ export class Session {
     if (state === "cards") this.report(this.preloadTrials());
     if (turn !== this.turn) return;
 
-    const still = state === "ready" || state === "gate" ? rest : null;
+    const still = state === "ready" || state === "checkpoint" ? rest : null;
     const at = state === "attack" ? 0 : steps.length - 1;
     Object.assign(this, {
       steps,
@@ -283,7 +283,7 @@ export class Session {
       at,
       everydayStart: Number.POSITIVE_INFINITY,
       played: "",
-      isAwaited: false,
+      isComputing: false,
     });
 
     if (state === "attack") this.wait((step) => this.timeFor(step));
@@ -302,7 +302,7 @@ export class Session {
     if (this.network?.puzzle !== puzzle) this.network = new Network(this.subject, puzzle, this.ask);
     await Promise.all([this.network.begin(), this.attack()]);
     if (turn !== this.turn) return;
-    Object.assign(this, { still: this.network.picture, isAwaited: false });
+    Object.assign(this, { still: this.network.picture, isComputing: false });
     this.onchange();
   }
 
@@ -370,7 +370,7 @@ export class Session {
     if (!this.isMoving) return; // the steps are still being computed
     this.read.add(this.steps[this.at].text);
     const isLast = this.at >= this.steps.length - 1;
-    if (isLast && this.game.state !== "dare") return this.go();
+    if (isLast && this.game.state !== "finale") return this.go();
     if (isLast) this.cancelPending();
     else {
       this.at += 1;
@@ -463,7 +463,7 @@ export class Session {
     this.game.choose(card, trial.outcome, isShown);
     Object.assign(this, {
       isPlayed: true,
-      isAwaited: false,
+      isComputing: false,
       steps,
       still: null,
       at: 0,

@@ -34,7 +34,7 @@ export class GameTable extends BaseElement {
     const { play } = this.shown;
     return html`
       <section class="stage" aria-label="The servers">${renderStage(play)}</section>
-      ${play.session.state === "dare" ? nothing : renderPage(play.session)}`;
+      ${play.session.state === "finale" ? nothing : renderPage(play.session)}`;
   }
 }
 
@@ -45,7 +45,7 @@ function renderStage(play) {
 
   if (["end", "doubt", "riddle"].includes(state))
     return renderTried(subject.parts[part], state === "end" ? session.at : TICKS);
-  if (state === "dare" && !ruleSearch?.isWatched)
+  if (state === "finale" && !ruleSearch?.isWatched)
     return renderBuilt(session, (round) => play.attackWithout(round));
 
   const view = viewOf(play);

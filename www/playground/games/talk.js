@@ -26,8 +26,8 @@ import { handsFor, mostChosen, renderCounter } from "./votes.js";
 
 /**
  * @typedef {object} Talk
- * @property {string} large the headline
- * @property {string} [small] the line below it
+ * @property {string} headline
+ * @property {string} [detail] the line below it
  * @property {unknown} [more] further content above the controls
  * @property {Action} [button] the main button
  * @property {boolean} [isSteady] true if the main button steps through a run, so that it stays active while
@@ -58,15 +58,15 @@ function talkOf(play) {
  */
 export function contentOf(play, alone) {
   const talk = talkOf(play);
-  const { large, small = "", more, button, isSteady, choices = [] } = talk;
+  const { headline, detail = "", more, button, isSteady, choices = [] } = talk;
   const links = linksOf(talk).map(([label], n) => ({ kind: `link ${n}`, words: label }));
   const [buttonLabel = ""] = button ?? [];
 
   return {
     ...alone,
     heading: headingOf(play.session),
-    headline: large.replace(/(?<=[.?]) /g, "\n"), // each sentence starts a new line
-    detail: small,
+    headline: headline.replace(/(?<=[.?]) /g, "\n"), // each sentence starts a new line
+    detail,
     stateOfCommand: commandStates(play.session.picture?.frame),
     more,
     answers: choices.map(({ words, ...one }) => ({ ...one, text: words })),
@@ -86,7 +86,7 @@ function linksOf({ links = [] }) {
 /** @param {Session} session */
 function headingOf({ game, part, state, subject }) {
   if (state === "network") return "You are the network";
-  return ["gate", "end", "doubt", "riddle", "dare"].includes(state)
+  return ["checkpoint", "end", "doubt", "riddle", "finale"].includes(state)
     ? `Part ${part + 1} of ${subject.parts.length}`
     : `Round ${game.round + 1} of ${subject.rounds.length}`;
 }
@@ -117,44 +117,44 @@ export function actsOf(play) {
  */
 const TALKS = {
   ready: ({ session, session: { subject, round, game, isBack } }) => ({
-    small: round.new ?? "",
-    large: `You have ${rules(game.round)}. ${subject.question}`,
+    detail: round.new ?? "",
+    headline: `You have ${rules(game.round)}. ${subject.question}`,
     button: onward(session, isBack ? `Continue with round ${game.round + 1}` : "Attack"),
   }),
   attack: ({ session }) => ({
-    small: session.game.round === 0 ? session.round.new : "The computer attacks.",
-    large: session.isAwaited ? "The attack begins." : session.steps[session.at].text,
+    detail: session.game.round === 0 ? session.round.new : "The computer attacks.",
+    headline: session.isComputing ? "The attack begins." : session.steps[session.at].text,
     ...stepping(session),
   }),
   failure: ({ session }) => ({
-    small: session.isDared ? session.subject.dare : `Broken in ${session.steps.length} steps.`,
-    large: session.round.failure,
+    detail: session.isChallenge ? session.subject.challenge : `Broken in ${session.steps.length} steps.`,
+    headline: session.round.failure,
     button: onward(session, "Prevent it"),
     links: [again(session)],
   }),
   cards: cardsOf,
   trial: ({ session }) => ({
-    small:
+    detail:
       session.at < session.everydayStart
         ? "Here's the same attack again, with your rule."
         : "Your rule stops this attack. But can the servers still do their job?",
-    large: session.steps[session.at]?.text ?? "",
+    headline: session.steps[session.at]?.text ?? "",
     ...stepping(session),
   }),
   verdict: verdictOf,
-  gate: ({ session }) => ({
-    small: "You've stopped all these attacks, but there are many more.",
-    large: `Your page has ${rules(session.game.round + 1)}. Can the computer still break them?`,
+  checkpoint: ({ session }) => ({
+    detail: "You've stopped all these attacks, but there are many more.",
+    headline: `Your page has ${rules(session.game.round + 1)}. Can the computer still break them?`,
     button: onward(session, "Try everything"),
   }),
   end: endOf,
   doubt: ({ session, session: { subject, part } }) => ({
-    large: subject.parts[part].says,
+    headline: subject.parts[part].says,
     button: onward(session, subject.parts[part].next),
   }),
   network: ({ session }) => networkTalk(session),
   riddle: riddleOf,
-  dare: dareOf,
+  finale: finaleOf,
 };
 
 /**
@@ -195,8 +195,8 @@ function verdictOf({ hands, session }) {
 
   if (game.outcome === "prevented")
     return {
-      small: handsFor(hands, game.card),
-      large: "Your rule stops this attack.",
+      detail: handsFor(hands, game.card),
+      headline: "Your rule stops this attack.",
       more: html`<p>${says}</p>
         <blockquote>${round.paper} <cite>${subject.paper}, ${round.source}</cite></blockquote>`,
       button: onward(session, game.isLastOfPart ? "Continue" : next),
@@ -204,8 +204,8 @@ function verdictOf({ hands, session }) {
 
   const isStrict = game.outcome === "strict";
   return {
-    small: `“${words}” ${handsFor(hands, game.card)}`,
-    large: isStrict ? "Too strict." : "Still broken.",
+    detail: `“${words}” ${handsFor(hands, game.card)}`,
+    headline: isStrict ? "Too strict." : "Still broken.",
     more: html`<p>${says}</p>${isStrict ? html`<p class="small">${steps.at(-1)?.text}</p>` : nothing}`,
     button: onward(session, "Choose again"),
   };
@@ -222,8 +222,8 @@ function cardsOf(play) {
   const winner = isProjected && mostChosen(hands);
 
   return {
-    small: "Which rule prevents this and still lets the servers do their job?",
-    large: round.hint,
+    detail: "Which rule prevents this and still lets the servers do their job?",
+    headline: round.hint,
     choices: round.cards.map((card, n) => ({
       words: card.words,
       out: game.isOut(n + 1)
@@ -253,7 +253,7 @@ function endOf({ session }) {
 
   if (session.isCounting)
     return {
-      large: `${grouped(Math.round((situations * session.at) / TICKS))} situations`,
+      headline: `${grouped(Math.round((situations * session.at) / TICKS))} situations`,
       button: onward(session, "Skip"),
       isSteady: true,
     };
@@ -261,8 +261,8 @@ function endOf({ session }) {
   const outcome = `${grouped(situations)} situations, and ${found}.`;
   const conclusion = isLast ? `${says} ${capital(rules(subject.rounds.length))}, ${score}.` : "";
   return {
-    small: `Checked in advance, in every possible order: ${bounds}. Messages may be delayed, lost or duplicated.`,
-    large: isBuilt ? `You've built ${subject.name}.` : outcome,
+    detail: `Checked in advance, in every possible order: ${bounds}. Messages may be delayed, lost or duplicated.`,
+    headline: isBuilt ? `You've built ${subject.name}.` : outcome,
     more: html`<p>${isBuilt ? outcome : ""} ${conclusion}</p>`,
     button: onward(session, isLast ? "Now you attack" : isBuilt ? "Really?" : "Continue"),
   };
@@ -280,15 +280,15 @@ function riddleOf({ session }) {
 
   if (riddleGuesses.includes(right))
     return {
-      small: `“${ruleIn(right)}”`,
-      large: "Right, that rule isn't needed.",
+      detail: `“${ruleIn(right)}”`,
+      headline: "Right, that rule isn't needed.",
       more: html`<p>${says}</p>`,
       button: onward(session, "Continue"),
     };
 
   return {
-    small: "One last riddle.",
-    large: question,
+    detail: "One last riddle.",
+    headline: question,
     choices: rounds.map((round) => ({
       words: ruleIn(round),
       out: riddleGuesses.includes(round)
@@ -305,15 +305,15 @@ function riddleOf({ session }) {
  * @param {Play} play
  * @returns {Talk}
  */
-function dareOf(play) {
+function finaleOf(play) {
   const { session } = play;
   const { subject, score } = session;
   return {
-    large: `You found ${subject.name}'s ${rules(subject.rounds.length)} with ${score}.`,
-    small: "Select a rule on your page to see the computer attack without it.",
+    headline: `You found ${subject.name}'s ${rules(subject.rounds.length)} with ${score}.`,
+    detail: "Select a rule on your page to see the computer attack without it.",
     button: ["Go on to the course", () => location.assign(courseAt())],
     links: [
-      ["Challenge a friend", () => play.dare()],
+      ["Challenge a friend", () => play.copyChallenge()],
       ["Spot the rule", () => play.openQuiz()],
     ],
   };
@@ -325,7 +325,7 @@ function dareOf(play) {
  */
 export function renderUnder(play) {
   const { session, copied, ruleSearch } = play;
-  if (session.state !== "dare" || ruleSearch) return null;
+  if (session.state !== "finale" || ruleSearch) return null;
   return html`
     <div slot="under" class="after">
       <p role="status">${copied}</p>

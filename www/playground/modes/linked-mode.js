@@ -24,18 +24,18 @@ export class LinkedMode {
    * Replaces whatever is on screen.
    * @param {boolean} addsHistory true to add a history entry, so that Back returns to the previous view
    */
-  async takePlace(addsHistory) {
-    const { front, modes, address, lesson, sandbox, run } = this.page;
-    front.end();
+  async replaceScreen(addsHistory) {
+    const { firstScreen, modes, address, lesson, sandbox, run } = this.page;
+    firstScreen.end();
     await modes.uncover();
     if (addsHistory) address.step(await lesson.linkHere());
-    address.quiet();
+    address.cancelWrite();
     sandbox.close();
     if (run.bar) addStyles(run.bar.renderRoot, this.styles);
   }
 
   /** Sets the document title, even if no run has been opened yet. */
-  nameTab() {
+  setDocumentTitle() {
     document.title = `${this.title} · ${NAME}`;
   }
 

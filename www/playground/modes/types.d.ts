@@ -53,7 +53,7 @@ export interface Mode {
   /** Handles a key press. Returns true if the page should ignore it. */
   onKey?(event: KeyboardEvent): boolean;
   /** The label of the button that returns to the previous run. Empty if the mode has its own back link. */
-  wayBack?: string;
+  backLabel?: string;
 
   /** Extra menu entries while the mode is open, each with its label and handler. */
   offers?: [string, () => unknown][];
@@ -121,7 +121,7 @@ export interface Page {
   modes: Modes;
   run: RunMode;
   lesson: ShownLesson;
-  front: FirstScreen;
+  firstScreen: FirstScreen;
   sandbox: PageSandbox;
   written: TextOfRun;
   open: App["open"];

@@ -35,6 +35,6 @@ export class VisitingMode {
   async dismiss() {
     const { run } = this.page;
     this.leave();
-    if (run.left) await run.restore(run.left);
+    if (run.returnPoint) await run.restore(run.returnPoint);
   }
 }

@@ -26,7 +26,7 @@ const MAX_LENGTH = { title: 80, sentence: 200 };
 const typed = ({ target }) => /** @type {HTMLInputElement} */ (target).value;
 
 export class ShareDialog extends Dialog {
-  static properties = { said: { state: true } };
+  static properties = { status: { state: true } };
   static styles = [...Dialog.styles, formStyles, layoutStyles];
 
   heading = "Share";
@@ -43,7 +43,7 @@ export class ShareDialog extends Dialog {
     this.sharing = new Sharing(shareable, () => this.requestUpdate());
     this.outputs = new Outputs(this, this.sharing);
     /** @type {unknown} */
-    this.said = "";
+    this.status = "";
   }
 
   firstUpdated() {
@@ -175,12 +175,12 @@ export class ShareDialog extends Dialog {
     try {
       const frame = event ? null : await this.preview?.frame();
       if (frame && !frame.onStory)
-        return this.say("You've acted in the preview, so that moment isn't in the story.");
+        return this.showStatus("You've acted in the preview, so that moment isn't in the story.");
 
       const moment = event ?? (frame && { at: frame.at, position: frame.position });
       if (moment) await this.sharing.add(moment);
     } catch (error) {
-      this.say(errorMessage(error));
+      this.showStatus(errorMessage(error));
     }
   };
 
@@ -192,7 +192,7 @@ export class ShareDialog extends Dialog {
 
   async copyMoment() {
     const { here } = this.sharing.moment;
-    if (await copyText(here)) return this.say(`Copied. ${linkNote(here)}`);
+    if (await copyText(here)) return this.showStatus(`Copied. ${linkNote(here)}`);
 
     this.setMode("moment");
     await this.copy("here");
@@ -202,12 +202,14 @@ export class ShareDialog extends Dialog {
   copy = async (id) => {
     await this.sharing.latest();
     this.renderNow(); // so that the field holds the latest link
-    this.say(await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`))));
+    this.showStatus(
+      await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`))),
+    );
   };
 
   /** @param {unknown} message */
-  say(message) {
-    this.said = message;
+  showStatus(message) {
+    this.status = message;
     this.requestUpdate();
   }
 

@@ -36,7 +36,7 @@ const styles = css`
 export class EmbedBox extends BaseElement {
   static properties = {
     embedding: { attribute: false },
-    said: { state: true },
+    status: { state: true },
     isElementBlocked: { state: true },
   };
 
@@ -47,7 +47,7 @@ export class EmbedBox extends BaseElement {
     /** @type {Embedding | null} */
     this.embedding = null;
     /** @type {unknown} */
-    this.said = "";
+    this.status = "";
     /** True if the server doesn't let other sites load the playground's scripts. */
     this.isElementBlocked = false;
   }
@@ -62,7 +62,7 @@ export class EmbedBox extends BaseElement {
     if (!embedding) return nothing;
     return html`
       ${isLocal(embedding.root) ? this.renderOwnSite(embedding) : this.renderSnippets(embedding)}
-      <p class="said" role="status">${this.said}</p>`;
+      <p class="said" role="status">${this.status}</p>`;
   }
 
   /** @param {Embedding} embedding */
@@ -106,18 +106,20 @@ export class EmbedBox extends BaseElement {
 
   /** @param {string} id */
   async copy(id) {
-    this.said = await copyField(/** @type {HTMLTextAreaElement} */ (this.renderRoot.querySelector(`#${id}`)));
+    this.status = await copyField(
+      /** @type {HTMLTextAreaElement} */ (this.renderRoot.querySelector(`#${id}`)),
+    );
   }
 
   /** @param {Embedding} embedding */
   async downloadPlayer({ root, link }) {
-    this.said = "Packing the player…";
+    this.status = "Packing the player…";
     try {
       const { playerZip } = await track(import("./player-zip.js"));
       download(await track(playerZip(root, isProgramLink(link))), "consensus player", "zip");
-      this.said = "";
+      this.status = "";
     } catch (error) {
-      this.said = errorMessage(error);
+      this.status = errorMessage(error);
     }
   }
 }

@@ -56,7 +56,7 @@ export class Outputs {
           @click=${toggle("embed")}>${DOWN}</button>
       </span>`;
     const animation = html`<button @click=${() => this.saveAnimation()}>Save animation</button>`;
-    const status = sharing.error || dialog.said;
+    const status = sharing.error || dialog.status;
 
     return html`
       <div class="bottom">
@@ -123,7 +123,7 @@ export class Outputs {
     return html`
       <div class="uses">${renderUses(dialog.uses, () => dialog.box.close())}</div>
       ${sharing.mode === "steps" ? renderLinkField("story", "Opens this story", here, dialog.copy) : nothing}
-      ${phone ? html`<div class="phone">${code}<p>${phone.says}</p></div>` : nothing}
+      ${phone ? html`<div class="phone">${code}<p>${phone.message}</p></div>` : nothing}
       <playground-transcript .write=${write} .forms=${forms}></playground-transcript>
       <details>
         <summary>Scenario text</summary>
@@ -141,7 +141,7 @@ export class Outputs {
     const isNew = sheet !== this.sheet;
     this.encoding?.stop.abort();
     Object.assign(this, { sheet, picture: null, encoding: null });
-    dialog.say("");
+    dialog.showStatus("");
 
     if (sheet) await this.sharing.latest();
     await dialog.updateComplete;
@@ -168,7 +168,7 @@ export class Outputs {
     const { dialog, sharing } = this;
     const run = await sharing.latest();
     if (!run) return;
-    if (await copyText(run.here)) return dialog.say(`Copied. ${linkNote(run.here)}`);
+    if (await copyText(run.here)) return dialog.showStatus(`Copied. ${linkNote(run.here)}`);
 
     // The browser didn't allow it, so the user has to copy the link from its field.
     if (sharing.mode === "steps") await this.open("more");
@@ -182,7 +182,7 @@ export class Outputs {
     if (!embedding) return;
 
     const isCopied = !isLocal() && (await copyText(frameSnippet(embedding)));
-    if (isCopied) dialog.say("Copied. Paste it into your page's HTML.");
+    if (isCopied) dialog.showStatus("Copied. Paste it into your page's HTML.");
     else await this.open("embed");
   }
 
@@ -215,6 +215,6 @@ export class Outputs {
   /** @param {unknown} error */
   fail(error) {
     this.open(null);
-    this.dialog.say(errorMessage(error));
+    this.dialog.showStatus(errorMessage(error));
   }
 }

@@ -17,7 +17,7 @@ export class PageDialog extends Dialog {
   static properties = {
     figure: { state: true },
     options: { state: true },
-    said: { state: true },
+    status: { state: true },
   };
 
   static styles = [...Dialog.styles, formStyles];
@@ -38,7 +38,7 @@ export class PageDialog extends Dialog {
     this.figure = null;
     this.options = DEFAULT_OPTIONS;
     /** @type {unknown} */
-    this.said = "";
+    this.status = "";
   }
 
   firstUpdated() {
@@ -59,7 +59,7 @@ export class PageDialog extends Dialog {
       ${renderLinkField("here", "Opens this page", this.address, this.copy)}
       ${figure ? this.renderEmbed(figure) : nothing}
       <div class="row end">
-        <span class="said" role="status">${this.said}</span>
+        <span class="said" role="status">${this.status}</span>
         <button @click=${close}>Close</button>
       </div>`;
   }
@@ -76,13 +76,13 @@ export class PageDialog extends Dialog {
     try {
       if (this.embeddable) this.figure = await track(this.embeddable.load());
     } catch (error) {
-      this.said = errorMessage(error, "This can't be embedded");
+      this.status = errorMessage(error, "This can't be embedded");
     }
   }
 
   /** @param {string} id */
   copy = async (id) => {
-    this.said = await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)));
+    this.status = await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)));
   };
 }
 

@@ -10,7 +10,7 @@ export class PictureBox extends BaseElement {
   static properties = {
     svg: { attribute: false },
     name: { attribute: false },
-    said: { attribute: false },
+    status: { attribute: false },
   };
 
   static styles = [
@@ -51,7 +51,7 @@ export class PictureBox extends BaseElement {
     /** The run's title. */
     this.name = "";
     /** @type {string | import("lit").TemplateResult} */
-    this.said = "";
+    this.status = "";
   }
 
   disconnectedCallback() {
@@ -75,15 +75,15 @@ export class PictureBox extends BaseElement {
         <button aria-label="Save the picture as PNG" @click=${this.savePng}>PNG</button>
         <button aria-label="Save the picture as SVG" @click=${this.saveSvg}>SVG</button>
       </div>
-      <p class="said" role="status">${this.said}</p>`;
+      <p class="said" role="status">${this.status}</p>`;
   }
 
   async copy() {
     try {
       await navigator.clipboard.write([new ClipboardItem({ "image/png": this.latest().then(pngOf) })]);
-      this.said = "Copied.";
+      this.status = "Copied.";
     } catch {
-      this.said = "This browser doesn't let pages copy pictures. Save it instead.";
+      this.status = "This browser doesn't let pages copy pictures. Save it instead.";
     }
   }
 
@@ -91,7 +91,7 @@ export class PictureBox extends BaseElement {
     try {
       download(await pngOf(await this.latest()), this.name, "png");
     } catch (error) {
-      this.said = errorMessage(error);
+      this.status = errorMessage(error);
     }
   }
 

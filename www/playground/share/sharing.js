@@ -17,8 +17,8 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {string} picture an SVG file of the moment, or an empty string
  * @property {import("./transcript-box.js").Write | null} write
  * @property {string[]} forms the transcript's formats
- * @property {{ code: import("./qr-code.js").QrCode | null, says: string } | null} phone if there's no QR code,
- *   `says` explains why
+ * @property {{ code: import("./qr-code.js").QrCode | null, message: string } | null} phone if there's no QR code,
+ *   `message` explains why
  */
 
 /**

@@ -16,7 +16,7 @@ export class TranscriptBox extends BaseElement {
     write: { attribute: false },
     form: { attribute: false },
     text: { attribute: false },
-    said: { attribute: false },
+    status: { attribute: false },
     open: { attribute: false },
   };
 
@@ -45,7 +45,7 @@ export class TranscriptBox extends BaseElement {
     this.write = null;
     this.form = "markdown";
     this.text = "";
-    this.said = "";
+    this.status = "";
     this.open = false;
   }
 
@@ -70,7 +70,7 @@ export class TranscriptBox extends BaseElement {
     /** @param {{ target: HTMLSelectElement }} event */
     const onFormat = ({ target }) => {
       this.form = target.value;
-      this.said = "";
+      this.status = "";
     };
 
     return html`
@@ -83,13 +83,13 @@ export class TranscriptBox extends BaseElement {
           <button aria-label="Copy the transcript" @click=${this.copy}>Copy</button>
         </div>
         <textarea aria-label="Transcript text" readonly spellcheck="false" .value=${this.text}></textarea>
-        <span class="said" role="status">${this.said}</span>
+        <span class="said" role="status">${this.status}</span>
       </details>`;
   }
 
   async copy() {
     const field = this.renderRoot.querySelector("textarea");
-    if (field) this.said = await copyField(field);
+    if (field) this.status = await copyField(field);
   }
 }
 

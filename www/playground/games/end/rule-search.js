@@ -55,26 +55,30 @@ export class RuleSearch {
   /** @returns {Talk} */
   get talk() {
     const { progress, found, session } = this;
-    const small = `Without “${this.card.words}”`;
+    const detail = `Without “${this.card.words}”`;
     /** @type {Action} */
     const back = ["Back to your rules", this.leave];
 
     if (this.isWatched && session.isMoving) {
       const { text } = session.steps[session.at];
-      return { small, large: text, button: ["Next", () => session.step()], isSteady: true };
+      return { detail, headline: text, button: ["Next", () => session.step()], isSteady: true };
     }
     if (found && this.isWatched)
-      return { small, large: session.picture?.frame.harm?.harm ?? `${found.words}.`, button: back };
+      return { detail, headline: session.picture?.frame.harm?.harm ?? `${found.words}.`, button: back };
     if (found)
-      return { small, large: `Broken in ${found.after} steps.`, button: ["Watch it", () => this.watch()] };
+      return {
+        detail,
+        headline: `Broken in ${found.after} steps.`,
+        button: ["Watch it", () => this.watch()],
+      };
 
     const runs = progress?.runs.toLocaleString("en") ?? "0";
-    if (progress?.stand === "failed") return { small, large: progress.error, button: back };
+    if (progress?.stand === "failed") return { detail, headline: progress.error, button: back };
     if (progress?.stand === "nothing")
-      return { small, large: `Nothing broke in ${runs} attacks.`, button: back };
+      return { detail, headline: `Nothing broke in ${runs} attacks.`, button: back };
     return {
-      small,
-      large: `The computer has tried ${runs} attacks so far.`,
+      detail,
+      headline: `The computer has tried ${runs} attacks so far.`,
       button: ["Stop", this.leave],
       isSteady: true,
     };

@@ -14,7 +14,7 @@ export function networkTalk(session) {
   const { puzzle: network } = session;
   /** @type {Action} */
   const skip = ["Skip this puzzle", () => session.go()];
-  if (!network) return { large: "The puzzle is starting.", button: deliver(session), links: [skip] };
+  if (!network) return { headline: "The puzzle is starting.", button: deliver(session), links: [skip] };
 
   const { status, puzzle, turn, isTouched } = network;
   if (status === "won") return wonTalk(network, session);
@@ -25,8 +25,8 @@ export function networkTalk(session) {
   const undo = ["Undo", () => session.back()];
   if (status === "lost")
     return {
-      large: "Nothing went wrong.",
-      small: `${turn.text} Try again, and hold a message back at the right moment.`,
+      headline: "Nothing went wrong.",
+      detail: `${turn.text} Try again, and hold a message back at the right moment.`,
       button: restart,
       links: [undo, skip],
     };
@@ -35,8 +35,8 @@ export function networkTalk(session) {
   const controls = { button: buttonOf(network, session), isSteady: true };
   if (isTouched)
     return {
-      large: turn.text,
-      small: `Your goal: ${puzzle.goal}`,
+      headline: turn.text,
+      detail: `Your goal: ${puzzle.goal}`,
       more: hint,
       links: [undo, restart, skip],
       ...controls,
@@ -45,8 +45,8 @@ export function networkTalk(session) {
   const off = network.isFound ? html`<p>One rule is off: <q>${network.card.words}</q></p>` : nothing;
   const help = html`<p class="goal">Select a message to hold it back, and again to release it.</p>`;
   return {
-    large: puzzle.goal,
-    small: puzzle.scene,
+    headline: puzzle.goal,
+    detail: puzzle.scene,
     more: html`${off}${network.hint ? hint : help}`,
     links: [skip],
     ...controls,
@@ -81,8 +81,8 @@ function buttonOf({ status, puzzle, cue }, session) {
  */
 function wonTalk({ isFound, card, turn }, session) {
   return {
-    large: "You've fooled them.",
-    small: turn.text,
+    headline: "You've fooled them.",
+    detail: turn.text,
     more: isFound
       ? html`<p>So this rule is needed: <q>${card.words}</q></p>`
       : html`<p>None of your rules prevents that. The next round is about the one that does.</p>`,

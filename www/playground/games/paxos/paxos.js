@@ -52,7 +52,7 @@ export const PAXOS = {
   question: "Can two clients still get two different answers?",
   rounds: roundsOf(descriptions, RUNS),
   parts: PARTS,
-  dare: "I gave one seat to two people. Can you stop it?",
+  challenge: "I gave one seat to two people. Can you stop it?",
   puzzles,
   riddle: {
     question:

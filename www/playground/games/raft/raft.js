@@ -66,7 +66,7 @@ export const RAFT = {
   given: GIVEN,
   rounds: roundsOf(descriptions, RUNS),
   parts: PARTS,
-  dare: "I was told my data was saved. Then it was gone. Can you stop that?",
+  challenge: "I was told my data was saved. Then it was gone. Can you stop that?",
   puzzles,
   riddle: {
     question: "Suppose there are never more than two terms. Which of these rules isn't needed?",

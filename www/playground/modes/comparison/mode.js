@@ -17,7 +17,7 @@ import { renderChoices } from "./choices.js";
 
 export class ComparisonMode extends VisitingMode {
   /** Empty, because this mode has its own back link. */
-  wayBack = "";
+  backLabel = "";
 
   /**
    * The user's own run, if it's one of the scenarios on offer.
@@ -88,8 +88,8 @@ export class ComparisonMode extends VisitingMode {
   async show(all, shown) {
     const [here, other] = [...all].sort((a, b) => Number(b.current) - Number(a.current) || b.id - a.id);
     const ids = shown ?? [other.id, here.id];
-    const { left } = this.page.run;
-    const seen = left && this.branches ? left.visited : this.page.player.visited;
+    const { returnPoint } = this.page.run;
+    const seen = returnPoint && this.branches ? returnPoint.visited : this.page.player.visited;
     this.branches = { all, shown: ids };
     await this.visit({ branches: ids.map((id) => all[id]), seen });
     await this.receive();
@@ -184,7 +184,7 @@ export class ComparisonMode extends VisitingMode {
    */
   async dismiss() {
     const { run, engine, open } = this.page;
-    if (run.left) await super.dismiss();
+    if (run.returnPoint) await super.dismiss();
     else await open({ text: await engine.do("text"), beside: [] }, false);
     run.bar?.focusButton();
   }

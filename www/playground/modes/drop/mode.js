@@ -9,7 +9,7 @@ import { html } from "../../../ui/element.js";
 import { Losses } from "../../../views/player/losses.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { markOf } from "../../../views/player/time/stretch.js";
-import { copyDare } from "../run/copy-links.js";
+import { copyChallenge } from "../run/copy-links.js";
 import { VisitingMode } from "../visiting-mode.js";
 
 /** @import { Frame } from "../../../engine/types" */
@@ -208,7 +208,7 @@ export class DropMode extends VisitingMode {
     const { engine, address } = this.page;
     const card = this.card < 0 ? this.next : this.card;
     const link = this.card < 0 ? "" : await engine.do("link", false);
-    await copyDare(
+    await copyChallenge(
       this.page,
       `“${TITLES[card]}”: drop one rule and Raft loses x=1. Can you see why? ${address.withLink(link)}`,
     );

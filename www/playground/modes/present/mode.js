@@ -162,7 +162,7 @@ export class Presentation {
     const offer = { kind: "code", words: "Back to the run", lit: true };
     return {
       ...ALONE,
-      headline: link.says,
+      headline: link.message,
       detail: link.code ? new URL(link.address).host : link.address,
       offer,
     };

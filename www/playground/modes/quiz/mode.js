@@ -46,7 +46,7 @@ const MAX_RUNS = 10_000;
 
 export class RuleQuiz extends VisitingMode {
   /** Empty, because the quiz has its own back link. */
-  wayBack = "";
+  backLabel = "";
 
   /** @type {QuizView | null} */
   view = null;

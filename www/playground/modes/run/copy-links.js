@@ -15,14 +15,14 @@ export async function challengeFriend({ player, lesson, address, notify }, tries
   const result = attempt
     ? `“${player.info?.title}”: I did it in ${counted(attempt.moves, "move")}.`
     : `I tried ${tries} times to make Raft lose x=1.`;
-  await copyDare({ notify }, `${result} Can you? ${address.withLink(lesson.key)}`);
+  await copyChallenge({ notify }, `${result} Can you? ${address.withLink(lesson.key)}`);
 }
 
 /**
  * @param {Pick<Page, "notify">} page
  * @param {string} text
  */
-export async function copyDare({ notify }, text) {
+export async function copyChallenge({ notify }, text) {
   notify(
     (await copyText(text)) ? `Link copied. Send it to a friend: ${text}` : `Send this to a friend: ${text}`,
     true,

@@ -13,7 +13,7 @@ import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js
 /** @import { Page } from "../types" */
 
 /** The number of user actions after which the page offers to challenge a friend. */
-const TRIES_BEFORE_DARE = 3;
+const TRIES_BEFORE_CHALLENGE = 3;
 /** The number of failed attempts after which a puzzle shows its hint. */
 const FAILURES_BEFORE_HINT = 2;
 
@@ -21,7 +21,7 @@ const loadLinks = () => track(import("./copy-links.js"));
 
 export class RunMode {
   /**
-   * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" | "front"
+   * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" | "firstScreen"
    *   | "modes" | "sandbox" | "lesson" | "open" | "openLink" | "redraw" | "reportErrors">} page
    */
   constructor(page) {
@@ -40,7 +40,7 @@ export class RunMode {
      *   hasStory: boolean,
      * } | null}
      */
-    this.left = null;
+    this.returnPoint = null;
     /** The puzzle's hint, once the user needs it. */
     this.hint = "";
     /** True while opening a run that the user can return from. */
@@ -57,7 +57,7 @@ export class RunMode {
    * @returns {Content | null}
    */
   get content() {
-    const { player, modes, story, presenter, front, lesson } = this.page;
+    const { player, modes, story, presenter, firstScreen, lesson } = this.page;
     const { info } = player;
     if (modes.cover || !info) return modes.words(null);
 
@@ -68,7 +68,7 @@ export class RunMode {
       searches: !lesson.isFirst || presenter.tries > 0,
       offer,
       showsViolation,
-      away: this.wayBack,
+      away: this.backLabel,
       next,
       ending,
       title: info.title,
@@ -85,7 +85,7 @@ export class RunMode {
     // Each stage adjusts the result of the one before, and the open modes have the last word.
     const scored = { ...content, links, detail, outcome, note, ...this.scoreContent(content) };
     const guided = { ...scored, ...this.towardsCards(scored) };
-    return modes.words(front.content({ ...guided, ...this.whilePresenting(guided) }));
+    return modes.words(firstScreen.content({ ...guided, ...this.whilePresenting(guided) }));
   }
 
   /**
@@ -96,7 +96,7 @@ export class RunMode {
    */
   towardsCards({ tone, offer, links }) {
     const { lesson, story, presenter } = this.page;
-    if (!lesson.isFirst || this.left) return {};
+    if (!lesson.isFirst || this.returnPoint) return {};
 
     const cards = { kind: "cards", words: "Drop another rule", lit: true };
     if (tone === "failure" && !story.onStory)
@@ -104,7 +104,7 @@ export class RunMode {
         ? { offer: cards, links: [offer, ...links] }
         : { links: [...links, cards] };
     if (!story.onStory || !story.isOver) return {};
-    if (presenter.tries < TRIES_BEFORE_DARE) return { links: [...links, cards] };
+    if (presenter.tries < TRIES_BEFORE_CHALLENGE) return { links: [...links, cards] };
     return offer.isDestructive ? { offer: cards } : {};
   }
 
@@ -151,7 +151,7 @@ export class RunMode {
    */
   scoreContent({ tone, links }) {
     const { story, presenter, lesson } = this.page;
-    const hasKeptTrying = story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_DARE;
+    const hasKeptTrying = story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_CHALLENGE;
     if (tone !== "solved" && !hasKeptTrying) return {};
 
     if (tone === "solved" && !lesson.key)
@@ -167,11 +167,11 @@ export class RunMode {
   }
 
   /** The label of the button that returns to the previous run. */
-  get wayBack() {
-    const { left, page } = this;
-    if (!left) return "";
-    const own = page.modes.on.find(({ wayBack }) => wayBack !== undefined);
-    return own?.wayBack ?? (left.hasStory ? "Back to the story" : "Back to your run");
+  get backLabel() {
+    const { returnPoint, page } = this;
+    if (!returnPoint) return "";
+    const own = page.modes.on.find(({ backLabel }) => backLabel !== undefined);
+    return own?.backLabel ?? (returnPoint.hasStory ? "Back to the story" : "Back to your run");
   }
 
   /**
@@ -180,8 +180,8 @@ export class RunMode {
    * @param {unknown} [detail]
    */
   async do(kind, detail) {
-    const { front, modes, player, presenter } = this.page;
-    await front.ended;
+    const { firstScreen, modes, player, presenter } = this.page;
+    await firstScreen.ended;
 
     const own = modes.actOf(kind);
     if (own) await own(detail);
@@ -201,7 +201,7 @@ export class RunMode {
     else if (kind === "lesson") await lesson.pick(lessonAfter(player.info?.title ?? "").next?.key ?? "");
     else if (kind === "challenge") await (await loadLinks()).challengeFriend(this.page, presenter.tries);
     else if (kind === "hand-in") await (await loadLinks()).copySolution(this.page);
-    else if (kind === "return" && this.left) await this.restore(this.left);
+    else if (kind === "return" && this.returnPoint) await this.restore(this.returnPoint);
     else await presenter.goOn(kind);
 
     if (kind === "return") await this.loadHint();
@@ -243,11 +243,16 @@ export class RunMode {
   /** Remembers the current run, or the story that the user branched off from, so they can return to it. */
   async remember() {
     const { engine, sandbox, story, player } = this.page;
-    if (this.left) return;
+    if (this.returnPoint) return;
     if (player.frame?.storyWaits) await engine.all([["toStory"]]);
 
     const { source } = this;
-    this.left = { source, visited: player.visited, tab: sandbox.tab, hasStory: story.steps.length > 0 };
+    this.returnPoint = {
+      source,
+      visited: player.visited,
+      tab: sandbox.tab,
+      hasStory: story.steps.length > 0,
+    };
     engine.keeps = source;
   }
 
@@ -258,14 +263,14 @@ export class RunMode {
    */
   async visit(source, plays = false) {
     const { engine } = this.page;
-    const before = this.left;
+    const before = this.returnPoint;
     await this.remember();
 
     this.isVisiting = true;
     const isOpen = await this.page.open(source, true, plays);
     this.isVisiting = false;
 
-    if (!isOpen) this.left = before;
+    if (!isOpen) this.returnPoint = before;
     engine.keeps = null;
     return isOpen;
   }
@@ -276,13 +281,13 @@ export class RunMode {
    */
   arrive(source) {
     this.source = source;
-    if (!this.isVisiting) this.left = null;
+    if (!this.isVisiting) this.returnPoint = null;
     this.hint = "";
   }
 
   /**
    * Restores a run to the state that the user left it in.
-   * @param {NonNullable<RunMode["left"]>} left
+   * @param {NonNullable<RunMode["returnPoint"]>} returnPoint
    */
   async restore({ source, visited, tab }) {
     const { page } = this;

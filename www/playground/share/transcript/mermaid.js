@@ -1,6 +1,6 @@
 // Writes steps as a Mermaid sequence diagram, which many Markdown renderers can draw.
 
-import { fateOf } from "./steps.js";
+import { describeFate } from "./steps.js";
 
 /** @import { Arrow, Step } from "./steps.js" */
 
@@ -34,8 +34,8 @@ function rank(place) {
 
 /** @param {Arrow} step */
 function arrow(step) {
-  const head = step.way === "arrived" ? ">>" : step.way === "in flight" ? ")" : "x";
-  return `${step.from}${step.isReply ? "--" : "-"}${head}${step.to}: ${escaped(step.name)}${fateOf(step)}`;
+  const head = step.fate === "arrived" ? ">>" : step.fate === "in flight" ? ")" : "x";
+  return `${step.from}${step.isReply ? "--" : "-"}${head}${step.to}: ${escaped(step.name)}${describeFate(step)}`;
 }
 
 /**

@@ -6,14 +6,14 @@ import { grouped, LOST } from "./record.js";
 /** @import { Event, Message, Recorded } from "./record.js" */
 
 /**
- * A message. `way` says whether it arrived, is still in flight, or was lost and why.
+ * A message. `fate` says whether it arrived, is still in flight, or was lost and why.
  * @typedef {{
  *   kind: "message",
  *   from: string,
  *   to: string,
  *   name: string,
  *   isReply: boolean,
- *   way: "arrived" | "in flight" | { lost: string },
+ *   fate: "arrived" | "in flight" | { lost: string },
  * }} Arrow
  */
 /** @typedef {{ kind: "note", place: string | null, text: string, isCaption?: boolean }} Note */
@@ -130,7 +130,7 @@ export function arrowOf({ from, to, kind, isReply, endedIn, lost, term, sent }) 
     to,
     name: more ? `${kind} (${more})` : kind,
     isReply,
-    way: lost ? { lost } : endedIn ? "arrived" : "in flight",
+    fate: lost ? { lost } : endedIn ? "arrived" : "in flight",
   };
 }
 
@@ -138,8 +138,8 @@ export function arrowOf({ from, to, kind, isReply, endedIn, lost, term, sent }) 
  * Describes what happened to a message, or returns an empty string if it arrived.
  * @param {Arrow} arrow
  */
-export function fateOf({ way }) {
-  if (way === "arrived") return "";
-  if (way === "in flight") return " is in flight";
-  return way.lost === LOST ? " is lost" : ` is lost: ${way.lost}`;
+export function describeFate({ fate }) {
+  if (fate === "arrived") return "";
+  if (fate === "in flight") return " is in flight";
+  return fate.lost === LOST ? " is lost" : ` is lost: ${fate.lost}`;
 }

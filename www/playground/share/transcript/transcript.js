@@ -4,7 +4,7 @@
 import { formatMoment } from "../../../ui/format.js";
 import { mermaid } from "./mermaid.js";
 import { grouped, record } from "./record.js";
-import { fateOf, stepsOf } from "./steps.js";
+import { describeFate, stepsOf } from "./steps.js";
 
 /** @import { Ask, Recorded } from "./record.js" */
 
@@ -110,8 +110,8 @@ export function linesOf({ steps, leftOut }, byHand) {
   const lines = steps.map((step, n) => {
     const when = times[n].padStart(wide);
     if (step.kind === "note") return `${when}  ${(step.place ?? "").padEnd(10)}  ${step.text}`;
-    const sign = step.way === "arrived" ? "->" : step.way === "in flight" ? "-)" : "-x";
-    return `${when}  ${`${step.from} ${sign} ${step.to}`.padEnd(10)}  ${step.name}${fateOf(step)}`;
+    const sign = step.fate === "arrived" ? "->" : step.fate === "in flight" ? "-)" : "-x";
+    return `${when}  ${`${step.from} ${sign} ${step.to}`.padEnd(10)}  ${step.name}${describeFate(step)}`;
   });
   return `${[...(leftOut ? [`(${leftOut} earlier steps omitted)`] : []), ...lines].join("\n")}\n`;
 }
