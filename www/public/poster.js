@@ -1,6 +1,6 @@
-// Runs before the front page's first paint, so it is a tiny classic script and not part of the bundle. It adapts the
-// poster to the visitor, and marks what they click so that playground/app/poster.js can carry it out once the
-// engine is ready.
+// Runs before the front page's first paint, so it is a tiny classic script and not part of the bundle. It
+// adapts the poster to the visitor, and marks what they click so that playground/app/poster.js can carry it
+// out once the engine is ready.
 
 {
   const { classList, dataset } = document.documentElement;

@@ -1,4 +1,5 @@
-// The element under the answer. It shows the evidence, or the log line at the cursor, and the details on request.
+// The element under the answer. It shows the evidence, or the log line at the cursor, and the details on
+// request.
 
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { bringIntoView } from "../../ui/lists.js";

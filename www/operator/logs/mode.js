@@ -1,5 +1,5 @@
-// The mode that diagnoses a real cluster. Its logs are shown as a read-only run, with the diagnosis or the current
-// event next to the picture, and the log lines that support it underneath.
+// The mode that diagnoses a real cluster. Its logs are shown as a read-only run, with the diagnosis or the
+// current event next to the picture, and the log lines that support it underneath.
 
 import "./lines.js";
 import { VisitingMode } from "../../playground/modes/visiting-mode.js";
@@ -20,7 +20,9 @@ const AROUND = 300;
 /** Placeholder servers, shown until there are logs. */
 const WAITING = html`<span class="waiting" aria-hidden="true"><i>n1</i><i>n2</i><i>n3</i></span>`;
 
-/** The servers' names leave the timeline no room between the buttons on a phone, so it gets a row of its own. */
+/**
+ * The servers' names leave the timeline no room between the buttons on a phone, so it gets a row of its own.
+ */
 const portraitStyles = css`
   playground-story:has(playground-observed) ~ .run:has(> playground-overview) {
     & > playground-overview {

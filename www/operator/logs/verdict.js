@@ -1,5 +1,5 @@
-// The sections under the answer: the findings, the evidence and the recent errors, and on request the timeline,
-// the leaders and the invariants.
+// The sections under the answer: the findings, the evidence and the recent errors, and on request the
+// timeline, the leaders and the invariants.
 
 import { renderCitation } from "../../content/citations.js";
 import { html, nothing } from "../../ui/element.js";

@@ -24,7 +24,8 @@ export function question() {
 }
 
 /**
- * Returns the headline, the first sentence after it and the next step. The other sentences go under the button.
+ * Returns the headline, the first sentence after it and the next step. The other sentences go under the
+ * button.
  * @param {Pick<ObservedView, "files" | "headline" | "details" | "advice" | "steps" | "broken">} observed
  * @returns {Content}
  */

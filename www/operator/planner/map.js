@@ -82,7 +82,8 @@ export function renderMap({ places, links }, edits) {
 }
 
 /**
- * Returns the position of a line's label. It's off centre on sloping lines, to keep clear of the regions' text.
+ * Returns the position of a line's label. It's off centre on sloping lines, to keep clear of the regions'
+ * text.
  * @param {Point} from
  * @param {Point} to
  * @param {boolean} isMany

@@ -168,7 +168,8 @@ export class PlanMode extends LinkedMode {
   }
 
   get picture() {
-    return html`<playground-plan .mode=${this} .answer=${this.answer} .rejection=${this.rejection}></playground-plan>`;
+    return html`<playground-plan .mode=${this} .answer=${this.answer}
+      .rejection=${this.rejection}></playground-plan>`;
   }
 
   /**

@@ -41,7 +41,9 @@ const barAnySize = css`
   }
 `;
 
-/** On a phone the answer and its configuration come first, and the map and the table scroll into view below. */
+/**
+ * On a phone the answer and its configuration come first, and the map and the table scroll into view below.
+ */
 const barPortrait = css`
   playground-story:has(~ main > playground-plan) {
     grid-area: stage;

@@ -72,7 +72,9 @@ export class PlanView extends BaseElement {
     };
 
     return html`<form class="error" @submit=${submit}>
-      <p role="alert">This link has a mistake: ${errors[0]}. The plan below is a best guess, which you can edit.</p>
+      <p role="alert">
+        This link has a mistake: ${errors[0]}. The plan below is a best guess, which you can edit.
+      </p>
       <input name="plan" aria-label="Plan" spellcheck="false" autocapitalize="off" .value=${this.mode?.source}
         @keydown=${keepKey}>
       <button>Apply</button>

@@ -1,5 +1,5 @@
-// Arranges a lesson's picture. Only the lesson as a whole and the size of the picture decide, so nothing moves
-// between its steps.
+// Arranges a lesson's picture. Only the lesson as a whole and the size of the picture decide, so nothing
+// moves between its steps.
 
 /** @import { Survey } from "../../views/log-grid/survey.js" */
 

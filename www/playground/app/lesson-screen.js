@@ -1,5 +1,5 @@
-// The screen of a lesson: its captions, one picture for all its steps, and a bar along the bottom that shows the steps.
-// A side-by-side comparison uses the same screen, with its own picture and track.
+// The screen of a lesson: its captions, one picture for all its steps, and a bar along the bottom that shows
+// the steps. A side-by-side comparison uses the same screen, with its own picture and track.
 
 import { isBuiltIn } from "../../content/scenarios.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
@@ -16,12 +16,15 @@ import { renderPlayback } from "./tools/tools.js";
 /** @import { Survey } from "../../views/log-grid/survey.js" */
 /** @import { App } from "./app.js" */
 
-/** An audience can't open the logs next to the servers, so a presentation has the grid if they grow this long. */
+/**
+ * An audience can't open the logs next to the servers, so a presentation has the grid if they grow this long.
+ */
 const LONG_FOR_AUDIENCE = 3;
 
 export class LessonScreen {
   /**
-   * The survey of the current run's story. Null if there is none, and for the first story, which has its own screen.
+   * The survey of the current run's story. Null if there is none, and for the first story, which has its own
+   * screen.
    * @type {Survey | null}
    */
   survey = null;
@@ -43,7 +46,10 @@ export class LessonScreen {
     this.survey = survey;
   }
 
-  /** True if the run is a lesson or a comparison, and neither a mode nor the message diagram needs another screen. */
+  /**
+   * True if the run is a lesson or a comparison, and neither a mode nor the message diagram needs another
+   * screen.
+   */
   get isOpen() {
     const { player, page, details } = this.app;
     if (page.sandbox.isOpen || page.modes.cover) return false;
@@ -79,7 +85,8 @@ export class LessonScreen {
         ?compact=${isCompact} ?servers=${arrangement === "logs"}
         .style=${`--pitch:${pitch}px;--rows:${frame.nodes.length}`}></playground-log-grid>`;
     const intervals = html`
-      <playground-intervals .frame=${frame} .style=${`--clients:${frame.clients.length}`}></playground-intervals>`;
+      <playground-intervals .frame=${frame}
+        .style=${`--clients:${frame.clients.length}`}></playground-intervals>`;
 
     return html`
       <div class="picture" data-arrangement=${arrangement} ${box.target}>
@@ -97,7 +104,8 @@ export class LessonScreen {
     const toStep = (/** @type {CustomEvent<number>} */ { detail }) =>
       page.reportErrors(page.run.do("step", detail));
 
-    const steps = html`<playground-steps .steps=${story.steps} .now=${story.now} @step=${toStep}></playground-steps>`;
+    const steps = html`<playground-steps .steps=${story.steps} .now=${story.now}
+      @step=${toStep}></playground-steps>`;
     const ownRun = html`<playground-track .player=${player} .stamp=${stamp}></playground-track>`;
     return html`
       <section class="steps" aria-label="History">

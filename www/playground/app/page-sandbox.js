@@ -1,5 +1,5 @@
-// The sandbox as the page shows it. A run without a story opens in the sandbox, and the user can take any story
-// there too. In that case the address says so, so that a reload or a shared link shows the same screen.
+// The sandbox as the page shows it. A run without a story opens in the sandbox, and the user can take any
+// story there too. In that case the address says so, so that a reload or a shared link shows the same screen.
 
 import { track } from "../../ui/pending.js";
 import { storedText, storeText } from "../../ui/storage.js";
@@ -47,7 +47,9 @@ export class PageSandbox extends Sandbox {
     return super.render();
   }
 
-  /** True if a mode has its own text for this run. A mode that outlives runs only does while it has a result. */
+  /**
+   * True if a mode has its own text for this run. A mode that outlives runs only does while it has a result.
+   */
   get hasSpeakingMode() {
     return this.app.page.modes.on.some(({ words, stays, curve }) => words && (!stays || curve));
   }
@@ -79,7 +81,8 @@ export class PageSandbox extends Sandbox {
   }
 
   /**
-   * Keeps the sandbox from flashing up between a plain cluster and the mode that is about to open on top of it.
+   * Keeps the sandbox from flashing up between a plain cluster and the mode that is about to open on top of
+   * it.
    * @param {() => Promise<unknown>} opening
    */
   async hideWhile(opening) {

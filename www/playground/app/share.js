@@ -1,5 +1,5 @@
-// Opens the Share dialog, and tells it what can be shared of the current run. A view without a run to share, such as a
-// game or the planner, shares its address.
+// Opens the Share dialog, and tells it what can be shared of the current run. A view without a run to share,
+// such as a game or the planner, shares its address.
 
 import { isBuiltIn, START_TITLE } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
@@ -28,7 +28,8 @@ import { linkTo, phoneLink, SAME } from "./phone-link.js";
 const TITLE_EVENTS = 200;
 
 /**
- * The last story that was drafted and the scenario that it came from, so that edits survive closing the dialog.
+ * The last story that was drafted and the scenario that it came from, so that edits survive closing the
+ * dialog.
  * @type {{ draft: Draft, text: string } | null}
  */
 let last = null;
@@ -100,8 +101,8 @@ async function defaultTitle(page, info, { at }) {
 }
 
 /**
- * Returns the story that the run tells: a draft about the user's own run, an earlier draft to edit again, or a finished
- * story such as a lesson.
+ * Returns the story that the run tells: a draft about the user's own run, an earlier draft to edit again, or
+ * a finished story such as a lesson.
  * @param {Page} page
  * @param {Info} info
  * @param {Frame} frame

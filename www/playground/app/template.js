@@ -70,8 +70,8 @@ function renderStoryScreen(app) {
 }
 
 /**
- * Renders the stage of a run that isn't a lesson. The first story doesn't mention terms, so it leaves them out until
- * the user goes their own way or asks why something happened.
+ * Renders the stage of a run that isn't a lesson. The first story doesn't mention terms, so it leaves them
+ * out until the user goes their own way or asks why something happened.
  * @param {App} app
  */
 function renderStage({ page, player, why }) {
@@ -113,8 +113,8 @@ function renderRun(app) {
 }
 
 /**
- * Renders the links next to the timeline. A read-only run can't go to the sandbox, so it has its own switch for
- * the message diagram.
+ * Renders the links next to the timeline. A read-only run can't go to the sandbox, so it has its own switch
+ * for the message diagram.
  * @param {App} app
  */
 function renderMore({ player, page, details }) {
@@ -176,7 +176,8 @@ function renderWhy(app, content) {
   const look = sandbox.isOpen || content?.isAlone ? undefined : looks.find(({ kind }) => kind === "panel");
   const tab = look?.kind === "panel" ? look.panel : "";
   const open = () => app.reportErrors(sandbox.reveal(tab));
-  const tabButton = html`<button class="plain" @click=${open}>${TAB_LINKS[tab] ?? "Look in the sandbox"}</button>`;
+  const tabButton = html`<button class="plain"
+    @click=${open}>${TAB_LINKS[tab] ?? "Look in the sandbox"}</button>`;
 
   return html`
     <span class="why">

@@ -1,7 +1,8 @@
 // Arranges the runs of a side-by-side comparison in the space that they have.
 
 /**
- * `columns` puts the runs next to each other, and `rows` below each other. With `turns`, one is shown at a time.
+ * `columns` puts the runs next to each other, and `rows` below each other. With `turns`, one is shown at a
+ * time.
  * @typedef {"columns" | "rows" | "turns"} Arrangement
  */
 
@@ -14,8 +15,8 @@ const MIN_RING = { width: 240, height: 200 };
 const MIN_GRID = { width: 190, head: 18, row: 14 };
 
 /**
- * Arranges log grids, which are all visible at once because their entries are there to be compared. In a small
- * figure they are folded to fit next to each other, or take turns if even that fails.
+ * Arranges log grids, which are all visible at once because their entries are there to be compared. In a
+ * small figure they are folded to fit next to each other, or take turns if even that fails.
  * @param {number[]} widths the width that each grid needs
  * @param {number} servers
  * @param {{ width: number, height: number }} box

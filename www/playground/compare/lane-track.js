@@ -1,5 +1,6 @@
-// <playground-lane-track> shows several runs on one time axis, followed by the clock. Each has a bar that shows who
-// was leader and how long there was no leader, so the outages are easy to compare. Dragging moves through time.
+// <playground-lane-track> shows several runs on one time axis, followed by the clock. Each has a bar that
+// shows who was leader and how long there was no leader, so the outages are easy to compare. Dragging moves
+// through time.
 
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { drag } from "../../ui/drag.js";
@@ -162,7 +163,8 @@ export class LaneTrack extends BaseElement {
       const share = (to - from) / until;
       const hasRoom = share * this.axis.width >= textWidth(label, FONT) + PADDING;
       const style = `left:${(100 * from) / until}%;width:${100 * share}%`;
-      return html`<span class=${look} title=${label || nothing} .style=${style}>${hasRoom ? label : nothing}</span>`;
+      return html`<span class=${look} title=${label || nothing}
+        .style=${style}>${hasRoom ? label : nothing}</span>`;
     };
 
     const reigns = reignsOf(windows[side], seen);

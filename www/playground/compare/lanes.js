@@ -1,5 +1,6 @@
-// <playground-lanes> shows several runs side by side. A story that compares their logs gets a log grid for each, and
-// any other comparison the ordinary stage. Their shared time axis follows, unless the host shows it somewhere else.
+// <playground-lanes> shows several runs side by side. A story that compares their logs gets a log grid for
+// each, and any other comparison the ordinary stage. Their shared time axis follows, unless the host shows it
+// somewhere else.
 
 import "../../views/log-grid/grid.js";
 import "../../views/stage/stage.js";

@@ -31,7 +31,9 @@ function show() {
   button.href = playgroundAt(address);
 }
 
-/** Hides each “True or false?” answer until the user has guessed. Without JavaScript, they are all visible. */
+/**
+ * Hides each “True or false?” answer until the user has guessed. Without JavaScript, they are all visible.
+ */
 function hideAnswersUntilGuessed() {
   for (const claim of document.querySelectorAll("#often-said li")) {
     const answer = /** @type {HTMLElement} */ (claim.querySelector("p"));

@@ -1,5 +1,5 @@
-// The search field on the Learn page and its results, which replace the page's content while there is a query.
-// The index is only loaded when the field is first used.
+// The search field on the Learn page and its results, which replace the page's content while there is a
+// query. The index is only loaded when the field is first used.
 
 import { counted } from "../../ui/format.js";
 import { track } from "../../ui/pending.js";

@@ -12,8 +12,8 @@ import { hasPicture } from "./attributes.js";
 /**
  * @param {Figure} figure
  * @param {Set<string>} parts the parts that the figure shows
- * @param {import("../../views/player/story/story-bar.js").Content | null} content the story bar's content; anything it
- *   already says isn't repeated here
+ * @param {import("../../views/player/story/story-bar.js").Content | null} content the story bar's content;
+ *   anything it already says isn't repeated here
  */
 export function figureMarks(figure, parts, content) {
   const { frame, info } = figure.player;

@@ -33,7 +33,8 @@ export function figureContent(figure) {
 }
 
 /**
- * True if the engine's headline describes the moment, because the run has no captions or the user has left them.
+ * True if the engine's headline describes the moment, because the run has no captions or the user has left
+ * them.
  * @param {Figure} figure
  */
 export function showsHeadline({ player, story, steps, cameFrom }) {
@@ -44,7 +45,8 @@ export function showsHeadline({ player, story, steps, cameFrom }) {
 }
 
 /**
- * Adapts the content to the band, whose button steps through a free run instead of suggesting what to break next.
+ * Adapts the content to the band, whose button steps through a free run instead of suggesting what to break
+ * next.
  * @param {Figure} figure
  * @param {Content} content
  * @returns {Content}

@@ -1,5 +1,5 @@
-// The sandbox as a figure shows it, for an element with the `sandbox` attribute. It lacks the page's Scenario tab
-// and search tools. This module is only loaded by figures that need it.
+// The sandbox as a figure shows it, for an element with the `sandbox` attribute. It lacks the page's Scenario
+// tab and search tools. This module is only loaded by figures that need it.
 
 import { FIRST } from "../../content/protocols.js";
 import { addStyles, css, html, nothing } from "../../ui/element.js";

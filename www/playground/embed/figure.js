@@ -41,7 +41,9 @@ import { onPageColours, stylesFor, themeFor } from "./theme.js";
 /** @import { ConsensusPlayground } from "./element.js" */
 /** @import { FigureProgram } from "../../workshop/editor/figure-program.js" */
 
-/** The stage is first drawn in an animation frame of its own, so that the figure doesn't block the host page. */
+/**
+ * The stage is first drawn in an animation frame of its own, so that the figure doesn't block the host page.
+ */
 const STAGE_FRAME = 2;
 
 /** The inner height of a 520-pixel figure, from which it has a timeline by default. */
@@ -330,7 +332,9 @@ export class Figure extends RunElement {
     }
   }
 
-  /** Makes the choices that hold for the whole of a run that is opening, and loads the views that it needs. */
+  /**
+   * Makes the choices that hold for the whole of a run that is opening, and loads the views that it needs.
+   */
   async surveyRun() {
     const { player } = this;
     if (player.info?.comparison) await track(import("../compare/lanes.js"));
@@ -637,7 +641,8 @@ export class Figure extends RunElement {
   }
 
   /**
-   * True for a slide clicker's key once the figure has no step in that direction, so that the deck can move on.
+   * True for a slide clicker's key once the figure has no step in that direction, so that the deck can move
+   * on.
    * @param {KeyboardEvent} event
    */
   passesOn({ key }) {
@@ -746,8 +751,10 @@ export class Figure extends RunElement {
     const content = figureContent(this);
     const hasRows = this.hasTimeline && !player.info?.comparison && this.hasWords;
 
-    const timeline = html`<playground-overview compact .player=${player} .stamp=${this.stamp}></playground-overview>`;
-    const loading = html`<playground-loading class="wait" role="status">Starting the engine…</playground-loading>`;
+    const timeline = html`
+      <playground-overview compact .player=${player} .stamp=${this.stamp}></playground-overview>`;
+    const loading = html`
+      <playground-loading class="wait" role="status">Starting the engine…</playground-loading>`;
 
     return html`
       <div class="figure ${hasPicture(parts) ? "staged" : "alone"}"

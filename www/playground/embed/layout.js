@@ -1,5 +1,5 @@
-// Arranges a figure's picture. Only the run as a whole, the `show` attribute and the figure's size decide, so nothing
-// moves between its steps.
+// Arranges a figure's picture. Only the run as a whole, the `show` attribute and the figure's size decide, so
+// nothing moves between its steps.
 
 /**
  * @typedef {object} Needs

@@ -78,7 +78,8 @@ export class FigurePicture {
   needsOf(parts, info) {
     const { survey } = this.figure;
     const isChosen = parts.has("stage");
-    // The course's lessons were written for the entries next to the servers, and a single value always fits there.
+    // The course's lessons were written for the entries next to the servers, and a single value always fits
+    // there.
     const wantsLogs = survey
       ? survey.needsLogs || (!this.isPlain(info) && namesEntries(survey) && !decidesOneValue(info))
       : true;

@@ -16,7 +16,9 @@ export class PlaygroundLink {
     this.figure = figure;
   }
 
-  /** The npm package has no pages to link to, and an iframe with an opaque origin isn't allowed to open one. */
+  /**
+   * The npm package has no pages to link to, and an iframe with an opaque origin isn't allowed to open one.
+   */
   get isPossible() {
     return !import.meta.env.IS_PACKAGE && !(globalThis.origin === "null" && parent !== globalThis.self);
   }

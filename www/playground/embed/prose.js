@@ -1,5 +1,6 @@
-// Lets the host page's text point at a figure without a script. An element with `data-figure` (the figure's id) and
-// `data-highlight` highlights its target while it is under the pointer or has the focus, which a tap also gives it.
+// Lets the host page's text point at a figure without a script. An element with `data-figure` (the figure's
+// id) and `data-highlight` highlights its target while it is under the pointer or has the focus, which a tap
+// also gives it.
 
 /** @import { ConsensusPlayground } from "./element.js" */
 

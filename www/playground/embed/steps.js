@@ -57,7 +57,9 @@ export class FigureSteps {
     return this.figure.story.steps.length > 0;
   }
 
-  /** False for runs in which nothing happens by itself, and for those that are too slow to simulate far ahead. */
+  /**
+   * False for runs in which nothing happens by itself, and for those that are too slow to simulate far ahead.
+   */
   get canFindEvents() {
     const { player, program } = this.figure;
     const { frame } = player;

@@ -4,9 +4,9 @@
 /** @import { Outcome } from "./trial.js" */
 
 /**
- * At the end of a part, `checkpoint` offers to try every schedule, `end` shows the result and `doubt` points out
- * what wasn't covered. In `network` the player attacks. After the last round, `riddle` asks which rule isn't
- * needed and `finale` is the closing screen.
+ * At the end of a part, `checkpoint` offers to try every schedule, `end` shows the result and `doubt` points
+ * out what wasn't covered. In `network` the player attacks. After the last round, `riddle` asks which rule
+ * isn't needed and `finale` is the closing screen.
  * @typedef {"ready" | "attack" | "failure" | "cards" | "trial" | "verdict" | "checkpoint" | "end" | "doubt"
  *   | "network" | "riddle" | "finale"} State
  */

@@ -125,7 +125,8 @@ export function withArrows(picture, arrows) {
 }
 
 /**
- * A game draws a message together with the result of its arrival, so its commands get the states that they have then.
+ * A game draws a message together with the result of its arrival, so its commands get the states that they
+ * have then.
  * @param {MessageFrame} message
  * @param {Frame} frame
  * @returns {MessageFrame}

@@ -54,7 +54,7 @@
  * @property {Round[]} rounds
  * @property {Part[]} parts
  * @property {string[]} [given] the technical rules that matter; by default, all except the ones to be found
- * @property {string} challenge the challenge to send to a friend
+ * @property {string} challenge the message to send to a friend
  * @property {Puzzle[]} puzzles the puzzles in which the player attacks
  * @property {{ question: string, rounds: number[], right: number, says: string }} riddle asks which of these
  *   rounds' rules isn't needed under tighter bounds

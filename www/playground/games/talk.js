@@ -27,7 +27,7 @@ import { handsFor, mostChosen, renderCounter } from "./votes.js";
 /**
  * @typedef {object} Talk
  * @property {string} headline
- * @property {string} [detail] the line below it
+ * @property {string} [detail] the line below the headline
  * @property {unknown} [more] further content above the controls
  * @property {Action} [button] the main button
  * @property {boolean} [isSteady] true if the main button steps through a run, so that it stays active while

@@ -50,7 +50,8 @@ export async function play(ask, { text, everyday, after, later }, card) {
   if (unservedIn(test).length > 0) return { outcome: "strict", attack, everyday: test };
 
   const all = [...moves.split("\n"), ...(after ?? [])];
-  const whole = await played(ask, settings, all, after ? 0 : MAX_WAIT_SECONDS); // until every client has an answer
+  // Play until every client has an answer.
+  const whole = await played(ask, settings, all, after ? 0 : MAX_WAIT_SECONDS);
   return { outcome: "prevented", attack: whole, everyday: test };
 }
 

@@ -1,5 +1,6 @@
-// Recognises an experiment: a story that opens in the sandbox and is told in its headline. The first caption asks
-// a question, the next ones mark the key moments, and the last one gives the answer. Each is followed by a `stop`.
+// Recognises an experiment: a story that opens in the sandbox and is told in its headline. The first caption
+// asks a question, the next ones mark the key moments, and the last one gives the answer. Each is followed by
+// a `stop`.
 
 import { lineOfStep } from "../../views/player/story/story.js";
 
@@ -25,8 +26,8 @@ export function experimentName(title) {
 }
 
 /**
- * Returns the moments at which an experiment pauses, with their labels. Those are the step numbers, unless some
- * captions start with a label of their own, such as “(a)”.
+ * Returns the moments at which an experiment pauses, with their labels. Those are the step numbers, unless
+ * some captions start with a label of their own, such as “(a)”.
  * @param {Info["story"]} story
  * @param {Map<number, { at: number, position: number }>} marks the positions of the story's lines
  * @returns {import("../../views/timeline/track-model.js").Flag[]}

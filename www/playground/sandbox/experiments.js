@@ -1,5 +1,5 @@
-// The classic experiments. Each is a scenario in the folder of its protocol. See experiment-story.js for their
-// form.
+// The classic experiments. Each is a scenario in the folder of its protocol. See experiment-story.js for
+// their form.
 
 import { experimentName } from "./experiment-story.js";
 

@@ -287,13 +287,13 @@ export class PlaygroundFeed extends FeedElement {
 
   /** @param {Causes} why */
   explanation({ causes, rule, isRuleOff, note }) {
+    const label = `Turn this rule ${isRuleOff ? "on" : "off"}`;
     const cited =
       rule &&
       html`<p><b>${isRuleOff ? "Rule (off):" : "Rule:"}</b> ${rule.words}</p>
         <p class="row">
           <span>${renderCitation(rule.source)}</span>
-          <button class="link"
-            @click=${() => this.switchRule(rule.key, isRuleOff)}>Turn this rule ${isRuleOff ? "on" : "off"}</button>
+          <button class="link" @click=${() => this.switchRule(rule.key, isRuleOff)}>${label}</button>
         </p>`;
 
     const reason = html`<div class="reason">${note ? html`<p>${note}</p>` : nothing}${cited}</div>`;

@@ -7,16 +7,18 @@ const DEFAULT_SERVERS = 5;
 /** The same seed every time, so that a class sees the same election on every screen. */
 const SEED = 16;
 /**
- * The majority side of a partition needs all three of its votes, so two candidates always split them. With the
- * default maximum of 600 ms, that happens in a quarter of elections. This range makes it less than a tenth.
+ * The majority side of a partition needs all three of its votes, so two candidates always split them. With
+ * the default maximum of 600 ms, that happens in a quarter of elections. This range makes it less than a
+ * tenth.
  */
 const WIDE_TIMEOUTS = "option election-timeout-max 1200ms\n";
 /** The protocols whose servers start elections after a random timeout. */
 const WITH_ELECTION_TIMEOUTS = ["raft", "multi-paxos"];
 
 /**
- * Returns the scenario for a cluster with no story. It has two clients, one for each side of a partition. They
- * don't retry by themselves, because a retry after the partition heals would hide which write survived it.
+ * Returns the scenario for a cluster with no story. It has two clients, one for each side of a partition.
+ * They don't retry by themselves, because a retry after the partition heals would hide which write survived
+ * it.
  * @param {string} protocol
  * @param {number} [servers]
  */

@@ -1,5 +1,5 @@
-// Fetches the data for the sandbox's tabs from the engine: whenever the user moves to another moment, and a few
-// times a second during playback.
+// Fetches the data for the sandbox's tabs from the engine: whenever the user moves to another moment, and a
+// few times a second during playback.
 
 /** @import { BranchView, ClientFrame, Declined, Inside, LinkView, OptionView, RuleView } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */

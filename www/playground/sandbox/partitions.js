@@ -1,8 +1,8 @@
 // Chooses the sides of a partition, and the client that sends a command.
 //
 // A client that a partition doesn't name can reach every server. If its write to a minority times out, it
-// retries on the majority and succeeds, which hides the very effect that the user wanted to see. So the sandbox
-// puts every client on one side.
+// retries on the majority and succeeds, which hides the very effect that the user wanted to see. So the
+// sandbox puts every client on one side.
 
 import { leadersOf } from "../../engine/leaders.js";
 import { serverNextTo, usualOrder, usualSeats } from "../../engine/seats.js";
@@ -14,8 +14,8 @@ import { serverNextTo, usualOrder, usualSeats } from "../../engine/seats.js";
 /** @typedef {Pick<Frame, "nodes" | "clients" | "cuts">} Cluster */
 
 /**
- * Returns the largest minority that contains the leader, or the last server if there is no leader. Its servers
- * are neighbours on the ring. In a cluster of two, neither side is a majority.
+ * Returns the largest minority that contains the leader, or the last server if there is no leader. Its
+ * servers are neighbours on the ring. In a cluster of two, neither side is a majority.
  * @param {Pick<Frame, "nodes">} frame
  * @param {Seats} [seats] the run's seats, if it has its own
  */

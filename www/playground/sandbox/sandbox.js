@@ -1,5 +1,6 @@
-// The sandbox's state: whether it is showing, which tab is open, and what the user can do to the cluster. Both
-// the page and the embedded figure own one. The screen itself (screen.js) is loaded the first time it's needed.
+// The sandbox's state: whether it is showing, which tab is open, and what the user can do to the cluster.
+// Both the page and the embedded figure own one. The screen itself (screen.js) is loaded the first time it's
+// needed.
 
 import { PROTOCOLS } from "../../content/protocols.js";
 import { isManual } from "../../engine/manual-mode.js";
@@ -33,18 +34,19 @@ import { Stepper } from "./stepper.js";
  * @property {() => (() => void) | null} [exit] returns the way back to the story, if there is one
  * @property {() => Promise<Item[]>} [tools] returns the items of the Tools menu
  * @property {() => Item[]} [options] returns more items for the time bar's menu
- * @property {(height: number) => unknown} [renderDiagram] renders the message diagram, to fit a height in pixels
+ * @property {(height: number) => unknown} [renderDiagram] renders the message diagram, to fit a height in
+ *   pixels
  * @property {() => unknown} [renderTask] renders a tab that comes before the others
  * @property {() => Flag[] | undefined} [flags] returns the moments to point out on the track
- * @property {(position: number) => StepCard["changes"]} [changesAt] returns the variables that a program changed
- *   in an event
+ * @property {(position: number) => StepCard["changes"]} [changesAt] returns the variables that a program
+ *   changed in an event
  * @property {PanelView["loadEditor"]} [loadEditor]
  * @property {() => Pick<PanelView, "own" | "handed">} [written] returns the text for the Scenario tab
  */
 
 /**
- * The selection in the tabs: the tab, the server or client to inspect, the link shown in the Network tab (such
- * as "n1-n2", or empty for all links), and a request to focus a client's command field.
+ * The selection in the tabs: the tab, the server or client to inspect, the link shown in the Network tab
+ * (such as "n1-n2", or empty for all links), and a request to focus a client's command field.
  * @typedef {{ tab?: string, server?: string, ends?: string, asked?: { client: string } | null }} Choice
  */
 
@@ -155,8 +157,9 @@ export class Sandbox {
   }
 
   /**
-   * The text that replaces the headline, or an empty string. An experiment shows its caption while it's paused at a key
-   * moment. A lone caption, such as one added in Share, is only shown at its own moment, so the headline stays live.
+   * The text that replaces the headline, or an empty string. An experiment shows its caption while it's
+   * paused at a key moment. A lone caption, such as one added in Share, is only shown at its own moment, so
+   * the headline stays live.
    */
   get caption() {
     const { story, player } = this.owner;
@@ -220,7 +223,8 @@ export class Sandbox {
   }
 
   /**
-   * Lets the card and the feed take turns. Any other tab stays open, so that the user can watch it while stepping.
+   * Lets the card and the feed take turns. Any other tab stays open, so that the user can watch it while
+   * stepping.
    * @param {boolean} isStepping
    */
   followStepping(isStepping) {
@@ -301,7 +305,9 @@ export class Sandbox {
     else player.setSpeed(1);
   }
 
-  /** The data for the tabs. The same object is returned until something changes, so that they don't re-render. */
+  /**
+   * The data for the tabs. The same object is returned until something changes, so that they don't re-render.
+   */
   get view() {
     const { server, ends, asked, data, host } = this;
     const { player, story } = this.owner;

@@ -1,5 +1,5 @@
-// The sandbox's screen: a headline, the cluster, the logs, one panel of tabs, the toolbar and the time bar. It is
-// rendered into the shadow root of the page or figure, which draws on the stage and opens the menus.
+// The sandbox's screen: a headline, the cluster, the logs, one panel of tabs, the toolbar and the time bar.
+// It is rendered into the shadow root of the page or figure, which draws on the stage and opens the menus.
 
 import "../../views/log-grid/grid.js";
 import "../../views/stage/stage.js";
@@ -53,7 +53,8 @@ export function serverItems({ owner }, server) {
 }
 
 /**
- * Renders the screen. The playback buttons and the toolbar come first, so that the keyboard reaches them early.
+ * Renders the screen. The playback buttons and the toolbar come first, so that the keyboard reaches them
+ * early.
  * @param {Sandbox} sandbox
  */
 export function renderSandbox(sandbox) {

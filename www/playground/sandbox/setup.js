@@ -1,5 +1,5 @@
-// The controls that replace the run: the protocol, the number of servers, Reset and the experiments. The page puts
-// them in its header, and a figure above the sandbox.
+// The controls that replace the run: the protocol, the number of servers, Reset and the experiments. The page
+// puts them in its header, and a figure above the sandbox.
 
 import { PROTOCOLS } from "../../content/protocols.js";
 import { css, html, nothing } from "../../ui/element.js";

@@ -1,9 +1,9 @@
 // The sandbox's size classes. Nothing but the size of its container chooses between them.
 
 /**
- * `tall`: the cluster above the logs, beside the panel. `wide`: all three side by side. `short`: the same with fewer
- * controls, as on a phone in landscape. `stack`: all three in one column, as on a phone in portrait. `beside` is
- * a narrow `tall`, which Write your own chooses next to its code.
+ * `tall`: the cluster above the logs, beside the panel. `wide`: all three side by side. `short`: the same
+ * with fewer controls, as on a phone in landscape. `stack`: all three in one column, as on a phone in
+ * portrait. `beside` is a narrow `tall`, which Write your own chooses next to its code.
  * @typedef {"tall" | "wide" | "short" | "stack" | "beside"} Size
  */
 

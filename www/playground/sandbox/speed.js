@@ -1,5 +1,5 @@
-// The sandbox's playback rate, as a fraction of real time. The rate is constant, so that timers and latencies can be
-// compared by eye. An experiment is paced by its events instead, like a story.
+// The sandbox's playback rate, as a fraction of real time. The rate is constant, so that timers and latencies
+// can be compared by eye. An experiment is paced by its events instead, like a story.
 
 import { EVEN_RATE } from "../../views/player/time/pacing.js";
 

@@ -1,5 +1,5 @@
-// <playground-step-card> explains one event: what arrived, what the server checked, what changed, and which rule
-// decided. All of the protocol's terms come from the engine.
+// <playground-step-card> explains one event: what arrived, what the server checked, what changed, and which
+// rule decided. All of the protocol's terms come from the engine.
 
 import { renderCitation } from "../../content/citations.js";
 import { termsOf } from "../../engine/terms.js";
@@ -69,7 +69,8 @@ function renderRule({ words, source }) {
 }
 
 /**
- * Renders the fields of the message that arrived. A list of entries gets a row of its own, below the other fields.
+ * Renders the fields of the message that arrived. A list of entries gets a row of its own, below the other
+ * fields.
  * @param {MessageField[]} fields
  * @param {Frame} frame
  */
@@ -100,7 +101,11 @@ function renderValue({ value, entries = [] }, frame) {
     return html`<span>${index}${renderEntry(entry, frame)}</span> `;
   });
   const folded = items.length > MAX_ENTRIES ? items.splice(MAX_ENTRIES - 1) : [];
-  const more = html`<details><summary>${folded.length} more</summary><div class="entries">${folded}</div></details>`;
+  const more = html`
+    <details>
+      <summary>${folded.length} more</summary>
+      <div class="entries">${folded}</div>
+    </details>`;
 
   return html`<div class="entries" title=${value}>
     ${items}
@@ -115,12 +120,14 @@ function renderValue({ value, entries = [] }, frame) {
  */
 function renderEntry({ term, mark, text, isCommand, state }, frame) {
   const age = termsOf(frame).current.has(term) ? "current" : "";
+  const badge = html`<span class="mark ${age}">${mark}</span>`;
   const content = html`<span class=${isCommand ? "command" : nothing}>${text}</span>`;
-  return html`<span class="cell entry ${state}" translate="no"><span class="mark ${age}">${mark}</span> ${content}</span>`;
+  return html`<span class="cell entry ${state}" translate="no">${badge} ${content}</span>`;
 }
 
 /**
- * Renders the checks. The part of their citations that they share goes above them, and the rest next to each one.
+ * Renders the checks. The part of their citations that they share goes above them, and the rest next to each
+ * one.
  * @param {CheckView[]} checks
  */
 function renderChecks(checks) {

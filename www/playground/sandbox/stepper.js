@@ -28,7 +28,8 @@ export class Stepper {
   run = null;
   skipsHeartbeats = false;
   /**
-   * The card of the event before the cursor. It stays until the next one arrives, so that the layout doesn't jump.
+   * The card of the event before the cursor. It stays until the next one arrives, so that the layout doesn't
+   * jump.
    * @type {FramedCard | null}
    */
   card = null;
@@ -47,7 +48,9 @@ export class Stepper {
     this.onchange = onchange;
   }
 
-  /** Runs the next event. With manual delivery nothing happens by itself, so it picks the event that's due. */
+  /**
+   * Runs the next event. With manual delivery nothing happens by itself, so it picks the event that's due.
+   */
   async forward() {
     const { player } = this.owner;
     if (!player.frame) return;

@@ -1,5 +1,5 @@
-// The sandbox's grid. It only depends on the size class (see size.js) and on the number of servers. No selector looks
-// at the state of the run, so nothing moves when the user steps, acts or opens a tab.
+// The sandbox's grid. It only depends on the size class (see size.js) and on the number of servers. No
+// selector looks at the state of the run, so nothing moves when the user steps, acts or opens a tab.
 
 import { css } from "../../ui/element.js";
 

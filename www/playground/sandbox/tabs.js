@@ -48,7 +48,8 @@ export function renderTabs(sandbox) {
 function renderCard({ card, tab }) {
   if (card) return html`<playground-step-card slot="card" .card=${card}></playground-step-card>`;
   if (tab !== "step") return nothing;
-  return html`<p slot="card" class="dim">Press Step to run one event and see what its server checked and changed.</p>`;
+  return html`
+    <p slot="card" class="dim">Press Step to run one event and see what its server checked and changed.</p>`;
 }
 
 /**

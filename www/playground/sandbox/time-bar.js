@@ -1,5 +1,5 @@
-// The part of the bottom bar that follows the playback buttons: the track, the speed, and the menu of everything that
-// doesn't have a button of its own.
+// The part of the bottom bar that follows the playback buttons: the track, the speed, and the menu of
+// everything that doesn't have a button of its own.
 
 import "../../views/timeline/track.js";
 import { isManual } from "../../engine/manual-mode.js";

@@ -1,5 +1,6 @@
-// The toolbar for acting on the cluster: submit a command to the leader or to any server, partition the network, and
-// heal it. A compact toolbar only has two buttons, and the time bar's menu offers its other actions.
+// The toolbar for acting on the cluster: submit a command to the leader or to any server, partition the
+// network, and heal it. A compact toolbar only has two buttons, and the time bar's menu offers its other
+// actions.
 
 import { live } from "lit/directives/live.js";
 import { leadersOf } from "../../engine/leaders.js";
@@ -119,9 +120,10 @@ export class Toolbar extends BaseElement {
     const isAlone = frame.nodes.length < 2;
     /** @param {Event} event */
     const offerPartitions = (event) => this.owner?.openMenu("Partition", this.partitionItems(), event);
+    const noClients = html`<span class="dim">This run has no clients.</span>`;
 
     return html`
-      ${frame.clients.length > 0 ? this.renderSubmit(frame) : html`<span class="dim">This run has no clients.</span>`}
+      ${frame.clients.length > 0 ? this.renderSubmit(frame) : noClients}
       <span class="group network">
         <button title="Put the leader in a minority (X)" ?disabled=${isAlone} @click=${() => this.partition()}>
           ${icon("cut")}Partition

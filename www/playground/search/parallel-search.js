@@ -1,5 +1,5 @@
-// Runs several searches in parallel, each with its own seed. The counterexample that took the fewest runs wins,
-// or the one from the earlier seed in a tie, so the result doesn't depend on which worker is faster.
+// Runs several searches in parallel, each with its own seed. The counterexample that took the fewest runs
+// wins, or the one from the earlier seed in a tie, so the result doesn't depend on which worker is faster.
 
 import { messageOf } from "../../engine/errors.js";
 import { Remote } from "../../engine/worker/remote.js";

@@ -1,4 +1,5 @@
-// Styles for the Share dialog: the preview on the left, the words on the right, and the outputs along the bottom.
+// Styles for the Share dialog: the preview on the left, the words on the right, and the outputs along the
+// bottom.
 
 import { css } from "../../ui/element.js";
 

@@ -1,5 +1,5 @@
-// The Share dialog. It previews the figure that a run makes, and lets the author word it: as a story with several
-// steps, or as the moment on screen. The link, embed code, picture and animation all come from that.
+// The Share dialog. It previews the figure that a run makes, and lets the author word it: as a story with
+// several steps, or as the moment on screen. The link, embed code, picture and animation all come from that.
 //
 // The caller must have defined <consensus-playground>, which is the preview.
 

@@ -1,5 +1,5 @@
-// <playground-embed> offers the HTML that shows a figure on another page. If nobody else can reach this site, it offers
-// the player's files first, so that the author can host the figure themselves.
+// <playground-embed> offers the HTML that shows a figure on another page. If nobody else can reach this site,
+// it offers the player's files first, so that the author can host the figure themselves.
 
 import { copyField, fieldStyles } from "../../ui/dialog.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
@@ -75,7 +75,10 @@ export class EmbedBox extends BaseElement {
         <button @click=${() => this.downloadPlayer(embedding)}>Download the player</button>
       </p>
       ${this.renderSnippet("snippet", "2. Paste this into your page.", ownSiteSnippet(embedding), true)}
-      <details><summary>Snippets that only work on this computer</summary>${this.renderSnippets(embedding)}</details>`;
+      <details>
+        <summary>Snippets that only work on this computer</summary>
+        ${this.renderSnippets(embedding)}
+      </details>`;
   }
 
   /** @param {Embedding} embedding */
@@ -99,7 +102,8 @@ export class EmbedBox extends BaseElement {
     return html`
       <p class="line">
         <label for=${id}>${label}</label>
-        <button class=${isMain ? "first" : ""} aria-label="Copy the ${id}" @click=${() => this.copy(id)}>Copy</button>
+        <button class=${isMain ? "first" : ""} aria-label="Copy the ${id}"
+          @click=${() => this.copy(id)}>Copy</button>
       </p>
       <textarea id=${id} readonly spellcheck="false" .value=${snippet}></textarea>`;
   }

@@ -1,4 +1,5 @@
-// Encodes pictures as a looping GIF. Each frame only stores the pixels that have changed, to keep the file small.
+// Encodes pictures as a looping GIF. Each frame only stores the pixels that have changed, to keep the file
+// small.
 
 // @ts-expect-error: gifenc has no type declarations
 import * as gifenc from "gifenc";
@@ -20,7 +21,8 @@ const SAMPLE_STRIDE = 7;
 /**
  * Draws and encodes one frame at a time, so a long animation needs no more memory than a short one.
  * @template {{ delay: number, isKey?: boolean }} Frame
- * @param {Frame[]} frames the delays are in milliseconds. The palette comes from the key frames, or else from all
+ * @param {Frame[]} frames the delays are in milliseconds. The palette comes from the key frames, or else from
+ *   all
  * @param {(frame: Frame) => Bitmap | Promise<Bitmap>} draw
  * @param {{ signal?: AbortSignal, onProgress?: (share: number) => void }} [watch]
  * @returns {Promise<Uint8Array<ArrayBuffer>>}
@@ -69,8 +71,8 @@ function sampleOf(rgba) {
 }
 
 /**
- * Chooses the colours. gifenc merges similar ones, which is right for the edges of text but would give an empty cell
- * and a doomed entry the same pale colour. So the flat colours are kept as they are.
+ * Chooses the colours. gifenc merges similar ones, which is right for the edges of text but would give an
+ * empty cell and a doomed entry the same pale colour. So the flat colours are kept as they are.
  * @param {Uint32Array} pixels
  * @returns {number[][]}
  */

@@ -111,8 +111,9 @@ export class Outputs {
       </span>`;
     const box = html`<playground-picture .svg=${picture} .name=${sharing.title}
       .alt=${`A picture of ${showsAllSteps ? "all steps" : one}`}></playground-picture>`;
+    const placeholder = html`<p class="dim">Drawing…</p>`;
 
-    return html`${sharing.story ? choice : nothing}${picture === null ? html`<p class="dim">Drawing…</p>` : box}`;
+    return html`${sharing.story ? choice : nothing}${picture === null ? placeholder : box}`;
   }
 
   /** @param {SharedRun} run */

@@ -1,5 +1,5 @@
-// The Share dialog of a page that has no run, such as the course or a game. It offers the page's address and, if the
-// page has a lesson or a program, its embed code. It doesn't need the engine.
+// The Share dialog of a page that has no run, such as the course or a game. It offers the page's address and,
+// if the page has a lesson or a program, its embed code. It doesn't need the engine.
 
 import "./embed-box.js";
 import { copyField, Dialog } from "../../ui/dialog.js";
@@ -49,7 +49,8 @@ export class PageDialog extends Dialog {
   content() {
     const { embeddable, figure } = this;
     const close = () => this.box.close();
-    const embed = html`<button aria-expanded=${figure !== null} @click=${this.embed}>${embeddable?.name}</button>`;
+    const embed = html`<button aria-expanded=${figure !== null}
+      @click=${this.embed}>${embeddable?.name}</button>`;
 
     return html`
       <div class="uses">

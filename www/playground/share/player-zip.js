@@ -1,11 +1,12 @@
-// Packs the element's files, for an author who hosts figures on their own site. They are this site's own files, so the
-// zip always matches the links that the page makes.
+// Packs the element's files, for an author who hosts figures on their own site. They are this site's own
+// files, so the zip always matches the links that the page makes.
 
 import { zipSync } from "fflate";
 import { PLAYER_FOLDER } from "./snippets.js";
 
 /**
- * The list that the build writes (see scripts/build/player-files.mjs). Only a user's program needs `forPrograms`.
+ * The list that the build writes (see scripts/build/player-files.mjs). Only a user's program needs
+ * `forPrograms`.
  * @typedef {{ files: string[], forPrograms: string[] }} PlayerFiles
  */
 

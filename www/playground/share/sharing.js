@@ -17,8 +17,8 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {string} picture an SVG file of the moment, or an empty string
  * @property {import("./transcript-box.js").Write | null} write
  * @property {string[]} forms the transcript's formats
- * @property {{ code: import("./qr-code.js").QrCode | null, message: string } | null} phone if there's no QR code,
- *   `message` explains why
+ * @property {{ code: import("./qr-code.js").QrCode | null, message: string } | null} phone if there's no QR
+ *   code, `message` explains why
  */
 
 /**
@@ -26,8 +26,8 @@ import { FORMS } from "./transcript/transcript.js";
  * @typedef {object} Shareable
  * @property {string} title
  * @property {SharedRun} moment
- * @property {((title: string, sentence: string) => Promise<SharedRun>) | null} reword null if the run can't have
- *   the user's words
+ * @property {((title: string, sentence: string) => Promise<SharedRun>) | null} reword null if the run can't
+ *   have the user's words
  * @property {import("./story/shared-story.js").StorySource | null} story
  * @property {boolean} prefersSteps true if the dialog opens on the story
  * @property {(fragment: string) => Pick<SharedRun, "here" | "phone">} locate turns a link into a URL

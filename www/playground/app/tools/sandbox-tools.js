@@ -1,4 +1,5 @@
-// The page's items in the sandbox's Tools menu: searches, comparisons, random faults and the run's other branches.
+// The page's items in the sandbox's Tools menu: searches, comparisons, random faults and the run's other
+// branches.
 
 import { menuItem, submenu } from "../../../ui/menu-item.js";
 

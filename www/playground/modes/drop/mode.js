@@ -21,8 +21,8 @@ import { VisitingMode } from "../visiting-mode.js";
 const RUNS = import.meta.glob("./*.scenario", { query: "?raw", import: "default", eager: true });
 
 /**
- * Each card's details, by scenario name: the script line at which its thumbnail is taken, what goes wrong, and
- * the rule that prevents it.
+ * Each card's details, by scenario name: the script line at which its thumbnail is taken, what goes wrong,
+ * and the rule that prevents it.
  * @type {Record<string, { line: number, summary: string, rule: string }>}
  */
 const DETAILS = {

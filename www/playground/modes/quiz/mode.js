@@ -39,8 +39,8 @@ const LEAVE = { kind: "cancel", words: "Leave the quiz" };
 /** How many rules the user chooses from. */
 const CHOICES = 4;
 /**
- * How many runs the search may try, which takes a few seconds. Some rules only matter in rare runs, so the quiz then
- * picks another rule. A time limit would make the choice depend on the machine.
+ * How many runs the search may try, which takes a few seconds. Some rules only matter in rare runs, so the
+ * quiz then picks another rule. A time limit would make the choice depend on the machine.
  */
 const MAX_RUNS = 10_000;
 

@@ -21,8 +21,8 @@ const loadLinks = () => track(import("./copy-links.js"));
 
 export class RunMode {
   /**
-   * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" | "firstScreen"
-   *   | "modes" | "sandbox" | "lesson" | "open" | "openLink" | "redraw" | "reportErrors">} page
+   * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" |
+   *   "firstScreen" | "modes" | "sandbox" | "lesson" | "open" | "openLink" | "redraw" | "reportErrors">} page
    */
   constructor(page) {
     this.page = page;

@@ -25,7 +25,10 @@ export class Draft {
   events = [];
   /** True once the author has changed anything. */
   isEdited = false;
-  /** The scenario of a story that was reopened. It's shared as it was written until the author changes something. */
+  /**
+   * The scenario of a story that was reopened. It's shared as it was written until the author changes
+   * something.
+   */
   original = "";
   /** The scenario cut at the steps, and the moments that it was cut at. */
   cut = { pieces: /** @type {string[]} */ ([]), cursors: "" };

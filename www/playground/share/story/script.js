@@ -32,7 +32,8 @@ export function withoutStory(text) {
 }
 
 /**
- * True if a story is a few captions that are each followed by a stop, so that the Share dialog can rewrite it.
+ * True if a story is a few captions that are each followed by a stop, so that the Share dialog can rewrite
+ * it.
  * @param {Info["story"]} story
  * @param {string} text the printed scenario
  */
@@ -55,7 +56,8 @@ export async function goTo(engine, { at, position }) {
 }
 
 /**
- * Cuts a scenario at some moments. Only the engine knows which line, and how much of a wait, leads to each one.
+ * Cuts a scenario at some moments. Only the engine knows which line, and how much of a wait, leads to each
+ * one.
  * @param {Scratch} engine
  * @param {string} text a printed scenario without a story
  * @param {Cursor[]} cursors in order

@@ -1,5 +1,5 @@
-// Makes everything that can be shared of a story: its link, pictures, animation and transcript. They all come from one
-// scenario, which plays in an engine of its own so that the run on screen isn't disturbed.
+// Makes everything that can be shared of a story: its link, pictures, animation and transcript. They all come
+// from one scenario, which plays in an engine of its own so that the run on screen isn't disturbed.
 
 import { Engine } from "../../../engine/engine.js";
 import { shareHost } from "../../../engine/shared-host.js";
@@ -16,7 +16,8 @@ import { transcript } from "../transcript/transcript.js";
 
 /**
  * Where a story comes from: a draft that the author can edit, or a finished scenario such as a lesson.
- * @typedef {{ draft: (engine: Scratch) => Promise<Draft> } | { text: string, preset: Look["preset"] }} StorySource
+ * @typedef {{ draft: (engine: Scratch) => Promise<Draft> } | { text: string, preset: Look["preset"] }}
+ *   StorySource
  */
 
 export class SharedStory {

@@ -1,5 +1,5 @@
-// <playground-step-list> lists a draft's steps, with the key events between them. The author can reword the selected step,
-// remove any step, and turn any event into one.
+// <playground-step-list> lists a draft's steps, with the key events between them. The author can reword the
+// selected step, remove any step, and turn any event into one.
 
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
@@ -12,7 +12,9 @@ import { plainText } from "../../../views/player/commands.js";
 /** @import { KeyEvent } from "../../../engine/types" */
 /** @import { Draft, Step } from "./draft.js" */
 
-/** The maximum length of a caption, in characters. Even a caption of nothing but braces then fits a scenario. */
+/**
+ * The maximum length of a caption, in characters. Even a caption of nothing but braces then fits a scenario.
+ */
 const MAX_CAPTION = 240;
 /** Splits a caption into its first sentence and the rest. */
 const FIRST_SENTENCE = /^(.+?[.?!])\s+(.+)$/s;

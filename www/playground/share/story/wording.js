@@ -1,4 +1,5 @@
-// Proposes a story's title and captions. The captions are the engine's own sentences, so they're true of the run.
+// Proposes a story's title and captions. The captions are the engine's own sentences, so they're true of the
+// run.
 
 import { decidesOneValue } from "../../../engine/terms.js";
 import { formatSeconds } from "../../../ui/format.js";
@@ -75,7 +76,8 @@ function joined(lead, details) {
 }
 
 /**
- * Returns a title that says what happens in a run, such as “Raft: a partition, two leaders and a discarded write”.
+ * Returns a title that says what happens in a run, such as “Raft: a partition, two leaders and a discarded
+ * write”.
  * @param {Info} info
  * @param {KeyEvent[]} events
  * @param {TimelineWindow} window the whole run
