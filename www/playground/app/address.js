@@ -44,7 +44,7 @@ export class Address {
      */
     this.protectedLink = null;
     addEventListener("popstate", () => {
-      this.quiet();
+      this.cancelWrite();
       this.protectedLink = null;
       onlink(this.fragment);
     });
@@ -102,7 +102,8 @@ export class Address {
    */
   writeSoon(make, moving = false) {
     if (this.isHeld || this.isProtected || (moving && this.timer)) return;
-    this.quiet();
+    this.cancelWrite();
+
     const { generation } = this;
     this.timer = delay(
       async () => {
@@ -124,12 +125,12 @@ export class Address {
 
   /**
    * Adds an entry to the browser's history.
-   * @param {string | null} left the link of the run being left, if known
+   * @param {string | null} previous the link of the run being left, if known
    * @param {string} [link] the new entry's link until another is written; defaults to the current one
    */
-  step(left, link) {
-    this.quiet();
-    if (left !== null && !this.isProtected) this.write(left);
+  step(previous, link) {
+    this.cancelWrite();
+    if (previous !== null && !this.isProtected) this.write(previous);
     this.protectedLink = null;
     this.change("pushState", link ?? this.fragment);
   }
@@ -152,7 +153,7 @@ export class Address {
    * @param {string} link
    */
   protect(link) {
-    this.quiet();
+    this.cancelWrite();
     this.protectedLink = link;
   }
 
@@ -176,7 +177,7 @@ export class Address {
 
   /** Suspends automatic writes until `release` is called, when the new run has opened. */
   hold() {
-    this.quiet();
+    this.cancelWrite();
     this.isHeld = true;
   }
 
@@ -185,7 +186,7 @@ export class Address {
   }
 
   /** Cancels any pending write. */
-  quiet() {
+  cancelWrite() {
     this.timer?.cancel();
     this.timer = undefined;
     this.generation += 1;

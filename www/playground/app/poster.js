@@ -26,16 +26,17 @@ export async function replacePoster(poster, app) {
   const pressed = poster.querySelector("[aria-busy]")?.getAttribute("data-press");
   const hadFocus = document.activeElement?.matches(".poster .go");
   const hadMenu = poster.querySelector(":popover-open") !== null;
+
   poster.inert = true;
   poster.ariaHidden = "true";
   delay(() => poster.remove(), FADE_MS);
   if (hadFocus) app.bar?.focusButton();
   if (hadMenu) app.renderRoot.getElementById("sections")?.showPopover();
 
-  const { front, run } = app.page;
-  if (!pressed || !front.invitation) return;
+  const { firstScreen, run } = app.page;
+  if (!pressed || !firstScreen.invitation) return;
   app.activity.record();
-  await front.ended;
+  await firstScreen.ended;
   const button = app.renderRoot.querySelector(`header > [data-press="${pressed}"]`);
   if (pressed === "go") await run.do("proceed");
   else if (button instanceof HTMLElement) button.click();

@@ -63,8 +63,10 @@ export class ShownLesson {
     const { key } = this;
     const { story, player } = this.page;
     if (this.isFirst && (story.isOver || player.frame?.harm)) noteCard(RULE_CARDS[0]);
+
     if (this.position === this.jumpedTo) return;
     this.jumpedTo = "";
+
     const { now, steps, isOver, onStory } = story;
     const of = steps.length;
     const isPuzzle = puzzleKeys().includes(key); // a puzzle is only done once the user solves it
@@ -83,7 +85,7 @@ export class ShownLesson {
   }
 
   /** True if the user hasn't changed the built-in run. */
-  get isAsItCame() {
+  get isUnchanged() {
     const { modes, story, player } = this.page;
     return modes.cover ? this.key !== "" : story.onStory && !this.isOwn && !player.frame?.off.length;
   }
@@ -134,7 +136,8 @@ export class ShownLesson {
   addressesOf(here, whole) {
     const { address, key } = this;
     const site = this.page.address;
-    if (!address || !this.isAsItCame) return { here: site.withLink(here), whole: site.withLink(whole) };
+    if (!address || !this.isUnchanged) return { here: site.withLink(here), whole: site.withLink(whole) };
+
     const page = site.hasOptions ? "" : lessonPage(key);
     if (!page) return { here: site.withLink(address), whole: site.withLink(key) };
     const [, step = ""] = address.split("/");

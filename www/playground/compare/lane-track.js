@@ -1,5 +1,6 @@
-// <playground-lane-track> shows several runs on one time axis, followed by the clock. Each has a bar that shows who
-// was leader and how long there was no leader, so the outages are easy to compare. Dragging moves through time.
+// <playground-lane-track> shows several runs on one time axis, followed by the clock. Each has a bar that
+// shows who was leader and how long there was no leader, so the outages are easy to compare. Dragging moves
+// through time.
 
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { drag } from "../../ui/drag.js";
@@ -135,7 +136,8 @@ export class LaneTrack extends BaseElement {
     return html`
       <ul class="names" aria-hidden="true">${sides.map(({ name }) => html`<li title=${name}>${name}</li>`)}</ul>
       <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move between milestones"
-        aria-valuemin="0" aria-valuemax=${until} aria-valuenow=${Math.round(at)} aria-valuetext=${positionLabel}
+        aria-valuemin="0" aria-valuemax=${until} aria-valuenow=${Math.round(at)}
+        aria-valuetext=${positionLabel}
         @pointerdown=${this.onPress} ${this.axis.target}>
         ${sides.map((_, n) => this.renderBar(info, comparison, n))}
         ${this.renderFaults(comparison)}
@@ -161,7 +163,8 @@ export class LaneTrack extends BaseElement {
       const share = (to - from) / until;
       const hasRoom = share * this.axis.width >= textWidth(label, FONT) + PADDING;
       const style = `left:${(100 * from) / until}%;width:${100 * share}%`;
-      return html`<span class=${look} title=${label || nothing} .style=${style}>${hasRoom ? label : nothing}</span>`;
+      return html`<span class=${look} title=${label || nothing}
+        .style=${style}>${hasRoom ? label : nothing}</span>`;
     };
 
     const reigns = reignsOf(windows[side], seen);
@@ -186,15 +189,15 @@ export class LaneTrack extends BaseElement {
   renderFaults({ faults, until }) {
     const { seen } = this;
     const { width } = this.axis;
-    let free = 0;
+    let labelsEnd = 0;
 
     return groupedFaults(faults.filter(({ at }) => at <= seen)).map(({ at, isFailure, text }) => {
       const line = html`<i class=${isFailure ? "failure" : ""} .style=${`left:${(100 * at) / until}%`}></i>`;
       const needed = textWidth(text, FONT);
       const left = Math.min((width * at) / until, width - needed);
-      if (!isFailure || left < free) return line;
+      if (!isFailure || left < labelsEnd) return line;
 
-      free = left + needed + PADDING;
+      labelsEnd = left + needed + PADDING;
       return html`${line}<span class="fault" .style=${`left:${left}px`}>${text}</span>`;
     });
   }

@@ -16,7 +16,9 @@ export class PlaygroundLink {
     this.figure = figure;
   }
 
-  /** The npm package has no pages to link to, and an iframe with an opaque origin isn't allowed to open one. */
+  /**
+   * The npm package has no pages to link to, and an iframe with an opaque origin isn't allowed to open one.
+   */
   get isPossible() {
     return !import.meta.env.IS_PACKAGE && !(globalThis.origin === "null" && parent !== globalThis.self);
   }
@@ -37,8 +39,10 @@ export class PlaygroundLink {
     const { url } = import.meta; // with `import.meta.url` inline, the bundler would look for a file
     const { href } = new URL(playgroundAt(`#${this.fragment}`), new URL("..", url));
     const refresh = () => this.refresh();
-    return html`<a class="out" slot="out" href=${href} target="_blank" rel="noopener" aria-label=${LABEL} title=${LABEL} @pointerenter=${refresh} @focus=${refresh}>
-      <span>${LABEL}</span><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 12l8-8M5.5 4H12v6.5"></path></svg>
+    return html`<a class="out" slot="out" href=${href} target="_blank" rel="noopener" aria-label=${LABEL}
+      title=${LABEL} @pointerenter=${refresh} @focus=${refresh}>
+      <span>${LABEL}</span>
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 12l8-8M5.5 4H12v6.5"></path></svg>
     </a>`;
   }
 }

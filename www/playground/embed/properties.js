@@ -32,13 +32,11 @@ const FLAG = {
  * @type {Kind}
  */
 const TEXT_AND_METHOD = {
-  read: (element, name) =>
-    Object.assign(
-      (/** @type {unknown[]} */ ...args) => Reflect.get(element, ALIASES[name]).apply(element, args),
-      {
-        toString: () => TEXT.read(element, name),
-      },
-    ),
+  read(element, name) {
+    /** @param {unknown[]} args */
+    const method = (...args) => Reflect.get(element, ALIASES[name]).apply(element, args);
+    return Object.assign(method, { toString: () => TEXT.read(element, name) });
+  },
   write: toAttribute,
 };
 
@@ -90,7 +88,7 @@ export function addProperties(prototype) {
  * accessors.
  * @param {Element} element
  */
-export function takeUpProperties(element) {
+export function upgradeProperties(element) {
   for (const name of ATTRIBUTES) {
     if (!Object.hasOwn(element, name)) continue;
     const value = Reflect.get(element, name);

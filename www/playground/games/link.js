@@ -23,12 +23,12 @@ const CARDS = /^([a-z-]+)-(\d+)=([0-3.]{0,80})/;
  * Returns the link that challenges a friend.
  * @param {string} name the game's name
  */
-export function dareOf(name) {
+export function challengeLinkOf(name) {
   return `${name}-${EDITION}=dare`;
 }
 
 /** @param {string} link */
-export function isDare(link) {
+export function isChallengeLink(link) {
   return link.includes("=dare");
 }
 
@@ -49,10 +49,12 @@ export function linkOf(name, tried) {
 export function triedIn(link, rounds) {
   const [, name, edition, cards] = CARDS.exec(link) ?? [];
   if (!(Number(edition) >= 1 && Number(edition) <= EDITION)) return null;
+
   const tried = cards.split(".").map((one, n) => {
     const [card, since] = REPLACED[name]?.[n + 1] ?? ["", 0];
     return Number(edition) < since ? one.replaceAll(card, String(SHOWN)) : one;
   });
+
   const open = rounds.findIndex(({ right }, n) => !tried[n]?.endsWith(String(right)));
   const solved = open < 0 ? rounds.length : open;
   return [...tried.slice(0, solved), open < 0 ? "" : (tried[open] ?? "")];

@@ -125,7 +125,8 @@ export function withArrows(picture, arrows) {
 }
 
 /**
- * A game draws a message together with the result of its arrival, so its commands get the states that they have then.
+ * A game draws a message together with the result of its arrival, so its commands get the states that they
+ * have then.
  * @param {MessageFrame} message
  * @param {Frame} frame
  * @returns {MessageFrame}
@@ -168,11 +169,13 @@ export function described({ frame, notes, groups = [] }) {
     const answer = answerText(op);
     return [answer ? `${name} was told: ${answer}.` : `${name} is waiting for ${op.text}.`];
   });
+
   const servers = frame.nodes.map(({ name, up, kind, cells, lost }, n) => {
     const has = cells.map(({ text }) => `has ${text}`);
     const had = (lost?.cells ?? []).map(({ text }) => `lost ${text}`);
     const facts = [!up && "down", up && kind === "leading" && "leads", notes[n], ...has, ...had];
     return `${name}: ${facts.filter(Boolean).join(", ") || "nothing stored"}.`;
   });
+
   return [...clients, ...servers, ...groups.map(({ label }) => `${label}.`)].join(" ");
 }

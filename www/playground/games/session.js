@@ -20,7 +20,7 @@ import { play } from "./trial.js";
  * How long a step stays on screen, in milliseconds. A beginner reads about 230 words a minute. A sentence
  * that was shown before gets half that time, and steps that a trial repeats are shown only briefly.
  */
-const PACE = { least: 500, word: 260, known: 0.5, again: 450 };
+const PACE = { min: 500, word: 260, known: 0.5, again: 450 };
 /** The number of ticks in the animation that counts up the exhaustive search. */
 export const TICKS = 20;
 const TICK_MS = 90;
@@ -56,6 +56,7 @@ export class Session {
     this.onerror = onerror;
     this.engine = new Engine(startHost);
     this.game = new Game(this.ends, [], this.breaks);
+
     /** True if the player is resuming a saved game. */
     this.isBack = false;
     /** True once the player has tried a card. */
@@ -89,9 +90,9 @@ export class Session {
      */
     this.riddleGuesses = [];
     /** True if the player came from a friend's challenge, which starts at the failure. */
-    this.isDared = false;
+    this.isChallenge = false;
     /** True while the engine is still computing the steps for the current state. */
-    this.isAwaited = false;
+    this.isComputing = false;
     /** The index of the everyday test's first step, or infinity if there is no such test. */
     this.everydayStart = Number.POSITIVE_INFINITY;
     /**
@@ -155,7 +156,7 @@ export class Session {
   /** The state to display. A failure isn't announced until its attack has been computed. */
   get state() {
     const { state } = this.game;
-    return state === "failure" && this.isAwaited ? "attack" : state;
+    return state === "failure" && this.isComputing ? "attack" : state;
   }
 
   /** The number of wrong cards, as a phrase. */
@@ -166,7 +167,7 @@ export class Session {
 
   /** The puzzle that is being played, or null. */
   get puzzle() {
-    return this.game.state === "network" && !this.isAwaited ? this.network : null;
+    return this.game.state === "network" && !this.isComputing ? this.network : null;
   }
 
   /**
@@ -188,15 +189,17 @@ export class Session {
    * Starts a game, or resumes it after the given cards.
    * @param {string[]} tried
    * @param {boolean} isBack
-   * @param {boolean} [isDared]
+   * @param {boolean} [isChallenge]
    */
-  async open(tried, isBack, isDared = false) {
+  async open(tried, isBack, isChallenge = false) {
     const game = new Game(this.ends, tried, this.breaks);
-    if (isDared) game.state = "failure";
-    Object.assign(this, { game, isPlayed: false, isDared, riddleGuesses: [] });
+    if (isChallenge) game.state = "failure";
+    Object.assign(this, { game, isPlayed: false, isChallenge, riddleGuesses: [] });
     this.isBack = isBack && game.solved > 0;
+
     await this.show();
     if (this.game !== game) return;
+
     await this.preloadTrials();
     const rules = await this.use(() => this.engine.do("rules"));
     const toFind = withoutIn(this.subject.rounds[0]);
@@ -264,13 +267,15 @@ export class Session {
   async show() {
     const turn = this.cancelPending();
     const { state } = this.game;
-    this.isAwaited = true;
+    this.isComputing = true;
     this.onchange();
+
     if (state === "network") return this.startPuzzle(turn);
     const { rest, steps } = await this.attack();
     if (state === "cards") this.report(this.preloadTrials());
     if (turn !== this.turn) return;
-    const still = state === "ready" || state === "gate" ? rest : null;
+
+    const still = state === "ready" || state === "checkpoint" ? rest : null;
     const at = state === "attack" ? 0 : steps.length - 1;
     Object.assign(this, {
       steps,
@@ -278,8 +283,9 @@ export class Session {
       at,
       everydayStart: Number.POSITIVE_INFINITY,
       played: "",
-      isAwaited: false,
+      isComputing: false,
     });
+
     if (state === "attack") this.wait((step) => this.timeFor(step));
     if (state === "end") this.count();
     this.onchange();
@@ -296,7 +302,7 @@ export class Session {
     if (this.network?.puzzle !== puzzle) this.network = new Network(this.subject, puzzle, this.ask);
     await Promise.all([this.network.begin(), this.attack()]);
     if (turn !== this.turn) return;
-    Object.assign(this, { still: this.network.picture, isAwaited: false });
+    Object.assign(this, { still: this.network.picture, isComputing: false });
     this.onchange();
   }
 
@@ -345,7 +351,7 @@ export class Session {
    */
   timeFor(step) {
     const { text } = this.steps[step];
-    const time = PACE.least + PACE.word * text.split(" ").length;
+    const time = PACE.min + PACE.word * text.split(" ").length;
     return this.read.has(text) ? time * PACE.known : time;
   }
 
@@ -364,7 +370,7 @@ export class Session {
     if (!this.isMoving) return; // the steps are still being computed
     this.read.add(this.steps[this.at].text);
     const isLast = this.at >= this.steps.length - 1;
-    if (isLast && this.game.state !== "dare") return this.go();
+    if (isLast && this.game.state !== "finale") return this.go();
     if (isLast) this.cancelPending();
     else {
       this.at += 1;
@@ -403,11 +409,13 @@ export class Session {
     const { game } = this;
     const wasTrial = game.state === "trial";
     if (this.isCounting) return this.finish();
-    // the attack is still being computed, so there's nothing to skip yet
+    // The attack is still being computed, so there's nothing to skip yet.
     if (this.state !== game.state) return;
+
     this.isBack = false;
     game.next();
     if (!wasTrial) return this.report(this.show());
+
     this.cancelPending();
     this.at = Math.max(0, this.steps.length - 1);
     this.onchange();
@@ -445,21 +453,24 @@ export class Session {
     const turn = this.cancelPending();
     const [attack, trial] = await Promise.all([this.attack(), this.try(this.round.cards[card - 1])]);
     if (turn !== this.turn) return;
+
     const { round } = this.game;
     const { steps: again } = attackOf(trial.attack, this.subject, round, this.round.cards[card - 1]);
     const test = trial.outcome === "strict" ? trial.everyday : null;
     const steps = [...again, ...(test ? everydayOf(test, this.subject, round) : [])];
     const fork = forkOf(again, attack.steps);
+
     this.game.choose(card, trial.outcome, isShown);
     Object.assign(this, {
       isPlayed: true,
-      isAwaited: false,
+      isComputing: false,
       steps,
       still: null,
       at: 0,
       everydayStart: again.length,
       played: (test ?? trial.attack).text,
     });
+
     this.wait((step) => (step < fork ? PACE.again : this.timeFor(step)));
     this.onchange();
   }

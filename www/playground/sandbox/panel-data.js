@@ -1,5 +1,5 @@
-// Fetches the data for the sandbox's tabs from the engine: whenever the user moves to another moment, and a few
-// times a second during playback.
+// Fetches the data for the sandbox's tabs from the engine: whenever the user moves to another moment, and a
+// few times a second during playback.
 
 /** @import { BranchView, ClientFrame, Declined, Inside, LinkView, OptionView, RuleView } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -88,6 +88,7 @@ export class PanelData {
   update(now, moving) {
     const isNew = this.details !== this.latest;
     this.details = this.latest;
+
     const { frame, calls } = this.shown;
     const isOtherQuery = calls !== JSON.stringify(this.calls());
     // Only refreshes are throttled. A tab that has just been opened has nothing to show in the meantime.
@@ -96,6 +97,7 @@ export class PanelData {
       this.requestedAt = now;
       this.request();
     }
+
     return isNew;
   }
 

@@ -1,5 +1,5 @@
-// The sandbox's screen: a headline, the cluster, the logs, one panel of tabs, the toolbar and the time bar. It is
-// rendered into the shadow root of the page or figure, which draws on the stage and opens the menus.
+// The sandbox's screen: a headline, the cluster, the logs, one panel of tabs, the toolbar and the time bar.
+// It is rendered into the shadow root of the page or figure, which draws on the stage and opens the menus.
 
 import "../../views/log-grid/grid.js";
 import "../../views/stage/stage.js";
@@ -9,6 +9,7 @@ import "./playback.js";
 import "./toolbar.js";
 import { addStyles, html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
+import { menuItem } from "../../ui/menu-item.js";
 import { SANDBOX } from "../../views/stage/presets.js";
 import { experimentStyles, renderExperimentProgress } from "./experiment-controls.js";
 import { icon, iconStyles } from "./icons.js";
@@ -19,11 +20,11 @@ import { renderTabs } from "./tabs.js";
 import { renderTimeBar } from "./time-bar.js";
 
 export { onKey } from "./keys.js";
-export { serverItems } from "./server-items.js";
 export { renderSetup } from "./setup.js";
 export { focusTabs } from "./tabs.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
+/** @import { OwnItem } from "../../views/run/action-menus.js" */
 /** @import { Sandbox } from "./sandbox.js" */
 
 /**
@@ -35,7 +36,25 @@ export function adoptStyles(root) {
 }
 
 /**
- * Renders the screen. The playback buttons and the toolbar come first, so that the keyboard reaches them early.
+ * Returns the items that the sandbox puts at the top of a server's menu.
+ * @param {Sandbox} sandbox
+ * @param {string} server
+ * @returns {OwnItem[]}
+ */
+export function serverItems({ owner }, server) {
+  const toolbar = owner.renderRoot.querySelector("playground-toolbar");
+  const { nodes = [], clients = [] } = owner.player.frame ?? {};
+  if (!toolbar || clients.length === 0 || !nodes.some(({ name }) => name === server)) return [];
+
+  return [
+    menuItem(`Submit ${toolbar.shortCommand}`, () => toolbar.submit(server)),
+    menuItem("Read x", () => toolbar.submit(server, "get x")),
+  ].map((item) => ({ ...item, isFirst: true }));
+}
+
+/**
+ * Renders the screen. The playback buttons and the toolbar come first, so that the keyboard reaches them
+ * early.
  * @param {Sandbox} sandbox
  */
 export function renderSandbox(sandbox) {
@@ -56,7 +75,10 @@ export function renderSandbox(sandbox) {
           ${isCompact(size) || size === "beside" ? nothing : renderChecks(sandbox, frame)}
         </div>
         <div class="head">${sandbox.host.renderStory() ?? renderHeadline(sandbox, info)}</div>
-        ${renderTimeBar(sandbox)} ${renderCluster(sandbox, info)} ${renderLogs(sandbox)} ${renderTabs(sandbox)}
+        ${renderTimeBar(sandbox)}
+        ${renderCluster(sandbox, info)}
+        ${renderLogs(sandbox)}
+        ${renderTabs(sandbox)}
         ${owner.renderNotice()}
       </div>
     </div>
@@ -122,7 +144,8 @@ export function renderChecks(sandbox, { checks, off, extra }) {
     ...(extra.length > 0 ? [`${counted(extra.length, "rule")} added`] : []),
   ];
   const changedRules = [...off, ...extra].map(({ words }) => words).join(" ");
-  const rules = html`<button class="plain red" title=${changedRules} @click=${reveal("rules")}>${changes.join(", ")}</button>`;
+  const rules = html`<button class="plain red" title=${changedRules}
+    @click=${reveal("rules")}>${changes.join(", ")}</button>`;
 
   const isViolated = checks.broken.length > 0;
   return html`

@@ -28,7 +28,8 @@ export class Stepper {
   run = null;
   skipsHeartbeats = false;
   /**
-   * The card of the event before the cursor. It stays until the next one arrives, so that the layout doesn't jump.
+   * The card of the event before the cursor. It stays until the next one arrives, so that the layout doesn't
+   * jump.
    * @type {FramedCard | null}
    */
   card = null;
@@ -47,7 +48,9 @@ export class Stepper {
     this.onchange = onchange;
   }
 
-  /** Runs the next event. With manual delivery nothing happens by itself, so it picks the event that's due. */
+  /**
+   * Runs the next event. With manual delivery nothing happens by itself, so it picks the event that's due.
+   */
   async forward() {
     const { player } = this.owner;
     if (!player.frame) return;
@@ -122,6 +125,7 @@ export class Stepper {
     const hasActed = engine.source !== this.run && this.movesInFlight === 0;
     if (player.isPlaying || hasActed) this.closeCard();
     if (!this.isStepping || frame === this.requested) return;
+
     this.requested = frame;
     // The player uses the same engine, and reports its failures.
     const card = await engine.do("stepCard", frame.position).catch(() => null);

@@ -1,5 +1,6 @@
-// The toolbar for acting on the cluster: submit a command to the leader or to any server, partition the network, and
-// heal it. A compact toolbar only has two buttons, and the time bar's menu offers its other actions.
+// The toolbar for acting on the cluster: submit a command to the leader or to any server, partition the
+// network, and heal it. A compact toolbar only has two buttons, and the time bar's menu offers its other
+// actions.
 
 import { live } from "lit/directives/live.js";
 import { leadersOf } from "../../engine/leaders.js";
@@ -81,6 +82,7 @@ export class Toolbar extends BaseElement {
     const { owner, frame, typed } = this;
     const client = frame && clientFor(frame, server);
     if (!owner || !client) return;
+
     const isDone = await owner.act(["submit", [client, server, commandOf(command)]]);
     if (isDone && typed?.trim() === command)
       this.typed = command.replace(NUMERIC_WRITE, (_, key, value) => key + (Number(value) + 1));
@@ -118,9 +120,10 @@ export class Toolbar extends BaseElement {
     const isAlone = frame.nodes.length < 2;
     /** @param {Event} event */
     const offerPartitions = (event) => this.owner?.openMenu("Partition", this.partitionItems(), event);
+    const noClients = html`<span class="dim">This run has no clients.</span>`;
 
     return html`
-      ${frame.clients.length > 0 ? this.renderSubmit(frame) : html`<span class="dim">This run has no clients.</span>`}
+      ${frame.clients.length > 0 ? this.renderSubmit(frame) : noClients}
       <span class="group network">
         <button title="Put the leader in a minority (X)" ?disabled=${isAlone} @click=${() => this.partition()}>
           ${icon("cut")}Partition
@@ -168,13 +171,19 @@ export class Toolbar extends BaseElement {
     const { stale } = termsOf({ nodes, quorums });
     const buttons = nodes.map(({ name, up }) => {
       const look = !up ? "down" : !leader ? "" : stale.has(name) ? "stale" : name === leader ? "leader" : "";
-      return html`<button class=${look} aria-label="Submit to ${name}" @click=${() => this.submit(name)}>${name}</button>`;
+      return html`<button class=${look} aria-label="Submit to ${name}"
+        @click=${() => this.submit(name)}>${name}</button>`;
     });
+
     return html`
       <form class="group" @submit=${onSubmit}>
-        <input aria-label="Command to submit" maxlength="256" spellcheck="false" autocomplete="off" autocapitalize="off" .value=${live(this.command)} @input=${onInput}>
-        <button title="Submit this command (S)"><span>Submit${this.hasLeaders ? html`<span class="wide"> to leader</span>` : nothing}</span></button>
-        <button type="button" class="more narrow" aria-haspopup="menu" aria-label="Choose a server to submit to" @click=${offerServers}>${icon("down")}</button>
+        <input aria-label="Command to submit" maxlength="256" spellcheck="false" autocomplete="off"
+          autocapitalize="off" .value=${live(this.command)} @input=${onInput}>
+        <button title="Submit this command (S)">
+          <span>Submit${this.hasLeaders ? html`<span class="wide"> to leader</span>` : nothing}</span>
+        </button>
+        <button type="button" class="more narrow" aria-haspopup="menu" aria-label="Choose a server to submit to"
+          @click=${offerServers}>${icon("down")}</button>
       </form>
       <span class="group servers targets" translate="no">${buttons}</span>`;
   }
@@ -187,13 +196,16 @@ export class Toolbar extends BaseElement {
     const toggle = (/** @type {string} */ name) => {
       this.side = side.includes(name) ? side.filter((other) => other !== name) : [...side, name].sort();
     };
+    const buttons = nodes.map(
+      ({ name }) =>
+        html`<button aria-pressed=${side.includes(name)} @click=${() => toggle(name)}>${name}</button>`,
+    );
     const isValid = side.length > 0 && side.length < nodes.length;
+
     return html`
       <div class="chooser ${sizeClass({ nodes })}" role="group" aria-label="Choose the sides of the partition">
         <span class="prompt">Pick the servers on one side:</span>
-        <span class="group servers" translate="no">
-          ${nodes.map(({ name }) => html`<button aria-pressed=${side.includes(name)} @click=${() => toggle(name)}>${name}</button>`)}
-        </span>
+        <span class="group servers" translate="no">${buttons}</span>
         <span class="group">
           <button ?disabled=${!isValid} @click=${() => this.partition(side)}>${icon("cut")}Partition</button>
         </span>
@@ -222,12 +234,15 @@ export class Toolbar extends BaseElement {
   partitionItems() {
     const { leader, frame } = this;
     const follower = frame?.nodes.findLast(({ up, kind }) => up && kind !== "leading")?.name;
-    const isolate = (
-      /** @type {string} */ label,
-      /** @type {string | null} */ name,
-      /** @type {string} */ why,
-    ) =>
+
+    /**
+     * @param {string} label
+     * @param {string | null} name
+     * @param {string} why why the item is disabled if there is no such server
+     */
+    const isolate = (label, name, why) =>
       name ? menuItem(`${label}, ${name}`, () => this.partition([name])) : menuItem(label, () => {}, why);
+
     return [
       ...(this.hasLeaders
         ? [

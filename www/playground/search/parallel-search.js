@@ -1,5 +1,5 @@
-// Runs several searches in parallel, each with its own seed. The counterexample that took the fewest runs wins,
-// or the one from the earlier seed in a tie, so the result doesn't depend on which worker is faster.
+// Runs several searches in parallel, each with its own seed. The counterexample that took the fewest runs
+// wins, or the one from the earlier seed in a tie, so the result doesn't depend on which worker is faster.
 
 import { messageOf } from "../../engine/errors.js";
 import { Remote } from "../../engine/worker/remote.js";
@@ -57,6 +57,7 @@ export class ParallelSearch {
     this.views[n] = view ?? this.views[n];
     this.error = error;
     this.inPage ||= inPage;
+
     const progress = this.progress();
     if (progress.stand !== "searching" && progress.stand !== "shrinking") this.close();
     this.onprogress(progress);
@@ -131,7 +132,9 @@ function startSearch(order, onupdate) {
     },
     { onprogress: report },
   );
+
   remote.call("search", order).catch((error) => onupdate({ error: messageOf(error) }));
+
   return {
     close: () => {
       over = true;

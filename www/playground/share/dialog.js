@@ -1,5 +1,5 @@
-// The Share dialog. It previews the figure that a run makes, and lets the author word it: as a story with several
-// steps, or as the moment on screen. The link, embed code, picture and animation all come from that.
+// The Share dialog. It previews the figure that a run makes, and lets the author word it: as a story with
+// several steps, or as the moment on screen. The link, embed code, picture and animation all come from that.
 //
 // The caller must have defined <consensus-playground>, which is the preview.
 
@@ -26,7 +26,7 @@ const MAX_LENGTH = { title: 80, sentence: 200 };
 const typed = ({ target }) => /** @type {HTMLInputElement} */ (target).value;
 
 export class ShareDialog extends Dialog {
-  static properties = { said: { state: true } };
+  static properties = { status: { state: true } };
   static styles = [...Dialog.styles, formStyles, layoutStyles];
 
   heading = "Share";
@@ -43,7 +43,7 @@ export class ShareDialog extends Dialog {
     this.sharing = new Sharing(shareable, () => this.requestUpdate());
     this.outputs = new Outputs(this, this.sharing);
     /** @type {unknown} */
-    this.said = "";
+    this.status = "";
   }
 
   firstUpdated() {
@@ -134,7 +134,7 @@ export class ShareDialog extends Dialog {
   renderMoment() {
     const { sharing } = this;
     const { moment, shareable, sentence } = sharing;
-    const words = html`
+    const fields = html`
       ${this.renderTitle()}
       <label class="name" for="sentence">Caption <span>Shown at this moment</span></label>
       <input id="sentence" type="text" maxlength=${MAX_LENGTH.sentence} .value=${sentence}
@@ -142,7 +142,7 @@ export class ShareDialog extends Dialog {
         @input=${(/** @type {Event} */ event) => sharing.reword(typed(event))}>`;
 
     return html`
-      ${shareable.reword ? words : nothing}
+      ${shareable.reword ? fields : nothing}
       ${renderLinkField("here", "Opens at this moment", moment.here, this.copy)}
       ${renderLinkField("whole", "Opens at the beginning", moment.whole, this.copy)}
       <p class="note">${linkNote(moment.whole)}</p>`;
@@ -175,12 +175,12 @@ export class ShareDialog extends Dialog {
     try {
       const frame = event ? null : await this.preview?.frame();
       if (frame && !frame.onStory)
-        return this.say("You've acted in the preview, so that moment isn't in the story.");
+        return this.showStatus("You've acted in the preview, so that moment isn't in the story.");
 
       const moment = event ?? (frame && { at: frame.at, position: frame.position });
       if (moment) await this.sharing.add(moment);
     } catch (error) {
-      this.say(errorMessage(error));
+      this.showStatus(errorMessage(error));
     }
   };
 
@@ -192,7 +192,7 @@ export class ShareDialog extends Dialog {
 
   async copyMoment() {
     const { here } = this.sharing.moment;
-    if (await copyText(here)) return this.say(`Copied. ${linkNote(here)}`);
+    if (await copyText(here)) return this.showStatus(`Copied. ${linkNote(here)}`);
 
     this.setMode("moment");
     await this.copy("here");
@@ -202,12 +202,14 @@ export class ShareDialog extends Dialog {
   copy = async (id) => {
     await this.sharing.latest();
     this.renderNow(); // so that the field holds the latest link
-    this.say(await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`))));
+    this.showStatus(
+      await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`))),
+    );
   };
 
   /** @param {unknown} message */
-  say(message) {
-    this.said = message;
+  showStatus(message) {
+    this.status = message;
     this.requestUpdate();
   }
 

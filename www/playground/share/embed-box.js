@@ -1,5 +1,5 @@
-// <playground-embed> offers the HTML that shows a figure on another page. If nobody else can reach this site, it offers
-// the player's files first, so that the author can host the figure themselves.
+// <playground-embed> offers the HTML that shows a figure on another page. If nobody else can reach this site,
+// it offers the player's files first, so that the author can host the figure themselves.
 
 import { copyField, fieldStyles } from "../../ui/dialog.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
@@ -36,7 +36,7 @@ const styles = css`
 export class EmbedBox extends BaseElement {
   static properties = {
     embedding: { attribute: false },
-    said: { state: true },
+    status: { state: true },
     isElementBlocked: { state: true },
   };
 
@@ -47,7 +47,7 @@ export class EmbedBox extends BaseElement {
     /** @type {Embedding | null} */
     this.embedding = null;
     /** @type {unknown} */
-    this.said = "";
+    this.status = "";
     /** True if the server doesn't let other sites load the playground's scripts. */
     this.isElementBlocked = false;
   }
@@ -62,7 +62,7 @@ export class EmbedBox extends BaseElement {
     if (!embedding) return nothing;
     return html`
       ${isLocal(embedding.root) ? this.renderOwnSite(embedding) : this.renderSnippets(embedding)}
-      <p class="said" role="status">${this.said}</p>`;
+      <p class="said" role="status">${this.status}</p>`;
   }
 
   /** @param {Embedding} embedding */
@@ -75,7 +75,10 @@ export class EmbedBox extends BaseElement {
         <button @click=${() => this.downloadPlayer(embedding)}>Download the player</button>
       </p>
       ${this.renderSnippet("snippet", "2. Paste this into your page.", ownSiteSnippet(embedding), true)}
-      <details><summary>Snippets that only work on this computer</summary>${this.renderSnippets(embedding)}</details>`;
+      <details>
+        <summary>Snippets that only work on this computer</summary>
+        ${this.renderSnippets(embedding)}
+      </details>`;
   }
 
   /** @param {Embedding} embedding */
@@ -99,25 +102,28 @@ export class EmbedBox extends BaseElement {
     return html`
       <p class="line">
         <label for=${id}>${label}</label>
-        <button class=${isMain ? "first" : ""} aria-label="Copy the ${id}" @click=${() => this.copy(id)}>Copy</button>
+        <button class=${isMain ? "first" : ""} aria-label="Copy the ${id}"
+          @click=${() => this.copy(id)}>Copy</button>
       </p>
       <textarea id=${id} readonly spellcheck="false" .value=${snippet}></textarea>`;
   }
 
   /** @param {string} id */
   async copy(id) {
-    this.said = await copyField(/** @type {HTMLTextAreaElement} */ (this.renderRoot.querySelector(`#${id}`)));
+    this.status = await copyField(
+      /** @type {HTMLTextAreaElement} */ (this.renderRoot.querySelector(`#${id}`)),
+    );
   }
 
   /** @param {Embedding} embedding */
   async downloadPlayer({ root, link }) {
-    this.said = "Packing the player…";
+    this.status = "Packing the player…";
     try {
       const { playerZip } = await track(import("./player-zip.js"));
       download(await track(playerZip(root, isProgramLink(link))), "consensus player", "zip");
-      this.said = "";
+      this.status = "";
     } catch (error) {
-      this.said = errorMessage(error);
+      this.status = errorMessage(error);
     }
   }
 }

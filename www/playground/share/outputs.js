@@ -52,10 +52,11 @@ export class Outputs {
     const embed = html`
       <span class="split">
         <button @click=${() => this.copyEmbed()}>Copy embed code</button>
-        <button aria-label="Show the embed code" aria-expanded=${sheet === "embed"} @click=${toggle("embed")}>${DOWN}</button>
+        <button aria-label="Show the embed code" aria-expanded=${sheet === "embed"}
+          @click=${toggle("embed")}>${DOWN}</button>
       </span>`;
     const animation = html`<button @click=${() => this.saveAnimation()}>Save animation</button>`;
-    const status = sharing.error || dialog.said;
+    const status = sharing.error || dialog.status;
 
     return html`
       <div class="bottom">
@@ -110,17 +111,20 @@ export class Outputs {
       </span>`;
     const box = html`<playground-picture .svg=${picture} .name=${sharing.title}
       .alt=${`A picture of ${showsAllSteps ? "all steps" : one}`}></playground-picture>`;
+    const placeholder = html`<p class="dim">Drawing…</p>`;
 
-    return html`${sharing.story ? choice : nothing}${picture === null ? html`<p class="dim">Drawing…</p>` : box}`;
+    return html`${sharing.story ? choice : nothing}${picture === null ? placeholder : box}`;
   }
 
   /** @param {SharedRun} run */
   renderMore({ here, phone, write, forms, text }) {
     const { dialog, sharing } = this;
+    const code = phone?.code ? renderCode(phone.code) : nothing;
+
     return html`
       <div class="uses">${renderUses(dialog.uses, () => dialog.box.close())}</div>
       ${sharing.mode === "steps" ? renderLinkField("story", "Opens this story", here, dialog.copy) : nothing}
-      ${phone ? html`<div class="phone">${phone.code ? renderCode(phone.code) : nothing}<p>${phone.says}</p></div>` : nothing}
+      ${phone ? html`<div class="phone">${code}<p>${phone.message}</p></div>` : nothing}
       <playground-transcript .write=${write} .forms=${forms}></playground-transcript>
       <details>
         <summary>Scenario text</summary>
@@ -138,7 +142,7 @@ export class Outputs {
     const isNew = sheet !== this.sheet;
     this.encoding?.stop.abort();
     Object.assign(this, { sheet, picture: null, encoding: null });
-    dialog.say("");
+    dialog.showStatus("");
 
     if (sheet) await this.sharing.latest();
     await dialog.updateComplete;
@@ -165,7 +169,7 @@ export class Outputs {
     const { dialog, sharing } = this;
     const run = await sharing.latest();
     if (!run) return;
-    if (await copyText(run.here)) return dialog.say(`Copied. ${linkNote(run.here)}`);
+    if (await copyText(run.here)) return dialog.showStatus(`Copied. ${linkNote(run.here)}`);
 
     // The browser didn't allow it, so the user has to copy the link from its field.
     if (sharing.mode === "steps") await this.open("more");
@@ -179,7 +183,7 @@ export class Outputs {
     if (!embedding) return;
 
     const isCopied = !isLocal() && (await copyText(frameSnippet(embedding)));
-    if (isCopied) dialog.say("Copied. Paste it into your page's HTML.");
+    if (isCopied) dialog.showStatus("Copied. Paste it into your page's HTML.");
     else await this.open("embed");
   }
 
@@ -212,6 +216,6 @@ export class Outputs {
   /** @param {unknown} error */
   fail(error) {
     this.open(null);
-    this.dialog.say(errorMessage(error));
+    this.dialog.showStatus(errorMessage(error));
   }
 }

@@ -1,5 +1,5 @@
-// The Share dialog of a page that has no run, such as the course or a game. It offers the page's address and, if the
-// page has a lesson or a program, its embed code. It doesn't need the engine.
+// The Share dialog of a page that has no run, such as the course or a game. It offers the page's address and,
+// if the page has a lesson or a program, its embed code. It doesn't need the engine.
 
 import "./embed-box.js";
 import { copyField, Dialog } from "../../ui/dialog.js";
@@ -17,7 +17,7 @@ export class PageDialog extends Dialog {
   static properties = {
     figure: { state: true },
     options: { state: true },
-    said: { state: true },
+    status: { state: true },
   };
 
   static styles = [...Dialog.styles, formStyles];
@@ -38,7 +38,7 @@ export class PageDialog extends Dialog {
     this.figure = null;
     this.options = DEFAULT_OPTIONS;
     /** @type {unknown} */
-    this.said = "";
+    this.status = "";
   }
 
   firstUpdated() {
@@ -49,16 +49,18 @@ export class PageDialog extends Dialog {
   content() {
     const { embeddable, figure } = this;
     const close = () => this.box.close();
+    const embed = html`<button aria-expanded=${figure !== null}
+      @click=${this.embed}>${embeddable?.name}</button>`;
 
     return html`
       <div class="uses">
-        ${embeddable ? html`<button aria-expanded=${figure !== null} @click=${this.embed}>${embeddable.name}</button>` : nothing}
+        ${embeddable ? embed : nothing}
         ${renderUses(this.uses, close)}
       </div>
       ${renderLinkField("here", "Opens this page", this.address, this.copy)}
       ${figure ? this.renderEmbed(figure) : nothing}
       <div class="row end">
-        <span class="said" role="status">${this.said}</span>
+        <span class="said" role="status">${this.status}</span>
         <button @click=${close}>Close</button>
       </div>`;
   }
@@ -75,13 +77,13 @@ export class PageDialog extends Dialog {
     try {
       if (this.embeddable) this.figure = await track(this.embeddable.load());
     } catch (error) {
-      this.said = errorMessage(error, "This can't be embedded");
+      this.status = errorMessage(error, "This can't be embedded");
     }
   }
 
   /** @param {string} id */
   copy = async (id) => {
-    this.said = await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)));
+    this.status = await copyField(/** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)));
   };
 }
 

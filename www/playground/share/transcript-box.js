@@ -16,7 +16,7 @@ export class TranscriptBox extends BaseElement {
     write: { attribute: false },
     form: { attribute: false },
     text: { attribute: false },
-    said: { attribute: false },
+    status: { attribute: false },
     open: { attribute: false },
   };
 
@@ -45,7 +45,7 @@ export class TranscriptBox extends BaseElement {
     this.write = null;
     this.form = "markdown";
     this.text = "";
-    this.said = "";
+    this.status = "";
     this.open = false;
   }
 
@@ -62,28 +62,34 @@ export class TranscriptBox extends BaseElement {
 
   render() {
     if (!this.write) return nothing;
+
+    /** @param {{ target: HTMLDetailsElement }} event */
+    const onToggle = ({ target }) => {
+      this.open = target.open;
+    };
+    /** @param {{ target: HTMLSelectElement }} event */
+    const onFormat = ({ target }) => {
+      this.form = target.value;
+      this.status = "";
+    };
+
     return html`
-      <details @toggle=${(/** @type {Event} */ event) => {
-        this.open = /** @type {HTMLDetailsElement} */ (event.target).open;
-      }}>
+      <details @toggle=${onToggle}>
         <summary>Transcript</summary>
         <div class="row">
-          <select aria-label="Transcript format" @change=${(/** @type {Event} */ event) => {
-            this.form = /** @type {HTMLSelectElement} */ (event.target).value;
-            this.said = "";
-          }}>
+          <select aria-label="Transcript format" @change=${onFormat}>
             ${this.forms.map((form) => html`<option value=${form}>${FORMS[form].name}</option>`)}
           </select>
           <button aria-label="Copy the transcript" @click=${this.copy}>Copy</button>
         </div>
         <textarea aria-label="Transcript text" readonly spellcheck="false" .value=${this.text}></textarea>
-        <span class="said" role="status">${this.said}</span>
+        <span class="said" role="status">${this.status}</span>
       </details>`;
   }
 
   async copy() {
     const field = this.renderRoot.querySelector("textarea");
-    if (field) this.said = await copyField(field);
+    if (field) this.status = await copyField(field);
   }
 }
 

@@ -13,14 +13,16 @@ import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js
 /** @import { Page } from "../types" */
 
 /** The number of user actions after which the page offers to challenge a friend. */
-const TRIES_BEFORE_DARE = 3;
+const TRIES_BEFORE_CHALLENGE = 3;
 /** The number of failed attempts after which a puzzle shows its hint. */
 const FAILURES_BEFORE_HINT = 2;
 
+const loadLinks = () => track(import("./copy-links.js"));
+
 export class RunMode {
   /**
-   * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" | "front"
-   *   | "modes" | "sandbox" | "lesson" | "open" | "openLink" | "redraw" | "reportErrors">} page
+   * @param {Pick<Page, "root" | "engine" | "player" | "story" | "presenter" | "address" | "notify" |
+   *   "firstScreen" | "modes" | "sandbox" | "lesson" | "open" | "openLink" | "redraw" | "reportErrors">} page
    */
   constructor(page) {
     this.page = page;
@@ -38,7 +40,7 @@ export class RunMode {
      *   hasStory: boolean,
      * } | null}
      */
-    this.left = null;
+    this.returnPoint = null;
     /** The puzzle's hint, once the user needs it. */
     this.hint = "";
     /** True while opening a run that the user can return from. */
@@ -55,9 +57,10 @@ export class RunMode {
    * @returns {Content | null}
    */
   get content() {
-    const { player, modes, story, presenter, front, lesson } = this.page;
+    const { player, modes, story, presenter, firstScreen, lesson } = this.page;
     const { info } = player;
     if (modes.cover || !info) return modes.words(null);
+
     const { next, ending } = lessonAfter(info.title);
     const offer = modes.on.find((mode) => mode.offer)?.offer;
     const showsViolation = modes.on.some((mode) => mode.showsViolation);
@@ -65,20 +68,24 @@ export class RunMode {
       searches: !lesson.isFirst || presenter.tries > 0,
       offer,
       showsViolation,
-      away: this.wayBack,
+      away: this.backLabel,
       next,
       ending,
       title: info.title,
     });
-    const outcome = modes.isProjected ? story.outcome : "";
-    const note =
-      content?.offer.kind === "lesson" && next && content.tone !== "failure" ? `Next: ${next.title}` : "";
+
     if (!content) return null;
+
+    const outcome = modes.isProjected ? story.outcome : "";
+    const leadsOn = content.offer.kind === "lesson" && content.tone !== "failure";
+    const note = leadsOn && next ? `Next: ${next.title}` : "";
     const links = [...content.links, ...this.analysisLinks];
     const detail = (story.pause?.kind === "goal" && this.hint) || content.detail;
+
+    // Each stage adjusts the result of the one before, and the open modes have the last word.
     const scored = { ...content, links, detail, outcome, note, ...this.scoreContent(content) };
     const guided = { ...scored, ...this.towardsCards(scored) };
-    return modes.words(front.content({ ...guided, ...this.whilePresenting(guided) }));
+    return modes.words(firstScreen.content({ ...guided, ...this.whilePresenting(guided) }));
   }
 
   /**
@@ -89,14 +96,15 @@ export class RunMode {
    */
   towardsCards({ tone, offer, links }) {
     const { lesson, story, presenter } = this.page;
-    if (!lesson.isFirst || this.left) return {};
+    if (!lesson.isFirst || this.returnPoint) return {};
+
     const cards = { kind: "cards", words: "Drop another rule", lit: true };
     if (tone === "failure" && !story.onStory)
       return offer.kind === "return"
         ? { offer: cards, links: [offer, ...links] }
         : { links: [...links, cards] };
     if (!story.onStory || !story.isOver) return {};
-    if (presenter.tries < TRIES_BEFORE_DARE) return { links: [...links, cards] };
+    if (presenter.tries < TRIES_BEFORE_CHALLENGE) return { links: [...links, cards] };
     return offer.isDestructive ? { offer: cards } : {};
   }
 
@@ -143,25 +151,27 @@ export class RunMode {
    */
   scoreContent({ tone, links }) {
     const { story, presenter, lesson } = this.page;
-    if (tone !== "solved" && !(story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_DARE))
-      return {};
+    const hasKeptTrying = story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_CHALLENGE;
+    if (tone !== "solved" && !hasKeptTrying) return {};
+
     if (tone === "solved" && !lesson.key)
       return { links: [...links, { kind: "hand-in", words: "Copy the link to your solution" }] };
+
     const { lessons } = courseProgress();
     const solved = puzzleKeys().filter((key) => lessons[key]?.moves || key === lesson.key).length;
     return {
       lastAction:
         tone === "solved" ? `${solved} of ${puzzleKeys().length} solved` : `${presenter.tries} tries`,
-      links: [...links, { kind: "dare", words: "Challenge a friend" }],
+      links: [...links, { kind: "challenge", words: "Challenge a friend" }],
     };
   }
 
   /** The label of the button that returns to the previous run. */
-  get wayBack() {
-    const { left, page } = this;
-    if (!left) return "";
-    const own = page.modes.on.find(({ wayBack }) => wayBack !== undefined);
-    return own?.wayBack ?? (left.hasStory ? "Back to the story" : "Back to your run");
+  get backLabel() {
+    const { returnPoint, page } = this;
+    if (!returnPoint) return "";
+    const own = page.modes.on.find(({ backLabel }) => backLabel !== undefined);
+    return own?.backLabel ?? (returnPoint.hasStory ? "Back to the story" : "Back to your run");
   }
 
   /**
@@ -170,8 +180,9 @@ export class RunMode {
    * @param {unknown} [detail]
    */
   async do(kind, detail) {
-    const { front, modes, player, presenter } = this.page;
-    await front.ended;
+    const { firstScreen, modes, player, presenter } = this.page;
+    await firstScreen.ended;
+
     const own = modes.actOf(kind);
     if (own) await own(detail);
     else if (kind === "back") await presenter.goBack();
@@ -188,10 +199,11 @@ export class RunMode {
     else if (kind === "cards") await modes.open("drop");
     else if (kind === "late") await modes.open(kind);
     else if (kind === "lesson") await lesson.pick(lessonAfter(player.info?.title ?? "").next?.key ?? "");
-    else if (kind === "dare") await (await track(import("./dare.js"))).dareFriend(this.page, presenter.tries);
-    else if (kind === "hand-in") await (await track(import("./hand-in.js"))).copySolution(this.page);
-    else if (kind === "return" && this.left) await this.restore(this.left);
+    else if (kind === "challenge") await (await loadLinks()).challengeFriend(this.page, presenter.tries);
+    else if (kind === "hand-in") await (await loadLinks()).copySolution(this.page);
+    else if (kind === "return" && this.returnPoint) await this.restore(this.returnPoint);
     else await presenter.goOn(kind);
+
     if (kind === "return") await this.loadHint();
   }
 
@@ -203,10 +215,12 @@ export class RunMode {
     const { player, story, modes, reportErrors } = this.page;
     const answer = answerKey(event, this.content?.answers.length ?? 0);
     const move = moveOf(event);
-    const isPlayingStory = story.onStory && player.isPlaying; // a digit may be an early answer to the next question
+    // During a story, a digit may be an early answer to the next question.
+    const isPlayingStory = story.onStory && player.isPlaying;
     const pointOfView = isPlayingStory || modes.cover ? null : pointOfViewKey(event);
-    const known = pointOfView === "" || player.frame?.nodes.some(({ name }) => name === pointOfView);
-    if (answer < 0 && !move && !known) return false;
+    const isPointOfView = pointOfView === "" || player.frame?.nodes.some(({ name }) => name === pointOfView);
+    if (answer < 0 && !move && !isPointOfView) return false;
+
     event.preventDefault();
     if (answer >= 0) this.bar?.answer(answer);
     else if (!move) reportErrors(player.seeAs(pointOfView ?? ""));
@@ -218,6 +232,7 @@ export class RunMode {
   move(name) {
     const { player, story, modes, reportErrors } = this.page;
     const { isPlaying: playing, isAtItsEnd } = player;
+
     if (name === "back" && (modes.actOf(name) || !modes.picture)) return reportErrors(this.do(name));
     if (modes.picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
     const takesSpace = !playing && (isAtItsEnd || story.takesSpace);
@@ -228,10 +243,16 @@ export class RunMode {
   /** Remembers the current run, or the story that the user branched off from, so they can return to it. */
   async remember() {
     const { engine, sandbox, story, player } = this.page;
-    if (this.left) return;
+    if (this.returnPoint) return;
     if (player.frame?.storyWaits) await engine.all([["toStory"]]);
+
     const { source } = this;
-    this.left = { source, visited: player.visited, tab: sandbox.tab, hasStory: story.steps.length > 0 };
+    this.returnPoint = {
+      source,
+      visited: player.visited,
+      tab: sandbox.tab,
+      hasStory: story.steps.length > 0,
+    };
     engine.keeps = source;
   }
 
@@ -242,12 +263,14 @@ export class RunMode {
    */
   async visit(source, plays = false) {
     const { engine } = this.page;
-    const before = this.left;
+    const before = this.returnPoint;
     await this.remember();
+
     this.isVisiting = true;
     const isOpen = await this.page.open(source, true, plays);
     this.isVisiting = false;
-    if (!isOpen) this.left = before;
+
+    if (!isOpen) this.returnPoint = before;
     engine.keeps = null;
     return isOpen;
   }
@@ -258,18 +281,19 @@ export class RunMode {
    */
   arrive(source) {
     this.source = source;
-    if (!this.isVisiting) this.left = null;
+    if (!this.isVisiting) this.returnPoint = null;
     this.hint = "";
   }
 
   /**
    * Restores a run to the state that the user left it in.
-   * @param {NonNullable<RunMode["left"]>} left
+   * @param {NonNullable<RunMode["returnPoint"]>} returnPoint
    */
   async restore({ source, visited, tab }) {
     const { page } = this;
     page.notify("");
     if (!(await page.open(source, false))) return;
+
     page.player.visited = visited;
     await page.player.refresh();
     page.sandbox.select({ tab });

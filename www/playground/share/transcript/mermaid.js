@@ -1,6 +1,6 @@
 // Writes steps as a Mermaid sequence diagram, which many Markdown renderers can draw.
 
-import { fateOf } from "./steps.js";
+import { describeFate } from "./steps.js";
 
 /** @import { Arrow, Step } from "./steps.js" */
 
@@ -13,6 +13,7 @@ export function mermaid({ steps, leftOut }) {
   const participants = [...new Set(named)].sort((a, b) => rank(a) - rank(b));
   if (participants.length === 0) participants.push("n1");
   const all = participants.length > 1 ? `${participants[0]},${participants.at(-1)}` : participants[0];
+
   const lines = [
     ...participants.map((place) => `participant ${place}`),
     ...(leftOut ? [`Note over ${all}: ${leftOut} earlier steps omitted`] : []),
@@ -33,8 +34,8 @@ function rank(place) {
 
 /** @param {Arrow} step */
 function arrow(step) {
-  const head = step.way === "arrived" ? ">>" : step.way === "in flight" ? ")" : "x";
-  return `${step.from}${step.isReply ? "--" : "-"}${head}${step.to}: ${escaped(step.name)}${fateOf(step)}`;
+  const head = step.fate === "arrived" ? ">>" : step.fate === "in flight" ? ")" : "x";
+  return `${step.from}${step.isReply ? "--" : "-"}${head}${step.to}: ${escaped(step.name)}${describeFate(step)}`;
 }
 
 /**
