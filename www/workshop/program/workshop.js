@@ -82,7 +82,7 @@ export const WORKSHOP = [
     stage: "partitions",
     title: "Survive partitions",
     explanation: [
-      "The cluster now has three servers or five, and a minority may stay cut off for good. The majority " +
+      "The cluster now has three to five servers, and a minority may stay cut off for good. The majority " +
         "must carry on without it, and a leader on the minority side must not commit anything new.",
       "The previous solution commits an entry as soon as one follower has it, which is only a majority " +
         "in a cluster of three. With five servers, the other three can elect a leader that has never " +
