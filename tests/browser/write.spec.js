@@ -121,3 +121,92 @@ test("a link waits for Run and leaves the user's draft alone", async ({ page }) 
   await page.getByRole("menuitem", { name: /^Workshop/ }).click();
   await expect(code(page)).toContainText("let mine = ;");
 });
+
+/** Opens a program as if it were a file. */
+async function openProgram(page, source) {
+  await page.goto("./write.html");
+  await settled(page);
+  await page
+    .locator("write-page")
+    .evaluate((element, text) => element.openFile(new File([text], "test.js")), source);
+  await settled(page);
+}
+
+test("search reaches lines that aren't drawn, and replacing them all is one edit", async ({ page }) => {
+  await page.goto("./write.html");
+  await code(page).press("ControlOrMeta+f");
+  await page.keyboard.type("lastapplied");
+  const status = page.getByRole("search").getByRole("status");
+  await expect(status).toHaveText("1 of 5");
+  await page.keyboard.press("Shift+Enter");
+  await expect(status).toHaveText("5 of 5");
+  await expect(code(page).getByText("apply(lastApplied, command)")).toBeInViewport();
+  expect(await violationsInAnyLight(page, page.getByRole("search"))).toEqual([]);
+
+  await page.getByRole("textbox", { name: "Replace with" }).fill("done");
+  await button(page, "Replace all").click();
+  await expect(status).toHaveText("No results");
+  await expect(code(page)).toContainText("apply(done, command)");
+
+  await page.keyboard.press("Escape");
+  await page.keyboard.press("ControlOrMeta+z");
+  await expect(page.getByRole("search")).toBeHidden();
+  await expect(code(page)).toContainText("let lastApplied = 0");
+});
+
+test("a dot lists members, and an undefined name is marked once it has been typed", async ({ page }) => {
+  await openProgram(page, "const disk = persistent({ term: 0, log: [] });\nonRequest((command) => {\n\n});");
+  await code(page).locator(".cm-line").nth(2).click();
+  await page.keyboard.type("disk.");
+  await expect(page.getByRole("listbox", { name: "Completions" }).getByRole("option")).toHaveText([
+    "log: array",
+    "term: number",
+  ]);
+
+  const mark = code(page).locator(".cm-lintRange-warning");
+  await page.keyboard.type("term = comand");
+  await page.locator("write-page").evaluate(({ workbench }) => workbench.reload());
+  await settled(page);
+  await expect(mark).toBeHidden();
+
+  await page.keyboard.type(".seq;");
+  await expect(mark).toHaveText("comand");
+  await expect(strip(page)).toContainText("Line 3: comand isn't defined. Did you mean command?");
+});
+
+test("the console holds a long run's output, and a line that is found leads to its event", async ({
+  page,
+}) => {
+  await openProgram(
+    page,
+    `let tick = 0;
+    setTimer("tick", 10);
+    onTimer("tick", () => {
+      tick += 1;
+      for (let n = 1; n <= 100; n++) console.log(\`tick \${tick}, part \${n};\`);
+      if (tick < 100) setTimer("tick", 10);
+    });`,
+  );
+  await page.locator("program-cluster").evaluate(({ player }) => player.go(["seekTime", [2_000_000]]));
+  await button(page, "Console").click();
+  await settled(page);
+
+  const output = page.getByRole("region", { name: "Console" });
+  const lines = output.getByRole("listbox").getByRole("option");
+  await expect(output).toContainText("30,000 lines");
+  await expect(lines.last()).toContainText("tick 100, part 100;");
+  await expect(lines.last()).toBeInViewport();
+  expect(await lines.count()).toBeLessThan(60);
+
+  await output.getByRole("textbox").fill("Tick 42, part 7;");
+  await output.getByRole("combobox").selectOption("n2");
+  await expect(output).toContainText("1 of 30,000");
+  await lines.click();
+  await expect(strip(page)).toContainText(/420 ms: n2.*tick: 41 → 42/s);
+  expect(await violationsInAnyLight(page, output)).toEqual([]);
+
+  await output.getByRole("textbox").fill("");
+  await output.getByRole("listbox").press("Home");
+  await expect(strip(page)).toContainText("tick: 0 → 1");
+  await expect(lines.first()).toBeInViewport();
+});

@@ -78,7 +78,7 @@ export const CURSOR_MOVES = /** @type {const} */ ([
   "skipHeartbeats",
 ]);
 /** The read-only methods that only a program's run has. */
-const PROGRAM_QUERIES = ["notes", "hints", "inspect"];
+const PROGRAM_QUERIES = ["notes", "hints", "inspect", "output"];
 /** How long a pending `open` may continue once a newer one is waiting, in milliseconds. */
 const CANCEL_DELAY_MS = 300;
 

@@ -12,7 +12,8 @@ import { prose } from "./prose.js";
 
 /** @import { StageKey } from "../program/types" */
 /** @import { Draft, SaveOutcome } from "./drafts.js" */
-/** @import { WritePage } from "./page.js" */
+/** @import { Item } from "./menus.js" */
+/** @import { Drawer, WritePage } from "./page.js" */
 /** @import { Attacking } from "./workbench.js" */
 
 /**
@@ -38,17 +39,47 @@ const SAVING = { saved: "saved", forked: "saved as a copy", failed: "not saved" 
  */
 export function renderFileBar(page, draft) {
   const { saving } = page.workbench;
-  const menu = (/** @type {string} */ title, /** @type {() => import("./menus.js").Item[]} */ items) =>
-    html`<button aria-haspopup="menu" @click=${(/** @type {Event} */ event) => page.openMenu(title, items(), event)}>${title}${icon("down")}</button>`;
+  const menu = (/** @type {string} */ title, /** @type {() => Item[]} */ items) => {
+    const open = (/** @type {Event} */ event) => page.openMenu(title, items(), event);
+    return html`<button aria-haspopup="menu" @click=${open}>${title}${icon("down")}</button>`;
+  };
+  const toggle = (/** @type {string} */ label, /** @type {Drawer} */ drawer) =>
+    html`<button aria-expanded=${page.drawer === drawer} @click=${() => page.toggle(drawer)}>${label}</button>`;
+
   return html`
     <div slot="bar" class="file">
-      <p><b>${draft.name}</b> <span class=${saving === "failed" ? "red" : "dim"}>${saving ? SAVING[saving] : ""}</span></p>
+      <p>
+        <b>${draft.name}</b>
+        <span class=${saving === "failed" ? "red" : "dim"}>${saving ? SAVING[saving] : ""}</span>
+      </p>
       ${menu("Examples", () => exampleItems(page))}
       ${menu("Drafts", () => fileItems(page, draft))}
-      <button aria-expanded=${page.hasReference} @click=${() => (page.hasReference = !page.hasReference)}>API</button>
+      <button aria-label="Find and replace" title="Find and replace (Ctrl+F)"
+        @click=${() => page.editor.find()}>${icon("search")}</button>
+      ${toggle("Console", "console")}
+      ${toggle("API", "reference")}
     </div>
-    ${saving === "failed" ? html`<p slot="bar" class="warning" role="alert">This browser's storage is full or switched off, so your changes aren't being saved. <button class="plain" @click=${() => download(draft)}>Download the program</button></p>` : nothing}
-    ${saving === "forked" ? html`<p slot="bar" class="warning" role="status">Another tab changed this draft, so your version was saved as a copy. Both are under Drafts.</p>` : nothing}`;
+    ${renderSavingProblem(saving, draft)}`;
+}
+
+/**
+ * @param {SaveOutcome | null} saving
+ * @param {Draft} draft
+ */
+function renderSavingProblem(saving, draft) {
+  if (saving === "forked") {
+    return html`
+      <p slot="bar" class="warning" role="status">
+        Another tab changed this draft, so your version was saved as a copy. Both are under Drafts.
+      </p>`;
+  }
+  if (saving !== "failed") return nothing;
+
+  return html`
+    <p slot="bar" class="warning" role="alert">
+      This browser's storage is full or switched off, so your changes aren't being saved.
+      <button class="plain" @click=${() => download(draft)}>Download the program</button>
+    </p>`;
 }
 
 /**

@@ -1,42 +1,27 @@
-// The program editor's text area: CodeMirror with JavaScript highlighting, completion for the API, and the
-// marks that show what the program did.
+// The program editor's text area: CodeMirror with JavaScript highlighting, completion and search, and the marks
+// that show what the program did.
 
 import {
   acceptCompletion,
-  autocompletion,
   closeBrackets,
   closeBracketsKeymap,
   completionKeymap,
 } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
-import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";
-import { bracketMatching, indentOnInput, syntaxHighlighting, syntaxTree } from "@codemirror/language";
+import { javascriptLanguage } from "@codemirror/lang-javascript";
+import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, WidgetType } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
-import { API } from "../program/api.js";
 import { focusOf } from "./annotations.js";
+import { completion } from "./completion/completion.js";
+import { find } from "./find-panel.js";
 
-/** @import { CompletionContext } from "@codemirror/autocomplete" */
 /** @import { Text } from "@codemirror/state" */
 /** @import { Annotation, Marks } from "./annotations.js" */
 
-/** The syntax nodes in which a name from the API makes no sense. */
-const NOT_CODE = [
-  "String",
-  "TemplateString",
-  "LineComment",
-  "BlockComment",
-  "PropertyName",
-  "VariableDefinition",
-];
 /** In an editor narrower than this many pixels, most notes wrap. */
 const NARROW = 560;
-const COMPLETIONS = API.map(({ name, signature, summary }) => ({
-  label: name,
-  detail: signature.startsWith(name) ? signature.slice(name.length) : signature,
-  info: summary.replaceAll("`", ""),
-}));
 
 /** A note at the end of a line. It's always plain text, because it comes from the program. */
 class Note extends WidgetType {
@@ -97,14 +82,6 @@ function decorationsOf({ lines, annotations }, doc) {
   return Decoration.set([...lines.filter(exists).map((line) => style(line, "ran")), ...notes], true);
 }
 
-/** @param {CompletionContext} context */
-function completeApi(context) {
-  const word = context.matchBefore(/[\w$.]+/);
-  const isCode = !NOT_CODE.includes(syntaxTree(context.state).resolveInner(context.pos, -1).name);
-  if (!isCode || (!word && !context.explicit)) return null;
-  return { from: word?.from ?? context.pos, options: COMPLETIONS, validFor: /^[\w$]*$/ };
-}
-
 /**
  * Tab indents once the user has started editing. Until then it moves on, so that tabbing through the page
  * doesn't change the program. Escape followed by Tab always leaves.
@@ -121,9 +98,9 @@ const tabKey = [
 /**
  * Returns the editor's state for a program, with an empty undo history.
  * @param {string} source
- * @param {{ onedit: (source: string) => void, onattack: () => void }} handlers
+ * @param {{ onupdate: (update: import("@codemirror/view").ViewUpdate) => void, onattack: () => void }} handlers
  */
-export function programState(source, { onedit, onattack }) {
+export function programState(source, { onupdate, onattack }) {
   const attack = () => {
     onattack();
     return true;
@@ -138,7 +115,8 @@ export function programState(source, { onedit, onattack }) {
       indentOnInput(),
       bracketMatching(),
       closeBrackets(),
-      autocompletion({ override: [completeApi, localCompletionSource], icons: false }),
+      completion,
+      find,
       marks,
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({
@@ -146,7 +124,7 @@ export function programState(source, { onedit, onattack }) {
         "aria-description": "To leave the editor, press Escape and then Tab.",
         tabindex: "0",
       }),
-      EditorView.updateListener.of(({ docChanged, state }) => docChanged && onedit(state.doc.toString())),
+      EditorView.updateListener.of(onupdate),
       Prec.highest(keymap.of([{ key: "Mod-Enter", run: attack }])),
       keymap.of([...closeBracketsKeymap, ...completionKeymap, ...historyKeymap, ...defaultKeymap]),
       tabKey,

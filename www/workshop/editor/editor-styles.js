@@ -66,6 +66,12 @@ export const editorStyles = css`
   .code .cm-editor .cm-tooltip .cm-completionDetail {
     margin-left: 0;
   }
+  .code .cm-editor .cm-lintRange-warning {
+    text-decoration-color: var(--t3);
+  }
+  .code .cm-editor .cm-diagnostic-warning {
+    border-left-color: var(--t3);
+  }
   .tok-keyword {
     color: var(--t2);
   }
@@ -93,8 +99,8 @@ export const editorStyles = css`
     box-shadow: inset 3px 0 var(--red);
   }
   /* Fade the lines that didn't run, unless the user is editing them. */
-  [data-stepping] .cm-editor:not(.cm-focused) .cm-line:not(.ran, .has-error),
-  [data-stepping] .cm-editor:not(.cm-focused) .cm-line:not(.ran, .has-error) span {
+  [data-stepping]:not(:focus-within) .cm-line:not(.ran, .has-error, .has-warning),
+  [data-stepping]:not(:focus-within) .cm-line:not(.ran, .has-error, .has-warning) span {
     color: color-mix(in srgb, var(--dim) 86%, var(--raised));
   }
   :is(.has-change, .has-error) [class^="tok-"] {
@@ -130,11 +136,11 @@ export const editorStyles = css`
     color: var(--dim);
   }
   .note.warning,
-  .values .warning {
+  .said .warning {
     color: var(--t3);
   }
   .note.error,
-  .values .error {
+  .said .error {
     color: var(--red);
   }
 
@@ -161,7 +167,6 @@ export const editorStyles = css`
   }
   .said button.plain {
     min-height: 0;
-    color: var(--red);
     font-weight: 700;
   }
   .values {
@@ -181,6 +186,9 @@ export const editorStyles = css`
   }
   .values button:hover {
     text-decoration: underline;
+  }
+  .values .output {
+    color: var(--ink);
   }
   .values .change {
     color: var(--now);

@@ -3,6 +3,7 @@
 
 import { isolateHistory } from "@codemirror/commands";
 import { setDiagnostics } from "@codemirror/lint";
+import { openSearchPanel } from "@codemirror/search";
 import { EditorView } from "@codemirror/view";
 import { icon, iconStyles } from "../../playground/sandbox/icons.js";
 import { BaseElement, define, html, keepKey, nothing } from "../../ui/element.js";
@@ -13,6 +14,7 @@ import { difference, rangeOf } from "../../views/panel/editor/positions.js";
 import { marksOf, noteFor, shorten } from "./annotations.js";
 import { programState, scrollToLine, scrollToMarks, showMarks } from "./code-view.js";
 import { editorStyles } from "./editor-styles.js";
+import { findStyles } from "./find-panel.js";
 import { prose } from "./prose.js";
 
 /** @import { Mistake } from "../program/types" */
@@ -23,15 +25,18 @@ import { prose } from "./prose.js";
 const MAX_INPUT = 240;
 /** The total length of the notes that the strip repeats in full, which is about one line. */
 const MAX_NOTES = 70;
+/** How much of an event's output the strip shows, in characters. The console has the rest. */
+const MAX_OUTPUT = 60;
+
+/** @type {(now: unknown, before: unknown) => boolean} */
+const differs = (now, before) => !isEqual(now, before);
 
 export class ProgramEditor extends BaseElement {
   static properties = {
     mistakes: { attribute: false },
-    warnings: { attribute: false },
-    deleted: {
-      attribute: false,
-      hasChanged: (/** @type {unknown} */ now, /** @type {unknown} */ before) => !isEqual(now, before),
-    },
+    warnings: { attribute: false, hasChanged: differs },
+    deleted: { attribute: false, hasChanged: differs },
+    typedAt: { state: true },
     remark: { attribute: false },
     event: { attribute: false },
     label: { attribute: false },
@@ -39,7 +44,7 @@ export class ProgramEditor extends BaseElement {
     canStep: { attribute: false },
   };
 
-  static styles = [base, controls, iconStyles, codeStyles, editorStyles];
+  static styles = [base, controls, iconStyles, codeStyles, editorStyles, findStyles];
 
   view = new EditorView({ root: this.renderRoot });
   measured = /** @type {Element} */ (this);
@@ -69,6 +74,8 @@ export class ProgramEditor extends BaseElement {
     /** True if the event is the failure or the first sign of it. */
     this.isTrouble = false;
     this.canStep = false;
+    /** The cursor's offset if the user has just typed there, and otherwise −1. */
+    this.typedAt = -1;
   }
 
   /**
@@ -76,13 +83,28 @@ export class ProgramEditor extends BaseElement {
    * @param {string} source
    */
   open(source) {
-    const handlers = {
-      onedit: (/** @type {string} */ text) => this.emit("edit", text),
+    const state = programState(source, {
+      onupdate: (update) => this.onUpdate(update),
       onattack: () => this.emit("attack"),
-    };
-    this.view.setState(programState(source, handlers));
+    });
+    this.typedAt = -1;
+    this.view.setState(state);
     this.view.setTabFocusMode(true);
     this.view.scrollDOM.scrollTop = 0;
+  }
+
+  /** @param {import("@codemirror/view").ViewUpdate} update */
+  onUpdate({ docChanged, selectionSet, focusChanged, transactions, state }) {
+    if (docChanged) this.emit("edit", state.doc.toString());
+    if (!docChanged && !selectionSet && !focusChanged) return;
+
+    const isTyping = transactions.some((one) => one.isUserEvent("input.type") || one.isUserEvent("delete"));
+    this.typedAt = isTyping ? state.selection.main.head : -1;
+  }
+
+  /** Opens Find and Replace. */
+  find() {
+    openSearchPanel(this.view);
   }
 
   /**
@@ -118,7 +140,11 @@ export class ProgramEditor extends BaseElement {
   rangeOf({ line, column }) {
     const text = this.view.state.doc.toString();
     const indent = text.split("\n")[line - 1]?.search(/\S/) ?? 0;
-    return rangeOf(text, { line, column: column || Math.max(0, indent) + 1, kind: "error", text: "" });
+    const range = rangeOf(text, { line, column: column || Math.max(0, indent) + 1, kind: "error", text: "" });
+
+    // A scenario's words may contain dots and hyphens, but a mistake with a column is about a single name.
+    const name = column > 0 ? this.view.state.wordAt(range.from) : null;
+    return name?.from === range.from ? { from: name.from, to: name.to } : range;
   }
 
   /** What the program did in the event. If it ran on several servers, one that threw comes first. */
@@ -127,28 +153,55 @@ export class ProgramEditor extends BaseElement {
     return notes.find(({ error }) => error) ?? notes[0];
   }
 
+  /** The warnings, except for one about a name that the user hasn't finished typing. */
+  get shownWarnings() {
+    const { warnings, typedAt, view } = this;
+    const word = typedAt >= 0 ? view.state.wordAt(typedAt) : null;
+    return word ? warnings.filter((one) => one.line < 1 || this.rangeOf(one).from !== word.from) : warnings;
+  }
+
   /** @param {import("lit").PropertyValues} changed */
   updated(changed) {
-    const { view, mistakes, event } = this;
-    if (!["mistakes", "warnings", "event", "deleted"].some((name) => changed.has(name))) return;
-    const { lines, annotations } = marksOf(this.notes);
-    const located = mistakes.filter(({ line }) => line > 0);
-    const errors = located.map((mistake) => noteFor(mistake));
-    const others = annotations.filter(({ kind }) => kind !== "error" || errors.length === 0);
-    const isMarked = (/** @type {number} */ line) =>
-      [...others, ...errors].some((note) => note.line === line && ["warning", "error"].includes(note.kind));
-    const warnings = this.warnings
-      .filter(({ line }) => !isMarked(line))
-      .map((one) => noteFor(one, "warning"));
-    showMarks(view, { lines, annotations: [...others, ...errors, ...warnings, ...this.deleted] });
-    const severity = /** @type {const} */ ("error");
-    const diagnostics = located.map((one) => ({ ...this.rangeOf(one), severity, message: one.message }));
-    view.dispatch(setDiagnostics(view.state, diagnostics));
+    const { event, notes } = this;
+    const hasStoppedTyping = changed.has("typedAt") && this.typedAt < 0;
+    if (hasStoppedTyping || ["mistakes", "warnings", "event", "deleted"].some((name) => changed.has(name))) {
+      this.markLines();
+      this.underline();
+    }
     if (!changed.has("event")) return;
-    const isStart = this.notes?.event.type === "start" && !this.notes.error; // it runs the whole file
+
+    const isStart = notes?.event.type === "start" && !notes.error; // it runs the whole file
     // After an edit, the user is looking at the line they changed.
     this.isScrollPending = event !== null && !event.isReplayed && !isStart;
     this.measure();
+  }
+
+  /** Marks the lines that ran, and adds the notes. A line that already has a problem gets no further warning. */
+  markLines() {
+    const { lines, annotations } = marksOf(this.notes);
+    const errors = this.mistakes.filter(({ line }) => line > 0).map((mistake) => noteFor(mistake));
+    const notes = [...annotations.filter(({ kind }) => kind !== "error" || errors.length === 0), ...errors];
+
+    for (const warning of this.shownWarnings) {
+      const isMarked = notes.some(
+        ({ line, kind }) => line === warning.line && ["warning", "error"].includes(kind),
+      );
+      if (!isMarked) notes.push(noteFor(warning, "warning"));
+    }
+
+    showMarks(this.view, { lines, annotations: [...notes, ...this.deleted] });
+  }
+
+  /** Underlines the mistakes, and the warnings that are about one word. */
+  underline() {
+    const { view } = this;
+    const diagnostics = (/** @type {Mistake[]} */ list, /** @type {"error" | "warning"} */ severity) =>
+      list.map((one) => ({ ...this.rangeOf(one), severity, message: one.message.replaceAll("`", "") }));
+
+    const errors = this.mistakes.filter(({ line }) => line > 0);
+    const warnings = this.shownWarnings.filter(({ line, column }) => line > 0 && column > 0);
+    const all = [...diagnostics(errors, "error"), ...diagnostics(warnings, "warning")];
+    view.dispatch(setDiagnostics(view.state, all));
   }
 
   measure() {
@@ -159,37 +212,67 @@ export class ProgramEditor extends BaseElement {
 
   render() {
     const { mistakes, isTrouble, notes } = this;
+    const [mistake] = mistakes;
+
     return html`
       <slot name="bar"></slot>
-      <div class="code" ?data-stepping=${Boolean(notes?.lines.length)} ?data-trouble=${isTrouble} translate="no" @keydown=${keepKey}>${this.view.dom}</div>
+      <div class="code" translate="no" ?data-stepping=${Boolean(notes?.lines.length)} ?data-trouble=${isTrouble}
+        @keydown=${keepKey}>${this.view.dom}</div>
       <slot></slot>
       <div class="strip" ?data-trouble=${mistakes.length > 0}>
-        <div class="said" role="status" tabindex="0" aria-label="What the program did">${mistakes.length > 0 ? this.renderMistake(mistakes[0]) : this.renderEvent()}</div>
+        <div class="said" role="status" tabindex="0" aria-label="What the program did">
+          ${mistake ? this.renderMistake(mistake) : this.renderEvent()}
+        </div>
         <div class="steps" ?hidden=${!this.canStep}>
-          <button aria-label="Previous event" title="Go back one event (,)" @click=${() => this.emit("step", -1)}>${icon("back")}</button>
-          <button aria-label="Next event" title="Run the next event (.)" @click=${() => this.emit("step", 1)}>${icon("step")}</button>
+          <button aria-label="Previous event" title="Go back one event (,)"
+            @click=${() => this.emit("step", -1)}>${icon("back")}</button>
+          <button aria-label="Next event" title="Run the next event (.)"
+            @click=${() => this.emit("step", 1)}>${icon("step")}</button>
         </div>
       </div>`;
   }
 
-  /** @param {Mistake} mistake */
-  renderMistake(mistake) {
-    const where = html`<button class="plain red" @click=${() => this.goTo(mistake)}>Line ${mistake.line}</button>: `;
-    return html`<p>${mistake.line > 0 ? where : nothing}${prose(mistake.message)}</p><p class="dim">${this.remark}</p>`;
+  /**
+   * @param {Mistake} mistake
+   * @param {"error" | "warning"} [kind]
+   */
+  renderMistake(mistake, kind = "error") {
+    const link = html`<button class="plain ${kind}" @click=${() => this.goTo(mistake)}>Line ${mistake.line}</button>: `;
+    return html`
+      <p>${mistake.line > 0 ? link : nothing}${prose(mistake.message)}</p>
+      <p class="dim">${this.remark}</p>`;
   }
 
   renderEvent() {
     const { event, notes } = this;
-    if (!event && this.warnings.length > 0) return this.renderMistake(this.warnings[0]);
+    const [warning] = this.shownWarnings;
+    if (!event && warning) return this.renderMistake(warning, "warning");
     if (!event) return html`<p class="dim">${this.remark}</p>`;
-    const { annotations } = marksOf(notes);
+
+    const annotations = marksOf(notes).annotations.filter(({ kind }) => kind !== "output");
     const isCrowded = annotations.reduce((sum, { text }) => sum + text.length, 0) > MAX_NOTES;
+    const fields = notes?.event.type === "message" ? notes.event.fields : "";
+
     return html`
       <p><b class=${this.isTrouble ? "red" : ""}>${this.label}:</b> ${event.text}</p>
       <p class="values" translate="no">
-        ${notes?.event.type === "message" && notes.event.fields ? html`<span>{ ${shorten(notes.event.fields, MAX_INPUT)} }</span>` : nothing}
+        ${this.renderOutput(event)}
+        ${fields ? html`<span>{ ${shorten(fields, MAX_INPUT)} }</span>` : nothing}
         ${annotations.map((annotation) => this.renderAnnotation(annotation, isCrowded))}
       </p>`;
+  }
+
+  /**
+   * Renders the start of an event's output, as a button that opens the console. It comes before the other notes,
+   * because output from a helper function appears beside that function, which is usually out of view.
+   * @param {ShownEvent} event
+   */
+  renderOutput({ notes }) {
+    const [first, ...others] = notes.flatMap(({ output }) => output);
+    if (!first) return nothing;
+
+    const text = `${shorten(first.text, MAX_OUTPUT)}${others.length > 0 ? ` (+${others.length})` : ""}`;
+    return html`<button class="output" title="Open the console" @click=${() => this.emit("console")}>${text}</button>`;
   }
 
   /**
@@ -199,7 +282,10 @@ export class ProgramEditor extends BaseElement {
    */
   renderAnnotation({ line, kind, text, name = text }, isCrowded) {
     if (line < 1) return html`<span class=${kind}>${text}</span>`;
-    return html`<button class=${kind} title="Line ${line}: ${text}" @click=${() => scrollToLine(this.view, line)}>${isCrowded ? name : text}</button>`;
+
+    return html`
+      <button class=${kind} title="Line ${line}: ${text}"
+        @click=${() => scrollToLine(this.view, line)}>${isCrowded ? name : text}</button>`;
   }
 }
 

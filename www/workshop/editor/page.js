@@ -19,9 +19,11 @@ import { encodeProgramLink } from "../program/link.js";
 import { renderActions } from "./actions.js";
 import { AddressBar, addressOf } from "./address-bar.js";
 import { ProgramCluster } from "./cluster.js";
+import { ProgramConsole } from "./console.js";
 import { isUnsaved, newDraft } from "./drafts.js";
 import { sideBySide } from "./editor-sandbox.js";
 import { readProgram, watchDrops } from "./files.js";
+import { isFindKey } from "./find-panel.js";
 import { ClusterControl } from "./header-control.js";
 import { renderClusterStatus, renderCodePane } from "./panes.js";
 import { defaultOpening, openingAt } from "./routes.js";
@@ -36,13 +38,18 @@ import { Workbench } from "./workbench.js";
 /** @import { Place } from "./review.js" */
 /** @import { Opening } from "./routes.js" */
 
+/**
+ * What can be open below the code.
+ * @typedef {"console" | "reference"} Drawer
+ */
+
 /** How long the Copy link button says that it has copied, in milliseconds. */
 const COPIED_MS = 2_000;
 
 export class WritePage extends BaseElement {
   static properties = {
     pane: { state: true },
-    hasReference: { state: true },
+    drawer: { state: true },
     isCopied: { state: true },
     notice: { state: true },
     menu: { state: true },
@@ -51,6 +58,7 @@ export class WritePage extends BaseElement {
   static styles = [base, controls, iconStyles, chipStyles, pageStyles, taskStyles];
 
   cluster = new ProgramCluster();
+  console = new ProgramConsole(this.cluster);
   control = Object.assign(new ClusterControl(), { sandbox: this.cluster.sandbox });
   workbench = new Workbench({
     runner: this.cluster,
@@ -79,7 +87,8 @@ export class WritePage extends BaseElement {
      * @type {"code" | "cluster"}
      */
     this.pane = "code";
-    this.hasReference = false;
+    /** @type {Drawer | null} */
+    this.drawer = null;
     this.isCopied = false;
     /** @type {unknown} */
     this.notice = "";
@@ -91,6 +100,8 @@ export class WritePage extends BaseElement {
     // The task is slotted into the cluster, but pressing it doesn't change the run.
     this.cluster.addEventListener("pointerdown", ({ target }) => target === this.cluster && this.touch());
     this.control.addEventListener("click", () => this.showCluster());
+    this.console.addEventListener("visit", () => this.touch());
+    this.console.addEventListener("close", () => this.closeConsole());
     sideBySide.addEventListener("change", () => this.onResize());
     addEventListener("keydown", (event) => this.onKey(event));
     addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
@@ -114,6 +125,19 @@ export class WritePage extends BaseElement {
   showCluster() {
     this.pane = "cluster";
     this.touch();
+  }
+
+  /** @param {Drawer} drawer */
+  toggle(drawer) {
+    this.drawer = this.drawer === drawer ? null : drawer;
+  }
+
+  /** Closes the console from inside it, and moves the focus to the button that opens it. */
+  closeConsole() {
+    /** @type {HTMLElement | null} */ (
+      this.renderRoot.querySelector('.file [aria-expanded="true"]')
+    )?.focus();
+    this.drawer = null;
   }
 
   onResize() {
@@ -290,6 +314,11 @@ export class WritePage extends BaseElement {
       (one) => one instanceof Element && one.matches("header, dialog, .reference, .aside"),
     );
     if (isElsewhere || event.defaultPrevented || isTaken(event.key, path[0])) return;
+    if (isFindKey(event) && path.includes(this.editor)) {
+      event.preventDefault();
+      this.editor.find();
+      return;
+    }
     const bar = /** @type {import("../../views/player/story/story-bar.js").StoryBar | null} */ (
       this.renderRoot.querySelector("lesson-bar")
     );

@@ -36,11 +36,13 @@ export function renderCodePane(page) {
     cluster.reportErrors(move(cluster.player, detail > 0 ? "step" : "stepBack"));
   };
   return html`
-    <program-editor .mistakes=${mistakesOf(page)} .warnings=${workbench.warnings} .remark=${remarkOf(page)} .deleted=${draft ? deletedLines(draft) : []}
-      .event=${event} .label=${label} .isTrouble=${isTrouble} .canStep=${cluster.program !== null}
-      @edit=${onEdit} @attack=${() => page.attack()} @step=${onStep}>
+    <program-editor .mistakes=${mistakesOf(page)} .warnings=${workbench.warnings} .remark=${remarkOf(page)}
+      .deleted=${draft ? deletedLines(draft) : []} .event=${event} .label=${label} .isTrouble=${isTrouble}
+      .canStep=${cluster.program !== null} @edit=${onEdit} @attack=${() => page.attack()} @step=${onStep}
+      @console=${() => (page.drawer = "console")}>
       ${draft ? renderFileBar(page, draft) : nothing}
-      ${page.hasReference ? renderReference(page) : nothing}
+      ${page.drawer === "reference" ? renderReference(page) : nothing}
+      ${page.drawer === "console" ? page.console : nothing}
     </program-editor>`;
 }
 

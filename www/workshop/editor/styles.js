@@ -268,6 +268,17 @@ export const pageStyles = css`
       width: 7.4em;
     }
   }
+  @media (width < 560px) {
+    .file {
+      padding: 0 4px 0 10px;
+    }
+    .file button {
+      padding: 0 5px;
+    }
+    .file [aria-haspopup] .symbol {
+      display: none;
+    }
+  }
   @media (width < 760px) {
     .reference dl {
       grid-template-columns: minmax(0, 1fr);

@@ -115,6 +115,22 @@ export const taskStyles = css`
     min-height: 26px;
     line-height: 1.2;
   }
+  .background {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 2px 8px;
+    color: var(--dim);
+    font-variant-numeric: tabular-nums;
+  }
+  .background button.plain {
+    min-height: 26px;
+    color: var(--ink);
+  }
+  .background progress {
+    grid-column: span 2;
+    height: 4px;
+  }
   .instructions {
     display: grid;
     gap: inherit;

@@ -9,7 +9,13 @@ import { savedDrafts } from "./drafts.js";
 import { renderLesson } from "./lesson.js";
 import { prose } from "./prose.js";
 import { renderClaim, renderVerdict } from "./verdict.js";
-import { renderInstructions, renderSetback, renderStageBar, workshopStep } from "./workshop.js";
+import {
+  renderBackgroundAttacks,
+  renderInstructions,
+  renderSetback,
+  renderStageBar,
+  workshopStep,
+} from "./workshop.js";
 
 /** @import { Deletion } from "./deletions.js" */
 /** @import { Draft } from "./drafts.js" */
@@ -39,7 +45,9 @@ function renderContent(page, draft) {
   if (!step) return verdict ?? renderIntroduction(page, draft, deletions);
 
   return html`
-    ${renderStageBar(page, draft)} ${renderSetback(page)}
+    ${renderStageBar(page, draft)}
+    ${renderBackgroundAttacks(page)}
+    ${renderSetback(page)}
     ${verdict ? html`<div class="verdict">${verdict}</div>` : nothing}
     ${renderInstructions(page, draft, step, verdict !== null)}`;
 }

@@ -5,6 +5,7 @@
 import { DEFAULT_SCHEDULES } from "../program/coordinator.js";
 import { ProgramError } from "../program/mistake.js";
 import { isUnsaved, markStage, saveDraft } from "./drafts.js";
+import { findUndefinedNames } from "./undefined-names.js";
 
 /** @import { AttackOptions, AttackResult, Inspection, Mistake, Program, ProgramLink, StageKey } from "../program/types" */
 /** @import { Draft, SaveOutcome } from "./drafts.js" */
@@ -43,6 +44,7 @@ import { isUnsaved, markStage, saveDraft } from "./drafts.js";
 /**
  * @typedef {object} Attacking
  * @property {AbortController} controller
+ * @property {string} source the code that is being attacked
  * @property {Progress | null} progress
  * @property {number} startedAt
  * @property {number} clean the number of schedules in the first result, or 0 if there is none yet
@@ -58,8 +60,6 @@ import { isUnsaved, markStage, saveDraft } from "./drafts.js";
 export const RELOAD_MS = 200;
 /** How many earlier failures an attack replays before it searches. */
 const MAX_EARLIER = 8;
-/** @type {Mistake[]} */
-const NO_WARNINGS = [];
 
 export class Workbench {
   /** @type {Draft | null} */
@@ -84,6 +84,11 @@ export class Workbench {
    * @type {Mistake[]}
    */
   mistakes = [];
+  /**
+   * The undefined names in that text.
+   * @type {Mistake[]}
+   */
+  undefinedNames = [];
   /**
    * The exception in the part of the run that was replayed, if there was one.
    * @type {Mistake[]}
@@ -154,7 +159,8 @@ export class Workbench {
 
   /** The likely mistakes in the text in the editor. */
   get warnings() {
-    return (this.isCurrent && (this.reported ?? this.inspection?.warnings)) || NO_WARNINGS;
+    const fromRunning = (this.isCurrent && (this.reported ?? this.inspection?.warnings)) || [];
+    return [...this.undefinedNames, ...fromRunning];
   }
 
   /**
@@ -173,7 +179,7 @@ export class Workbench {
 
   /**
    * Moves the program to another stage, with a fresh cluster. An attack that has had its first result carries
-   * on, so that the stage can still earn its tick.
+   * on, so that the stage can still earn its tick. Coming back with the same code returns to that attack.
    * @param {StageKey} stage
    */
   setStage(stage) {
@@ -184,7 +190,23 @@ export class Workbench {
     }
     this.amend({ stage });
     this.restart(null);
+
+    const earlier = this.background.get(stage);
+    if (earlier?.source === this.draft.source) {
+      this.background.delete(stage);
+      this.attacking = earlier;
+    }
     return this.reload();
+  }
+
+  /**
+   * Stops the attack that has carried on since the user left a stage.
+   * @param {StageKey} stage
+   */
+  cancelBackground(stage) {
+    this.background.get(stage)?.controller.abort();
+    this.background.delete(stage);
+    this.services.onchange();
   }
 
   /** Goes back to the stage of the setback, and replays its failure with the current code. */
@@ -248,6 +270,7 @@ export class Workbench {
     this.passed = null;
     this.claim = null;
     this.reported = null;
+    this.undefinedNames = [];
   }
 
   /** Brings the cluster up to date with the editor. */
@@ -257,6 +280,7 @@ export class Workbench {
       const { draft, program, running, services } = this;
       if (!draft || !program) return;
       this.mistakes = this.isCurrent ? [] : services.checkSyntax(program.source);
+      this.undefinedNames = this.mistakes.length > 0 ? [] : findUndefinedNames(program.source);
       if (this.isCurrent || this.mistakes.length > 0 || !draft.isTrusted) return;
       const tracksFailure = this.failure !== null && !services.runner.isChanged;
       const review = await (running ? services.runner.replay(program, tracksFailure) : this.begin(program));
@@ -317,10 +341,11 @@ export class Workbench {
   async attack(budget = {}) {
     if (this.attacking || !this.draft) return;
     const { services } = this;
-    const { stage, isWorkshop } = this.draft;
+    const { source, stage, isWorkshop } = this.draft;
     /** @type {Attacking} */
     const attacking = {
       controller: new AbortController(),
+      source,
       progress: null,
       startedAt: performance.now(),
       clean: 0,
@@ -338,7 +363,7 @@ export class Workbench {
       await this.trust();
       const { program, earlier } = this;
       if (signal.aborted || !program || !this.isCurrent) return;
-      if (attacking.isGraded) this.background.get(stage)?.controller.abort();
+      if (attacking.isGraded) this.cancelBackground(stage);
       if (this.setback?.stage === stage) this.setback = null;
       services.runner.pause(); // the attack needs every core
       const result = await services.attack(program, {

@@ -138,7 +138,7 @@ async function goOnEarly() {
     end(result);
     return attacked;
   };
-  return { workbench, attack, finish };
+  return { workbench, attack, type, finish };
 }
 
 test("after a first result, the search goes on behind the next stage and earns the tick", async () => {
@@ -155,4 +155,25 @@ test("a failure that overturns a first result leaves the next stage alone until 
   await workbench.revisitSetback();
   expect(attack.mock.lastCall).toMatchObject([{ stage: "elect" }, { earlier: ["scenario"] }]);
   expect(workbench.setback).toBeNull();
+});
+
+test("an earlier stage's search can be cancelled, and then earns no tick", async () => {
+  const { workbench, attack, finish } = await goOnEarly();
+  workbench.cancelBackground("elect");
+  expect([attack.mock.lastCall[1].signal.aborted, workbench.background.size]).toEqual([true, 0]);
+  await finish(PASSED);
+  expect(passedStages()).toEqual([]);
+});
+
+test("going back to a stage returns to its search, but only with the code that it's attacking", async () => {
+  const { workbench, type, finish } = await goOnEarly();
+  await workbench.setStage("elect");
+  expect([workbench.attacking, workbench.background.size]).toEqual([null, 1]);
+
+  await workbench.setStage("replicate");
+  await type("mine");
+  await workbench.setStage("elect");
+  expect([workbench.attacking.clean, workbench.background.size]).toEqual([1000, 0]);
+  await finish(PASSED);
+  expect([passedStages(), workbench.passed.schedules]).toEqual([["elect"], 500]);
 });

@@ -3,7 +3,7 @@
 
 import { icon } from "../../playground/sandbox/icons.js";
 import { html, nothing } from "../../ui/element.js";
-import { capital } from "../../ui/format.js";
+import { capital, grouped } from "../../ui/format.js";
 import { withStarter } from "../program/starter.js";
 import { WORKSHOP } from "../program/workshop.js";
 import { passedStages, savedDrafts } from "./drafts.js";
@@ -55,6 +55,25 @@ export function renderStageBar(page, draft) {
       <nav aria-label="Workshop stages">${WORKSHOP.map(button)}</nav>
       ${renderSolutionButton(page, draft)}
     </div>`;
+}
+
+/**
+ * Renders the progress of the attacks that have carried on since the user left their stages.
+ * @param {WritePage} page
+ */
+export function renderBackgroundAttacks({ workbench }) {
+  return [...workbench.background].map(([stage, { progress }]) => {
+    const number = WORKSHOP.findIndex((step) => step.stage === stage) + 1;
+    const { schedules = 0, of = 1 } = progress ?? {};
+
+    return html`
+      <div class="background">
+        <span>Stage ${number}: ${grouped(schedules)} of ${grouped(of)} tried</span>
+        <button class="plain" aria-label="Cancel the attack on stage ${number}"
+          @click=${() => workbench.cancelBackground(stage)}>Cancel</button>
+        <progress aria-label="Attack on stage ${number}" max=${of} value=${schedules}></progress>
+      </div>`;
+  });
 }
 
 /**

@@ -19,5 +19,5 @@ export const API = [
   ["read(command)", "Returns the value of the command's key in this server's store, or null."],
   ["reply(command, result)", "Sends the result to the command's client."],
   ["redirect(command, server)", "Tells the command's client to try another server. Pass null if unknown."],
-  ["console.log(...values)", "Shows values beside the line when you step through a run."],
+  ["console.log(...values)", "Prints values to the console, and beside the line as you step."],
 ].map(([signature, summary]) => ({ name: signature.split("(")[0], signature, summary }));

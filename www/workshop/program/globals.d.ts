@@ -72,7 +72,7 @@ declare function reply(command: Command, result: Result): void;
 declare function redirect(command: Command, server?: Server | null): void;
 
 interface Console {
-  /** Shows values beside the line when you step through a run. */
+  /** Prints values to the editor's console, and beside the line as you step. */
   log(...values: any[]): void;
 }
 

@@ -9,6 +9,7 @@ import { replayFailure, reviewFailure } from "./failure.js";
 import { Heartbeat } from "./heartbeat.js";
 import { openInterpreter } from "./interpreter.js";
 import { ProgramError } from "./mistake.js";
+import { OutputReader } from "./output.js";
 import { openSandbox } from "./quickjs.js";
 import { checkSilence } from "./silence.js";
 import { STAGES } from "./stages.js";
@@ -48,6 +49,11 @@ export class ProgramSession extends RunTable {
      * @type {Set<LoadedProgram>}
      */
     this.opened = new Set();
+    /**
+     * The readers of the runs whose console output has been requested.
+     * @type {Map<number, OutputReader>}
+     */
+    this.readers = new Map();
   }
 
   /**
@@ -82,8 +88,30 @@ export class ProgramSession extends RunTable {
     if (!program) throw new Error("No program is open.");
     this.activate(program);
     if (method === "inspect") return this.inspect();
+    if (method === "output") return this.readerOf(number, program).read(Number(args[0]));
     if (method !== "notes") return super.doAnywhere(number, call);
     return this.notes(/** @type {ProgramRun} */ (this.runs.get(number)));
+  }
+
+  /**
+   * @param {number} number
+   * @param {import("../../engine/types").Run | null} run
+   */
+  put(number, run) {
+    this.readers.get(number)?.close();
+    this.readers.delete(number);
+    return super.put(number, run);
+  }
+
+  /**
+   * @param {number} number
+   * @param {LoadedProgram} program
+   */
+  readerOf(number, program) {
+    const run = /** @type {ProgramRun} */ (this.runs.get(number));
+    const reader = this.readers.get(number) ?? new OutputReader(this.engine, run, program);
+    this.readers.set(number, reader);
+    return reader;
   }
 
   /**

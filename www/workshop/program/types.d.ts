@@ -91,6 +91,24 @@ export interface StepNotes {
   error: Mistake | null;
 }
 
+/** A line of console output, with the event, the server and the line of the program that printed it. */
+export interface ConsoleLine {
+  position: number;
+  at: number;
+  server: string;
+  line: number;
+  text: string;
+}
+
+/** A part of a run's console output. */
+export interface OutputSlice {
+  /** The lines replace everything that was printed after this position, which goes back if the run has changed. */
+  after: number;
+  lines: ConsoleLine[];
+  /** False if there is more to read before the requested position. */
+  isDone: boolean;
+}
+
 /** A run that breaks a program. */
 export interface Failure {
   /** The violated invariant's key and name. */
