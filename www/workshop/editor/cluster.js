@@ -311,6 +311,15 @@ export class ProgramCluster extends RunElement {
   }
 
   /**
+   * Inspect lists the fields of a class instance, but the engine only explains whole variables. A question about
+   * `n1.node.log` therefore becomes one about `n1.node`.
+   * @param {string} about
+   */
+  askWhy(about) {
+    return super.askWhy(about.replace(/^(n\d+\.\w+)\..*/, "$1"));
+  }
+
+  /**
    * @param {string} what
    * @param {unknown} error
    */

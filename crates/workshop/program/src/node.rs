@@ -121,6 +121,15 @@ impl Program {
         &self.last.after
     }
 
+    /// Returns the variables on the disk and then those in memory, as `list` formats them.
+    fn facts_from(&self, list: fn(&str) -> Vec<(&'static str, String)>) -> Vec<FactView> {
+        let of = |variables: &Variables, durable: bool| {
+            let fields = list(&variables.json.text).into_iter();
+            fields.map(move |(key, value)| FactView { key, label: key, value, durable })
+        };
+        of(&self.state().disk, true).chain(of(&self.state().memory, false)).collect()
+    }
+
     /// Performs the effects of the last step.
     fn perform(&self, fx: &mut Effects<Self>) {
         let Step { before, after, facts, outputs, .. } = &*self.last;
@@ -240,14 +249,10 @@ impl Protocol for Program {
     }
 
     fn facts(&self, _: &Disk) -> Vec<FactView> {
-        let of = |variables: &Variables, durable: bool| {
-            let fields = display::fields(&variables.json.text).into_iter();
-            fields.map(move |(key, value)| FactView { key, label: key, value, durable })
-        };
-        of(&self.state().disk, true).chain(of(&self.state().memory, false)).collect()
+        self.facts_from(display::fields)
     }
 
-    fn view(&self, disk: &Disk) -> NodeView {
+    fn view(&self, _: &Disk) -> NodeView {
         let state = self.state();
         let vote = state.vote().flatten().filter(|vote| *vote != self.id);
         NodeView {
@@ -255,7 +260,7 @@ impl Protocol for Program {
             term: state.term(),
             role: ROLES[usize::from(state.role())].name,
             note: vote.map_or_else(String::new, |vote| format!("voted {vote}")),
-            facts: self.facts(disk),
+            facts: self.facts_from(display::variables),
             commit: state.commit(),
             applied: state.memory.applied,
             tally: None,
