@@ -107,21 +107,34 @@ export function renderReference(page) {
  * @param {Draft} draft
  */
 export function renderActions(page, draft) {
-  const { workbench } = page;
-  const { attacking, failure, passed } = workbench;
-  const [label, press] = attacking
-    ? ["Cancel", () => workbench.cancel()]
-    : draft.isTrusted
-      ? [failure || passed ? "Attack again" : "Attack", () => page.attack()]
-      : ["Run", () => workbench.trust()];
-  const rest = html`
+  const { attacking } = page.workbench;
+  const { label, title, press } = mainAction(page, draft);
+  const others = html`
     ${draft.isWorkshop || !draft.isTrusted ? nothing : renderStageChoice(page, draft)}
     <button class="plain copy" @click=${() => page.copyLink()}>${page.isCopied ? "Copied" : "Copy link"}</button>`;
+
   return html`
     <div class="actions">
-      <button class="go ${attacking ? "" : "first"}" title=${draft.isTrusted && !attacking ? "Search for a run that breaks the program (Ctrl+Enter)" : nothing} @click=${press}>${label}</button>
-      ${attacking ? renderProgress(attacking) : rest}
+      <button class="go ${attacking ? "" : "first"}" title=${title ?? nothing} @click=${press}>${label}</button>
+      ${attacking ? renderProgress(attacking) : others}
     </div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @returns {{ label: string, title?: string, press: () => unknown }}
+ */
+function mainAction(page, draft) {
+  const { workbench } = page;
+  if (workbench.attacking) return { label: "Cancel", press: () => workbench.cancel() };
+  if (!draft.isTrusted) return { label: "Run", press: () => workbench.trust() };
+
+  return {
+    label: workbench.failure || workbench.passed ? "Attack again" : "Attack",
+    title: "Search for a run that breaks the program (Ctrl+Enter)",
+    press: () => page.attack(),
+  };
 }
 
 /**
@@ -131,23 +144,27 @@ export function renderActions(page, draft) {
 function renderStageChoice({ workbench }, draft) {
   const choose = (/** @type {Event} */ { target }) =>
     workbench.setStage(/** @type {StageKey} */ (/** @type {HTMLSelectElement} */ (target).value));
-  return html`
-    <select aria-label="What the attack tries" @change=${choose}>
-      ${STAGES.map(({ key }) => html`<option value=${key} .selected=${key === draft.stage}>${STAGE_NAMES[key]}</option>`)}
-    </select>`;
+  const options = STAGES.map(
+    ({ key }) => html`<option value=${key} .selected=${key === draft.stage}>${STAGE_NAMES[key]}</option>`,
+  );
+
+  return html`<select aria-label="What the attack tries" @change=${choose}>${options}</select>`;
 }
 
 /** @param {Attacking} attacking */
 function renderProgress({ progress, startedAt }) {
   const { phase = "searching", schedules = 0, of = 1 } = progress ?? {};
+  const estimate = timeLeft(performance.now() - startedAt, schedules / of);
   const searching = progress
-    ? `${grouped(schedules)} of ${grouped(of)} schedules tried${timeLeft(performance.now() - startedAt, schedules / of)}`
+    ? `${grouped(schedules)} of ${grouped(of)} schedules tried${estimate}`
     : "Starting the attack…";
-  const text = phase === "shrinking" ? "Found a failure. Making it shorter…" : searching;
+  const isShrinking = phase === "shrinking";
+  const text = isShrinking ? "Found a failure. Making it shorter…" : searching;
+
   return html`
     <div class="progress">
       <span aria-hidden="true">${text}</span>
-      <progress aria-label="Attack" aria-valuetext=${text} max=${of} value=${phase === "shrinking" ? of : schedules}></progress>
+      <progress aria-label="Attack" aria-valuetext=${text} max=${of} value=${isShrinking ? of : schedules}></progress>
     </div>`;
 }
 
@@ -158,6 +175,7 @@ function renderProgress({ progress, startedAt }) {
  */
 function timeLeft(elapsed, done) {
   if (elapsed < 5_000 || done === 0) return "";
+
   const minutes = Math.round((elapsed * (1 - done)) / done / 60_000);
   return minutes > 0 ? ` · about ${minutes} min left` : " · under a minute left";
 }

@@ -62,6 +62,7 @@ export class AddressBar {
     const { generation } = this;
     const wait = isPlayback ? PLAYING_MS : WAIT_MS;
     if (this.timer && this.wait <= wait) return;
+
     this.timer?.cancel();
     this.wait = wait;
     this.timer = delay(async () => {

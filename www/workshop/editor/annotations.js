@@ -24,6 +24,7 @@ const MAX_REPEATS = 5;
  */
 export function marksOf(notes) {
   if (!notes) return { lines: [], annotations: [] };
+
   const { lines, changes, output, warnings, error } = notes;
   /** @type {Annotation[]} */
   const changed = changes.map(({ line, name, before, after }) => ({
@@ -33,6 +34,7 @@ export function marksOf(notes) {
     text: `${name}: ${before} → ${after}`,
   }));
   const problems = [...warnings.map((one) => noteFor(one, "warning")), ...(error ? [noteFor(error)] : [])];
+
   return { lines, annotations: [...changed, ...outputNotes(output), ...problems] };
 }
 
@@ -77,13 +79,18 @@ export function focusOf({ lines, annotations }, fits) {
     ...lines.map((line, n) => ({ line, weight: n === 0 ? 4 : 1 })),
     ...annotations.map(({ line, kind }) => ({ line, weight: kind === "error" ? 1000 : 6 })),
   ].filter(({ line }) => line > 0);
+
   /** @type {[number, number] | null} */
   let best = null;
-  let most = 0;
+  let bestWeight = 0;
   for (const { line: first } of weighted) {
     const inView = weighted.filter(({ line }) => line >= first && fits(first, line));
     const total = inView.reduce((sum, { weight }) => sum + weight, 0);
-    if (total > most) [best, most] = [[first, Math.max(...inView.map(({ line }) => line))], total];
+    if (total <= bestWeight) continue;
+
+    best = [first, Math.max(...inView.map(({ line }) => line))];
+    bestWeight = total;
   }
+
   return best;
 }

@@ -23,7 +23,7 @@ import { describeEvent, withOwnMessages } from "./shown-event.js";
 /** @import { Program } from "../program/types" */
 /** @import { Question } from "../../views/run/action-menus.js" */
 /** @import { Flag } from "../../views/timeline/track-model.js" */
-/** @import { Place, Review } from "./review.js" */
+/** @import { Moment, Review } from "./review.js" */
 /** @import { ShownEvent } from "./shown-event.js" */
 /** @import { Start } from "./workbench.js" */
 
@@ -114,21 +114,23 @@ export class ProgramCluster extends RunElement {
    */
   async open(program, start) {
     const { engine, player, sandbox } = this;
+
     const review = await this.whileHeld(async () => {
       await engine.open({ program, ...(start ?? { text: freshProgramCluster(program.stage) }) });
       const [info, { at, position }] = /** @type {[Info, Frame]} */ (await engine.all([["info"], ["frame"]]));
+
       const review = start && "link" in start && stepsOf(info).length === 0 ? await reviewRun(engine) : null;
       if (review) await engine.do("seek", 0);
+
       await this.show(program, review?.violation ? review : null, async () => {
         if (info.openAt) await player.goTo({ at, position });
-        else
-          await (review?.violation
-            ? player.goTo(review.lastWorking ?? review.sign ?? review.end)
-            : toFirstStep(player));
+        else if (review?.violation) await player.goTo(review.lastWorking ?? review.sign ?? review.end);
+        else await toFirstStep(player);
         await sandbox.arrive();
       });
       return review;
     });
+
     if (!start && !prefersReducedMotion()) await goOn(player, "play");
     return review;
   }
@@ -142,25 +144,29 @@ export class ProgramCluster extends RunElement {
     const { engine, player, story } = this;
     const { at = 0, position = 0, pause = null } = player.frame ?? {};
     // The new code may send more or fewer messages, so positions only matter where time doesn't pass.
-    const place = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
+    const moment = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
     const stepNumber = pause ? story.now : -1;
     const wasPlaying = player.clock.state === "passes" || position === this.interruptedAt;
+
     try {
       const review = await this.whileHeld(async () => {
         await engine.open({ program, text: withoutExpectations(await engine.do("text")) });
-        const review = await reviewRun(engine, isWhole ? undefined : place);
+        const review = await reviewRun(engine, isWhole ? undefined : moment);
+
         await this.show(program, isWhole ? review : null, async () => {
           const step = story.steps[stepNumber];
-          await (step ? toStep(player, step.line) : player.goTo(place));
+          await (step ? toStep(player, step.line) : player.goTo(moment));
           this.sandbox.violations = player.frame?.checks.broken.length ?? 0;
           this.replayedAt = player.frame?.position ?? -1;
         });
         return review;
       });
+
       if (wasPlaying) await goOn(player, "play");
       return review;
     } catch (error) {
       if (error instanceof ProgramError) throw error;
+
       await this.open(program, null);
       this.notify("That run doesn't fit the new code, so a fresh cluster has started.", true);
       return null;
@@ -191,9 +197,11 @@ export class ProgramCluster extends RunElement {
   async show(program, failure, seek) {
     const { engine, player } = this;
     const flags = failure && flagsOf(failure);
+
     Object.assign(this, { program, flags, event: null, isChanged: false, replayedAt: -1, interruptedAt: -1 });
     this.notify("");
     this.script = await engine.do("text");
+
     await this.beginRun(async () => {
       if (failure && player.info && failure.end.position <= MAX_BY_EVENT) {
         player.info.byHand = true;
@@ -229,7 +237,7 @@ export class ProgramCluster extends RunElement {
     this.redraw();
   }
 
-  /** @param {Place} place */
+  /** @param {Moment} moment */
   visit({ position }) {
     return this.reportErrors(this.player.go(["seek", [position]]));
   }
@@ -239,16 +247,20 @@ export class ProgramCluster extends RunElement {
     const { player, sandbox } = this;
     const { frame } = player;
     if (!frame || !this.program) return;
+
     const [violation] = frame.checks.broken;
-    const isNew = player.moving && violation && sandbox.violations === 0 && !this.flags;
+    const isFirstViolation = player.moving && violation && sandbox.violations === 0 && !this.flags;
     if (this.hasStoryBar) sandbox.violations = frame.checks.broken.length; // a lesson doesn't stop for one
+
     this.followRun(frame, now);
     sandbox.follow(frame, now);
+
     // Playback stops a little after a violation, but the code should show the event that caused it.
-    if (isNew && !player.moving && !this.hasStoryBar) {
+    if (isFirstViolation && !player.moving && !this.hasStoryBar) {
       this.interruptedAt = violation.position;
       this.visit(violation);
     }
+
     this.followEvent(frame);
     if (this.compared !== this.engine.source) this.compareScript();
   }
@@ -261,12 +273,15 @@ export class ProgramCluster extends RunElement {
     const { player, engine } = this;
     const wanted = player.clock.state === "passes" && player.scale === "time" ? null : frame;
     if (wanted === this.described) return;
+
     Object.assign(this, { described: wanted, isDescribing: wanted !== null });
     if (frame.position !== this.replayedAt) this.replayedAt = -1;
+
     // The player reports the engine's failures.
     const event =
       wanted && player.info && (await describeEvent(engine, wanted, player.info).catch(() => null));
     if (wanted !== this.described) return;
+
     this.event = event && { ...event, isReplayed: event.position === this.replayedAt };
     this.isDescribing = false;
     this.emit("change");
@@ -281,8 +296,10 @@ export class ProgramCluster extends RunElement {
   async compareScript() {
     const { engine, script } = this;
     this.compared = engine.source;
+
     const text = await engine.do("text").catch(() => script);
     if (script !== this.script || this.isHeld || this.isChanged === (text !== script)) return;
+
     this.isChanged = text !== script;
     this.emit("change");
     this.redraw();
@@ -292,12 +309,15 @@ export class ProgramCluster extends RunElement {
   drawAround(frame) {
     const { event, player } = this;
     if (!this.program) return null;
+
     this.stamp += 1;
     if (player.edition !== this.edition) this.emit("change");
     this.edition = player.edition;
+
     if (this.isDescribing && this.isFailure) return null; // every message would flash up for a moment
     const picture = this.pictureOf(frame);
     if (event?.position !== frame.position || this.hasStoryBar) return { frame: picture };
+
     const marked = withActorMarked(picture, event.notes.length === 1 ? event.notes[0].server : null);
     return { frame: this.isFailure ? withOwnMessages(marked, event, this.showsAllMessages) : marked };
   }
@@ -353,6 +373,7 @@ export class ProgramCluster extends RunElement {
       this.showsAllMessages = isOn;
       this.redraw();
     };
+
     return this.isFailure ? [checkboxItem("Show all messages", this.showsAllMessages, set)] : [];
   }
 }

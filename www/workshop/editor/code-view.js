@@ -41,6 +41,7 @@ class Note extends WidgetType {
     const { kind, text } = this;
     const note = Object.assign(document.createElement("span"), { className: `note ${kind}` });
     if (kind !== "deleted") return Object.assign(note, { textContent: text });
+
     const struck = Object.assign(document.createElement("del"), { textContent: text.trimStart() });
     note.append(text.slice(0, text.search(/\S/)), struck);
     return note;
@@ -71,14 +72,14 @@ function decorationsOf({ lines, annotations }, doc) {
   const exists = (/** @type {number} */ line) => line >= 1 && line <= doc.lines;
   const style = (/** @type {number} */ line, /** @type {string} */ name) =>
     Decoration.line({ class: name }).range(doc.line(line).from);
+
   const notes = annotations
     .filter(({ line }) => exists(line))
-    .flatMap((note) => [
-      style(note.line, `has-${note.kind}`),
-      Decoration.widget({ widget: new Note(note), side: 1, block: note.kind === "deleted" }).range(
-        doc.line(note.line).to,
-      ),
-    ]);
+    .flatMap((note) => {
+      const widget = Decoration.widget({ widget: new Note(note), side: 1, block: note.kind === "deleted" });
+      return [style(note.line, `has-${note.kind}`), widget.range(doc.line(note.line).to)];
+    });
+
   return Decoration.set([...lines.filter(exists).map((line) => style(line, "ran")), ...notes], true);
 }
 
@@ -105,6 +106,7 @@ export function programState(source, { onupdate, onattack }) {
     onattack();
     return true;
   };
+
   return EditorState.create({
     doc: source,
     extensions: [
@@ -150,16 +152,20 @@ export function scrollToMarks(view, shown) {
   const lineAt = (/** @type {number} */ line) => doc.line(Math.min(line, doc.lines));
   const room = view.scrollDOM.clientHeight;
   const linesPerNote = view.scrollDOM.clientWidth < NARROW ? 1.5 : 0.5;
+
   // The heights of lines that haven't been drawn are estimates, and don't include their notes.
   const heightOf = (/** @type {number} */ first, /** @type {number} */ last) => {
     const notes = shown.annotations.filter(({ line }) => line >= first && line <= last).length;
     const lines = view.lineBlockAt(lineAt(last).from).bottom - view.lineBlockAt(lineAt(first).from).top;
     return lines + notes * linesPerNote * view.defaultLineHeight;
   };
+
   const focus = focusOf(shown, (first, last) => first === last || heightOf(first, last) <= 0.92 * room);
   if (!focus) return;
-  const yMargin = Math.max(0, (room - heightOf(...focus)) / 2);
-  view.dispatch({ effects: EditorView.scrollIntoView(lineAt(focus[0]).from, { y: "start", yMargin }) });
+
+  const [firstLine, lastLine] = focus;
+  const yMargin = Math.max(0, (room - heightOf(firstLine, lastLine)) / 2);
+  view.dispatch({ effects: EditorView.scrollIntoView(lineAt(firstLine).from, { y: "start", yMargin }) });
 }
 
 /**

@@ -20,6 +20,7 @@ import { EXAMPLES, SUGGESTED_DELETIONS } from "../program/examples.js";
  */
 export function deletionsIn({ example, source }) {
   if (example !== EXAMPLES[0].key) return [];
+
   const [lines, originals] = [source, EXAMPLES[0].source].map((text) => text.split("\n"));
   return SUGGESTED_DELETIONS.flatMap(({ text, label }) => {
     const at = originals.findIndex((line) => line.trim() === text);

@@ -94,11 +94,15 @@ export function saveDraft(draft) {
   const isForked = stored !== null && stored.savedAt !== draft.storedAt;
   // The time also serves as the version number, so it must change with every save.
   const savedAt = Math.max(Date.now(), (stored?.savedAt ?? 0) + 1);
-  const edited = { ...draft, savedAt, ...(draft.id && !isForked ? {} : unusedIdentity(draft.name, savedAt)) };
+  const identity = draft.id && !isForked ? {} : unusedIdentity(draft.name, savedAt);
+  const edited = { ...draft, savedAt, ...identity };
   const saved = { ...edited, storedAt: savedAt };
+
   const text = JSON.stringify(saved);
   storeText(PREFIX + saved.id, text);
   unsaved.delete(draft.id);
+
+  // `storeText` doesn't report a full or disabled storage, so the draft is read back.
   if (storedText(PREFIX + saved.id) !== text) {
     unsaved.set(edited.id, edited);
     return { draft: edited, outcome: "failed" };
@@ -113,11 +117,15 @@ export function saveDraft(draft) {
  */
 function unusedIdentity(wanted, now) {
   const drafts = savedDrafts();
+
   let id = now;
-  let name = wanted;
   while (drafts.some((draft) => draft.id === String(id))) id += 1;
-  for (let copy = 2; drafts.some((draft) => draft.name === name); copy += 1)
+
+  let name = wanted;
+  for (let copy = 2; drafts.some((draft) => draft.name === name); copy += 1) {
     name = `${wanted.replace(/ \(\d+\)$/, "")} (${copy})`;
+  }
+
   return { id: String(id), name };
 }
 

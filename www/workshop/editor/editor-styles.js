@@ -136,11 +136,11 @@ export const editorStyles = css`
     color: var(--dim);
   }
   .note.warning,
-  .said .warning {
+  .description .warning {
     color: var(--t3);
   }
   .note.error,
-  .said .error {
+  .description .error {
     color: var(--red);
   }
 
@@ -156,7 +156,7 @@ export const editorStyles = css`
   .strip[data-trouble] {
     background: var(--red-ground);
   }
-  .said {
+  .description {
     flex: 1;
     min-width: 0;
     padding: 8px 0;
@@ -165,7 +165,7 @@ export const editorStyles = css`
     scrollbar-width: thin;
     outline-offset: -2px;
   }
-  .said button.plain {
+  .description button.plain {
     min-height: 0;
     font-weight: 700;
   }
@@ -212,7 +212,7 @@ export const editorStyles = css`
     .strip {
       height: calc(4.35em + 13px);
     }
-    .said {
+    .description {
       padding: 6px 0;
     }
   }

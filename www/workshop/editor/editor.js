@@ -87,6 +87,7 @@ export class ProgramEditor extends BaseElement {
       onupdate: (update) => this.onUpdate(update),
       onattack: () => this.emit("attack"),
     });
+
     this.typedAt = -1;
     this.view.setState(state);
     this.view.setTabFocusMode(true);
@@ -115,6 +116,7 @@ export class ProgramEditor extends BaseElement {
     const { view } = this;
     const changes = difference(view.state.doc.toString(), source);
     const isLong = changes.insert.split("\n").length > 2;
+
     view.dispatch({
       changes,
       selection: { anchor: changes.from },
@@ -220,7 +222,7 @@ export class ProgramEditor extends BaseElement {
         @keydown=${keepKey}>${this.view.dom}</div>
       <slot></slot>
       <div class="strip" ?data-trouble=${mistakes.length > 0}>
-        <div class="said" role="status" tabindex="0" aria-label="What the program did">
+        <div class="description" role="status" tabindex="0" aria-label="What the program did">
           ${mistake ? this.renderMistake(mistake) : this.renderEvent()}
         </div>
         <div class="steps" ?hidden=${!this.canStep}>

@@ -18,6 +18,9 @@ import { freshProgramCluster } from "../program/stages.js";
 /** Matches a scenario that runs the current program instead of a built-in protocol. */
 const FOR_PROGRAM = /^\s*protocol\s+program\s*(#.*)?$/m;
 
+const ISOLATION =
+  "This code comes from a link. It runs on simulated servers, and can't reach this page, your files or the network.";
+
 const styles = css`
   .figure.gate {
     grid-template: minmax(0, 1fr) / min(41%, 420px) minmax(0, 1fr);
@@ -80,11 +83,12 @@ const styles = css`
     text-decoration-color: var(--edge);
     text-underline-offset: 0.28em;
   }
+  /* The link takes the place of the protocol switcher. */
   .frame > a.editor {
     position: absolute;
     top: 14px;
     left: clamp(16px, 2.4cqw, 34px);
-  } /* in place of the protocol switcher */
+  }
   playground-story a.editor {
     font-size: inherit;
   }
@@ -124,7 +128,7 @@ export class FigureProgram {
    * Settles the promise that `permission` returned.
    * @type {{ resolve: (value: void) => void, reject: (error: Error) => void } | null}
    */
-  asked = null;
+  pendingPermission = null;
 
   /**
    * Throws if the link is damaged.
@@ -178,13 +182,15 @@ export class FigureProgram {
    */
   permission() {
     return new Promise((resolve, reject) => {
-      this.asked = { resolve, reject };
+      this.pendingPermission = { resolve, reject };
     });
   }
 
   /** Stops waiting for the user, because another run is being opened or the figure has been removed. */
   withdraw() {
-    this.asked?.reject(new Superseded("The program was replaced or removed before the visitor ran it."));
+    this.pendingPermission?.reject(
+      new Superseded("The program was replaced or removed before the visitor ran it."),
+    );
   }
 
   /** @param {FigureProgram["state"]} state */
@@ -196,7 +202,7 @@ export class FigureProgram {
   onRun() {
     if (this.state !== "waiting") return;
     this.setState("starting");
-    this.asked?.resolve();
+    this.pendingPermission?.resolve();
   }
 
   /**
@@ -230,29 +236,33 @@ export class FigureProgram {
 
   renderLink() {
     const href = editorAddress(this.link);
+    if (!href) return nothing;
+
     const refresh = () => this.refreshLink();
-    return href
-      ? html`<a class="editor" slot="tools" href=${href} target="_blank" rel="noopener" @pointerenter=${refresh} @focus=${refresh}>Open in the editor</a>`
-      : nothing;
+    return html`<a class="editor" slot="tools" href=${href} target="_blank" rel="noopener"
+      @pointerenter=${refresh} @focus=${refresh}>Open in the editor</a>`;
   }
 
   /** Renders what the figure shows until the program is running. */
   renderGate() {
     const { source } = this.contents;
-    const { state, figure } = this;
     const lines = counted(source.trimEnd().split("\n").length, "line");
-    const run = html`<button class="first" aria-disabled=${state === "starting"} @click=${() => this.onRun()}>${state === "starting" ? "Starting…" : "Run"}</button>`;
+    const isStarting = this.state === "starting";
+    const hasFailed = this.state === "failed";
+
+    const failure = html`<p class="red" role="alert">${this.figure.notice}</p>`;
+    const reassurance = html`<p class="dim">${ISOLATION}</p>`;
+    const run = html`
+      <button class="first" aria-disabled=${isStarting}
+        @click=${() => this.onRun()}>${isStarting ? "Starting…" : "Run"}</button>`;
+
     return html`
       <div class="figure gate" role="group" aria-label="A user-written protocol" tabindex="-1">
         <div class="invitation">
           <h2>A protocol in ${lines} of JavaScript</h2>
-          ${
-            state === "failed"
-              ? html`<p class="red" role="alert">${figure.notice}</p>`
-              : html`<p class="dim">This code comes from a link. It runs on simulated servers, and can't reach this page, your files or the network.</p>`
-          }
-          <div class="choices">${state === "failed" ? nothing : run}${this.renderLink()}</div>
-          ${state === "starting" ? html`<playground-loading role="status"><span></span></playground-loading>` : nothing}
+          ${hasFailed ? failure : reassurance}
+          <div class="choices">${hasFailed ? nothing : run}${this.renderLink()}</div>
+          ${isStarting ? html`<playground-loading role="status"><span></span></playground-loading>` : nothing}
         </div>
         <pre tabindex="0" role="region" aria-label="The program's source" translate="no">${source}</pre>
       </div>`;

@@ -33,6 +33,7 @@ export function download({ name, source }) {
     .replace(/\.m?js$/i, "")
     .toLowerCase()
     .match(/[\p{L}\d]+/gu) ?? ["program"];
+
   const href = URL.createObjectURL(new Blob([source], { type: "text/javascript" }));
   Object.assign(document.createElement("a"), { href, download: `${words.join("-")}.js` }).click();
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
@@ -45,12 +46,13 @@ export function download({ name, source }) {
 export function watchDrops(ondrop) {
   const hasFiles = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes("Files");
   addEventListener("dragover", (event) => hasFiles(event) && event.preventDefault());
-  const take = (/** @type {DragEvent} */ event) => {
+
+  const onDrop = (/** @type {DragEvent} */ event) => {
     const file = event.dataTransfer?.files[0];
     if (!file) return;
     event.preventDefault();
     event.stopPropagation(); // CodeMirror would paste the file into the open draft
     ondrop(file);
   };
-  addEventListener("drop", take, { capture: true });
+  addEventListener("drop", onDrop, { capture: true });
 }

@@ -31,6 +31,7 @@ export function exampleItems(page) {
     ...menuItem(label, () => page.navigate(fragment)),
     note,
   });
+
   return [
     ...EXAMPLES.map(({ key, name, summary }) => item(name, `example/${key}`, summary)),
     ...LESSONS.map(({ key, title }) => item(`Lesson: ${title}`, `lesson/${key}`)),
@@ -44,10 +45,12 @@ export function exampleItems(page) {
  * @returns {Item[]}
  */
 export function fileItems(page, current) {
-  const drafts = savedDrafts().map((draft) => ({
-    ...menuItem(draft.name, () => page.switchTo({ draft })),
-    note: `${draft.id === current.id ? "Open now" : DATE.format(draft.savedAt)} · ${counted(draft.source.trimEnd().split("\n").length, "line")}`,
-  }));
+  const drafts = savedDrafts().map((draft) => {
+    const when = draft.id === current.id ? "Open now" : DATE.format(draft.savedAt);
+    const length = counted(draft.source.trimEnd().split("\n").length, "line");
+    return { ...menuItem(draft.name, () => page.switchTo({ draft })), note: `${when} · ${length}` };
+  });
+
   const remove = menuItem(`Delete “${current.name}” for good`, () => {
     deleteDraft(current.id);
     page.switchTo(defaultOpening());
@@ -58,6 +61,7 @@ export function fileItems(page, current) {
     why: "",
     more: [menuItem("Keep it", () => {}), remove],
   };
+
   return [
     menuItem("Start from nothing", () => page.switchTo({ draft: workshopDraft(WORKSHOP[0].stage) })),
     menuItem("Open a file…", () => pickFile((file) => page.openFile(file))),

@@ -5,6 +5,7 @@
 import "../../ui/menu.js";
 import { render } from "lit";
 import { iconStyles } from "../../playground/sandbox/icons.js";
+import { setupStyles } from "../../playground/sandbox/setup.js";
 import { copyText } from "../../ui/copy.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { errorMessage, watchParts } from "../../ui/failure.js";
@@ -24,7 +25,6 @@ import { isUnsaved, newDraft } from "./drafts.js";
 import { sideBySide } from "./editor-sandbox.js";
 import { readProgram, watchDrops } from "./files.js";
 import { isFindKey } from "./find-panel.js";
-import { ClusterControl } from "./header-control.js";
 import { renderClusterStatus, renderCodePane } from "./panes.js";
 import { defaultOpening, openingAt } from "./routes.js";
 import { pageStyles } from "./styles.js";
@@ -33,9 +33,10 @@ import { taskStyles } from "./task-styles.js";
 import { Workbench } from "./workbench.js";
 
 /** @import { MenuView } from "../../ui/menu.js" */
+/** @import { StoryBar } from "../../views/player/story/story-bar.js" */
 /** @import { ProgramEditor } from "./editor.js" */
 /** @import { Item } from "./menus.js" */
-/** @import { Place } from "./review.js" */
+/** @import { Moment } from "./review.js" */
 /** @import { Opening } from "./routes.js" */
 
 /**
@@ -45,6 +46,20 @@ import { Workbench } from "./workbench.js";
 
 /** How long the Copy link button says that it has copied, in milliseconds. */
 const COPIED_MS = 2_000;
+
+/** <cluster-control> puts the sandbox's choice of cluster size in the site's header, which is outside this page. */
+class ClusterControl extends BaseElement {
+  static styles = [base, controls, iconStyles, setupStyles];
+
+  /** @type {import("../../playground/sandbox/sandbox.js").Sandbox | null} */
+  sandbox = null;
+
+  render() {
+    return this.sandbox?.renderSetup();
+  }
+}
+
+define("cluster-control", ClusterControl);
 
 export class WritePage extends BaseElement {
   static properties = {
@@ -94,6 +109,7 @@ export class WritePage extends BaseElement {
     this.notice = "";
     /** @type {MenuView | null} */
     this.menu = null;
+
     this.cluster.addEventListener("change", () => this.onChange(this.cluster.player.moving));
     this.cluster.addEventListener("restart", () => this.workbench.forgetFailure());
     this.cluster.addEventListener("render", () => this.control.requestUpdate());
@@ -102,6 +118,7 @@ export class WritePage extends BaseElement {
     this.control.addEventListener("click", () => this.showCluster());
     this.console.addEventListener("visit", () => this.touch());
     this.console.addEventListener("close", () => this.closeConsole());
+
     sideBySide.addEventListener("change", () => this.onResize());
     addEventListener("keydown", (event) => this.onKey(event));
     addEventListener("beforeunload", (event) => isUnsaved() && event.preventDefault());
@@ -134,9 +151,9 @@ export class WritePage extends BaseElement {
 
   /** Closes the console from inside it, and moves the focus to the button that opens it. */
   closeConsole() {
-    /** @type {HTMLElement | null} */ (
-      this.renderRoot.querySelector('.file [aria-expanded="true"]')
-    )?.focus();
+    /** @type {HTMLElement | null} */
+    const button = this.renderRoot.querySelector('.file [aria-expanded="true"]');
+    button?.focus();
     this.drawer = null;
   }
 
@@ -184,13 +201,13 @@ export class WritePage extends BaseElement {
   open(opening) {
     const { workbench } = this;
     const { draft, start, claim } = opening;
-    Object.assign(this, {
-      opening,
-      previousId: workbench.draft?.id ?? "",
-      notice: "",
-    });
+
+    this.opening = opening;
+    this.previousId = workbench.draft?.id ?? "";
+    this.notice = "";
     this.isTouched = false;
     this.pane = start && "text" in start ? "cluster" : "code"; // a lesson is about the picture
+
     this.editor.open(draft.source);
     this.showTask();
     workbench.open(draft, start, claim);
@@ -200,9 +217,8 @@ export class WritePage extends BaseElement {
   async openFile(file) {
     try {
       const source = await readProgram(file);
-      this.switchTo({
-        draft: newDraft({ name: file.name, source, stage: this.workbench.draft?.stage ?? "retries" }),
-      });
+      const stage = this.workbench.draft?.stage ?? "retries";
+      this.switchTo({ draft: newDraft({ name: file.name, source, stage }) });
     } catch (error) {
       this.fail(`${file.name} can't be opened`, error);
     }
@@ -218,9 +234,11 @@ export class WritePage extends BaseElement {
     const { workbench, address, cluster } = this;
     this.requestUpdate();
     if (!workbench.draft) return;
+
     const isOnLesson = cluster.hasStoryBar && cluster.story.onStory && !workbench.saving;
     const isOwn = workbench.draft.id !== "" && !address.isProtected;
     if (isOnLesson || !(this.isTouched || isOwn)) return;
+
     address.draftId = workbench.draft.id;
     address.writeSoon(isPlayback);
   }
@@ -231,6 +249,7 @@ export class WritePage extends BaseElement {
     await workbench.queue;
     const { program, running, start, passed, claim } = workbench;
     if (!program) return "";
+
     const waiting = start && "link" in start ? start.link : "";
     const run = running ? await cluster.engine.do("link", true) : waiting;
     return encodeProgramLink({ ...program, run, passed: passed ?? claim });
@@ -243,6 +262,7 @@ export class WritePage extends BaseElement {
         this.address.write(fragment, this.address.draftId);
         throw new Error("the browser didn't allow it. Copy the link from the address bar instead.");
       }
+
       this.isCopied = true;
       setTimeout(() => (this.isCopied = false), COPIED_MS);
     } catch (error) {
@@ -259,9 +279,11 @@ export class WritePage extends BaseElement {
   async attack() {
     const { workbench } = this;
     if (!workbench.draft?.isTrusted) return;
+
     this.touch();
     this.showTask();
     await workbench.attack();
+
     const [mistake] = workbench.mistakes;
     if (mistake) await this.goTo(mistake);
   }
@@ -272,7 +294,7 @@ export class WritePage extends BaseElement {
 
   /**
    * Shows the chain of causes of a failure.
-   * @param {Place} end where it happens
+   * @param {Moment} end where it happens
    */
   async explain(end) {
     await this.visit(end);
@@ -290,11 +312,11 @@ export class WritePage extends BaseElement {
 
   /**
    * Goes to a moment of the failing run, reopening that run if the user has changed it.
-   * @param {Place} place
+   * @param {Moment} moment
    */
-  async visit(place) {
+  async visit(moment) {
     if (this.cluster.isChanged) await this.workbench.showFailure();
-    await this.cluster.visit(place);
+    await this.cluster.visit(moment);
   }
 
   /**
@@ -309,27 +331,39 @@ export class WritePage extends BaseElement {
   onKey(event) {
     const path = event.composedPath();
     if (event.key === "Escape") this.notice = "";
+
     // The editor keeps its own keys, and text that scrolls needs the space bar and the arrows.
     const isElsewhere = path.some(
       (one) => one instanceof Element && one.matches("header, dialog, .reference, .aside"),
     );
     if (isElsewhere || event.defaultPrevented || isTaken(event.key, path[0])) return;
+
     if (isFindKey(event) && path.includes(this.editor)) {
       event.preventDefault();
       this.editor.find();
       return;
     }
-    const bar = /** @type {import("../../views/player/story/story-bar.js").StoryBar | null} */ (
-      this.renderRoot.querySelector("lesson-bar")
-    );
-    const answer = answerKey(event, bar?.content?.answers.length ?? 0);
-    const name = moveOf(event);
-    if (bar && answer >= 0) bar.answer(answer);
-    else if (bar && name === "go") bar.press();
-    else if (bar && name === "back") bar.emit("back");
-    else if (!this.cluster.sandbox.onKey(event)) return;
+
+    if (!this.onLessonKey(event) && !this.cluster.sandbox.onKey(event)) return;
     event.preventDefault();
     this.touch();
+  }
+
+  /**
+   * @param {KeyboardEvent} event
+   * @returns {boolean} true if a lesson is open and the key was one of its shortcuts
+   */
+  onLessonKey(event) {
+    const bar = /** @type {StoryBar | null} */ (this.renderRoot.querySelector("lesson-bar"));
+    if (!bar) return false;
+
+    const answer = answerKey(event, bar.content?.answers.length ?? 0);
+    const move = moveOf(event);
+    if (answer >= 0) bar.answer(answer);
+    else if (move === "go") bar.press();
+    else if (move === "back") bar.emit("back");
+    else return false;
+    return true;
   }
 
   /**
@@ -350,6 +384,7 @@ export class WritePage extends BaseElement {
       this.menu = { ...this.menu, items: item.more };
       return;
     }
+
     /** @type {HTMLElement | undefined} */ (this.menu?.back)?.focus();
     this.menu = null;
     item?.open?.();
@@ -360,17 +395,30 @@ export class WritePage extends BaseElement {
     const { draft } = this.workbench;
     const tab = (/** @type {WritePage["pane"]} */ key) =>
       html`<button aria-pressed=${pane === key} @click=${() => (this.pane = key)}>${capital(key)}</button>`;
+
     return html`
       <div class="page" data-pane=${pane}>
         ${notice ? this.renderNotice() : nothing}
         <div class="panes switch" role="group" aria-label="Show">${tab("code")}${tab("cluster")}</div>
-        ${this.showsCluster ? nothing : html`<section class="aside" aria-label="Task" tabindex="0">${renderTask(this)}</section>`}
+        ${this.showsCluster ? nothing : this.renderAside()}
         ${renderCodePane(this)}
         ${draft ? renderActions(this, draft) : nothing}
         <section class="run" aria-label="Cluster">${this.cluster}</section>
       </div>
       <p class="sr" role="status">${this.announcement}</p>
-      ${menu ? html`<playground-menu .view=${menu} @dismiss=${() => this.onChoice(null)} @choose=${(/** @type {CustomEvent<Item>} */ { detail }) => this.onChoice(detail)}></playground-menu>` : nothing}`;
+      ${menu ? this.renderMenu(menu) : nothing}`;
+  }
+
+  /** Renders the task next to the code, for when the cluster and its Task tab are out of sight. */
+  renderAside() {
+    return html`<section class="aside" aria-label="Task" tabindex="0">${renderTask(this)}</section>`;
+  }
+
+  /** @param {MenuView} menu */
+  renderMenu(menu) {
+    const onChoose = (/** @type {CustomEvent<Item>} */ { detail }) => this.onChoice(detail);
+    return html`
+      <playground-menu .view=${menu} @dismiss=${() => this.onChoice(null)} @choose=${onChoose}></playground-menu>`;
   }
 
   renderNotice() {
@@ -395,8 +443,10 @@ export class WritePage extends BaseElement {
   get announcement() {
     const { attacking, passed, failure } = this.workbench;
     if (this.isCopied) return "The link was copied.";
-    if (attacking?.clean)
+
+    if (attacking?.clean) {
       return `No failure in ${grouped(attacking.clean)} schedules so far. The attack continues.`;
+    }
     if (attacking) return "The attack is running.";
     if (passed) return `No failure in ${grouped(passed.schedules)} schedules.`;
     if (!failure) return "";

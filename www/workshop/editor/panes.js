@@ -21,12 +21,14 @@ export function renderCodePane(page) {
   const { draft } = workbench;
   const event = workbench.isCurrent ? cluster.event : null;
   const { position = -1, at = 0 } = event ?? {};
+
   const failure = cluster.isFailure ? workbench.failure : null;
   const isTrouble = Boolean(failure && cluster.flags?.some((flag) => flag.position === position));
   const label =
     failure && position <= failure.end.position
       ? `Event ${position} of ${grouped(failure.end.position)}`
       : capital(formatMoment({ position, at }, cluster.player.scale === "steps"));
+
   const onEdit = (/** @type {CustomEvent<string>} */ { detail }) => {
     workbench.edit(detail);
     page.touch();
@@ -35,6 +37,7 @@ export function renderCodePane(page) {
     page.touch();
     cluster.reportErrors(move(cluster.player, detail > 0 ? "step" : "stepBack"));
   };
+
   return html`
     <program-editor .mistakes=${mistakesOf(page)} .warnings=${workbench.warnings} .remark=${remarkOf(page)}
       .deleted=${draft ? deletedLines(draft) : []} .event=${event} .label=${label} .isTrouble=${isTrouble}
@@ -53,6 +56,7 @@ export function renderCodePane(page) {
 function mistakesOf({ workbench, cluster }) {
   const { mistakes, exceptions, isCurrent, failure } = workbench;
   if (mistakes.length > 0) return mistakes;
+
   const { position = 0, checks } = cluster.player.frame ?? {};
   const isPast = checks?.broken.some((violation) => violation.position < position);
   return isCurrent && !failure && isPast && !cluster.event ? exceptions : NO_MISTAKES;
@@ -64,6 +68,7 @@ function mistakesOf({ workbench, cluster }) {
  */
 function remarkOf(page) {
   const { mistakes, running, draft, isCurrent } = page.workbench;
+
   if (mistakes.length > 0 && isCurrent) return "The attack can't check the program until this is fixed.";
   if (mistakes.length > 0) return running ? "The last version that loaded is still running." : "";
   if (mistakesOf(page).length > 0) return "The program threw this earlier in the run.";

@@ -8,18 +8,18 @@ import { lastWorkingStep } from "../program/failure.js";
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Mistake, StepNotes } from "../program/types" */
 
-/** @typedef {{ at: number, position: number }} Place */
+/** @typedef {{ at: number, position: number }} Moment */
 
 /**
  * @typedef {object} Review
  * @property {Violation | null} violation the run's first violation
  * @property {Harm | null} impact
  * @property {Violation | null} sign the first sign of trouble, if there is one before the violation
- * @property {Place | null} lastWorking the last step that worked, if the violation is a stall
+ * @property {Moment | null} lastWorking the last step that worked, if the violation is a stall
  * @property {Mistake | null} exception what the program threw, if anything
- * @property {Place} end where the violation happens, or else where the review stopped
+ * @property {Moment} end where the violation happens, or else where the review stopped
  * @property {number} steps how many of the script's steps lead there
- * @property {Place | null} lastStep the last of those steps, if several more events follow it
+ * @property {Moment | null} lastStep the last of those steps, if several more events follow it
  * @property {number} skipped how many steps were impossible, such as delivering a message that was never sent
  */
 
@@ -32,13 +32,14 @@ const SETUP = /^(hold|release) /;
 /**
  * Reviews the open run, and leaves the engine's cursor at the review's end.
  * @param {Engine} engine
- * @param {Place} [until] where to stop; defaults to the end of the script
+ * @param {Moment} [until] where to stop; defaults to the end of the script
  * @returns {Promise<Review>}
  */
 export async function reviewRun(engine, until) {
   const last = until ? await frameAfter(engine, ["seekTime", [until.at]]) : await playScript(engine);
   const violations = last.checks.broken.toSorted((a, b) => a.position - b.position);
   const violation = violations[0] ?? null;
+
   const { at, position } = violation ?? last;
   const frame = violation ? await frameAfter(engine, ["seek", [position]]) : last;
   const window = await engine.do("window", 0, position, 1, "steps");
@@ -46,8 +47,11 @@ export async function reviewRun(engine, until) {
   const [notes = [], hints = []] = /** @type {[StepNotes[]?, Violation[]?]} */ (
     violation ? await engine.all([["notes"], ["hints"]]) : []
   );
+
   const actions = window.actions.filter((action) => action.position <= position && !SETUP.test(action.text));
   const lastStep = actions.at(-1);
+  const isFollowedByEvents = lastStep && lastStep.position + 1 < position;
+
   return {
     violation: frame.checks.broken[0] ?? violation,
     impact: frame.harm ?? last.harm ?? null,
@@ -56,8 +60,7 @@ export async function reviewRun(engine, until) {
     exception: notes.find(({ error }) => error)?.error ?? null,
     end: { at, position },
     steps: actions.length,
-    lastStep:
-      lastStep && lastStep.position + 1 < position ? { at: lastStep.at, position: lastStep.position } : null,
+    lastStep: isFollowedByEvents ? { at: lastStep.at, position: lastStep.position } : null,
     skipped: actions.filter(({ refused }) => refused).length,
   };
 }

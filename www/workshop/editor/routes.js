@@ -27,12 +27,16 @@ import { newDraft, readDraft, savedDrafts } from "./drafts.js";
 export function openingAt(fragment, draftId = "") {
   const own = draftId ? readDraft(draftId) : null;
   if (isProgramLink(fragment)) return openLink(decodeProgramLink(fragment), own);
-  if (own || !fragment) return own ? { draft: own } : defaultOpening();
+  if (own) return { draft: own };
+  if (!fragment) return defaultOpening();
+
   const [kind, key] = fragment.split("/");
   const example = kind === "example" && EXAMPLES.find((one) => one.key === key);
   if (example) return { draft: exampleDraft(example) };
+
   const lesson = kind === "lesson" && LESSONS.find((one) => one.key === key);
   if (lesson) return { draft: lessonDraft(lesson), start: { text: lesson.text } };
+
   const step = kind === "workshop" && WORKSHOP.find(({ stage }) => !key || stage === key);
   if (!step) throw new Error("there is no such example, lesson or workshop stage");
   const draft = savedDrafts().find(({ isWorkshop }) => isWorkshop) ?? workshopDraft(step.stage);
@@ -55,10 +59,11 @@ export function defaultOpening() {
  */
 function openLink({ source, stage, run, passed }, own) {
   const start = run ? { link: run } : null;
-  if (own)
-    return own.source === source && own.stage === stage
-      ? { draft: own, start, claim: passed }
-      : { draft: own };
+  if (own) {
+    // The link's run and result don't apply to a draft that has been edited since.
+    const isUnchanged = own.source === source && own.stage === stage;
+    return isUnchanged ? { draft: own, start, claim: passed } : { draft: own };
+  }
 
   const edition = currentEdition(source);
   const known =

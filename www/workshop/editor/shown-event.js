@@ -33,32 +33,56 @@ const PIXELS = 10_000;
 export async function describeEvent(engine, frame, info) {
   const { position } = frame;
   if (position === 0) return null;
+
   const [notes, { event: text, at }, window] = /** @type {[StepNotes[], Explanation, TimelineWindow]} */ (
     await engine.all([["notes"], ["explain", [position]], ["window", [position, position, PIXELS, "steps"]]])
   );
-  const messages = rows(window.messages, WIDTHS.messages);
+
+  const messages = rows(window.messages, WIDTHS.messages).map(messageRow);
   const arrival = messages.find(
-    ([, , , , ended, flags]) => ended === position && !(flags & (MESSAGE.lost | MESSAGE.inFlight)),
+    ({ endedAt, flags }) => endedAt === position && !(flags & (MESSAGE.lost | MESSAGE.inFlight)),
   );
   const received = arrival && notes.length === 1 ? [arrivedMessage(arrival, notes[0], frame, info)] : [];
-  const sent = messages.filter(([, , , start]) => start === position).map(([id]) => id);
+  const sent = messages.filter(({ sentAt }) => sentAt === position).map(({ id }) => id);
+
   return { position, at, text, notes, received, sent };
 }
 
 /**
+ * Names the columns of a message's row in the timeline.
+ * @param {number[]} row
+ */
+function messageRow([id, lane, , sentAt, endedAt, flags, hue]) {
+  return { id, lane, sentAt, endedAt, flags, hue };
+}
+
+/**
  * Rebuilds a message that has just arrived, and is therefore no longer in the frame.
- * @param {number[]} row its row in the timeline
+ * @param {ReturnType<typeof messageRow>} row
  * @param {StepNotes} notes
  * @param {Frame} frame
  * @param {Info} info
  * @returns {MessageFrame}
  */
-function arrivedMessage([id, lane, , , , flags, hue], { server, event }, { at, nodes, clients }, { kinds }) {
+function arrivedMessage({ id, lane, flags, hue }, { server, event }, { at, nodes, clients }, { kinds }) {
   const kind = event.type === "message" ? event.kind : "ClientRequest";
   const says = event.type === "message" ? event.fields : event.type === "request" ? event.command : "";
+
   return {
-    ...{ id, kind, says, hue, label: `${kind} ${says}`, from: [...nodes, ...clients][lane].name, to: server },
-    ...{ detail: says, entries: [], sentAt: at, dueAt: at, waiting: true, lost: false, routine: false },
+    id,
+    kind,
+    says,
+    hue,
+    label: `${kind} ${says}`,
+    from: [...nodes, ...clients][lane].name,
+    to: server,
+    detail: says,
+    entries: [],
+    sentAt: at,
+    dueAt: at,
+    waiting: true,
+    lost: false,
+    routine: false,
     family: kinds.find(({ name }) => name === kind)?.family ?? "client",
     reply: Boolean(flags & MESSAGE.reply),
     term: nodes.find((node) => node.hue === hue)?.term ?? "", // it only decides the arrow's colour

@@ -25,7 +25,9 @@ import {
 export function renderTask(page) {
   const { draft } = page.workbench;
   if (!draft) return nothing;
-  return html`<div class="task" slot="task">${draft.isTrusted ? renderContent(page, draft) : renderGate(page)}</div>`;
+
+  const content = draft.isTrusted ? renderContent(page, draft) : renderUntrusted(page);
+  return html`<div class="task" slot="task">${content}</div>`;
 }
 
 /**
@@ -35,13 +37,9 @@ export function renderTask(page) {
 function renderContent(page, draft) {
   const step = workshopStep(draft);
   const deletions = deletionsIn(draft);
-  const restore = deletions
-    .filter(({ gap }) => gap > 0)
-    .map(
-      ({ label, toggled }) =>
-        html`<button class="plain" title=${label} @click=${() => page.editor.change(toggled)}>Put the line back</button>`,
-    );
-  const verdict = renderVerdict(page, draft, restore[0] ?? nothing);
+  const deleted = deletions.find(({ gap }) => gap > 0);
+
+  const verdict = renderVerdict(page, draft, deleted ? renderRestoreButton(page, deleted) : nothing);
   if (!step) return verdict ?? renderIntroduction(page, draft, deletions);
 
   return html`
@@ -60,6 +58,7 @@ function renderContent(page, draft) {
 function renderIntroduction(page, draft, deletions) {
   if (page.cluster.hasStoryBar) return renderLesson(page);
   if (deletions.length > 0) return renderInvitation(page, deletions);
+
   const example = EXAMPLES.find(({ source }) => source === draft.source);
   const note =
     example?.note ??
@@ -76,23 +75,51 @@ function renderInvitation(page, deletions) {
   const workshop = savedDrafts().some(({ isWorkshop }) => isWorkshop)
     ? "Continue the workshop"
     : "Start from nothing";
+  const advice = isReady
+    ? "The cluster may look fine, but some run needs that line."
+    : "We'll find the run that needs it. Pick one below, or edit the code.";
+
   return html`
     <h1>${isReady ? "Now press Attack." : "Delete a line of Raft."}</h1>
-    <p>${isReady ? "The cluster may look fine, but some run needs that line." : "We'll find the run that needs it. Pick one below, or edit the code."}</p>
+    <p>${advice}</p>
     <div class="choices" role="group" aria-label="Lines to delete">
-      ${deletions.map(({ label, text, gap, toggled }) => html`<button class="deletion" aria-pressed=${gap > 0} title="${gap > 0 ? "Put back" : "Delete"}: ${text.trim()}" @click=${() => page.editor.change(toggled)}>${icon("cut")}${label}</button>`)}
+      ${deletions.map((deletion) => renderDeletionButton(page, deletion))}
     </div>
     <a href="#workshop">${workshop}</a>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Deletion} deletion
+ */
+function renderDeletionButton(page, { label, text, gap, toggled }) {
+  const isDeleted = gap > 0;
+  return html`
+    <button class="deletion" aria-pressed=${isDeleted} title="${isDeleted ? "Put back" : "Delete"}: ${text.trim()}"
+      @click=${() => page.editor.change(toggled)}>${icon("cut")}${label}</button>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Deletion} deletion
+ */
+function renderRestoreButton(page, { label, toggled }) {
+  return html`
+    <button class="plain" title=${label} @click=${() => page.editor.change(toggled)}>Put the line back</button>`;
 }
 
 /**
  * Renders the heading for a link's program, none of which has run yet.
  * @param {WritePage} page
  */
-function renderGate(page) {
+function renderUntrusted(page) {
   const { claim } = page.workbench;
   if (claim) return renderClaim(page, claim);
+
   return html`
     <h1>Someone shared this program.</h1>
-    <p>None of it has run yet. Press Run to start it on simulated servers, where it can't reach this page, your drafts or the network.</p>`;
+    <p>
+      None of it has run yet. Press Run to start it on simulated servers, where it can't reach this page, your drafts
+      or the network.
+    </p>`;
 }

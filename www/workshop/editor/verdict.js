@@ -13,7 +13,7 @@ import { enterStage, workshopStep } from "./workshop.js";
 /** @import { Violation } from "../../engine/types" */
 /** @import { Draft } from "./drafts.js" */
 /** @import { WritePage } from "./page.js" */
-/** @import { Place, Review } from "./review.js" */
+/** @import { Moment, Review } from "./review.js" */
 /** @import { Pass } from "./workbench.js" */
 
 /**
@@ -24,11 +24,13 @@ import { enterStage, workshopStep } from "./workshop.js";
  */
 export function renderVerdict(page, draft, restore) {
   const { attacking, passed, claim, failure } = page.workbench;
-  if (attacking?.clean && attacking.progress?.phase !== "shrinking")
+  if (attacking?.clean && attacking.progress?.phase !== "shrinking") {
     return renderFirstResult(page, draft, attacking.clean);
+  }
   if (passed) return renderPass(page, draft, passed);
   if (claim) return renderClaim(page, claim);
   if (!failure) return null;
+
   return failure.violation
     ? renderFailure(page, failure, failure.violation, restore)
     : renderFixed(page, failure);
@@ -62,6 +64,7 @@ function renderFirstResult(page, draft, schedules) {
     next === nothing
       ? ""
       : " You can go on in the meantime: the stage gets its tick if the search finds nothing.";
+
   return html`
     <h1 class="long">No failure in ${grouped(schedules)} schedules. Still searching…</h1>
     <p>Most bugs have shown up by now, but some take longer.${page.workbench.attacking?.isGraded ? advice : ""}</p>
@@ -75,7 +78,9 @@ function renderFirstResult(page, draft, schedules) {
 function renderNextStage(page, draft) {
   const next = workshopStep(draft, 1);
   if (!next) return nothing;
-  return html`<button class="first" @click=${() => enterStage(page, next.stage)}>Next stage: ${capital(next.stage)}</button>`;
+
+  const enter = () => enterStage(page, next.stage);
+  return html`<button class="first" @click=${enter}>Next stage: ${capital(next.stage)}</button>`;
 }
 
 /**
@@ -86,6 +91,7 @@ function renderWarning(page) {
   const { warnings } = page.workbench;
   const warning = warnings.find(({ line }) => line > 0) ?? warnings[0];
   if (!warning) return nothing;
+
   const where = html`<button class="plain" @click=${() => page.goTo(warning)}>Line ${warning.line}</button>: `;
   return html`<p class="note">${warning.line > 0 ? where : nothing}${prose(warning.message)}</p>`;
 }
@@ -99,7 +105,10 @@ export function renderClaim({ workbench }, claim) {
   const stage = workbench.draft?.stage ?? "retries";
   return html`
     <h1 class="long">The sender says this program passed ${grouped(claim.schedules)} schedules.</h1>
-    <p>That was at stage <b>${stage}</b> (${STAGE_NAMES[stage]}), with seed ${claim.seed}. A link can claim anything, so repeat the attack to check it.</p>
+    <p>
+      That was at stage <b>${stage}</b> (${STAGE_NAMES[stage]}), with seed ${claim.seed}. A link can claim anything, so
+      repeat the attack to check it.
+    </p>
     <div class="choices"><button @click=${() => workbench.attack(claim)}>Repeat this attack</button></div>`;
 }
 
@@ -109,46 +118,78 @@ export function renderClaim({ workbench }, claim) {
  * @param {Violation} violation
  * @param {unknown} restore
  */
-function renderFailure(page, { impact, sign, lastWorking, end, lastStep }, violation, restore) {
+function renderFailure(page, review, violation, restore) {
   const { cluster, workbench } = page;
+  const { impact, end } = review;
+  const frame = cluster.isChanged ? null : cluster.player.frame;
+  const states = commandStates(frame);
+
+  const opening = openingOf(review, workbench.isReplayed);
   const what = impact?.harm ?? `${violation.text}.`;
-  const position = cluster.isChanged ? -1 : cluster.player.frame?.position;
-  const states = commandStates(cluster.isChanged ? null : cluster.player.frame);
-  const jump = (/** @type {string} */ label, /** @type {Place} */ place) =>
-    html`<button class="moment" aria-pressed=${position === place.position} @click=${() => page.visit(place)}>${label}</button>`;
-  const effects = [impact?.how, impact?.clients, `That violates “${violation.name}”.`];
-  const isAtSign = sign && !lastWorking && position !== end.position;
-  const details = [
-    ...(isAtSign ? [`The trouble starts at event ${sign.position}: ${sign.text}.`] : effects),
-    lastStep && !lastWorking && `After event ${lastStep.position}, the cluster runs by itself.`,
-  ];
-  const [verb, stillVerb] = lastWorking ? ["Stalled", "Still stalled"] : ["Broken", "Still broken"];
-  const when = lastWorking
-    ? `after event ${grouped(lastWorking.position)}`
-    : `at event ${grouped(end.position)}`;
-  const opening = `${workbench.isReplayed ? stillVerb : verb} ${when}.`;
-  const [label, trouble] = lastWorking
-    ? ["Last step that worked", lastWorking]
-    : sign
-      ? ["First sign of trouble", sign]
-      : ["Last action", lastStep];
+  const details = cluster.isChanged
+    ? "You've changed the run, so the cluster no longer shows this failure. The buttons above go back to it."
+    : withChips(detailsOf(review, violation, frame?.position), states);
+
+  const trouble = troubleOf(review);
+  const jump = (/** @type {string} */ label, /** @type {Moment} */ moment) => html`
+    <button class="moment" aria-pressed=${frame?.position === moment.position}
+      @click=${() => page.visit(moment)}>${label}</button>`;
+
   // An example's note only explains the attack at its own stage.
   const { draft } = workbench;
-  const { note } =
-    EXAMPLES.find(({ source, stage }) => source === draft?.source && stage === draft.stage) ?? {};
+  const example = EXAMPLES.find(({ source, stage }) => source === draft?.source && stage === draft.stage);
 
   // The details change with the moment on screen, so they come last, where they can't move the buttons.
   return html`
     <h1 class="long"><span class="red">${opening}</span> ${withChips(what, states)}</h1>
     <div class="choices" role="group" aria-label="Moments of the failing run">
       ${jump("Start", { at: 0, position: 1 })}
-      ${trouble ? jump(label, trouble) : nothing}
+      ${trouble ? jump(trouble.label, trouble.moment) : nothing}
       ${jump("Failure", end)}
       <button class="plain" @click=${() => page.explain(end)}>Why?</button>
       ${restore}
     </div>
-    <p>${cluster.isChanged ? "You've changed the run, so the cluster no longer shows this failure. The buttons above go back to it." : withChips(details.filter(Boolean).join(" "), states)}</p>
-    ${note ? html`<p class="note">${note}</p>` : renderWarning(page)}`;
+    <p>${details}</p>
+    ${example?.note ? html`<p class="note">${example.note}</p>` : renderWarning(page)}`;
+}
+
+/**
+ * Returns the first sentence of a failure's headline.
+ * @param {Review} review
+ * @param {boolean} isReplayed true if the run has been replayed after an edit
+ */
+function openingOf({ lastWorking, end }, isReplayed) {
+  const outcome = lastWorking
+    ? `stalled after event ${grouped(lastWorking.position)}.`
+    : `broken at event ${grouped(end.position)}.`;
+  return isReplayed ? `Still ${outcome}` : capital(outcome);
+}
+
+/**
+ * Describes the first sign of trouble, or the failure's effects once the user has reached it.
+ * @param {Review} review
+ * @param {Violation} violation
+ * @param {number | undefined} position the position on screen
+ */
+function detailsOf({ impact, sign, lastWorking, end, lastStep }, violation, position) {
+  const effects = [impact?.how, impact?.clients, `That violates “${violation.name}”.`];
+  const isAtSign = sign && !lastWorking && position !== end.position;
+
+  const sentences = [
+    ...(isAtSign ? [`The trouble starts at event ${sign.position}: ${sign.text}.`] : effects),
+    lastStep && !lastWorking && `After event ${lastStep.position}, the cluster runs by itself.`,
+  ];
+  return sentences.filter(Boolean).join(" ");
+}
+
+/**
+ * Returns the most telling moment before a failure, if there is one.
+ * @param {Review} review
+ */
+function troubleOf({ lastWorking, sign, lastStep }) {
+  if (lastWorking) return { label: "Last step that worked", moment: lastWorking };
+  if (sign) return { label: "First sign of trouble", moment: sign };
+  return lastStep && { label: "Last action", moment: lastStep };
 }
 
 /**
@@ -156,7 +197,9 @@ function renderFailure(page, { impact, sign, lastWorking, end, lastStep }, viola
  * @param {Review} review
  */
 function renderFixed({ workbench }, { skipped, steps }) {
-  const differs = `Your servers now behave differently, so ${skipped} of its ${counted(steps, "action")} no longer ${skipped === 1 ? "happens" : "happen"}. `;
+  const missing = `${skipped} of its ${counted(steps, "action")} no longer ${skipped === 1 ? "happens" : "happen"}`;
+  const differs = `Your servers now behave differently, so ${missing}. `;
+
   return html`
     <h1>This run no longer fails.</h1>
     <p>${skipped > 0 ? differs : ""}That's only one schedule. Attack again to try the others.</p>

@@ -184,10 +184,12 @@ export class Workbench {
    */
   setStage(stage) {
     if (!this.draft || stage === this.draft.stage) return this.queue;
+
     if (this.attacking?.clean && this.attacking.isGraded) {
       this.background.set(this.draft.stage, this.attacking);
       this.attacking = null;
     }
+
     this.amend({ stage });
     this.restart(null);
 
@@ -196,6 +198,7 @@ export class Workbench {
       this.background.delete(stage);
       this.attacking = earlier;
     }
+
     return this.reload();
   }
 
@@ -212,6 +215,7 @@ export class Workbench {
   /** Goes back to the stage of the setback, and replays its failure with the current code. */
   async revisitSetback() {
     if (!this.setback) return;
+
     const { stage, text } = this.setback;
     await this.setStage(stage);
     if (text) this.earlier = [text, ...this.earlier];
@@ -249,8 +253,10 @@ export class Workbench {
   /** @param {string} source the editor's new text */
   edit(source) {
     if (!this.draft || source === this.draft.source) return;
+
     this.withdraw();
     this.save({ ...this.draft, source });
+
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.reload(), RELOAD_MS);
     this.services.onchange();
@@ -279,15 +285,18 @@ export class Workbench {
     return this.enqueue("This run can't be opened", async (isWanted) => {
       const { draft, program, running, services } = this;
       if (!draft || !program) return;
+
       this.mistakes = this.isCurrent ? [] : services.checkSyntax(program.source);
       this.undefinedNames = this.mistakes.length > 0 ? [] : findUndefinedNames(program.source);
       if (this.isCurrent || this.mistakes.length > 0 || !draft.isTrusted) return;
+
       const tracksFailure = this.failure !== null && !services.runner.isChanged;
       const review = await (running ? services.runner.replay(program, tracksFailure) : this.begin(program));
       const inspection = await services.runner.inspect();
       if (!isWanted()) return;
-      this.inspection = inspection;
+
       const isFailing = !running && this.start !== null && Boolean(review?.violation);
+      this.inspection = inspection;
       this.running = program;
       this.exceptions = review?.exception ? [review.exception] : [];
       this.isReplayed = tracksFailure;
@@ -319,8 +328,10 @@ export class Workbench {
   enqueue(what, operation) {
     const { generation, services } = this;
     const isWanted = () => generation === this.generation;
+
     this.queue = this.queue.then(async () => {
       if (!isWanted()) return;
+
       try {
         await operation(isWanted);
       } catch (error) {
@@ -328,9 +339,11 @@ export class Workbench {
         if (error instanceof ProgramError) this.mistakes = [error];
         else services.onerror(what, error);
       }
+
       if (isWanted() && !this.running) services.runner.close(); // it would be showing another program
       services.onchange();
     });
+
     return this.queue;
   }
 
@@ -340,8 +353,12 @@ export class Workbench {
    */
   async attack(budget = {}) {
     if (this.attacking || !this.draft) return;
+
     const { services } = this;
     const { source, stage, isWorkshop } = this.draft;
+    // An untouched solution isn't the user's own work, and a link may name any budget.
+    const hasFullBudget = (budget.schedules ?? DEFAULT_SCHEDULES) >= DEFAULT_SCHEDULES;
+    const isGraded = isWorkshop && this.saving !== null && hasFullBudget;
     /** @type {Attacking} */
     const attacking = {
       controller: new AbortController(),
@@ -349,23 +366,25 @@ export class Workbench {
       progress: null,
       startedAt: performance.now(),
       clean: 0,
-      // An untouched solution isn't the user's own work, and a link may name any budget.
-      isGraded:
-        isWorkshop && this.saving !== null && (budget.schedules ?? DEFAULT_SCHEDULES) >= DEFAULT_SCHEDULES,
+      isGraded,
     };
     const { signal } = attacking.controller;
     this.attacking = attacking;
+
     const update = (/** @type {Partial<Attacking>} */ fields) => {
       Object.assign(attacking, fields);
       services.onchange();
     };
+
     try {
       await this.trust();
       const { program, earlier } = this;
       if (signal.aborted || !program || !this.isCurrent) return;
+
       if (attacking.isGraded) this.cancelBackground(stage);
       if (this.setback?.stage === stage) this.setback = null;
       services.runner.pause(); // the attack needs every core
+
       const result = await services.attack(program, {
         ...budget,
         earlier,
@@ -374,10 +393,13 @@ export class Workbench {
         onFirstResult: (clean) => update({ clean }),
       });
       if (signal.aborted) return;
+
       if (attacking.isGraded) markStage(stage, result.verdict === "passed");
-      if (this.attacking === attacking) await this.conclude(result);
-      else if (result.verdict !== "passed")
+      if (this.attacking === attacking) {
+        await this.conclude(result);
+      } else if (result.verdict !== "passed") {
         this.setback = { stage, text: result.verdict === "broken" ? result.failure.text : null };
+      }
     } catch (error) {
       if (!signal.aborted) services.onerror("The attack stopped", error);
     } finally {
@@ -394,6 +416,7 @@ export class Workbench {
       this.mistakes = [result.mistake];
       return;
     }
+
     this.reported = result.warnings;
     if (result.verdict === "broken") {
       this.earlier = [...new Set([result.failure.text, ...this.earlier])].slice(0, MAX_EARLIER);

@@ -42,14 +42,17 @@ export function enterStage(page, stage) {
 export function renderStageBar(page, draft) {
   const passed = passedStages();
   const markOf = (/** @type {StageKey} */ stage, /** @type {number} */ index) => {
-    if (page.workbench.background.has(stage))
+    if (page.workbench.background.has(stage)) {
       return html`<span title="Still searching">…<span class="sr">Still searching:</span></span>`;
+    }
     return passed.includes(stage) ? html`${icon("tick")}<span class="sr">Passed:</span>` : index + 1;
   };
   const button = (/** @type {WorkshopStep} */ { stage, title }, /** @type {number} */ index) => html`
-    <button title=${title} aria-current=${stage === draft.stage ? "step" : nothing} @click=${() => enterStage(page, stage)}>
+    <button title=${title} aria-current=${stage === draft.stage ? "step" : nothing}
+      @click=${() => enterStage(page, stage)}>
       ${markOf(stage, index)} <span class="sr">${capital(stage)}</span>
     </button>`;
+
   return html`
     <div class="stages">
       <nav aria-label="Workshop stages">${WORKSHOP.map(button)}</nav>
@@ -83,9 +86,13 @@ export function renderBackgroundAttacks({ workbench }) {
 export function renderSetback({ workbench }) {
   const number = WORKSHOP.findIndex(({ stage }) => stage === workbench.setback?.stage) + 1;
   if (number === 0) return nothing;
+
   return html`
     <div class="notice" role="alert">
-      <p>The search went on, and your code from stage ${number} didn't pass after all. <button class="plain" @click=${() => workbench.revisitSetback()}>Attack stage ${number} again</button></p>
+      <p>
+        The search went on, and your code from stage ${number} didn't pass after all.
+        <button class="plain" @click=${() => workbench.revisitSetback()}>Attack stage ${number} again</button>
+      </p>
     </div>`;
 }
 
@@ -101,8 +108,11 @@ function renderSolutionButton(page, { stage }) {
     const draft = own.find(({ id }) => id === page.previousId) ?? own[0] ?? workshopDraft(stage);
     page.switchTo({ draft: { ...draft, stage } });
   };
+
   const isOpen = page.opening?.isSolution && !page.workbench.saving;
-  return html`<button class="plain" title=${isOpen ? nothing : "Your own code stays saved"} @click=${isOpen ? goBack : open}>${isOpen ? "Back to my code" : "Solution"}</button>`;
+  return html`
+    <button class="plain" title=${isOpen ? nothing : "Your own code stays saved"}
+      @click=${isOpen ? goBack : open}>${isOpen ? "Back to my code" : "Solution"}</button>`;
 }
 
 /**
@@ -111,13 +121,10 @@ function renderSolutionButton(page, { stage }) {
  * @param {WorkshopStep} step
  * @param {boolean} isBelowVerdict true if a verdict has the main heading
  */
-export function renderInstructions(
-  page,
-  draft,
-  { stage, title, explanation, goal, starter },
-  isBelowVerdict,
-) {
+export function renderInstructions(page, draft, step, isBelowVerdict) {
+  const { stage, title, explanation, goal, starter } = step;
   const { workbench } = page;
+
   const addStarter = () => {
     page.editor.change(withStarter(draft.source, starter, workbench.inspection?.handled));
     workbench.amend({ starters: [...draft.starters, stage] });
@@ -126,6 +133,7 @@ export function renderInstructions(
   };
   const isDone = draft.starters.includes(stage) || workbench.passed || workbench.attacking?.clean;
   const offer = html`<div class="choices"><button @click=${addStarter}>Add this stage's starter code</button></div>`;
+
   return html`
     <section class="instructions" aria-label="Instructions">
       ${isBelowVerdict ? html`<h2>${title}</h2>` : html`<h1>${title}</h1>`}
