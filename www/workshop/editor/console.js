@@ -266,7 +266,7 @@ export class ProgramConsole extends BaseElement {
 
     return html`
       <div class="bar">
-        <input type="text" aria-label="Search the console" placeholder="Search" spellcheck="false"
+        <input type="text" aria-label="Search the console" placeholder="Search output" spellcheck="false"
           autocapitalize="off" .value=${query} @input=${onInput("query")} @keydown=${this.onSearchKey}>
         <select aria-label="Server" @change=${onInput("server")}>${options}</select>
         <span class="count">${this.summary}</span>

@@ -27,7 +27,7 @@ import { grouped } from "../../ui/format.js";
 
 const OPTIONS = /** @type {const} */ ([
   { key: "caseSensitive", symbol: "Aa", label: "Match case" },
-  { key: "wholeWord", symbol: "ab", label: "Match whole words" },
+  { key: "wholeWord", symbol: "Word", label: "Match whole word" },
   { key: "regexp", symbol: ".*", label: "Use a regular expression" },
 ]);
 
@@ -119,7 +119,7 @@ class FindPanel {
       this.change({ [key]: /** @type {HTMLInputElement} */ (event.target).value });
     const options = OPTIONS.map(
       ({ key, symbol, label }) => html`
-        <button class=${key} aria-label=${label} title=${label} aria-pressed=${query[key]}
+        <button aria-label=${label} title=${label} aria-pressed=${query[key]}
           @click=${() => this.change({ [key]: !query[key] })}>${symbol}</button>`,
     );
 
@@ -235,8 +235,8 @@ export const findStyles = css`
   .find .moves button {
     display: grid;
     place-items: center;
-    width: 28px;
-    padding: 0;
+    min-width: 28px;
+    padding: 0 4px;
     border-color: transparent;
     background: none;
   }
@@ -249,10 +249,6 @@ export const findStyles = css`
   }
   .find .up .symbol {
     rotate: 180deg;
-  }
-  .find .wholeWord {
-    text-decoration: underline;
-    text-underline-offset: 3px;
   }
   .find .replacing {
     gap: 4px;
