@@ -1,8 +1,7 @@
 // Collects what a program prints during a whole run, for the editor's console. The engine doesn't record output, so
-// this steps through a copy of the run and interprets each event again. It works in short slices, because the same
-// worker plays the run.
+// this interprets each event again. It works in short slices, because the same worker plays the run.
 
-/** @import { ConsoleLine, Interpreter, OutputSlice, ProgramEngine, ProgramRun, StepNotes } from "./types" */
+/** @import { ConsoleLine, Interpreter, OutputSlice, ProgramRun, StepNotes } from "./types" */
 
 /** How long one call may keep the worker busy, in milliseconds. */
 const SLICE_MS = 30;
@@ -12,26 +11,25 @@ const BATCH = 256;
 const MAX_CACHED = 8_000_000;
 
 export class OutputReader {
-  /** The position up to which the output has been returned. */
-  #position = 0;
-  /** The scenario that the copy was opened from. */
-  #text = "";
-  /** @type {ProgramRun | null} */
-  #copy = null;
   /**
-   * The results of earlier requests. Most events are heartbeats, which repeat exactly.
-   * @type {Map<string, Pick<StepNotes, "server" | "output">>}
+   * The trace lines of the events whose output has been returned.
+   * @type {string[]}
+   */
+  #trace = [];
+  /** The run's scenario at the last call. */
+  #scenario = "";
+  /**
+   * The output of earlier requests. Most events are heartbeats, which repeat exactly.
+   * @type {Map<string, StepNotes["output"]>}
    */
   #cache = new Map();
   #cachedLength = 0;
 
   /**
-   * @param {ProgramEngine} engine
    * @param {ProgramRun} run
    * @param {{ source: string, interpreter: Interpreter }} program
    */
-  constructor(engine, run, { source, interpreter }) {
-    this.engine = engine;
+  constructor(run, { source, interpreter }) {
     this.run = run;
     this.interpreter = interpreter;
     this.canPrint = source.includes("console");
@@ -46,43 +44,35 @@ export class OutputReader {
     if (!this.canPrint) return { after: 0, lines: [], isDone: true };
 
     const deadline = performance.now() + SLICE_MS;
-    const copy = this.#currentCopy();
-    const after = this.#position;
+    this.#forgetChangedEvents();
+    const after = this.#trace.length;
+    const trace = after < until ? this.run.lines(after, Math.min(BATCH, until - after)) : [];
+    const calls = this.run.callsBetween(after, after + trace.length);
 
     /** @type {ConsoleLine[]} */
     const lines = [];
-    const events = after < until ? this.run.events(after, Math.min(BATCH, until - after)) : [];
-    for (const { position, at, place } of events) {
-      copy.seek(position);
-      const results = copy.calls().map((request) => this.#outputOf(request));
-      for (const { server, output } of results) {
-        // A liar's second copy runs under the liar's name, but the picture gives it a name of its own.
-        const name = results.length === 1 && place?.startsWith("n") ? place : server;
-        lines.push(...output.map(({ line, text }) => ({ position, at, server: name, line, text })));
+    for (const event of trace) {
+      this.#trace.push(event);
+      for (const { request, ...origin } of calls.filter(({ position }) => position === this.#trace.length)) {
+        lines.push(...this.#outputOf(request).map((printed) => ({ ...origin, ...printed })));
       }
-
-      this.#position = position;
       if (performance.now() > deadline) break;
     }
 
-    return { after, lines, isDone: events.length === 0 || this.#position >= until };
+    return { after, lines, isDone: trace.length === 0 || this.#trace.length >= until };
   }
 
-  close() {
-    this.#copy?.free();
-    this.#copy = null;
-  }
+  /** Goes back to the first event that is different, if the user has changed the run. */
+  #forgetChangedEvents() {
+    const scenario = this.run.text();
+    if (scenario === this.#scenario) return;
+    this.#scenario = scenario;
 
-  /** Returns a copy of the run. If the user has changed the run, reading goes back to the first difference. */
-  #currentCopy() {
-    const text = this.run.text();
-    if (this.#copy && text === this.#text) return this.#copy;
-
-    if (this.#copy) this.#position = commonLength(this.#copy, this.run, this.#position);
-    this.close();
-    this.#copy = this.engine.Run.fromText(text);
-    this.#text = text;
-    return this.#copy;
+    for (let from = 0; from < this.#trace.length; from += BATCH) {
+      const current = this.run.lines(from, BATCH);
+      const changed = this.#trace.slice(from, from + BATCH).findIndex((line, n) => line !== current[n]);
+      if (changed >= 0) this.#trace.length = from + changed;
+    }
   }
 
   /** @param {string} request */
@@ -95,24 +85,9 @@ export class OutputReader {
       this.#cachedLength = 0;
     }
 
-    const { server, output } = this.interpreter.explain(request);
-    this.#cache.set(request, { server, output });
+    const { output } = this.interpreter.explain(request);
+    this.#cache.set(request, output);
     this.#cachedLength += request.length;
-    return { server, output };
+    return output;
   }
-}
-
-/**
- * Returns the number of events at the start of two runs that are the same, up to a limit.
- * @param {ProgramRun} one
- * @param {ProgramRun} other
- * @param {number} limit
- */
-function commonLength(one, other, limit) {
-  for (let from = 0; from < limit; from += BATCH) {
-    const [ours, theirs] = [one, other].map((run) => run.lines(from, Math.min(BATCH, limit - from)));
-    const different = ours.findIndex((line, n) => line !== theirs[n]);
-    if (different >= 0) return from + different;
-  }
-  return limit;
 }

@@ -98,7 +98,6 @@ export class ProgramSession extends RunTable {
    * @param {import("../../engine/types").Run | null} run
    */
   put(number, run) {
-    this.readers.get(number)?.close();
     this.readers.delete(number);
     return super.put(number, run);
   }
@@ -109,7 +108,7 @@ export class ProgramSession extends RunTable {
    */
   readerOf(number, program) {
     const run = /** @type {ProgramRun} */ (this.runs.get(number));
-    const reader = this.readers.get(number) ?? new OutputReader(this.engine, run, program);
+    const reader = this.readers.get(number) ?? new OutputReader(run, program);
     this.readers.set(number, reader);
     return reader;
   }

@@ -147,6 +147,8 @@ export interface Batch {
 export interface ProgramRun extends Run {
   /** The interpreter requests made by the event before the cursor: one for each server that ran the program. */
   calls(): string[];
+  /** The requests made by the computed events between two positions. A position is the one after the event. */
+  callsBetween(from: number, to: number): { position: number; at: number; server: string; request: string }[];
   /**
    * The violations of Raft's internal invariants in the part of the run computed so far, earliest first. They
    * never fail a program, because a correct protocol of another design may violate them.

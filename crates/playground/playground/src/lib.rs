@@ -64,7 +64,7 @@ pub use info::{
 };
 pub use open::{Opened, Playable, Protocols};
 pub use page::events::{EndedMessage, RunEventKind, RunEventView};
-pub use page::inside::Inside;
+pub use page::inside::{Inside, ProgramCall};
 pub use page::json::LastSent;
 pub use page::links::LinkView;
 pub use page::logs::{LogSegment, ServerLog};

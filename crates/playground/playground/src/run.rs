@@ -9,7 +9,7 @@ use crate::explain::why::WhyView;
 use crate::frame::{Caption, ClientFrame, Frame, FrameLimits, OpView, ViolationView};
 use crate::page::draw;
 use crate::page::events::RunEventView;
-use crate::page::inside::Inside;
+use crate::page::inside::{Inside, ProgramCall};
 use crate::page::links::LinkView;
 use crate::page::logs::ServerLog;
 use crate::page::step_card::StepCard;
@@ -229,6 +229,10 @@ pub trait Run: Playback {
     fn stuck(&self) -> Option<String>;
     /// Returns the requests that the event before the cursor made to a user's program, one for each server.
     fn program_calls(&self) -> Vec<String> {
+        Vec::new()
+    }
+    /// Returns the requests that the computed events between two positions made to a user's program.
+    fn program_calls_between(&self, _from: u32, _to: u32) -> Vec<ProgramCall> {
         Vec::new()
     }
     /// Returns the violations of a program's `hints` in the part of the run computed so far, earliest first.
@@ -633,7 +637,13 @@ impl Run for Session {
     }
 
     fn program_calls(&self) -> Vec<String> {
-        crate::page::inside::program_calls(self)
+        let position = Session::position(self);
+        let calls = self.program_calls_between(position.saturating_sub(1), position);
+        calls.into_iter().map(|call| call.request).collect()
+    }
+
+    fn program_calls_between(&self, from: u32, to: u32) -> Vec<ProgramCall> {
+        crate::page::inside::program_calls(self, from, to)
     }
 
     fn hint_violations(&self, hints: &[InvariantInfo]) -> Vec<ViolationView> {

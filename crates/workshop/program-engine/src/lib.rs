@@ -81,6 +81,11 @@ impl Run {
         self.run.program_calls()
     }
 
+    #[wasm_bindgen(js_name = callsBetween)]
+    pub fn calls_between(&self, from: u32, to: u32) -> Fallible<JsValue> {
+        to_js(&self.run.program_calls_between(from, to))
+    }
+
     pub fn hints(&self) -> Fallible<JsValue> {
         to_js(&workshop::hints(self.run.as_ref()))
     }

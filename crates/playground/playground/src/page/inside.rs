@@ -94,13 +94,43 @@ fn compared(peer: PeerView, before: &[PeerView]) -> PeerInside {
     PeerInside { node: peer.node, facts: facts.collect() }
 }
 
-/// Returns the requests that the event before the cursor made to a user's program.
-pub(crate) fn program_calls(session: &Session) -> Vec<String> {
-    let before = replay_to(session, session.position().saturating_sub(1));
-    let servers = session.cluster().servers().zip(before.cluster.servers());
-    let calls = servers
-        .filter_map(|(now, before)| now.last_call().filter(|call| Some(call) != before.last_call().as_ref()));
-    calls.map(|(_, request)| request).collect()
+/// A request that an event made to a user's program.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ProgramCall {
+    /// The position after the event.
+    pub position: u32,
+    /// The event's time, in microseconds.
+    pub at: u64,
+    /// The server that ran the program. A liar's second copy has its own name here.
+    pub server: String,
+    /// The request, in the interpreter's format.
+    pub request: String,
+}
+
+/// Returns the requests that the computed events between two positions made to a user's program.
+pub(crate) fn program_calls(session: &Session, from: u32, to: u32) -> Vec<ProgramCall> {
+    let to = to.min(session.head.cluster.position());
+    let mut replay = replay_to(session, from.min(to));
+    let mut last_calls: Vec<_> = replay.cluster.servers().map(|server| server.last_call()).collect();
+
+    let mut calls = Vec::new();
+    while replay.cluster.position() < to {
+        replay.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::None);
+        let position = replay.cluster.position();
+        let Time(at) = replay.cluster.now();
+
+        for (server, last_call) in replay.cluster.servers().zip(&mut last_calls) {
+            let call = server.last_call();
+            if call != *last_call
+                && let Some((_, request)) = &call
+            {
+                let server = server.id().to_string();
+                calls.push(ProgramCall { position, at, server, request: request.clone() });
+            }
+            *last_call = call;
+        }
+    }
+    calls
 }
 
 /// Replays the run from the nearest checkpoint up to a position.
