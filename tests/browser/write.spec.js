@@ -151,7 +151,8 @@ test("search reaches lines that aren't drawn, and replacing them all is one edit
   await page.keyboard.press("Escape");
   await page.keyboard.press("ControlOrMeta+z");
   await expect(page.getByRole("search")).toBeHidden();
-  await expect(code(page)).toContainText("let lastApplied = 0");
+  const source = await page.locator("write-page").evaluate(({ workbench }) => workbench.draft.source);
+  expect(source.match(/lastApplied/g)).toHaveLength(5);
 });
 
 test("a dot lists members, and an undefined name is marked once it has been typed", async ({ page }) => {

@@ -9,10 +9,10 @@ const SHAPES = {
   pause: svg`<path class="solid" d="M4.5 3h2v10h-2zM9.5 3h2v10h-2z"></path>`,
   cut: svg`<circle cx="3.5" cy="4" r="2"></circle><circle cx="3.5" cy="12" r="2"></circle><path d="M5.2 5.2L14.5 13M5.2 10.8L14.5 3"></path>`,
   link: svg`<circle cx="3" cy="8" r="2"></circle><circle cx="13" cy="8" r="2"></circle><path d="M5 8h6"></path>`,
-  search: svg`<circle cx="7" cy="7" r="4.5"></circle><path d="M10.5 10.5L14 14"></path>`,
   down: svg`<path d="M4 6l4 4 4-4"></path>`,
   dots: svg`<path stroke-width="3" d="M2.5 8h0M8 8h0M13.5 8h0"></path>`,
   tick: svg`<path d="M2.5 8.5l3.5 3.5 7.5-8"></path>`,
+  search: svg`<circle cx="7" cy="7" r="4.5"></circle><path d="M10.5 10.5L14 14"></path>`,
   dash: svg`<path d="M4 8h8"></path>`,
   cross: svg`<path d="M3.5 3.5l9 9m0-9l-9 9"></path>`,
 };
