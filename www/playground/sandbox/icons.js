@@ -18,6 +18,7 @@ const SHAPES = {
   down: svg`<path d="M4 6l4 4 4-4"></path>`,
   dots: svg`<path stroke-width="3" d="M2.5 8h0M8 8h0M13.5 8h0"></path>`,
   tick: svg`<path d="M2.5 8.5l3.5 3.5 7.5-8"></path>`,
+  search: svg`<circle cx="7" cy="7" r="4.5"></circle><path d="M10.5 10.5L14 14"></path>`,
   dash: svg`<path d="M4 8h8"></path>`,
   cross: svg`<path d="M3.5 3.5l9 9m0-9l-9 9"></path>`,
 };

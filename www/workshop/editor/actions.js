@@ -12,7 +12,8 @@ import { prose } from "./prose.js";
 
 /** @import { StageKey } from "../program/types" */
 /** @import { Draft, SaveOutcome } from "./drafts.js" */
-/** @import { WritePage } from "./page.js" */
+/** @import { Item } from "./menus.js" */
+/** @import { Drawer, WritePage } from "./page.js" */
 /** @import { Attacking } from "./workbench.js" */
 
 /**
@@ -38,17 +39,47 @@ const SAVING = { saved: "saved", forked: "saved as a copy", failed: "not saved" 
  */
 export function renderFileBar(page, draft) {
   const { saving } = page.workbench;
-  const menu = (/** @type {string} */ title, /** @type {() => import("./menus.js").Item[]} */ items) =>
-    html`<button aria-haspopup="menu" @click=${(/** @type {Event} */ event) => page.openMenu(title, items(), event)}>${title}${icon("down")}</button>`;
+  const menu = (/** @type {string} */ title, /** @type {() => Item[]} */ items) => {
+    const open = (/** @type {Event} */ event) => page.openMenu(title, items(), event);
+    return html`<button aria-haspopup="menu" @click=${open}>${title}${icon("down")}</button>`;
+  };
+  const toggle = (/** @type {string} */ label, /** @type {Drawer} */ drawer) =>
+    html`<button aria-expanded=${page.drawer === drawer} @click=${() => page.toggle(drawer)}>${label}</button>`;
+
   return html`
     <div slot="bar" class="file">
-      <p><b>${draft.name}</b> <span class=${saving === "failed" ? "red" : "dim"}>${saving ? SAVING[saving] : ""}</span></p>
+      <p>
+        <b>${draft.name}</b>
+        <span class=${saving === "failed" ? "red" : "dim"}>${saving ? SAVING[saving] : ""}</span>
+      </p>
       ${menu("Examples", () => exampleItems(page))}
       ${menu("Drafts", () => fileItems(page, draft))}
-      <button aria-expanded=${page.hasReference} @click=${() => (page.hasReference = !page.hasReference)}>API</button>
+      <button aria-label="Find and replace" title="Find and replace (Ctrl+F)"
+        @click=${() => page.editor.find()}>${icon("search")}</button>
+      ${toggle("Console", "console")}
+      ${toggle("API", "reference")}
     </div>
-    ${saving === "failed" ? html`<p slot="bar" class="warning" role="alert">This browser's storage is full or switched off, so your changes aren't being saved. <button class="plain" @click=${() => download(draft)}>Download the program</button></p>` : nothing}
-    ${saving === "forked" ? html`<p slot="bar" class="warning" role="status">Another tab changed this draft, so your version was saved as a copy. Both are under Drafts.</p>` : nothing}`;
+    ${renderSavingProblem(saving, draft)}`;
+}
+
+/**
+ * @param {SaveOutcome | null} saving
+ * @param {Draft} draft
+ */
+function renderSavingProblem(saving, draft) {
+  if (saving === "forked") {
+    return html`
+      <p slot="bar" class="warning" role="status">
+        Another tab changed this draft, so your version was saved as a copy. Both are under Drafts.
+      </p>`;
+  }
+  if (saving !== "failed") return nothing;
+
+  return html`
+    <p slot="bar" class="warning" role="alert">
+      This browser's storage is full or switched off, so your changes aren't being saved.
+      <button class="plain" @click=${() => download(draft)}>Download the program</button>
+    </p>`;
 }
 
 /**
@@ -76,21 +107,34 @@ export function renderReference(page) {
  * @param {Draft} draft
  */
 export function renderActions(page, draft) {
-  const { workbench } = page;
-  const { attacking, failure, passed } = workbench;
-  const [label, press] = attacking
-    ? ["Cancel", () => workbench.cancel()]
-    : draft.isTrusted
-      ? [failure || passed ? "Attack again" : "Attack", () => page.attack()]
-      : ["Run", () => workbench.trust()];
-  const rest = html`
+  const { attacking } = page.workbench;
+  const { label, title, press } = mainAction(page, draft);
+  const others = html`
     ${draft.isWorkshop || !draft.isTrusted ? nothing : renderStageChoice(page, draft)}
     <button class="plain copy" @click=${() => page.copyLink()}>${page.isCopied ? "Copied" : "Copy link"}</button>`;
+
   return html`
     <div class="actions">
-      <button class="go ${attacking ? "" : "first"}" title=${draft.isTrusted && !attacking ? "Search for a run that breaks the program (Ctrl+Enter)" : nothing} @click=${press}>${label}</button>
-      ${attacking ? renderProgress(attacking) : rest}
+      <button class="go ${attacking ? "" : "first"}" title=${title ?? nothing} @click=${press}>${label}</button>
+      ${attacking ? renderProgress(attacking) : others}
     </div>`;
+}
+
+/**
+ * @param {WritePage} page
+ * @param {Draft} draft
+ * @returns {{ label: string, title?: string, press: () => unknown }}
+ */
+function mainAction(page, draft) {
+  const { workbench } = page;
+  if (workbench.attacking) return { label: "Cancel", press: () => workbench.cancel() };
+  if (!draft.isTrusted) return { label: "Run", press: () => workbench.trust() };
+
+  return {
+    label: workbench.failure || workbench.passed ? "Attack again" : "Attack",
+    title: "Search for a run that breaks the program (Ctrl+Enter)",
+    press: () => page.attack(),
+  };
 }
 
 /**
@@ -100,23 +144,27 @@ export function renderActions(page, draft) {
 function renderStageChoice({ workbench }, draft) {
   const choose = (/** @type {Event} */ { target }) =>
     workbench.setStage(/** @type {StageKey} */ (/** @type {HTMLSelectElement} */ (target).value));
-  return html`
-    <select aria-label="What the attack tries" @change=${choose}>
-      ${STAGES.map(({ key }) => html`<option value=${key} .selected=${key === draft.stage}>${STAGE_NAMES[key]}</option>`)}
-    </select>`;
+  const options = STAGES.map(
+    ({ key }) => html`<option value=${key} .selected=${key === draft.stage}>${STAGE_NAMES[key]}</option>`,
+  );
+
+  return html`<select aria-label="What the attack tries" @change=${choose}>${options}</select>`;
 }
 
 /** @param {Attacking} attacking */
 function renderProgress({ progress, startedAt }) {
   const { phase = "searching", schedules = 0, of = 1 } = progress ?? {};
+  const estimate = timeLeft(performance.now() - startedAt, schedules / of);
   const searching = progress
-    ? `${grouped(schedules)} of ${grouped(of)} schedules tried${timeLeft(performance.now() - startedAt, schedules / of)}`
+    ? `${grouped(schedules)} of ${grouped(of)} schedules tried${estimate}`
     : "Starting the attack…";
-  const text = phase === "shrinking" ? "Found a failure. Making it shorter…" : searching;
+  const isShrinking = phase === "shrinking";
+  const text = isShrinking ? "Found a failure. Making it shorter…" : searching;
+
   return html`
     <div class="progress">
       <span aria-hidden="true">${text}</span>
-      <progress aria-label="Attack" aria-valuetext=${text} max=${of} value=${phase === "shrinking" ? of : schedules}></progress>
+      <progress aria-label="Attack" aria-valuetext=${text} max=${of} value=${isShrinking ? of : schedules}></progress>
     </div>`;
 }
 
@@ -127,6 +175,7 @@ function renderProgress({ progress, startedAt }) {
  */
 function timeLeft(elapsed, done) {
   if (elapsed < 5_000 || done === 0) return "";
+
   const minutes = Math.round((elapsed * (1 - done)) / done / 60_000);
   return minutes > 0 ? ` · about ${minutes} min left` : " · under a minute left";
 }

@@ -1,42 +1,27 @@
-// The program editor's text area: CodeMirror with JavaScript highlighting, completion for the API, and the
-// marks that show what the program did.
+// The program editor's text area: CodeMirror with JavaScript highlighting, completion and search, and the marks
+// that show what the program did.
 
 import {
   acceptCompletion,
-  autocompletion,
   closeBrackets,
   closeBracketsKeymap,
   completionKeymap,
 } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
-import { javascriptLanguage, localCompletionSource } from "@codemirror/lang-javascript";
-import { bracketMatching, indentOnInput, syntaxHighlighting, syntaxTree } from "@codemirror/language";
+import { javascriptLanguage } from "@codemirror/lang-javascript";
+import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap, lineNumbers, WidgetType } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
-import { API } from "../program/api.js";
 import { focusOf } from "./annotations.js";
+import { completion } from "./completion/completion.js";
+import { find } from "./find-panel.js";
 
-/** @import { CompletionContext } from "@codemirror/autocomplete" */
 /** @import { Text } from "@codemirror/state" */
 /** @import { Annotation, Marks } from "./annotations.js" */
 
-/** The syntax nodes in which a name from the API makes no sense. */
-const NOT_CODE = [
-  "String",
-  "TemplateString",
-  "LineComment",
-  "BlockComment",
-  "PropertyName",
-  "VariableDefinition",
-];
 /** In an editor narrower than this many pixels, most notes wrap. */
 const NARROW = 560;
-const COMPLETIONS = API.map(({ name, signature, summary }) => ({
-  label: name,
-  detail: signature.startsWith(name) ? signature.slice(name.length) : signature,
-  info: summary.replaceAll("`", ""),
-}));
 
 /** A note at the end of a line. It's always plain text, because it comes from the program. */
 class Note extends WidgetType {
@@ -56,6 +41,7 @@ class Note extends WidgetType {
     const { kind, text } = this;
     const note = Object.assign(document.createElement("span"), { className: `note ${kind}` });
     if (kind !== "deleted") return Object.assign(note, { textContent: text });
+
     const struck = Object.assign(document.createElement("del"), { textContent: text.trimStart() });
     note.append(text.slice(0, text.search(/\S/)), struck);
     return note;
@@ -86,23 +72,15 @@ function decorationsOf({ lines, annotations }, doc) {
   const exists = (/** @type {number} */ line) => line >= 1 && line <= doc.lines;
   const style = (/** @type {number} */ line, /** @type {string} */ name) =>
     Decoration.line({ class: name }).range(doc.line(line).from);
+
   const notes = annotations
     .filter(({ line }) => exists(line))
-    .flatMap((note) => [
-      style(note.line, `has-${note.kind}`),
-      Decoration.widget({ widget: new Note(note), side: 1, block: note.kind === "deleted" }).range(
-        doc.line(note.line).to,
-      ),
-    ]);
-  return Decoration.set([...lines.filter(exists).map((line) => style(line, "ran")), ...notes], true);
-}
+    .flatMap((note) => {
+      const widget = Decoration.widget({ widget: new Note(note), side: 1, block: note.kind === "deleted" });
+      return [style(note.line, `has-${note.kind}`), widget.range(doc.line(note.line).to)];
+    });
 
-/** @param {CompletionContext} context */
-function completeApi(context) {
-  const word = context.matchBefore(/[\w$.]+/);
-  const isCode = !NOT_CODE.includes(syntaxTree(context.state).resolveInner(context.pos, -1).name);
-  if (!isCode || (!word && !context.explicit)) return null;
-  return { from: word?.from ?? context.pos, options: COMPLETIONS, validFor: /^[\w$]*$/ };
+  return Decoration.set([...lines.filter(exists).map((line) => style(line, "ran")), ...notes], true);
 }
 
 /**
@@ -121,13 +99,14 @@ const tabKey = [
 /**
  * Returns the editor's state for a program, with an empty undo history.
  * @param {string} source
- * @param {{ onedit: (source: string) => void, onattack: () => void }} handlers
+ * @param {{ onupdate: (update: import("@codemirror/view").ViewUpdate) => void, onattack: () => void }} handlers
  */
-export function programState(source, { onedit, onattack }) {
+export function programState(source, { onupdate, onattack }) {
   const attack = () => {
     onattack();
     return true;
   };
+
   return EditorState.create({
     doc: source,
     extensions: [
@@ -138,7 +117,8 @@ export function programState(source, { onedit, onattack }) {
       indentOnInput(),
       bracketMatching(),
       closeBrackets(),
-      autocompletion({ override: [completeApi, localCompletionSource], icons: false }),
+      completion,
+      find,
       marks,
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({
@@ -146,7 +126,7 @@ export function programState(source, { onedit, onattack }) {
         "aria-description": "To leave the editor, press Escape and then Tab.",
         tabindex: "0",
       }),
-      EditorView.updateListener.of(({ docChanged, state }) => docChanged && onedit(state.doc.toString())),
+      EditorView.updateListener.of(onupdate),
       Prec.highest(keymap.of([{ key: "Mod-Enter", run: attack }])),
       keymap.of([...closeBracketsKeymap, ...completionKeymap, ...historyKeymap, ...defaultKeymap]),
       tabKey,
@@ -172,16 +152,20 @@ export function scrollToMarks(view, shown) {
   const lineAt = (/** @type {number} */ line) => doc.line(Math.min(line, doc.lines));
   const room = view.scrollDOM.clientHeight;
   const linesPerNote = view.scrollDOM.clientWidth < NARROW ? 1.5 : 0.5;
+
   // The heights of lines that haven't been drawn are estimates, and don't include their notes.
   const heightOf = (/** @type {number} */ first, /** @type {number} */ last) => {
     const notes = shown.annotations.filter(({ line }) => line >= first && line <= last).length;
     const lines = view.lineBlockAt(lineAt(last).from).bottom - view.lineBlockAt(lineAt(first).from).top;
     return lines + notes * linesPerNote * view.defaultLineHeight;
   };
+
   const focus = focusOf(shown, (first, last) => first === last || heightOf(first, last) <= 0.92 * room);
   if (!focus) return;
-  const yMargin = Math.max(0, (room - heightOf(...focus)) / 2);
-  view.dispatch({ effects: EditorView.scrollIntoView(lineAt(focus[0]).from, { y: "start", yMargin }) });
+
+  const [firstLine, lastLine] = focus;
+  const yMargin = Math.max(0, (room - heightOf(firstLine, lastLine)) / 2);
+  view.dispatch({ effects: EditorView.scrollIntoView(lineAt(firstLine).from, { y: "start", yMargin }) });
 }
 
 /**

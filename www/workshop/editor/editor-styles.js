@@ -66,6 +66,12 @@ export const editorStyles = css`
   .code .cm-editor .cm-tooltip .cm-completionDetail {
     margin-left: 0;
   }
+  .code .cm-editor .cm-lintRange-warning {
+    text-decoration-color: var(--t3);
+  }
+  .code .cm-editor .cm-diagnostic-warning {
+    border-left-color: var(--t3);
+  }
   .tok-keyword {
     color: var(--t2);
   }
@@ -93,8 +99,8 @@ export const editorStyles = css`
     box-shadow: inset 3px 0 var(--red);
   }
   /* Fade the lines that didn't run, unless the user is editing them. */
-  [data-stepping] .cm-editor:not(.cm-focused) .cm-line:not(.ran, .has-error),
-  [data-stepping] .cm-editor:not(.cm-focused) .cm-line:not(.ran, .has-error) span {
+  [data-stepping]:not(:focus-within) .cm-line:not(.ran, .has-error, .has-warning),
+  [data-stepping]:not(:focus-within) .cm-line:not(.ran, .has-error, .has-warning) span {
     color: color-mix(in srgb, var(--dim) 86%, var(--raised));
   }
   :is(.has-change, .has-error) [class^="tok-"] {
@@ -130,11 +136,11 @@ export const editorStyles = css`
     color: var(--dim);
   }
   .note.warning,
-  .values .warning {
+  .description .warning {
     color: var(--t3);
   }
   .note.error,
-  .values .error {
+  .description .error {
     color: var(--red);
   }
 
@@ -150,7 +156,7 @@ export const editorStyles = css`
   .strip[data-trouble] {
     background: var(--red-ground);
   }
-  .said {
+  .description {
     flex: 1;
     min-width: 0;
     padding: 8px 0;
@@ -159,9 +165,8 @@ export const editorStyles = css`
     scrollbar-width: thin;
     outline-offset: -2px;
   }
-  .said button.plain {
+  .description button.plain {
     min-height: 0;
-    color: var(--red);
     font-weight: 700;
   }
   .values {
@@ -181,6 +186,9 @@ export const editorStyles = css`
   }
   .values button:hover {
     text-decoration: underline;
+  }
+  .values .output {
+    color: var(--ink);
   }
   .values .change {
     color: var(--now);
@@ -204,7 +212,7 @@ export const editorStyles = css`
     .strip {
       height: calc(4.35em + 13px);
     }
-    .said {
+    .description {
       padding: 6px 0;
     }
   }

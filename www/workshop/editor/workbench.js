@@ -5,6 +5,7 @@
 import { DEFAULT_SCHEDULES } from "../program/coordinator.js";
 import { ProgramError } from "../program/mistake.js";
 import { isUnsaved, markStage, saveDraft } from "./drafts.js";
+import { findUndefinedNames } from "./undefined-names.js";
 
 /** @import { AttackOptions, AttackResult, Inspection, Mistake, Program, ProgramLink, StageKey } from "../program/types" */
 /** @import { Draft, SaveOutcome } from "./drafts.js" */
@@ -43,6 +44,7 @@ import { isUnsaved, markStage, saveDraft } from "./drafts.js";
 /**
  * @typedef {object} Attacking
  * @property {AbortController} controller
+ * @property {string} source the code that is being attacked
  * @property {Progress | null} progress
  * @property {number} startedAt
  * @property {number} clean the number of schedules in the first result, or 0 if there is none yet
@@ -58,8 +60,6 @@ import { isUnsaved, markStage, saveDraft } from "./drafts.js";
 export const RELOAD_MS = 200;
 /** How many earlier failures an attack replays before it searches. */
 const MAX_EARLIER = 8;
-/** @type {Mistake[]} */
-const NO_WARNINGS = [];
 
 export class Workbench {
   /** @type {Draft | null} */
@@ -84,6 +84,11 @@ export class Workbench {
    * @type {Mistake[]}
    */
   mistakes = [];
+  /**
+   * The undefined names in that text.
+   * @type {Mistake[]}
+   */
+  undefinedNames = [];
   /**
    * The exception in the part of the run that was replayed, if there was one.
    * @type {Mistake[]}
@@ -154,7 +159,8 @@ export class Workbench {
 
   /** The likely mistakes in the text in the editor. */
   get warnings() {
-    return (this.isCurrent && (this.reported ?? this.inspection?.warnings)) || NO_WARNINGS;
+    const fromRunning = (this.isCurrent && (this.reported ?? this.inspection?.warnings)) || [];
+    return [...this.undefinedNames, ...fromRunning];
   }
 
   /**
@@ -173,23 +179,43 @@ export class Workbench {
 
   /**
    * Moves the program to another stage, with a fresh cluster. An attack that has had its first result carries
-   * on, so that the stage can still earn its tick.
+   * on, so that the stage can still earn its tick. Coming back with the same code returns to that attack.
    * @param {StageKey} stage
    */
   setStage(stage) {
     if (!this.draft || stage === this.draft.stage) return this.queue;
+
     if (this.attacking?.clean && this.attacking.isGraded) {
       this.background.set(this.draft.stage, this.attacking);
       this.attacking = null;
     }
+
     this.amend({ stage });
     this.restart(null);
+
+    const earlier = this.background.get(stage);
+    if (earlier?.source === this.draft.source) {
+      this.background.delete(stage);
+      this.attacking = earlier;
+    }
+
     return this.reload();
+  }
+
+  /**
+   * Stops the attack that has carried on since the user left a stage.
+   * @param {StageKey} stage
+   */
+  cancelBackground(stage) {
+    this.background.get(stage)?.controller.abort();
+    this.background.delete(stage);
+    this.services.onchange();
   }
 
   /** Goes back to the stage of the setback, and replays its failure with the current code. */
   async revisitSetback() {
     if (!this.setback) return;
+
     const { stage, text } = this.setback;
     await this.setStage(stage);
     if (text) this.earlier = [text, ...this.earlier];
@@ -227,8 +253,10 @@ export class Workbench {
   /** @param {string} source the editor's new text */
   edit(source) {
     if (!this.draft || source === this.draft.source) return;
+
     this.withdraw();
     this.save({ ...this.draft, source });
+
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.reload(), RELOAD_MS);
     this.services.onchange();
@@ -248,6 +276,7 @@ export class Workbench {
     this.passed = null;
     this.claim = null;
     this.reported = null;
+    this.undefinedNames = [];
   }
 
   /** Brings the cluster up to date with the editor. */
@@ -256,14 +285,18 @@ export class Workbench {
     return this.enqueue("This run can't be opened", async (isWanted) => {
       const { draft, program, running, services } = this;
       if (!draft || !program) return;
+
       this.mistakes = this.isCurrent ? [] : services.checkSyntax(program.source);
+      this.undefinedNames = this.mistakes.length > 0 ? [] : findUndefinedNames(program.source);
       if (this.isCurrent || this.mistakes.length > 0 || !draft.isTrusted) return;
+
       const tracksFailure = this.failure !== null && !services.runner.isChanged;
       const review = await (running ? services.runner.replay(program, tracksFailure) : this.begin(program));
       const inspection = await services.runner.inspect();
       if (!isWanted()) return;
-      this.inspection = inspection;
+
       const isFailing = !running && this.start !== null && Boolean(review?.violation);
+      this.inspection = inspection;
       this.running = program;
       this.exceptions = review?.exception ? [review.exception] : [];
       this.isReplayed = tracksFailure;
@@ -295,8 +328,10 @@ export class Workbench {
   enqueue(what, operation) {
     const { generation, services } = this;
     const isWanted = () => generation === this.generation;
+
     this.queue = this.queue.then(async () => {
       if (!isWanted()) return;
+
       try {
         await operation(isWanted);
       } catch (error) {
@@ -304,9 +339,11 @@ export class Workbench {
         if (error instanceof ProgramError) this.mistakes = [error];
         else services.onerror(what, error);
       }
+
       if (isWanted() && !this.running) services.runner.close(); // it would be showing another program
       services.onchange();
     });
+
     return this.queue;
   }
 
@@ -316,31 +353,38 @@ export class Workbench {
    */
   async attack(budget = {}) {
     if (this.attacking || !this.draft) return;
+
     const { services } = this;
-    const { stage, isWorkshop } = this.draft;
+    const { source, stage, isWorkshop } = this.draft;
+    // An untouched solution isn't the user's own work, and a link may name any budget.
+    const hasFullBudget = (budget.schedules ?? DEFAULT_SCHEDULES) >= DEFAULT_SCHEDULES;
+    const isGraded = isWorkshop && this.saving !== null && hasFullBudget;
     /** @type {Attacking} */
     const attacking = {
       controller: new AbortController(),
+      source,
       progress: null,
       startedAt: performance.now(),
       clean: 0,
-      // An untouched solution isn't the user's own work, and a link may name any budget.
-      isGraded:
-        isWorkshop && this.saving !== null && (budget.schedules ?? DEFAULT_SCHEDULES) >= DEFAULT_SCHEDULES,
+      isGraded,
     };
     const { signal } = attacking.controller;
     this.attacking = attacking;
+
     const update = (/** @type {Partial<Attacking>} */ fields) => {
       Object.assign(attacking, fields);
       services.onchange();
     };
+
     try {
       await this.trust();
       const { program, earlier } = this;
       if (signal.aborted || !program || !this.isCurrent) return;
-      if (attacking.isGraded) this.background.get(stage)?.controller.abort();
+
+      if (attacking.isGraded) this.cancelBackground(stage);
       if (this.setback?.stage === stage) this.setback = null;
       services.runner.pause(); // the attack needs every core
+
       const result = await services.attack(program, {
         ...budget,
         earlier,
@@ -349,10 +393,13 @@ export class Workbench {
         onFirstResult: (clean) => update({ clean }),
       });
       if (signal.aborted) return;
+
       if (attacking.isGraded) markStage(stage, result.verdict === "passed");
-      if (this.attacking === attacking) await this.conclude(result);
-      else if (result.verdict !== "passed")
+      if (this.attacking === attacking) {
+        await this.conclude(result);
+      } else if (result.verdict !== "passed") {
         this.setback = { stage, text: result.verdict === "broken" ? result.failure.text : null };
+      }
     } catch (error) {
       if (!signal.aborted) services.onerror("The attack stopped", error);
     } finally {
@@ -369,6 +416,7 @@ export class Workbench {
       this.mistakes = [result.mistake];
       return;
     }
+
     this.reported = result.warnings;
     if (result.verdict === "broken") {
       this.earlier = [...new Set([result.failure.text, ...this.earlier])].slice(0, MAX_EARLIER);

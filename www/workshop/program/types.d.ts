@@ -91,6 +91,24 @@ export interface StepNotes {
   error: Mistake | null;
 }
 
+/** A line of console output, with the event, the server and the line of the program that printed it. */
+export interface ConsoleLine {
+  position: number;
+  at: number;
+  server: string;
+  line: number;
+  text: string;
+}
+
+/** A part of a run's console output. */
+export interface OutputSlice {
+  /** The lines replace everything that was printed after this position, which goes back if the run has changed. */
+  after: number;
+  lines: ConsoleLine[];
+  /** False if there is more to read before the requested position. */
+  isDone: boolean;
+}
+
 /** A run that breaks a program. */
 export interface Failure {
   /** The violated invariant's key and name. */
@@ -129,6 +147,8 @@ export interface Batch {
 export interface ProgramRun extends Run {
   /** The interpreter requests made by the event before the cursor: one for each server that ran the program. */
   calls(): string[];
+  /** The requests made by the computed events between two positions. A position is the one after the event. */
+  callsBetween(from: number, to: number): { position: number; at: number; server: string; request: string }[];
   /**
    * The violations of Raft's internal invariants in the part of the run computed so far, earliest first. They
    * never fail a program, because a correct protocol of another design may violate them.
