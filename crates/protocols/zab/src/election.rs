@@ -341,7 +341,7 @@ impl Zab {
         }
 
         // A leader's followers may have elected it in different rounds, so comparing rounds could keep this
-        // server out for good (ZOOKEEPER-1732).
+        // server out for good. ZooKeeper's `Vote.equals` skips them too.
         let required_round = self.options.joins_by_round.then_some(round);
         let followers = looking.followers(leader, required_round, is_this_round).len();
         let says_so = |(node, other): &(NodeId, Decided)| *node == leader && other.leads;
