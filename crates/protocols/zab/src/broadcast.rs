@@ -18,15 +18,17 @@ impl Zab {
     pub(crate) fn propose(&mut self, content: Content, fx: &mut Fx) {
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch.filter(|_| leading.serves()) else { return };
+
         leading.counter += 1;
         let zxid = Zxid { epoch: epoch.number, counter: leading.counter };
-        let hears = leading.at_least(Stage::Synchronizing);
+        let followers = leading.at_least(Stage::Synchronizing);
 
         let hash = content.hash();
         let txn = Txn { zxid, content };
         let index = self.log_txn(txn.clone(), fx);
         fx.fact(|| Fact::Proposed { term: epoch, index, content: hash });
-        hears.iter().for_each(|node| self.send_proposal(node, epoch, txn.clone(), fx));
+
+        followers.iter().for_each(|node| self.send_proposal(node, epoch, txn.clone(), fx));
         self.advance_commit(fx);
     }
 
@@ -34,7 +36,8 @@ impl Zab {
     /// it.
     pub(crate) fn send_proposal(&self, node: NodeId, epoch: Term, txn: Txn, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
-        let ready = leading.learners.get(node.slot()).is_some_and(|one| one.stage == Stage::Synchronized);
+        let ready =
+            leading.learners.get(node.slot()).is_some_and(|learner| learner.stage == Stage::Synchronized);
         if ready || fx.obeys(ProposeToAllThatSynchronize { follower: node, zxid: txn.zxid }) {
             fx.send(node, self.to(node, Packet::Proposal { epoch, txn }));
         }
@@ -53,8 +56,9 @@ impl Zab {
         }
 
         if self.options.next_zxid_check {
-            let next = zxid == last.next() || zxid.epoch > last.epoch && zxid.counter == 1;
-            if !fx.allows(next, NextZxidOnly { zxid, last }) {
+            let starts_epoch = zxid.epoch > last.epoch && zxid.counter == 1;
+            let is_next = zxid == last.next() || starts_epoch;
+            if !fx.allows(is_next, NextZxidOnly { zxid, last }) {
                 return self.look_for_leader(fx);
             }
         }
@@ -76,6 +80,7 @@ impl Zab {
         let Some(index) = self.history.index_of(zxid) else { return };
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(learner) = leading.learner(from) else { return };
+
         learner.acked = learner.acked.max(index);
         if index <= self.last_committed {
             fx.check(|| checks::already_committed(zxid, self.history.zxid_at(self.last_committed)));
@@ -94,10 +99,12 @@ impl Zab {
         let index = self.acked_by(self.majority(), leading, own);
         let index = without::commit_on_a_quorum(self, leading, own, index, fx).unwrap_or(index);
 
+        // The step's card shows the count for what is being committed, or else for the next proposal in line.
         let counted = index.max(self.last_committed + 1);
         if counted <= self.history.last_index() {
             fx.check(|| checks::acks(self.history.zxid_at(counted), self.acks(counted), self.servers.len()));
         }
+
         if index > self.last_committed {
             self.commit(epoch, index, fx);
         }
@@ -183,13 +190,15 @@ impl Zab {
             let Some(content) = self.history.content(index).cloned() else { return };
             self.last_delivered = index;
             fx.fact(|| Fact::Applied { index, content: content.hash() });
-            if let Some(command) =
-                content.command().filter(|command| self.state_machine.repeated(command).is_none())
-            {
+
+            let first_run =
+                content.command().filter(|command| self.state_machine.repeated(command).is_none());
+            if let Some(command) = first_run {
                 fx.fact(|| Fact::Ran { index, client: command.client(), seq: command.seq() });
             }
             let answer = self.state_machine.apply(&content);
             fx.fact(|| Fact::Holds { index, data: self.state_machine.data() });
+
             self.answer_delivered(&content, answer, fx);
         }
     }
@@ -202,7 +211,8 @@ impl Zab {
             for next in 1..=last {
                 without::deliver_in_order(self, next, fx);
             }
-            (self.state_machine, self.last_delivered) = (state_machine.clone(), last);
+            self.state_machine = state_machine.clone();
+            self.last_delivered = last;
         }
     }
 }

@@ -34,11 +34,8 @@ impl Zab {
         let client = command.client();
         let seq = command.seq();
         if self.phase() != Some(Phase::Broadcast) {
-            return fx.answer(
-                client,
-                seq,
-                Answer::NotLeader { hint: self.leader().filter(|node| *node != self.id) },
-            );
+            let hint = self.leader().filter(|node| *node != self.id);
+            return fx.answer(client, seq, Answer::NotLeader { hint });
         }
         if !self.admits(&command, fx) {
             return fx.answer(client, seq, Answer::Behind);
@@ -49,6 +46,8 @@ impl Zab {
             Op::Sync { .. } => return self.sync(command, fx),
             _ => {}
         }
+
+        // A retry of a write that has already been delivered is answered from the client's session.
         if let Some(answer) = self.state_machine.answer(&command) {
             return self.reply(client, seq, answer, fx);
         }
@@ -76,6 +75,7 @@ impl Zab {
         if seen == Zxid::default() || without::admits_before_uptodate(self, seen) {
             return true;
         }
+
         let is_caught_up = self.history.zxid_at(self.last_delivered) >= seen;
         fx.allows(is_caught_up, RefuseClientsAhead { client: command.client(), seen })
     }
@@ -91,9 +91,9 @@ impl Zab {
     pub(crate) fn on_write(&mut self, command: Command, fx: &mut Fx) {
         let content = Content::Command(command.clone());
         let mut outstanding = (self.last_delivered + 1..=self.history.last_index()).rev();
-        if self.state_machine.repeated(&command).is_none()
-            && !outstanding.any(|index| self.history.content(index) == Some(&content))
-        {
+        let is_retry = self.state_machine.repeated(&command).is_some()
+            || outstanding.any(|index| self.history.content(index) == Some(&content));
+        if !is_retry {
             self.propose(content, fx);
         }
     }
@@ -152,11 +152,12 @@ impl Zab {
         self.answer_syncs(fx);
     }
 
+    /// Answers the pending syncs whose preceding proposals have all been committed.
     pub(crate) fn answer_syncs(&mut self, fx: &mut Fx) {
         let committed = self.last_committed;
         while let Role::Leading(leading) = &mut self.role
             && let Some(epoch) = leading.epoch
-            && let Some((_, request)) = leading.syncs.pop_front_if(|(behind, _)| *behind <= committed)
+            && let Some((_, request)) = leading.syncs.pop_front_if(|(awaited, _)| *awaited <= committed)
         {
             match request {
                 SyncRequest::Learner(node) => fx.send(node, self.to(node, Packet::Sync { epoch })),
@@ -191,6 +192,7 @@ impl Zab {
         for Waiting { client, seq } in std::mem::take(&mut self.waiting) {
             fx.answer(client, seq, Answer::Unknown);
         }
+
         let unanswered: Vec<Command> = match &mut self.role {
             Role::Looking(_) => Vec::new(),
             Role::Following(following) => following.unsynced.drain(..).collect(),

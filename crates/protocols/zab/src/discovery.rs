@@ -38,6 +38,7 @@ impl Zab {
                 let stage = Stage::Connected;
                 *learner =
                     Learner { stage, connection, accepted_epoch, last_message_at: now, ..Learner::default() };
+
                 match epoch {
                     Some(epoch) => {
                         fx.check(|| checks::late_follower(epoch));
@@ -73,7 +74,9 @@ impl Zab {
 
         let write = self.accept_epoch(epoch, fx);
         let Role::Leading(leading) = &mut self.role else { return };
-        (leading.epoch, leading.epoch_write) = (Some(epoch), write);
+        leading.epoch = Some(epoch);
+        leading.epoch_write = write;
+
         for node in connected.iter() {
             fx.send_when_durable(node, self.to(node, Packet::LeaderInfo { epoch }));
         }
@@ -94,15 +97,19 @@ impl Zab {
             self.accept_epoch(epoch, fx);
         }
         if let Role::Following(following) = &mut self.role {
-            (following.epoch, following.phase) = (Some(epoch), Phase::Synchronization);
+            following.epoch = Some(epoch);
+            following.phase = Phase::Synchronization;
         }
 
         let current_epoch = counts.then_some(self.current_epoch);
         let last_zxid = self.last_logged_zxid(fx);
+
+        // The history is only sent to a leader that may adopt it.
         let takes_over = self.options.leader_takes_over;
-        let all = if takes_over { self.history.last_index() } else { 0 };
+        let last_sent = if takes_over { self.history.last_index() } else { 0 };
         let snapshot = self.snapshot.clone().filter(|_| takes_over);
-        let txns = self.history.between(0, all);
+        let txns = self.history.between(0, last_sent);
+
         let packet = Packet::AckEpoch { epoch, current_epoch, last_zxid, snapshot, txns };
         fx.send_when_durable(leader, self.to(leader, packet));
     }
@@ -129,6 +136,7 @@ impl Zab {
             learner.last_zxid = last_zxid;
         }
 
+        // Once discovery is over, a latecomer goes straight to synchronization.
         if self.phase() != Some(Phase::Discovery) {
             return self.sync_follower(from, fx);
         }
@@ -137,6 +145,7 @@ impl Zab {
             let own = StateSummary { current_epoch: self.current_epoch, last_zxid: self.history.last_zxid() };
             let theirs = StateSummary { current_epoch, last_zxid };
             fx.check(|| checks::follower_history(theirs, own));
+
             let knows_more = theirs.is_more_recent_than(from, own, self.id, fx);
             let takes_over = self.options.leader_takes_over;
             if !fx.allows(!knows_more, LeaderKnowsMost { follower: from, last_zxid, takes_over }) {
@@ -148,6 +157,7 @@ impl Zab {
                 self.enter_epoch(current_epoch, fx);
             }
         }
+
         self.count_epoch_acks(fx);
     }
 
@@ -156,10 +166,13 @@ impl Zab {
     pub(crate) fn count_epoch_acks(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
         let (Phase::Discovery, Some(epoch)) = (leading.phase, leading.epoch) else { return };
+
+        // The leader only counts itself once its own `acceptedEpoch` is on disk.
         let mut acked = leading.at_least(Stage::EpochAcked);
         if leading.epoch_write <= self.flushing.done {
             acked = acked.with(self.id);
         }
+
         if !acked.is_empty() {
             fx.check(|| checks::epoch_acks(acked, self.servers.len()));
         }
@@ -170,13 +183,16 @@ impl Zab {
         let write = self.enter_epoch(epoch, fx);
         fx.fact(|| Fact::Led { term: epoch });
         fx.fact(|| Fact::Counted { index: 0, servers: acked.bits() });
+
         let Role::Leading(leading) = &mut self.role else { return };
-        (leading.phase, leading.leader_write) = (Phase::Synchronization, write);
+        leading.phase = Phase::Synchronization;
+        leading.leader_write = write;
         leading.initial = self.history.last_index();
 
-        let here = leading.at_least(Stage::Repeated);
+        // A follower whose ACKEPOCH didn't count still needs the history.
+        let followers = leading.at_least(Stage::Repeated);
         self.start_pinging(fx);
-        here.iter().for_each(|node| self.sync_follower(node, fx));
+        followers.iter().for_each(|node| self.sync_follower(node, fx));
         without::newleader_quorum_first(self, fx);
     }
 }

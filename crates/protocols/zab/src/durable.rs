@@ -83,9 +83,9 @@ impl protocol::Durable for Durable {
             Delta::Synchronize { snapshot, keep, txns } => {
                 snapshot.into_iter().for_each(|snapshot| self.compact_to(snapshot));
                 self.history.keep(keep);
-                txns.into_iter().for_each(|txn| {
+                for txn in txns {
                     self.history.push(txn);
-                });
+                }
             }
         }
     }
@@ -93,12 +93,15 @@ impl protocol::Durable for Durable {
     /// A message that names a leader also requires `currentEpoch`, since its sender has accepted that
     /// leader's NEWLEADER. A later epoch on disk supersedes any requirement from an earlier one.
     fn covers(&self, need: &Requirement) -> bool {
-        self.accepted_epoch > need.term
-            || self.accepted_epoch == need.term
-                && (need.supported.is_none() || self.current_epoch >= need.term)
-                && (need.index == 0
-                    || need.index < self.history.compacted().index
-                    || self.history.hash_at(need.index) == Some(need.hash))
+        if self.accepted_epoch != need.term {
+            return self.accepted_epoch > need.term;
+        }
+
+        let has_entered_epoch = need.supported.is_none() || self.current_epoch >= need.term;
+        let has_history = need.index == 0
+            || need.index < self.history.compacted().index
+            || self.history.hash_at(need.index) == Some(need.hash);
+        has_entered_epoch && has_history
     }
 
     fn digest(&self, digest: &mut Digest) {
@@ -178,6 +181,7 @@ impl Zab {
         if !plan.changes(&self.history) {
             return;
         }
+
         let Plan { snapshot, keep, txns } = plan;
         if let Some(snapshot) = &snapshot {
             self.install_snapshot(snapshot.clone(), fx);
@@ -189,6 +193,7 @@ impl Zab {
         for txn in &txns {
             self.push(txn.clone(), fx);
         }
+
         let write = fx.persist(Delta::Synchronize { snapshot, keep, txns });
         self.flushing.pending.push_back((write, self.history.last_index()));
     }

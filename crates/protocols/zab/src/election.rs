@@ -108,6 +108,7 @@ impl Zab {
         self.role = Role::Looking(Looking::default());
         self.vote = self.initial_vote(fx);
         self.send_notifications(fx);
+
         if self.options.oracle {
             fx.set_timer(FINALIZE, self.options.finalize_wait, self.options.finalize_wait);
         }
@@ -130,6 +131,7 @@ impl Zab {
     fn send_notifications(&mut self, fx: &mut Fx) {
         self.others().for_each(|node| self.send_notification(node, fx));
         fx.set_timer(NOTIFICATION, self.options.notification_interval, self.options.notification_interval);
+
         let me = self.id;
         let vote = self.vote;
         if let Role::Looking(looking) = &mut self.role {
@@ -193,6 +195,7 @@ impl Zab {
             Role::Following(following) => following.epoch.is_none() && following.leader != leader,
             Role::Leading(leading) => leading.epoch.is_none(),
         };
+
         if is_undecided {
             self.vote.leader = leader;
             self.start_discovery_timer(fx);
@@ -221,6 +224,7 @@ impl Zab {
 
         match round.cmp(&own_round) {
             Ordering::Greater => {
+                // Join the newer round, in which the votes collected so far don't count.
                 self.logical_clock = round;
                 if let Role::Looking(looking) = &mut self.role {
                     looking.received.clear();
@@ -304,6 +308,7 @@ impl Zab {
             return;
         }
 
+        // A wait that is already running for this vote isn't restarted.
         if looking.finalizing.replace(vote) == Some(vote) {
             return;
         }
@@ -318,8 +323,9 @@ impl Zab {
     pub(crate) fn on_finalize(&mut self, now: Time, fx: &mut Fx) {
         let Role::Looking(looking) = &self.role else { return };
         if self.options.oracle {
-            let reachable = self.channels.with(self.id).iter().last();
-            self.vote.leader = reachable.unwrap_or(self.id);
+            // The oracle names the reachable server with the largest id.
+            let largest_reachable = self.channels.with(self.id).iter().last();
+            self.vote.leader = largest_reachable.unwrap_or(self.id);
         } else if looking.finalizing.is_none() {
             return;
         } else {
@@ -335,6 +341,7 @@ impl Zab {
         let servers = self.servers.len();
         let is_this_round = round == self.logical_clock;
         let Role::Looking(looking) = &mut self.role else { return };
+
         put(&mut looking.out_of_election, from, decided);
         if is_this_round {
             put(&mut looking.received, from, vote);
@@ -344,15 +351,15 @@ impl Zab {
         // server out for good. ZooKeeper's `Vote.equals` skips them too.
         let required_round = self.options.joins_by_round.then_some(round);
         let followers = looking.followers(leader, required_round, is_this_round).len();
-        let says_so = |(node, other): &(NodeId, Decided)| *node == leader && other.leads;
-        let leads =
-            if leader == self.id { is_this_round } else { looking.out_of_election.iter().any(says_so) };
-        if leads
-            && fx.allows(
-                is_majority(followers, servers),
-                JoinWhomAQuorumFollows { leader, followers, servers },
-            )
-        {
+
+        let confirms = |(node, other): &(NodeId, Decided)| *node == leader && other.leads;
+        let is_confirmed =
+            if leader == self.id { is_this_round } else { looking.out_of_election.iter().any(confirms) };
+        if !is_confirmed {
+            return;
+        }
+
+        if fx.allows(is_majority(followers, servers), JoinWhomAQuorumFollows { leader, followers, servers }) {
             self.logical_clock = round;
             self.vote = vote;
             self.end_election(now, fx);

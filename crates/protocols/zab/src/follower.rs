@@ -47,7 +47,7 @@ impl Plan {
     }
 
     /// The number of transactions that the plan provides, including those in its snapshot.
-    pub(crate) fn news(&self) -> usize {
+    pub(crate) fn txn_count(&self) -> usize {
         let covered = self.snapshot.as_ref().map_or(0, |snapshot| snapshot.last.index);
         usize::try_from(covered).unwrap_or(usize::MAX).saturating_add(self.txns.len())
     }
@@ -67,6 +67,7 @@ impl Zab {
             serves_early: false,
             unsynced: VecDeque::new(),
         });
+
         self.send_follower_info(fx);
     }
 
@@ -85,6 +86,8 @@ impl Zab {
         let Role::Following(following) = &self.role else { return };
         let epoch = following.epoch;
         let synchronized = following.synchronized;
+
+        // LEADERINFO sets the epoch, and every other packet must belong to that epoch.
         if let Packet::LeaderInfo { epoch: proposed } = packet {
             if epoch.is_none() {
                 self.on_leader_info(leader, proposed, fx);
@@ -136,12 +139,13 @@ impl Zab {
         if last.index > dropped && self.history.hash_at(last.index) != Some(last.hash) {
             return Plan { snapshot, keep: last.index, txns };
         }
-        let same = |(index, txn): &(Index, &Txn)| {
+
+        let is_shared = |(index, txn): &(Index, &Txn)| {
             *index <= dropped || self.history.txn(*index).as_ref() == Some(*txn)
         };
-        let many = (last.index + 1..).zip(&txns).take_while(same).count();
-        let keep = (last.index + many as Index).max(dropped);
-        Plan { snapshot: None, keep, txns: txns.split_off(many) }
+        let shared = (last.index + 1..).zip(&txns).take_while(is_shared).count();
+        let keep = (last.index + shared as Index).max(dropped);
+        Plan { snapshot: None, keep, txns: txns.split_off(shared) }
     }
 
     /// Restarts the timeout after hearing from the leader.

@@ -71,6 +71,7 @@ pub struct History {
     runs: Vec<Run>,
 }
 
+/// Transactions with consecutive zxids, starting with `zxid` at index `first`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 struct Run {
     first: Index,
@@ -79,8 +80,8 @@ struct Run {
 
 impl Run {
     fn zxid_at(&self, index: Index) -> Zxid {
-        let more = u32::try_from(index - self.first).unwrap_or(u32::MAX);
-        Zxid { counter: self.zxid.counter.wrapping_add(more), ..self.zxid }
+        let offset = u32::try_from(index - self.first).unwrap_or(u32::MAX);
+        Zxid { counter: self.zxid.counter.wrapping_add(offset), ..self.zxid }
     }
 }
 
@@ -106,6 +107,7 @@ impl History {
         if index > self.last_index() {
             return Zxid::default();
         }
+
         let before = self.runs.partition_point(|run| run.first <= index);
         before.checked_sub(1).map_or_else(Zxid::default, |run| self.runs[run].zxid_at(index))
     }
@@ -185,6 +187,7 @@ impl History {
         } else {
             *self = History::default();
         }
+
         self.log.compact(last);
         self.runs.insert(0, Run { first: last.index, zxid });
     }

@@ -20,8 +20,9 @@ pub(crate) struct Leading {
     pub(crate) epoch: Option<Term>,
     /// The state of each follower, indexed by slot. ZooKeeper calls followers *learners*.
     pub(crate) learners: Vec<Learner>,
-    /// The write of the leader's own `acceptedEpoch`. `leader_write` is the write of its `currentEpoch`.
+    /// The write of the leader's own `acceptedEpoch`.
     pub(crate) epoch_write: WriteId,
+    /// The write of the leader's own `currentEpoch`.
     pub(crate) leader_write: WriteId,
     /// The last index of the initial history, which the leader inherited from earlier epochs.
     pub(crate) initial: Index,
@@ -74,8 +75,8 @@ pub(crate) enum Stage {
 impl Leading {
     /// Returns the followers that have reached at least this stage.
     pub(crate) fn at_least(&self, stage: Stage) -> NodeSet {
-        let far = (1u8..).map(NodeId).zip(&self.learners).filter(|(_, learner)| learner.stage >= stage);
-        NodeSet::of(far.map(|(node, _)| node))
+        let learners = (1u8..).map(NodeId).zip(&self.learners);
+        NodeSet::of(learners.filter(|(_, learner)| learner.stage >= stage).map(|(node, _)| node))
     }
 
     /// Whether this leader accepts writes.
@@ -102,6 +103,7 @@ impl Zab {
             counter: 0,
             syncs: VecDeque::new(),
         });
+
         for (node, introduction) in early {
             self.on_follower_info(now, node, introduction, fx);
         }
@@ -116,11 +118,13 @@ impl Zab {
         if learner.stage == Stage::Absent || epoch != Some(packet.epoch()) {
             return;
         }
+
         learner.last_message_at = now;
         match (packet, learner.stage) {
             (Packet::AckEpoch { current_epoch, last_zxid, snapshot, txns, .. }, Stage::Connected) => {
                 self.on_ack_epoch(from, current_epoch, last_zxid, snapshot, txns, fx);
             }
+            // A counter of 0 acknowledges NEWLEADER rather than a proposal.
             (Packet::Ack { zxid, .. }, Stage::Synchronizing) if zxid.counter == 0 => {
                 self.on_new_leader_acked(from, fx);
             }
@@ -163,12 +167,14 @@ impl Zab {
     pub(crate) fn on_ping_timeout(&mut self, now: Time, fx: &mut Fx) {
         let Role::Leading(Leading { epoch: Some(epoch), .. }) = self.role else { return };
         self.start_pinging(fx);
+
         for node in self.others() {
             let Role::Leading(leading) = &mut self.role else { return };
             let Some(learner) = leading.learner(node).filter(|learner| learner.stage >= Stage::Synchronizing)
             else {
                 continue;
             };
+
             let timeout = if learner.stage == Stage::Synchronized {
                 self.options.sync_limit
             } else {

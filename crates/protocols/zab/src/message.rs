@@ -408,6 +408,7 @@ impl Packet {
             txn.zxid.digest(digest);
             digest.word(txn.content.hash());
         }
+
         match self {
             Packet::Notification { vote, round, state } => {
                 digest.word(u64::from(vote.leader.0));

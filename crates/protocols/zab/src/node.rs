@@ -87,7 +87,8 @@ impl Protocol for Zab {
     /// Boots a server from its disk in the LOOKING state.
     fn start(id: NodeId, setup: &Setup, durable: &Durable, _: Time, fx: &mut Fx) -> Zab {
         let mut memory = durable.clone();
-        let (accepted, current) = (memory.accepted_epoch, memory.current_epoch);
+        let accepted = memory.accepted_epoch;
+        let current = memory.current_epoch;
         if !fx.obeys(AcceptedEpochSurvivesCrash { accepted, current }) {
             without::accepted_epoch_survives_crash(&mut memory);
         }
@@ -210,6 +211,7 @@ impl Zab {
         if !self.servers.has(from) {
             return;
         }
+
         let Message { connection, packet } = message;
         match packet {
             Packet::Notification { vote, round, state } => {

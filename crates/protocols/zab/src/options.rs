@@ -40,6 +40,7 @@ impl Options {
     pub(crate) fn of(setup: &Setup) -> Options {
         let value = |key: &str| setup.option(OPTIONS, key);
         let span = |key: &str| Span(u64::try_from(value(key)).unwrap_or_default().max(1));
+
         Options {
             notification_interval: span("notification-interval"),
             finalize_wait: span("finalize-wait"),

@@ -55,9 +55,8 @@ impl Zab {
 
         let zxid = self.history.zxid_at(delivered);
         let newest = self.history.last_zxid();
-        if fx.allows(delivered == last, SnapshotOnlyDelivered { delivered: zxid, last: newest })
-            && delivered < last
-        {
+        let rule = SnapshotOnlyDelivered { delivered: zxid, last: newest };
+        if fx.allows(delivered == last, rule) && delivered < last {
             without::snapshot_only_delivered(self, fx);
         }
 
@@ -85,6 +84,7 @@ impl Zab {
         if self.history.last_index() > known {
             fx.fact(|| Fact::Truncated { from: known + 1 });
         }
+
         self.history.compact_to(&snapshot);
         self.flushing.keep(0);
         self.snapshot = Some(snapshot);
@@ -96,6 +96,7 @@ impl Zab {
     pub(crate) fn restore_snapshot(&mut self, fx: &mut Fx) {
         let Some(snapshot) = &self.snapshot else { return };
         let Prefix { index, hash, .. } = snapshot.last;
+
         self.state_machine = snapshot.state_machine.clone();
         self.last_committed = index;
         self.last_delivered = index;

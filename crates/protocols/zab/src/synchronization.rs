@@ -22,6 +22,7 @@ impl Zab {
         let Role::Leading(leading) = &mut self.role else { return };
         let Some(epoch) = leading.epoch else { return };
         let last = leading.initial.max(self.last_committed);
+
         let Some(learner) = leading.learner(node) else { return };
         learner.stage = Stage::Synchronizing;
         learner.synchronized_to = last;
@@ -30,6 +31,7 @@ impl Zab {
         let packet = self.diff_trunc_or_snap(node, epoch, theirs, last, fx);
         fx.send(node, self.to(node, packet));
         fx.send(node, self.to(node, Packet::NewLeader { epoch }));
+
         for txn in self.history.between(last, self.history.last_index()) {
             self.send_proposal(node, epoch, txn, fx);
         }
@@ -48,8 +50,10 @@ impl Zab {
         let shared = self.history.floor(theirs).min(last);
         let oldest = last.saturating_sub(self.options.commit_log_count);
         let dropped = self.history.zxid_at(self.dropped());
-        let is_gone = shared < self.dropped();
-        if is_gone && fx.obeys(SnapWhatIsGone { follower: node, dropped }) || !is_gone && shared < oldest {
+        let is_compacted = shared < self.dropped();
+        let needs_snap =
+            if is_compacted { fx.obeys(SnapWhatIsGone { follower: node, dropped }) } else { shared < oldest };
+        if needs_snap {
             return Packet::Snap {
                 epoch,
                 snapshot: self.snapshot.clone(),
@@ -63,8 +67,8 @@ impl Zab {
             return Packet::Diff { epoch, txns };
         }
 
-        let proposes_it = self.history.index_of(theirs).is_some();
-        if fx.obeys(TruncateWhatTheLeaderLacks { follower: node, theirs, is_proposed: proposes_it }) {
+        let is_proposed = self.history.index_of(theirs).is_some();
+        if fx.obeys(TruncateWhatTheLeaderLacks { follower: node, theirs, is_proposed }) {
             Packet::Trunc { epoch, zxid: self.history.zxid_at(shared), txns }
         } else {
             Packet::Diff { epoch, txns }
@@ -76,13 +80,11 @@ impl Zab {
         let Role::Following(following) = &mut self.role else { return };
         following.synchronized = true;
         let plan = std::mem::take(&mut following.plan);
+
+        // Elections compare `currentEpoch` first, so it must not reach the disk before the history does.
         let deletes = plan.snapshot.is_none() && plan.keep < self.history.last_index();
-        if fx.obeys(HistoryBeforeEpoch {
-            epoch,
-            new: plan.news(),
-            deletes,
-            changes: plan.changes(&self.history),
-        }) {
+        let changes = plan.changes(&self.history);
+        if fx.obeys(HistoryBeforeEpoch { epoch, new: plan.txn_count(), deletes, changes }) {
             self.synchronize(plan, fx);
             self.enter_epoch(epoch, fx);
         } else {
@@ -109,10 +111,14 @@ impl Zab {
         let Role::Leading(leading) = &mut self.role else { return };
         let serves = leading.phase == Phase::Broadcast;
         let Some(learner) = leading.learner(from) else { return };
-        (learner.stage, learner.acked) = (Stage::Synchronized, learner.synchronized_to);
+        learner.stage = Stage::Synchronized;
+        learner.acked = learner.synchronized_to;
+
         if !serves {
             return self.count_new_leader_acks(fx);
         }
+
+        // The epoch is already established, so a latecomer doesn't have to wait for a quorum.
         self.send_up_to_date(from, fx);
         self.advance_commit(fx);
     }
@@ -120,10 +126,13 @@ impl Zab {
     /// Commits the initial history and starts serving once a quorum has acknowledged NEWLEADER.
     pub(crate) fn count_new_leader_acks(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
+
+        // The leader only counts itself once its own `currentEpoch` is on disk.
         let mut acked = leading.at_least(Stage::Synchronized);
         if leading.leader_write <= self.flushing.done {
             acked = acked.with(self.id);
         }
+
         if !acked.is_empty() {
             fx.check(|| checks::new_leader_acks(acked, self.servers.len()));
         }
@@ -131,10 +140,10 @@ impl Zab {
             return;
         }
 
-        let (have, servers, trust) = (acked.len(), self.servers.len(), fx.trust(&rules::SAID));
+        let trust = fx.trust(&rules::SAID);
         fx.note(NewleaderQuorumFirst {
-            have,
-            servers,
+            have: acked.len(),
+            servers: self.servers.len(),
             epoch: self.accepted_epoch,
             initial: leading.initial,
             trust,
@@ -142,6 +151,7 @@ impl Zab {
         self.start_broadcast(fx);
     }
 
+    /// Enters the broadcast phase: commits the initial history and sends UPTODATE to synchronized followers.
     pub(crate) fn start_broadcast(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &mut self.role else { return };
         leading.phase = Phase::Broadcast;

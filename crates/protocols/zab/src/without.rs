@@ -58,14 +58,17 @@ pub(crate) fn epoch_before_zxid(
 ) -> Option<bool> {
     let has_greater_zxid = one.last_zxid > other.last_zxid;
     let differs = one.current_epoch != other.current_epoch && (one > other) != has_greater_zxid;
-    (differs
-        && !fx.obeys(EpochBeforeZxid {
-            one: whose,
-            epoch: one.current_epoch,
-            other_epoch: other.current_epoch,
-            other: than,
-        }))
-    .then_some(has_greater_zxid)
+    if !differs {
+        return None;
+    }
+
+    let rule = EpochBeforeZxid {
+        one: whose,
+        epoch: one.current_epoch,
+        other_epoch: other.current_epoch,
+        other: than,
+    };
+    (!fx.obeys(rule)).then_some(has_greater_zxid)
 }
 
 /// Reports the last *processed* transaction, which is the last one known to be committed or on disk at boot.
@@ -94,16 +97,14 @@ pub(crate) fn epoch_above_all(own: Term) -> Term {
 /// Starts serving clients as soon as discovery is over.
 pub(crate) fn newleader_quorum_first(zab: &mut Zab, fx: &mut Fx) {
     // NEWLEADER has only just been sent, so no follower has acknowledged it.
-    if fx.allows(
-        false,
-        NewleaderQuorumFirst {
-            have: 0,
-            servers: zab.servers.len(),
-            epoch: zab.accepted_epoch,
-            initial: 0,
-            trust: fx.trust(&[]),
-        },
-    ) {
+    let rule = NewleaderQuorumFirst {
+        have: 0,
+        servers: zab.servers.len(),
+        epoch: zab.accepted_epoch,
+        initial: 0,
+        trust: fx.trust(&[]),
+    };
+    if fx.allows(false, rule) {
         zab.start_broadcast(fx);
     }
 }
@@ -159,6 +160,7 @@ pub(crate) fn commit_on_a_quorum(
             index = half;
         }
     }
+
     let last = zab.history.last_index();
     let next = index.max(zab.last_committed) + 1;
     if next <= last {
@@ -168,6 +170,7 @@ pub(crate) fn commit_on_a_quorum(
             index = last;
         }
     }
+
     (index > on_a_quorum).then_some(index)
 }
 

@@ -35,6 +35,8 @@ impl Zab {
     /// Describes this server. `disk` is the state that is actually durable.
     pub(crate) fn describe(&self, disk: &Durable) -> NodeView {
         let status = protocol::Protocol::status(self);
+        let pairs = self.state_machine.pairs().map(|(key, value)| (key.to_string(), value.to_string()));
+
         NodeView {
             id: self.id,
             // A LOOKING server votes with its current epoch, even if it has accepted a later one.
@@ -47,11 +49,7 @@ impl Zab {
             tally: self.tally(),
             lease: None,
             peers: self.peer_views(),
-            state: self
-                .state_machine
-                .pairs()
-                .map(|(key, value)| (key.to_string(), value.to_string()))
-                .collect(),
+            state: pairs.collect(),
         }
     }
 
@@ -79,6 +77,7 @@ impl Zab {
         let committed = self.history.zxid_at(self.last_committed);
         let has_snapshot = disk.history.compacted() == self.history.compacted();
         let snapshot = self.snapshot.as_ref().map(|snapshot| snapshot.zxid.to_string());
+
         let values = [
             fact("accepted_epoch", "acceptedEpoch", accepted.to_string(), disk.accepted_epoch == accepted),
             fact("current_epoch", "currentEpoch", current.to_string(), disk.current_epoch == current),
@@ -100,10 +99,12 @@ impl Zab {
             Role::Leading(_) if index > self.last_committed => self.acks(index).iter().collect(),
             _ => Vec::new(),
         };
+
         let held = (from.max(1)..=to.min(self.history.last_index()))
             .filter_map(|index| Some((index, self.history.epoch_at(index)?, self.history.content(index)?)));
+
         let snapshot = self.snapshot.as_ref().filter(|snapshot| from <= snapshot.last.index);
-        let folded = snapshot.map(|snapshot| Cell {
+        let snapshot_cell = snapshot.map(|snapshot| Cell {
             index: snapshot.last.index,
             snapshot_from: Some(1),
             term: snapshot.last.term,
@@ -114,6 +115,7 @@ impl Zab {
             applied: true,
             acks: Vec::new(),
         });
+
         let cells = held.map(|(index, term, content)| Cell {
             index,
             snapshot_from: None,
@@ -125,7 +127,7 @@ impl Zab {
             applied: index <= self.last_delivered,
             acks: acks(index),
         });
-        folded.into_iter().chain(cells).collect()
+        snapshot_cell.into_iter().chain(cells).collect()
     }
 
     /// Returns this server's progress towards a quorum, if it is gathering one.
@@ -135,6 +137,7 @@ impl Zab {
             Role::Following(_) => return None,
             Role::Leading(leading) => self.leaders_tally(leading)?,
         };
+
         Some(Tally {
             what,
             have: have.iter().collect(),
@@ -148,6 +151,7 @@ impl Zab {
         let with_me = |set: NodeSet, counts: bool| if counts { set.with(self.id) } else { set };
         let done = self.flushing.done;
         let last = self.history.last_index();
+
         match (leading.phase, leading.epoch) {
             (Phase::Discovery, None) => {
                 Some(("FOLLOWERINFO", leading.at_least(Stage::Connected).with(self.id)))
