@@ -34,6 +34,8 @@ impl Paxos {
             self.outbox.write(Delta::Promised(ballot), fx);
         }
 
+        // An acceptor that can't read its accepted proposal stays silent. Reporting nothing could let the
+        // proposer replace a chosen value.
         if fx.refuses(!self.acceptor.damaged.is_empty(), ReportWhatCanBeRead) {
             return;
         }
@@ -54,6 +56,7 @@ impl Paxos {
         if with::refuses_proposal(self, from, &proposal, fx) {
             return self.refuse(from, ballot, fx);
         }
+
         if self.acceptor.accepted.as_ref() != Some(&proposal) {
             self.accept(proposal, fx);
         }

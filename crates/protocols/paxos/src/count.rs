@@ -26,6 +26,7 @@ pub(crate) fn add<P: Shared>(
         counts.push(Count { proposal, acceptors: Vec::new() });
         counts.len() - 1
     });
+
     let acceptors = &mut counts[position].acceptors;
     if !fx.allows(!acceptors.contains(&from), CountAcceptorsOnce { acceptor: from }) {
         return None;

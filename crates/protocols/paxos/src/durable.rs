@@ -80,7 +80,8 @@ impl protocol::Durable for Durable {
         match delta {
             Delta::Promised(ballot) => self.promised = ballot,
             Delta::Accepted { promised, proposal } => {
-                (self.promised, self.accepted) = (promised, Some(proposal));
+                self.promised = promised;
+                self.accepted = Some(proposal);
                 self.damaged.clear();
             }
             Delta::ServerHistory(history) => self.history = history,

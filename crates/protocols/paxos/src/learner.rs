@@ -57,18 +57,20 @@ impl Paxos {
             return;
         }
 
-        if fx.allows(
-            is_enough,
-            DecideOnMajority { have, needed: quorum.needed(fx), ballot: proposal.ballot, trust },
-        ) {
-            if !self.options.accepted_to_all {
-                let Proposal { ballot, value } = proposal.clone();
-                self.outbox.send_all(self.others(), &Message::Decide { ballot, value }, false, fx);
-            }
-            let servers = bits(self.learner.acceptors(proposal.ballot));
-            self.decide(proposal, true, fx);
-            fx.fact(|| Fact::Counted { index: DECREE, servers });
+        let rule = DecideOnMajority { have, needed: quorum.needed(fx), ballot: proposal.ballot, trust };
+        if !fx.allows(is_enough, rule) {
+            return;
         }
+
+        // With `accepted-to-all`, the other servers count for themselves.
+        if !self.options.accepted_to_all {
+            let Proposal { ballot, value } = proposal.clone();
+            self.outbox.send_all(self.others(), &Message::Decide { ballot, value }, false, fx);
+        }
+
+        let servers = bits(self.learner.acceptors(proposal.ballot));
+        self.decide(proposal, true, fx);
+        fx.fact(|| Fact::Counted { index: DECREE, servers });
     }
 
     /// Handles a `Decide` from a server that has counted a majority.

@@ -169,6 +169,7 @@ impl protocol::Message for Message {
     fn digest(&self, digest: &mut Digest) {
         digest.word(u64::from(self.kind()));
         self.ballot().digest(digest);
+
         match self {
             Message::Prepare { .. } => {}
             Message::Promise { accepted, .. } => {

@@ -10,6 +10,7 @@ use protocol::{Durable, Effects, NodeId, NodeSet, Protocol, WriteId};
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Outbox<M> {
     me: NodeId,
+    /// The server's messages to itself, each with the write that it is waiting for.
     to_itself: Vec<(WriteId, M)>,
     last_write: WriteId,
     on_disk: WriteId,
@@ -53,7 +54,8 @@ impl<M: Clone> Outbox<M> {
     pub(crate) fn persisted(&mut self, write: WriteId) {
         self.on_disk = self.on_disk.max(write);
         if self.on_disk >= self.last_write {
-            (self.last_write, self.on_disk) = Default::default();
+            self.last_write = WriteId::default();
+            self.on_disk = WriteId::default();
             self.to_itself.iter_mut().for_each(|(write, _)| *write = WriteId::default());
         }
     }
@@ -61,6 +63,7 @@ impl<M: Clone> Outbox<M> {
     /// Removes and returns the oldest message to this server that is ready for delivery.
     pub(crate) fn next(&mut self) -> Option<M> {
         let position = self.to_itself.iter().position(|(write, _)| *write <= self.on_disk)?;
-        Some(self.to_itself.remove(position).1)
+        let (_, message) = self.to_itself.remove(position);
+        Some(message)
     }
 }

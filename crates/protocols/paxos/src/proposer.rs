@@ -123,16 +123,10 @@ impl Paxos {
         if with::all_must_promise(have, servers, ballot, fx) {
             return;
         }
-        if !fx.allows(
-            is_enough,
-            PromisesBeforeAccept {
-                have,
-                needed: quorum.needed(fx),
-                ballot,
-                trust,
-                is_flexible: quorum.is_flexible(fx),
-            },
-        ) {
+
+        let needed = quorum.needed(fx);
+        let is_flexible = quorum.is_flexible(fx);
+        if !fx.allows(is_enough, PromisesBeforeAccept { have, needed, ballot, trust, is_flexible }) {
             return;
         }
 
@@ -143,8 +137,8 @@ impl Paxos {
         }
 
         let value = safe_value(ballot, own, &reports, servers, fx);
-        let promised = bits(promises.iter().map(|(node, _)| node));
-        fx.fact(|| Fact::Counted { index: 0, servers: promised });
+        let promisers = bits(promises.iter().map(|(node, _)| node));
+        fx.fact(|| Fact::Counted { index: 0, servers: promisers });
         self.propose(ballot, value, fx);
     }
 
@@ -153,6 +147,7 @@ impl Paxos {
         if with::propose_once(self, ballot, fx) {
             return;
         }
+
         self.role = Role::Proposing { ballot, value: value.clone() };
         self.set_retry_timer(fx);
         self.send_accepts(ballot, &value, fx);

@@ -67,6 +67,7 @@ pub(crate) fn answer_after_decision(paxos: &mut Paxos, value: &Value, fx: &mut F
     if fx.obeys(AnswerAfterDecision { client }) {
         return;
     }
+
     paxos.execute(value, fx);
     if let Some(answer) = paxos.machine.answer(command) {
         paxos.waiting.retain(|waiting| waiting != command);
@@ -112,6 +113,7 @@ pub(crate) fn count_per_ballot<P: Shared>(
     if fx.obeys(CountPerBallot { ballot, other: other.proposal.ballot }) {
         return None;
     }
+
     let mut acceptors: Vec<NodeId> = counts.iter().flat_map(|count| count.acceptors.clone()).collect();
     acceptors.sort_unstable();
     acceptors.dedup();

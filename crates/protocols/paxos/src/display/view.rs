@@ -13,6 +13,7 @@ impl Paxos {
         if let Some(proposal) = self.held() {
             proposal.digest(&mut log);
         }
+
         Status {
             term: self.acceptor.promised,
             // A proposer acts in its own ballot, even if it has since promised a higher one.
@@ -67,16 +68,18 @@ impl Paxos {
             let promised = self.acceptor.promised;
             return format!("{} outbid: promised {}", ballot_text(ballot), ballot_text(promised));
         }
+
         if let Some(tally) = self.tally() {
-            let sign = if matches!(self.role, Role::Preparing { .. }) { ":" } else { "" };
+            let separator = if matches!(self.role, Role::Preparing { .. }) { ":" } else { "" };
             return format!(
-                "{}{sign} {}, needs {} of {}",
+                "{}{separator} {}, needs {} of {}",
                 tally.what,
                 tally.have.len(),
                 tally.need,
                 tally.of
             );
         }
+
         match &self.acceptor.accepted {
             _ if !self.waiting.is_empty() => "backing off".into(),
             Some(accepted) => format!("accepted {}", accepted.ballot),
@@ -93,6 +96,7 @@ impl Paxos {
             Role::Preparing { own, .. } => own.to_string(),
             Role::Proposing { value, .. } => value.to_string(),
         };
+
         vec![
             fact("promised", "promised", ballot_text(self.acceptor.promised), true),
             fact("accepted_ballot", "accepted ballot", accepted_ballot, true),
@@ -116,6 +120,7 @@ impl Paxos {
             if is_counting { self.learner.acceptors(proposal.ballot).to_vec() } else { Vec::new() };
         acks.sort_unstable();
         acks.dedup();
+
         Cell {
             index: DECREE,
             snapshot_from: None,

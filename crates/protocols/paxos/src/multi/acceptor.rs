@@ -33,6 +33,8 @@ impl MultiPaxos {
             self.restart_election_timer(fx);
         }
 
+        // An acceptor that can't read a requested slot stays silent. Reporting the slot as empty could let
+        // the leader replace a chosen value.
         if let Some(slot) = self.acceptor.unreadable_from(from_slot)
             && fx.refuses(true, ReportWhatCanBeRead { slot })
         {
@@ -77,6 +79,7 @@ impl MultiPaxos {
         if !self.options.raft_style_log {
             return true;
         }
+
         let is_held = |slot: &Slot| self.held(*slot).is_some();
         let end = (self.decided_up_to + 1..slot).take_while(is_held).last().unwrap_or(self.decided_up_to);
         let is_next = end + 1 >= slot;
@@ -87,6 +90,7 @@ impl MultiPaxos {
     /// every slot, so that we never accept a lower one afterwards.
     fn accept(&mut self, pvalue: PValue, fx: &mut Fx) {
         self.promise_by_accepting(&pvalue, fx);
+
         let PValue { slot, proposal } = pvalue;
         let ballot = proposal.ballot;
         let content = proposal.value.hash();

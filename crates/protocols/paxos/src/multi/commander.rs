@@ -76,10 +76,8 @@ impl MultiPaxos {
 
         let is_enough = quorum.is_reached(acceptors.len(), fx);
         let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
-        if fx.allows(
-            is_enough,
-            DecideOnMajority { have: acceptors.len(), slot, ballot: proposal.ballot, trust },
-        ) {
+        let rule = DecideOnMajority { have: acceptors.len(), slot, ballot: proposal.ballot, trust };
+        if fx.allows(is_enough, rule) {
             self.decide_counted(slot, proposal, &acceptors, fx);
         }
     }
@@ -88,13 +86,10 @@ impl MultiPaxos {
     /// themselves.
     fn decide_counted(&mut self, slot: Slot, proposal: Proposal, acceptors: &[NodeId], fx: &mut Fx) {
         if !self.options.accepted_to_all {
-            self.outbox.send_all(
-                self.others(),
-                &Message::Decide(PValue { slot, proposal: proposal.clone() }),
-                false,
-                fx,
-            );
+            let message = Message::Decide(PValue { slot, proposal: proposal.clone() });
+            self.outbox.send_all(self.others(), &message, false, fx);
         }
+
         fx.fact(|| Fact::Counted { index: slot, servers: bits(acceptors) });
         self.decide(slot, proposal, true, fx);
     }

@@ -85,12 +85,14 @@ impl Durable {
 
     pub(crate) fn accept(&mut self, slot: Slot, proposal: Proposal) {
         self.forget_decided(slot);
+
         let share_of = |proposal: &Proposal| share(slot, |digest| proposal.digest(digest));
         self.highest = self.highest.max(proposal.ballot);
         self.hash ^= share_of(&proposal);
         if let Some(before) = self.accepted.put(slot, proposal) {
             self.hash ^= share_of(&before);
         }
+
         self.damaged.retain(|damaged| *damaged != slot);
     }
 

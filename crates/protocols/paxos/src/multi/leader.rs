@@ -17,6 +17,7 @@ use crate::multi::scout::Scout;
 use crate::multi::slots::Slot;
 use crate::multi::{checks, without};
 use crate::proposal::{Ballot, Proposal, Value};
+use crate::quorum::bits;
 use protocol::{Command, Fact, NodeId};
 use std::collections::VecDeque;
 
@@ -59,7 +60,7 @@ impl MultiPaxos {
     pub(crate) fn adopted(&mut self, scout: &Scout, fx: &mut Fx) {
         let ballot = scout.ballot;
         fx.fact(|| Fact::Led { term: ballot });
-        let promisers = scout.promises.iter().fold(0, |bits, (node, _)| bits | 1 << node.slot());
+        let promisers = bits(scout.promises.iter().map(|(node, _)| node));
         fx.fact(|| Fact::Counted { index: 0, servers: promisers });
 
         let last = scout.last_slot().max(self.decisions.last()).max(self.acceptor.compacted());
@@ -67,16 +68,19 @@ impl MultiPaxos {
         let mut proposals = Vec::new();
         for slot in (scout.from_slot..=last).filter(|slot| !self.is_decided(*slot)) {
             let Some(Proposal { ballot: theirs, value }) = scout.pmax(slot, fx) else {
+                // Nothing has been chosen here, but an empty slot would block the execution of later ones.
                 if fx.obeys(FillHoles { slot }) {
                     proposals.push((slot, Value::Noop));
                 }
                 continue;
             };
+
             if without::minority_report_counts(slot, *theirs, scout.reports(slot), self.servers.len(), fx) {
                 proposals.push((slot, Value::Noop));
             } else if fx.obeys(AdoptReportedValue { slot, reported: *theirs }) {
                 proposals.push((slot, value.clone()));
             } else {
+                // With the rule off, the slot is treated as free for a client's command.
                 slot_in = slot_in.min(slot);
             }
         }
@@ -114,7 +118,9 @@ impl MultiPaxos {
         let window = self.options.window;
         let compacted = self.acceptor.compacted();
         let Role::Leader(leader) = &mut self.role else { return None };
-        leader.queue.front()?;
+        if leader.queue.is_empty() {
+            return None;
+        }
 
         let is_taken = |slot: Slot, leader: &Leader| {
             slot <= compacted
@@ -130,6 +136,7 @@ impl MultiPaxos {
         if !fx.allows(is_in_window, Window { slot, slot_out }) {
             return None;
         }
+
         fx.check(|| checks::free_slot(slot, leader.ballot));
         leader.queue.pop_front().map(|command| (slot, command))
     }
@@ -141,6 +148,7 @@ impl MultiPaxos {
         let ballot = leader.ballot;
         let unanswered: Vec<PValue> =
             leader.commanders.iter_mut().filter_map(|commander| commander.unanswered(ballot)).collect();
+
         self.outbox.send_all(self.others(), &Message::Heartbeat { ballot, decided }, false, fx);
         for pvalue in unanswered {
             self.repeat(&pvalue, fx);
@@ -161,7 +169,7 @@ impl MultiPaxos {
             return;
         }
 
-        let was = std::mem::replace(&mut self.role, Role::Follower);
+        let previous_role = std::mem::replace(&mut self.role, Role::Follower);
         self.leader = None;
         fx.cancel_timer(HEARTBEAT);
         if fx.obeys(BackOff { higher: by }) {
@@ -170,7 +178,7 @@ impl MultiPaxos {
             without::back_off(fx);
         }
 
-        if let Role::Leader(leader) = was {
+        if let Role::Leader(leader) = previous_role {
             self.dismiss_clients(leader, fx);
         }
     }

@@ -37,11 +37,8 @@ impl MultiPaxos {
         for slot in self.decided_up_to + 1..=decided {
             let accepted = self.acceptor.accepted().get(slot).cloned();
             let Some(accepted) = accepted.filter(|_| self.decisions.get(slot).is_none()) else { continue };
-            let is_the_leaders = accepted.ballot == ballot;
-            if fx.allows(
-                is_the_leaders,
-                DecidedInLeadersBallot { slot, accepted: accepted.ballot, leader: from },
-            ) {
+            let rule = DecidedInLeadersBallot { slot, accepted: accepted.ballot, leader: from };
+            if fx.allows(accepted.ballot == ballot, rule) {
                 self.decide(slot, accepted, false, fx);
             }
         }
@@ -57,6 +54,7 @@ impl MultiPaxos {
         if from_slot <= self.acceptor.compacted() {
             return self.send_snapshot(from, ballot, from_slot, fx);
         }
+
         let known = self.decisions.from(from_slot).take(BATCH);
         let decided = known.map(|(slot, proposal)| PValue { slot, proposal: proposal.clone() }).collect();
         self.outbox.send(from, Message::Decisions { ballot, decided }, fx);

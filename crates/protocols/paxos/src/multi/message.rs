@@ -250,6 +250,7 @@ impl protocol::Message for Message {
             digest.word(pvalue.slot);
             pvalue.proposal.digest(digest);
         };
+
         digest.word(u64::from(self.kind()));
         self.ballot().digest(digest);
         match self {
@@ -266,6 +267,7 @@ impl protocol::Message for Message {
             }
             Message::Snapshot { .. } => {}
         }
+
         if let Message::Promise { snapshot: Some(snapshot), .. } | Message::Snapshot { snapshot, .. } = self {
             digest.word(snapshot.last_slot);
             digest.word(snapshot.state_machine.hash());

@@ -38,13 +38,16 @@ impl MultiPaxos {
     /// Caches the decisions alongside the disk, provided they match exactly what the disk has accepted.
     pub(crate) fn cache_decisions(&self, disk: &mut Durable) {
         let last = self.slot_out - 1;
-        let is_all = last >= MIN_CACHED_SLOTS
+        let matches_disk = last >= MIN_CACHED_SLOTS
             && disk.compacted() == 0
-            && (disk.accepted().last(), disk.hash()) == (last, self.decisions_hash)
+            && disk.accepted().last() == last
+            && disk.hash() == self.decisions_hash
             && self.decisions.last() == last;
-        let Some(ballot) = disk.accepted().get(last).map(|newest| newest.ballot).filter(|_| is_all) else {
+        if !matches_disk {
             return;
-        };
+        }
+
+        let Some(ballot) = disk.accepted().get(last).map(|newest| newest.ballot) else { return };
         if disk.accepted().from(1).all(|(_, accepted)| accepted.ballot == ballot) {
             let decisions = self.decisions.clone();
             let hash = self.decisions_hash;
@@ -64,6 +67,7 @@ impl MultiPaxos {
             return;
         }
 
+        // The rules still fire as if each slot were learned and executed.
         let mut repeats = Repeats::default();
         for (slot, proposal) in known.decisions.from(1) {
             fx.note(DecidedInLeadersBallot { slot, accepted: ballot, leader: from });
@@ -76,8 +80,10 @@ impl MultiPaxos {
 
         fx.fact(|| Fact::Committed { index: known.last, leading: false });
         self.counts.clear_up_to(known.last, |_, _| {});
-        (self.decisions, self.decisions_hash) = (known.decisions.clone(), known.hash);
-        (self.decided_up_to, self.slot_out) = (known.last, known.last + 1);
+        self.decisions = known.decisions.clone();
+        self.decisions_hash = known.hash;
+        self.decided_up_to = known.last;
+        self.slot_out = known.last + 1;
         self.state_machine = known.state_machine.clone();
     }
 }

@@ -31,13 +31,14 @@ impl MultiPaxos {
         }
 
         let detects_retries = fx.is_on::<RunEachCommandOnce>();
-        if let (Some(repeated), Some(answer)) =
-            (self.state_machine.repeated(&command), self.state_machine.answer(&command))
+        if let Some(repeated) = self.state_machine.repeated(&command)
+            && let Some(answer) = self.state_machine.answer(&command)
             && detects_retries
         {
             note_repeated(&command, repeated, fx);
             return fx.answer(client, seq, answer);
         }
+
         if let Some(slot) = self.slot_of(&command).filter(|_| detects_retries) {
             fx.note(AlreadyProposed { client, seq, slot });
             // We may have adopted this proposal from an earlier leader, in which case the client isn't
@@ -55,12 +56,12 @@ impl MultiPaxos {
     /// Returns the slot of a command that is proposed by this leader or decided, but not yet executed.
     fn slot_of(&self, command: &Command) -> Option<Slot> {
         let Role::Leader(leader) = &self.role else { return None };
-        let is_it = |value: &Value| value.command() == Some(command);
-        let proposed = leader.commanders.iter().find(|commander| is_it(&commander.value));
+        let is_command = |value: &Value| value.command() == Some(command);
+        let proposed = leader.commanders.iter().find(|commander| is_command(&commander.value));
         let mut decided = self.decisions.from(self.slot_out);
         proposed
             .map(|commander| commander.slot)
-            .or_else(|| decided.find(|(_, decision)| is_it(&decision.value)).map(|(slot, _)| slot))
+            .or_else(|| decided.find(|(_, decision)| is_command(&decision.value)).map(|(slot, _)| slot))
     }
 
     fn redirect(&self, command: &Command, fx: &mut Fx) {
@@ -108,6 +109,7 @@ impl MultiPaxos {
         if fx.is_off::<RunEachCommandOnce>() {
             return without::run_each_command_once(self, slot, command, fx);
         }
+
         match self.state_machine.repeated(command) {
             Some(repeated) => note_repeated(command, repeated, fx),
             None => fx.fact(|| Fact::Ran { index: slot, client: command.client(), seq: command.seq() }),
@@ -122,6 +124,7 @@ impl MultiPaxos {
         let Role::Leader(leader) = &mut self.role else { return };
         let waits = |pending: &Pending| (pending.client, pending.seq) == (client, seq);
         let Some(position) = leader.pending.iter().position(waits) else { return };
+
         leader.pending.remove(position);
         if let Some(answer) = answer {
             fx.answer(client, seq, answer);

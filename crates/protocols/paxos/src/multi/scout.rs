@@ -103,22 +103,18 @@ impl MultiPaxos {
         let have = scout.promises.len();
         let quorum = Quorum::phase_1(self.options.quorums, servers);
         fx.check(|| checks::promises(rules::PROMISES_BEFORE_ACCEPT, ballot, &scout.promises, quorum.size()));
+
+        // The snapshot stands in for decided slots that the acceptor can no longer report.
         if let Some(snapshot) = snapshot {
             self.on_snapshot(from, snapshot, fx);
         }
 
         let is_enough = quorum.is_reached(have, fx);
         let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
-        if fx.allows(
-            is_enough,
-            PromisesBeforeAccept {
-                have,
-                needed: quorum.needed(fx),
-                ballot,
-                trust,
-                is_flexible: quorum.is_flexible(fx),
-            },
-        ) && let Role::Preparing(scout) = &self.role
+        let needed = quorum.needed(fx);
+        let is_flexible = quorum.is_flexible(fx);
+        if fx.allows(is_enough, PromisesBeforeAccept { have, needed, ballot, trust, is_flexible })
+            && let Role::Preparing(scout) = &self.role
         {
             let scout = scout.clone();
             self.adopted(&scout, fx);

@@ -55,6 +55,7 @@ impl<T: Clone> Slots<T> {
             if count == 0 || chunk.is_empty() {
                 continue;
             }
+
             let row = Arc::make_mut(chunk);
             for (slot, value) in (before + 1..).zip(row.iter_mut().take(count)) {
                 value.take().into_iter().for_each(|value| taken(slot, value));
@@ -70,7 +71,7 @@ impl<T: Clone> Slots<T> {
     where
         T: Default,
     {
-        self.cell_mut(slot).map(|cell_mut| cell_mut.get_or_insert_default())
+        self.cell_mut(slot).map(|cell| cell.get_or_insert_default())
     }
 
     /// Iterates over the filled slots in order, starting at `slot`.
@@ -84,6 +85,7 @@ impl<T: Clone> Slots<T> {
             self.chunks.push(Arc::default());
         }
         self.last = self.last.max(slot);
+
         let row = Arc::make_mut(&mut self.chunks[chunk]);
         if row.len() <= offset {
             row.resize(offset + 1, None);

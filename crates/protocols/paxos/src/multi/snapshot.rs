@@ -41,13 +41,13 @@ impl MultiPaxos {
 
     /// Saves the result of the executed slots and discards them.
     pub(crate) fn take_snapshot(&mut self, fx: &mut Fx) {
-        let has_run = self.slot_out - 1;
+        let executed = self.slot_out - 1;
         let last = self.last_slot();
-        if has_run <= self.acceptor.compacted() {
+        if executed <= self.acceptor.compacted() {
             return;
         }
 
-        if fx.allows(has_run == last, SnapshotOnlyExecuted { executed: has_run, last }) && has_run < last {
+        if fx.allows(executed == last, SnapshotOnlyExecuted { executed, last }) && executed < last {
             without::snapshot_only_executed(self, fx);
         }
 
@@ -56,6 +56,7 @@ impl MultiPaxos {
         if !fx.obeys(SnapshotKeepsSessions) {
             state_machine = without::snapshot_keeps_sessions(self);
         }
+
         let ballot = self.held(last_slot).map(|held| held.ballot).unwrap_or_default();
         fx.fact(|| Fact::Compacted { index: last_slot });
         self.save_snapshot(Arc::new(Snapshot { last_slot, ballot, state_machine }), true, fx);
@@ -69,14 +70,13 @@ impl MultiPaxos {
         }
 
         let last_slot = snapshot.last_slot;
-        let has_run = self.slot_out - 1;
-        if fx.refuses(last_slot <= has_run, IgnoreOldSnapshots { sender: from, last_slot, executed: has_run })
-        {
+        let executed = self.slot_out - 1;
+        if fx.refuses(last_slot <= executed, IgnoreOldSnapshots { sender: from, last_slot, executed }) {
             return;
         }
 
-        let accepted = self.acceptor.accepted().from(last_slot + 1).last().map_or(0, |(slot, _)| slot);
-        let keeps_later = fx.obeys(KeepLaterSlots { sender: from, last_slot, last_accepted: accepted });
+        let last_accepted = self.acceptor.accepted().from(last_slot + 1).last().map_or(0, |(slot, _)| slot);
+        let keeps_later = fx.obeys(KeepLaterSlots { sender: from, last_slot, last_accepted });
         self.save_snapshot(snapshot, keeps_later, fx);
         self.restore_snapshot(fx);
         self.run_decided(false, fx);
@@ -91,6 +91,7 @@ impl MultiPaxos {
             *hash ^= slots::share(slot, |digest| decision.digest(digest));
         });
         self.counts.clear_up_to(last_slot, |_, _| {});
+
         self.acceptor.compact(snapshot.clone(), keeps_later);
         self.outbox.write(Delta::Snapshot { snapshot, keeps_later }, fx);
 
@@ -106,6 +107,7 @@ impl MultiPaxos {
         let Some(snapshot) = self.acceptor.snapshot() else { return };
         let index = snapshot.last_slot;
         let hash = snapshot.state_machine.hash();
+
         self.state_machine = snapshot.state_machine.clone();
         self.slot_out = index + 1;
         self.decided_up_to = index;

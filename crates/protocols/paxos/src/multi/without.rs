@@ -72,6 +72,7 @@ pub(crate) fn run_each_command_once(
 ) -> Option<Answer> {
     let client = command.client();
     let seq = command.seq();
+
     let is_same = |earlier: Slot| {
         server.decisions.get(earlier).is_some_and(|decision| decision.value.command() == Some(command))
     };
@@ -79,6 +80,7 @@ pub(crate) fn run_each_command_once(
         fx.obeys(RunEachCommandOnce { client, seq });
     }
     fx.fact(|| Fact::Ran { index: slot, client, seq });
+
     // Use the slot as the sequence number, so that the session treats the command as new.
     let seq = u32::try_from(slot).unwrap_or(u32::MAX);
     server.state_machine.apply(&Value::Command(Command::new(client, seq, command.op().clone())))
@@ -90,6 +92,7 @@ pub(crate) fn answer_after_execution(server: &mut MultiPaxos, command: &Command,
     let client = command.client();
     let seq = command.seq();
     leader.pending.retain(|pending| (pending.client, pending.seq) != (client, seq));
+
     let mut guess = server.state_machine.clone();
     let answers = leader.commanders.iter().map(|commander| guess.apply(&commander.value));
     if let Some(answer) = answers.last().flatten() {

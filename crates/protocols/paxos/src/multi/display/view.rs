@@ -33,6 +33,8 @@ impl MultiPaxos {
 
     pub(crate) fn to_view(&self) -> NodeView {
         let status = self.to_status();
+        let pairs = self.state_machine.pairs().map(|(key, value)| (key.to_owned(), value.to_owned()));
+
         NodeView {
             id: self.id,
             // A leader acts in its own ballot, even if it has since promised a higher one.
@@ -45,11 +47,7 @@ impl MultiPaxos {
             tally: self.tally(),
             lease: None,
             peers: self.peers(),
-            state: self
-                .state_machine
-                .pairs()
-                .map(|(key, value)| (key.to_owned(), value.to_owned()))
-                .collect(),
+            state: pairs.collect(),
         }
     }
 
@@ -67,6 +65,7 @@ impl MultiPaxos {
     fn note(&self) -> String {
         let of = self.servers.len();
         let quorums = self.options.quorums;
+
         match &self.role {
             Role::Preparing(scout) => {
                 format!("{}, needs {} of {of}", plural(scout.promises.len(), "promise"), quorums.to_lead(of))
@@ -93,6 +92,7 @@ impl MultiPaxos {
             _ => ("none".into(), 0),
         };
         let snapshot = self.acceptor.snapshot().map(|snapshot| snapshot.last_slot.to_string());
+
         let values = [
             fact("promised", "promised", ballot_text(self.acceptor.promised), true),
             fact("last_accepted", "last slot accepted", self.acceptor.accepted().last().to_string(), true),
@@ -122,6 +122,7 @@ impl MultiPaxos {
         let mut acks = if committed { Vec::new() } else { self.acceptors(slot, held.ballot).to_vec() };
         acks.sort_unstable();
         acks.dedup();
+
         Cell {
             index: slot,
             snapshot_from: None,
@@ -145,11 +146,8 @@ impl MultiPaxos {
             }
             Role::Leader(leader) => {
                 let first = leader.commanders.first()?;
-                (
-                    "first open slot accepted by",
-                    self.acceptors(first.slot, leader.ballot).to_vec(),
-                    quorums.to_commit(of),
-                )
+                let have = self.acceptors(first.slot, leader.ballot).to_vec();
+                ("first open slot accepted by", have, quorums.to_commit(of))
             }
         };
         Some(Tally { what, have, need, of, groups: None })
@@ -177,6 +175,7 @@ impl MultiPaxos {
                 Some(vec![("slots_not_accepted", missing)])
             }
         };
+
         self.others().iter().filter_map(|node| facts(node).map(|facts| PeerView { node, facts })).collect()
     }
 }
