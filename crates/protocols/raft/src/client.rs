@@ -75,8 +75,8 @@ impl Raft {
     fn answer_retry(&mut self, command: &Command, fx: &mut Fx) -> bool {
         let client = command.client();
         let seq = command.seq();
-        if let (Some(repeated), Some(answer)) =
-            (self.state_machine.repeated(command), self.state_machine.answer(command))
+        if let Some(repeated) = self.state_machine.repeated(command)
+            && let Some(answer) = self.state_machine.answer(command)
         {
             narrate::repeated(command, repeated, fx);
             fx.answer(client, seq, answer);
@@ -136,11 +136,8 @@ impl Raft {
     /// Replies to the client waiting for the entry at `index`, which has just been applied.
     fn respond(&mut self, index: Index, is_duplicate: bool, answer: Option<Answer>, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
-        let (Some(answer), Some(Pending { client, seq, .. })) =
-            (answer, leader.pending.pop_front_if(|pending| pending.index == index))
-        else {
-            return;
-        };
+        let waiting = leader.pending.pop_front_if(|pending| pending.index == index);
+        let (Some(answer), Some(Pending { client, seq, .. })) = (answer, waiting) else { return };
 
         // The command didn't take effect if a later one overtook it or its session has expired.
         if !matches!(answer, Answer::Unknown | Answer::Expired) {

@@ -37,7 +37,8 @@ impl Configurations {
     /// Returns true if the latest configuration is a joint one.
     #[inline]
     pub(crate) fn is_joint(&self) -> bool {
-        self.later.last().unwrap_or(&self.first).1.is_joint()
+        let (_, members) = self.later.last().unwrap_or(&self.first);
+        members.is_joint()
     }
 
     /// Returns the configuration in effect at `index`, and the index of its entry.
@@ -133,9 +134,11 @@ impl Raft {
     /// isn't committed yet, since the cluster may still need it (dissertation §4.2.2). A server that hasn't
     /// joined yet waits to hear from the leader.
     pub(crate) fn is_electable(&self) -> bool {
-        self.members.counted().has(self.id) || {
-            let (_, committed) = self.configurations.at(self.commit_index);
-            committed.counted().has(self.id)
+        if self.members.counted().has(self.id) {
+            return true;
         }
+
+        let (_, committed) = self.configurations.at(self.commit_index);
+        committed.counted().has(self.id)
     }
 }

@@ -92,11 +92,11 @@ impl Raft {
         }
 
         let known = self.incoming.take().filter(|known| known.last_included == last_included);
-        let nothing = || {
+        let empty = || {
             let state_machine = self.state_machine.part(0, 0);
             Box::new(Incoming { term, last_included, state_machine, next_offset: 0 })
         };
-        let mut incoming = known.unwrap_or_else(nothing);
+        let mut incoming = known.unwrap_or_else(empty);
         incoming.term = term;
 
         if offset == incoming.next_offset {
@@ -116,9 +116,9 @@ impl Raft {
 
         // 6. If existing log entry has same index and term as snapshot's last included entry, retain log
         //    entries following it and reply.
-        let is_here = self.log.term_at(index) == Some(term);
+        let has_last_included = self.log.term_at(index) == Some(term);
         let mut rest = Entries::new();
-        if is_here {
+        if has_last_included {
             fx.note(KeepWhatFollows { leader, index });
         } else if !fx.obeys(DiscardConflictingLog { leader, index, term, last_index: last }) {
             rest = without::discard_conflicting_log(self, index);
@@ -126,7 +126,7 @@ impl Raft {
 
         // 7. Discard the entire log. The entries we know to be committed are in the snapshot too.
         let known = index.min(self.commit_index);
-        if !is_here && last > known {
+        if !has_last_included && last > known {
             self.forget_from(known + 1, fx);
         }
 
@@ -184,8 +184,8 @@ impl Raft {
     fn send_part(&mut self, to: NodeId, needed: Index, fx: &mut Fx) {
         let Role::Leader(leader) = &mut self.role else { return };
         let Some(outgoing) = leader.outgoing.iter_mut().find(|outgoing| outgoing.to == to) else { return };
-        let (Snapshot { last_included, state_machine, members }, offset) =
-            (&*outgoing.snapshot, outgoing.offset);
+        let Snapshot { last_included, state_machine, members } = &*outgoing.snapshot;
+        let offset = outgoing.offset;
         if !fx.obeys(SendSnapshot { follower: to, needed, last_included: last_included.index, offset }) {
             return;
         }
@@ -201,6 +201,7 @@ impl Raft {
             data,
             members: *members,
         };
+
         // A snapshot only contains committed entries, so there's no need to wait for our own disk.
         fx.send(to, Message::InstallSnapshot(Box::new(request)));
     }

@@ -5,7 +5,6 @@
 //! every majority of the new ones. Changing several at once needs *joint consensus*: until the change is
 //! committed, decisions need a majority of the old members **and** a majority of the new ones.
 
-use crate::install_snapshot::Outgoing;
 use crate::node::Fx;
 use crate::options::Options;
 use crate::rules::{
@@ -38,8 +37,9 @@ struct Round {
     number: usize,
     up_to: Index,
     since: Time,
-    /// The learner's latest position. The next field is when it last made progress.
+    /// The learner's latest position.
     reached: Reached,
+    /// When the learner last made progress.
     progressed_at: Time,
 }
 
@@ -67,8 +67,8 @@ enum CatchingUp {
 impl Reached {
     fn by(node: NodeId, leader: &Leader) -> Reached {
         let peer = leader.peers[node.slot()];
-        let is_its = |outgoing: &&Outgoing| outgoing.to == node;
-        let offset = leader.outgoing.iter().find(is_its).map_or(0, |outgoing| outgoing.offset);
+        let outgoing = leader.outgoing.iter().find(|outgoing| outgoing.to == node);
+        let offset = outgoing.map_or(0, |outgoing| outgoing.offset);
         Reached { match_index: peer.match_index, next_index: peer.next_index, offset }
     }
 
@@ -105,7 +105,10 @@ impl Round {
                 self.since = if waits_forever { self.since } else { now };
                 return CatchingUp::Done;
             }
-            (self.number, self.up_to, self.since) = (self.number + 1, last, now);
+
+            self.number += 1;
+            self.up_to = last;
+            self.since = now;
             if waits_forever {
                 return CatchingUp::Behind;
             }
@@ -186,6 +189,7 @@ impl Raft {
             self.propose_members(Members { learners: learners.and(new), ..Members::of(voters) }, fx);
             return false;
         }
+
         let caught_up = joining.common(learners);
         if !caught_up.is_empty() && fx.is_on::<CatchUpBeforeVoting>() {
             fx.note(CaughtUp { servers: caught_up });
@@ -198,6 +202,7 @@ impl Raft {
             MemberChange::Learn(node) if !voters.has(node) => next.learners = next.learners.with(node),
             _ => {}
         }
+
         let changed = joining.len() + voters.less(wanted).len();
         if changed > 1 && fx.obeys(JointConsensus { changed }) {
             next.old_voters = voters;
@@ -244,7 +249,7 @@ impl Raft {
             return CatchingUp::Done;
         }
 
-        let mut all = CatchingUp::Done;
+        let mut status = CatchingUp::Done;
         for node in learners.iter() {
             let reached = Reached::by(node, leader);
             let rounds = &mut leader.changes.rounds;
@@ -252,21 +257,22 @@ impl Raft {
                 rounds.push(Round::first(node, last, now, reached));
                 rounds.len() - 1
             });
+
             let round = &mut rounds[position];
             match round.record_progress(now, reached, last, &self.options) {
                 CatchingUp::Done => {}
-                CatchingUp::Behind => all = CatchingUp::Behind,
+                CatchingUp::Behind => status = CatchingUp::Behind,
                 CatchingUp::GivenUp => {
                     let rounds = if round.number > ROUNDS { ROUNDS } else { 0 };
                     if fx.obeys(GiveUpAdding { learner: node, rounds }) {
                         return CatchingUp::GivenUp;
                     }
                     *round = Round::first(node, last, now, reached);
-                    all = CatchingUp::Behind;
+                    status = CatchingUp::Behind;
                 }
             }
         }
-        all
+        status
     }
 
     /// *When C_new is committed, a leader that is not in it steps down* (dissertation §4.2.2). `before` is

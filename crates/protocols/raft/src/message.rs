@@ -358,6 +358,7 @@ impl protocol::Message for Message {
     fn digest(&self, digest: &mut Digest) {
         digest.word(u64::from(self.kind()));
         self.term().digest(digest);
+
         match self {
             Message::RequestVote(RequestVote { candidate_id, last_log_index, last_log_term, .. })
             | Message::PreVote(PreVote { candidate_id, last_log_index, last_log_term, .. }) => {
@@ -388,6 +389,7 @@ impl AppendEntries {
             .zip(&self.entries)
             .map(|(index, entry)| format!("{index}: {} (term {})", entry_text(&entry.content), entry.term))
             .collect();
+
         let mut fields = vec![
             ("term", self.term.to_string()),
             ("leader_id", self.leader_id.to_string()),
@@ -421,6 +423,7 @@ impl AppendEntriesReply {
             ("success", matches!(self.outcome, Outcome::Success { .. }).to_string()),
             ("prev_log_index", self.prev_log_index.to_string()),
         ];
+
         match self.outcome {
             Outcome::Success { match_index, .. } => fields.push(("match_index", match_index.to_string())),
             Outcome::Mismatch { conflict_index, conflict_term } => {
@@ -430,12 +433,14 @@ impl AppendEntriesReply {
             Outcome::Stale => {}
             Outcome::Lost { last_index } => fields.push(("lost_from", (last_index + 1).to_string())),
         }
+
         fields.extend(round_field(self.round));
         fields
     }
 
     fn digest(&self, digest: &mut Digest) {
         digest.word(self.prev_log_index);
+
         match self.outcome {
             Outcome::Success { match_index, match_hash } => {
                 digest.word(1);
@@ -453,6 +458,7 @@ impl AppendEntriesReply {
                 digest.word(last_index);
             }
         }
+
         digest_round(self.round, digest);
     }
 }

@@ -27,7 +27,8 @@ pub(crate) fn votes(server: &Raft, voters: NodeSet, new_voter: Option<NodeId>, f
     let (mut have, mut of) = server.members.count(voters);
     let pooled = MajorityOfEach { have: voters.common(all).len(), of: all.len() };
     if is_majority(pooled.have, pooled.of) && !is_majority(have, of) && fx.allows(false, pooled) {
-        (have, of) = (pooled.have, pooled.of);
+        have = pooled.have;
+        of = pooled.of;
     }
     have += server.repeated_votes;
 
@@ -94,7 +95,8 @@ pub(crate) fn replicas(server: &Raft, mut index: Index, own: Index, fx: &mut Fx)
         && let Some(stored) = beyond(index, voters.with(server.id), needed)
         && fx.allows(false, RemovedLeaderDoesNotCount { index: stored })
     {
-        (index, counted) = (stored, voters.with(server.id));
+        index = stored;
+        counted = voters.with(server.id);
     }
 
     // A learner counts.
@@ -102,7 +104,8 @@ pub(crate) fn replicas(server: &Raft, mut index: Index, own: Index, fx: &mut Fx)
         if let Some(stored) = beyond(index, voters.with(learner), needed)
             && fx.allows(false, LearnersDoNotCount { learner, index: stored })
         {
-            (index, counted) = (stored, voters.with(learner));
+            index = stored;
+            counted = voters.with(learner);
         }
     }
     (index, counted)

@@ -79,6 +79,7 @@ impl Options {
             Ok(0) | Err(_) => usize::MAX,
             Ok(limit) => limit,
         };
+
         let min_timeout = span("election-timeout-min");
         Options {
             no_op: value("no-op") != 0,

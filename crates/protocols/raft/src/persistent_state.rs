@@ -78,7 +78,10 @@ impl protocol::Durable for Durable {
 
     fn write(&mut self, delta: Delta) {
         match delta {
-            Delta::TermAndVote { term, vote } => (self.current_term, self.voted_for) = (term, vote),
+            Delta::TermAndVote { term, vote } => {
+                self.current_term = term;
+                self.voted_for = vote;
+            }
             Delta::Truncate { from } => self.truncate_from(from),
             Delta::Lose { from, end } => {
                 self.truncate_from(from);
@@ -100,6 +103,7 @@ impl protocol::Durable for Durable {
             }
             Delta::ServerHistory(history) => self.history = history,
         }
+
         clear_lost_if_caught_up(&mut self.lost, &self.log);
     }
 
@@ -107,12 +111,15 @@ impl protocol::Durable for Durable {
     /// about an earlier one: the server can't vote in that term again, and a newer leader may have replaced
     /// the entries. Compacted entries are committed, so they always match.
     fn covers(&self, need: &Requirement) -> bool {
-        self.current_term > need.term
-            || self.current_term == need.term
-                && need.supported.is_none_or(|node| self.voted_for == Some(node))
-                && (need.index == 0
-                    || need.index < self.log.compacted().index
-                    || self.log.hash_at(need.index) == Some(need.hash))
+        if self.current_term != need.term {
+            return self.current_term > need.term;
+        }
+
+        let has_vote = need.supported.is_none_or(|node| self.voted_for == Some(node));
+        let has_entries = need.index == 0
+            || need.index < self.log.compacted().index
+            || self.log.hash_at(need.index) == Some(need.hash);
+        has_vote && has_entries
     }
 
     fn digest(&self, digest: &mut Digest) {
@@ -302,6 +309,7 @@ impl Raft {
     pub(crate) fn save_snapshot(&mut self, snapshot: Snapshot, fx: &mut Fx) {
         self.log.compact(snapshot.last_included);
         clear_lost_if_caught_up(&mut self.lost, &self.log);
+
         let snapshot = Arc::new(snapshot);
         self.snapshot = Some(snapshot.clone());
         let write = fx.persist(Delta::Snapshot(snapshot));

@@ -40,9 +40,8 @@ impl Raft {
             return;
         }
 
-        if fx.allows(applied == last, SnapshotOnlyApplied { last_applied: applied, last_index: last })
-            && applied < last
-        {
+        let rule = SnapshotOnlyApplied { last_applied: applied, last_index: last };
+        if fx.allows(applied == last, rule) && applied < last {
             without::snapshot_only_applied(self, fx);
         }
 
@@ -55,8 +54,8 @@ impl Raft {
         if !fx.obeys(SnapshotKeepsSessions) {
             state_machine = without::snapshot_keeps_sessions(self);
         }
-        let (changed, members) = self.configurations.at(index);
-        let members = Some(members).filter(|_| changed > 0 && fx.obeys(SnapshotKeepsMembers));
+        let (configured_at, members) = self.configurations.at(index);
+        let members = Some(members).filter(|_| configured_at > 0 && fx.obeys(SnapshotKeepsMembers));
 
         fx.fact(|| Fact::Compacted { index });
         self.configurations.compact(index);
@@ -79,6 +78,7 @@ impl Raft {
     pub(crate) fn restore_snapshot(&mut self, fx: &mut Fx) {
         let Some(snapshot) = &self.snapshot else { return };
         let Prefix { index, hash, .. } = snapshot.last_included;
+
         self.state_machine = snapshot.state_machine.clone();
         self.commit_index = index;
         self.last_applied = index;

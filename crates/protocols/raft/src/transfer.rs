@@ -57,12 +57,10 @@ impl Raft {
         let Some(transfer) = leader.transfer.as_mut().filter(|transfer| !transfer.is_sent) else { return };
 
         let to = transfer.to;
-        let has = leader.peers[transfer.to.slot()].match_index;
-        let trust = fx.trust(&[]);
-        if fx.allows(
-            has == last,
-            CatchUpBeforeTransfer { successor: to, match_index: has, last_index: last, trust },
-        ) {
+        let match_index = leader.peers[to.slot()].match_index;
+        let rule =
+            CatchUpBeforeTransfer { successor: to, match_index, last_index: last, trust: fx.trust(&[]) };
+        if fx.allows(match_index == last, rule) {
             transfer.is_sent = true;
             self.drop_lease(fx);
             let request = TimeoutNow { term: self.current_term, leader_id: self.id };

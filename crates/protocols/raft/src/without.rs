@@ -35,6 +35,7 @@ pub(crate) fn drop_torn_entries(disk: &mut Durable, from: Index, mut entries: En
         last.content = last.content.torn();
     }
     disk.write(Delta::Append { from, entries });
+
     for (index, entry) in disk.log.iter().filter(|(index, _)| *index >= from) {
         fx.fact(|| Fact::Appended {
             index,
@@ -257,7 +258,8 @@ pub(crate) fn discard_conflicting_log(server: &Raft, last_included: Index) -> En
 
 /// [`rules::USE_LATEST_CONFIGURATION`]: the server uses the last committed configuration.
 pub(crate) fn use_latest_configuration(server: &Raft) -> Members {
-    server.configurations.at(server.commit_index).1
+    let (_, members) = server.configurations.at(server.commit_index);
+    members
 }
 
 /// [`rules::USE_LATEST_CONFIGURATION`]: a configuration takes effect when it is committed, not when it is appended.

@@ -10,6 +10,8 @@ use std::fmt::Display;
 impl Raft {
     /// Returns a full view of this server. `disk` shows which parts of its state are durable.
     pub(crate) fn describe(&self, disk: &Durable) -> NodeView {
+        let pairs = self.state_machine.pairs().map(|(key, value)| (key.to_string(), value.to_string()));
+
         NodeView {
             id: self.id,
             term: self.current_term,
@@ -21,11 +23,7 @@ impl Raft {
             tally: self.tally(),
             lease: self.lease(),
             peers: self.peer_views(),
-            state: self
-                .state_machine
-                .pairs()
-                .map(|(key, value)| (key.to_string(), value.to_string()))
-                .collect(),
+            state: pairs.collect(),
         }
     }
 
@@ -41,6 +39,7 @@ impl Raft {
             let (have, of) = self.members.count(*votes_granted);
             format!("{}, needs {} of {of}", plural(have + self.repeated_votes, what), majority(of))
         };
+
         match &self.role {
             Role::Follower if self.members.learners.has(self.id) => "learner".into(),
             Role::Follower if !self.is_electable() => "not a member".into(),
@@ -84,14 +83,16 @@ impl Raft {
         let last = self.log.last_index();
         let log_is_on_disk =
             disk.log.hash_at(last) == self.log.hash_at(last) && disk.log.last_index() == last;
+
         let compacted = self.log.compacted();
-        let has_it = disk.log.compacted() == compacted;
+        let is_on_disk = disk.log.compacted() == compacted;
         let snapshot = (compacted.index > 0).then(|| {
             [
-                fact("last_included_index", "snapshot up to index", compacted.index.to_string(), has_it),
-                fact("last_included_term", "snapshot up to term", compacted.term.to_string(), has_it),
+                fact("last_included_index", "snapshot up to index", compacted.index.to_string(), is_on_disk),
+                fact("last_included_term", "snapshot up to term", compacted.term.to_string(), is_on_disk),
             ]
         });
+
         let values = [
             fact("current_term", "current term", self.current_term.to_string(), term_is_on_disk),
             fact("voted_for", "voted for", or_none(self.voted_for), vote_is_on_disk),
@@ -101,12 +102,14 @@ impl Raft {
             fact("last_applied", "last applied", self.last_applied.to_string(), false),
             fact("leader", "leader", or_none(self.leader), false),
         ];
+
         let lease = (self.options.reads == Reads::Lease)
             .then(|| fact("lease_until", "lease until", or_none(self.lease_until()), false));
         let sessions: Vec<String> = self.state_machine.session_texts().collect();
         let sessions = if sessions.is_empty() { "none".to_owned() } else { sessions.join(", ") };
         let sessions = [fact("sessions", "client sessions", sessions, false)];
         let members = [fact("members", "members", self.members.to_string(), log_is_on_disk)];
+
         values
             .into_iter()
             .chain(snapshot.into_iter().flatten())
@@ -122,6 +125,7 @@ impl Raft {
             Role::Leader(leader) if index > self.commit_index => self.replicated_on(index).iter().collect(),
             _ => Vec::new(),
         };
+
         let compacted = self.log.compacted();
         let snapshot = (from <= compacted.index && compacted.index > 0).then(|| Cell {
             index: compacted.index,
@@ -134,6 +138,7 @@ impl Raft {
             applied: true,
             acks: Vec::new(),
         });
+
         let present = (from.max(compacted.index + 1)..=to.min(self.log.last_index()))
             .filter_map(|index| self.log.entry(index).map(|entry| (index, entry)));
         let entries = present.map(|(index, entry)| Cell {
@@ -162,6 +167,7 @@ impl Raft {
             }
             Role::Leader(_) => return None,
         };
+
         // During joint consensus, show the group that doesn't have a majority yet.
         let group = self.members.deciding_group(have);
         Some(Tally {

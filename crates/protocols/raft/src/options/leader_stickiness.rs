@@ -50,11 +50,8 @@ impl Raft {
 
         let leader = self.leader.unwrap_or(self.id);
         let is_waiting_for_timer = self.is_waiting_for_timer(now);
-        fx.refuses(is_bound_by_lease, NoElectionDuringLease { candidate })
-            || fx.refuses(
-                is_sticky,
-                IgnoreCandidatesWhileLed { candidate, leader, term, is_waiting_for_timer },
-            )
+        let rule = IgnoreCandidatesWhileLed { candidate, leader, term, is_waiting_for_timer };
+        fx.refuses(is_bound_by_lease, NoElectionDuringLease { candidate }) || fx.refuses(is_sticky, rule)
     }
 
     /// Returns true if this server is the leader, or has a leader that it still considers alive.

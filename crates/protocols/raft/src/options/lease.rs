@@ -98,6 +98,7 @@ impl Raft {
         if self.options.reads != Reads::Lease {
             return;
         }
+
         let Role::Leader(leader) = &mut self.role else { return };
         if let Some(transfer) = leader.transfer
             && fx.obeys(DropLeaseBeforeTransfer { successor: transfer.to })

@@ -60,9 +60,8 @@ impl Raft {
 
         let leader = self.leader.unwrap_or(self.id);
         let is_waiting_for_timer = self.is_waiting_for_timer(now);
-        if fx
-            .refuses(self.has_live_leader(now), NoPreVoteWhileLed { candidate, leader, is_waiting_for_timer })
-        {
+        let rule = NoPreVoteWhileLed { candidate, leader, is_waiting_for_timer };
+        if fx.refuses(self.has_live_leader(now), rule) {
             return false;
         }
 
@@ -77,10 +76,8 @@ impl Raft {
         }
 
         let next_term = self.current_term.next();
-        if fx.allows(
-            reply.term == next_term,
-            PreVotesOfNextTermOnly { voter: from, term: reply.term, next_term },
-        ) {
+        let rule = PreVotesOfNextTermOnly { voter: from, term: reply.term, next_term };
+        if fx.allows(reply.term == next_term, rule) {
             self.count_vote(from, fx);
         }
     }

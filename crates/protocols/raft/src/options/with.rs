@@ -106,12 +106,14 @@ pub(crate) fn once_by_content(server: &Raft, index: Index, entry: &Entry, fx: &m
     let Some(command) = entry.content.command() else {
         return false;
     };
+
     let is_same = |earlier: &Index| {
         let entry = server.log.entry(*earlier);
         entry.and_then(|entry| entry.content.command()).is_some_and(|other| other.op() == command.op())
     };
     let earlier = (1..index).find(is_same);
     let forbids = earlier.is_some_and(|earlier| fx.refuses(true, OnceByContent { index, earlier }));
+
     if forbids && !server.options.earlier.skips_silently {
         fx.fact(|| Fact::Skipped { index });
     }

@@ -13,6 +13,7 @@ pub(crate) fn validate(servers: u8, presets: &[Preset]) -> Result<(), Misfit> {
             check_matching(earlier, preset)?;
         }
     }
+
     let cluster = Cluster { servers, presets };
     for preset in presets {
         cluster.check_vote(preset)?;
@@ -32,6 +33,7 @@ fn check_terms(preset: &Preset) -> Result<(), Misfit> {
     for (position, (term, _)) in preset.log.iter().enumerate() {
         let part = PresetPart::Entry(position);
         let index = position + 1;
+
         if *term < before {
             let message = format!(
                 "entry {index} of {node} has term {term} but follows an entry with term {before}: terms in a \
@@ -56,10 +58,11 @@ fn check_terms(preset: &Preset) -> Result<(), Misfit> {
 fn check_matching(earlier: &Preset, later: &Preset) -> Result<(), Misfit> {
     let pairs = || earlier.log.iter().zip(&later.log);
     let Some(differs) = pairs().position(|(one, other)| one != other) else { return Ok(()) };
-    let same = pairs().skip(differs).position(|((one, _), (other, _))| one == other);
-    let Some(same) = same.map(|behind| differs + behind) else { return Ok(()) };
+    let same_term = pairs().skip(differs).position(|((one, _), (other, _))| one == other);
+    let Some(same) = same_term.map(|offset| differs + offset) else { return Ok(()) };
+
     let index = same + 1;
-    let term = later.log[same].0;
+    let (term, _) = later.log[same];
     let why = if same == differs {
         "the commands differ".to_owned()
     } else {
@@ -95,6 +98,7 @@ impl Cluster<'_> {
         let (term, vote) = self.of(candidate);
         let node = preset.node;
         let of = preset.term;
+
         let why = if term < of {
             format!("{candidate} is only in term {term}")
         } else if term == of && vote != Some(candidate) {
@@ -103,6 +107,7 @@ impl Cluster<'_> {
         } else {
             return Ok(());
         };
+
         let message =
             format!("{node} voted for {candidate} in term {of}, but {why}, so it was never a candidate");
         misfit(preset, PresetPart::Vote, message)
@@ -112,7 +117,12 @@ impl Cluster<'_> {
     fn check_leaders(&self, preset: &Preset) -> Result<(), Misfit> {
         let quorum = majority(usize::from(self.servers));
         for (position, (term, _)) in preset.log.iter().enumerate() {
-            let entered = self.nodes().filter(|node| self.of(*node).0 >= *term).count();
+            let has_entered = |node: &NodeId| {
+                let (current_term, _) = self.of(*node);
+                current_term >= *term
+            };
+            let entered = self.nodes().filter(has_entered).count();
+
             let votes = |candidate: NodeId| {
                 let may_have = |node: &NodeId| {
                     let (now, vote) = self.of(*node);
@@ -120,10 +130,12 @@ impl Cluster<'_> {
                 };
                 if may_have(&candidate) { self.nodes().filter(may_have).count() } else { 0 }
             };
+
             let best = self.nodes().map(votes).max().unwrap_or_default();
             if best >= quorum {
                 continue;
             }
+
             let why = if entered < quorum {
                 format!("only {entered} of {} servers have reached it", self.servers)
             } else {

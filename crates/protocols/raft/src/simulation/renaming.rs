@@ -43,6 +43,7 @@ fn server(of: &Raft, names: &Names) -> Raft {
         writes: _,
         lost: _,
     } = of;
+
     let server = of.clone();
     Raft {
         id: names.node(server.id),
