@@ -87,7 +87,7 @@ pub(crate) fn already_chosen(rule: RuleId) -> Check {
     clause(LEARNING, rule).idle("the chosen value is already known".into(), "nothing to learn")
 }
 
-pub(crate) fn told(rule: RuleId, ballot: Ballot) -> Check {
+pub(crate) fn decision_received(rule: RuleId, ballot: Ballot) -> Check {
     let test = format!("another server counted a quorum for ballot {ballot}");
     clause(LEARNING, rule).passed(test, "chosen")
 }

@@ -78,7 +78,7 @@ impl Paxos {
         if self.learner.decided.is_some() {
             return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
         }
-        fx.check(|| checks::told(rules::DECIDE_ON_MAJORITY, ballot));
+        fx.check(|| checks::decision_received(rules::DECIDE_ON_MAJORITY, ballot));
         self.decide(Proposal { ballot, value }, false, fx);
     }
 

@@ -20,7 +20,7 @@ pub(crate) struct Options {
     pub(crate) quorums: Quorums,
     /// True for links from engine 3 and earlier, in which a proposer sent `Prepare` even if its own acceptor
     /// had refused the ballot.
-    pub(crate) asks_for_refused: bool,
+    pub(crate) prepares_refused_ballot: bool,
 }
 
 /// The available options, in the same order as the values in a [`Setup`].
@@ -53,7 +53,7 @@ impl Options {
             quorums: Quorums::of(&SPEC, &setup.options, setup.servers.len()),
             all_must_promise: setup.off.has(rules::ALL_MUST_PROMISE),
             all_must_accept: setup.off.has(rules::ALL_MUST_ACCEPT),
-            asks_for_refused: setup.engine < 4,
+            prepares_refused_ballot: setup.engine < 4,
         }
     }
 }

@@ -85,7 +85,7 @@ impl Paxos {
         self.on_prepare(self.id, ballot, fx);
 
         // If our own acceptor refused the ballot, abandon it without contacting the others.
-        if self.acceptor.promised != ballot && !self.options.asks_for_refused {
+        if self.acceptor.promised != ballot && !self.options.prepares_refused_ballot {
             return;
         }
         self.outbox.send_all(self.others(), &Message::Prepare { ballot }, true, fx);

@@ -26,7 +26,7 @@ pub(crate) struct Changes {
 }
 
 /// The number of rounds a learner gets to catch up.
-const ROUNDS: usize = 10;
+const MAX_ROUNDS: usize = 10;
 
 /// One round of catching up, in which a learner receives the entries that the leader had when the round began
 /// (dissertation §4.2.1).
@@ -115,7 +115,7 @@ impl Round {
         }
 
         let is_stuck = now - self.progressed_at >= options.election_timeout_max;
-        if !waits_forever && (is_stuck || self.number > ROUNDS) {
+        if !waits_forever && (is_stuck || self.number > MAX_ROUNDS) {
             CatchingUp::GivenUp
         } else {
             CatchingUp::Behind
@@ -150,13 +150,13 @@ impl Raft {
     }
 
     /// Advances the pending changes as far as possible. Called after each of the leader's steps.
-    pub(crate) fn change_members(&mut self, now: Time, is_asked: bool, fx: &mut Fx) {
-        while self.advance_change(now, is_asked, fx) && !self.options.earlier.changes_one_a_step {}
+    pub(crate) fn change_members(&mut self, now: Time, is_new_request: bool, fx: &mut Fx) {
+        while self.advance_change(now, is_new_request, fx) && !self.options.earlier.changes_one_a_step {}
     }
 
     /// Advances the first pending change. Returns true if it was resolved without appending an entry, so the
     /// next one can start.
-    fn advance_change(&mut self, now: Time, is_asked: bool, fx: &mut Fx) -> bool {
+    fn advance_change(&mut self, now: Time, is_new_request: bool, fx: &mut Fx) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
 
         // Each change applies to the latest configuration.
@@ -181,7 +181,7 @@ impl Raft {
             self.end_change(learners.less(joining));
             return true;
         }
-        if catching_up == CatchingUp::Behind || !self.may_change(is_asked, fx) {
+        if catching_up == CatchingUp::Behind || !self.may_change(is_new_request, fx) {
             return false;
         }
 
@@ -230,14 +230,14 @@ impl Raft {
     }
 
     /// Returns true if another configuration can be appended now.
-    fn may_change(&self, is_asked: bool, fx: &mut Fx) -> bool {
+    fn may_change(&self, is_new_request: bool, fx: &mut Fx) -> bool {
         let (last, _) = self.configurations.latest();
         let commit = self.commit_index;
         let term = self.current_term;
         let has_own_commit = self.log.term_at(commit) == Some(term);
 
-        allows_change(last <= commit, OneChangeAtATime { previous: last }, is_asked, fx)
-            && allows_change(has_own_commit, CommitBeforeChange { term }, is_asked, fx)
+        allows_change(last <= commit, OneChangeAtATime { previous: last }, is_new_request, fx)
+            && allows_change(has_own_commit, CommitBeforeChange { term }, is_new_request, fx)
     }
 
     /// Checks whether `learners` have caught up (dissertation Fig. 4.1, step 2 of `AddServer`). Later changes
@@ -263,7 +263,7 @@ impl Raft {
                 CatchingUp::Done => {}
                 CatchingUp::Behind => status = CatchingUp::Behind,
                 CatchingUp::GivenUp => {
-                    let rounds = if round.number > ROUNDS { ROUNDS } else { 0 };
+                    let rounds = if round.number > MAX_ROUNDS { MAX_ROUNDS } else { 0 };
                     if fx.obeys(GiveUpAdding { learner: node, rounds }) {
                         return CatchingUp::GivenUp;
                     }
@@ -291,9 +291,9 @@ impl Raft {
 }
 
 /// Checks a rule that can delay a change. The delay is reported only once, when the change is requested.
-fn allows_change<R: Rule>(condition: bool, rule: R, is_asked: bool, fx: &mut Fx) -> bool
+fn allows_change<R: Rule>(condition: bool, rule: R, is_new_request: bool, fx: &mut Fx) -> bool
 where
     Raft: HasRule<R>,
 {
-    (condition || is_asked || fx.is_off::<R>()) && fx.allows(condition, rule)
+    (condition || is_new_request || fx.is_off::<R>()) && fx.allows(condition, rule)
 }

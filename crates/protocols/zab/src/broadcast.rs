@@ -116,7 +116,7 @@ impl Zab {
         // Committing without a majority means that a rule is off, which has already been reported.
         if is_majority(acks.len(), self.servers.len()) {
             let zxid = self.history.zxid_at(index);
-            let trust = fx.trust(&rules::SAID);
+            let trust = fx.trust(&rules::DURABLE_ACK_RULES);
             fx.note(CommitOnAQuorum { zxid, have: acks.len(), servers: self.servers.len(), index, trust });
         }
 
@@ -181,7 +181,7 @@ impl Zab {
     /// Delivers committed transactions to the state machine in zxid order.
     pub(crate) fn deliver(&mut self, fx: &mut Fx) {
         if self.last_delivered == 0 && self.waiting.is_empty() {
-            self.deliver_again(fx);
+            self.replay_from_cache(fx);
         }
 
         while self.last_delivered < self.last_committed {
@@ -205,7 +205,7 @@ impl Zab {
 
     /// Skips the replay after a restart by reusing the state cached at the crash. The rules still fire as if
     /// each transaction were delivered.
-    fn deliver_again(&mut self, fx: &mut Fx) {
+    fn replay_from_cache(&mut self, fx: &mut Fx) {
         let Some((last, state_machine)) = self.history.led_to(self.last_committed) else { return };
         if fx.is_known(last) {
             for next in 1..=last {

@@ -75,7 +75,7 @@ impl Zab {
         let write = self.accept_epoch(epoch, fx);
         let Role::Leading(leading) = &mut self.role else { return };
         leading.epoch = Some(epoch);
-        leading.epoch_write = write;
+        leading.accepted_epoch_write = write;
 
         for node in connected.iter() {
             fx.send_when_durable(node, self.to(node, Packet::LeaderInfo { epoch }));
@@ -152,7 +152,7 @@ impl Zab {
                 if !takes_over {
                     return self.look_for_leader(fx);
                 }
-                let plan = self.plan_of_all(snapshot, txns);
+                let plan = self.plan_to_adopt(snapshot, txns);
                 self.synchronize(plan, fx);
                 self.enter_epoch(current_epoch, fx);
             }
@@ -169,7 +169,7 @@ impl Zab {
 
         // The leader only counts itself once its own `acceptedEpoch` is on disk.
         let mut acked = leading.at_least(Stage::EpochAcked);
-        if leading.epoch_write <= self.flushing.done {
+        if leading.accepted_epoch_write <= self.flushing.done {
             acked = acked.with(self.id);
         }
 
@@ -186,7 +186,7 @@ impl Zab {
 
         let Role::Leading(leading) = &mut self.role else { return };
         leading.phase = Phase::Synchronization;
-        leading.leader_write = write;
+        leading.current_epoch_write = write;
         leading.initial = self.history.last_index();
 
         // A follower whose ACKEPOCH didn't count still needs the history.

@@ -98,22 +98,22 @@ impl Zab {
             return;
         }
 
-        self.restart_limit(fx);
+        self.restart_limit_timer(fx);
         if matches!(packet, Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. }) {
             fx.check(checks::planned);
         }
 
         match packet {
             Packet::Diff { txns, .. } => {
-                self.plan(Plan { keep: self.history.last_index(), txns, ..Plan::default() });
+                self.set_plan(Plan { keep: self.history.last_index(), txns, ..Plan::default() });
             }
             Packet::Trunc { zxid, txns, .. } => {
                 // A snapshot can't be truncated, and never needs to be because it only covers committed
                 // transactions.
-                let keep = self.history.floor(zxid).max(self.dropped());
-                self.plan(Plan { keep, txns, ..Plan::default() });
+                let keep = self.history.floor(zxid).max(self.snapshot_index());
+                self.set_plan(Plan { keep, txns, ..Plan::default() });
             }
-            Packet::Snap { snapshot, txns, .. } => self.plan(self.plan_of_all(snapshot, txns)),
+            Packet::Snap { snapshot, txns, .. } => self.set_plan(self.plan_to_adopt(snapshot, txns)),
             Packet::NewLeader { epoch } if !synchronized => self.on_new_leader(leader, epoch, fx),
             Packet::UpToDate { zxid, .. } if synchronized => self.on_up_to_date(leader, zxid, fx),
             Packet::Proposal { txn, epoch } if synchronized => self.on_proposal(leader, epoch, txn, fx),
@@ -124,7 +124,7 @@ impl Zab {
         }
     }
 
-    fn plan(&mut self, plan: Plan) {
+    fn set_plan(&mut self, plan: Plan) {
         if let Role::Following(following) = &mut self.role {
             following.plan = plan;
         }
@@ -133,9 +133,9 @@ impl Zab {
     /// Returns the plan that turns this server's history into another one, given as a snapshot and the
     /// transactions after it. The common prefix is kept. Anything in this server's own snapshot is committed,
     /// so it is always part of that prefix.
-    pub(crate) fn plan_of_all(&self, snapshot: Option<Arc<Snapshot>>, mut txns: Vec<Txn>) -> Plan {
+    pub(crate) fn plan_to_adopt(&self, snapshot: Option<Arc<Snapshot>>, mut txns: Vec<Txn>) -> Plan {
         let last = snapshot.as_ref().map_or_else(Prefix::default, |snapshot| snapshot.last);
-        let dropped = self.dropped();
+        let dropped = self.snapshot_index();
         if last.index > dropped && self.history.hash_at(last.index) != Some(last.hash) {
             return Plan { snapshot, keep: last.index, txns };
         }
@@ -149,7 +149,7 @@ impl Zab {
     }
 
     /// Restarts the timeout after hearing from the leader.
-    fn restart_limit(&self, fx: &mut Fx) {
+    fn restart_limit_timer(&self, fx: &mut Fx) {
         let serves = self.phase() == Some(Phase::Broadcast);
         let limit = if serves { self.options.sync_limit } else { self.options.init_limit };
         fx.set_timer(LIMIT, limit, limit);

@@ -21,9 +21,9 @@ pub(crate) struct Leading {
     /// The state of each follower, indexed by slot. ZooKeeper calls followers *learners*.
     pub(crate) learners: Vec<Learner>,
     /// The write of the leader's own `acceptedEpoch`.
-    pub(crate) epoch_write: WriteId,
+    pub(crate) accepted_epoch_write: WriteId,
     /// The write of the leader's own `currentEpoch`.
-    pub(crate) leader_write: WriteId,
+    pub(crate) current_epoch_write: WriteId,
     /// The last index of the initial history, which the leader inherited from earlier epochs.
     pub(crate) initial: Index,
     /// The number of proposals made in this epoch.
@@ -97,8 +97,8 @@ impl Zab {
             phase: Phase::Discovery,
             epoch: None,
             learners: vec![Learner::default(); highest + 1],
-            epoch_write: WriteId::default(),
-            leader_write: WriteId::default(),
+            accepted_epoch_write: WriteId::default(),
+            current_epoch_write: WriteId::default(),
             initial: self.history.last_index(),
             counter: 0,
             syncs: VecDeque::new(),

@@ -135,7 +135,7 @@ impl Protocol for Zab {
             Input::Message { from, message } => self.on_message(now, from, message, fx),
             Input::Timer(NOTIFICATION) => self.on_notification_timeout(fx),
             Input::Timer(FINALIZE) => self.on_finalize(now, fx),
-            Input::Timer(LIMIT) => self.on_limit(fx),
+            Input::Timer(LIMIT) => self.on_limit_timeout(fx),
             Input::Timer(PING) => self.on_ping_timeout(now, fx),
             Input::Timer(_) | Input::Transfer(_) | Input::ChangeMembers(_) | Input::Register(_) => {}
             Input::TakeSnapshot => self.take_snapshot(fx),
@@ -166,7 +166,7 @@ impl Protocol for Zab {
             last,
             commit: self.last_committed,
             applied: self.last_delivered,
-            snapshot: self.dropped(),
+            snapshot: self.snapshot_index(),
             log_hash: self.history.hash_at(last).unwrap_or_default(),
             state_hash: self.state_machine.hash(),
         }
@@ -268,7 +268,7 @@ impl Zab {
     }
 
     /// Handles a follower timing out on its leader, or a leader timing out while waiting for a quorum.
-    fn on_limit(&mut self, fx: &mut Fx) {
+    fn on_limit_timeout(&mut self, fx: &mut Fx) {
         match &self.role {
             Role::Looking(_) => {}
             Role::Following(following) => self.lose_leader(following.leader, Cause::TimedOut, fx),

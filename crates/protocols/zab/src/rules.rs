@@ -145,7 +145,7 @@ impl Field for Zxid {
 }
 
 /// Without either of these rules, a server may acknowledge transactions that aren't on disk yet.
-pub(crate) const SAID: [RuleId; 2] = [LOG_BEFORE_ACK, ACK_NEWLEADER_WHEN_DURABLE];
+pub(crate) const DURABLE_ACK_RULES: [RuleId; 2] = [LOG_BEFORE_ACK, ACK_NEWLEADER_WHEN_DURABLE];
 
 /// Returns the claim made by a sentence that counts `have` servers as having logged everything up to `index`.
 fn logged(have: usize, index: Index, trust: Trust) -> Vec<Claim> {

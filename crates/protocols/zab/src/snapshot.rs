@@ -33,14 +33,14 @@ impl Snapshot {
 
 impl Zab {
     /// The last index covered by the snapshot, or 0 if there is none.
-    pub(crate) fn dropped(&self) -> Index {
+    pub(crate) fn snapshot_index(&self) -> Index {
         self.history.compacted().index
     }
 
     /// Takes a snapshot if `snapshot_after` transactions have been delivered since the last one.
     pub(crate) fn take_snapshot_if_due(&mut self, fx: &mut Fx) {
         let after = self.options.snapshot_after;
-        if after > 0 && self.last_delivered >= self.dropped() + after {
+        if after > 0 && self.last_delivered >= self.snapshot_index() + after {
             self.take_snapshot(fx);
         }
     }
@@ -49,7 +49,7 @@ impl Zab {
     pub(crate) fn take_snapshot(&mut self, fx: &mut Fx) {
         let delivered = self.last_delivered;
         let last = self.history.last_index();
-        if delivered <= self.dropped() {
+        if delivered <= self.snapshot_index() {
             return;
         }
 

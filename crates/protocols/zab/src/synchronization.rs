@@ -49,8 +49,8 @@ impl Zab {
     ) -> Packet {
         let shared = self.history.floor(theirs).min(last);
         let oldest = last.saturating_sub(self.options.commit_log_count);
-        let dropped = self.history.zxid_at(self.dropped());
-        let is_compacted = shared < self.dropped();
+        let dropped = self.history.zxid_at(self.snapshot_index());
+        let is_compacted = shared < self.snapshot_index();
         let needs_snap =
             if is_compacted { fx.obeys(SnapWhatIsGone { follower: node, dropped }) } else { shared < oldest };
         if needs_snap {
@@ -129,7 +129,7 @@ impl Zab {
 
         // The leader only counts itself once its own `currentEpoch` is on disk.
         let mut acked = leading.at_least(Stage::Synchronized);
-        if leading.leader_write <= self.flushing.done {
+        if leading.current_epoch_write <= self.flushing.done {
             acked = acked.with(self.id);
         }
 
@@ -140,7 +140,7 @@ impl Zab {
             return;
         }
 
-        let trust = fx.trust(&rules::SAID);
+        let trust = fx.trust(&rules::DURABLE_ACK_RULES);
         fx.note(NewleaderQuorumFirst {
             have: acked.len(),
             servers: self.servers.len(),

@@ -198,6 +198,6 @@ pub(crate) fn snapshot_only_delivered(zab: &mut Zab, fx: &mut Fx) {
 pub(crate) fn snapshot_counts_as_history(zab: &Zab, fx: &mut Fx) -> Option<Zxid> {
     let last = zab.history.last_index();
     let zxid = zab.history.last_zxid();
-    let matters = last > 0 && last == zab.dropped();
+    let matters = last > 0 && last == zab.snapshot_index();
     (matters && !fx.obeys(SnapshotCountsAsHistory { zxid })).then(Zxid::default)
 }

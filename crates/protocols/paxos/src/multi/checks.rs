@@ -7,7 +7,8 @@ use crate::proposal::Ballot;
 use protocol::{Check, Notation, compared};
 
 pub(crate) use crate::checks::{
-    acceptances, already_chosen, late_promise, new_ballot, preempted, prepare, promises, reported, told,
+    acceptances, already_chosen, decision_received, late_promise, new_ballot, preempted, prepare, promises,
+    reported,
 };
 
 /// The names in *Paxos Made Moderately Complex*.

@@ -4,7 +4,7 @@
 use crate::multi::node::Fx;
 use crate::multi::replay::Decided;
 use crate::multi::rules::DropTornProposals;
-use crate::multi::slots::{Slot, Slots, share};
+use crate::multi::slots::{Slot, Slots, slot_hash};
 use crate::multi::snapshot::Snapshot;
 use crate::multi::without;
 use crate::proposal::{Ballot, Proposal};
@@ -86,11 +86,11 @@ impl Durable {
     pub(crate) fn accept(&mut self, slot: Slot, proposal: Proposal) {
         self.forget_decided(slot);
 
-        let share_of = |proposal: &Proposal| share(slot, |digest| proposal.digest(digest));
+        let hash_of = |proposal: &Proposal| slot_hash(slot, |digest| proposal.digest(digest));
         self.highest = self.highest.max(proposal.ballot);
-        self.hash ^= share_of(&proposal);
+        self.hash ^= hash_of(&proposal);
         if let Some(before) = self.accepted.put(slot, proposal) {
-            self.hash ^= share_of(&before);
+            self.hash ^= hash_of(&before);
         }
 
         self.damaged.retain(|damaged| *damaged != slot);
@@ -107,7 +107,7 @@ impl Durable {
         let mut read = self.clone();
         for slot in &self.damaged {
             if let Some(gone) = read.accepted.take(*slot) {
-                read.hash ^= share(*slot, |digest| gone.digest(digest));
+                read.hash ^= slot_hash(*slot, |digest| gone.digest(digest));
             }
         }
         read
@@ -117,7 +117,7 @@ impl Durable {
     pub(crate) fn compact(&mut self, snapshot: Arc<Snapshot>, keeps_later: bool) {
         let last = if keeps_later { snapshot.last_slot } else { self.accepted.last() };
         let hash = &mut self.hash;
-        self.accepted.clear_up_to(last, |slot, gone| *hash ^= share(slot, |digest| gone.digest(digest)));
+        self.accepted.clear_up_to(last, |slot, gone| *hash ^= slot_hash(slot, |digest| gone.digest(digest)));
         self.damaged.retain(|slot| *slot > last);
         self.snapshot = Some(snapshot);
     }

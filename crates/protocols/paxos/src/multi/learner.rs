@@ -67,7 +67,7 @@ impl MultiPaxos {
         }
 
         self.preempted(proposal.ballot, fx);
-        self.decisions_hash ^= slots::share(slot, |digest| proposal.digest(digest));
+        self.decisions_hash ^= slots::slot_hash(slot, |digest| proposal.digest(digest));
         self.decisions.put(slot, proposal);
         self.counts.take(slot);
         if let Role::Leader(leader) = &mut self.role {

@@ -173,7 +173,7 @@ impl MultiPaxos {
             Message::Accept(pvalue) => self.on_accept(from, pvalue, fx),
             Message::Accepted(pvalue) => self.on_accepted(from, pvalue, fx),
             Message::Decide(PValue { slot, proposal }) => {
-                fx.check(|| checks::told(rules::DECIDE_ON_MAJORITY, proposal.ballot));
+                fx.check(|| checks::decision_received(rules::DECIDE_ON_MAJORITY, proposal.ballot));
                 self.decide(slot, proposal, false, fx);
             }
             Message::Heartbeat { ballot, decided } => self.on_heartbeat(from, ballot, decided, fx),

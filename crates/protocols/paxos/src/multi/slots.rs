@@ -101,7 +101,7 @@ fn locate(slot: Slot) -> Option<(usize, usize)> {
 }
 
 /// Hashes one slot for a fingerprint. The hashes are combined with XOR, so each can be removed individually.
-pub(crate) fn share(slot: Slot, feed: impl FnOnce(&mut Digest)) -> u64 {
+pub(crate) fn slot_hash(slot: Slot, feed: impl FnOnce(&mut Digest)) -> u64 {
     let mut digest = Digest::default();
     digest.word(slot);
     feed(&mut digest);

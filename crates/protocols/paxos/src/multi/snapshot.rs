@@ -88,7 +88,7 @@ impl MultiPaxos {
         let last_slot = snapshot.last_slot;
         let hash = &mut self.decisions_hash;
         self.decisions.clear_up_to(last_slot, |slot, decision| {
-            *hash ^= slots::share(slot, |digest| decision.digest(digest));
+            *hash ^= slots::slot_hash(slot, |digest| decision.digest(digest));
         });
         self.counts.clear_up_to(last_slot, |_, _| {});
 

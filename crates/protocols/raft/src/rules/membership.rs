@@ -9,7 +9,7 @@ use protocol::{
 const NEEDS: &str = "a server that joins or leaves";
 
 /// Five servers, of which three are members at the start and two can join.
-const GROWS: Shape = Shape { servers: &[5], members: &[3], ..Shape::ANY };
+const GROWING_CLUSTER: Shape = Shape { servers: &[5], members: &[3], ..Shape::ANY };
 
 pub(super) const USE_LATEST_CONFIGURATION: RuleInfo = RuleInfo {
     key: "use-latest-configuration",
@@ -19,7 +19,7 @@ pub(super) const USE_LATEST_CONFIGURATION: RuleInfo = RuleInfo {
     when_off: "It uses the last committed list, so two leaders can be elected by majorities that don't \
                overlap.",
     needs: NEEDS,
-    shape: GROWS,
+    shape: GROWING_CLUSTER,
     ..SAFETY
 };
 
@@ -163,7 +163,7 @@ pub(super) const SNAPSHOT_KEEPS_MEMBERS: RuleInfo = RuleInfo {
     promise: "election-safety",
     when_off: "A server that restores the snapshot goes back to the original member list.",
     needs: "a snapshot and a server that joins or leaves",
-    shape: Shape { options: &[("snapshot-after", 1)], crashes: true, ..GROWS },
+    shape: Shape { options: &[("snapshot-after", 1)], crashes: true, ..GROWING_CLUSTER },
     ..SAFETY
 };
 
@@ -327,7 +327,7 @@ pub(super) const JOINT_CONSENSUS: RuleInfo = RuleInfo {
     promise: "election-safety",
     when_off: "The change happens in one step, so the old and new members can each elect a leader.",
     needs: "several servers that join or leave at once",
-    shape: GROWS,
+    shape: GROWING_CLUSTER,
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -353,7 +353,7 @@ pub(super) const MAJORITY_OF_EACH: RuleInfo = RuleInfo {
     when_off: "A majority of both groups combined is enough, even if most of the old members aren't part of \
                it.",
     needs: "several servers that join or leave at once",
-    shape: GROWS,
+    shape: GROWING_CLUSTER,
     ..SAFETY
 };
 

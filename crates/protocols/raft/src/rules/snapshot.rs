@@ -7,7 +7,7 @@ use protocol::{
 };
 
 /// Every server takes a snapshot after each entry.
-const OFTEN: (&str, i64) = ("snapshot-after", 1);
+const FREQUENT_SNAPSHOTS: (&str, i64) = ("snapshot-after", 1);
 
 pub(super) const SNAPSHOT_ONLY_APPLIED: RuleInfo = RuleInfo {
     key: "snapshot-only-applied",
@@ -16,7 +16,7 @@ pub(super) const SNAPSHOT_ONLY_APPLIED: RuleInfo = RuleInfo {
     promise: "state-machine-safety",
     when_off: "It covers the whole log, even entries that another leader may still replace.",
     needs: "a snapshot",
-    shape: Shape { options: &[OFTEN], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], ..Shape::ANY },
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -43,7 +43,7 @@ pub(super) const SNAPSHOT_KEEPS_SESSIONS: RuleInfo = RuleInfo {
     promise: "exactly-once",
     when_off: "A server that restores the snapshot applies a retried command a second time.",
     needs: "a snapshot and a client that retries a command",
-    shape: Shape { options: &[OFTEN], impatient_clients: true, crashes: true, ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], impatient_clients: true, crashes: true, ..Shape::ANY },
     ..SAFETY
 };
 
@@ -64,7 +64,7 @@ pub(super) const SEND_SNAPSHOT: RuleInfo = RuleInfo {
     when_off: "It sends nothing, so the follower stays behind until a server that still has the entry \
                becomes the leader.",
     needs: "a snapshot and a lagging follower",
-    shape: Shape { options: &[OFTEN], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], ..Shape::ANY },
     held_grade: Grade::Notable,
     ..LIVENESS
 };
@@ -105,7 +105,7 @@ pub(super) const WAIT_FOR_ALL_PARTS: RuleInfo = RuleInfo {
     when_off: "It uses the first part on its own, so the rest of the state is missing.",
     needs: "a snapshot and the `snapshot-chunk` option",
     enabled_by: &[Enabler::on("snapshot-chunk")],
-    shape: Shape { options: &[OFTEN, ("snapshot-chunk", 1)], reads: true, ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS, ("snapshot-chunk", 1)], reads: true, ..Shape::ANY },
     ..SAFETY
 };
 
@@ -129,7 +129,7 @@ pub(super) const DISCARD_CONFLICTING_LOG: RuleInfo = RuleInfo {
     promise: "log-terms-never-decrease",
     when_off: "It keeps its old entries after the snapshot, even though they belong to a different history.",
     needs: "a snapshot and a follower with entries that were never committed",
-    shape: Shape { servers: &[3], options: &[OFTEN], crashes: true, ..Shape::ANY },
+    shape: Shape { servers: &[3], options: &[FREQUENT_SNAPSHOTS], crashes: true, ..Shape::ANY },
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -177,7 +177,7 @@ pub(super) const IGNORE_OLD_SNAPSHOTS: RuleInfo = RuleInfo {
     promise: "commit-never-goes-back",
     when_off: "It goes back to the snapshot's state and forgets everything committed since then.",
     needs: "a snapshot that arrives late",
-    shape: Shape { options: &[OFTEN], late: &["InstallSnapshot"], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], late: &["InstallSnapshot"], ..Shape::ANY },
     ..SAFETY
 };
 
@@ -208,7 +208,7 @@ pub(super) const MATCH_INSIDE_SNAPSHOT: RuleInfo = RuleInfo {
     when_off: "It refuses any message that starts inside its snapshot, so the leader may never bring it up \
                to date.",
     needs: "a snapshot",
-    shape: Shape { options: &[OFTEN], late: &["AppendEntries"], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], late: &["AppendEntries"], ..Shape::ANY },
     ..LIVENESS
 };
 

@@ -157,11 +157,12 @@ impl Zab {
                 Some(("FOLLOWERINFO", leading.at_least(Stage::Connected).with(self.id)))
             }
             (Phase::Discovery, Some(_)) => {
-                Some(("ACKEPOCH", with_me(leading.at_least(Stage::EpochAcked), leading.epoch_write <= done)))
+                let acked = leading.at_least(Stage::EpochAcked);
+                Some(("ACKEPOCH", with_me(acked, leading.accepted_epoch_write <= done)))
             }
             (Phase::Synchronization, _) => {
                 let acked = leading.at_least(Stage::Synchronized);
-                Some(("ACK of NEWLEADER", with_me(acked, leading.leader_write <= done)))
+                Some(("ACK of NEWLEADER", with_me(acked, leading.current_epoch_write <= done)))
             }
             (Phase::Broadcast, _) if last > self.last_committed => Some(("newest logged", self.acks(last))),
             (Phase::Broadcast, _) => None,
@@ -170,7 +171,7 @@ impl Zab {
 
     /// Formats a follower's last acknowledged zxid, which the leader may since have compacted away.
     fn acked_text(&self, acked: Index) -> String {
-        if (1..self.dropped()).contains(&acked) {
+        if (1..self.snapshot_index()).contains(&acked) {
             "in the snapshot".into()
         } else {
             self.history.zxid_at(acked).to_string()

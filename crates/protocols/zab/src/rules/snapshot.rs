@@ -5,7 +5,7 @@ use crate::history::Zxid;
 use protocol::{Grade, NodeId, RuleInfo, Shape, Wording, rule};
 
 /// Every server takes a snapshot after each transaction.
-const OFTEN: (&str, i64) = ("snapshot-after", 1);
+const FREQUENT_SNAPSHOTS: (&str, i64) = ("snapshot-after", 1);
 
 pub(super) const SNAPSHOT_ONLY_DELIVERED: RuleInfo = RuleInfo {
     key: "snapshot-only-delivered",
@@ -14,7 +14,7 @@ pub(super) const SNAPSHOT_ONLY_DELIVERED: RuleInfo = RuleInfo {
     promise: "agreement",
     when_off: "It covers the whole log, even proposals that a later leader may want to truncate.",
     needs: "A snapshot.",
-    shape: Shape { options: &[OFTEN], crashes: true, ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], crashes: true, ..Shape::ANY },
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -40,7 +40,7 @@ pub(super) const SNAPSHOT_COUNTS_AS_HISTORY: RuleInfo = RuleInfo {
     promise: "leader-completeness",
     when_off: "It reports an empty history, so a less up-to-date server may be elected.",
     needs: "A snapshot, and an election.",
-    shape: Shape { options: &[OFTEN], crashes: true, ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], crashes: true, ..Shape::ANY },
     ..SAFETY
 };
 
@@ -63,7 +63,7 @@ pub(super) const SNAP_WHAT_IS_GONE: RuleInfo = RuleInfo {
     promise: "agreement",
     when_off: "It sends a DIFF with what it still has, so the follower's history has a gap.",
     needs: "A snapshot, and a follower that lags behind.",
-    shape: Shape { options: &[OFTEN], crashes: true, ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], crashes: true, ..Shape::ANY },
     held_grade: Grade::Turning,
     ..SAFETY
 };

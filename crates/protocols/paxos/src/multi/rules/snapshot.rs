@@ -6,7 +6,7 @@ use crate::proposal::Ballot;
 use protocol::{Grade, NodeId, Rule, RuleInfo, Shape, Verdict, Wording, rule};
 
 /// Every server takes a snapshot after each slot.
-const OFTEN: (&str, i64) = ("snapshot-after", 1);
+const FREQUENT_SNAPSHOTS: (&str, i64) = ("snapshot-after", 1);
 
 pub(super) const SNAPSHOT_ONLY_EXECUTED: RuleInfo = RuleInfo {
     key: "snapshot-only-executed",
@@ -15,7 +15,7 @@ pub(super) const SNAPSHOT_ONLY_EXECUTED: RuleInfo = RuleInfo {
     when_off: "It covers everything the server has accepted, even in slots where another value may still be \
                chosen.",
     needs: "a snapshot",
-    shape: Shape { options: &[OFTEN], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], ..Shape::ANY },
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -41,7 +41,7 @@ pub(super) const SNAPSHOT_KEEPS_SESSIONS: RuleInfo = RuleInfo {
     promise: "exactly-once",
     when_off: "A server that restores the snapshot executes a retried command a second time.",
     needs: "a snapshot and a client that retries a command",
-    shape: Shape { options: &[OFTEN], impatient_clients: true, crashes: true, ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], impatient_clients: true, crashes: true, ..Shape::ANY },
     ..SAFETY
 };
 
@@ -63,7 +63,7 @@ pub(super) const PROMISE_OUTLIVES_SNAPSHOT: RuleInfo = RuleInfo {
     promise: "promise-never-goes-back",
     when_off: "It only keeps the snapshot and the later slots, as if it had never made a promise.",
     needs: "a snapshot and a proposal that arrives late",
-    shape: Shape { options: &[OFTEN], late: &["Accept", "Prepare"], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], late: &["Accept", "Prepare"], ..Shape::ANY },
     ..SAFETY
 };
 
@@ -87,7 +87,7 @@ pub(super) const REPORT_SNAPSHOT: RuleInfo = RuleInfo {
     source: "Paxos Made Moderately Complex §4.2",
     when_off: "It doesn't mention them, as if it had never accepted anything in them.",
     needs: "a snapshot and a new leader that has missed decisions",
-    shape: Shape { options: &[OFTEN], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], ..Shape::ANY },
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -114,7 +114,7 @@ pub(super) const KEEP_LATER_SLOTS: RuleInfo = RuleInfo {
     source: "Paxos Made Moderately Complex, invariant A3 and §4.2",
     when_off: "It forgets everything it has accepted, even in later slots.",
     needs: "a snapshot that arrives late",
-    shape: Shape { servers: &[3], options: &[OFTEN], late: &["Snapshot"], ..Shape::ANY },
+    shape: Shape { servers: &[3], options: &[FREQUENT_SNAPSHOTS], late: &["Snapshot"], ..Shape::ANY },
     held_grade: Grade::Notable,
     ..SAFETY
 };
@@ -156,7 +156,7 @@ pub(super) const IGNORE_OLD_SNAPSHOTS: RuleInfo = RuleInfo {
     source: "Paxos Made Moderately Complex, invariants R2 and A3",
     when_off: "It goes back to the older state, and loses any slots it has dropped since then.",
     needs: "two snapshots, with the older one arriving late",
-    shape: Shape { servers: &[3], options: &[OFTEN], late: &["Snapshot"], ..Shape::ANY },
+    shape: Shape { servers: &[3], options: &[FREQUENT_SNAPSHOTS], late: &["Snapshot"], ..Shape::ANY },
     ..SAFETY
 };
 
@@ -182,7 +182,7 @@ pub(super) const SEND_SNAPSHOT: RuleInfo = RuleInfo {
     source: "Paxos Made Moderately Complex §4.2; Paxos Made Live §5.5",
     when_off: "It sends nothing, so the server that asked stays behind.",
     needs: "a snapshot and a server that has missed decisions",
-    shape: Shape { options: &[OFTEN], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], ..Shape::ANY },
     held_grade: Grade::Notable,
     ..LIVENESS
 };
@@ -210,7 +210,7 @@ pub(super) const ACCEPT_INSIDE_SNAPSHOT: RuleInfo = RuleInfo {
     source: "Paxos Made Moderately Complex, invariant C2; Paxos Made Simple §2.2, P2b",
     when_off: "It doesn't answer, so a new leader that proposes old slots again may get stuck.",
     needs: "a snapshot and a new leader that has missed decisions",
-    shape: Shape { options: &[OFTEN], ..Shape::ANY },
+    shape: Shape { options: &[FREQUENT_SNAPSHOTS], ..Shape::ANY },
     ..LIVENESS
 };
 
