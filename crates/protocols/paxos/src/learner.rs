@@ -57,18 +57,20 @@ impl Paxos {
             return;
         }
 
-        if fx.allows(
-            is_enough,
-            DecideOnMajority { have, needed: quorum.needed(fx), ballot: proposal.ballot, trust },
-        ) {
-            if !self.options.accepted_to_all {
-                let Proposal { ballot, value } = proposal.clone();
-                self.outbox.send_all(self.others(), &Message::Decide { ballot, value }, false, fx);
-            }
-            let servers = bits(self.learner.acceptors(proposal.ballot));
-            self.decide(proposal, true, fx);
-            fx.fact(|| Fact::Counted { index: DECREE, servers });
+        let rule = DecideOnMajority { have, needed: quorum.needed(fx), ballot: proposal.ballot, trust };
+        if !fx.allows(is_enough, rule) {
+            return;
         }
+
+        // With `accepted-to-all`, the other servers count for themselves.
+        if !self.options.accepted_to_all {
+            let Proposal { ballot, value } = proposal.clone();
+            self.outbox.send_all(self.others(), &Message::Decide { ballot, value }, false, fx);
+        }
+
+        let servers = bits(self.learner.acceptors(proposal.ballot));
+        self.decide(proposal, true, fx);
+        fx.fact(|| Fact::Counted { index: DECREE, servers });
     }
 
     /// Handles a `Decide` from a server that has counted a majority.
@@ -76,7 +78,7 @@ impl Paxos {
         if self.learner.decided.is_some() {
             return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
         }
-        fx.check(|| checks::told(rules::DECIDE_ON_MAJORITY, ballot));
+        fx.check(|| checks::decision_received(rules::DECIDE_ON_MAJORITY, ballot));
         self.decide(Proposal { ballot, value }, false, fx);
     }
 

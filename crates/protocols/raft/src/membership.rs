@@ -5,7 +5,6 @@
 //! every majority of the new ones. Changing several at once needs *joint consensus*: until the change is
 //! committed, decisions need a majority of the old members **and** a majority of the new ones.
 
-use crate::install_snapshot::Outgoing;
 use crate::node::Fx;
 use crate::options::Options;
 use crate::rules::{
@@ -27,7 +26,7 @@ pub(crate) struct Changes {
 }
 
 /// The number of rounds a learner gets to catch up.
-const ROUNDS: usize = 10;
+const MAX_ROUNDS: usize = 10;
 
 /// One round of catching up, in which a learner receives the entries that the leader had when the round began
 /// (dissertation §4.2.1).
@@ -38,8 +37,9 @@ struct Round {
     number: usize,
     up_to: Index,
     since: Time,
-    /// The learner's latest position. The next field is when it last made progress.
+    /// The learner's latest position.
     reached: Reached,
+    /// When the learner last made progress.
     progressed_at: Time,
 }
 
@@ -67,8 +67,8 @@ enum CatchingUp {
 impl Reached {
     fn by(node: NodeId, leader: &Leader) -> Reached {
         let peer = leader.peers[node.slot()];
-        let is_its = |outgoing: &&Outgoing| outgoing.to == node;
-        let offset = leader.outgoing.iter().find(is_its).map_or(0, |outgoing| outgoing.offset);
+        let outgoing = leader.outgoing.iter().find(|outgoing| outgoing.to == node);
+        let offset = outgoing.map_or(0, |outgoing| outgoing.offset);
         Reached { match_index: peer.match_index, next_index: peer.next_index, offset }
     }
 
@@ -105,14 +105,17 @@ impl Round {
                 self.since = if waits_forever { self.since } else { now };
                 return CatchingUp::Done;
             }
-            (self.number, self.up_to, self.since) = (self.number + 1, last, now);
+
+            self.number += 1;
+            self.up_to = last;
+            self.since = now;
             if waits_forever {
                 return CatchingUp::Behind;
             }
         }
 
         let is_stuck = now - self.progressed_at >= options.election_timeout_max;
-        if !waits_forever && (is_stuck || self.number > ROUNDS) {
+        if !waits_forever && (is_stuck || self.number > MAX_ROUNDS) {
             CatchingUp::GivenUp
         } else {
             CatchingUp::Behind
@@ -147,13 +150,13 @@ impl Raft {
     }
 
     /// Advances the pending changes as far as possible. Called after each of the leader's steps.
-    pub(crate) fn change_members(&mut self, now: Time, is_asked: bool, fx: &mut Fx) {
-        while self.advance_change(now, is_asked, fx) && !self.options.earlier.changes_one_a_step {}
+    pub(crate) fn change_members(&mut self, now: Time, is_new_request: bool, fx: &mut Fx) {
+        while self.advance_change(now, is_new_request, fx) && !self.options.earlier.changes_one_a_step {}
     }
 
     /// Advances the first pending change. Returns true if it was resolved without appending an entry, so the
     /// next one can start.
-    fn advance_change(&mut self, now: Time, is_asked: bool, fx: &mut Fx) -> bool {
+    fn advance_change(&mut self, now: Time, is_new_request: bool, fx: &mut Fx) -> bool {
         let Role::Leader(leader) = &self.role else { return false };
 
         // Each change applies to the latest configuration.
@@ -178,7 +181,7 @@ impl Raft {
             self.end_change(learners.less(joining));
             return true;
         }
-        if catching_up == CatchingUp::Behind || !self.may_change(is_asked, fx) {
+        if catching_up == CatchingUp::Behind || !self.may_change(is_new_request, fx) {
             return false;
         }
 
@@ -186,6 +189,7 @@ impl Raft {
             self.propose_members(Members { learners: learners.and(new), ..Members::of(voters) }, fx);
             return false;
         }
+
         let caught_up = joining.common(learners);
         if !caught_up.is_empty() && fx.is_on::<CatchUpBeforeVoting>() {
             fx.note(CaughtUp { servers: caught_up });
@@ -198,6 +202,7 @@ impl Raft {
             MemberChange::Learn(node) if !voters.has(node) => next.learners = next.learners.with(node),
             _ => {}
         }
+
         let changed = joining.len() + voters.less(wanted).len();
         if changed > 1 && fx.obeys(JointConsensus { changed }) {
             next.old_voters = voters;
@@ -225,14 +230,14 @@ impl Raft {
     }
 
     /// Returns true if another configuration can be appended now.
-    fn may_change(&self, is_asked: bool, fx: &mut Fx) -> bool {
+    fn may_change(&self, is_new_request: bool, fx: &mut Fx) -> bool {
         let (last, _) = self.configurations.latest();
         let commit = self.commit_index;
         let term = self.current_term;
         let has_own_commit = self.log.term_at(commit) == Some(term);
 
-        allows_change(last <= commit, OneChangeAtATime { previous: last }, is_asked, fx)
-            && allows_change(has_own_commit, CommitBeforeChange { term }, is_asked, fx)
+        allows_change(last <= commit, OneChangeAtATime { previous: last }, is_new_request, fx)
+            && allows_change(has_own_commit, CommitBeforeChange { term }, is_new_request, fx)
     }
 
     /// Checks whether `learners` have caught up (dissertation Fig. 4.1, step 2 of `AddServer`). Later changes
@@ -244,7 +249,7 @@ impl Raft {
             return CatchingUp::Done;
         }
 
-        let mut all = CatchingUp::Done;
+        let mut status = CatchingUp::Done;
         for node in learners.iter() {
             let reached = Reached::by(node, leader);
             let rounds = &mut leader.changes.rounds;
@@ -252,21 +257,22 @@ impl Raft {
                 rounds.push(Round::first(node, last, now, reached));
                 rounds.len() - 1
             });
+
             let round = &mut rounds[position];
             match round.record_progress(now, reached, last, &self.options) {
                 CatchingUp::Done => {}
-                CatchingUp::Behind => all = CatchingUp::Behind,
+                CatchingUp::Behind => status = CatchingUp::Behind,
                 CatchingUp::GivenUp => {
-                    let rounds = if round.number > ROUNDS { ROUNDS } else { 0 };
+                    let rounds = if round.number > MAX_ROUNDS { MAX_ROUNDS } else { 0 };
                     if fx.obeys(GiveUpAdding { learner: node, rounds }) {
                         return CatchingUp::GivenUp;
                     }
                     *round = Round::first(node, last, now, reached);
-                    all = CatchingUp::Behind;
+                    status = CatchingUp::Behind;
                 }
             }
         }
-        all
+        status
     }
 
     /// *When C_new is committed, a leader that is not in it steps down* (dissertation §4.2.2). `before` is
@@ -285,9 +291,9 @@ impl Raft {
 }
 
 /// Checks a rule that can delay a change. The delay is reported only once, when the change is requested.
-fn allows_change<R: Rule>(condition: bool, rule: R, is_asked: bool, fx: &mut Fx) -> bool
+fn allows_change<R: Rule>(condition: bool, rule: R, is_new_request: bool, fx: &mut Fx) -> bool
 where
     Raft: HasRule<R>,
 {
-    (condition || is_asked || fx.is_off::<R>()) && fx.allows(condition, rule)
+    (condition || is_new_request || fx.is_off::<R>()) && fx.allows(condition, rule)
 }

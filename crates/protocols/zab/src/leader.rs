@@ -20,9 +20,10 @@ pub(crate) struct Leading {
     pub(crate) epoch: Option<Term>,
     /// The state of each follower, indexed by slot. ZooKeeper calls followers *learners*.
     pub(crate) learners: Vec<Learner>,
-    /// The write of the leader's own `acceptedEpoch`. `leader_write` is the write of its `currentEpoch`.
-    pub(crate) epoch_write: WriteId,
-    pub(crate) leader_write: WriteId,
+    /// The write of the leader's own `acceptedEpoch`.
+    pub(crate) accepted_epoch_write: WriteId,
+    /// The write of the leader's own `currentEpoch`.
+    pub(crate) current_epoch_write: WriteId,
     /// The last index of the initial history, which the leader inherited from earlier epochs.
     pub(crate) initial: Index,
     /// The number of proposals made in this epoch.
@@ -74,8 +75,8 @@ pub(crate) enum Stage {
 impl Leading {
     /// Returns the followers that have reached at least this stage.
     pub(crate) fn at_least(&self, stage: Stage) -> NodeSet {
-        let far = (1u8..).map(NodeId).zip(&self.learners).filter(|(_, learner)| learner.stage >= stage);
-        NodeSet::of(far.map(|(node, _)| node))
+        let learners = (1u8..).map(NodeId).zip(&self.learners);
+        NodeSet::of(learners.filter(|(_, learner)| learner.stage >= stage).map(|(node, _)| node))
     }
 
     /// Whether this leader accepts writes.
@@ -96,12 +97,13 @@ impl Zab {
             phase: Phase::Discovery,
             epoch: None,
             learners: vec![Learner::default(); highest + 1],
-            epoch_write: WriteId::default(),
-            leader_write: WriteId::default(),
+            accepted_epoch_write: WriteId::default(),
+            current_epoch_write: WriteId::default(),
             initial: self.history.last_index(),
             counter: 0,
             syncs: VecDeque::new(),
         });
+
         for (node, introduction) in early {
             self.on_follower_info(now, node, introduction, fx);
         }
@@ -116,11 +118,13 @@ impl Zab {
         if learner.stage == Stage::Absent || epoch != Some(packet.epoch()) {
             return;
         }
+
         learner.last_message_at = now;
         match (packet, learner.stage) {
             (Packet::AckEpoch { current_epoch, last_zxid, snapshot, txns, .. }, Stage::Connected) => {
                 self.on_ack_epoch(from, current_epoch, last_zxid, snapshot, txns, fx);
             }
+            // A counter of 0 acknowledges NEWLEADER rather than a proposal.
             (Packet::Ack { zxid, .. }, Stage::Synchronizing) if zxid.counter == 0 => {
                 self.on_new_leader_acked(from, fx);
             }
@@ -163,12 +167,14 @@ impl Zab {
     pub(crate) fn on_ping_timeout(&mut self, now: Time, fx: &mut Fx) {
         let Role::Leading(Leading { epoch: Some(epoch), .. }) = self.role else { return };
         self.start_pinging(fx);
+
         for node in self.others() {
             let Role::Leading(leading) = &mut self.role else { return };
             let Some(learner) = leading.learner(node).filter(|learner| learner.stage >= Stage::Synchronizing)
             else {
                 continue;
             };
+
             let timeout = if learner.stage == Stage::Synchronized {
                 self.options.sync_limit
             } else {

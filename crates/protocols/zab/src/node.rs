@@ -87,7 +87,8 @@ impl Protocol for Zab {
     /// Boots a server from its disk in the LOOKING state.
     fn start(id: NodeId, setup: &Setup, durable: &Durable, _: Time, fx: &mut Fx) -> Zab {
         let mut memory = durable.clone();
-        let (accepted, current) = (memory.accepted_epoch, memory.current_epoch);
+        let accepted = memory.accepted_epoch;
+        let current = memory.current_epoch;
         if !fx.obeys(AcceptedEpochSurvivesCrash { accepted, current }) {
             without::accepted_epoch_survives_crash(&mut memory);
         }
@@ -134,7 +135,7 @@ impl Protocol for Zab {
             Input::Message { from, message } => self.on_message(now, from, message, fx),
             Input::Timer(NOTIFICATION) => self.on_notification_timeout(fx),
             Input::Timer(FINALIZE) => self.on_finalize(now, fx),
-            Input::Timer(LIMIT) => self.on_limit(fx),
+            Input::Timer(LIMIT) => self.on_limit_timeout(fx),
             Input::Timer(PING) => self.on_ping_timeout(now, fx),
             Input::Timer(_) | Input::Transfer(_) | Input::ChangeMembers(_) | Input::Register(_) => {}
             Input::TakeSnapshot => self.take_snapshot(fx),
@@ -165,7 +166,7 @@ impl Protocol for Zab {
             last,
             commit: self.last_committed,
             applied: self.last_delivered,
-            snapshot: self.dropped(),
+            snapshot: self.snapshot_index(),
             log_hash: self.history.hash_at(last).unwrap_or_default(),
             state_hash: self.state_machine.hash(),
         }
@@ -210,6 +211,7 @@ impl Zab {
         if !self.servers.has(from) {
             return;
         }
+
         let Message { connection, packet } = message;
         match packet {
             Packet::Notification { vote, round, state } => {
@@ -266,7 +268,7 @@ impl Zab {
     }
 
     /// Handles a follower timing out on its leader, or a leader timing out while waiting for a quorum.
-    fn on_limit(&mut self, fx: &mut Fx) {
+    fn on_limit_timeout(&mut self, fx: &mut Fx) {
         match &self.role {
             Role::Looking(_) => {}
             Role::Following(following) => self.lose_leader(following.leader, Cause::TimedOut, fx),

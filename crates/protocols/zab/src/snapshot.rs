@@ -33,14 +33,14 @@ impl Snapshot {
 
 impl Zab {
     /// The last index covered by the snapshot, or 0 if there is none.
-    pub(crate) fn dropped(&self) -> Index {
+    pub(crate) fn snapshot_index(&self) -> Index {
         self.history.compacted().index
     }
 
     /// Takes a snapshot if `snapshot_after` transactions have been delivered since the last one.
     pub(crate) fn take_snapshot_if_due(&mut self, fx: &mut Fx) {
         let after = self.options.snapshot_after;
-        if after > 0 && self.last_delivered >= self.dropped() + after {
+        if after > 0 && self.last_delivered >= self.snapshot_index() + after {
             self.take_snapshot(fx);
         }
     }
@@ -49,15 +49,14 @@ impl Zab {
     pub(crate) fn take_snapshot(&mut self, fx: &mut Fx) {
         let delivered = self.last_delivered;
         let last = self.history.last_index();
-        if delivered <= self.dropped() {
+        if delivered <= self.snapshot_index() {
             return;
         }
 
         let zxid = self.history.zxid_at(delivered);
         let newest = self.history.last_zxid();
-        if fx.allows(delivered == last, SnapshotOnlyDelivered { delivered: zxid, last: newest })
-            && delivered < last
-        {
+        let rule = SnapshotOnlyDelivered { delivered: zxid, last: newest };
+        if fx.allows(delivered == last, rule) && delivered < last {
             without::snapshot_only_delivered(self, fx);
         }
 
@@ -85,6 +84,7 @@ impl Zab {
         if self.history.last_index() > known {
             fx.fact(|| Fact::Truncated { from: known + 1 });
         }
+
         self.history.compact_to(&snapshot);
         self.flushing.keep(0);
         self.snapshot = Some(snapshot);
@@ -96,6 +96,7 @@ impl Zab {
     pub(crate) fn restore_snapshot(&mut self, fx: &mut Fx) {
         let Some(snapshot) = &self.snapshot else { return };
         let Prefix { index, hash, .. } = snapshot.last;
+
         self.state_machine = snapshot.state_machine.clone();
         self.last_committed = index;
         self.last_delivered = index;
