@@ -1,0 +1,69 @@
+//! The headline for single-decree Paxos, which has no leader and only one value to choose.
+
+use super::Draft;
+use crate::explain::feed::sentence::Value;
+use crate::explain::feed::views::HeadlineKind;
+use crate::play::journal::{Happening, KeyEvent};
+use protocol::RoleKind;
+
+impl Draft<'_> {
+    pub(super) fn decree(&mut self) {
+        let narrator = self.narrator;
+        let is_choice = |event: &&KeyEvent| matches!(event.what, Happening::Committed { .. });
+        let choice = narrator
+            .runner
+            .checker
+            .chosen()
+            .last()
+            .and_then(|_| narrator.journal.events.iter().find(is_choice));
+        let leaders = self.with_role(RoleKind::Leading);
+        let preparing = self.with_role(RoleKind::Seeking);
+        let is_safe = narrator.journal.quorums.overlap(narrator.journal.servers.len());
+
+        if let Some(Happening::Committed { entry, quorum, .. }) = choice.map(|event| &event.what) {
+            if is_safe && self.write_left_behind() {
+                return;
+            }
+            self.title(HeadlineKind::Request, "{0} is chosen.", &[&narrator.chip(entry)]);
+            let values: [&dyn Value; 3] = [quorum, &narrator.chip(entry), &narrator.term(entry.term)];
+            let template = if is_safe {
+                "{0} servers accepted {1} in {2}, so no other value can be chosen."
+            } else {
+                "{0} servers accepted {1} in {2}, but the quorums are too small to rule out a second value."
+            };
+            self.state(template, &values);
+            if let Some(event) = self.newest(|what| matches!(what, Happening::Answered { .. })) {
+                self.report(event, false);
+            }
+        } else if narrator.journal.is_stalled {
+            self.stall();
+        } else if let Some(leader) = leaders.first() {
+            self.title(HeadlineKind::Request, "{0} is proposing a value.", &[&leader.id]);
+            let term = narrator.term(leader.term());
+            self.state("It's chosen once {0} accept it in {1}.", &[&leader.reached().needed(), &term]);
+            if let Some(event) = self.newest(|what| matches!(what, Happening::Recovered { .. })) {
+                self.report(event, false);
+            }
+        } else if let Some(candidate) = self.candidate() {
+            self.campaign(candidate);
+        } else if let Some(server) = preparing.first() {
+            self.cut_off(server);
+            self.state(
+                "It {0} only {1}, so it can't get enough promises.",
+                &[&server.contact().verb(), &server.reached().share()],
+            );
+        } else if !self.request() {
+            self.title(HeadlineKind::Steady, "Nothing has been chosen yet.", &[]);
+            let template = if is_safe {
+                "The cluster chooses exactly one value and never changes it."
+            } else {
+                "The quorums don't have to overlap, so two values could be chosen."
+            };
+            self.detail(template, &[]);
+            if is_safe && self.is_untouched() {
+                self.hint =
+                    "Submit a value to any server. The cluster chooses exactly one and never changes it.";
+            }
+        }
+    }
+}

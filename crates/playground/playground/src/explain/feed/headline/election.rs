@@ -1,0 +1,134 @@
+//! The headline's sentences about elections and their candidates.
+
+use super::Draft;
+use crate::explain::feed::views::HeadlineKind;
+use crate::play::journal::{Happening, ServerState, Start, Style};
+use protocol::{RoleKind, Topic};
+
+impl<'a> Draft<'a> {
+    pub(super) fn no_leader(&mut self) {
+        let narrator = self.narrator;
+        let is_campaign = |what: &Happening| {
+            matches!(
+                what,
+                Happening::Campaigned { .. } | Happening::SplitVote { .. } | Happening::Elected { .. }
+            )
+        };
+        let campaign = self.latest.iter().map(|event| &event.what).find(|what| is_campaign(what));
+
+        match (campaign, self.candidate()) {
+            (Some(Happening::SplitVote { term, votes }), _) => {
+                self.title(HeadlineKind::Election, "The vote for {0} is split.", &[&narrator.term(*term)]);
+                let shares: Vec<String> = votes
+                    .iter()
+                    .map(|(node, count)| format!("{node} has {}", count.voters().len()))
+                    .collect();
+                let needed = votes.first().map(|(_, count)| count.needed()).unwrap_or_default();
+                self.state(
+                    "A candidate needs {0} to vote for it, but {1}.",
+                    &[&needed, &crate::text::listed(&shares)],
+                );
+                self.detail("The next server to time out will start a new election.", &[]);
+            }
+            _ if narrator.style == Style::Syncs => self.joint_election(campaign),
+            (_, Some(candidate)) => self.campaign(candidate),
+            (_, None) => {
+                let leader = self.latest.iter().find_map(|event| match event.what {
+                    Happening::Elected { node, .. } => Some(narrator.journal.server(node)),
+                    _ => None,
+                });
+                match leader.filter(|leader| !leader.is_running) {
+                    Some(leader) => {
+                        let state = if leader.status.is_some() { "paused" } else { "down" };
+                        self.title(
+                            HeadlineKind::Election,
+                            "The last leader, {0}, is {1}.",
+                            &[&leader.id, &state],
+                        );
+                    }
+                    None => self.title(HeadlineKind::Election, "There's no leader yet.", &[]),
+                }
+                self.detail(
+                    "The first server whose election timer expires will try to become the leader.",
+                    &[],
+                );
+            }
+        }
+    }
+
+    /// Describes an election in which the servers first agree on a leader, which then synchronizes them.
+    fn joint_election(&mut self, campaign: Option<&Happening>) {
+        if let Some(Happening::Campaigned { node, term, .. }) = campaign
+            && let server = self.narrator.journal.server(*node)
+            && server.term() == *term
+            && server.status.is_some_and(|status| status.leader == Some(*node))
+        {
+            let term = self.narrator.term(*term);
+            self.title(HeadlineKind::Election, "{0} is establishing {1}.", &[node, &term]);
+            self.detail("It won the vote, but it can't take writes until a majority has its history.", &[]);
+        } else {
+            self.title(HeadlineKind::Election, "The servers need to elect a leader.", &[]);
+            self.detail("They compare their logs and vote for the most up-to-date server.", &[]);
+        }
+        self.add_absent(None);
+    }
+
+    pub(super) fn campaign(&mut self, candidate: &ServerState) {
+        let narrator = self.narrator;
+        let start = self.latest.iter().find_map(|event| match event.what {
+            Happening::Campaigned { node, start, .. } if node == candidate.id => Some(start),
+            _ => None,
+        });
+
+        let template = match start {
+            Some(Start::Poll) => "{0} is asking whether it could win.",
+            Some(Start::Timeout) => "{0} timed out and is asking for {1}s.",
+            _ => "{0} is asking for {1}s.",
+        };
+        let support = narrator.spec.support;
+        self.title(HeadlineKind::Election, template, &[&candidate.id, &support]);
+
+        let template = match narrator.style {
+            _ if start == Some(Start::Poll) => "It only starts an election if {0} would vote for it.",
+            Style::Decree => "It needs {0} before it can propose a value in {1}.",
+            _ => "It needs {0} to become the leader of {1}.",
+        };
+        self.state(template, &[&candidate.reached().needed(), &narrator.term(candidate.term())]);
+
+        let denial = self.news.iter().find(|event| {
+            matches!(event.what, Happening::Denied { candidate: node, term, .. } if node == candidate.id && term >= candidate.term())
+        });
+        denial.into_iter().for_each(|event| self.report(event, false));
+        self.add_absent(Some(candidate));
+    }
+
+    /// Returns the server with the highest term among those that are campaigning and reach a majority.
+    pub(super) fn candidate(&self) -> Option<&'a ServerState> {
+        self.with_role(RoleKind::Seeking).into_iter().find(|server| !self.lacks_quorum(server))
+    }
+
+    pub(super) fn add_candidate(&mut self) {
+        match self.candidate() {
+            _ if self.narrator.style == Style::Syncs => self.detail("The majority needs a new leader.", &[]),
+            Some(candidate) => {
+                let term = self.narrator.term(candidate.term());
+                self.detail(
+                    "{0} is asking for {1}s in {2}.",
+                    &[&candidate.id, &self.narrator.spec.support, &term],
+                );
+            }
+            None => self.detail("The next server to time out will try to take over.", &[]),
+        }
+    }
+
+    /// Explains the elections of a removed server, which otherwise look like a bug.
+    pub(super) fn add_outsider(&mut self) {
+        let narrator = self.narrator;
+        let Some(outsider) = narrator.journal.outsiders(&narrator.runner.checker).next() else { return };
+
+        self.state("{0} never learned of its removal, so it keeps starting elections.", &[&outsider.id]);
+        if let Some(setting) = narrator.option_for(Topic::RemovedServer) {
+            self.state("The “{0}” option ignores them.", &[&setting.option]);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! The headline's sentences about who leads: one leader, several at once, or one that has stepped down.
+
+use super::{Draft, is_write};
+use crate::explain::feed::views::HeadlineKind;
+use crate::play::journal::{Happening, KeyEvent, ServerState, StepDown, Style};
+use protocol::{NodeId, NodeSet, RoleKind};
+
+impl Draft<'_> {
+    pub(super) fn leadership(&mut self, leader: &ServerState) {
+        let term = self.narrator.term(leader.term());
+        self.title(HeadlineKind::Steady, "{0} is the leader of {1}.", &[&leader.id, &term]);
+        if self.is_untouched() {
+            self.hint = "Submit a write, click a server for its menu, or drag across the links to partition the network.";
+        }
+
+        let news = self.news;
+        if let Some(event) = self.newest(|what| matches!(what, Happening::SteppedDown { led: true, .. })) {
+            self.report(event, true);
+        }
+        let is_recovery = |event: &&&KeyEvent| matches!(&event.what, Happening::Recovered { entry, .. } if entry.term == leader.term());
+        news.iter().rev().filter(is_recovery).take(2).for_each(|event| self.report(event, false));
+
+        let election = news
+            .iter()
+            .find(|event| matches!(event.what, Happening::Elected { node, .. } if node == leader.id));
+        if let Some(Happening::Elected { votes, .. }) = election.map(|event| &event.what) {
+            self.name_leader(leader.id);
+            match self.narrator.style {
+                Style::Syncs => {
+                    self.detail("A majority has {0}'s history, so it can take writes.", &[&leader.id])
+                }
+                _ => self
+                    .detail("{0} won with {1}.", &[&leader.id, &votes.support(self.narrator.spec.support)]),
+            }
+            self.add_inherited_write(leader);
+        } else if let Some(rival) = self.candidate().filter(|rival| rival.term() > leader.term()) {
+            self.detail(
+                "{0} is in {1} and wants to take over.",
+                &[&rival.id, &self.narrator.term(rival.term())],
+            );
+        } else {
+            self.detail(
+                "{0} {1} {2}, so it can {3}.",
+                &[&leader.id, &leader.contact().verb(), &leader.reached().share(), &self.narrator.commit()],
+            );
+        }
+    }
+
+    /// Says that a new leader has the last write that an earlier one committed.
+    fn add_inherited_write(&mut self, leader: &ServerState) {
+        let narrator = self.narrator;
+        let last_write = self.latest.iter().find_map(|event| match &event.what {
+            Happening::Committed { entry, .. } if entry.write().is_some() => Some(entry),
+            _ => None,
+        });
+        // A leader that had to recover entries has already said so.
+        let has_recovered = self.newest(|what| matches!(what, Happening::Recovered { .. })).is_some();
+
+        if let Some(entry) = last_write.filter(|_| !has_recovered)
+            && entry.term < leader.term()
+            && narrator.journal.holders(entry).has(leader.id)
+        {
+            self.detail("{0} is still there.", &[&narrator.chip(entry)]);
+        }
+    }
+
+    /// Says who leads, and which write it committed last.
+    pub(super) fn add_leader(&mut self, leader: &ServerState) {
+        let narrator = self.narrator;
+        let term = narrator.term(leader.term());
+        self.name_leader(leader.id);
+        match self.latest.iter().map(|event| &event.what).find(|what| is_write(what)) {
+            Some(Happening::Committed { entry, .. }) if entry.term == leader.term() => {
+                let template = if narrator.spec.slots {
+                    "{0} leads {1} and got {2} chosen."
+                } else {
+                    "{0} leads {1} and has committed {2}."
+                };
+                self.state(template, &[&leader.id, &term, &narrator.chip(entry)]);
+            }
+            _ => self.state("{0} leads {1}.", &[&leader.id, &term]),
+        }
+    }
+
+    pub(super) fn two_leaders(&mut self, newest: &ServerState, stale: &ServerState, count: usize) {
+        let narrator = self.narrator;
+        let leaders = self.with_role(RoleKind::Leading);
+        let able = NodeSet::of(leaders.iter().filter(|one| !self.lacks_quorum(one)).map(|one| one.id));
+
+        let template = match able.len() {
+            0 => "{0} leaders, but none can {2}.",
+            1 if able.has(newest.id) => "{0} leaders, but only {1} can {2}.",
+            _ => "{0} servers think they're the leader.",
+        };
+        let count = if count == 2 { "Two".to_owned() } else { count.to_string() };
+        self.title(HeadlineKind::TwoLeaders, template, &[&count, &newest.id, &narrator.commit()]);
+
+        self.add_stale_leader(stale);
+        self.add_leader(newest);
+    }
+
+    pub(super) fn add_stale_leader(&mut self, leader: &ServerState) {
+        let narrator = self.narrator;
+        let term = narrator.term(leader.term());
+        self.name_leader(leader.id);
+
+        let pending = self
+            .pending_entry(leader.id)
+            .map(|entry| (narrator.chip(entry), leader.copies(narrator.journal.holders(entry))));
+        match pending.filter(|(_, holders)| !holders.is_quorum()) {
+            Some((chip, holders)) => self.state(
+                "{0} still thinks it leads {1}, but its {2} is on only {3}.",
+                &[&leader.id, &term, &chip, &holders],
+            ),
+            None if self.lacks_quorum(leader) => self.state(
+                "{0} still thinks it leads {1}, but it {2} only {3}.",
+                &[&leader.id, &term, &leader.contact().verb(), &leader.reached().share()],
+            ),
+            None => self.state("{0} still thinks it leads {1}.", &[&leader.id, &term]),
+        }
+    }
+
+    pub(super) fn step_down(&mut self, node: NodeId, reason: StepDown) {
+        let narrator = self.narrator;
+        self.title(HeadlineKind::SteppedDown, "{0} stepped down.", &[&node]);
+        match reason {
+            StepDown::NewerTerm(term, from) => {
+                self.state(
+                    "It saw {0} from {1}, which is newer than its own.",
+                    &[&narrator.term(term), &from],
+                );
+            }
+            StepDown::NoQuorum if narrator.style == Style::Syncs => self.state(
+                "A {0} leader steps down as soon as it loses its majority, so a minority can't take writes.",
+                &[&narrator.spec.name],
+            ),
+            StepDown::NoQuorum => self.state("It lost contact with a majority.", &[]),
+            StepDown::Other => {}
+        }
+    }
+}

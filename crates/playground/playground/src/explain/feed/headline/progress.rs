@@ -1,0 +1,181 @@
+//! The headline for a cluster with a working leader: what it is replicating, and what its clients know.
+
+use super::{Draft, is_leader_change, is_write};
+use crate::explain::feed::sentence::Chip;
+use crate::explain::feed::views::{EntryState, HeadlineKind};
+use crate::play::journal::{CommitStatus, Entry, Happening, KeyEvent, ServerState, UserAction};
+use protocol::{Command, Content};
+use sim::Outcome;
+
+impl<'a> Draft<'a> {
+    /// Describes a cluster with one leader that can reach a majority.
+    pub(super) fn led(&mut self, leader: &ServerState) {
+        let narrator = self.narrator;
+        let is_news = |what: &Happening| {
+            is_write(what)
+                || matches!(
+                    what,
+                    Happening::Elected { .. }
+                        | Happening::CaughtUp { .. }
+                        | Happening::CannotWin { .. }
+                        | Happening::Answered { .. }
+                )
+        };
+
+        let is_elected = self.newest(is_leader_change).is_some();
+        let blocked = self.news.iter().find(|event| {
+            matches!(&event.what, Happening::FromEarlierTerm { entry, .. } if narrator.commit_status(entry) == CommitStatus::Open)
+        });
+        // A new leader matters more than the servers that catch up with it.
+        let is_minor = |what: &Happening| is_elected && matches!(what, Happening::CaughtUp { .. });
+        let event = blocked
+            .or_else(|| self.news.iter().find(|event| is_news(&event.what) && !is_minor(&event.what)))
+            .copied();
+
+        let pending = self.pending_entry(leader.id).filter(|entry| entry.content.command().is_some());
+        let is_newer =
+            |entry: &&Entry| event.is_none_or(|event| event.moment.position < entry.stored.position);
+
+        // Each method below sets the title and returns true if it has something to report.
+        if let Some(entry) = pending.filter(|entry| entry.term == leader.term()).filter(is_newer) {
+            let holders = leader.copies(narrator.journal.holders(entry));
+            self.title(
+                HeadlineKind::Request,
+                "{0} is replicating {1}.",
+                &[&leader.id, &narrator.chip(entry)],
+            );
+            self.state(
+                "{0} is on {1}. {2} can {3} it once it knows that {4} have it.",
+                &[&narrator.chip(entry), &holders.share(), &leader.id, &narrator.commit(), &holders.needed()],
+            );
+        } else if !self.lagging(leader)
+            && !event.is_some_and(|event| self.event_under(leader, event))
+            && !self.request()
+        {
+            self.leadership(leader);
+        }
+
+        if self.kind != HeadlineKind::Election {
+            self.add_absent(Some(leader));
+        }
+    }
+
+    /// Makes an event the title. Returns false if it doesn't deserve one.
+    fn event_under(&mut self, leader: &ServerState, event: &KeyEvent) -> bool {
+        let narrator = self.narrator;
+        match &event.what {
+            Happening::Committed { entry, quorum, on_disk, is_retry, .. } => {
+                let template = if narrator.spec.slots { "{0} is chosen." } else { "{0} is committed." };
+                self.title(HeadlineKind::Request, template, &[&narrator.chip(entry)]);
+                if *is_retry || !quorum.servers.less(*on_disk).is_empty() {
+                    self.report(event, true);
+                } else {
+                    let template = if narrator.spec.slots {
+                        "{0} accepted {1} for {2}."
+                    } else {
+                        "{0} acknowledged {1} at {2}."
+                    };
+                    self.state(
+                        template,
+                        &[&quorum.share(), &narrator.chip(entry), &narrator.index(entry.index)],
+                    );
+                    self.reported.push(event.id);
+                }
+                self.add_acknowledgement(entry);
+            }
+            Happening::CaughtUp { node, index, .. } => {
+                self.title(HeadlineKind::Steady, "{0} has caught up.", &[node]);
+                self.state("It has everything up to {0}.", &[&narrator.index(*index)]);
+                self.add_leader(leader);
+            }
+            Happening::CannotWin { node, .. } => {
+                let server = narrator.journal.server(*node);
+                if !self.lacks_quorum(server) {
+                    return false;
+                }
+                self.title(HeadlineKind::Election, "{0} keeps trying, but can't win.", &[node]);
+                let template = if server.term() > leader.term() {
+                    "It {2} only {0}, and it's already in {1}."
+                } else {
+                    "It {2} only {0}."
+                };
+                self.state(
+                    template,
+                    &[&server.reached().share(), &narrator.term(server.term()), &server.contact().verb()],
+                );
+                self.add_leader(leader);
+            }
+            Happening::Answered { command, outcome, .. } => {
+                self.title(HeadlineKind::Request, answer_title(outcome), &[&command.client()]);
+                self.report(event, true);
+            }
+            Happening::FromEarlierTerm { node, entry, .. }
+                if narrator.commit_status(entry) == CommitStatus::Open =>
+            {
+                self.title(
+                    HeadlineKind::Request,
+                    "{0} can't commit {1} yet.",
+                    &[node, &narrator.chip(entry)],
+                );
+                self.state(
+                    "A majority has {0}, but it's from {1}, so a later leader could still overwrite it.",
+                    &[&narrator.chip(entry), &narrator.term(entry.term)],
+                );
+                self.add_leader(leader);
+            }
+            _ => return false,
+        }
+        true
+    }
+
+    /// Returns what a command's client knows about its outcome.
+    pub(super) fn outcome_of(&self, command: &Command) -> Option<&'a Outcome> {
+        let client = self.narrator.runner.cluster.clients().get(command.client().slot())?;
+        Some(&client.operations.get((command.seq() as usize).checked_sub(1)?)?.outcome)
+    }
+
+    /// Says whether the client that sent an entry's command knows that it succeeded.
+    fn add_acknowledgement(&mut self, entry: &Entry) {
+        let Some(command) = entry.content.command() else { return };
+        match self.outcome_of(command) {
+            Some(Outcome::Done(_)) => self.detail("{0} has its reply.", &[&command.client()]),
+            Some(Outcome::Pending) => self.detail("{0} doesn't know yet.", &[&command.client()]),
+            Some(Outcome::Unknown) => self.detail("{0} gave up, so it doesn't know.", &[&command.client()]),
+            _ => {}
+        }
+    }
+
+    /// Makes the request that was just submitted the title. Returns false if there is none in progress.
+    pub(super) fn request(&mut self) -> bool {
+        let action = self.latest.get(self.news.len()).map(|event| &event.what);
+        let Some(Happening::Acted(UserAction::Submit { client, to, .. })) = action else { return false };
+        let operation = self.narrator.runner.cluster.clients()[client.slot()].busy_with();
+        let Some(operation) = operation.filter(|_| self.newest(is_leader_change).is_none()) else {
+            return false;
+        };
+
+        let op = operation.command.op();
+        let chip = Chip(&Content::Command(operation.command.clone()), EntryState::Uncommitted);
+        self.title(HeadlineKind::Request, "{0} has sent {1} and is waiting.", &[client, &chip]);
+
+        let server = to.map(|to| self.narrator.journal.server(to));
+        if let Some(server) =
+            server.filter(|server| op.writes() && server.is_running && self.lacks_quorum(server))
+        {
+            self.detail("{0} can't take a write without a {1}.", &[&server.id, &self.narrator.quorum()]);
+        } else if op.writes() {
+            let quorum = self.narrator.quorum();
+            self.detail("A write only succeeds once a {0} of the servers has stored it.", &[&quorum]);
+        }
+        true
+    }
+}
+
+/// Returns the title for an operation's outcome. Its placeholder is the client.
+fn answer_title(outcome: &Outcome) -> &'static str {
+    match outcome {
+        Outcome::Done(_) => "{0} has its answer.",
+        Outcome::Failed => "{0}'s request failed.",
+        Outcome::Unknown | Outcome::Pending => "{0} doesn't know the outcome.",
+    }
+}

@@ -1,0 +1,104 @@
+//! The headline's sentences about servers that are missing, and about a leader or cluster without a quorum.
+
+use super::Draft;
+use crate::explain::feed::rows::{names, stalled};
+use crate::explain::feed::sentence::unemphasised;
+use crate::explain::feed::views::HeadlineKind;
+use crate::play::journal::ServerState;
+use protocol::{NodeSet, Quorums};
+
+impl Draft<'_> {
+    pub(super) fn cut_off(&mut self, server: &ServerState) {
+        let template = match self.narrator.journal.quorums {
+            Quorums::Majorities => "{0} is cut off from the majority.",
+            Quorums::Flexible { .. } => "{0} can't reach a quorum.",
+        };
+        self.title(HeadlineKind::NoQuorum, template, &[&server.id]);
+    }
+
+    pub(super) fn stranded(&mut self, leader: &ServerState) {
+        if leader.copies(leader.reach.and(leader.unheard)).is_quorum() {
+            return self.unanswered(leader);
+        }
+
+        self.cut_off(leader);
+        self.add_stale_leader(leader);
+        self.add_candidate();
+    }
+
+    /// Describes a leader whose messages get through to a quorum, but whose followers' replies don't.
+    fn unanswered(&mut self, leader: &ServerState) {
+        let narrator = self.narrator;
+        self.name_leader(leader.id);
+        self.title(
+            HeadlineKind::NoQuorum,
+            "{0} can send, but can't hear a {1}.",
+            &[&leader.id, &narrator.quorum()],
+        );
+        self.state(
+            "The replies from {0} are lost, so {1} can't {2}.",
+            &[&names(leader.unheard), &leader.id, &narrator.commit()],
+        );
+        self.detail("Its heartbeats still arrive, so nobody takes over.", &[]);
+    }
+
+    pub(super) fn stall(&mut self) {
+        self.title(HeadlineKind::NoQuorum, "The cluster has stalled.", &[]);
+        let running = self.narrator.journal.running(self.narrator.runner.checker.members());
+
+        if let Quorums::Flexible { lead, commit } = self.narrator.journal.quorums {
+            let template = match running.have {
+                _ if running.is_quorum() => "No server can reach enough of the others.",
+                0 => "No server is running.",
+                1 => "Only {0} is running.",
+                _ => "Only {0} are running.",
+            };
+            self.state(template, &[&running.share()]);
+            return self.state("The quorum is {0} for phase 1, and {1} for phase 2.", &[&lead, &commit]);
+        }
+
+        let template = match running.have {
+            _ if running.is_quorum() => "No server can reach a majority of the members.",
+            0 => "No server is running, and it takes {2}.",
+            _ if running.members.is_joint() => "Only {0} are running, and it takes a majority of each.",
+            1 => "Only {0} is running, and a majority is {1}.",
+            _ => "Only {0} are running, and a majority is {1}.",
+        };
+        self.state(template, &[&running.share(), &running.need, &running.needed()]);
+        self.detail("It refuses to make progress rather than risk a conflict.", &[]);
+    }
+
+    pub(super) fn add_stall(&mut self) {
+        let running = self.narrator.journal.running(self.narrator.runner.checker.members());
+        self.body.push((unemphasised(stalled(running, self.narrator.quorum())), true));
+    }
+
+    /// Names the servers that aren't running, and those that `from` can't reach.
+    pub(super) fn add_absent(&mut self, from: Option<&ServerState>) {
+        let servers = &self.narrator.journal.servers;
+        let those = |is_wanted: &dyn Fn(&ServerState) -> bool| {
+            NodeSet::of(servers.iter().filter(|server| is_wanted(server)).map(|server| server.id))
+        };
+        let down = those(&|server| server.status.is_none());
+        let paused = those(&|server| server.status.is_some() && !server.is_running);
+        let cut_off =
+            those(&|server| server.is_running && from.is_some_and(|from| !from.reach.has(server.id)));
+        let unheard = from.map(|from| from.unheard).unwrap_or_default();
+
+        let groups = [
+            (down, "down"),
+            (paused, "paused"),
+            (cut_off.less(unheard), "unreachable"),
+            (unheard, "unable to reply"),
+        ];
+        for (absent, state) in groups {
+            if !absent.is_empty() {
+                self.detail("{0} {1} {2}.", &[&names(absent), &is_or_are(absent), &state]);
+            }
+        }
+    }
+}
+
+fn is_or_are(servers: NodeSet) -> &'static str {
+    if servers.len() == 1 { "is" } else { "are" }
+}

@@ -1,0 +1,45 @@
+//! The headline for a violated invariant.
+
+use super::Draft;
+use crate::explain::feed::sentence::{Chip, Sentence, Value, append, content_label};
+use crate::explain::feed::views::{EntryState, HeadlineKind};
+use crate::frame::ImpactView;
+use crate::play::journal::{Discard, Happening};
+
+impl Draft<'_> {
+    pub(super) fn violation(&mut self, impact: &ImpactView) {
+        self.kind = HeadlineKind::Violation;
+        self.title = self.with_chips(&impact.harm);
+        for text in [&impact.how, &impact.clients].into_iter().filter(|text| !text.is_empty()) {
+            self.body.push((self.with_chips(text), false));
+        }
+    }
+
+    /// Turns the words of a text that name a write into chips. A write that no server has any more is
+    /// drawn as discarded, even if it was committed.
+    fn with_chips(&self, text: &str) -> Sentence {
+        let narrator = self.narrator;
+        let mut sentence = Sentence::new();
+        for word in text.split_inclusive(' ') {
+            let label = word.trim_end_matches([' ', '.', ',']);
+            let mut entries = self.latest.iter().filter_map(|event| match &event.what {
+                Happening::Committed { entry, .. } | Happening::Discarded(Discard { entry, .. }) => {
+                    Some(entry)
+                }
+                _ => None,
+            });
+            let part = match entries
+                .find(|entry| entry.write().is_some() && content_label(&entry.content) == label)
+            {
+                Some(entry) if narrator.journal.is_gone(entry) => {
+                    Chip(&entry.content, EntryState::Discarded).part()
+                }
+                Some(entry) => narrator.chip(entry).part(),
+                None => label.part(),
+            };
+            append(&mut sentence, part);
+            append(&mut sentence, (&word[label.len()..]).part());
+        }
+        sentence
+    }
+}
