@@ -18,6 +18,7 @@ pub(crate) fn ways(session: &Session) -> Vec<NamedBranchView> {
     let stored =
         session.branches.iter().map(|branch| Scenario { left: branch.left, ..branch.scenario.clone() });
     let all: Vec<Scenario> = stored.chain([session.saved()]).collect();
+
     let view = |(id, scenario): (usize, &Scenario)| NamedBranchView {
         id,
         name: name(&all, id, session.spec()),
@@ -31,6 +32,7 @@ pub(crate) fn ways(session: &Session) -> Vec<NamedBranchView> {
 fn name(all: &[Scenario], id: usize, spec: &ProtocolSpec) -> String {
     let scenario = &all[id];
     let others = || all.iter().enumerate().filter(|(other, _)| *other != id).map(|(_, other)| other);
+
     if scenario.left.is_none() && scenario.lines.iter().any(|line| matches!(line, Line::Caption(_))) {
         return "The story".to_owned();
     }
@@ -39,6 +41,7 @@ fn name(all: &[Scenario], id: usize, spec: &ProtocolSpec) -> String {
     {
         return format!("{} off", spec.rule(rule).key);
     }
+
     let own = actions(scenario);
     let shared =
         |other: &Scenario| own.iter().zip(actions(other)).take_while(|(one, other)| *one == other).count();

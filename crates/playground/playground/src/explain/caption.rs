@@ -16,11 +16,13 @@ use std::collections::BTreeSet;
 pub(crate) fn authored(session: &Session) -> Option<Caption> {
     let (line, position, at) = session.cursor.caption?;
     let Some(Line::Caption(caption)) = session.scenario.lines.get(line) else { return None };
+
     let has_left = session.left.is_some_and(|left| session.cursor.line >= left);
     let last = if has_left { Some(position) } else { session.cursor.script_end };
     if last.is_some_and(|last| last_moment(session).is_some_and(|moment| moment >= last)) {
         return None;
     }
+
     Some(Caption {
         text: filled_in(session, line).unwrap_or_else(|| words_of(caption)),
         rule: None,
@@ -59,6 +61,7 @@ pub(crate) fn caption(session: &Session) -> Option<Caption> {
     let position = last_moment(session)?;
     let (text, rule) = sentence(session, position);
     let record = session.trace.records[position as usize];
+
     Some(Caption {
         text,
         rule: rule.map(cite),
@@ -117,19 +120,24 @@ pub(crate) fn sentence(session: &Session, position: u32) -> (String, Option<&'st
     let summary = EventSummary::of(session, position);
     let firings = last_words(session.trace.firings_of(position));
     let mut draft = Draft { session, head: summary.head(), summary, firings, wait_rule: None };
+
     let mut wait = draft.summary.wait_reason();
+    // A rule's own explanation of the wait replaces the generic one.
     if wait.is_some() {
         draft.wait_rule = draft.find_wait_rule();
         wait = wait.filter(|_| draft.wait_rule.is_none());
     }
+
     let changes = draft.summary.role_changes();
     let required = |cited: &[&Fired]| -> Vec<String> {
         let unannounced =
             changes.iter().filter(|change| !cited.iter().any(|one| draft.announces(one, change)));
         unannounced.map(|change| change.sentence.clone()).chain(wait.clone()).collect()
     };
+
     let cited = draft.select(&changes, |cited| count_words(&required(cited).join(" ")));
     let required = required(&cited);
+
     let (mut sentences, rule) =
         draft.body(&cited, MAX_WORDS.saturating_sub(count_words(&required.join(" "))));
     sentences.extend(required);
@@ -268,15 +276,18 @@ impl<'a> Draft<'a> {
                 sentences.push(sentence);
             }
         }
+
         let fits = |extra: &str| {
             sentences.len() < 2 && count_words(extra) + count_words(&sentences.join(" ")) <= room
         };
         if let Some((growth, comes_first)) = self.summary.growth().filter(|(growth, _)| fits(growth)) {
             sentences.insert(if comes_first { 0 } else { sentences.len() }, growth);
         }
+
         if sentences.is_empty() {
             sentences.extend(Some(self.summary.trigger()).filter(|trigger| !trigger.is_empty()));
         }
+
         if !sentences.is_empty() {
             // Among equally important rules, the last one is cited.
             return (
@@ -284,6 +295,7 @@ impl<'a> Draft<'a> {
                 cited.iter().max_by_key(|fired| self.grade(fired)).map(|fired| self.rule(fired)),
             );
         }
+
         // Nothing notable happened, so fall back on a routine rule, preferably a refusal.
         let refusal = self.firings.iter().find(|(_, firing)| firing.verdict == Verdict::Refused);
         match refusal.or(self.firings.first()).filter(|fired| count_words(&self.text(fired)) <= room) {

@@ -45,10 +45,12 @@ pub(crate) fn difference(session: &Session, other: &str) -> Result<DifferenceVie
             (run, ["in A", "in B"], !by_hand)
         }
     };
+
     let ends = [End { run: session, name: names[0] }, End { run: &run, name: names[1] }];
     if let Some(found) = violations_apart(&ends).or_else(|| answers_apart(&ends, has_times)) {
         return Ok(found);
     }
+
     let found = leaders_apart(&ends).or_else(|| terms_apart(&ends)).or_else(|| entries_apart(&ends));
     Ok(DifferenceView { at: 0, text: found.unwrap_or_else(|| "Both runs look the same here.".to_owned()) })
 }
@@ -70,6 +72,7 @@ fn violations_apart([a, b]: &[End<'_>; 2]) -> Option<DifferenceView> {
         let mut own = violations.filter(|violation| other.run.cursor.checker.holds(violation.promise));
         let loss = own.clone().find(|violation| violation.promise == "leader-completeness");
         let violation = loss.or_else(|| own.next())?;
+
         let here = failed.name;
         let there = other.name;
         let text = match loss.and_then(|loss| loss.witnesses[0].command.as_ref()) {
@@ -95,6 +98,7 @@ fn answers_apart([a, b]: &[End<'_>; 2], has_times: bool) -> Option<DifferenceVie
         pairs.filter(|(one, other)| one.command.op() == other.command.op() && one.outcome != other.outcome);
     let end = |(one, other): &(&Operation, &Operation)| one.ended_at.into_iter().chain(other.ended_at).min();
     let (one, other) = apart.min_by_key(end)?;
+
     let describe = |operation: &Operation| {
         let Some(at) = operation.ended_at else { return "has no answer".to_owned() };
         let when = if has_times { format!(" at {}", instant(at)) } else { String::new() };
@@ -105,6 +109,7 @@ fn answers_apart([a, b]: &[End<'_>; 2], has_times: bool) -> Option<DifferenceVie
             _ => format!("ends{when} without a result"),
         }
     };
+
     let client = one.command.client();
     let op = one.command.op();
     let text = format!("{client}'s “{op}” {} {}, but {} {}.", describe(one), a.name, describe(other), b.name);
@@ -120,6 +125,7 @@ fn leaders_apart(ends: &[End<'_>; 2]) -> Option<String> {
             .filter(|server| server.is_up() && server.status().is_some_and(|status| leads(status.role)));
         leaders.map(|server| server.id().to_string()).collect::<Vec<String>>()
     });
+
     let describe = |names: &[String], end: &End<'_>| match names {
         [] => format!("there's no leader {}", end.name),
         [one] => format!("{one} is the leader {}", end.name),
@@ -137,6 +143,7 @@ fn terms_apart([a, b]: &[End<'_>; 2]) -> Option<String> {
     };
     let one = newest(a);
     let other = newest(b);
+
     let term = a.run.spec().term;
     let text = || format!("The servers have reached {term} {one} {}, but {term} {other} {}.", a.name, b.name);
     (one.abs_diff(other) > 1).then(text)
@@ -147,12 +154,14 @@ fn entries_apart([a, b]: &[End<'_>; 2]) -> Option<String> {
     let commits = [a, b]
         .map(|end| end.run.cluster().servers().filter_map(|server| Some(server.status()?.commit)).max());
     let last = commits.into_iter().flatten().max()?;
+
     let differs = |index: &Index| match (committed(a, *index), committed(b, *index)) {
         (Entry::Content(one), Entry::Content(other)) => one != other,
         (Entry::Content(_), Entry::Open) | (Entry::Open, Entry::Content(_)) => true,
         _ => false,
     };
     let index = (1..=last).find(differs)?;
+
     let describe = |end: &End<'_>| match committed(end, index) {
         Entry::Content(content) => stored(&subject(content)),
         _ => "not committed".to_owned(),

@@ -49,6 +49,7 @@ impl<'a> EventSummary<'a> {
         let found = session.past_actions.binary_search_by_key(&position, |past| past.position);
         // The deliveries of a `deliver all` have no lines of their own, but are described in the same way.
         let action = found.map_or(&ActionText::Message, |index| &session.past_actions[index].in_words);
+
         let messages = &session.trace.messages;
         let message_id = match (record.what, action) {
             (What::Delivered(id) | What::Lost(id), _) => Some(id as usize),
@@ -61,6 +62,7 @@ impl<'a> EventSummary<'a> {
         };
         let row = message_id.and_then(|id| messages.get(id));
         let ended = row.and_then(|row| row.end.map(|(_, _, fate)| (row, fate)));
+
         let name = record.lane.map(|lane| lane_name(session, lane)).unwrap_or_default();
         EventSummary { session, position, record, name, ended, message_id, action }
     }
@@ -92,6 +94,7 @@ impl<'a> EventSummary<'a> {
         } else {
             format!("{servers} servers start")
         };
+
         if !self.session.scenario.config.presets.is_empty() {
             format!("{start} with disk contents preset by the scenario.")
         } else if self.spec().is_program() {
@@ -113,6 +116,7 @@ impl<'a> EventSummary<'a> {
         let unit = self.spec().index;
         let applies = self.applies();
         let (stores, pending) = self.store_verb();
+
         let sentence = match (self.spec().slots, self.role() == LEADING) {
             // Slots can be filled out of order or refilled, so "up to" would be misleading. A server can also
             // apply a command that others accepted before it has a copy on its own disk.
@@ -145,6 +149,7 @@ impl<'a> EventSummary<'a> {
             }
             (false, false) => format!("{name} {stores} {from}'s entries up to {unit} {index}{pending}."),
         };
+
         // A server stores entries before it applies them, but after everything else, such as truncating.
         let truncated = self.marks().any(|mark| mark.kind == MarkKind::Truncated);
         (row.kind < MessageRow::REGISTER && !row.reply).then_some((sentence, applies && !truncated))
@@ -169,12 +174,14 @@ impl<'a> EventSummary<'a> {
         let Some((row, _)) = self.ended else { return "Nothing visible changes.".to_owned() };
         let kind = self.kind_of(row);
         let from = self.lane(row.from);
+
         if client::is_request(row) {
             return format!("{name} receives {from}'s request.");
         }
         if spec.slots && self.applies() {
             return format!("{name} learns from {from} what was {} and applies it.", spec.committed);
         }
+
         let receives = format!("{name} receives {kind} from {from}");
         if !self.sent().is_empty() {
             return format!("{receives} and sends {}.", self.list_of(self.sent()));
@@ -234,6 +241,7 @@ impl<'a> EventSummary<'a> {
         if let Some((_, sentence)) = spec.arrivals.iter().find(|(known, _)| *known == kind) {
             return sentence.replace("$a", &from).replace("$b", name);
         }
+
         let support = spec.support;
         match self.family(row) {
             Some(Family::Solicit) => format!("{from} asks {name} for its {support}."),
@@ -267,9 +275,11 @@ impl<'a> EventSummary<'a> {
         if after.is_none_or(|after| after.flags & LaneRow::DOWN != 0) {
             return String::new();
         }
+
         if let Some(reply) = self.vote_reply() {
             return if reply.refusal { format!("{name} refuses.") } else { format!("{name} agrees.") };
         }
+
         match self.role() {
             role if Some(role) == before.map(|before| before.role) => {}
             _ if spec.is_program() => {
@@ -282,6 +292,7 @@ impl<'a> EventSummary<'a> {
             IDLE if spec.has_leader => return format!("{name} is now a follower."),
             _ => {}
         }
+
         let is_commit = |mark: &&Mark| [MarkKind::Committed, MarkKind::Applied].contains(&mark.kind);
         let commit = self.marks().filter(is_commit).last();
         commit.map_or_else(String::new, |mark| {
@@ -304,11 +315,13 @@ impl<'a> EventSummary<'a> {
         let node = NodeId(self.record.lane? + 1);
         let marks = &self.session.trace.marks;
         let mut later = marks[marks.partition_point(|mark| mark.position <= self.position)..].iter();
+
         let replaces = |mark: &Mark| {
             Some(mark.lane) == self.record.lane
                 && (mark.kind == MarkKind::Truncated && mark.value <= index
                     || mark.value == index && mark.kind == MarkKind::Appended)
         };
+
         let content = self.session.cluster().server(node)?.content_at(index.into())?;
         (!later.any(replaces)).then(|| words::content(Some(&words::subject(content))))
     }
@@ -396,12 +409,14 @@ impl<'a> EventSummary<'a> {
                 None => kinds.push((kind, vec![to])),
             }
         }
+
         if let [(_, recipients), ..] = &kinds[..]
             && kinds.iter().all(|(_, others)| others == recipients)
         {
             let names: Vec<String> = kinds.iter().map(|(kind, _)| (*kind).to_owned()).collect();
             return format!("{} to {}", listed(&names), listed(recipients));
         }
+
         let each = kinds.iter().map(|(kind, to)| format!("{kind} to {}", listed(to)));
         each.collect::<Vec<_>>().join(", plus ")
     }

@@ -103,6 +103,7 @@ pub(crate) fn damage(violations: &[Violation]) -> Option<(Damage, &Violation, &'
         let broken = violations.iter().min_by_key(|broken| broken.harm)?;
         Some((INNER, broken, broken.promise))
     };
+
     DAMAGES.into_iter().find_map(first).or_else(danger).or_else(inner)
 }
 
@@ -119,6 +120,7 @@ impl Damage {
             FaultPattern::LeaderCutOff => "If the leader were cut off now",
             FaultPattern::Chaos => "If servers started crashing now",
         };
+
         let inner = spec.promises.iter().find(|info| self.invariants.is_empty() && info.key == invariant);
         let named = inner.map(|info| format!("{}?", info.name)).unwrap_or_default();
         format!("{begin}, {}{named}", self.asked)
@@ -139,6 +141,7 @@ impl Damage {
     pub(crate) fn rarity(&self, broken: u32, of: u32) -> String {
         let words = ["", "", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
         let one_in = |n: u32| words.get(n as usize).map_or_else(|| n.to_string(), |word| (*word).to_owned());
+        // Adding half the divisor rounds to the nearest whole number.
         match (of + broken / 2).checked_div(broken) {
             None => {
                 format!("None of {of} random runs fails this way, so tests would be unlikely to find it.")
@@ -176,6 +179,7 @@ pub(crate) fn is_saved_from(session: &Session, event: u32, broken: &Violation) -
     let end = session.trace.records[broken.position as usize].at;
     let mut runner = at(session, event);
     runner.cluster.keep_rules();
+
     while runner.checker.holds(broken.promise)
         && runner.advance(&session.scenario, end, usize::MAX, Recording::None) == Progress::Event
     {}

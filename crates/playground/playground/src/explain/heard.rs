@@ -36,6 +36,7 @@ pub(crate) fn heard(session: &Session, endpoint: &str) -> Vec<LastMessageView> {
     if cluster.servers().nth(own).is_some_and(|server| !server.is_up()) {
         return Vec::new();
     }
+
     let position = cluster.position();
     let since = last_crash(&session.trace.marks, own, cluster.position());
     let mut last: Vec<Option<LastMessageView>> = vec![None; names.len()];
@@ -46,6 +47,7 @@ pub(crate) fn heard(session: &Session, endpoint: &str) -> Vec<LastMessageView> {
         if slot.is_some() || end >= position || end < since {
             continue;
         }
+
         *slot = Some(LastMessageView {
             from: names[usize::from(row.from)].clone(),
             kind: row.kind().name(session.spec()),
@@ -54,10 +56,12 @@ pub(crate) fn heard(session: &Session, endpoint: &str) -> Vec<LastMessageView> {
             sent_in: row.sent_in + 1,
             at: at.0,
         });
+
         if last.iter().enumerate().all(|(lane, slot)| lane == own || slot.is_some()) {
             break;
         }
     }
+
     last.into_iter().flatten().collect()
 }
 

@@ -62,15 +62,18 @@ pub(crate) fn impact(
     let first = *violations.first()?;
     let scene = Scene { cluster, checker, frame, violations };
     let is_seen = SEEN_BY_CLIENTS.contains(&first.promise);
+
     // A program may keep its data outside the log that the frame shows, so its writes can't be declared lost.
     let lost = if cluster.spec().is_program() { None } else { scene.lost_write() };
     let (broken, account) = lost.unwrap_or_else(|| (first, scene.account(first, is_seen)));
     let Account { impact, how, clients, faults, writes } = account;
+
     let writes = writes.unwrap_or_else(|| {
         broken.witnesses.iter().filter_map(|one| one.command.as_ref()).map(stored).collect()
     });
     let confirmed = scene.confirmed(&writes);
     let invariant = frame.checks.promises.iter().find(|invariant| invariant.key == broken.promise)?;
+
     Some(ImpactView {
         harm: impact,
         reaches_client: is_seen || !confirmed.is_empty() && !faults.is_empty(),
@@ -154,6 +157,7 @@ impl<'a> Scene<'a> {
                 None => clients.push((client, vec![pair])),
             }
         }
+
         let clauses = clients.iter().enumerate().map(|(n, (client, pairs))| {
             let was_told = if n == 0 { "was told " } else { "" };
             let are = if pairs.len() > 1 { "are" } else { "is" };
@@ -186,21 +190,25 @@ impl<'a> Scene<'a> {
                 move |one: &Witness| matches!(&one.command, Some(Subject::Command(other)) if other == op);
             self.violations.iter().filter(move |violation| violation.witnesses.iter().any(names_it))
         };
+
         let lost = self.operations().filter(|(_, operation)| {
             saved(operation.command.op()).is_some_and(|pair| self.is_lost(&pair))
                 && (is_done(operation) || !spec.slots && self.is_committed(operation))
         });
+        // Prefer a write that was acknowledged, and then one that a violation names.
         let (client, operation) = lost.min_by_key(|(_, operation)| {
             (!is_done(operation), about(operation.command.op()).next().is_none())
         })?;
         let op = operation.command.op();
         let pair = saved(op)?;
+
         let elected = about(op).find(|violation| violation.promise == "leader-completeness");
         let leader = &self.leaders().first()?.name;
         let how = match elected.and_then(|elected| elected.witnesses[1].place) {
             Some(leader) => format!("{leader} was elected without it."),
             None => format!("{leader} is the leader and doesn't have it."),
         };
+
         let read = self.wrong_read(op.key()).filter(|(reader, _)| *reader != client || !is_done(operation));
         let read = read
             .map(|(reader, answer)| format!("{} was told that {answer}.", client_name(reader, self.frame)));
@@ -213,6 +221,7 @@ impl<'a> Scene<'a> {
         } else {
             (format!("{pair} was {}, and now it's gone.", spec.committed), read)
         };
+
         let clients = clients.as_deref().map(capitalise);
         let account =
             Account { impact, clients, how, faults: vec![lack(leader, &pair)], writes: Some(vec![pair]) };
@@ -226,6 +235,7 @@ impl<'a> Scene<'a> {
         if self.may_have(leader, pair) || self.holds(&leader.name, pair) {
             return false;
         }
+
         let mut holders = self.frame.nodes.iter().filter(|node| self.may_have(node, pair));
         holders.all(|holder| {
             let index =
@@ -281,6 +291,7 @@ impl<'a> Scene<'a> {
         let [one, other] = &names;
         let leaders = self.leaders();
         let both = names.each_ref().map(|name| leaders.iter().find(|node| node.name == *name));
+
         let mut votes = self
             .violations
             .iter()
@@ -292,6 +303,7 @@ impl<'a> Scene<'a> {
         let how = |otherwise: &str| {
             voter.map_or_else(|| otherwise.to_owned(), |voter| format!("{voter} voted for both."))
         };
+
         let now = if let [Some(mine), Some(yours)] = both { Some((mine, yours)) } else { None };
         let Some((mine, yours)) = now.filter(|(mine, yours)| mine.term == yours.term) else {
             return Account {
@@ -303,6 +315,7 @@ impl<'a> Scene<'a> {
                 ..Account::default()
             };
         };
+
         let apart = match (mine.cells.last(), yours.cells.last()) {
             (Some(mine), Some(yours)) if mine.index == yours.index && mine.text != yours.text => {
                 format!(
@@ -313,6 +326,7 @@ impl<'a> Scene<'a> {
             }
             _ => format!("{one} and {other}"),
         };
+
         Account {
             impact: format!("Two leaders in {term_text}: {apart}."),
             how: how("They may give clients conflicting answers."),
@@ -325,6 +339,7 @@ impl<'a> Scene<'a> {
         let [missed, leader] = &violation.witnesses;
         let name = name_of(leader);
         let node = self.leaders().into_iter().find(|node| node.name == name);
+
         if let Some(Subject::Members(_)) = missed.command {
             return Account {
                 impact: format!(
@@ -335,6 +350,7 @@ impl<'a> Scene<'a> {
                 ..Account::default()
             };
         }
+
         // A leader's own no-op looks just like the missing one, so the log can't show whether it is there.
         let is_no_op = missed.command == Some(Subject::NoOp);
         let pair = match &missed.command {
@@ -343,6 +359,7 @@ impl<'a> Scene<'a> {
         };
         let lacks = node.is_some_and(|node| is_no_op || !self.may_have(node, &pair));
         let committer = name_of(missed);
+
         Account {
             impact: format!("{name} {} without {pair}.", if lacks { "is leading" } else { "became leader" }),
             how: if committer == name {
@@ -375,6 +392,7 @@ impl<'a> Scene<'a> {
         if let Evidence::LeftOut(index) = violation.evidence {
             return self.left_out(name_of(one), index);
         }
+
         let spec = self.cluster.spec();
         let [first, second] = violation.witnesses.each_ref().map(|one| content(one.command.as_ref()));
         // A witness without a server is a majority that accepted its value.
@@ -389,6 +407,7 @@ impl<'a> Scene<'a> {
         } else {
             "The servers disagree about which value was chosen.".to_owned()
         };
+
         let choice = if is_choice { "Two values were chosen: " } else { "" };
         if let Some(apart) = self.values_apart(violation) {
             let [one, other] = &apart;
@@ -400,6 +419,7 @@ impl<'a> Scene<'a> {
                 clients: None,
             };
         }
+
         let impact = match (one.place, other.place) {
             _ if first == second => "Two requests were given the same position in the log.".to_owned(),
             (Some(one), Some(other)) => {
@@ -431,6 +451,7 @@ impl<'a> Scene<'a> {
     fn values_apart(&self, violation: &Violation) -> Option<[(String, String); 2]> {
         let up: Vec<&NodeFrame> =
             self.frame.nodes.iter().filter(|node| node.up && node.applied > 0).collect();
+
         let is_named = |node: &&&NodeFrame| {
             violation.witnesses.iter().any(|one| {
                 let pair = one.command.as_ref().map(stored).unwrap_or_default();
@@ -439,9 +460,11 @@ impl<'a> Scene<'a> {
         };
         let named: Vec<&NodeFrame> = up.iter().filter(is_named).copied().collect();
         let named = if let [one, other] = named[..] { Some((one, other)) } else { None };
+
         let others = |n: usize, one: &'a NodeFrame| up[n + 1..].iter().map(move |other| (one, *other));
         let pairs = up.iter().enumerate().flat_map(|(n, one)| others(n, one));
         let equal = pairs.filter(|(one, other)| one.applied == other.applied);
+
         named.into_iter().chain(equal).find_map(|(one, other)| {
             let keys = [one, other].into_iter().flat_map(|node| self.keys(node));
             let apart = |key: &String| self.says(&one.name, key) != self.says(&other.name, key);

@@ -66,15 +66,18 @@ pub struct OptionSetting {
 pub(crate) fn rules(session: &mut Session) -> Vec<RuleView> {
     let here = session.position();
     session.ahead_to(here.saturating_add(HORIZON));
+
     let to = firings_before(session, here);
     let mut counts = vec![[0u32; 3]; session.spec().rules.len()];
     for (_, firing) in &session.trace.firings[..to] {
         counts[usize::from(firing.rule.0)][firing.verdict as usize] += 1;
     }
+
     let just = &session.trace.firings[firings_before(session, shown_from(session)).min(to)..to];
     let past = &session.trace.firings[..firings_before(session, here.saturating_sub(1))];
     let coming = &session.trace.firings[to..firings_before(session, here.saturating_add(HORIZON))];
     let fired = |firings: &[(NodeId, Firing)], rule| firings.iter().any(|(_, firing)| firing.rule == rule);
+
     let switched = session.scenario.config.switched();
     let invariants = session.spec().promises;
     let infos = (0u8..).map(RuleId).zip(session.spec().rules).zip(counts);
@@ -111,6 +114,7 @@ pub(super) fn missing_setting(session: &Session, rule: &RuleInfo) -> Option<Opti
         let value = spec.option_named(enabler.option).map(|index| session.scenario.config.options[index]);
         value.is_some_and(|value| (enabler.min..=enabler.max).contains(&value))
     };
+
     let first = rule.enabled_by.first().filter(|_| !rule.enabled_by.iter().any(is_set))?;
     let option = spec.options[spec.option_named(first.option)?];
     Some(OptionSetting { option: option.key, value: option.kind.say(first.min) })
@@ -136,9 +140,11 @@ pub(crate) fn near(session: &mut Session, rule: &str, forward: bool) -> Option<u
     let fires = |session: &Session, event: u32| {
         session.trace.firings_of(event).iter().any(|(_, firing)| firing.rule == rule)
     };
+
     if !forward {
         return (0..here.saturating_sub(1)).rev().find(|event| fires(session, *event)).map(|event| event + 1);
     }
+
     for event in here..here.saturating_add(HORIZON) {
         if session.ahead_to(event + 1) <= event {
             return None;

@@ -101,12 +101,14 @@ pub(crate) fn why(session: &Session, about: &str) -> Result<WhyView, Error> {
     if about == "violation" {
         return chain::explain(session, about);
     }
+
     let view = |value: String, since: Option<u32>, lacks| WhyView {
         about: about.to_owned(),
         value,
         steps: since.map(|event| chain(session, event)).unwrap_or_default(),
         lacks,
     };
+
     let expr = match parse_subject(session, about)? {
         About::Event(event) => return Ok(view(String::new(), Some(event), Vec::new())),
         About::Timer(node, timer) => {
@@ -117,6 +119,7 @@ pub(crate) fn why(session: &Session, about: &str) -> Result<WhyView, Error> {
         }
         About::Value(expr) => resolved(session, expr),
     };
+
     let read = |runner: &ScriptRunner| value_of(runner, &expr);
     Ok(view(
         read(&session.cursor),
@@ -131,11 +134,13 @@ fn parse_subject(session: &Session, about: &str) -> Result<About, Error> {
             .map(About::Event)
             .ok_or_else(|| "there is no caption here".to_owned());
     }
+
     if let Some(number) = about.strip_prefix("event ") {
         let event = number.parse::<u32>().ok().and_then(|position| position.checked_sub(1));
         let known = event.filter(|event| (*event as usize) < session.trace.records.len());
         return known.map(About::Event).ok_or_else(|| format!("there is no event {number} in this run"));
     }
+
     if let Some((name, timer)) = about.split_once(' ')
         && let Some(timer) = session.spec().timer_named(timer)
     {
@@ -144,6 +149,7 @@ fn parse_subject(session: &Session, about: &str) -> Result<About, Error> {
             .map(|node| About::Timer(node, timer))
             .ok_or_else(|| format!("there is no server {name} in this run"));
     }
+
     let pieces = parse_caption(&format!("{{{about}}}"), session.spec(), &session.scenario.config);
     match pieces.map_err(|error| error.to_string())?.pop() {
         Some(Piece::Value(expr)) => Ok(About::Value(expr)),
@@ -169,6 +175,7 @@ fn value_of(runner: &ScriptRunner, expr: &Expr) -> String {
     let monitor = Monitor::default();
     let shown =
         |expr: &Expr| eval(expr, &stage, &monitor).map_or("nothing".to_owned(), |value| value.to_string());
+
     match expr {
         Expr::Server(target) => stage.server(*target).map_or("nobody".to_owned(), |node| node.to_string()),
         Expr::Entry { of, index, part: Part::Content } => {
@@ -201,6 +208,8 @@ fn timer_of(runner: &ScriptRunner, node: NodeId, timer: TimerId) -> Option<Timer
 /// Returns the last event before `position` that changed the result of `read`, or `None` if it never changed.
 fn since<T: PartialEq>(session: &Session, position: u32, read: &dyn Fn(&ScriptRunner) -> T) -> Option<u32> {
     let now = read(&at(session, position));
+
+    // Replay the stretches between checkpoints, latest first, until one of them contains a different value.
     let mut end = position;
     for checkpoint in session.checkpoints.iter().rev().filter(|known| known.cluster.position() < position) {
         let mut probe = checkpoint.clone();
@@ -210,6 +219,7 @@ fn since<T: PartialEq>(session: &Session, position: u32, read: &dyn Fn(&ScriptRu
                 other = Some(probe.cluster.position());
             }
         }
+
         if other.is_some() {
             return other;
         }
@@ -253,6 +263,7 @@ fn step(session: &Session, event: u32, because: String) -> WhyStep {
         sent_at: row.sent_at.0,
         sent_in: row.sent_in + 1,
     });
+
     WhyStep {
         because,
         text,
@@ -286,6 +297,7 @@ fn cause(session: &Session, event: u32) -> Option<(u32, String)> {
         let kind = row.kind().name(session.spec());
         return Some((row.sent_in, format!("{from} sent {kind} to {to}")));
     }
+
     match session.trace.records[event as usize].what {
         What::Timer(node, timer) => {
             let before = at(session, event);

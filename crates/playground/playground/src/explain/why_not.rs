@@ -67,12 +67,14 @@ impl ClusterView<'_> {
         if own.committed || status.commit >= index {
             return Vec::new();
         }
+
         let same = |cell: &Cell| cell.term == own.term && cell.text == own.text;
         let leaders = self.leaders();
         let compacted = |leader: &&NodeId| cell(**leader).is_some_and(|cell| cell.snapshot_from.is_some());
         if let Some(leader) = leaders.iter().find(compacted) {
             return vec![format!("{leader}'s snapshot covers {entry}, but {node} hasn't been told yet.")];
         }
+
         let holder = leaders.iter().find_map(|leader| cell(*leader).filter(same).map(|cell| (*leader, cell)));
         let Some((leader, cell)) = holder else {
             if leaders.is_empty() {
@@ -93,6 +95,7 @@ impl ClusterView<'_> {
                 self.spec().committed
             )];
         };
+
         if cell.committed {
             return vec![format!(
                 "{leader} knows that {entry} is {}, but {node} hasn't been told yet.",
@@ -106,6 +109,7 @@ impl ClusterView<'_> {
     fn not_counted(&self, leader: NodeId, entry: &str, cell: &Cell) -> Vec<String> {
         let acks = self.journal.server(leader).copies(NodeSet::of(cell.acks.iter().copied()));
         let counts = format!("{leader} counts {} for {entry}", acks.share());
+
         if !acks.is_quorum() {
             let need =
                 if acks.members.is_joint() { "a majority of each".to_owned() } else { acks.need.to_string() };
@@ -113,6 +117,7 @@ impl ClusterView<'_> {
             let missing = acks.members.counted().less(acks.servers).iter();
             return [vec![head], missing.map(|node| self.not_heard(leader, node)).collect()].concat();
         }
+
         let mut lacks = vec![format!("{counts}, which is a {}.", self.journal.quorums.noun())];
         lacks.extend(self.commit_blocker(leader, cell.index));
         lacks
@@ -122,6 +127,7 @@ impl ClusterView<'_> {
     fn not_heard(&self, by: NodeId, node: NodeId) -> String {
         let [to, from] = [by, node].map(Addr::Server);
         let cut = |a, b| self.cluster.is_cut(a, b);
+
         if node == by {
             let disk = self.server(node).map(Server::takes);
             return if disk != Some(self.cluster.config().disk) && disk.is_some_and(Disk::waits) {
@@ -130,6 +136,7 @@ impl ClusterView<'_> {
                 format!("{node} can't count its own copy, because it isn't on disk yet.")
             };
         }
+
         let server = self.server(node);
         if !server.is_some_and(Server::is_up) {
             return format!("{node} is down.");
@@ -137,6 +144,7 @@ impl ClusterView<'_> {
         if server.is_some_and(Server::is_paused) {
             return format!("{node} is paused.");
         }
+
         if cut(to, from) || cut(from, to) {
             return match (cut(to, from), cut(from, to)) {
                 (true, true) => format!("The link between {by} and {node} is cut."),
@@ -144,9 +152,11 @@ impl ClusterView<'_> {
                 _ => format!("Messages from {node} can't reach {by}."),
             };
         }
+
         if server.is_some_and(|server| server.waiting().iter().any(|(_, waits)| *waits == to)) {
             return format!("{node} is waiting for its disk before it replies to {by}.");
         }
+
         let in_flight = self.cluster.messages().into_iter().find(|InFlight { message, .. }| {
             let pair = (message.from, message.to);
             pair == (to, from) || pair == (from, to)
@@ -168,11 +178,13 @@ impl ClusterView<'_> {
         let end = trace.records.get(self.cluster.position() as usize);
         let end = end.map_or(trace.firings.len(), |record| record.firings_from as usize);
         let mut latest_first = trace.firings[..end].iter().rev();
+
         let (_, firing) = latest_first.find(|(by, firing)| {
             let reaches = || firing.field::<Index>("index").is_some_and(|up_to| up_to >= index);
             let holds_back = self.spec().rule(firing.rule).keeps_from_committing && reaches();
             *by == node && firing.verdict == Verdict::Refused && holds_back
         })?;
+
         let rule = self.spec().rule(firing.rule);
         Some(format!("{} ({})", stopped(firing.sentence(node)), rule.source))
     }
@@ -193,6 +205,7 @@ impl ClusterView<'_> {
         if let Some(tally) = view.tally {
             return self.counts(node, view.role, &tally);
         }
+
         let ring = self.spec().timers.iter().zip(server.timers()).find(|(info, _)| info.ring);
         match ring.and_then(|(info, timer)| Some((info.name, timer.due_at?))) {
             Some((name, due)) => {
@@ -230,6 +243,7 @@ impl ClusterView<'_> {
             )],
             _ => vec![format!("{client} gave up on “{op}” after asking {}.", times(operation.tries))],
         };
+
         let asked = self.cluster.messages().into_iter().find(|InFlight { message, .. }| {
             (message.from == client || message.to == client)
                 && matches!(message.kind, Kind::Request | Kind::Reply)
@@ -241,6 +255,7 @@ impl ClusterView<'_> {
                 message.from
             ));
         }
+
         lacks.extend(self.where_it_is(operation));
         lacks
     }
@@ -258,6 +273,7 @@ impl ClusterView<'_> {
                 return self.not_committed(leader, cell.index);
             }
         }
+
         if self.leaders().is_empty() { self.no_leader() } else { Vec::new() }
     }
 }

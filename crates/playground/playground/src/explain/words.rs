@@ -55,6 +55,7 @@ pub(crate) fn instant(at: Time) -> String {
     let seconds = at.0 / 1_000_000;
     let thousands = ms / 1_000;
     let rest = ms % 1_000;
+
     match seconds {
         0 => format!("{ms} ms"),
         1..600 => format!("{thousands},{rest:03} ms"),

@@ -11,6 +11,7 @@ pub(crate) fn disk(cluster: &dyn Cluster, server: &dyn Server) -> Option<DiskVie
     let takes = server.takes();
     let unsynced = server.unsynced();
     let is_own = takes != cluster.config().disk;
+
     (is_own || unsynced > 0 && server.is_up()).then(|| DiskView {
         state: match takes {
             Disk::Sync => "works".to_owned(),
@@ -34,6 +35,7 @@ fn waiting(cluster: &dyn Cluster, server: &dyn Server) -> Vec<String> {
             None => kinds.push((kind, vec![to])),
         }
     }
+
     let names = |all: &[Addr]| listed(&all.iter().map(Addr::to_string).collect::<Vec<_>>());
     kinds.iter().map(|(kind, all)| format!("{} to {}", kind.name(cluster.spec()), names(all))).collect()
 }

@@ -31,15 +31,18 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
     let cuts = cluster.cuts();
     let tail = LogTail::of(session, &facts, limits);
     let log = tail.span;
+
     let narration = crate::explain::caption::caption(session);
     let ending = crate::explain::caption::ending(session);
     let cited = |rules: RuleSet| {
         rules.iter().map(|rule| crate::explain::caption::cite(cluster.spec().rule(rule))).collect()
     };
+
     let violations = violations(&session.cursor.checker);
     let nodes: Vec<NodeFrame> =
         facts.iter().filter_map(|facts| node(session, facts, &tail, limits)).collect();
     let messages = cluster.messages().iter().map(|message| message_frame(session, &nodes, message)).collect();
+
     let mut frame = Frame {
         at: session.at.0,
         next_at: next_at(session),
@@ -74,6 +77,7 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
         told: narration,
         failures: session.cursor.failures.iter().map(|failure| failure.text.clone()).collect(),
     };
+
     if !violations.is_empty() {
         frame.harm = crate::explain::impact::impact(cluster, &session.cursor.checker, &frame, &violations);
     }
@@ -135,6 +139,7 @@ fn node(
     let membership = membership(session, server);
     let promised = Some(facts.status().term).filter(|term| cluster.spec().slots && *term != Term::default());
     let tally = view.tally.as_ref().filter(|_| up && role.kind == RoleKind::Seeking && !asks(session));
+
     Some(NodeFrame {
         id: server.id().0,
         name: server.id().to_string(),
@@ -205,11 +210,13 @@ fn next_at(session: &Session) -> Option<u64> {
     if session.ends_here().is_some() {
         return Some(session.at.0);
     }
+
     let cluster = session.cluster();
     let messages = cluster.messages().into_iter();
     let held = messages.filter(|InFlight { message, is_held }| message.due_at > session.at && *is_held);
     let held = held.map(|InFlight { message, .. }| message.due_at).min();
     let stuck = liveness::long_at(&session.cursor.meter, session.at);
+
     [cluster.coming(), session.cursor.deadline(&session.scenario), held, stuck]
         .into_iter()
         .flatten()
@@ -273,10 +280,12 @@ fn message_frame(
         Kind::Request => ("client", false),
         Kind::Reply => ("client", true),
     };
+
     let term = message.body.term();
     let row = session.trace.messages.get(message.id as usize);
     let entries = message.body.entries();
     let last_entries = &entries[entries.len().saturating_sub(MAX_MESSAGE_ENTRIES)..];
+
     MessageFrame {
         id: message.id,
         kind: message.kind.name(spec),
@@ -330,9 +339,11 @@ fn majority(session: &Session, facts: &[ServerFacts<'_>], narration: Option<&Cap
     let newest = facts.iter().filter_map(|facts| Some(facts.server.status()?.term)).max();
     let led = || counted().filter(|((term, leads), _)| *leads && Some(*term) >= newest);
     let led = || led().map(|(_, majority)| majority);
+
     let moments = crate::explain::caption::moments_by(session, session.position());
     let lately = || reached(session, session.trace.moments[moments.checked_sub(2)?], session.position());
     let last = || counted().filter(|((term, _), _)| Some(*term) >= newest_led(session.spec(), facts));
+
     now.or_else(led).or_else(lately).or_else(|| last().map(|(_, majority)| majority))
 }
 
@@ -350,6 +361,7 @@ fn reached(session: &Session, from: u32, to: u32) -> Option<Majority> {
     let quorums = &session.trace.quorums;
     let known = quorums.partition_point(|quorum| quorum.position < to);
     let quorum = quorums[..known].last().filter(|quorum| quorum.position >= from)?;
+
     let counted = NodeSet::from_bits(quorum.servers);
     let nodes = numbers(counted);
     let everybody = || Members::of(NodeSet::of((1..=session.trace.servers).map(NodeId)));
@@ -358,8 +370,10 @@ fn reached(session: &Session, from: u32, to: u32) -> Option<Majority> {
     let sizes = session.cluster().quorums();
     let need = if quorum.index == 0 { sizes.to_lead(of) } else { sizes.to_commit(of) };
     let groups = members.is_joint().then(|| members.brief_share(counted));
+
     // A smaller count can only succeed if a rule is switched off.
     let needs = if have < need { "though it needs" } else { "needs" };
+
     let (what, text) = match quorum.index {
         0 => {
             let what = format!("{}s", spec.support);
@@ -379,6 +393,7 @@ fn reached(session: &Session, from: u32, to: u32) -> Option<Majority> {
             (what, text)
         }
     };
+
     Some(Majority { what, data: quorum.index > 0, need, of, groups, text, reached: true, nodes })
 }
 
@@ -418,6 +433,7 @@ fn counting(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<((Term, bo
         Some(((view.term, leads), view.tally.as_ref()?))
     });
     let (rank, tally) = counting.max_by_key(|(rank, _)| *rank)?;
+
     let Tally { what, have, need, of, groups } = tally.clone();
     let nodes: Vec<u8> = have.iter().map(|node| node.0).collect();
     let text = format_count(what, groups.as_deref(), [nodes.len(), of, need], "", "needs");
@@ -459,6 +475,7 @@ fn checks(session: &Session, violations: &[&Violation]) -> Checks {
     let checker = &session.cursor.checker;
     let invariant = |key: &str| spec.promises.iter().find(|invariant| invariant.key == key);
     let broken = violations.iter().filter_map(|one| Some(violation_view(spec, invariant(one.promise)?, one)));
+
     let invariants: Vec<InvariantView> = spec
         .promises
         .iter()
@@ -475,6 +492,7 @@ fn checks(session: &Session, violations: &[&Violation]) -> Checks {
             doubt: checker.doubt(info.key),
         })
         .collect();
+
     let unjudged = invariants.iter().filter(|invariant| invariant.doubt.is_some()).count();
     let holds = invariants.iter().filter(|invariant| invariant.holds).count() - unjudged;
     Checks { holds, unjudged, of: invariants.len(), broken: broken.collect(), promises: invariants }
@@ -491,6 +509,7 @@ fn pause(session: &Session) -> Option<PauseView> {
     let pause = |kind, does, text: &str| {
         Some(PauseView { kind, does, text: text.to_owned(), answers: Vec::new(), line })
     };
+
     match &session.scenario.lines[line] {
         Line::Stop => pause("stop", "", ""),
         Line::Goal { words, .. } => pause("goal", "", words),
@@ -513,6 +532,7 @@ fn look(session: &Session, line: usize) -> Option<LookView> {
     let cluster = session.cluster();
     let Some(Line::Look(at)) = session.scenario.lines.get(line) else { return None };
     let name = |target| cluster.node(target).ok().map(|node| node.to_string());
+
     Some(match at {
         LookAt::Place(Place::Server(target)) => LookView::Place { place: name(*target)? },
         LookAt::Place(Place::Client(client)) => LookView::Place { place: client.to_string() },

@@ -52,6 +52,7 @@ pub struct PeerInside {
 pub(crate) fn inside(session: &Session, name: &str) -> Option<Inside> {
     let now = look(session.cluster(), name)?;
     let before = look(&*replay_to(session, shown_from(session)).cluster, name)?;
+
     let facts = now.view.facts.into_iter().filter(|fact| now.up || fact.durable);
     let facts = facts.map(|fact| {
         let old = before.view.facts.iter().find(|old| old.key == fact.key);
@@ -61,6 +62,7 @@ pub(crate) fn inside(session: &Session, name: &str) -> Option<Inside> {
             fact,
         }
     });
+
     let peers = now.view.peers.into_iter().filter(|_| now.up);
     Some(Inside {
         name: name.to_owned(),

@@ -32,12 +32,14 @@ impl LastSent {
             messages: take(&mut frame.messages),
             promises: take(&mut frame.checks.promises),
         };
+
         let text = to_latin1(&Delta {
             frame: &frame,
             nodes: parts(&now.nodes, &self.nodes),
             messages: parts(&now.messages, &self.messages),
             promises: parts(&now.promises, &self.promises),
         });
+
         *self = now;
         text
     }
@@ -77,6 +79,7 @@ const BEYOND: u8 = 0xc4;
 fn in_latin1(json: String) -> String {
     let next = |text: &str| text.bytes().position(|byte| byte >= BEYOND);
     let Some(mut at) = next(&json) else { return json };
+
     let mut text = String::with_capacity(json.len() + 64);
     let mut rest = json.as_str();
     loop {
@@ -85,6 +88,7 @@ fn in_latin1(json: String) -> String {
         for unit in chars.next().unwrap_or_default().encode_utf16(&mut [0; 2]) {
             _ = write!(text, "\\u{unit:04x}");
         }
+
         rest = chars.as_str();
         match next(rest) {
             Some(next) => at = next,

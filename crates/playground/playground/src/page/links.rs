@@ -22,9 +22,11 @@ pub(crate) fn links(cluster: &dyn Cluster) -> Vec<LinkView> {
     let pairs = pairs.filter(|(from, to)| from != to && !(client(from) && client(to)));
     let all: Vec<((Addr, Addr), Link)> =
         pairs.map(|(from, to)| ((from, to), cluster.link(from, to))).collect();
+
     let count = |link: &Link| all.iter().filter(|(_, other)| other == link).count();
     // `max_by_key` returns the last maximum, so reverse to break ties in favour of the first.
     let usual = all.iter().rev().map(|(_, link)| *link).max_by_key(count).unwrap_or(cluster.config().network);
+
     let own = all.into_iter().filter(|(_, link)| *link != usual);
     let own = own.map(|((from, to), link)| LinkView {
         ends: vec![from.to_string(), to.to_string()],

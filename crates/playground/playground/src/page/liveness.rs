@@ -74,6 +74,7 @@ fn wanted(meter: &Meter, cluster: &dyn Cluster, stalls: bool) -> String {
         let cut_off = if meter.reaches(id) { "" } else { " but can't reach all of them" };
         format!("{id} is waiting for “{}”{cut_off}", asked.command.op())
     });
+
     match waits.collect::<Vec<_>>().as_slice() {
         [] if stalls => match cluster.leader() {
             Some(leader) => format!("{leader} is the leader but can't reach a {}.", cluster.quorums().noun()),

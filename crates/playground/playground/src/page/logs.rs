@@ -24,13 +24,16 @@ impl LogTail {
         let chosen = session.cursor.checker.chosen();
         let last = held.chain(chosen.iter().map(|chosen| chosen.index)).max().unwrap_or_default();
         let from = last.saturating_sub(limits.cells - 1).max(1);
+
         // A snapshot keeps only the hash of its last entry, but that hash covers all earlier entries.
         let snapshot = facts.iter().map(|facts| facts.status().snapshot).max().unwrap_or_default();
         let same = from > 1 && agree(facts, snapshot.max(from - 1));
+
         let mut committed = Table::default();
         for chosen in chosen.iter().filter(|chosen| chosen.index >= from) {
             committed.insert(chosen.index, *chosen);
         }
+
         LogTail { span: LogSpan { from, last, same }, committed }
     }
 }
@@ -147,6 +150,7 @@ pub(crate) fn message_entry(session: &Session, nodes: &[NodeFrame], entry: &Sent
     let mut cells = nodes.iter().flat_map(|node| &node.cells);
     let index =
         entry.index.or_else(|| cells.find(|cell| Some(&cell.mark) == mark.as_ref()).map(|cell| cell.index));
+
     // The entries in flight are nearly always the latest ones.
     let mut chosen = session.cursor.checker.chosen().iter().rev();
     let found = if let Some(index) = index {
@@ -160,6 +164,7 @@ pub(crate) fn message_entry(session: &Session, nodes: &[NodeFrame], entry: &Sent
             |chosen: &Chosen| chosen.content == content.hash() && (mark.is_none() || chosen.term == *term);
         if chosen.any(is_it) { Match::Chosen } else { Match::Open }
     };
+
     MessageEntry {
         index,
         term: TermView(Some(*term)),
@@ -213,6 +218,7 @@ pub(crate) fn server_logs(session: &Session, from: Index, count: Index) -> Vec<S
         cluster.servers().map(|server| ServerFacts::new(cluster, server)).collect();
     let whole = LogTail::of(session, &facts, FrameLimits::REPORT);
     let end = from.saturating_add(count.min(MAX_CELLS));
+
     let log = |facts: &ServerFacts<'_>| {
         let mut cells = cells(session, facts, &whole);
         let segments = segments(&cells);
@@ -239,5 +245,6 @@ fn segments(cells: &[CellView]) -> Vec<LogSegment> {
             conflicts: first.conflicts,
         })
     };
+
     cells.chunk_by(|a, b| a.index + 1 == b.index && state(a) == state(b)).filter_map(segment).collect()
 }

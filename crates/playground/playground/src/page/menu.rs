@@ -61,6 +61,7 @@ impl Menu<'_> {
     fn server(&self, node: &str) -> Vec<ActionView> {
         let server = self.session.cluster().servers().find(|server| server.id().to_string() == node);
         let Some(server) = server else { return Vec::new() };
+
         let mut menu = Vec::new();
         if server.is_up() {
             menu.push(self.entry(format!("Crash {node}"), format!("crash {node}")));
@@ -87,6 +88,7 @@ impl Menu<'_> {
         } else {
             menu.push(self.entry(format!("Restart {node}"), format!("restart {node}")));
         }
+
         if self.session.spec().no_members.is_empty() {
             let is_member = self.session.cursor.checker.members().counted().has(server.id());
             if is_member {
@@ -97,6 +99,7 @@ impl Menu<'_> {
                 menu.extend(self.if_possible(learns, format!("add {node} as learner")));
             }
         }
+
         let last = server.status().map_or(0, |status| status.last);
         menu.extend(
             self.if_possible(
@@ -130,9 +133,11 @@ impl Menu<'_> {
         let examples = ["set x=1", "get x", "incr n", "append x y"].into_iter().chain(sync);
         let mut ops = self.wanted_writes();
         ops.extend(examples.map(str::to_owned).filter(|op| !ops.contains(op)).collect::<Vec<_>>());
+
         let cluster = self.session.cluster();
         let mut menu = Vec::from_iter(self.if_possible("Retry its last request", format!("retry {client}")));
         menu.extend(ops.iter().map(|op| self.entry(request_label(op), format!("submit {client} {op}"))));
+
         if let Some(leader) = cluster.leader() {
             let leader = Addr::Server(leader);
             let is_deaf = cluster.cuts().iter().any(|(a, b)| *a == leader && b.to_string() == client);
@@ -142,6 +147,7 @@ impl Menu<'_> {
                 self.entry(format!("Block replies from {leader}"), format!("cut {leader}->{client}"))
             });
         }
+
         menu.push(if cluster.clients().iter().all(|client| client.auto_retry) {
             self.entry("Switch off automatic retries", "switch auto-retry off".to_owned())
         } else {
@@ -174,6 +180,7 @@ impl Menu<'_> {
         let is_cut = |a: &str, b: &str| {
             self.session.cluster().cuts().iter().any(|(x, y)| x.to_string() == a && y.to_string() == b)
         };
+
         let mut menu = Vec::new();
         if !is_cut(from, to) || !is_cut(to, from) {
             menu.push(
@@ -187,6 +194,7 @@ impl Menu<'_> {
                 }
             }
         }
+
         let holds = holds(self.session.cluster());
         let holds_all = holds.iter().any(|held| held == "hold messages *");
         for (a, b) in [(from, to), (to, from)].into_iter().filter(|_| !holds_all) {
@@ -197,6 +205,7 @@ impl Menu<'_> {
                 self.entry(format!("Hold messages from {a} to {b}"), format!("hold {line}"))
             });
         }
+
         if is_cut(from, to) || is_cut(to, from) {
             menu.push(
                 self.entry(
@@ -211,16 +220,19 @@ impl Menu<'_> {
     fn network(&self) -> Vec<ActionView> {
         let cluster = self.session.cluster();
         let mut menu = Vec::new();
+
         let servers: Vec<String> = cluster.servers().map(|server| server.id().to_string()).collect();
         if servers.len() > 1 {
             let (one, other) = servers.split_at(servers.len() / 2);
             let halves = format!("partition {} | {}", one.join(" "), other.join(" "));
             menu.push(self.entry("Split the network in two", halves));
         }
+
         if let Some(leader) = cluster.leader() {
             let label = format!("Cut off {}, which {}", Addr::Server(leader), self.session.spec().leads);
             menu.push(self.entry(label, format!("partition {}", Place::Server(Target::Node(leader)))));
         }
+
         menu.extend(self.if_possible("Heal the partition", "heal".to_owned()));
         menu
     }

@@ -23,9 +23,11 @@ impl<'a> EventSummary<'a> {
             let (stores, pending) = self.store_verb();
             return format!("{server} {stores} {client}'s {what} at {} {index}{pending}.", self.spec().index);
         }
+
         if !self.session.trace.firings_of(self.position).is_empty() {
             return String::new();
         }
+
         match (self.immediate_answer(row), self.forwarded_to()) {
             (Some(Answer::NotLeader { hint }), _) => {
                 let refusal = self.refusal(row.to, self.position);
@@ -55,6 +57,7 @@ impl<'a> EventSummary<'a> {
         if row.sent_in < started_in || self.immediate_answer(row).is_some() {
             return None;
         }
+
         let server = &self.name;
         let client = self.lane(row.from);
         let spec = self.spec();
@@ -85,6 +88,7 @@ impl<'a> EventSummary<'a> {
         } else {
             format!("{client} times out waiting for {asked}")
         };
+
         match self.giving_up(lane) {
             Some(giving_up) => format!("{cause}. {giving_up}"),
             None => format!("{cause} and now tries {}.", self.next_server()),
@@ -101,12 +105,14 @@ impl<'a> EventSummary<'a> {
         let Some(answer) = self.awaited_answer() else {
             return format!("{server}'s reply is for an earlier request, so {client} keeps waiting.");
         };
+
         let op = operation.command.op();
         let retry = |cause: String| match self.giving_up(row.to) {
             Some(giving_up) => format!("{cause}. {giving_up}"),
             None => format!("{cause}, so {client} tries {}.", self.next_server()),
         };
         let asked = self.last_request(row.to).map_or(row.from, |request| request.to);
+
         match answer {
             Answer::Done(reply) => match (op, reply) {
                 (Op::Set { key, value }, Reply::Stored) => {

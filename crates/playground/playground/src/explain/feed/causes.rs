@@ -69,18 +69,21 @@ pub(super) fn causes(narrator: Narrator<'_>, event: &KeyEvent) -> CausesView {
     let spec = narrator.spec;
     let usual = topic(&event.what, narrator.journal.quorums).and_then(|topic| spec.rule_about(topic));
     let mut why = Why { narrator, event, causes: Vec::new(), rule: usual, note: "", remedy: None };
+
     // The reasons of a user's program are unknown, so what its servers did is only explained by the caption.
     let is_observed =
         matches!(event.what, Happening::Retried { .. } | Happening::Answered { .. } | Happening::Violated(_));
     if narrator.style != Style::Program || is_observed {
         why.collect();
     }
+
     let is_given =
         matches!(event.what, Happening::Acted(_) | Happening::Configured(_) | Happening::Departed { .. });
     if why.causes.is_empty() && !is_given {
         let (text, _) = caption::sentence(narrator.session, event.moment.position - 1);
         why.add(event.moment, say("{0}", &[&text]));
     }
+
     let Why { causes, rule, note, remedy, .. } = why;
     CausesView {
         causes,
@@ -210,6 +213,7 @@ impl<'a> Why<'a> {
     fn faults(&mut self, mut servers: NodeSet) {
         let mut is_healed = false;
         let mut restored: Vec<(Addr, Addr)> = Vec::new();
+
         for event in self.history() {
             let Happening::Acted(action) = &event.what else { continue };
             let is_active = match action {
@@ -235,6 +239,7 @@ impl<'a> Why<'a> {
                     false
                 }
             };
+
             if is_active {
                 self.add_event(event);
             }
@@ -246,6 +251,7 @@ impl<'a> Why<'a> {
         let narrator = self.narrator;
         let Some(row) = narrator.message(self.event) else { return };
         let [from, to] = [row.from, row.to].map(|lane| lane_name(narrator.session, lane));
+
         let template = if row.term == Term::default() {
             "{0} received {1} from {2}."
         } else {
@@ -263,6 +269,7 @@ impl<'a> Why<'a> {
         let fired = firings.filter(|(_, firing)| firing.verdict == verdict).max_by_key(|(_, firing)| {
             (Some(firing.rule) == self.rule, spec.rule(firing.rule).grade(verdict))
         })?;
+
         self.add_firing(event, fired);
         Some(fired.1.rule)
     }
@@ -296,6 +303,7 @@ impl<'a> Why<'a> {
             let template = "The promises to {0} reported nothing in {1}, but a later slot is in use.";
             return self.add(self.event.moment, say(template, &[&node, &index]));
         }
+
         let chip = self.narrator.chip(entry);
         self.add(entry.created, say("{0} accepted {1} first.", &[&entry.author, &chip]));
         let template = "{0} had accepted it, so for all {1} knows, it may already be chosen.";
@@ -318,10 +326,12 @@ impl<'a> Why<'a> {
         let needed =
             if is_joint { format!("a majority of each group but only has {count}") } else { count.needed() };
         self.add(self.event.moment, say(template, &[&node, &names(others), &needed, &names(unheard)]));
+
         if is_joint {
             let [old, new] = [count.members.old_voters, count.members.voters].map(NodeSet::listed);
             self.add(self.event.moment, say("The members are changing from {0} to {1}.", &[&old, &new]));
         }
+
         self.faults(NodeSet::ALL.less(count.servers));
     }
 
@@ -332,6 +342,7 @@ impl<'a> Why<'a> {
             let moment = witness.event.map(|(event, at)| Moment { position: event + 1, at });
             self.add(moment.unwrap_or(self.event.moment), say("{0}", &[&stopped(witness.text.clone())]));
         }
+
         let overridden = (0..self.event.moment.position).rev().find_map(|event| {
             let mut firings = session.trace.firings_of(event).iter();
             Some((event, firings.find(|(_, firing)| firing.verdict == Verdict::Overridden)?))
@@ -340,6 +351,7 @@ impl<'a> Why<'a> {
             self.add_firing(event, fired);
             self.rule = Some(fired.1.rule);
         }
+
         let invariant = spec.promises.iter().find(|invariant| invariant.key == violation.promise);
         self.note = invariant.map_or("", |invariant| invariant.words);
     }

@@ -118,6 +118,7 @@ pub(crate) fn feed(session: &mut Session, until: u32, limit: usize, impact: Opti
         Some(_) => (here, here + 1),
         None => (now.journal.changes.last().copied().unwrap_or(here), next_change.unwrap_or(known + 1)),
     };
+
     FeedView {
         headline: headline::headline(now, impact),
         events,
@@ -170,6 +171,7 @@ pub(crate) fn nearest(session: &mut Session, forward: bool) -> Option<u32> {
     if !forward {
         return past.iter().rev().map(|event| event.moment.position).find(|position| *position < here);
     }
+
     let next = past.len();
     loop {
         if let Some(event) = session.head.journal.as_ref()?.events.get(next) {

@@ -287,6 +287,7 @@ impl Narrator<'_> {
             _ if !quorum.servers.less(on_disk).is_empty() => "{0} *committed* {1} at {2} after counting {3}.",
             _ => "{0} *committed* {1} at {2}, acknowledged by {3}.",
         };
+
         say(
             template,
             &[&node, &self.chip(entry), &self.index(entry.index), &quorum, &client, &self.term(entry.term)],
@@ -304,6 +305,7 @@ impl Narrator<'_> {
                 "{0} *truncated* its log at {2}, dropping {1}{3}."
             }
         };
+
         let more = if count > 1 { format!(" and {} more", count - 1) } else { String::new() };
         let chip = Chip(&entry.content, EntryState::Discarded);
         say(template, &[&node, &chip, &self.index(from), &more, &self.index(entry.index)])

@@ -42,6 +42,7 @@ pub(super) fn say(template: &'static str, values: &[&dyn Value]) -> Sentence {
             }
             part => append(&mut sentence, part),
         };
+
         let mut rest = span;
         while let Some((before, after)) = rest.split_once('{') {
             add(before.part());

@@ -76,6 +76,7 @@ pub(crate) fn fill(
     let is_alone = violation.promise == "log-matching" && one.place == other.place;
     let key = if is_alone { "log-matching-alone" } else { violation.promise };
     let (_, sentences) = table.iter().rfind(|(start, _)| key.starts_with(start))?;
+
     let term_text = |witness: &check::Witness| {
         witness.era.map(|term| format!("{} {term}", spec.term)).unwrap_or_default()
     };
@@ -89,6 +90,7 @@ pub(crate) fn fill(
         ("$t", term_text(one)),
         ("$u", term_text(other)),
     ];
+
     Some(sentences.map(|sentence| {
         values.iter().fold(sentence.to_owned(), |text, (name, value)| text.replace(name, value))
     }))

@@ -43,9 +43,11 @@ impl<'a> Scene<'a> {
             else {
                 return false;
             };
+
             if op != operation.command.op() || answer.as_ref() != Some(&operation.outcome) {
                 return false;
             }
+
             let is_same_client = *place == Some(sim::Addr::Client(operation.command.client()));
             // The session guarantees only bind the client that has seen the newer state.
             let is_bound = is_same_client || !matches!(violation.evidence, Evidence::OldAnswer(_));
@@ -59,12 +61,14 @@ impl<'a> Scene<'a> {
         let (Op::Get { key }, Outcome::Done(Reply::Value(value))) = (read.command.op(), &read.outcome) else {
             return false;
         };
+
         let may_restore = |write: &Operation| {
             let op = write.command.op();
             let is_other_value = matches!(op, Op::Set { value: new, .. } if Some(new) != value.as_ref());
             let is_over = is_done(write) && write.ended_in < Some(event);
             op.writes() && op.key() == key && !is_other_value && !is_over
         };
+
         // No operation deletes a key.
         value.is_none()
             || !self.cluster.clients().iter().flat_map(|client| client.operations.iter()).any(may_restore)
@@ -80,6 +84,7 @@ impl<'a> Scene<'a> {
             return Account { impact: violation.text.clone(), ..Account::default() };
         };
         let reply = if let Outcome::Done(reply) = answer { reply.to_string() } else { String::new() };
+
         if let Some(twice) = self.broken("exactly-once")
             && let Some(Subject::Command(changed)) = &twice.witnesses[0].command
             && changed.key() == op.key()
@@ -88,6 +93,7 @@ impl<'a> Scene<'a> {
                 format!("It was only requested once, but {reader} was told that {} is {reply}.", op.key());
             return Account { clients: Some(sentence), ..self.ran_twice(twice) };
         }
+
         if before.answer == Some(Outcome::Failed) {
             let client = name_of(before);
             return Account {
@@ -103,6 +109,7 @@ impl<'a> Scene<'a> {
                 ..Account::default()
             };
         }
+
         let (Op::Get { key }, Outcome::Done(Reply::Value(value))) = (op, answer) else {
             return self.contradiction(violation);
         };
@@ -116,6 +123,7 @@ impl<'a> Scene<'a> {
                 None => return self.contradiction(violation),
             },
         };
+
         let that = if value.is_none() { "was told that" } else { "read a stale value:" };
         let (how, faults) = self.source_of(violation, key, value.as_deref());
         Account {
@@ -138,6 +146,7 @@ impl<'a> Scene<'a> {
             (reveals_value && matches!(answer, Outcome::Done(_)))
                 .then(|| (name_of(witness), answer_text(op, answer)))
         });
+
         known.or_else(|| {
             let other = |operation: &sim::Operation| {
                 matches!(operation.command.op(), Op::Set { key: its, value: new } if **its == *key && Some(&**new) != value)
@@ -168,6 +177,7 @@ impl<'a> Scene<'a> {
             let faults = vec![fault(&node.to_string(), "Served stale data")];
             return (format!("{node} answered from data that was out of date."), faults);
         }
+
         let leaders = self.leaders();
         let has_it =
             |node: &&&NodeFrame| self.server(&node.name).and_then(|server| server.value_of(key)) == value;
@@ -175,6 +185,7 @@ impl<'a> Scene<'a> {
         let [leader] = found[..] else {
             return ("The server that answered was out of date.".to_owned(), Vec::new());
         };
+
         let name = leader.name.clone();
         let newest = &leaders[0].name;
         if let Some(rival) = leaders.iter().find(|other| other.name != name && other.term == leader.term) {
@@ -204,6 +215,7 @@ impl<'a> Scene<'a> {
             Some((who, format!("told “{reply}” for “{command}”")))
         };
         let [one, other] = violation.witnesses.each_ref().map(words);
+
         let how = "The two answers can't both be right.".to_owned();
         let account = |impact: String, clients: &str, how: &str| Account {
             impact,
@@ -211,6 +223,7 @@ impl<'a> Scene<'a> {
             how: how.to_owned(),
             ..Account::default()
         };
+
         match (one, other) {
             (_, None) => {
                 Account { impact: "A client got an impossible answer.".to_owned(), how, ..Account::default() }

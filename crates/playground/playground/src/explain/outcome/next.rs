@@ -14,12 +14,14 @@ pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<
         let words = "Switch it on again".to_owned();
         return Some(NextAct { words, line: String::new(), rule: Some(rule.key), harms: false });
     }
+
     let offer = |words: String, action: Action, is_fault: bool| NextAct {
         words,
         line: print_action(&action, session.spec()),
         rule: None,
         harms: is_fault,
     };
+
     let down: Vec<Target> = frame.nodes.iter().filter(|node| !node.up).map(target).collect();
     let tried: Vec<&Action> = acts(session).collect();
     let breaks =
@@ -29,6 +31,7 @@ pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<
         let node = crashed.filter(|node| down.contains(node)).or(down.last().copied())?;
         Some(offer(format!("Restart {node}"), Action::Restart(node), false))
     };
+
     let leader = health.leader();
     let is_stalled = !frame.meter.connected || health.journal.spec.has_leader && leader.is_none();
     if is_stalled && !down.is_empty() && (crashed.is_some() || frame.cuts.is_empty()) {
@@ -37,6 +40,7 @@ pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<
     if !frame.cuts.is_empty() {
         return Some(offer("Heal the partition".to_owned(), Action::Heal, false));
     }
+
     let mut idle = health.clients.iter().filter(|client| client.busy_with().is_none());
     let save = idle.next().or(health.clients.first()).map(|client| {
         let value = next_value(session, frame);
@@ -47,6 +51,7 @@ pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<
     if !health.journal.spec.has_leader && !health.is_busy() && save.is_some() {
         return save;
     }
+
     let victim = leader.or_else(|| frame.nodes.iter().find(|node| node.up))?;
     let count = |like: fn(&Action) -> bool| tried.iter().filter(|action| like(action)).count();
     let crashes = count(|action| matches!(action, Action::Crash(_)));
@@ -54,6 +59,7 @@ pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<
     if !down.is_empty() {
         return if crashes < 2 { Some(crash(" too")) } else { start() };
     }
+
     let mut acts = vec![(crashes, crash(""))];
     let others = frame.nodes.iter().filter(|node| node.id != victim.id);
     let others: Vec<Place> = others.map(|node| Place::Server(target(node))).collect();
@@ -63,6 +69,7 @@ pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<
         acts.push((cuts, offer(format!("Cut {} off", victim.name), cut, true)));
     }
     acts.extend(save.map(|save| (count(|action| matches!(action, Action::Submit { .. })), save)));
+
     // Suggest whichever action the user has tried least often; ties go to the first.
     acts.into_iter().min_by_key(|(count, _)| *count).map(|(_, act)| act)
 }
@@ -78,9 +85,11 @@ fn next_value(session: &Session, frame: &Frame) -> u64 {
         Op::Set { key, value } if **key == *"x" => value.parse().ok(),
         _ => None,
     });
+
     let cells = frame.nodes.iter().flat_map(|node| &node.cells);
     let logged = cells.filter_map(|cell| cell.text.strip_prefix("x=")?.parse().ok());
     let stored = session.cluster().servers().filter_map(|server| server.value_of("x")?.parse().ok());
+
     let known = asked.chain(logged).chain(stored).filter(|value: &u64| *value < 1_000_000_000);
     1 + known.max().unwrap_or(0)
 }

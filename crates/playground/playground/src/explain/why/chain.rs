@@ -145,6 +145,7 @@ pub(super) fn explain(session: &Session, about: &str) -> Result<WhyView, Error> 
     let violations = session.cursor.checker.violations().iter();
     let worst =
         violations.min_by_key(|violation| violation.harm).ok_or("no invariant has been violated so far")?;
+
     let history = History::of(session);
     let mut chain = Chain {
         history: &history,
@@ -152,12 +153,14 @@ pub(super) fn explain(session: &Session, about: &str) -> Result<WhyView, Error> 
         quorums: session.cluster().quorums(),
         sentences: Vec::new(),
     };
+
     if chain.spec.is_program() {
         chain.program(worst);
     } else {
         let root = chain.account(worst).unwrap_or_else(|| chain.inner(worst));
         chain.add_fault(root);
     }
+
     Ok(WhyView { about: about.to_owned(), value: String::new(), steps: chain.steps(), lacks: Vec::new() })
 }
 
@@ -211,6 +214,7 @@ impl<'a> Chain<'a> {
         if let Evidence::LeftOut(index) = worst.evidence {
             return self.skipped(worst, index);
         }
+
         match (worst.promise, self.violations("leader-completeness").next()) {
             ("exactly-once", _) => self.applied_twice(worst),
             (_, Some(elected)) => self.elected_without(elected, None),
@@ -230,11 +234,13 @@ impl<'a> Chain<'a> {
         {
             self.say(hint.position, Part::Link, hint.text.clone());
         }
+
         for witness in &worst.witnesses {
             if let Some((event, _)) = witness.event.filter(|(event, _)| *event < worst.position) {
                 self.say(event, Part::Premise, EventSummary::of(self.history.session, event).plain());
             }
         }
+
         self.say(worst.position, Part::Outcome, worst.text.clone());
         if worst.promise == "progress" {
             self.say(worst.position, Part::Outcome, worst.witnesses[1].text.clone());
@@ -248,6 +254,7 @@ impl<'a> Chain<'a> {
             .unwrap_or_else(|| [String::new(), violation.text.clone()]);
         let [one, other] = &violation.witnesses;
         let premise = one.event.filter(|_| !premise.is_empty()).map(|(event, _)| (event, premise));
+
         let entry = self.history.entry_of(other).or_else(|| self.history.entry_of(one));
         if let Some(entry) = entry
             && let Some(stored) = self.history.first(&|report| report.stores(entry))
@@ -262,6 +269,7 @@ impl<'a> Chain<'a> {
                 self.say(event, Part::Detail, format!("{node} hears about {name} and proposes it"));
             }
         }
+
         if let Some((event, text)) = premise {
             self.say(event, Part::Premise, text);
         }
@@ -287,6 +295,7 @@ impl<'a> Chain<'a> {
             }
             return;
         };
+
         let state = if rule.is_extra() { "added" } else { "off" };
         let mut letters = sentence.chars();
         let first = letters.next().unwrap_or_default().to_ascii_lowercase();
@@ -318,6 +327,7 @@ impl<'a> Chain<'a> {
         let session = self.history.session;
         let late = arrived(session, event).filter(|row| matches!(row.kind(), Kind::Protocol(_)))?;
         let [from, to] = [late.from, late.to].map(|lane| lane_name(session, lane));
+
         let term_at = |position: u32| {
             let mut rows = session.trace.lanes.iter();
             rows.rfind(|row| row.lane == late.to && row.position < position).map(|row| row.term)
@@ -327,6 +337,7 @@ impl<'a> Chain<'a> {
                 && row.sent_in > late.sent_in
                 && matches!(row.end, Some((_, ended_in, Fate::Delivered)) if ended_in < event)
         };
+
         let kind = late.kind().name(self.spec);
         if late.term > Term::default() && (term_at(late.sent_in)?..term_at(event)?).contains(&late.term) {
             Some(format!("{from}'s {kind} from {} reaches {to} late. ", self.term_text(late.term)))
@@ -363,6 +374,7 @@ impl<'a> Chain<'a> {
             departure(session, *event)
                 .is_some_and(|(node, rule, _)| is_about_disks(rule) && is_undone(node, *event))
         };
+
         let early = departures(session, wrong_by.min(violation.position));
         let late = departures(session, violation.position).into_iter().filter(|event| *event > wrong_by);
         let mut candidates = early.iter().copied().filter(matters).chain(early.iter().copied()).chain(late);
@@ -374,6 +386,7 @@ impl<'a> Chain<'a> {
             let least_important = (0..self.sentences.len()).max_by_key(|index| self.sentences[*index].part);
             least_important.map(|index| self.sentences.remove(index));
         }
+
         let view = |Sentence { event, text, rule, .. }| WhyStep {
             text: stopped(if starts_with_data(&text) { text } else { capitalise(&text) }),
             rule: rule.map(cite),

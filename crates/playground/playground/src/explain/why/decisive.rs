@@ -19,6 +19,7 @@ pub(super) fn event(session: &Session) -> Option<u32> {
     let events = announced(session, line, position);
     let departs = |event: &u32| departure(session, *event).is_some();
     let is_turning = |event: &u32| session.trace.records[*event as usize].grade == Grade::Turning;
+
     let found = events.clone().find(departs);
     let found = found.or_else(|| events.clone().find(|event| is_fault(session, *event)));
     found.or_else(|| events.rev().find(is_turning)).or(position.checked_sub(1))

@@ -102,11 +102,13 @@ impl<'a> History<'a> {
         let mut runner = at(session, 0);
         let mut collector = Collector::default();
         let mut mishaps = Vec::new();
+
         for event in 0..session.position() {
             let recording = Recording::Other(&mut collector);
             if runner.advance(&session.scenario, Time(u64::MAX), usize::MAX, recording) != Progress::Event {
                 break;
             }
+
             let is_scripted = matches!(session.trace.records[event as usize].what, What::Action(_))
                 && runner.progress.delivered.is_empty();
             if is_scripted
@@ -115,6 +117,7 @@ impl<'a> History<'a> {
                 mishaps.push(event);
             }
         }
+
         History { session, journal: session.journal(), reports: collector.reports, mishaps }
     }
 
@@ -164,6 +167,7 @@ impl<'a> History<'a> {
         if entry.content == Content::Noop.hash() {
             return Some(Subject::NoOp);
         }
+
         let stored = self.first(&|report| report.stores(entry))?;
         let then = self.after(stored.event);
         let content = then.cluster.server(stored.node)?.content_at(entry.index)?;
@@ -199,6 +203,7 @@ impl<'a> History<'a> {
     pub(super) fn entry_of(&self, witness: &Witness) -> Option<Entry> {
         let (event, _) = witness.event?;
         let wanted = witness.command.as_ref()?;
+
         let is_wanted = |entry: Entry| match wanted {
             Subject::Unknown => {
                 self.operation(entry.content).is_none() && entry.content != Content::Noop.hash()
@@ -209,6 +214,7 @@ impl<'a> History<'a> {
             witness.place.is_none_or(|place| place == Addr::Server(report.node))
                 && report.entry().is_some_and(is_wanted)
         };
+
         self.last(event, &is_about)?.entry()
     }
 

@@ -43,12 +43,14 @@ impl<'a> Chain<'a> {
     pub(super) fn backing(&self, Election { event, node, term }: Election) -> String {
         let votes = self.history.backers(node, term, event);
         let Count { servers: backers, members, .. } = votes;
+
         let support = self.spec.support;
         let with = match backers.len() {
             0 => return format!("without any {support}s"),
             1 if backers.has(node) => format!("with only its own {support}"),
             _ => format!("with {support}s from {}", backers.listed()),
         };
+
         if !votes.is_quorum() {
             format!("{with} ({}, not a {})", votes.share(), self.quorums.noun())
         } else if members.counted() == self.history.all_servers() {
@@ -71,6 +73,7 @@ impl<'a> Chain<'a> {
         let term = violation.witnesses[1].era?;
         let first = self.election_of(violation.other, term, violation.position)?;
         let second = self.election_of(violation.node, term, violation.position)?;
+
         let [one, other] = [first, second].map(|won| self.history.backers(won.node, term, won.event).servers);
         let shared = one.common(other);
         let overlap = if !shared.is_empty() {
@@ -80,6 +83,7 @@ impl<'a> Chain<'a> {
         } else {
             ", and no server is in both groups".to_owned()
         };
+
         self.say(first.event, Part::Premise, format!("{} {}", self.elected(first), self.backing(first)));
         let text = format!("{} too, {}{overlap}", self.elected(second), self.backing(second));
         self.say(second.event, Part::Outcome, text);
@@ -96,6 +100,7 @@ impl<'a> Chain<'a> {
         let copies = self.history.copies(chosen).filter(|_| !self.spec.slots);
         let lacking = outsider.filter(|node| !by.has(*node)).map(|node| format!(", but {node} doesn't"));
         let have = agree(by, "has", "have");
+
         let text = if by.is_empty() {
             format!("{name} counts as {done}, although no server has it on disk")
         } else if let Some(copies) = copies.filter(|copies| !copies.is_quorum()) {
@@ -121,6 +126,7 @@ impl<'a> Chain<'a> {
             let op = self.history.operation(chosen.content).map(|operation| operation.command.op());
             op.is_some_and(|op| op.writes() && key.is_none_or(|key| **op.key() == *key))
         };
+
         let lacking = earlier()
             .filter(|chosen| chosen.term < election.term && !has(&then, election.node, (*chosen).into()));
         let (committed, _) = violation.witnesses[0].event?;
@@ -147,6 +153,7 @@ impl<'a> Chain<'a> {
         if let Some((event, node)) = loss {
             self.lose(node, entry, event);
         }
+
         let text = format!("{} {}", self.elected(election), self.why_elected(election, chosen, backers));
         self.say(election.event, Part::Outcome, self.crashes_before(election, chosen) + &text);
 
@@ -167,6 +174,8 @@ impl<'a> Chain<'a> {
             );
             self.say(*event, Part::Detail, text);
         }
+
+        // If the commit itself was premature, things had gone wrong before the election.
         let mut early = self.violations("commit-on-majority").chain(self.violations("commit-on-quorum"));
         let is_early = early.any(|early| early.position == chosen.position);
         let wrong_by = loss.map_or(election.event, |(event, _)| event).max(chosen.position);
@@ -192,6 +201,7 @@ impl<'a> Chain<'a> {
                     .entry()
                     .is_some_and(|other| other.index == entry.index && other != entry && report.stores(other))
         };
+
         let text = if self.history.mishaps.contains(&event) {
             format!("{node}'s disk fails, and its copy of {name} is lost")
         } else if self.history.mark(node, MarkKind::Crashed, event, event).is_some() {
@@ -203,6 +213,7 @@ impl<'a> Chain<'a> {
         } else {
             format!("{node} drops {name} from its log")
         };
+
         self.say(event, Part::Link, text);
     }
 
@@ -214,15 +225,18 @@ impl<'a> Chain<'a> {
         let voted = |voter: NodeId| history.vote(voter, node, term, event).unwrap_or(event);
         let holds = |voter: &NodeId| has(&history.after(voted(*voter)), *voter, entry);
         let holders = NodeSet::of(backers.without(node).iter().filter(holds));
+
         let name = history.name(entry);
         let backing = self.backing(election);
         if holders.is_empty() && backers.len() > 1 {
             return format!("{backing}, and {} has {name}", none_of(backers));
         }
+
         let is_own = |report: &Report| report.node == node && matches!(report.fact, Fact::Appended { .. });
         let tail = history.last(event.saturating_sub(1), &is_own);
         let is_by_the_rules = !holders.is_empty()
             && holders.iter().all(|voter| departure(history.session, voted(voter)).is_none());
+
         match tail.and_then(|tail| Some((tail.entry()?, tail.term()?))) {
             Some((last, term))
                 if is_by_the_rules && term > chosen.term && has(&history.after(event), node, last) =>

@@ -47,6 +47,7 @@ impl<'a> Chain<'a> {
         let key = wrong.command.op().key();
         let event = wrong.ended_in?;
         let outcome = self.outcome_text(wrong);
+
         if let Some(denied) =
             self.witnessed(&violation.witnesses[0]).filter(|one| one.outcome == Outcome::Failed)
         {
@@ -54,6 +55,8 @@ impl<'a> Chain<'a> {
             self.say(event, Part::Outcome, format!("{outcome}, so the write that “failed” has taken effect"));
             return Some(root);
         }
+
+        // Look for a failure inside the servers that involves the same key, and continue its account.
         let is_about_key = |inner: &&Violation| {
             let mut subjects = inner.witnesses.iter().filter_map(|witness| witness.command.as_ref());
             inner.position <= event
@@ -71,6 +74,7 @@ impl<'a> Chain<'a> {
             self.conclude(&outcome);
             return root;
         }
+
         self.stale(violation, wrong)
     }
 
@@ -79,6 +83,7 @@ impl<'a> Chain<'a> {
         let chosen = self.history.commits().find(|chosen| chosen.content == write.command.hash())?;
         let entry = Entry::from(chosen);
         let (_, answered) = self.answer(write)?;
+
         if let Some(stored) = self.history.last(answered, &|report| report.stores(entry)) {
             let holders = self.history.servers(answered, &|report| report.stores(entry)).listed();
             self.say(
@@ -87,6 +92,7 @@ impl<'a> Chain<'a> {
                 format!("{} has reached {holders}", self.history.name(entry)),
             );
         }
+
         self.commit(chosen, None, Part::Link);
         Some(Root { violation, wrong_by: answered })
     }
@@ -97,11 +103,13 @@ impl<'a> Chain<'a> {
             (Op::Set { value, .. }, Outcome::Done(Reply::Value(Some(read)))) => value == read,
             _ => false,
         };
+
         self.history.until(answered).iter().rev().find_map(|report| {
             let Fact::Proposed { index, content, .. } = report.fact else { return None };
             let entry = Entry { index, content };
             let write = self.history.operation(content)?;
             let op = write.command.op();
+
             let is_rival =
                 op.writes() && op.key() == wrong.command.op().key() && write.command != wrong.command;
             let is_acknowledged =
@@ -119,6 +127,7 @@ impl<'a> Chain<'a> {
         let name = self.history.name(entry);
         let then = self.history.after(answered);
         let status = then.cluster.server(node).and_then(Server::status)?;
+
         let mut wrong_by = answered;
         match self.history.commit_of(entry).filter(|chosen| chosen.position <= answered) {
             Some(chosen) => self.commit(chosen, Some(node), Part::Premise),
@@ -128,6 +137,7 @@ impl<'a> Chain<'a> {
                 self.say(write.ended_in?, Part::Premise, text);
             }
         }
+
         let is_election = |report: &Report| matches!(report.fact, Fact::Led { .. });
         let latest = self.history.last(answered, &is_election).and_then(Election::of);
         let proposed = self.history.first(&|report| report.proposes(entry))?.event;
@@ -144,6 +154,7 @@ impl<'a> Chain<'a> {
             }
             _ => {}
         }
+
         let state = match (has_it, status.applied >= entry.index) {
             (true, false) => format!("has {name} in its log but answers before applying it"),
             (true, true) => format!("answers from a state in which {name} never took effect"),

@@ -29,6 +29,7 @@ impl<'a> Chain<'a> {
         let entry = self.history.entry_of(witness)?;
         let (event, _) = witness.event?;
         let chosen = self.history.commit_of(entry).filter(|chosen| chosen.position <= event);
+
         let (event, basis) = match (witness.place, chosen) {
             (Some(_), Some(chosen)) => (chosen.position, Basis::Majority(chosen.term)),
             (Some(Addr::Server(node)), None) => (event, Basis::Assumed(node)),
@@ -48,11 +49,13 @@ impl<'a> Chain<'a> {
     pub(super) fn two_values(&mut self, violation: &'a Violation) -> Option<Root<'a>> {
         let [one, other] = [self.decision(&violation.witnesses[0])?, self.decision(&violation.witnesses[1])?];
         let [first, second] = if one.event <= other.event { [one, other] } else { [other, one] };
+
         if let (Some(one), Some(other)) = (self.proposal(first), self.proposal(second)) {
             let is_later = (one.term(), one.event) > (other.term(), other.event);
             let [later, earlier] = if is_later { [one, other] } else { [other, one] };
             self.overtake(later, earlier);
         }
+
         let done = self.spec.committed;
         for (decision, part) in [(first, Part::Premise), (second, Part::Outcome)] {
             let Decision { entry, event, basis } = decision;
@@ -63,6 +66,7 @@ impl<'a> Chain<'a> {
                 (_, Basis::Majority(_), Basis::Majority(_)) => " too".to_owned(),
                 _ => format!(" instead of {}", self.history.name(first.entry)),
             };
+
             let text = match basis {
                 Basis::Majority(term) => {
                     let by = self
@@ -83,6 +87,7 @@ impl<'a> Chain<'a> {
             };
             self.say(event, part, text);
         }
+
         let assumed = [first, second].into_iter().find(|one| matches!(one.basis, Basis::Assumed(_)));
         Some(Root { violation, wrong_by: assumed.unwrap_or(second).event })
     }
@@ -94,9 +99,11 @@ impl<'a> Chain<'a> {
         else {
             return;
         };
+
         let Report { event, node, .. } = proposal;
         let history = self.history;
         let backers = history.backers(node, term, event).servers;
+
         // Returns a backer's last matching report before it made its promise.
         let before_promise = |backer: NodeId, wanted: &dyn Fn(&Report) -> bool| {
             let promised = history.vote(backer, node, term, event).unwrap_or(event);
@@ -110,6 +117,7 @@ impl<'a> Chain<'a> {
                 before_promise(backer, &|report: &Report| report.stores(entry) || report.stores(other));
             last.is_some_and(|last| last.stores(entry))
         };
+
         let name = history.name(entry);
         let rival_name = history.name(other);
         let backing = self.backing(Election { event, node, term });
@@ -125,6 +133,7 @@ impl<'a> Chain<'a> {
         } else {
             format!(", although {who} had accepted {rival_name} before promising")
         };
+
         let position = self.position(entry, "for");
         let term_text = self.term_text(term);
         self.say(event, Part::Detail, format!("{node} proposes {name}{position} in {term_text}{knowledge}"));
@@ -136,6 +145,7 @@ impl<'a> Chain<'a> {
         let first = self.history.entry_of(one)?;
         let applied = one.event?.0;
         let second = Entry { index: first.index, ..self.history.entry_of(other)? };
+
         let rivals = self.violations("election-safety").find(|rivals| rivals.position < violation.position);
         let root = rivals.and_then(|rivals| self.two_leaders(rivals)).unwrap_or_else(|| {
             let sides = [(first, violation.other, applied), (second, violation.node, violation.position)];
@@ -149,6 +159,7 @@ impl<'a> Chain<'a> {
             }
             Root { violation, wrong_by }
         });
+
         let [earlier, later] = [first, second].map(|entry| self.history.name(entry));
         let Violation { node, other, .. } = violation;
         let position = self.position(first, "in");
@@ -163,12 +174,14 @@ impl<'a> Chain<'a> {
     /// the entry was already a mistake.
     fn store_stray(&mut self, node: NodeId, entry: Entry, by: u32) -> Option<u32> {
         let stored = self.history.last(by, &|report| report.node == node && report.stores(entry))?;
+
         let proposes_it = |report: &Report| {
             report
                 .entry()
                 .is_some_and(|proposed| proposed.content == entry.content && report.proposes(proposed))
         };
         let meant = self.history.last(stored.event, &proposes_it).and_then(|report| report.entry());
+
         let remark = match meant {
             Some(meant) if meant != entry => {
                 format!(", although the leader has it{}", self.position(meant, "in"))
@@ -179,6 +192,7 @@ impl<'a> Chain<'a> {
                 format!(" in {}, but it's never committed", self.term_text(stored.term().unwrap_or_default()))
             }
         };
+
         let text =
             format!("{node} stores {}{}{remark}", self.history.name(entry), self.position(entry, "in"));
         self.say(stored.event, Part::Link, text);
@@ -191,6 +205,7 @@ impl<'a> Chain<'a> {
         let entry = self.history.last(violation.position, &stores_there)?.entry()?;
         let node = violation.node;
         let name = self.history.name(entry);
+
         match self.history.commit_of(entry).filter(|chosen| chosen.position < violation.position) {
             Some(chosen) => self.commit(chosen, None, Part::Premise),
             None => {
@@ -199,6 +214,7 @@ impl<'a> Chain<'a> {
                 self.say(proposal.event, Part::Premise, text);
             }
         }
+
         let text =
             format!("{node} has applied a later command without {name}, so its state machine is out of step");
         self.say(violation.position, Part::Outcome, text);
@@ -211,6 +227,7 @@ impl<'a> Chain<'a> {
         let end = violation.position;
         let again = history.entry_of(&violation.witnesses[1])?;
         let operation = history.operation(again.content)?;
+
         // Once servers disagree about the log, their records of what has been applied are wrong too.
         let mut conflicts = self.violations("agreement").chain(self.violations("state-machine-safety"));
         if let Some(root) = conflicts.find(|one| one.position < end).and_then(|one| self.account(one)) {
@@ -218,6 +235,7 @@ impl<'a> Chain<'a> {
             self.say(end, Part::Outcome, format!("{name} takes effect a second time on {}", violation.node));
             return Some(root);
         }
+
         let applies_it = |report: &Report| {
             matches!(report.fact, Fact::Applied { .. })
                 && report.entry().is_some_and(|one| one.content == again.content)
@@ -226,6 +244,7 @@ impl<'a> Chain<'a> {
         let name = history.name(again);
         let position = self.position(applied.entry()?, "in");
         self.say(applied.event, Part::Premise, format!("{} applies {name}{position}", applied.node));
+
         if let Some(Report { event, node, .. }) = history.first(&|report| report.proposes(again)) {
             let how = if operation.tries > 1 { "a retry" } else { "a duplicate" };
             let text = format!(
@@ -234,6 +253,7 @@ impl<'a> Chain<'a> {
             );
             self.say(event, Part::Link, text);
         }
+
         let node = violation.node;
         let restores = |report: &Report| report.node == node && matches!(report.fact, Fact::Restored { .. });
         if let Some(Report { event, .. }) =
@@ -241,6 +261,7 @@ impl<'a> Chain<'a> {
         {
             self.say(event, Part::Link, format!("{node} rebuilds its state machine from a snapshot"));
         }
+
         self.say(end, Part::Outcome, format!("the command takes effect a second time on {node}"));
         Some(Root { violation, wrong_by: end })
     }

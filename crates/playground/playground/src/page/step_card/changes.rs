@@ -14,12 +14,14 @@ const MAX_LISTED: usize = 3;
 pub(super) fn variables(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Server) -> Vec<VariableChange> {
     let spec = aftermath.cluster.spec();
     let (Some(before), Some(after)) = (old.view(), new.view()) else { return Vec::new() };
+
     let role = |view: &NodeView| Some(role_words(view.role).into_owned());
     let mut changes = Vec::from_iter(change("role".into(), role(&before), role(&after)));
     for fact in after.facts.iter().filter(|fact| !spec.notation.omitted.contains(&fact.key)) {
         let was = before.facts.iter().find(|old| old.key == fact.key).map(|old| old.value.clone());
         changes.extend(change(spec.notation.name(fact.key), was, Some(fact.value.clone())));
     }
+
     changes.extend(log(aftermath, old, new));
     for key in spec.notation.per_peer {
         changes.extend(per_peer(&spec.notation.name(key), key, &before, &after));
@@ -37,11 +39,13 @@ fn log(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Server) -> Vec<Vari
     let (Some(name), Some(was), Some(now)) = (spec.notation.log, old.status(), new.status()) else {
         return Vec::new();
     };
+
     let last = was.last.max(now.last);
     // Entries that a snapshot replaces aren't deleted, and the snapshot's own variables report it.
     let first = now.snapshot.max(last.saturating_sub(LOG_TAIL)) + 1;
     let before = old.cells(first, last);
     let after = new.cells(first, last);
+
     let entry = |cells: &[Cell], index: Index| {
         let cell = &cells[cells.binary_search_by_key(&index, |cell| cell.index).ok()?];
         Some(match &cell.mark {
@@ -49,6 +53,7 @@ fn log(aftermath: Aftermath<'_>, old: &dyn Server, new: &dyn Server) -> Vec<Vari
             None => format!("{} ({} {})", cell.text, spec.term, cell.term),
         })
     };
+
     let changed = |index: Index| {
         Some((index, change(format!("{name}[{index}]"), entry(&before, index), entry(&after, index))?))
     };
@@ -106,10 +111,12 @@ fn per_peer(name: &str, key: &str, before: &NodeView, after: &NodeView) -> Vec<V
         let peer = view.peers.iter().find(|peer| peer.node == node)?;
         peer.facts.iter().find(|(known, _)| *known == key).map(|(_, value)| value.clone())
     };
+
     let nodes = after.peers.iter().map(|peer| peer.node);
     let changes: Vec<VariableChange> = nodes
         .filter_map(|node| change(format!("{name}[{node}]"), value(before, node), value(after, node)))
         .collect();
+
     let is_alike =
         |pair: &[VariableChange]| pair[0].before == pair[1].before && pair[0].after == pair[1].after;
     match &changes[..] {

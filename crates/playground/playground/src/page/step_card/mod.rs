@@ -31,6 +31,7 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
     if session.ahead_to(position) < position {
         return None;
     }
+
     let spec = session.spec();
     let mut replay = replay_to(session, event);
     let before = replay.cluster.clone();
@@ -46,11 +47,13 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
         // An action such as a crash may discard messages, but they aren't its subject.
         recorder.arrival = None;
     }
+
     let is_from_server =
         recorder.arrival.as_ref().is_some_and(|arrival| matches!(arrival.from, Addr::Server(_)));
     let (checks, rule) = checks::describe(spec, &recorder.reports, is_from_server);
     let is_lost = recorder.arrival.as_ref().is_some_and(|arrival| arrival.fate != Fate::Delivered);
     let aftermath = Aftermath { cluster: &*replay.cluster, checker: &replay.checker };
+
     let mut card = StepCard {
         position,
         actor: recorder.place.filter(|_| !is_lost).map(|place| place.to_string()),
@@ -71,6 +74,7 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
         if !old.is_up() || !new.is_up() {
             continue;
         }
+
         let is_actor = recorder.place == Some(Addr::Server(new.id()));
         if is_actor {
             card.timers = changes::timers(spec, old, new, fired);

@@ -101,6 +101,7 @@ pub(super) fn add_sent(list: &mut Vec<Departure>, message: Departure) {
     let is_alike =
         |other: &&mut Departure| other.kind == message.kind && other.is_waiting == message.is_waiting;
     let Some(group) = list.iter_mut().find(is_alike) else { return list.push(message) };
+
     group.fields.clear();
     for recipient in message.to {
         if !group.to.contains(&recipient) {

@@ -38,6 +38,7 @@ impl<'a> Why<'a> {
                 self.rejection(command, server);
             }
         }
+
         self.request(command, server, sent);
     }
 
@@ -99,12 +100,14 @@ impl<'a> Why<'a> {
         if narrator.style == Style::Program {
             return self.arrival();
         }
+
         let last_write = self.history().find_map(|event| match &event.what {
             Happening::Committed { entry, .. } if event.moment.position <= replied + 1 => {
                 entry.write().filter(|write| write.op().key() == command.op().key()).map(|_| (event, entry))
             }
             _ => None,
         });
+
         let applied = narrator.index(status.applied);
         let answer = match last_write {
             Some((_, entry)) if entry.index > status.applied => say(
@@ -122,6 +125,7 @@ impl<'a> Why<'a> {
         let template = "{0} couldn't tell whether {1} would take effect.";
         let moment = self.reply_event(command, server).map_or(self.event.moment, |event| self.after(event));
         self.add(moment, say(template, &[&server, &op_label(command.op())]));
+
         let mut since_election = self
             .history()
             .take_while(|event| !matches!(event.what, Happening::Elected { node, .. } if node == server));
@@ -130,6 +134,7 @@ impl<'a> Why<'a> {
                 && event.moment.position <= moment.position
         });
         step_down.into_iter().for_each(|event| self.add_event(event));
+
         self.rule = self.narrator.spec.rule_about(Topic::UnknownOutcome);
     }
 
@@ -137,6 +142,7 @@ impl<'a> Why<'a> {
     fn rejection(&mut self, command: &Command, server: NodeId) {
         let Narrator { session, spec, .. } = self.narrator;
         let Some(replied) = self.reply_event(command, server) else { return };
+
         let firings = session.trace.firings_of(replied).iter();
         let reasons = firings.filter(|(_, firing)| spec.is_about(firing.rule, Topic::Rejection));
         let reason = reasons.max_by_key(|(_, firing)| firing.verdict == Verdict::Refused);
@@ -154,6 +160,7 @@ impl<'a> Why<'a> {
         let timeout = self.narrator.session.scenario.config.client_timeout;
         self.add(self.event.moment, say("{0} had no result after {1}.", &[&command.client(), &timeout]));
         self.note = "A client that times out can't know whether its command took effect.";
+
         if let Some((moment, Fate::Lost(loss))) = self.request_sent_at(sent).and_then(|row| self.end_of(row))
         {
             let template = match loss {
@@ -163,6 +170,7 @@ impl<'a> Why<'a> {
             };
             return self.add(moment, say(template, &[&server]));
         }
+
         let mut since = self.history().take_while(|event| event.moment.position > sent.position);
         let obstacle = since.find(|event| match event.what {
             Happening::CannotCommit { node, .. }

@@ -28,13 +28,16 @@ impl<'a> Why<'a> {
             return self.earlier(&|what| matches!(what, Happening::Acted(UserAction::Fire(..))));
         };
         self.add(self.event.moment, say("{0}'s {1} expired.", &[&node, &timer_name(spec, timer)]));
+
         if !spec.has_leader {
             return self.campaign_of(node);
         }
+
         let heard = self.last_heard(node);
         // The silence only counts from when the server itself last started waiting for a leader.
         let restart = self.history().find(|event| starts_waiting(event, node));
         let restart = restart.filter(|event| heard.is_none_or(|(at, _)| at.position < event.moment.position));
+
         match (restart, heard) {
             (Some(event), _) => {
                 self.add(event.moment, say("{0} hasn't heard from a leader since then.", &[&node]));
@@ -82,6 +85,7 @@ impl<'a> Why<'a> {
         let Narrator { spec, session, .. } = self.narrator;
         let template = "{0} counted the votes of {1}, and {2} is a majority.";
         self.add(self.event.moment, say(template, &[&node, &votes.voters().listed(), &votes]));
+
         let is_own_election = |event: &&KeyEvent| matches!(event.what, Happening::Campaigned { node: other, .. } if other == node);
         let start = self.history().find(is_own_election).map_or(0, |event| event.moment.position);
         let mut unexplained = votes.voters().without(node);
@@ -106,6 +110,7 @@ impl<'a> Why<'a> {
             let started = self.history().find(|event| {
                 matches!(event.what, Happening::Campaigned { node, term: own, .. } if (node, own) == (*candidate, term))
             });
+
             let others = count.voters().without(*candidate);
             let template = if others.is_empty() {
                 "{0} started an election, but no other server voted for it."
@@ -118,6 +123,7 @@ impl<'a> Why<'a> {
                 say(template, &[candidate, &support, &names(others)]),
             );
         }
+
         self.faults(NodeSet::ALL);
         self.note =
             "Election timeouts are random, so one candidate will probably start the next election alone.";
@@ -137,6 +143,7 @@ impl<'a> Why<'a> {
             self.event.moment,
             say(template, &[&node, &voters, &votes, &narrator.quorum(), &narrator.spec.support]),
         );
+
         self.campaign_of(node);
         if narrator.spec.has_leader {
             let previous = self.history().find_map(|event| match event.what {
@@ -174,6 +181,7 @@ impl<'a> Why<'a> {
         if self.narrator.message(self.event).is_some_and(|row| row.term == newer) {
             self.arrival();
         }
+
         let is_heal =
             |what: &Happening| matches!(what, Happening::Acted(UserAction::Heal | UserAction::Restore(..)));
         let mut while_leading =
@@ -191,6 +199,7 @@ impl<'a> Why<'a> {
             self.earlier(&is_heal);
             return self.causes.retain(|cause| cause.position >= outcast.moment.position);
         }
+
         let origin = self.history().find(|event| match event.what {
             Happening::Elected { term, .. }
             | Happening::Campaigned { term, .. }
@@ -198,6 +207,7 @@ impl<'a> Why<'a> {
             _ => false,
         });
         let Some(origin) = origin else { return };
+
         self.add_event(origin);
         self.earlier(&is_heal);
         // A heal only explains the step-down if it let the newer term through.

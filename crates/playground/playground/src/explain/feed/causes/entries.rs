@@ -26,6 +26,7 @@ impl<'a> Why<'a> {
                 |event| matches!(&event.what, Happening::Committed { entry: newer, .. } if newer.term > entry.term),
             );
         let missing = quorum.voters().less(on_disk);
+
         let template = match narrator.spec.slots {
             true if quorum.is_quorum() => "{1} had accepted it, and {2} is a {3}.",
             true => "Only {1} had accepted it, and {2} isn't a {3}.",
@@ -38,6 +39,7 @@ impl<'a> Why<'a> {
             false if quorum.members.is_joint() => "{0} knew that {1} had it. That's {2}, a majority of each.",
             false => "{0} knew that {1} had it, and {2} is a {3}.",
         };
+
         let values: [&dyn Value; 5] =
             [&node, &quorum.voters().listed(), &quorum, &narrator.quorum(), &missing.listed()];
         let mut sentence = say(template, &values);

@@ -53,9 +53,11 @@ impl<'a> Draft<'a> {
         else {
             return false;
         };
+
         let lost = Chip(&entry.content, EntryState::Discarded);
         let winner = self.rival(loser, |commit| commit.entry.index >= entry.index);
         let is_gone = narrator.journal.holders(entry).is_empty();
+
         match (winner, self.commit_of(loser)) {
             (_, Some(retry)) => self.retried(HeadlineKind::Truncated, winner, retry),
             (Some(winner), None) => {
@@ -74,6 +76,7 @@ impl<'a> Draft<'a> {
             (None, None) => return false,
         }
         winner.into_iter().for_each(|winner| self.add_winner(winner));
+
         let template = match (self.commit_of(loser).is_some(), spread.is_quorum()) {
             (true, false) => "The first {0} reached only {1} and was discarded.",
             (true, true) => "The first {0} reached {1}, but was never {2}.",
@@ -81,6 +84,7 @@ impl<'a> Draft<'a> {
             (false, true) => "{0} reached {1}, but was never {2}.",
         };
         self.state(template, &[&lost, spread, &narrator.decided()]);
+
         self.add_holders(entry);
         self.add_client(loser);
         self.shorten_step_down(entry.author);
@@ -92,6 +96,7 @@ impl<'a> Draft<'a> {
     pub(super) fn write_left_behind(&mut self) -> bool {
         let narrator = self.narrator;
         let Some((partition, heal)) = self.healed_partition() else { return false };
+
         let mut submitted = partition.iter().filter_map(|event| match event.what {
             Happening::Acted(UserAction::Submit { client, to: Some(to), .. }) => {
                 Some((self.submitted_in(client, event)?, to))
@@ -103,13 +108,16 @@ impl<'a> Draft<'a> {
                 && partition.iter().any(|event| is_stranded(&event.what, *to))
         };
         let Some((loser, server)) = submitted.find(is_left_behind) else { return false };
+
         let during = |commit: &Commit<'_>| partition.iter().any(|event| event.id == commit.event.id);
         let Some(winner) = self.rival(loser, during) else { return false };
+
         // A write that is still in a log is either about to be committed or about to be discarded.
         let retry = self.commit_of(loser);
         if narrator.spec.has_leader && retry.is_none() && narrator.journal.is_in_a_log(loser) {
             return false;
         }
+
         match retry {
             Some(retry) => self.retried(HeadlineKind::Request, Some(winner), retry),
             None => self.title(
@@ -119,6 +127,7 @@ impl<'a> Draft<'a> {
             ),
         }
         self.add_winner(winner);
+
         let stepped_down = partition.iter().any(|event| {
             matches!(event.what, Happening::SteppedDown { node, reason: StepDown::NoQuorum, .. } if node == server)
         });
@@ -129,6 +138,7 @@ impl<'a> Draft<'a> {
         };
         let state = if retry.is_some() { EntryState::Committed } else { EntryState::Uncommitted };
         self.state(template, &[&server, &Chip(&Content::Command(loser.clone()), state), &narrator.quorum()]);
+
         self.add_client(loser);
         true
     }
@@ -141,6 +151,7 @@ impl<'a> Draft<'a> {
         let is_cut = |event: &&KeyEvent| {
             matches!(event.what, Happening::Acted(UserAction::Partition(_) | UserAction::Cut { .. }))
         };
+
         let (heal, earlier) =
             self.latest[self.news.len()..].split_first().filter(|(last, _)| is_heal(last))?;
         let start = earlier.iter().position(is_cut)?;
@@ -160,9 +171,11 @@ impl<'a> Draft<'a> {
         let client = retry.entry.write().map(|write| write.client().to_string()).unwrap_or_default();
         let chip = narrator.chip(retry.entry);
         self.reported.push(retry.event.id);
+
         let Some(winner) = winner else {
             return self.title(kind, "{0}'s retry of {1} is {2}.", &[&client, &chip, &narrator.decided()]);
         };
+
         let overwrites = matches!(retry.op, Op::Set { .. })
             && retry.op.key() == winner.op.key()
             && retry.entry.index > winner.entry.index;
