@@ -22,7 +22,7 @@ pub(crate) struct Damage {
     /// The random faults that are likely to expose it.
     fault_pattern: FaultPattern,
     /// The second half of the question.
-    asked: &'static str,
+    question_end: &'static str,
     /// What one failing future does, and what several do: `loses data`, `lose data`.
     verbs: [&'static str; 2],
     /// The labels for a future that fails and for one that doesn't.
@@ -34,42 +34,42 @@ const DAMAGES: [Damage; 6] = [
     Damage {
         invariants: &["leader-completeness", "state-machine-safety", "total-order", "ordered-execution"],
         fault_pattern: FaultPattern::LeaderDies,
-        asked: "would data be lost?",
+        question_end: "would data be lost?",
         verbs: ["loses data", "lose data"],
         ends: ["Data is lost", "Nothing is lost"],
     },
     Damage {
         invariants: &["agreement"],
         fault_pattern: FaultPattern::LeaderDies,
-        asked: "would two values be chosen?",
+        question_end: "would two values be chosen?",
         verbs: ["chooses two values", "choose two values"],
         ends: ["Two values are chosen", "One value is chosen"],
     },
     Damage {
         invariants: &["exactly-once"],
         fault_pattern: FaultPattern::LeaderDies,
-        asked: "would a command be applied twice?",
+        question_end: "would a command be applied twice?",
         verbs: ["applies a command twice", "apply a command twice"],
         ends: ["A command is applied twice", "Each command is applied once"],
     },
     Damage {
         invariants: &["no-stale-reads", "session-consistency", "single-system-image"],
         fault_pattern: FaultPattern::LeaderCutOff,
-        asked: "would a client read stale data?",
+        question_end: "would a client read stale data?",
         verbs: ["shows a client stale data", "show a client stale data"],
         ends: ["A client reads stale data", "Clients read the latest data"],
     },
     Damage {
         invariants: &["linearizability"],
         fault_pattern: FaultPattern::LeaderDies,
-        asked: "would a client get a wrong answer?",
+        question_end: "would a client get a wrong answer?",
         verbs: ["gives a client a wrong answer", "give a client a wrong answer"],
         ends: ["A client gets a wrong answer", "Every answer is correct"],
     },
     Damage {
         invariants: &["election-safety"],
         fault_pattern: FaultPattern::LeaderCutOff,
-        asked: "would there be two leaders at once?",
+        question_end: "would there be two leaders at once?",
         verbs: ["has two leaders at once", "have two leaders at once"],
         ends: ["There are two leaders at once", "There's one leader at a time"],
     },
@@ -79,7 +79,7 @@ const DAMAGES: [Damage; 6] = [
 const INNER: Damage = Damage {
     invariants: &[],
     fault_pattern: FaultPattern::LeaderDies,
-    asked: "would the servers violate ",
+    question_end: "would the servers violate ",
     verbs: ["violates that invariant", "violate that invariant"],
     ends: ["The invariant is violated", "The invariant holds"],
 };
@@ -123,7 +123,7 @@ impl Damage {
 
         let inner = spec.promises.iter().find(|info| self.invariants.is_empty() && info.key == invariant);
         let named = inner.map(|info| format!("{}?", info.name)).unwrap_or_default();
-        format!("{begin}, {}{named}", self.asked)
+        format!("{begin}, {}{named}", self.question_end)
     }
 
     /// Formats a count of failing futures: `40 of 100 futures lose data.`

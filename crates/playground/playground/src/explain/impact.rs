@@ -71,15 +71,15 @@ pub(crate) fn impact(
     let writes = writes.unwrap_or_else(|| {
         broken.witnesses.iter().filter_map(|one| one.command.as_ref()).map(stored).collect()
     });
-    let confirmed = scene.confirmed(&writes);
+    let acknowledged = scene.acknowledged(&writes);
     let invariant = frame.checks.promises.iter().find(|invariant| invariant.key == broken.promise)?;
 
     Some(ImpactView {
         harm: impact,
-        reaches_client: is_seen || !confirmed.is_empty() && !faults.is_empty(),
+        reaches_client: is_seen || !acknowledged.is_empty() && !faults.is_empty(),
         clients: clients.unwrap_or_else(|| {
-            if !confirmed.is_empty() || frame.clients.is_empty() && cluster.spec().is_program() {
-                confirmed
+            if !acknowledged.is_empty() || frame.clients.is_empty() && cluster.spec().is_program() {
+                acknowledged
             } else if scene.has_been_read_since(broken) {
                 "A client has read from the cluster since then.".to_owned()
             } else {
@@ -145,7 +145,7 @@ impl<'a> Scene<'a> {
     }
 
     /// Describes which of these writes were acknowledged to clients. Returns an empty string if none was.
-    fn confirmed(&self, writes: &[String]) -> String {
+    fn acknowledged(&self, writes: &[String]) -> String {
         let mut clients: Vec<(&str, Vec<String>)> = Vec::new();
         for (client, operation) in self.operations() {
             let op = operation.command.op();
@@ -261,7 +261,7 @@ impl<'a> Scene<'a> {
     }
 
     /// Formats a key's value on a server for use in a sentence.
-    fn says(&self, name: &str, key: &str) -> String {
+    fn value_text(&self, name: &str, key: &str) -> String {
         match self.server(name).and_then(|server| server.value_of(key)) {
             Some(value) => format!("{key}={value}"),
             None => format!("there is no {key}"),
@@ -414,8 +414,8 @@ impl<'a> Scene<'a> {
             return Account {
                 impact: format!("{choice}{} says {}, but {} says {}.", one.0, one.1, other.0, other.1),
                 how,
-                faults: apart.iter().map(|(name, says)| fault(name, &format!("Says {says}"))).collect(),
-                writes: Some(apart.iter().map(|(_, says)| says.clone()).collect()),
+                faults: apart.iter().map(|(name, value)| fault(name, &format!("Says {value}"))).collect(),
+                writes: Some(apart.iter().map(|(_, value)| value.clone()).collect()),
                 clients: None,
             };
         }
@@ -467,9 +467,9 @@ impl<'a> Scene<'a> {
 
         named.into_iter().chain(equal).find_map(|(one, other)| {
             let keys = [one, other].into_iter().flat_map(|node| self.keys(node));
-            let apart = |key: &String| self.says(&one.name, key) != self.says(&other.name, key);
+            let apart = |key: &String| self.value_text(&one.name, key) != self.value_text(&other.name, key);
             let key = keys.into_iter().find(apart)?;
-            Some([one, other].map(|node| (node.name.clone(), self.says(&node.name, &key))))
+            Some([one, other].map(|node| (node.name.clone(), self.value_text(&node.name, &key))))
         })
     }
 

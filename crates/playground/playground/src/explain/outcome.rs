@@ -20,7 +20,7 @@ const MAX_EVENTS: usize = 100;
 /// Returns the outcome at the cursor.
 pub(crate) fn outcome(session: &Session, frame: &Frame) -> OutcomeView {
     let journal = session.journal();
-    let story = Outcome {
+    let report = Outcome {
         session,
         headline: current_headline(session, frame.harm.as_ref()),
         health: ClusterHealth { frame, journal: &journal, clients: session.cluster().clients() },
@@ -29,19 +29,19 @@ pub(crate) fn outcome(session: &Session, frame: &Frame) -> OutcomeView {
     let switched = session.switched.is_some();
     let awaits_failure = switched && !frame.off.is_empty() && frame.checks.broken.is_empty();
     OutcomeView {
-        did: story.did(),
-        watch: story.watch(),
-        answer: story.answer().filter(|_| !awaits_failure),
-        leader: story.leader().filter(|_| !awaits_failure),
-        agreement: story.agreement().filter(|_| !awaits_failure),
+        did: report.last_action_text(),
+        watch: report.watch(),
+        answer: report.answer().filter(|_| !awaits_failure),
+        leader: report.leader().filter(|_| !awaits_failure),
+        agreement: report.agreement().filter(|_| !awaits_failure),
         rest: if awaits_failure {
             remark("Nothing has gone wrong without that rule so far.", "")
         } else {
-            story.rest()
+            report.settled()
         },
-        stake: if awaits_failure { String::new() } else { story.stake() },
-        next: next::next_act(session, &story.health),
-        stirs: story.health.is_unsettled(),
+        stake: if awaits_failure { String::new() } else { report.risk() },
+        next: next::next_action(session, &report.health),
+        stirs: report.health.is_unsettled(),
         seeks_harm: awaits_failure,
     }
 }
@@ -59,19 +59,19 @@ fn remark(text: &str, about: &str) -> Consequence {
 
 impl Outcome<'_> {
     /// Returns the user's actions up to the cursor, most recent first.
-    fn acts(&self) -> impl Iterator<Item = &Action> {
-        acts(self.session).rev()
+    fn actions(&self) -> impl Iterator<Item = &Action> {
+        actions(self.session).rev()
     }
 
     /// Describes the last action to the user: `you crashed n1`.
-    fn did(&self) -> String {
+    fn last_action_text(&self) -> String {
         if let Some((_, is_on)) = self.session.switched {
             return format!("you switched a rule {}", if is_on { "on" } else { "off" });
         }
         let name = |target: &Target| {
             self.session.cluster().node(*target).map_or(target.to_string(), |node| node.to_string())
         };
-        match self.acts().find(|action| is_user_action(action)) {
+        match self.actions().find(|action| is_user_action(action)) {
             Some(Action::Crash(node)) => format!("you crashed {}", name(node)),
             Some(Action::Restart(node)) => format!("you restarted {}", name(node)),
             Some(Action::Partition(groups)) => match &groups[..] {
@@ -128,13 +128,13 @@ impl Outcome<'_> {
         let reconnects = |action: &Action| {
             matches!(action, Action::Restart(_) | Action::Resume(_) | Action::Heal | Action::Mend { .. })
         };
-        self.acts().find(|action| is_user_action(action)).filter(|action| reconnects(action))?;
+        self.actions().find(|action| is_user_action(action)).filter(|action| reconnects(action))?;
         self.health.leader().filter(|leader| self.health.agrees_with(leader))?;
         Some(remark(&self.headline.title, ""))
     }
 
     /// Returns the headline of a settled cluster, with the subject that best explains why nothing more happens.
-    fn rest(&self) -> Consequence {
+    fn settled(&self) -> Consequence {
         let ClusterHealth { frame, clients, .. } = self.health;
         let waiting = clients.iter().rev().find_map(|client| client.busy_with());
         let request =
@@ -151,7 +151,7 @@ impl Outcome<'_> {
     }
 
     /// Returns the headline's details if they describe a risk to the cluster.
-    fn stake(&self) -> String {
+    fn risk(&self) -> String {
         if !matches!(self.headline.kind, HeadlineKind::TwoLeaders | HeadlineKind::NoQuorum) {
             return String::new();
         }
@@ -160,7 +160,7 @@ impl Outcome<'_> {
 }
 
 /// Returns the user's actions up to the cursor.
-fn acts(session: &Session) -> impl DoubleEndedIterator<Item = &Action> {
+fn actions(session: &Session) -> impl DoubleEndedIterator<Item = &Action> {
     let from = session.left.unwrap_or(0).min(session.cursor.line);
     session.scenario.lines[from..session.cursor.line].iter().filter_map(|line| match line {
         Line::Act { action, .. } => Some(action),

@@ -113,9 +113,9 @@ pub(crate) fn why(session: &Session, about: &str) -> Result<WhyView, Error> {
         About::Event(event) => return Ok(view(String::new(), Some(event), Vec::new())),
         About::Timer(node, timer) => {
             let due = due_at(&session.cursor, node, timer);
-            let words = due.map_or("not running".to_owned(), |due| format!("due at {due}"));
+            let value = due.map_or("not running".to_owned(), |due| format!("due at {due}"));
             let set = |runner: &ScriptRunner| due_at(runner, node, timer);
-            return Ok(view(words, since(session, session.position(), &set), Vec::new()));
+            return Ok(view(value, last_change(session, session.position(), &set), Vec::new()));
         }
         About::Value(expr) => resolved(session, expr),
     };
@@ -123,7 +123,7 @@ pub(crate) fn why(session: &Session, about: &str) -> Result<WhyView, Error> {
     let read = |runner: &ScriptRunner| value_of(runner, &expr);
     Ok(view(
         read(&session.cursor),
-        since(session, session.position(), &read),
+        last_change(session, session.position(), &read),
         crate::explain::why_not::lacks(session, &expr),
     ))
 }
@@ -206,7 +206,11 @@ fn timer_of(runner: &ScriptRunner, node: NodeId, timer: TimerId) -> Option<Timer
 }
 
 /// Returns the last event before `position` that changed the result of `read`, or `None` if it never changed.
-fn since<T: PartialEq>(session: &Session, position: u32, read: &dyn Fn(&ScriptRunner) -> T) -> Option<u32> {
+fn last_change<T: PartialEq>(
+    session: &Session,
+    position: u32,
+    read: &dyn Fn(&ScriptRunner) -> T,
+) -> Option<u32> {
     let now = read(&at(session, position));
 
     // Replay the stretches between checkpoints, latest first, until one of them contains a different value.
@@ -304,12 +308,12 @@ fn cause(session: &Session, event: u32) -> Option<(u32, String)> {
             let set =
                 |runner: &ScriptRunner| timer_of(runner, node, timer).map_or(Time(0), |timer| timer.set_at);
             let started =
-                since(session, event, &|runner| (set(runner), due_at(runner, node, timer).is_some()))?;
+                last_change(session, event, &|runner| (set(runner), due_at(runner, node, timer).is_some()))?;
             let name = session.spec().timers[usize::from(timer.0)].name;
             Some((started, format!("{node}'s {name} was started at {}", set(&before))))
         }
         What::Wrote(node, write) => {
-            let issued = since(session, event, &|runner| {
+            let issued = last_change(session, event, &|runner| {
                 runner.cluster.server(node).map(Server::issued) >= Some(write)
             })?;
             Some((issued, format!("{node} started a disk write")))

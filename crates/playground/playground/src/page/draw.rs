@@ -57,7 +57,7 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
         cuts: cuts.iter().map(|(from, to)| CutView { from: from.to_string(), to: to.to_string() }).collect(),
         groups: groups(cluster, &cuts),
         holds: holds(cluster),
-        majority: majority(session, &facts, narration.as_ref()).filter(|_| !asks(session)),
+        majority: majority(session, &facts, narration.as_ref()).filter(|_| !is_asking(session)),
         quorums: QuorumSizes::of(cluster.quorums()),
         chosen: chosen(session, log),
         checks: checks(session, &violations),
@@ -138,7 +138,7 @@ fn node(
     let role = cluster.spec().roles[usize::from(facts.status().role)];
     let membership = membership(session, server);
     let promised = Some(facts.status().term).filter(|term| cluster.spec().slots && *term != Term::default());
-    let tally = view.tally.as_ref().filter(|_| up && role.kind == RoleKind::Seeking && !asks(session));
+    let tally = view.tally.as_ref().filter(|_| up && role.kind == RoleKind::Seeking && !is_asking(session));
 
     Some(NodeFrame {
         id: server.id().0,
@@ -162,7 +162,7 @@ fn node(
         promised: promised.map(|term| term.to_string()),
         accepted: super::logs::accepted(session, facts, tail),
         supporters: tally.map(|tally| tally.have.iter().map(NodeId::to_string).collect()),
-        note: if up && !(role.kind == RoleKind::Leading && asks(session)) {
+        note: if up && !(role.kind == RoleKind::Leading && is_asking(session)) {
             disk::note(cluster, server).unwrap_or_else(|| view.note.clone())
         } else {
             String::new()
@@ -257,7 +257,7 @@ fn client(client: &Client, limits: FrameLimits) -> ClientFrame {
         name: client.id.to_string(),
         leader: client.leader.map(|node| node.to_string()),
         session: Some(client.session).filter(|session| *session > 0),
-        ops: (skip..client.operations.len()).map(|place| OpView::of(&client.operations[place])).collect(),
+        ops: (skip..client.operations.len()).map(|index| OpView::of(&client.operations[index])).collect(),
         retry: client.retryable().map(|_| format!("retry {}", client.id)),
         retries_manually: !client.auto_retry,
     }
@@ -302,14 +302,14 @@ fn message_frame(
         label: message.body.label(),
         detail: message.body.detail(),
         entries: last_entries.iter().map(|entry| message_entry(session, nodes, entry)).collect(),
-        says: says(spec, message.body, term),
+        says: fields_text(spec, message.body, term),
         routine: row.is_some_and(|row| row.routine),
         refusal: row.is_some_and(|row| row.refusal),
     }
 }
 
 /// Formats a message's fields, preceded by its term unless that is already one of the fields.
-fn says(spec: &ProtocolSpec, body: &dyn MessageBody, term: Term) -> String {
+fn fields_text(spec: &ProtocolSpec, body: &dyn MessageBody, term: Term) -> String {
     let fields = body.fields();
     let is_redundant = term == Term::default() || fields.iter().any(|(name, _)| *name == spec.term);
     let term = (!is_redundant).then(|| format!("{} {term}", spec.term));
@@ -500,7 +500,7 @@ fn checks(session: &Session, violations: &[&Violation]) -> Checks {
 
 /// Whether the story is asking what happens next. Counts are hidden meanwhile, so as not to give away the
 /// answer.
-fn asks(session: &Session) -> bool {
+fn is_asking(session: &Session) -> bool {
     session.waits_at().is_some_and(|line| matches!(session.scenario.lines[line], Line::Ask { .. }))
 }
 
@@ -554,7 +554,7 @@ fn look(session: &Session, line: usize) -> Option<LookView> {
 }
 
 /// Returns the server where the latest moment happened.
-fn last_place(session: &Session) -> Option<String> {
+fn last_server(session: &Session) -> Option<String> {
     let event = crate::explain::caption::last_moment(session)?;
     let lane = session.trace.records[event as usize].lane?;
     (lane < session.trace.servers).then(|| NodeId(lane + 1).to_string())
@@ -570,7 +570,7 @@ fn attempt(session: &Session) -> Option<AttemptView> {
         moves: attempt.moves,
         of: attempt.most,
         reached: attempt.reached,
-        place: last_place(session).filter(|_| attempt.reached),
+        place: last_server(session).filter(|_| attempt.reached),
     })
 }
 

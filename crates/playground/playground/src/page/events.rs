@@ -64,9 +64,9 @@ pub struct EndedMessage {
     pub loss: Option<&'static str>,
 }
 
-/// Returns up to `most` computed events, starting at `from`.
-pub(crate) fn events(session: &Session, from: u32, most: u32) -> Vec<RunEventView> {
-    let to = session.head.cluster.position().min(from.saturating_add(most));
+/// Returns up to `limit` computed events, starting at `from`.
+pub(crate) fn events(session: &Session, from: u32, limit: u32) -> Vec<RunEventView> {
+    let to = session.head.cluster.position().min(from.saturating_add(limit));
     let mut events: Vec<RunEventView> = (from..to).map(|position| event(session, position)).collect();
 
     let changes = session.trace.lanes.iter().take_while(|row| row.position < to);

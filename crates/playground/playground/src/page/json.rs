@@ -72,12 +72,12 @@ fn to_latin1<T: Serialize>(value: &T) -> Result<String, String> {
 }
 
 /// The lowest first byte in the UTF-8 encoding of a character outside Latin-1.
-const BEYOND: u8 = 0xc4;
+const MIN_NON_LATIN1_BYTE: u8 = 0xc4;
 
 /// Escapes every character outside Latin-1 as `\uXXXX`. This is safe because JSON only has such characters
 /// inside strings.
 fn in_latin1(json: String) -> String {
-    let next = |text: &str| text.bytes().position(|byte| byte >= BEYOND);
+    let next = |text: &str| text.bytes().position(|byte| byte >= MIN_NON_LATIN1_BYTE);
     let Some(mut at) = next(&json) else { return json };
 
     let mut text = String::with_capacity(json.len() + 64);

@@ -12,11 +12,11 @@ pub(crate) fn view(meter: &Meter, cluster: &dyn Cluster, now: Time) -> MeterView
     let since = meter.stalls_since().map(|(position, at)| SinceView { position, at: at.0 });
     MeterView {
         connected: !group.servers.is_empty(),
-        who: who(group, cluster.quorums().noun()),
-        wanted: wanted(meter, cluster, since.is_some()),
+        who: connectivity(group, cluster.quorums().noun()),
+        wanted: pending_work(meter, cluster, since.is_some()),
         since,
-        longest: meter.longest().map(shown),
-        stuck: stuck(meter, now).map(|since| StuckView { since: since.0, although: although(group) }),
+        longest: meter.longest().map(stall_view),
+        stuck: stuck(meter, now).map(|since| StuckView { since: since.0, although: connected_clause(group) }),
     }
 }
 
@@ -24,7 +24,7 @@ pub(crate) fn view(meter: &Meter, cluster: &dyn Cluster, now: Time) -> MeterView
 /// `None` if the cluster has made progress recently or can't make any.
 pub(crate) fn verdict(meter: &Meter, now: Time) -> Option<String> {
     let since = stuck(meter, now)?;
-    Some(format!("no progress for {} although {}", now - since, although(meter.group())))
+    Some(format!("no progress for {} although {}", now - since, connected_clause(meter.group())))
 }
 
 /// Returns the time at which the current stall will count as stuck.
@@ -41,7 +41,8 @@ fn names(group: Group, but: Option<NodeId>) -> Vec<String> {
     group.servers.iter().filter(|node| Some(*node) != but).map(|node| node.to_string()).collect()
 }
 
-fn although(group: Group) -> String {
+/// Says which servers are connected, as a clause to follow "although".
+fn connected_clause(group: Group) -> String {
     match (group.hub, names(group, group.hub).as_slice()) {
         (Some(hub), others) => format!("{hub} is connected to {}", listed(others)),
         (None, [one]) => format!("{one} is up"),
@@ -49,8 +50,8 @@ fn although(group: Group) -> String {
     }
 }
 
-/// `quorum` is the word for a large enough group.
-fn who(group: Group, quorum: &str) -> String {
+/// Says whether enough servers are connected, and which. `quorum` is the word for a large enough group.
+fn connectivity(group: Group, quorum: &str) -> String {
     match (group.hub, names(group, group.hub).as_slice()) {
         (Some(hub), others) => {
             format!(
@@ -64,11 +65,12 @@ fn who(group: Group, quorum: &str) -> String {
     }
 }
 
-fn shown(stall: Stall) -> StallView {
+fn stall_view(stall: Stall) -> StallView {
     StallView { position: stall.position, at: stall.at.0, time: stall.time.0, events: stall.events }
 }
 
-fn wanted(meter: &Meter, cluster: &dyn Cluster, stalls: bool) -> String {
+/// Says what the cluster has yet to do: answer its clients, or get a working leader.
+fn pending_work(meter: &Meter, cluster: &dyn Cluster, stalls: bool) -> String {
     let busy = cluster.clients().iter().filter_map(|client| Some((client.id, client.busy_with()?)));
     let waits = busy.map(|(id, asked)| {
         let cut_off = if meter.reaches(id) { "" } else { " but can't reach all of them" };

@@ -140,8 +140,8 @@ impl Menu<'_> {
 
         if let Some(leader) = cluster.leader() {
             let leader = Addr::Server(leader);
-            let is_deaf = cluster.cuts().iter().any(|(a, b)| *a == leader && b.to_string() == client);
-            menu.push(if is_deaf {
+            let are_replies_cut = cluster.cuts().iter().any(|(a, b)| *a == leader && b.to_string() == client);
+            menu.push(if are_replies_cut {
                 self.entry(format!("Restore replies from {leader}"), format!("mend {leader}<->{client}"))
             } else {
                 self.entry(format!("Block replies from {leader}"), format!("cut {leader}->{client}"))

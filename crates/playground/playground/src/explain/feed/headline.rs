@@ -174,7 +174,7 @@ impl<'a> Draft<'a> {
             [] => self.no_leader(),
             [leader] if self.lacks_quorum(leader) => self.stranded(leader),
             [_] if self.write_left_behind() => {}
-            [leader] => self.led(leader),
+            [leader] => self.working_leader(leader),
             [newest, stale, ..] => self.two_leaders(newest, stale, leaders.len()),
         }
     }

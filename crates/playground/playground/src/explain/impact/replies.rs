@@ -193,7 +193,7 @@ impl<'a> Scene<'a> {
             return (how, [&name, &rival.name].map(|name| fault(name, "One of two leaders")).into());
         }
         if name == *newest {
-            let faults = vec![fault(&name, &format!("Says {}", self.says(&name, key)))];
+            let faults = vec![fault(&name, &format!("Says {}", self.value_text(&name, key)))];
             return (format!("{name} is the leader, but its data is out of date."), faults);
         }
         (
@@ -204,7 +204,7 @@ impl<'a> Scene<'a> {
 
     /// Explains two answers when all that is known is that they contradict each other.
     fn contradiction(&self, violation: &Violation) -> Account {
-        let words = |witness: &Witness| {
+        let describe = |witness: &Witness| {
             // An answer about another key only matters through the order of the log, which isn't on screen.
             let is_same_key = key_of(witness) == key_of(&violation.witnesses[1]);
             let Some(Outcome::Done(reply)) = witness.answer.as_ref().filter(|_| is_same_key) else {
@@ -214,7 +214,7 @@ impl<'a> Scene<'a> {
             let who = client_name(&witness.place?.to_string(), self.frame).to_owned();
             Some((who, format!("told “{reply}” for “{command}”")))
         };
-        let [one, other] = violation.witnesses.each_ref().map(words);
+        let [one, other] = violation.witnesses.each_ref().map(describe);
 
         let how = "The two answers can't both be right.".to_owned();
         let account = |impact: String, clients: &str, how: &str| Account {

@@ -1,6 +1,6 @@
 //! Suggests the user's next action: break something if the cluster is healthy, or repair it if it has stalled.
 
-use super::acts;
+use super::actions;
 use super::health::ClusterHealth;
 use crate::frame::{Frame, NextAct, NodeFrame};
 use crate::play::session::Session;
@@ -8,26 +8,26 @@ use protocol::{NodeId, Op};
 use scenario::print_action;
 use sim::{Action, Place, Target};
 
-pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<NextAct> {
+pub(super) fn next_action(session: &Session, health: &ClusterHealth<'_>) -> Option<NextAct> {
     let frame = health.frame;
     if let Some(rule) = frame.off.first().filter(|_| !frame.checks.broken.is_empty()) {
         let words = "Switch it on again".to_owned();
         return Some(NextAct { words, line: String::new(), rule: Some(rule.key), harms: false });
     }
 
-    let offer = |words: String, action: Action, is_fault: bool| NextAct {
-        words,
+    let offer = |label: String, action: Action, is_fault: bool| NextAct {
+        words: label,
         line: print_action(&action, session.spec()),
         rule: None,
         harms: is_fault,
     };
 
     let down: Vec<Target> = frame.nodes.iter().filter(|node| !node.up).map(target).collect();
-    let tried: Vec<&Action> = acts(session).collect();
+    let tried: Vec<&Action> = actions(session).collect();
     let breaks =
         |action: &&&Action| matches!(action, Action::Crash(_) | Action::Cut { .. } | Action::Partition(_));
     let crashed = if let Some(Action::Crash(node)) = tried.iter().rfind(breaks) { Some(*node) } else { None };
-    let start = || {
+    let restart = || {
         let node = crashed.filter(|node| down.contains(node)).or(down.last().copied())?;
         Some(offer(format!("Restart {node}"), Action::Restart(node), false))
     };
@@ -35,7 +35,7 @@ pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<
     let leader = health.leader();
     let is_stalled = !frame.meter.connected || health.journal.spec.has_leader && leader.is_none();
     if is_stalled && !down.is_empty() && (crashed.is_some() || frame.cuts.is_empty()) {
-        return start();
+        return restart();
     }
     if !frame.cuts.is_empty() {
         return Some(offer("Heal the partition".to_owned(), Action::Heal, false));
@@ -57,21 +57,21 @@ pub(super) fn next_act(session: &Session, health: &ClusterHealth<'_>) -> Option<
     let crashes = count(|action| matches!(action, Action::Crash(_)));
     let crash = |too: &str| offer(format!("Crash {}{too}", victim.name), Action::Crash(target(victim)), true);
     if !down.is_empty() {
-        return if crashes < 2 { Some(crash(" too")) } else { start() };
+        return if crashes < 2 { Some(crash(" too")) } else { restart() };
     }
 
-    let mut acts = vec![(crashes, crash(""))];
+    let mut offers = vec![(crashes, crash(""))];
     let others = frame.nodes.iter().filter(|node| node.id != victim.id);
     let others: Vec<Place> = others.map(|node| Place::Server(target(node))).collect();
     if !others.is_empty() {
         let cut = Action::Partition(vec![vec![Place::Server(target(victim))], others]);
         let cuts = count(|action| matches!(action, Action::Partition(_)));
-        acts.push((cuts, offer(format!("Cut {} off", victim.name), cut, true)));
+        offers.push((cuts, offer(format!("Cut {} off", victim.name), cut, true)));
     }
-    acts.extend(save.map(|save| (count(|action| matches!(action, Action::Submit { .. })), save)));
+    offers.extend(save.map(|save| (count(|action| matches!(action, Action::Submit { .. })), save)));
 
     // Suggest whichever action the user has tried least often; ties go to the first.
-    acts.into_iter().min_by_key(|(count, _)| *count).map(|(_, act)| act)
+    offers.into_iter().min_by_key(|(count, _)| *count).map(|(_, act)| act)
 }
 
 fn target(node: &NodeFrame) -> Target {

@@ -5,7 +5,7 @@
 //! run once to collect the facts that the servers reported to the checker, which do identify their entries.
 //! Quorums come from the journal.
 
-use super::{at, since};
+use super::{at, last_change};
 use crate::explain::words::{saved, subject};
 use crate::play::cluster::Server;
 use crate::play::journal::{Count, Happening, Journal};
@@ -265,7 +265,7 @@ impl<'a> History<'a> {
         if has(&self.after(by), node, entry) {
             return None;
         }
-        since(self.session, by + 1, &|runner| has(runner, node, entry))
+        last_change(self.session, by + 1, &|runner| has(runner, node, entry))
     }
 
     /// Returns the first event from `from` to `to` in which a server crashed or restarted.

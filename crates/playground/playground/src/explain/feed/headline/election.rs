@@ -30,7 +30,7 @@ impl<'a> Draft<'a> {
                 );
                 self.detail("The next server to time out will start a new election.", &[]);
             }
-            _ if narrator.style == Style::Syncs => self.joint_election(campaign),
+            _ if narrator.style == Style::Syncs => self.syncing_election(campaign),
             (_, Some(candidate)) => self.campaign(candidate),
             (_, None) => {
                 let leader = self.latest.iter().find_map(|event| match event.what {
@@ -57,7 +57,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Describes an election in which the servers first agree on a leader, which then synchronizes them.
-    fn joint_election(&mut self, campaign: Option<&Happening>) {
+    fn syncing_election(&mut self, campaign: Option<&Happening>) {
         if let Some(Happening::Campaigned { node, term, .. }) = campaign
             && let server = self.narrator.journal.server(*node)
             && server.term() == *term

@@ -9,7 +9,7 @@ use sim::Outcome;
 
 impl<'a> Draft<'a> {
     /// Describes a cluster with one leader that can reach a majority.
-    pub(super) fn led(&mut self, leader: &ServerState) {
+    pub(super) fn working_leader(&mut self, leader: &ServerState) {
         let narrator = self.narrator;
         let is_news = |what: &Happening| {
             is_write(what)
@@ -49,7 +49,7 @@ impl<'a> Draft<'a> {
                 &[&narrator.chip(entry), &holders.share(), &leader.id, &narrator.commit(), &holders.needed()],
             );
         } else if !self.lagging(leader)
-            && !event.is_some_and(|event| self.event_under(leader, event))
+            && !event.is_some_and(|event| self.title_from_event(leader, event))
             && !self.request()
         {
             self.leadership(leader);
@@ -61,7 +61,7 @@ impl<'a> Draft<'a> {
     }
 
     /// Makes an event the title. Returns false if it doesn't deserve one.
-    fn event_under(&mut self, leader: &ServerState, event: &KeyEvent) -> bool {
+    fn title_from_event(&mut self, leader: &ServerState, event: &KeyEvent) -> bool {
         let narrator = self.narrator;
         match &event.what {
             Happening::Committed { entry, quorum, on_disk, is_retry, .. } => {

@@ -76,13 +76,13 @@ impl Draft<'_> {
     /// Names the servers that aren't running, and those that `from` can't reach.
     pub(super) fn add_absent(&mut self, from: Option<&ServerState>) {
         let servers = &self.narrator.journal.servers;
-        let those = |is_wanted: &dyn Fn(&ServerState) -> bool| {
+        let servers_where = |is_wanted: &dyn Fn(&ServerState) -> bool| {
             NodeSet::of(servers.iter().filter(|server| is_wanted(server)).map(|server| server.id))
         };
-        let down = those(&|server| server.status.is_none());
-        let paused = those(&|server| server.status.is_some() && !server.is_running);
+        let down = servers_where(&|server| server.status.is_none());
+        let paused = servers_where(&|server| server.status.is_some() && !server.is_running);
         let cut_off =
-            those(&|server| server.is_running && from.is_some_and(|from| !from.reach.has(server.id)));
+            servers_where(&|server| server.is_running && from.is_some_and(|from| !from.reach.has(server.id)));
         let unheard = from.map(|from| from.unheard).unwrap_or_default();
 
         let groups = [
