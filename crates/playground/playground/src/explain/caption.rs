@@ -165,7 +165,10 @@ fn most_important(
 ) -> Vec<usize> {
     let ranks: Vec<(Weight, bool)> =
         firings.iter().map(|fired| (weight(fired), names_sender(fired))).collect();
-    let rule_at = |index: usize| usize::from(firings[index].1.rule.0);
+    let rule_at = |index: usize| {
+        let (_, firing) = firings[index];
+        usize::from(firing.rule.0)
+    };
 
     // For each rule, the weight of its best sentence about the sender.
     let mut about_sender = [None; RuleSet::CAPACITY as usize];
@@ -202,17 +205,18 @@ impl<'a> Draft<'a> {
     }
 
     fn grade(&self, fired: &Fired) -> Grade {
-        self.rule(fired).grade(fired.1.verdict)
+        let (_, firing) = fired;
+        self.rule(fired).grade(firing.verdict)
     }
 
     fn text(&self, (node, firing): &Fired) -> String {
         stopped(firing.sentence(*node))
     }
 
-    fn announces(&self, fired: &Fired, change: &RoleChange) -> bool {
-        fired.0 == change.node
-            && fired.1.verdict == Verdict::Held
-            && self.session.spec().is_about(fired.1.rule, Topic::Announces(change.kind))
+    fn announces(&self, (node, firing): &Fired, change: &RoleChange) -> bool {
+        *node == change.node
+            && firing.verdict == Verdict::Held
+            && self.session.spec().is_about(firing.rule, Topic::Announces(change.kind))
     }
 
     fn find_wait_rule(&self) -> Option<&'a Fired> {
@@ -261,10 +265,11 @@ impl<'a> Draft<'a> {
     }
 
     fn weight(&self, fired: &Fired) -> Weight {
+        let (_, firing) = fired;
         Weight {
             explains_wait: self.wait_rule == Some(fired),
             grade: self.grade(fired),
-            is_overridden: fired.1.verdict == Verdict::Overridden,
+            is_overridden: firing.verdict == Verdict::Overridden,
         }
     }
 

@@ -22,7 +22,7 @@ struct End<'a> {
 /// run is compared with the original story, up to where the user left it.
 pub(crate) fn difference(session: &Session, other: &str) -> Result<DifferenceView, Error> {
     let story = session.branches.iter().find(|branch| branch.left.is_none());
-    let (run, names, has_times) = match story.filter(|_| other.is_empty()) {
+    let (run, [own_name, other_name], has_times) = match story.filter(|_| other.is_empty()) {
         Some(story) => {
             let mut run = session.anew(story.scenario.clone());
             run.seek(story.position);
@@ -46,7 +46,7 @@ pub(crate) fn difference(session: &Session, other: &str) -> Result<DifferenceVie
         }
     };
 
-    let ends = [End { run: session, name: names[0] }, End { run: &run, name: names[1] }];
+    let ends = [End { run: session, name: own_name }, End { run: &run, name: other_name }];
     if let Some(found) = violations_apart(&ends).or_else(|| answers_apart(&ends, has_times)) {
         return Ok(found);
     }

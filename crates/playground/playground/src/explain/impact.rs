@@ -410,9 +410,9 @@ impl<'a> Scene<'a> {
 
         let choice = if is_choice { "Two values were chosen: " } else { "" };
         if let Some(apart) = self.values_apart(violation) {
-            let [one, other] = &apart;
+            let [(one, its_value), (other, other_value)] = &apart;
             return Account {
-                impact: format!("{choice}{} says {}, but {} says {}.", one.0, one.1, other.0, other.1),
+                impact: format!("{choice}{one} says {its_value}, but {other} says {other_value}."),
                 how,
                 faults: apart.iter().map(|(name, value)| fault(name, &format!("Says {value}"))).collect(),
                 writes: Some(apart.iter().map(|(_, value)| value.clone()).collect()),

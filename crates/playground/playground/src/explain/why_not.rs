@@ -16,6 +16,7 @@ use sim::{Addr, Disk, Kind, Operation, Outcome, Target};
 pub(crate) fn lacks(session: &Session, expr: &Expr) -> Vec<String> {
     let journal = session.journal();
     let cluster_view = ClusterView { session, cluster: session.cluster(), journal: &journal };
+
     match expr {
         Expr::Server(Target::Leader) if cluster_view.leaders().is_empty() => cluster_view.no_leader(),
         Expr::Entry { of: Target::Node(node), index, part: Part::Content } => {

@@ -438,7 +438,8 @@ fn counting(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<((Term, bo
     let nodes: Vec<u8> = have.iter().map(|node| node.0).collect();
     let text = format_count(what, groups.as_deref(), [nodes.len(), of, need], "", "needs");
     let reached = nodes.len() >= need;
-    Some((rank, Majority { what: what.to_owned(), data: rank.1, need, of, groups, text, reached, nodes }))
+    let (_, leads) = rank;
+    Some((rank, Majority { what: what.to_owned(), data: leads, need, of, groups, text, reached, nodes }))
 }
 
 fn chosen(session: &Session, log: LogSpan) -> Vec<ChosenView> {

@@ -266,12 +266,13 @@ impl<'a> Why<'a> {
         let Narrator { session, spec, .. } = self.narrator;
         let event = self.event.moment.position - 1;
         let firings = session.trace.firings_of(event).iter();
-        let fired = firings.filter(|(_, firing)| firing.verdict == verdict).max_by_key(|(_, firing)| {
-            (Some(firing.rule) == self.rule, spec.rule(firing.rule).grade(verdict))
-        })?;
+        let fired @ (_, firing) =
+            firings.filter(|(_, firing)| firing.verdict == verdict).max_by_key(|(_, firing)| {
+                (Some(firing.rule) == self.rule, spec.rule(firing.rule).grade(verdict))
+            })?;
 
         self.add_firing(event, fired);
-        Some(fired.1.rule)
+        Some(firing.rule)
     }
 
     /// Adds the protocol's own sentence for a firing in an event of the trace.
@@ -347,9 +348,9 @@ impl<'a> Why<'a> {
             let mut firings = session.trace.firings_of(event).iter();
             Some((event, firings.find(|(_, firing)| firing.verdict == Verdict::Overridden)?))
         });
-        if let Some((event, fired)) = overridden {
+        if let Some((event, fired @ (_, firing))) = overridden {
             self.add_firing(event, fired);
-            self.rule = Some(fired.1.rule);
+            self.rule = Some(firing.rule);
         }
 
         let invariant = spec.promises.iter().find(|invariant| invariant.key == violation.promise);

@@ -211,9 +211,10 @@ impl<'a> Draft<'a> {
         let Happening::Retried { command, to, reason, .. } = &event.what else { return };
 
         // Once the retry is committed, any further attempts only delay the client's reply.
-        let commit = self.news.iter().find(
-            |event| matches!(&event.what, Happening::Committed { entry, is_retry: true, .. } if entry.is_for(command)),
-        );
+        let commit = self.news.iter().find(|event| match &event.what {
+            Happening::Committed { entry, is_retry: true, .. } => entry.is_for(command),
+            _ => false,
+        });
         match (commit, reason) {
             (Some(commit), _) if self.narrator.style != Style::Decree => self.report(commit, true),
             (_, Retry::Timeout) => {

@@ -28,7 +28,8 @@ pub(super) struct Chip<'a>(pub(super) &'a Content, pub(super) EntryState);
 
 impl Value for Chip<'_> {
     fn part(&self) -> SentencePart {
-        SentencePart::Entry { text: content_label(self.0), state: self.1 }
+        let Chip(content, state) = *self;
+        SentencePart::Entry { text: content_label(content), state }
     }
 }
 

@@ -132,7 +132,8 @@ impl<'a> Chain<'a> {
         match self.history.commit_of(entry).filter(|chosen| chosen.position <= answered) {
             Some(chosen) => self.commit(chosen, Some(node), Part::Premise),
             None => {
-                wrong_by = self.answer(write)?.1;
+                let (_, acknowledged) = self.answer(write)?;
+                wrong_by = acknowledged;
                 let text = format!("{}, although it isn't {}", self.outcome_text(write), self.spec.committed);
                 self.say(write.ended_in?, Part::Premise, text);
             }

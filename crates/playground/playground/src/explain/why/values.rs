@@ -143,7 +143,7 @@ impl<'a> Chain<'a> {
     pub(super) fn applied_differently(&mut self, violation: &'a Violation) -> Option<Root<'a>> {
         let [one, other] = &violation.witnesses;
         let first = self.history.entry_of(one)?;
-        let applied = one.event?.0;
+        let (applied, _) = one.event?;
         let second = Entry { index: first.index, ..self.history.entry_of(other)? };
 
         let rivals = self.violations("election-safety").find(|rivals| rivals.position < violation.position);

@@ -146,8 +146,8 @@ impl<'a> Why<'a> {
         let firings = session.trace.firings_of(replied).iter();
         let reasons = firings.filter(|(_, firing)| spec.is_about(firing.rule, Topic::Rejection));
         let reason = reasons.max_by_key(|(_, firing)| firing.verdict == Verdict::Refused);
-        if let Some(fired) = reason {
-            self.rule = Some(fired.1.rule);
+        if let Some(fired @ (_, firing)) = reason {
+            self.rule = Some(firing.rule);
             self.add_firing(replied, fired);
         } else {
             let (text, rule) = crate::explain::caption::sentence(session, replied);

@@ -34,7 +34,8 @@ impl Draft<'_> {
 
         let noun = if entry.write().is_some() { "write" } else { "entry" };
         let chip = Chip(&entry.content, EntryState::Discarded);
-        let state = if remaining.is_empty() { EntryState::Discarded } else { narrator.chip(entry).1 };
+        let Chip(_, current_state) = narrator.chip(entry);
+        let state = if remaining.is_empty() { EntryState::Discarded } else { current_state };
         self.title(HeadlineKind::Truncated, template, &[&entry.author, &Chip(&entry.content, state), &noun]);
 
         let droppers = self.news.iter().filter_map(|event| match &event.what {

@@ -95,8 +95,11 @@ impl<'a> Draft<'a> {
         };
         self.state(template, &[&candidate.reached().needed(), &narrator.term(candidate.term())]);
 
-        let denial = self.news.iter().find(|event| {
-            matches!(event.what, Happening::Denied { candidate: node, term, .. } if node == candidate.id && term >= candidate.term())
+        let denial = self.news.iter().find(|event| match event.what {
+            Happening::Denied { candidate: node, term, .. } => {
+                node == candidate.id && term >= candidate.term()
+            }
+            _ => false,
         });
         denial.into_iter().for_each(|event| self.report(event, false));
         self.add_absent(Some(candidate));

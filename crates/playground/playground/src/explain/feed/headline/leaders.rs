@@ -17,7 +17,10 @@ impl Draft<'_> {
         if let Some(event) = self.newest(|what| matches!(what, Happening::SteppedDown { led: true, .. })) {
             self.report(event, true);
         }
-        let is_recovery = |event: &&&KeyEvent| matches!(&event.what, Happening::Recovered { entry, .. } if entry.term == leader.term());
+        let is_recovery = |event: &&&KeyEvent| match &event.what {
+            Happening::Recovered { entry, .. } => entry.term == leader.term(),
+            _ => false,
+        };
         news.iter().rev().filter(is_recovery).take(2).for_each(|event| self.report(event, false));
 
         let election = news

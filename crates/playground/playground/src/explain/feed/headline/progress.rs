@@ -23,8 +23,9 @@ impl<'a> Draft<'a> {
         };
 
         let is_elected = self.newest(is_leader_change).is_some();
-        let blocked = self.news.iter().find(|event| {
-            matches!(&event.what, Happening::FromEarlierTerm { entry, .. } if narrator.commit_status(entry) == CommitStatus::Open)
+        let blocked = self.news.iter().find(|event| match &event.what {
+            Happening::FromEarlierTerm { entry, .. } => narrator.commit_status(entry) == CommitStatus::Open,
+            _ => false,
         });
         // A new leader matters more than the servers that catch up with it.
         let is_minor = |what: &Happening| is_elected && matches!(what, Happening::CaughtUp { .. });
@@ -67,6 +68,7 @@ impl<'a> Draft<'a> {
             Happening::Committed { entry, quorum, on_disk, is_retry, .. } => {
                 let template = if narrator.spec.slots { "{0} is chosen." } else { "{0} is committed." };
                 self.title(HeadlineKind::Request, template, &[&narrator.chip(entry)]);
+
                 if *is_retry || !quorum.servers.less(*on_disk).is_empty() {
                     self.report(event, true);
                 } else {
@@ -93,6 +95,7 @@ impl<'a> Draft<'a> {
                 if !self.lacks_quorum(server) {
                     return false;
                 }
+
                 self.title(HeadlineKind::Election, "{0} keeps trying, but can't win.", &[node]);
                 let template = if server.term() > leader.term() {
                     "It {2} only {0}, and it's already in {1}."

@@ -20,6 +20,7 @@ impl Draft<'_> {
     fn with_chips(&self, text: &str) -> Sentence {
         let narrator = self.narrator;
         let mut sentence = Sentence::new();
+
         for word in text.split_inclusive(' ') {
             let label = word.trim_end_matches([' ', '.', ',']);
             let mut entries = self.latest.iter().filter_map(|event| match &event.what {
@@ -28,9 +29,10 @@ impl Draft<'_> {
                 }
                 _ => None,
             });
-            let part = match entries
-                .find(|entry| entry.write().is_some() && content_label(&entry.content) == label)
-            {
+            let write =
+                entries.find(|entry| entry.write().is_some() && content_label(&entry.content) == label);
+
+            let part = match write {
                 Some(entry) if narrator.journal.is_gone(entry) => {
                     Chip(&entry.content, EntryState::Discarded).part()
                 }
