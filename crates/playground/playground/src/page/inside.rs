@@ -50,8 +50,8 @@ pub struct PeerInside {
 
 /// Returns a server's internal state at the cursor, compared with its state before the current moment.
 pub(crate) fn inside(session: &Session, name: &str) -> Option<Inside> {
-    let now = snapshot(session.cluster(), name)?;
-    let before = snapshot(&*replay_to(session, shown_from(session)).cluster, name)?;
+    let now = inspect(session.cluster(), name)?;
+    let before = inspect(&*replay_to(session, shown_from(session)).cluster, name)?;
 
     let facts = now.view.facts.into_iter().filter(|fact| now.up || fact.durable);
     let facts = facts.map(|fact| {
@@ -74,16 +74,16 @@ pub(crate) fn inside(session: &Session, name: &str) -> Option<Inside> {
 }
 
 /// A server's state at one point in the run.
-struct ServerSnapshot {
+struct Inspection {
     view: NodeView,
     up: bool,
     ahead: i64,
 }
 
-fn snapshot(cluster: &dyn Cluster, name: &str) -> Option<ServerSnapshot> {
+fn inspect(cluster: &dyn Cluster, name: &str) -> Option<Inspection> {
     let server = cluster.servers().find(|server| server.id().to_string() == name)?;
     let view = ServerFacts::new(cluster, server).view?;
-    Some(ServerSnapshot { view, up: server.is_up(), ahead: server.ahead_at(cluster.now()) })
+    Some(Inspection { view, up: server.is_up(), ahead: server.ahead_at(cluster.now()) })
 }
 
 fn compared(peer: PeerView, before: &[PeerView]) -> PeerInside {
