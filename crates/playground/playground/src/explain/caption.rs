@@ -16,11 +16,13 @@ use std::collections::BTreeSet;
 pub(crate) fn authored(session: &Session) -> Option<Caption> {
     let (line, position, at) = session.cursor.caption?;
     let Some(Line::Caption(caption)) = session.scenario.lines.get(line) else { return None };
+
     let has_left = session.left.is_some_and(|left| session.cursor.line >= left);
     let last = if has_left { Some(position) } else { session.cursor.script_end };
     if last.is_some_and(|last| last_moment(session).is_some_and(|moment| moment >= last)) {
         return None;
     }
+
     Some(Caption {
         text: filled_in(session, line).unwrap_or_else(|| words_of(caption)),
         rule: None,
@@ -59,6 +61,7 @@ pub(crate) fn caption(session: &Session) -> Option<Caption> {
     let position = last_moment(session)?;
     let (text, rule) = sentence(session, position);
     let record = session.trace.records[position as usize];
+
     Some(Caption {
         text,
         rule: rule.map(cite),
@@ -117,19 +120,24 @@ pub(crate) fn sentence(session: &Session, position: u32) -> (String, Option<&'st
     let summary = EventSummary::of(session, position);
     let firings = last_words(session.trace.firings_of(position));
     let mut draft = Draft { session, head: summary.head(), summary, firings, wait_rule: None };
+
     let mut wait = draft.summary.wait_reason();
+    // A rule's own explanation of the wait replaces the generic one.
     if wait.is_some() {
         draft.wait_rule = draft.find_wait_rule();
         wait = wait.filter(|_| draft.wait_rule.is_none());
     }
+
     let changes = draft.summary.role_changes();
     let required = |cited: &[&Fired]| -> Vec<String> {
         let unannounced =
             changes.iter().filter(|change| !cited.iter().any(|one| draft.announces(one, change)));
         unannounced.map(|change| change.sentence.clone()).chain(wait.clone()).collect()
     };
+
     let cited = draft.select(&changes, |cited| count_words(&required(cited).join(" ")));
     let required = required(&cited);
+
     let (mut sentences, rule) =
         draft.body(&cited, MAX_WORDS.saturating_sub(count_words(&required.join(" "))));
     sentences.extend(required);
@@ -157,7 +165,10 @@ fn most_important(
 ) -> Vec<usize> {
     let ranks: Vec<(Weight, bool)> =
         firings.iter().map(|fired| (weight(fired), names_sender(fired))).collect();
-    let rule_at = |index: usize| usize::from(firings[index].1.rule.0);
+    let rule_at = |index: usize| {
+        let (_, firing) = firings[index];
+        usize::from(firing.rule.0)
+    };
 
     // For each rule, the weight of its best sentence about the sender.
     let mut about_sender = [None; RuleSet::CAPACITY as usize];
@@ -194,17 +205,18 @@ impl<'a> Draft<'a> {
     }
 
     fn grade(&self, fired: &Fired) -> Grade {
-        self.rule(fired).grade(fired.1.verdict)
+        let (_, firing) = fired;
+        self.rule(fired).grade(firing.verdict)
     }
 
     fn text(&self, (node, firing): &Fired) -> String {
         stopped(firing.sentence(*node))
     }
 
-    fn announces(&self, fired: &Fired, change: &RoleChange) -> bool {
-        fired.0 == change.node
-            && fired.1.verdict == Verdict::Held
-            && self.session.spec().is_about(fired.1.rule, Topic::Announces(change.kind))
+    fn announces(&self, (node, firing): &Fired, change: &RoleChange) -> bool {
+        *node == change.node
+            && firing.verdict == Verdict::Held
+            && self.session.spec().is_about(firing.rule, Topic::Announces(change.kind))
     }
 
     fn find_wait_rule(&self) -> Option<&'a Fired> {
@@ -253,10 +265,11 @@ impl<'a> Draft<'a> {
     }
 
     fn weight(&self, fired: &Fired) -> Weight {
+        let (_, firing) = fired;
         Weight {
             explains_wait: self.wait_rule == Some(fired),
             grade: self.grade(fired),
-            is_overridden: fired.1.verdict == Verdict::Overridden,
+            is_overridden: firing.verdict == Verdict::Overridden,
         }
     }
 
@@ -268,15 +281,18 @@ impl<'a> Draft<'a> {
                 sentences.push(sentence);
             }
         }
+
         let fits = |extra: &str| {
             sentences.len() < 2 && count_words(extra) + count_words(&sentences.join(" ")) <= room
         };
         if let Some((growth, comes_first)) = self.summary.growth().filter(|(growth, _)| fits(growth)) {
             sentences.insert(if comes_first { 0 } else { sentences.len() }, growth);
         }
+
         if sentences.is_empty() {
             sentences.extend(Some(self.summary.trigger()).filter(|trigger| !trigger.is_empty()));
         }
+
         if !sentences.is_empty() {
             // Among equally important rules, the last one is cited.
             return (
@@ -284,6 +300,7 @@ impl<'a> Draft<'a> {
                 cited.iter().max_by_key(|fired| self.grade(fired)).map(|fired| self.rule(fired)),
             );
         }
+
         // Nothing notable happened, so fall back on a routine rule, preferably a refusal.
         let refusal = self.firings.iter().find(|(_, firing)| firing.verdict == Verdict::Refused);
         match refusal.or(self.firings.first()).filter(|fired| count_words(&self.text(fired)) <= room) {

@@ -32,12 +32,14 @@ impl LastSent {
             messages: take(&mut frame.messages),
             promises: take(&mut frame.checks.promises),
         };
+
         let text = to_latin1(&Delta {
             frame: &frame,
             nodes: parts(&now.nodes, &self.nodes),
             messages: parts(&now.messages, &self.messages),
             promises: parts(&now.promises, &self.promises),
         });
+
         *self = now;
         text
     }
@@ -70,13 +72,14 @@ fn to_latin1<T: Serialize>(value: &T) -> Result<String, String> {
 }
 
 /// The lowest first byte in the UTF-8 encoding of a character outside Latin-1.
-const BEYOND: u8 = 0xc4;
+const MIN_NON_LATIN1_BYTE: u8 = 0xc4;
 
 /// Escapes every character outside Latin-1 as `\uXXXX`. This is safe because JSON only has such characters
 /// inside strings.
 fn in_latin1(json: String) -> String {
-    let next = |text: &str| text.bytes().position(|byte| byte >= BEYOND);
+    let next = |text: &str| text.bytes().position(|byte| byte >= MIN_NON_LATIN1_BYTE);
     let Some(mut at) = next(&json) else { return json };
+
     let mut text = String::with_capacity(json.len() + 64);
     let mut rest = json.as_str();
     loop {
@@ -85,6 +88,7 @@ fn in_latin1(json: String) -> String {
         for unit in chars.next().unwrap_or_default().encode_utf16(&mut [0; 2]) {
             _ = write!(text, "\\u{unit:04x}");
         }
+
         rest = chars.as_str();
         match next(rest) {
             Some(next) => at = next,
