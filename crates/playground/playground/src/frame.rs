@@ -397,6 +397,7 @@ impl OpView {
             Outcome::Done(reply) => Some(reply),
             _ => None,
         };
+
         OpView {
             seq: operation.command.seq(),
             text: op.to_string(),

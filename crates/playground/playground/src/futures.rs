@@ -25,11 +25,15 @@ use sim::Action;
 
 /// The maximum number of moments to play futures from.
 const MOMENTS: usize = 90;
-/// The number of futures per moment: initially, where the curve is steep, and at the fault.
-const FUTURES: [u32; 3] = [16, 40, 100];
-/// The difference between neighbouring moments, in percentage points, that counts as steep (`STEP`) and as
-/// saving the run (`RESCUE`).
+/// The number of futures that every moment gets.
+const INITIAL_FUTURES: u32 = 16;
+/// The number of futures per moment where the curve is steep.
+const STEEP_FUTURES: u32 = 40;
+/// The number of futures at the fault.
+const FAULT_FUTURES: u32 = 100;
+/// The difference between neighbouring moments, in percentage points, that counts as steep.
 const STEP: u32 = 15;
+/// The difference, in percentage points, that counts as saving the run.
 const RESCUE: u32 = 50;
 /// The curve is considered flat if no moment before the violation reaches this percentage.
 const FLAT: u32 = 10;
@@ -73,6 +77,7 @@ pub struct Futures {
     fault: Option<usize>,
     /// One tally per moment, plus a last one for the random runs from the start.
     tallies: Vec<Tally>,
+    /// The number of futures to play for each tally.
     goals: Vec<u32>,
     is_refined: bool,
     /// The futures being played, each as a moment's index and a future's number.
@@ -130,24 +135,29 @@ impl Futures {
         let scenario = Scenario { lines, left: None, open_at: None, passed: 0, rival: None, ..parsed };
         let key = key_of(&scenario);
         let bare = Scenario { lines: Vec::new(), ..scenario.clone() };
+
         let mut session = Session::new(protocols.boot(&scenario)?, scenario);
         let end = match until {
             Some(until) => session.ahead_to(until).min(until),
             None => session.ahead_to_script_end(),
         };
+
         let violations = session.head.checker.violations().iter();
         let known: Vec<Violation> = violations.filter(|broken| broken.position < end).cloned().collect();
         let Some((damage, broken, invariant)) = damage(&known) else {
             return Err("this run doesn't violate any invariant".to_owned());
         };
+
         let last = if broken.promise == invariant { broken.position } else { end - 1 };
         let mut departures = departures(&session, broken.position).into_iter();
         let fault = departures.find(|event| is_saved_from(&session, *event, broken));
+
         let events = moments_of(&session, last, fault);
         let fault = fault.and_then(|fault| events.binary_search(&fault).ok());
         let moments: Vec<Moment> = events.into_iter().map(|event| moment(&mut session, event)).collect();
+
         let count = moments.len();
-        let goals = (0..=count).map(|index| if index < count { FUTURES[0] } else { 0 }).collect();
+        let goals = (0..=count).map(|index| if index < count { INITIAL_FUTURES } else { 0 }).collect();
         let tallies = vec![Tally::default(); count + 1];
         let batch = Vec::new();
         let is_refined = false;
@@ -183,6 +193,7 @@ impl Futures {
             tally.broken += u32::from(breaks);
             tally.examples[usize::from(!breaks)].get_or_insert(number);
         }
+
         self.draw_batch();
         if self.batch.is_empty() && !self.is_refined {
             self.refine();
@@ -204,12 +215,13 @@ impl Futures {
         for index in 1..count {
             let [before, here] = [index - 1, index].map(|index| self.tallies[index].percent());
             if before.abs_diff(here) >= STEP {
-                self.goals[index - 1] = FUTURES[1];
-                self.goals[index] = FUTURES[1];
+                self.goals[index - 1] = STEEP_FUTURES;
+                self.goals[index] = STEEP_FUTURES;
             }
         }
+
         if let Some(fault) = self.fault {
-            self.goals[fault] = FUTURES[2];
+            self.goals[fault] = FAULT_FUTURES;
         }
         self.goals[count] = RUNS;
     }
@@ -220,6 +232,7 @@ impl Futures {
             Some(moment) => (moment.runner.clone(), self.future(moment, number)),
             None => self.anew(number),
         };
+
         while runner.checker.holds(self.invariant) && !runner.script_done(&scenario) {
             if runner.advance(&scenario, Time(u64::MAX), usize::MAX, Recording::None) != Progress::Event {
                 break;
@@ -242,6 +255,7 @@ impl Futures {
         let mut scenario = self.bare.clone();
         scenario.config.seed = u64::from(number) + 1;
         let mut runner = self.session.head.anew(&scenario);
+
         // Boot the servers.
         runner.advance(&scenario, Time(0), usize::MAX, Recording::None);
         scenario.lines =
@@ -263,15 +277,17 @@ impl Futures {
                 text: format!("From here, {}", self.damage.count(tally.broken, tally.of)),
             })
             .collect();
+
         let fault = self.fault;
         let last = self.moments.len() - 1;
         let runs = self.tallies[last + 1];
         let is_done = self.is_refined && self.batch.is_empty();
         let turn = self.turn(fault);
         let describe = |(index, what): &(usize, String)| {
-            let is_counting = fault.is_some() && self.tallies[*index].of < FUTURES[2];
+            let is_counting = fault.is_some() && self.tallies[*index].of < FAULT_FUTURES;
             if is_counting { what.clone() } else { format!("{what} {}", moments[*index].text) }
         };
+
         FuturesView {
             question: self.damage.question(self.session.spec(), self.invariant),
             told: turn.as_ref().map(describe).unwrap_or_default(),
@@ -289,8 +305,10 @@ impl Futures {
     /// rule is missing, the last event after which far more futures end in the violation.
     fn turn(&self, fault: Option<usize>) -> Option<(usize, String)> {
         if let Some(fault) = fault {
-            return Some((fault, departure(&self.session, self.moments[fault].event)?.2));
+            let (_, _, description) = departure(&self.session, self.moments[fault].event)?;
+            return Some((fault, description));
         }
+
         let percent = |index: usize| self.tallies[index].percent();
         let rises = |index: &usize| self.is_refined && percent(*index) >= percent(index - 1) + RESCUE;
         let index = (1..self.moments.len()).rev().find(rises)?;
@@ -315,10 +333,12 @@ impl Futures {
         let both = |index: &usize| self.tallies[*index].examples.iter().all(Option::is_some);
         let far = |index: &usize| self.moments[*index].event.abs_diff(position.saturating_sub(1));
         let Some(index) = (0..self.moments.len()).filter(both).min_by_key(far) else { return Vec::new() };
+
         let event = self.moments[index].event;
         let examples = self.tallies[index].examples;
         self.session.seek(event + 1);
         let before = self.session.lines_to_here();
+
         let named = self.damage.ends.into_iter().zip(examples.into_iter().flatten()).enumerate();
         let view = |(id, (name, number)): (usize, (&str, u32))| {
             let mut scenario = self.future(&self.moments[index], number);
@@ -333,13 +353,13 @@ impl Futures {
 
 /// Returns the first key that a client writes.
 fn key_of(scenario: &Scenario) -> String {
-    let keys = scenario.lines.iter().filter_map(|line| match line {
+    let key = scenario.lines.iter().find_map(|line| match line {
         Line::Act { action: Action::Submit { op: op @ (Op::Set { .. } | Op::Incr { .. }), .. }, .. } => {
             Some(op.key().to_string())
         }
         _ => None,
     });
-    keys.into_iter().next().unwrap_or_else(|| "x".to_owned())
+    key.unwrap_or_else(|| "x".to_owned())
 }
 
 /// Returns the events up to `last` that changed something. If there are too many, it keeps the turning points
@@ -349,12 +369,14 @@ fn moments_of(session: &Session, last: u32, fault: Option<u32>) -> Vec<u32> {
     let every = all.len().div_ceil(MOMENTS);
     let is_turning = |event: u32| session.trace.records[event as usize].grade == Grade::Turning;
     let turning = all.iter().filter(|event| is_turning(**event)).count();
+
     let stays = |index: usize, event: u32| {
         index.is_multiple_of(every.max(1))
             || Some(event) == fault
             || event == last
             || (turning < MOMENTS / 2 && is_turning(event))
     };
+
     let kept = all.into_iter().enumerate().filter(|(index, event)| stays(*index, *event));
     kept.map(|(_, event)| event).collect()
 }

@@ -81,6 +81,7 @@ impl Game {
         for round in &mut rounds {
             round.text = run(&round.run)?.replace("\r\n", "\n");
         }
+
         let first = rounds.first().ok_or("the game has no rounds")?;
         let protocol = first.text.lines().find_map(|line| line.strip_prefix("protocol "));
         let protocol = protocol.ok_or("the first round doesn't name a protocol")?.to_owned();
@@ -108,6 +109,8 @@ impl Game {
         let GameStart::After { cards: tried, .. } = start else {
             return Err("this link only starts the game and holds no progress".to_owned());
         };
+
+        // Dots separate the rounds. Each digit is a card that the player tried, so only the last can be correct.
         let rounds: Vec<&str> = tried.split('.').take(self.rounds.len()).collect();
         let mut found = 0;
         for (cards, round) in rounds.iter().zip(&self.rounds) {
@@ -118,6 +121,7 @@ impl Game {
             }
             found += 1;
         }
+
         let counted: usize = rounds.iter().take(found + 1).map(|cards| cards.len()).sum();
         Ok(Progress { found, of: self.rounds.len(), wrong: counted - found })
     }
@@ -139,11 +143,13 @@ impl Round {
         let moves = parts.next().unwrap_or_default();
         let invariant = self.text.lines().find_map(|line| line.strip_prefix("expect violation "));
         let settings = card.map_or_else(|| header.to_owned(), |card| card.settings(header));
+
         let attack = played(protocols, &settings, moves.lines(), 0);
         let holds = |run: &dyn Run| run.violations().iter().all(|(broken, ..)| Some(*broken) != invariant);
         if !attack.is_some_and(|run| holds(run.as_ref())) {
             return Trial::Broken;
         }
+
         let moves = self.everyday.moves.iter().map(String::as_str);
         match played(protocols, &settings, moves, MAX_WAIT_SECONDS) {
             Some(run) if serves(run.as_ref()) => Trial::Prevented,
@@ -158,6 +164,7 @@ impl Card {
     fn settings(&self, header: &str) -> String {
         let without = |rule: &String| format!("without {rule}");
         let is_on = |line: &&str| self.rules.iter().any(|rule| without(rule) == **line);
+
         let mut lines: Vec<String> = header.lines().filter(|line| !is_on(line)).map(str::to_owned).collect();
         let extra = self.rules.iter().filter(|rule| !header.lines().any(|line| line == without(rule)));
         lines.extend(extra.map(|rule| format!("with {rule}")));
@@ -176,6 +183,7 @@ fn played<'a>(
 ) -> Option<Box<dyn Run>> {
     let moves: String = moves.map(|line| format!("try {line}\n")).collect();
     let rest = if seconds > 0 { format!("run {seconds}s\n") } else { String::new() };
+
     let mut run = protocols.open_text(&format!("{settings}\n\n{moves}{rest}")).ok()?.run;
     run.ahead_to_script_end();
     Some(run)

@@ -227,6 +227,7 @@ fn story(lines: &[Line]) -> Vec<StoryStep> {
         };
         Some(StoryStep { line, kind, text })
     };
+
     lines.iter().enumerate().filter(|(_, line)| !line.names_a_protocol()).filter_map(step).collect()
 }
 

@@ -87,16 +87,19 @@ impl Protocols {
     pub fn open(&self, scenario: Scenario) -> Result<Opened, Error> {
         let moment = scenario.open_at;
         let passed = scenario.passed;
+
         let cluster = self.boot(&scenario)?;
         let mut session = Session::new(cluster, scenario);
         restore_puzzle(&mut session);
         let mut run: Box<dyn Run> = Box::new(session);
+
         let open_at = moment.map(|moment| {
             run.ahead(moment.at);
             run.seek_moment(moment);
             run.pass(passed);
             OpenAt { position: run.position(), at: run.at().0 }
         });
+
         Ok(Opened { run, open_at, differs: None, places: Vec::new() })
     }
 
@@ -171,6 +174,7 @@ fn restore_puzzle(session: &mut Session) {
     let Some(left) = session.left else { return };
     let is_goal = |line: &usize| matches!(session.scenario.lines.get(*line), Some(Line::Goal { .. }));
     let Some(goal) = (left.saturating_sub(1)..=left).find(is_goal) else { return };
+
     let mut scenario = session.scenario.clone();
     scenario.lines.truncate(goal + 1);
     let mut puzzle = session.anew(scenario);

@@ -86,11 +86,13 @@ impl Puzzle {
     fn moves_of(&self, run: &dyn Run) -> Option<Vec<Line>> {
         // Only the saved text records where the user left the story.
         let given = Puzzle::of(&parse(&run.text(), &|_: &str| Some(run.spec())).ok()?)?;
+
         // The user leaves either while the goal is waiting or just after it.
         let left = given.scenario.left?;
         if !self.is_set_by(&given) || !(given.goal..=given.goal + 1).contains(&left) {
             return None;
         }
+
         let mut moves: Vec<Line> = events(&given.scenario.lines[given.goal..]).collect();
         let ends_with_action = matches!(moves.last(), Some(Line::Act { .. }));
         moves.extend(given.scenario.open_at.map(Line::At));
@@ -109,6 +111,7 @@ impl Puzzle {
         let mut tried = like.with_scenario(self.tried_by(events(moves)));
         let end = tried.ahead_to_script_end();
         tried.seek(end);
+
         let solution = match tried.frame().attempt {
             Some(attempt) if attempt.reached => Solution::Reached(attempt.moves),
             attempt => Solution::Missed(attempt.map_or(0, |attempt| attempt.moves)),

@@ -255,6 +255,7 @@ impl Playback for Session {
         if here <= 1 {
             return false;
         }
+
         // Between two events, stepping back returns to the earlier one.
         Session::seek(self, if self.at > self.cluster().now() { here } else { here - 1 });
         true
@@ -264,6 +265,7 @@ impl Playback for Session {
         if forward {
             return self.next_moment(turning);
         }
+
         let Some(position) = self.moment_near(false, turning) else { return false };
         Session::seek(self, position);
         true
@@ -286,10 +288,12 @@ impl Playback for Session {
             Scale::Time => self.ahead(Time(to)).0,
             Scale::Steps => u64::from(self.ahead_to(u32::try_from(to).unwrap_or(u32::MAX))),
         };
+
         let inside = |at: Time, position: u32| match scale {
             Scale::Time => (from..=to).contains(&at.0),
             Scale::Steps => (from..=to).contains(&u64::from(position + 1)),
         };
+
         let past_actions = self.past_actions.iter().filter(|done| inside(done.at, done.position));
         let actions = past_actions.map(|done| PastActionView {
             at: done.at.0,
@@ -297,6 +301,7 @@ impl Playback for Session {
             text: done.text.clone(),
             refused: done.refused.clone(),
         });
+
         let mut ops = Vec::new();
         for client in self.head.cluster.clients() {
             let overlaps = |operation: &&sim::Operation| {
@@ -309,14 +314,17 @@ impl Playback for Session {
                 op: OpView::of(op),
             }));
         }
+
         let mut window = self.trace.window(scale, from, to, pixels);
         if scale == Scale::Time {
+            // The trace only knows when a message arrived, so the cluster supplies the times of those in flight.
             let flights = self.head.cluster.messages();
             window.expect(|id| {
-                let place = flights.binary_search_by_key(&id, |flight| flight.message.id.into()).ok()?;
-                Some(flights[place].message.due_at)
+                let index = flights.binary_search_by_key(&id, |flight| flight.message.id.into()).ok()?;
+                Some(flights[index].message.due_at)
             });
         }
+
         Timeline { window, known, actions: actions.collect(), ops }
     }
 
@@ -335,14 +343,16 @@ impl Playback for Session {
         let Some(record) = self.trace.records.get(event as usize) else {
             return Err(format!("there is no event {position} in this run"));
         };
+
         let firings = caption::last_words(self.trace.firings_of(event));
         let sentences = firings.into_iter().map(|(node, firing)| Sentence {
             text: stopped(firing.sentence(*node)),
             verdict: crate::explain::rules::verdict_name(firing.verdict),
             rule: caption::cite(self.spec().rule(firing.rule)),
         });
-        let what = EventSummary::of(self, event).plain();
-        Ok(Explanation { position, at: record.at.0, line, event: what, sentences: sentences.collect() })
+
+        let summary = EventSummary::of(self, event).plain();
+        Ok(Explanation { position, at: record.at.0, line, event: summary, sentences: sentences.collect() })
     }
 
     fn why(&self, about: &str) -> Result<WhyView, Error> {
@@ -507,21 +517,26 @@ impl Run for Session {
     }
 
     fn branches(&self) -> Vec<BranchView> {
-        let last = |scenario: &Scenario| {
-            let acts = scenario.lines.iter().rev().filter_map(|line| match line {
+        let last_action = |scenario: &Scenario| {
+            let text = scenario.lines.iter().rev().find_map(|line| match line {
                 Line::Act { action, .. } => Some(scenario::print_action(action, self.spec())),
                 _ => None,
             });
-            acts.into_iter().next().unwrap_or_else(|| "untouched".to_owned())
+            text.unwrap_or_else(|| "untouched".to_owned())
         };
+
         let kept = self.branches.iter().enumerate().map(|(id, branch)| BranchView {
             id,
-            text: last(&branch.scenario),
+            text: last_action(&branch.scenario),
             at: branch.at.0,
             current: false,
         });
-        let here =
-            BranchView { id: self.branches.len(), text: last(&self.scenario), at: self.at.0, current: true };
+        let here = BranchView {
+            id: self.branches.len(),
+            text: last_action(&self.scenario),
+            at: self.at.0,
+            current: true,
+        };
         kept.chain([here]).collect()
     }
 
@@ -542,6 +557,7 @@ impl Run for Session {
         if id > self.branches.len() {
             return Err(format!("there is no branch {id}"));
         }
+
         self.switch(id);
         Ok(())
     }
@@ -559,26 +575,31 @@ impl Run for Session {
         let mut scenario = self.saved();
         scenario.open_at = opens.map(|(moment, _)| moment);
         scenario.passed = opens.map_or(0, |(_, passed)| passed);
+
+        // The link carries the run's fingerprint, so that an engine that plays it differently can warn the user.
         let end = Session::ahead_to_script_end(self);
         let Ok(code) = link::encode(&scenario, self.spec(), self.trace.fingerprint(end)) else {
             // The text form has no size limit of its own, so a run that exists only as a link is never lost.
             return Ok(link::text_fragment(&print(&scenario, self.spec())));
         };
+
+        // A readable prefix tells the recipient what the link contains.
         let keys =
             |rules: RuleSet| -> Vec<&str> { rules.iter().map(|rule| self.spec().rule(rule).key).collect() };
         let off = keys(scenario.config.off);
         let extra = keys(scenario.config.extra);
-        let mut words = scenario.title;
+        let mut label = scenario.title;
         if !scenario.config.presets.is_empty() {
-            words += " synthetic";
+            label += " synthetic";
         }
         if !off.is_empty() {
-            words += &format!(" without {}", off.join(" "));
+            label += &format!(" without {}", off.join(" "));
         }
         if !extra.is_empty() {
-            words += &format!(" with {}", extra.join(" "));
+            label += &format!(" with {}", extra.join(" "));
         }
-        let slug = link::slug(&words);
+
+        let slug = link::slug(&label);
         Ok(if slug.is_empty() { code } else { format!("{slug}.{code}") })
     }
 
@@ -686,12 +707,14 @@ pub fn idle_beliefs(run: &dyn Run) -> Vec<(usize, String)> {
         Line::Ask { answers, .. } => Some((line, answers)),
         _ => None,
     });
+
     let beliefs = asked.flat_map(|(line, answers)| {
         let wrong = answers.iter().enumerate().filter(|(_, answer)| !answer.without.is_empty());
-        wrong.map(move |(place, _)| (line, place))
+        wrong.map(move |(answer, _)| (line, answer))
     });
-    let idle = beliefs.filter_map(|(line, place)| {
-        let error = run.as_told(line, place).err()?;
+
+    let idle = beliefs.filter_map(|(line, answer)| {
+        let error = run.as_told(line, answer).err()?;
         Some((line, format!("what-if run: {error}")))
     });
     idle.collect()

@@ -98,6 +98,7 @@ impl SearchRequest {
                 "there is no part {number} of {of}: parts are numbered from 1, and {runs} runs allow at most {runs} parts"
             ));
         }
+
         let until = |part: u32| u64::from(runs) * u64::from(part) / u64::from(of);
         let [from, to] = [number - 1, number].map(|part| u32::try_from(until(part)).unwrap_or(runs));
         self.search.runs = from..to;
@@ -293,10 +294,12 @@ fn describe_coverage(request: &SearchRequest, progress: &Progress) -> String {
          restarts and commands, {} events in all",
         request.search.seed, tried.schedules, tried.events
     );
+
     let keys: Vec<&str> = request.search.off.iter().map(|rule| request.spec().rule(rule).key).collect();
     if !keys.is_empty() {
         words += &format!("; {} would have applied {} times", keys.join(", "), tried.overridden);
     }
+
     let needs: Vec<&str> = request.search.off.iter().map(|rule| request.spec().rule(rule).needs).collect();
     for needs in needs.iter().filter(|needs| !needs.is_empty()) {
         words += &format!("; it needs {}", needs.trim_end_matches('.').to_ascii_lowercase());
@@ -359,6 +362,7 @@ fn switched(how: &str, rules: &[&RuleInfo]) -> String {
 fn to_scenario(spec: &ProtocolSpec, schedule: &Schedule) -> Scenario {
     let rules: Vec<&RuleInfo> = schedule.config.switched().iter().map(|rule| spec.rule(rule)).collect();
     let (added, off): (Vec<&RuleInfo>, Vec<&RuleInfo>) = rules.iter().partition(|rule| rule.is_extra());
+
     let rule_caption = |rule: &&RuleInfo| {
         let state = if rule.is_extra() { "on" } else { "off" };
         caption(&format!("{} This rule is {state}. {}", rule.words, rule.when_off))
@@ -368,6 +372,7 @@ fn to_scenario(spec: &ProtocolSpec, schedule: &Schedule) -> Scenario {
         many if added.is_empty() => vec![caption(&format!("{many} rules are off."))],
         many => vec![caption(&format!("{many} rules differ from standard {}.", spec.name))],
     };
+
     for (place, step) in schedule.steps.iter().enumerate() {
         lines.push(match step {
             Step::Act(action) => Line::Act { action: action.clone(), tolerant: false },
@@ -377,8 +382,10 @@ fn to_scenario(spec: &ProtocolSpec, schedule: &Schedule) -> Scenario {
             lines.push(caption(words));
         }
     }
+
     lines.push(caption(&schedule.violation.text));
     lines.push(Line::ExpectViolation(schedule.violation.promise.to_owned()));
+
     let name =
         |invariant: &str| spec.promises.iter().find(|info| info.key == invariant).map(|info| info.name);
     let invariant = name(schedule.violation.promise).unwrap_or(schedule.violation.promise);

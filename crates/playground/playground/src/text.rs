@@ -19,6 +19,7 @@ pub(crate) fn as_caption(words: &str) -> String {
     if whole.chars().count() <= limits::CAPTION {
         return whole;
     }
+
     let mut caption = String::new();
     let mut room = limits::CAPTION - 1;
     for c in words.chars() {

@@ -10,15 +10,18 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
     let text = scenario::with_line_feeds(text);
     let written: Vec<&str> = text.lines().collect();
     let line_of = |line: u32| written.get(line as usize - 1).copied().unwrap_or_default();
+
     let is_caption = |line: &str| line.trim_start().starts_with("caption");
     let named: Vec<&str> =
         written.iter().filter(|line| !is_caption(line)).flat_map(|line| servers(line, false)).collect();
+
     let mut remarks = Vec::new();
     for (number, (line, place)) in lines.iter().zip(&source.places).enumerate() {
         // Consecutive captions share the `expect` that follows the last one.
         let is_check = |line: Option<&Line>| matches!(line, Some(Line::Expect(_) | Line::ExpectViolation(_)));
         let after = lines[number + 1..].iter().find(|line| !matches!(line, Line::Caption(_)));
         let before = number.checked_sub(1).and_then(|before| lines.get(before));
+
         let hint = match line {
             Line::Act { action: Action::Partition(groups), .. } if is_whole(groups, config.servers) => {
                 "this puts all servers in one group; separate the groups with `|`, as in `n1 | n2 n3`"
@@ -37,8 +40,10 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
             }
             _ => continue,
         };
+
         remarks.push(Remark::at(Some(place), "hint", hint));
     }
+
     remarks
 }
 
@@ -71,6 +76,7 @@ fn servers(line: &str, quoted: bool) -> Vec<&str> {
             _ => piece.split_once('}').map_or("", |(_, after)| after),
         })
     });
+
     let words = plain.flat_map(|part| part.split(|c: char| !c.is_ascii_alphanumeric()));
     words.filter(|word| is_server(word)).collect()
 }

@@ -74,6 +74,7 @@ impl Protocols {
         let Reading { source, mistakes } = self.read_text(text);
         let mut remarks = Remark::all(&mistakes, source.is_ok());
         let Ok(source) = source else { return Checked { remarks, lines: Vec::new() } };
+
         remarks.extend(hints::hints(text, &source));
         Checked { remarks, lines: source.places.iter().map(|place| place.line).collect() }
     }

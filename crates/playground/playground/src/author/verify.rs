@@ -22,12 +22,14 @@ impl Protocols {
         let mut remarks = Remark::all(&mistakes, source.is_ok());
         let Ok(source) = source else { return Verified { remarks, played: None } };
         remarks.extend(hints::hints(text, &source));
+
         let mut opened = match self.open_source(source) {
             Ok(opened) => opened,
             Err(error) => {
                 return Verified { remarks: vec![Remark::at(None, "error", error)], played: None };
             }
         };
+
         let end = opened.run.ahead_to_script_end();
         let mut failed: Vec<(usize, String)> = opened
             .run
@@ -37,6 +39,7 @@ impl Protocols {
             .collect();
         failed.extend(unexpected_violations(opened.run.as_mut()));
         failed.extend(idle_beliefs(opened.run.as_ref()));
+
         if opened.run.scenario().compares() {
             match ComparisonSession::of_text(self, text) {
                 Ok(comparison) => {
@@ -47,19 +50,23 @@ impl Protocols {
                 Err(error) => failed.push((usize::MAX, format!("side by side: {error}"))),
             }
         }
+
         opened.run.seek(end);
         let undecided = undecided(&opened);
+
         // If this engine couldn't decide an invariant, an older one can't either.
         let may_be_older = mistakes.is_empty() && undecided.is_empty() && !failed.is_empty();
         if may_be_older && opened.run.scenario().config.engine == ENGINE {
             remarks.extend(self.older_engine(text));
         }
+
         let failure = |(line, found)| Remark::at(opened.places.get(line), "failure", found);
         let failures = failed.into_iter().map(failure);
         // Don't report a failure on a line that already has an error, because it is just a consequence.
         remarks.extend(failures.filter(|found| mistakes.iter().all(|mistake| mistake.line != found.line)));
         remarks.extend(undecided);
         remarks.sort_by_key(|remark| (remark.line, remark.column));
+
         Verified { remarks, played: Some(opened) }
     }
 }
@@ -71,6 +78,7 @@ impl Protocols {
         let text = scenario::with_line_feeds(text);
         let names_protocol = |line: &str| line.trim_start().starts_with("protocol");
         let line = u32::try_from(text.lines().position(names_protocol)? + 1).ok()?;
+
         let holds = |engine: &u16| {
             let with_engine = |line| {
                 if names_protocol(line) { format!("{line}\nengine {engine}\n") } else { format!("{line}\n") }
@@ -78,6 +86,7 @@ impl Protocols {
             let older: String = text.lines().map(with_engine).collect();
             self.verify(&older).remarks.iter().all(|remark| remark.kind == "hint")
         };
+
         let engine = (1..ENGINE).rev().find(holds)?;
         let said = format!(
             "if this scenario was written for engine {engine}, add `engine {engine}` below this line; it passes with that version"
@@ -99,6 +108,7 @@ fn unexpected_violations(run: &mut dyn Run) -> Vec<(usize, String)> {
     if !run.expects_violations().is_empty() {
         return Vec::new();
     }
+
     let found = run.violations().into_iter();
     let found: Vec<_> =
         found.map(|(key, at, words)| (key, format!("{key} is violated at {at}: {words}"))).collect();

@@ -32,19 +32,23 @@ pub(super) fn written(
     let run = &Scenario { left: None, open_at: None, passed: 0, ..run.clone() };
     let own = own.filter(|own| is_alike(&own.scenario, run));
     let lines = own.as_ref().map_or(&[][..], |own| &own.scenario.lines);
+
     let same = lines.iter().zip(&run.lines).take_while(|(one, other)| one == other).count();
     let kept = (0..=same).rev().find(|line| !shares_its_line(own.as_ref(), *line)).unwrap_or(0);
     if own.is_some() && kept == lines.len() && kept == run.lines.len() {
         return Ok(source.to_owned());
     }
+
     let rewritten = rewrite(protocols, run, kept)?;
     let spec = protocols.spec(&run.protocol).ok_or("unknown protocol")?;
     let Some(own) = own.filter(|own| own.scenario.rival.is_none()) else {
         return Ok(print(&rewritten, spec));
     };
-    let bare = |lines: &[Line]| print(&Scenario { lines: lines.to_vec(), ..rewritten.clone() }, spec);
-    let header = bare(&[]);
-    let whole = bare(&rewritten.lines[kept..]);
+
+    // Printing always includes the header, which `source` already has.
+    let print_lines = |lines: &[Line]| print(&Scenario { lines: lines.to_vec(), ..rewritten.clone() }, spec);
+    let header = print_lines(&[]);
+    let whole = print_lines(&rewritten.lines[kept..]);
     let added = whole.strip_prefix(&header).unwrap_or(&whole).trim_start_matches('\n');
     Ok(format!("{}{added}", up_to(source, own.places.get(kept).map(|place| place.line), kept == 0)))
 }
@@ -62,6 +66,7 @@ fn up_to(source: &str, line: Option<u32>, is_header: bool) -> String {
     let is_idle =
         |line: &&&str| line.trim().is_empty() || ["#", "//"].iter().any(|c| line.trim_start().starts_with(c));
     let idle = if line.is_some() { above.iter().rev().take_while(is_idle).count() } else { 0 };
+
     let kept = above[..above.len() - idle].join("\n");
     format!("{}\n{}", kept.trim_end(), if is_header { "\n" } else { "" })
 }
@@ -85,6 +90,7 @@ fn rewrite(protocols: &Protocols, run: &Scenario, kept: usize) -> Result<Scenari
         let end = session.ahead_to_script_end() as usize;
         Ok(session.trace.records.iter().take(end).map(|record| record.what).collect())
     };
+
     let exact = events(run)?;
     for rounded in [ROUNDED, Span(0)] {
         let rewritten = Writer::new(protocols, run, kept, rounded)?.write(run);
@@ -92,6 +98,7 @@ fn rewrite(protocols: &Protocols, run: &Scenario, kept: usize) -> Result<Scenari
             return Ok(rewritten);
         }
     }
+
     Ok(run.clone())
 }
 
@@ -125,6 +132,7 @@ impl Writer {
                 }
                 other => Some(other.clone()),
             };
+
             self.rewritten.lines.extend(line);
             self.runner.play_to_line(&self.rewritten, self.rewritten.lines.len());
             self.exact.play_to_line(run, index + 1);
@@ -154,6 +162,8 @@ impl Writer {
         if self.runner.cluster.position() == position && from >= clicked_at {
             return None;
         }
+
+        // Keep the conditions that first become true at the last event before the click.
         let mut scout = self.runner.clone();
         let mut awaited = self.awaited();
         while scout.cluster.position() < position
@@ -165,6 +175,7 @@ impl Writer {
             });
         }
         let last = scout.cluster.now();
+
         // A click at the exact moment when a condition becomes true counts as waiting for that condition.
         let at_event = self.exact.cluster.events_now() > 0;
         if at_event
@@ -174,6 +185,7 @@ impl Writer {
             let limit = TIME_LIMITS.into_iter().map(Span).find(|span| span.0 > (last - from).0 + 500_000);
             return limit.map(|within| Line::Until { condition, within });
         }
+
         let next = scout.cluster.next_at().unwrap_or(Time(u64::MAX));
         let span = self.round_span(from, clicked_at, (last, next));
         Some(span.map_or_else(|| Line::At(scout.moment()), Line::Run))
@@ -185,6 +197,7 @@ impl Writer {
         let wanted = (clicked_at - from).0;
         let rounds =
             UNITS.into_iter().flat_map(|unit| [wanted.next_multiple_of(unit), wanted - wanted % unit]);
+
         let fits = |span: &u64| {
             let ends_at = from + Span(*span);
             *span > 0 && last <= ends_at && ends_at < next && span.abs_diff(wanted) <= self.rounded.0
@@ -199,6 +212,7 @@ impl Writer {
             by: Comparison::Equal,
             right: Box::new(Expr::Literal(Literal::Text("ok".to_owned()))),
         };
+
         let mut awaited = vec![Expr::Server(Target::Leader)];
         awaited.extend(self.runner.cluster.clients().iter().map(done));
         awaited.retain(|condition| {

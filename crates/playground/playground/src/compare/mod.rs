@@ -74,18 +74,22 @@ impl ComparisonSession {
         if scenario.beside.is_empty() {
             return Err("this scenario has no `beside` line, so there's nothing to compare".to_owned());
         }
+
         let keys = [&scenario.protocol].into_iter().chain(&scenario.beside);
         let known = |key: &String| protocols.spec(key).ok_or_else(|| format!("unknown protocol “{key}”"));
         let specs = keys.map(known).collect::<Result<Vec<&'static ProtocolSpec>, _>>()?;
+
         let Written { scripts, ends_at, story } = script::write(protocols, &scenario, &specs)?;
         let (story, failures) = (story.view, story.failures);
         let (tallies, until) = count(protocols, &scripts, ends_at)?;
+
         let mut runs = Vec::new();
         for script in &scripts {
             let mut run = protocols.open(script.scenario.clone())?.run;
             run.ahead(until);
             runs.push(run);
         }
+
         let passed = scenario.passed;
         let comparison = Comparison {
             story,
@@ -153,14 +157,17 @@ impl ComparisonSession {
 pub fn lay_beside(protocols: &Protocols, text: &str, others: &[String]) -> Result<String, Error> {
     let mut scenario = parse(text, protocols).map_err(|error| error.to_string())?;
     let own = protocols.spec(&scenario.protocol).ok_or("unknown protocol")?;
+
     if scenario.compares() && scenario.beside != others {
         scenario.lines = actions_of(&scenario.lines);
         (scenario.open_at, scenario.passed) = (None, 0);
     }
+
     let mut all = others.iter().filter_map(|key| protocols.spec(key)).chain([own]);
     if !others.is_empty() && !scenario.compares() && all.all(roles::elects) {
         roles::name_by_role(protocols, &mut scenario)?;
     }
+
     scenario.beside = others.to_vec();
     let text = scenario::print(&scenario, own);
     parse(&text, protocols).map(|_| text).map_err(|error| error.to_string())
@@ -172,6 +179,7 @@ fn count(protocols: &Protocols, scripts: &[Script], ends_at: Time) -> Result<(Ve
     for Script { scenario, .. } in scripts {
         plays.push((Play::new(protocols, scenario)?, Tally::new(scenario.config.servers)));
     }
+
     let mut until = Time(ends_at.0.div_ceil(STEP.0).max(1) * STEP.0);
     let last = until + SETTLE_TIMEOUT;
     loop {
@@ -183,5 +191,6 @@ fn count(protocols: &Protocols, scripts: &[Script], ends_at: Time) -> Result<(Ve
         }
         until = until + STEP;
     }
+
     Ok((plays.into_iter().map(|(_, tally)| tally).collect(), until))
 }

@@ -11,7 +11,9 @@ use scenario::{EvalError, Expr, Line, Scenario, fill, has_values, holds, parse_c
 use sim::{Action, Target};
 
 /// A run that advances line by line or up to a given time. Each call takes the scenario, because it may have grown.
-pub(super) struct Play(ScriptRunner);
+pub(super) struct Play {
+    runner: ScriptRunner,
+}
 
 impl Play {
     /// Starts a run.
@@ -19,18 +21,18 @@ impl Play {
     /// # Errors
     /// Fails if the protocol is unknown.
     pub(super) fn new(protocols: &Protocols, scenario: &Scenario) -> Result<Play, Error> {
-        Ok(Play(ScriptRunner::new(protocols.boot(scenario)?, scenario)))
+        Ok(Play { runner: ScriptRunner::new(protocols.boot(scenario)?, scenario) })
     }
 
     /// Plays every line before this one.
     pub(super) fn play_to_line(&mut self, scenario: &Scenario, end: usize) {
-        self.0.play_to_line(scenario, end);
+        self.runner.play_to_line(scenario, end);
     }
 
     /// Plays up to the given time, collecting statistics in `tally`.
     pub(super) fn count(&mut self, scenario: &Scenario, until: Time, tally: &mut Tally) {
-        while self.0.advance(scenario, until, usize::MAX, Recording::Other(tally)) == Progress::Event {
-            let done = self.0.line.checked_sub(1).and_then(|line| scenario.lines.get(line));
+        while self.runner.advance(scenario, until, usize::MAX, Recording::Other(tally)) == Progress::Event {
+            let done = self.runner.line.checked_sub(1).and_then(|line| scenario.lines.get(line));
             if let Some(Line::Act { action, .. }) = done {
                 tally.note_blow(fault_name(action));
             }
@@ -39,22 +41,22 @@ impl Play {
 
     /// Returns the simulated time.
     pub(super) fn now(&self) -> Time {
-        self.0.cluster.now()
+        self.runner.cluster.now()
     }
 
     /// Returns the number of script failures so far.
     pub(super) fn failures(&self) -> usize {
-        self.0.failures.len()
+        self.runner.failures.len()
     }
 
     /// Evaluates a condition that has been translated for this protocol.
     pub(super) fn evaluate(&self, condition: &Expr) -> Result<bool, EvalError> {
-        holds(condition, &ConditionContext::of(&self.0), &self.0.monitor)
+        holds(condition, &ConditionContext::of(&self.runner), &self.runner.monitor)
     }
 
     /// Explains why a condition doesn't hold.
     pub(super) fn report(&self, condition: &Expr) -> String {
-        report(condition, &ConditionContext::of(&self.0), &self.0.monitor, self.0.spec())
+        report(condition, &ConditionContext::of(&self.runner), &self.runner.monitor, self.runner.spec())
     }
 
     /// Fills in a caption's placeholders with current values. Also returns an error for each missing value.
@@ -62,13 +64,13 @@ impl Play {
         if !has_values(caption) {
             return (words_of(caption), Vec::new());
         }
-        let pieces = parse_caption(caption, self.0.spec(), &scenario.config).unwrap_or_default();
-        fill(&pieces, &ConditionContext::of(&self.0), &self.0.monitor, self.0.spec())
+        let pieces = parse_caption(caption, self.runner.spec(), &scenario.config).unwrap_or_default();
+        fill(&pieces, &ConditionContext::of(&self.runner), &self.runner.monitor, self.runner.spec())
     }
 
     /// Resolves a target such as `leader` to a server.
     pub(super) fn name(&self, target: Target) -> Option<NodeId> {
-        self.0.cluster.node(target).ok()
+        self.runner.cluster.node(target).ok()
     }
 }
 

@@ -26,16 +26,19 @@ pub(super) fn name_by_role(protocols: &Protocols, scenario: &mut Scenario) -> Re
     let mut play = Play::new(protocols, scenario)?;
     let mut lines = Vec::new();
     let mut left = scenario.left;
+
     for (index, line) in scenario.lines.iter().enumerate() {
         play.play_to_line(scenario, index);
         let leader = play.name(Target::Leader);
         let last_crashed = play.name(Target::LastCrashed);
         let is = |node: &Target, role: Option<NodeId>| role.map(Target::Node) == Some(*node);
+
         let mut line = line.clone();
         let Line::Act { action, .. } = &mut line else {
             lines.push(line);
             continue;
         };
+
         let by_role = match action {
             Action::Crash(node) if is(node, leader) => Action::Crash(Target::Leader),
             Action::Partition(groups) if leader.is_some_and(|leader| is_alone(leader, groups, scenario)) => {
@@ -44,13 +47,16 @@ pub(super) fn name_by_role(protocols: &Protocols, scenario: &mut Scenario) -> Re
             Action::Restart(node) if is(node, last_crashed) => Action::Restart(Target::LastCrashed),
             _ => action.clone(),
         };
+
         if by_role != *action && !matches!(by_role, Action::Restart(_)) {
             left = left.map(|left| left + usize::from(left > lines.len()));
             lines.push(Line::Until { condition: Expr::Server(Target::Leader), within: ELECTION_WAIT });
         }
+
         *action = by_role;
         lines.push(line);
     }
+
     (scenario.lines, scenario.left) = (lines, left);
     Ok(())
 }
@@ -61,6 +67,7 @@ fn is_alone(node: NodeId, groups: &[Vec<Place>], scenario: &Scenario) -> bool {
     let others: Vec<&Place> = groups.iter().filter(|group| **group != own).flatten().collect();
     let rest = usize::from(scenario.config.servers) - 1;
     let is_whole = others.is_empty() || groups.len() == 2 && others.len() == rest;
+
     groups.iter().any(|group| *group == own)
         && is_whole
         && others.iter().all(|place| matches!(place, Place::Server(_)))

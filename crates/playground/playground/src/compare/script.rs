@@ -39,6 +39,7 @@ impl Writer {
         let (config, lacks) = words.config(&scenario.config);
         let lines = scenario.lines.iter().filter_map(|line| words.line(line)).flatten();
         let lines = lines.chain(questions(scenario, words).into_iter().map(Line::Expect)).collect();
+
         let whole = Scenario {
             protocol: words.to.key.to_owned(),
             beside: Vec::new(),
@@ -50,6 +51,7 @@ impl Writer {
             title: scenario.title.clone(),
             rival: None,
         };
+
         let play = Play::new(protocols, &whole)?;
         let played = Scenario { lines: Vec::new(), ..whole };
         Ok(Writer { play, words, played, script: Vec::new(), lacks })
@@ -81,6 +83,7 @@ fn questions(scenario: &Scenario, words: Vocabulary) -> Vec<Expr> {
     if !scenario.compares() {
         return Vec::new();
     }
+
     let conditions = scenario.lines.iter().flat_map(|line| match line {
         Line::Expect(condition) => vec![condition],
         Line::Ask { answers, .. } => answers.iter().map(|answer| &answer.condition).collect(),
@@ -121,13 +124,16 @@ pub(super) fn write<'a>(
     if scenario.lines.len() > MAX_LINES {
         return Err(format!("can't compare a scenario with more than {MAX_LINES} lines"));
     }
+
     let words = specs.iter().map(|to| Vocabulary { from: specs[0], to });
     let mut writers =
         words.map(|words| Writer::new(protocols, scenario, words)).collect::<Result<Vec<_>, _>>()?;
+
     // `at` lines refer to the timeline of the original run, which never waits for the others.
     let mut alone = Play::new(protocols, scenario)?;
     let mut story = Story::new(scenario, specs[0]);
     let is_shown = scenario.compares();
+
     let mut waited = false;
     for (i, line) in scenario.lines.iter().enumerate() {
         let before = alone.now();
@@ -136,11 +142,13 @@ pub(super) fn write<'a>(
             story.take(i, now(&writers), &sides(&writers));
             waited |= story::waits(line);
         }
+
         // While the story is paused, its next action must not be visible yet.
         if waited && matches!(line, Line::Act { .. } | Line::Invite { .. } | Line::DeliverAll) {
             advance(&mut writers, Span(1));
         }
         waited &= matches!(line, Line::Stop | Line::Ask { .. } | Line::Look(_) | Line::Expect(_));
+
         match line {
             Line::Until { .. } => wait(&mut writers, line),
             Line::At(moment) => go_to(&mut writers, *moment, before),
@@ -151,10 +159,12 @@ pub(super) fn write<'a>(
             }
         }
     }
+
     let ends_at = now(&writers);
     if is_shown {
         story.end(ends_at, &sides(&writers));
     }
+
     let scripts = writers.into_iter().map(|writer| Script {
         scenario: Scenario { lines: writer.script, ..writer.played },
         lacks: writer.lacks.into_iter().filter(|lack| !lack.is_empty()).collect(),
@@ -187,6 +197,7 @@ fn wait(writers: &mut [Writer], line: &Line) {
             writer.lacks.push(format!("{} (timed out)", print_line(line, writer.words.from)));
         }
     }
+
     let at = Time((now(writers).0 / GRAIN + 1) * GRAIN);
     for writer in writers {
         writer.append(Line::At(Moment { at, n: 0 }));
@@ -198,6 +209,7 @@ fn go_to(writers: &mut [Writer], moment: Moment, before: Time) {
     let now = now(writers);
     let n = if now == before { moment.n } else { 0 };
     let at = now + Span(moment.at.0.saturating_sub(before.0));
+
     for (index, writer) in writers.iter_mut().enumerate() {
         writer.append(Line::At(Moment { at, n: if index == 0 { n } else { 0 } }));
     }

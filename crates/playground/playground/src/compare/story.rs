@@ -92,6 +92,7 @@ impl<'a> Story<'a> {
         if matches!(line, Line::Caption(_) | Line::Ask { .. }) {
             self.decide(index, sides);
         }
+
         match line {
             Line::Caption(text) => {
                 // A caption's values come from the scenario's own protocol.
@@ -134,15 +135,18 @@ impl<'a> Story<'a> {
     fn decide(&mut self, line: usize, sides: &[Side<'_>]) {
         let Some(step) = self.open.take().and_then(|open| self.view.steps.get_mut(open)) else { return };
         let Some(Line::Ask { answers, .. }) = self.scenario.lines.get(step.line) else { return };
+
         let right = answers.iter().enumerate();
         let right = right.filter(|(_, answer)| evaluate::holds(&answer.condition, sides) == Ok(true));
         let right: Vec<usize> = right.map(|(index, _)| index).collect();
+
         if right.len() != 1 {
             self.failures.push((
                 step.line,
                 format!("{} answers to this question are correct, but exactly one must be", right.len()),
             ));
         }
+
         step.decided = Some(DecidedView { line, right: right.first().copied().filter(|_| right.len() == 1) });
     }
 
@@ -167,6 +171,7 @@ fn point(what: &LookAt, sides: &[Side<'_>]) -> Option<PointView> {
         let names = sides.iter().map(|side| place.and_then(|place| name(side, place)));
         names.collect()
     };
+
     Some(match what {
         LookAt::Place(place) => PointView { index: None, places: each(Some(*place)) },
         LookAt::Entry { index, at } => PointView { index: Some(*index), places: each(at.map(Place::Server)) },

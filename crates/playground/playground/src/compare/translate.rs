@@ -26,6 +26,7 @@ impl Vocabulary {
             let tolerant = tolerant || !self.same();
             actions.into_iter().map(|action| Line::Act { action, tolerant }).collect()
         };
+
         Some(match line {
             Line::Act { action, tolerant } => act(self.actions(action)?, *tolerant),
             Line::Invite { what: Invitation::Act(action), .. } => act(self.actions(action)?, false),
@@ -45,6 +46,7 @@ impl Vocabulary {
             };
             kinds.into_iter().map(|kind| Filter { kind, ..*filter }).collect::<Vec<Filter>>()
         };
+
         let all = match action {
             Action::HoldMessages(filter) => {
                 filters(filter).into_iter().map(Action::HoldMessages).collect::<Vec<_>>()
@@ -63,6 +65,7 @@ impl Vocabulary {
             Action::Delay(message, by) => vec![Action::Delay(self.message(message)?, *by)],
             other => vec![other.clone()],
         };
+
         (!all.is_empty()).then_some(all)
     }
 
@@ -72,6 +75,7 @@ impl Vocabulary {
         if self.same() {
             return vec![kind];
         }
+
         let family = self.from.kinds[usize::from(index)].family;
         let kinds = (0u8..).zip(self.to.kinds).filter(|(_, info)| info.family == family);
         kinds.map(|(index, _)| Kind::Protocol(index)).collect()
@@ -89,8 +93,10 @@ impl Vocabulary {
         if self.same() {
             return Some(condition.clone());
         }
+
         let inner = |expr: &Expr| self.condition(expr).map(Box::new);
         let all = |parts: &[Expr]| parts.iter().map(|part| self.condition(part)).collect::<Option<Vec<_>>>();
+
         Some(match condition {
             Expr::Fact { .. } => return None,
             Expr::Messages { fate, filter } => {
@@ -123,6 +129,7 @@ impl Vocabulary {
     fn role(self, left: &Expr, by: Comparison, name: &str) -> Option<Expr> {
         let kind = self.from.roles.iter().find(|role| role.name == name)?.kind;
         let roles: Vec<&RoleInfo> = self.to.roles.iter().filter(|role| role.kind == kind).collect();
+
         let mut each: Vec<Expr> = roles
             .iter()
             .map(|role| Expr::Compare {
@@ -131,6 +138,7 @@ impl Vocabulary {
                 right: Box::new(Expr::Literal(Literal::Text(role.name.to_owned()))),
             })
             .collect();
+
         match (each.len(), by) {
             (0, _) => None,
             (1, _) => each.pop(),
@@ -144,6 +152,7 @@ impl Vocabulary {
         if self.same() {
             return (config.clone(), Vec::new());
         }
+
         let mut lacks = Vec::new();
         let mut off = RuleSet::default();
         for rule in config.off.iter() {
@@ -154,6 +163,7 @@ impl Vocabulary {
             }
         }
         lacks.extend(config.extra.iter().map(|rule| format!("with {}", self.from.rule(rule).key)));
+
         let mut options = Config::of(self.to).options;
         for (info, value) in self.from.options.iter().zip(&config.options) {
             if self.from.paces.iter().any(|(_, key)| *key == info.key) || *value == info.default {
@@ -165,11 +175,13 @@ impl Vocabulary {
                 None => lacks.push(format!("option {}", info.key)),
             }
         }
+
         for (pace, key) in self.to.paces {
             if let (Some(index), Some(value)) = (self.to.option_named(key), self.pace(config, *pace)) {
                 options[index] = value;
             }
         }
+
         // Preset disk contents are specific to one protocol.
         if !config.presets.is_empty() {
             lacks.push("preset".to_owned());
@@ -177,6 +189,7 @@ impl Vocabulary {
         if !config.members.is_empty() {
             lacks.push("members".to_owned());
         }
+
         let (presets, members, extra) = Default::default();
         (Config { options, off, extra, presets, members, ..config.clone() }, lacks)
     }
@@ -188,6 +201,7 @@ impl Vocabulary {
             config.options.get(self.from.option_named(key)?).copied()
         };
         let between = || Some((value(Pace::ElectionTimeoutMin)? + value(Pace::ElectionTimeoutMax)?) / 2);
+
         match wanted {
             Pace::Heartbeat => value(wanted),
             Pace::ElectionTimeoutMin => value(wanted).or_else(|| value(Pace::Patience)),

@@ -50,11 +50,13 @@ pub(super) fn difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<D
     let overwritten = ["overwrites", "overwrite"].map(|verb| format!("{verb} a stored entry"));
     let term = renumbering_term(specs, tallies);
     let renumbered = ["gives", "give"].map(|verb| format!("{verb} a stored entry a new {term}"));
+
     let parts = [
         answered(specs, tallies),
         fate(specs, tallies, &overwritten, |tally| tally.overwritten.at),
         fate(specs, tallies, &renumbered, |tally| tally.renumbered.at),
     ];
+
     let first = parts.into_iter().flatten().min_by_key(|difference| difference.at);
     first.or_else(|| sooner(specs, tallies))
 }
@@ -77,10 +79,12 @@ fn answered(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
                 .find(|other| (other.client, other.op.seq) == (answers.client, answers.op.seq))
         });
         let ends: Vec<Option<&ClientAnswer>> = ends.collect();
+
         let say = |end: &Option<&ClientAnswer>| end.map(|end| (end.op.outcome, end.op.reply.clone()));
         if ends.iter().all(|end| say(end) == say(&ends[0])) {
             continue;
         }
+
         let at = ends.iter().flatten().filter_map(|end| end.op.ended_at.map(Time)).min()?;
         if first.as_ref().is_none_or(|first| at < first.at) {
             let each = ends.iter().zip(specs).map(|(end, spec)| {
@@ -97,6 +101,7 @@ fn answered(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
             });
         }
     }
+
     first
 }
 
@@ -113,6 +118,7 @@ fn fate(
         .map(|(tally, spec)| (when(tally), spec.name))
         .partition(|(at, _)| at.is_some());
     let at = does.iter().filter_map(|(at, _)| *at).min()?;
+
     let names =
         |list: &[(Option<Time>, &'static str)]| and(&list.iter().map(|(_, name)| *name).collect::<Vec<_>>());
     let what = if does.len() > 1 { several } else { one };
@@ -129,6 +135,7 @@ fn sooner(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
     if let Some((at, name)) = first.min().filter(|(at, _)| again.iter().any(|other| *other != Some(*at))) {
         return Some(Difference { at, words: format!("{name} is the first to have a leader again.") });
     }
+
     let led = tallies.iter().map(|tally| tally.leader_changes.first().map(|change| change.at));
     let led: Vec<Option<Time>> = led.collect();
     let first = led.iter().zip(specs).filter_map(|(at, spec)| at.map(|at| (at, spec.name)));
@@ -146,8 +153,10 @@ pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time) 
         });
         return format!("No protocol loses its leader: {}.", each.collect::<Vec<_>>().join("; "));
     };
+
     let same = faults.len() == all.len() && faults.iter().all(|other| other == fault) && !fault.is_empty();
     let head = if same { format!("After the same {fault}") } else { "In the same scenario".to_owned() };
+
     let each = all.iter().zip(tallies).zip(specs).map(|((gaps, tally), spec)| {
         let service = match gaps.last() {
             None => "never loses its leader".to_owned(),
@@ -168,11 +177,13 @@ fn commits(tally: &Tally) -> String {
 fn entries(tally: &Tally, spec: &ProtocolSpec) -> String {
     let lost = tally.overwritten.count();
     let renumbered = tally.renumbered.count();
+
     let counted = |n: usize| match n {
         0 => "no entries".to_owned(),
         1 => "one entry".to_owned(),
         n => format!("{n} entries"),
     };
+
     let overwritten = format!("overwrites {}", counted(lost));
     match renumbered {
         0 => overwritten,

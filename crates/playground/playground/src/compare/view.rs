@@ -128,10 +128,12 @@ pub(super) fn comparison(
                 faults.push(FaultView { at: done.at, text: done.text });
             }
         }
+
         let without = verdict::without(&gaps, until);
         let gaps = gaps.iter().map(gap).collect();
         sides.push(SideView { key: spec.key, name: spec.name, gaps, without, lacks });
     }
+
     let difference = verdict::difference(specs, tallies);
     Comparison {
         title: scenario.title.clone(),
@@ -160,6 +162,7 @@ fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
         values: tallies.iter().map(value).collect(),
     };
     let answered = |tally: &Tally| tally.answers.iter().filter(|answers| answers.op.outcome == "ok").count();
+
     vec![
         counter(
             "Without service",
@@ -209,6 +212,7 @@ fn words(specs: &[&'static ProtocolSpec]) -> Vec<WordView> {
         let kinds = spec.kinds.iter().filter(|kind| kind.family == family);
         kinds.map(|kind| kind.name).collect::<Vec<_>>().join(", ")
     };
+
     vec![
         row("period of leadership", &|spec| spec.term.to_owned()),
         row("position in the log", &|spec| spec.index.to_owned()),

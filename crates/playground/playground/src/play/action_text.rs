@@ -237,6 +237,7 @@ impl Describer<'_> {
                 busy.command.op()
             );
         }
+
         let believed = asker.and_then(|asker| asker.leader);
         match (to, believed) {
             (Some(target), _) => format!("{client} asks {} {}.", self.target(target), operation(op)),
@@ -359,6 +360,7 @@ impl Describer<'_> {
         };
         let there = is_cut(&a, &b);
         let back = is_cut(&b, &a);
+
         match (both, there, back) {
             (true, true, true) => {
                 format!("The link between {a} and {b} was already cut, so nothing changes.")
@@ -385,6 +387,7 @@ impl Describer<'_> {
         if !rest.is_empty() {
             parts.push(rest);
         }
+
         match &parts[..] {
             [_] => "The partition is healed: all links between servers work again.".to_owned(),
             [alone, rest] if alone.len() == 1 => {
@@ -415,6 +418,7 @@ impl Describer<'_> {
         };
         let jitter =
             if link.jitter.0 > 0 { format!(" and up to {} more", link.jitter) } else { String::new() };
+
         let faults =
             [(link.loss, "are lost"), (link.duplicate, "are duplicated"), (link.reorder, "are held back")];
         let faults: Vec<String> = faults
@@ -423,10 +427,12 @@ impl Describer<'_> {
             .map(|(chance, what)| format!("{} {what}", percent(chance)))
             .collect();
         let faults = if faults.is_empty() { String::new() } else { format!("; {}", listed(&faults)) };
+
         let between = match ends {
             Some((a, b)) => format!(" between {} and {}", self.place(a), self.place(b)),
             None => String::new(),
         };
+
         format!("From now on, messages{between} {take}{jitter}{faults}.")
     }
 

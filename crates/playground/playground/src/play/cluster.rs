@@ -292,11 +292,13 @@ impl<P: Protocol + 'static> Cluster for Sim<P> {
     }
     fn restarted(&self, node: NodeId) -> Option<Box<dyn Server>> {
         let mut machine = self.machines().get(node.slot())?.clone();
+
         let mut outputs = Vec::new();
         let mut writes = WriteId(0);
         let mut nobody = ();
         let setup = Sim::config(self).setup();
         let mut fx = protocol::Effects::new(node, setup.off, &mut outputs, &mut writes, &mut nobody);
+
         let name = Sim::config(self).name_of(node);
         machine.core = Some(Box::new(P::start(name, &setup, &machine.disk, Sim::now(self), &mut fx)));
         Some(Box::new(machine))

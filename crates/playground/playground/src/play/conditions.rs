@@ -61,6 +61,7 @@ impl World for ConditionContext<'_> {
         if field == Field::Up {
             return Some(Value::Flag(server.is_up() && !server.is_paused()));
         }
+
         let status = server.status()?;
         Some(match field {
             Field::Role => {
@@ -107,6 +108,7 @@ impl World for ConditionContext<'_> {
     fn client(&self, client: ClientId, field: ClientField) -> Option<Value<'_>> {
         let operations = &self.runner.cluster.clients().get(client.slot())?.operations;
         let numbered = |k: u32| operations.get(usize::try_from(k).ok()?.checked_sub(1)?);
+
         Some(match field {
             ClientField::Ops => Value::count(operations.len() as u64),
             ClientField::Last => Value::Text(Cow::Borrowed(operations.last()?.outcome.name())),
@@ -134,6 +136,7 @@ impl World for ConditionContext<'_> {
                 self.status(node).map(|status| self.runner.spec().roles[usize::from(status.role)].kind);
             role == Some(RoleKind::Leading)
         };
+
         match counter {
             Counter::Leaders => {
                 self.runner.cluster.servers().filter(|server| leads(server.id())).count() as u64

@@ -37,6 +37,7 @@ impl Counts {
             Some(Place::Server(Target::Node(node))) => addr == Addr::Server(node),
             Some(Place::Server(_)) => false,
         };
+
         let wanted = self.messages.iter().filter(|((kind, from, to), _)| {
             filter.kind.is_none_or(|wanted| wanted == *kind) && at(filter.from, *from) && at(filter.to, *to)
         });
@@ -75,9 +76,11 @@ impl Counts {
         if !self.on {
             return;
         }
+
         self.seeking.resize(usize::from(cluster.config().servers), Status::default());
         let now = cluster.server(node).and_then(Server::status).unwrap_or_default();
         let before = std::mem::replace(&mut self.seeking[node.slot()], now);
+
         let roles = cluster.spec().roles;
         let seeks = |status: Status| roles[usize::from(status.role)].kind == RoleKind::Seeking;
         if seeks(now) && (!seeks(before) || now.term != before.term) {

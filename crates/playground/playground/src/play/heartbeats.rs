@@ -23,11 +23,13 @@ impl Session {
             self.seek(event + 1);
             return true;
         }
+
         let mut runner = self.cursor.clone();
         for event in here..here.saturating_add(HORIZON) {
             if self.ahead_to(event + 1) <= event {
                 break;
             }
+
             let waits = matches!(
                 runner.advance(&self.scenario, Time(u64::MAX), self.gate, Recording::None),
                 Progress::Waits(_)
@@ -36,11 +38,13 @@ impl Session {
                 self.run(self.trace.records[event as usize].at);
                 return true;
             }
+
             if !self.is_heartbeat(event) {
                 self.seek(event + 1);
                 return true;
             }
         }
+
         false
     }
 
@@ -53,6 +57,7 @@ impl Session {
             What::Timer(..) => true,
             _ => false,
         };
+
         let first = messages.partition_point(|message| message.sent_in < event);
         let mut sent = messages[first..].iter().take_while(|message| message.sent_in == event);
         is_routine && record.grade == Grade::Routine && sent.all(|message| message.routine)

@@ -122,9 +122,11 @@ fn arrival<M: protocol::Message>(flight: &Flight<M>) -> Arrival {
 impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
     fn begin(&mut self, event: &Event) {
         Watch::<P>::begin(self.checker, event);
+
         if let Some(seen) = &mut self.seen {
             (seen.what, seen.place) = (Some(event.what), event.place);
         }
+
         match &mut self.recording {
             Recording::None => {}
             Recording::Trace(trace) => Watch::<P>::begin(*trace, event),
@@ -135,9 +137,11 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
     fn sent(&mut self, flight: &Flight<P::Message>, covered: bool) {
         Watch::<P>::sent(self.checker, flight, covered);
         self.counts.sent(flight.body.kind(), flight.from, flight.to);
+
         if let Some(seen) = self.seen.as_mut().filter(|_| flight.body.kind() == Kind::Request) {
             seen.requested = server_of(flight.to);
         }
+
         match &mut self.recording {
             Recording::None => {}
             Recording::Trace(trace) => Watch::<P>::sent(*trace, flight, covered),
@@ -148,6 +152,7 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
     fn ended(&mut self, flight: &Flight<P::Message>, fate: Fate, at: Time) {
         Watch::<P>::ended(self.checker, flight, fate, at);
         self.counts.ended(flight.body.kind(), flight.from, flight.to, fate);
+
         if let Some(seen) = &mut self.seen {
             seen.message = Some(flight.id);
             seen.arrival = (fate == Fate::Delivered).then(|| arrival(flight));
@@ -156,6 +161,7 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
                     .extend(protocol::Message::entries(message).iter().filter_map(|entry| entry.index));
             }
         }
+
         match &mut self.recording {
             Recording::None => {}
             Recording::Trace(trace) => Watch::<P>::ended(*trace, flight, fate, at),
@@ -221,6 +227,7 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
         Watch::<P>::end(self.checker, event, sim);
         self.counts.end(event, sim);
         self.meter.observe(event, sim, self.checker);
+
         match &mut self.recording {
             Recording::None => {}
             Recording::Trace(trace) => trace.end(event, sim),

@@ -8,6 +8,7 @@ use sim::Addr;
 pub(crate) fn groups(cluster: &dyn Cluster, cuts: &[(Addr, Addr)]) -> Vec<Vec<String>> {
     let servers: Vec<Addr> = cluster.servers().map(|server| Addr::Server(server.id())).collect();
     let apart = |a: Addr, b: Addr| cuts.contains(&(a, b)) && cuts.contains(&(b, a));
+
     let mut groups: Vec<Vec<Addr>> = Vec::new();
     for server in &servers {
         match groups.iter_mut().find(|group| !apart(group[0], *server)) {
@@ -15,12 +16,14 @@ pub(crate) fn groups(cluster: &dyn Cluster, cuts: &[(Addr, Addr)]) -> Vec<Vec<St
             None => groups.push(vec![*server]),
         }
     }
+
     let group_of = |place: Addr| groups.iter().position(|group| group.contains(&place));
     let clean = servers
         .iter()
         .all(|a| servers.iter().all(|b| a == b || (group_of(*a) != group_of(*b)) == apart(*a, *b)));
     let one_way =
         cuts.iter().any(|(a, b)| !apart(*a, *b) && group_of(*a).is_some() && group_of(*b).is_some());
+
     if groups.len() < 2 || !clean || one_way {
         return Vec::new();
     }

@@ -26,8 +26,10 @@ const ELECTION_BY: u64 = 300;
 const REQUEST_TIMES: [u64; 4] = [500, 900, 1_300, 1_700];
 /// The length of a future.
 const END: u64 = 2_500;
-/// The latest start time for the faults of a rough future, and the number of faults.
-const FAULTS: (u64, usize) = (1_200, 3);
+/// The latest start time for a random fault.
+const FAULTS_START_BY: u64 = 1_200;
+/// The number of random faults in a [`FaultPattern::Chaos`] future.
+const RANDOM_FAULTS: usize = 3;
 
 /// A seeded random number generator.
 struct Rng {
@@ -58,6 +60,7 @@ pub(crate) fn draw(fault_pattern: FaultPattern, cluster: &dyn Cluster, key: &str
     let dead = leader.filter(|_| fault_pattern == FaultPattern::LeaderDies);
     let others: Vec<NodeId> =
         cluster.servers().map(Server::id).filter(|node| Some(*node) != leader).collect();
+
     let mut acts = release_holds(cluster);
     acts.extend(dead.map(|node| (0, Action::Crash(Target::Node(node)))));
     for server in cluster.servers().filter(|server| Some(server.id()) != dead) {
@@ -68,19 +71,23 @@ pub(crate) fn draw(fault_pattern: FaultPattern, cluster: &dyn Cluster, key: &str
             acts.push((rng.below(REPAIRED_BY), Action::Resume(node)));
         }
     }
+
     match leader.filter(|_| fault_pattern == FaultPattern::LeaderCutOff) {
         Some(leader) => acts.push((0, cut_off(leader, &others))),
         None if cluster.cuts().is_empty() => {}
         None => acts.push((rng.below(REPAIRED_BY), Action::Heal)),
     }
+
     let timer = cluster.spec().timers.iter().position(|timer| timer.ring);
     let timer = timer.and_then(|place| u8::try_from(place).ok()).map(TimerId);
     if let (Some(node), Some(timer)) = (rng.pick(&others), timer) {
         acts.push((rng.below(ELECTION_BY), Action::Fire { node: Target::Node(node), timer }));
     }
+
     if fault_pattern == FaultPattern::Chaos {
         add_random_faults(&mut rng, &others, &mut acts);
     }
+
     let clients = u64::from(cluster.config().clients);
     for (n, at) in (10..).zip(REQUEST_TIMES).take(if clients > 0 { REQUEST_TIMES.len() } else { 0 }) {
         let client = ClientId(u8::try_from(1 + rng.below(clients)).unwrap_or(1));
@@ -89,6 +96,7 @@ pub(crate) fn draw(fault_pattern: FaultPattern, cluster: &dyn Cluster, key: &str
         let op = if n % 2 == 0 { Op::Get { key } } else { Op::Set { key, value } };
         acts.push((at, Action::Submit { client, to: None, op }));
     }
+
     lines(acts)
 }
 
@@ -109,18 +117,18 @@ fn cut_off(node: NodeId, others: &[NodeId]) -> Action {
 }
 
 fn add_random_faults(rng: &mut Rng, servers: &[NodeId], acts: &mut Vec<Act>) {
-    let (begin, count) = FAULTS;
-    for n in 0..count {
+    for n in 0..RANDOM_FAULTS {
         let Some(node) = rng.pick(servers) else { return };
-        let at = rng.below(begin);
-        let long = rng.below(REPAIRED_BY);
+        let at = rng.below(FAULTS_START_BY);
+        let length = rng.below(REPAIRED_BY);
+
         let others: Vec<NodeId> = servers.iter().copied().filter(|other| *other != node).collect();
         let (fault, end) = if n == 0 {
             (cut_off(node, &others), Action::Heal)
         } else {
             (Action::Crash(Target::Node(node)), Action::Restart(Target::Node(node)))
         };
-        acts.extend([(at, fault), (at + long, end)]);
+        acts.extend([(at, fault), (at + length, end)]);
     }
 }
 
@@ -128,6 +136,7 @@ fn add_random_faults(rng: &mut Rng, servers: &[NodeId], acts: &mut Vec<Act>) {
 fn lines(mut acts: Vec<Act>) -> Vec<Line> {
     // The sort is stable, so simultaneous actions keep their order.
     acts.sort_by_key(|(at, _)| *at);
+
     let mut lines = Vec::with_capacity(2 * acts.len() + 1);
     let mut now = 0;
     for (at, action) in acts {
@@ -137,6 +146,7 @@ fn lines(mut acts: Vec<Act>) -> Vec<Line> {
         }
         lines.push(Line::Act { action, tolerant: true });
     }
+
     lines.push(Line::Run(Span::ms(END.saturating_sub(now))));
     lines
 }

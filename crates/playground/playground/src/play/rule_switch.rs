@@ -9,14 +9,19 @@ use scenario::Scenario;
 impl Session {
     /// Replays the schedule with a rule switched on or off, keeping the current run as a branch.
     pub(crate) fn switch_rule(&mut self, key: &str, on: bool) -> Result<(), Error> {
-        let Some(rule) = (0u8..).map(RuleId).zip(self.spec().rules).find(|(_, info)| info.key == key) else {
+        let Some((rule, info)) = (0u8..).map(RuleId).zip(self.spec().rules).find(|(_, info)| info.key == key)
+        else {
             return Err(format!("{} has no rule “{key}”", self.spec().name));
         };
-        if (self.scenario.config.switched().has(rule.0) == rule.1.is_extra()) == on {
+
+        // Switching turns an extra rule on, and any other rule off.
+        let is_on = self.scenario.config.switched().has(rule) == info.is_extra();
+        if is_on == on {
             return Ok(());
         }
-        self.replay(with_rule(&self.cursor, &self.scenario, self.scenario.lines.len(), rule.0, on));
-        self.switched = Some((rule.0, on));
+
+        self.replay(with_rule(&self.cursor, &self.scenario, self.scenario.lines.len(), rule, on));
+        self.switched = Some((rule, on));
         Ok(())
     }
 
@@ -26,6 +31,7 @@ impl Session {
         let Some(index) = spec.option_named(key) else {
             return Err(format!("{} has no option “{key}”", spec.name));
         };
+
         // The scenario parser knows each option's syntax and limits, and checks a quorum against the cluster's size.
         let mut config = self.scenario.config.clone();
         let value = value.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -34,6 +40,7 @@ impl Session {
         let parsed = scenario::parse(&header, &|_: &str| Some(spec))
             .map_err(|error| format!("{key}: {}", error.said()))?;
         config.options[index] = parsed.config.options[index];
+
         if config.options != self.scenario.config.options {
             self.replay(with_config(&self.cursor, &self.scenario, self.scenario.lines.len(), config));
         }
@@ -45,11 +52,13 @@ impl Session {
     fn replay(&mut self, variant: Scenario) {
         let here = self.position();
         let line = self.cursor.line;
+
         self.ahead_to_script_end();
         let mut other = self.anew(variant);
         let known = other.ahead_to_script_end().max(here);
         let known = other.ahead_to(known).min(self.ahead_to(known));
         let fork = (1..=known).find(|at| self.trace.fingerprint(*at) != other.trace.fingerprint(*at));
+
         match fork.filter(|fork| *fork <= here) {
             Some(fork) => {
                 other.seek(fork);
@@ -58,6 +67,7 @@ impl Session {
             }
             None => other.seek(here),
         }
+
         other.left = Some(self.left.map_or(line, |left| left.min(line)));
         other.branches = std::mem::take(&mut self.branches);
         other.keep(self.present());

@@ -44,6 +44,7 @@ pub(crate) fn times(like: &ScriptRunner, scenario: &Scenario) -> Vec<Time> {
 pub(crate) fn keep_times(like: &ScriptRunner, scenario: &mut Scenario, times: &[Time]) {
     let latest = next_instants(&scenario.lines);
     let mut runner = like.anew(scenario);
+
     for line in 0..scenario.lines.len() {
         let begins = runner.cluster.now();
         let rest = times[line].min(latest[line]) - begins;
@@ -60,6 +61,7 @@ pub(crate) fn keep_times(like: &ScriptRunner, scenario: &mut Scenario, times: &[
             }
             _ => {}
         }
+
         runner.play_to_line(scenario, line + 1);
         if let Line::At(moment) = &mut scenario.lines[line] {
             let happened = if runner.cluster.now() == moment.at { runner.cluster.events_now() } else { 0 };
@@ -86,19 +88,23 @@ fn next_instants(lines: &[Line]) -> Vec<Time> {
 pub(crate) fn without_rule(like: &ScriptRunner, scenario: &Scenario, to: usize, rule: RuleId) -> Scenario {
     let mut changed = switched(like, scenario, to, rule, false);
     let Some(mut rest) = end_where_broken(like, &mut changed, rule) else { return changed };
+
     let asks = |line: &Line| matches!(line, Line::Act { action: Action::Submit { .. }, .. });
     let reads =
         |line: &Line| matches!(line, Line::Act { action: Action::Submit { op: Op::Get { .. }, .. }, .. });
     let Some(first) = rest.iter().position(asks).filter(|_| rest.iter().any(reads)) else { return changed };
+
     if let Line::Act { action, .. } = rest[first].clone() {
         let words = "See what clients are told".to_owned();
         rest[first] = Line::Invite { words, what: Invitation::Act(action) };
     }
+
     // Drop the `stop` line, because the invitation waits for the user instead.
     changed.lines.pop();
     changed.lines.extend(rest);
-    let in_words = false_reply_caption(like, &changed);
-    changed.lines.extend(in_words);
+
+    let caption = false_reply_caption(like, &changed);
+    changed.lines.extend(caption);
     changed
 }
 
@@ -107,8 +113,8 @@ pub(crate) fn without_rule(like: &ScriptRunner, scenario: &Scenario, to: usize, 
 fn false_reply_caption(like: &ScriptRunner, scenario: &Scenario) -> Option<Line> {
     let mut runner = like.anew(scenario);
     runner.play_to_line(scenario, scenario.lines.len());
-    let in_words = runner.checker.violations().iter().find(|broken| reaches_client(broken))?;
-    Some(Line::Caption(as_caption(&stopped(in_words.text.clone()))))
+    let violation = runner.checker.violations().iter().find(|broken| reaches_client(broken))?;
+    Some(Line::Caption(as_caption(&stopped(violation.text.clone()))))
 }
 
 /// Whether a violation involves a reply to a client.
@@ -157,6 +163,7 @@ pub(crate) fn with_config(like: &ScriptRunner, scenario: &Scenario, to: usize, c
     let before = times(like, scenario);
     let kept = scenario.lines[..to].iter().zip(before).filter_map(|(line, at)| Some((action_of(line)?, at)));
     let (lines, times): (Vec<Line>, Vec<Time>) = kept.unzip();
+
     let mut changed = Scenario { config, lines, open_at: None, passed: 0, ..scenario.clone() };
     keep_times(like, &mut changed, &times);
     changed
@@ -178,6 +185,7 @@ fn broken_by(like: &ScriptRunner, scenario: &Scenario, rule: RuleId) -> Option<&
 fn end_where_broken(like: &ScriptRunner, scenario: &mut Scenario, rule: RuleId) -> Option<Vec<Line>> {
     let key = broken_by(like, scenario, rule)?;
     let invariant = like.spec().promises.iter().find(|invariant| invariant.key == key)?;
+
     let mut scratch = like.anew(scenario);
     while scratch.checker.holds(key) {
         if scratch.script_done(scenario)
@@ -186,10 +194,12 @@ fn end_where_broken(like: &ScriptRunner, scenario: &mut Scenario, rule: RuleId) 
             return None;
         }
     }
+
     let rest = scenario.lines.split_off(scratch.line);
     // If the violation interrupts a `deliver all`, keep the deliveries made so far.
     let delivered = scratch.progress.delivered.iter();
     scenario.lines.extend(delivered.map(|action| Line::Act { action: action.clone(), tolerant: true }));
+
     let broken = scratch.checker.violations();
     let first = broken.iter().find(|violation| violation.promise == key);
     let words = first.map_or_else(String::new, |violation| in_words(violation, invariant.name));
@@ -200,5 +210,6 @@ fn end_where_broken(like: &ScriptRunner, scenario: &mut Scenario, rule: RuleId) 
     let expected = broken.iter().map(|violation| Line::ExpectViolation(violation.promise.to_owned()));
     scenario.lines.extend(expected);
     scenario.lines.push(Line::Stop);
+
     Some(rest)
 }

@@ -185,11 +185,13 @@ impl ScriptRunner {
         if self.checker.unjudged().is_empty() {
             return;
         }
-        let goes_on = |line: &Line| {
+
+        let continues_run = |line: &Line| {
             let act = matches!(line, Line::Act { .. } | Line::Invite { what: Invitation::Act(_), .. });
             act || matches!(line, Line::Run(_) | Line::At(_) | Line::Until { .. } | Line::DeliverAll)
         };
-        let is_over = !scenario.lines.iter().skip(self.line + 1).any(goes_on);
+        let is_over = !scenario.lines.iter().skip(self.line + 1).any(continues_run);
+
         self.checker.search_on(&mut self.check_budget[usize::from(is_over)]);
         self.feed_monitor();
     }
@@ -219,11 +221,14 @@ impl ScriptRunner {
             self.give_up(scenario, why);
             return Progress::Limit;
         }
+
+        // The first event boots the cluster, before any line of the script.
         if self.cluster.position() == 0 {
             self.process_event(recording);
             self.drifted = false;
             return Progress::Event;
         }
+
         while let Some(line) = scenario.lines.get(self.line) {
             match self.take_line(scenario, line, limit, gate, recording.lend()) {
                 Some(progress) => return progress,
@@ -231,6 +236,8 @@ impl ScriptRunner {
             }
         }
         self.note_script_end(scenario);
+
+        // The script has finished, so the cluster runs freely.
         match self.cluster.next_at() {
             Some(next) if next <= limit => {
                 self.process_event(recording);
@@ -250,6 +257,7 @@ impl ScriptRunner {
         if self.cluster.position() == 0 {
             return;
         }
+
         while let Some(line) = scenario.lines.get(self.line).filter(|_| self.line < end) {
             let done = match line {
                 Line::Act { .. } => false,
@@ -265,8 +273,10 @@ impl ScriptRunner {
             if !done {
                 return;
             }
+
             self.finish_line(scenario);
         }
+
         self.note_script_end(scenario);
     }
 
@@ -279,9 +289,8 @@ impl ScriptRunner {
     pub(crate) fn play_to_line_by(&mut self, scenario: &Scenario, end: usize, limit: Time) {
         loop {
             self.settle_to(scenario, limit, usize::MAX, end);
-            if (self.line >= end && self.cluster.position() > 0)
-                || self.advance(scenario, limit, usize::MAX, Recording::None) != Progress::Event
-            {
+            let is_there = self.line >= end && self.cluster.position() > 0;
+            if is_there || self.advance(scenario, limit, usize::MAX, Recording::None) != Progress::Event {
                 return;
             }
         }
@@ -299,6 +308,7 @@ impl ScriptRunner {
         if waits(line) && self.line >= gate {
             return Some(Progress::Waits(self.line));
         }
+
         match line {
             Line::Act { action, tolerant } => Some(self.take_act(scenario, action, *tolerant, recording)),
             Line::Invite { what: Invitation::Act(action), .. } => {
@@ -312,6 +322,7 @@ impl ScriptRunner {
                 let next = self.next_delivery()?;
                 self.effort.add_action(&*self.cluster, &next);
                 self.progress.delivered.push(next.clone());
+
                 // `next_delivery` only returns actions that are possible, so this can't fail.
                 let (cluster, mut observers) = self.watched(recording);
                 let _ = cluster.act(&next, &mut observers);
@@ -322,6 +333,7 @@ impl ScriptRunner {
                 if self.time_line_done(scenario, line, limit) {
                     return None;
                 }
+
                 match self.cluster.next_at() {
                     Some(next) if next <= limit && self.belongs(line, next) => {
                         self.process_event(recording);
@@ -337,6 +349,7 @@ impl ScriptRunner {
         }
     }
 
+    /// Performs a line's action. A refusal counts as a failure unless the line is `tolerant`.
     fn take_act(
         &mut self,
         scenario: &Scenario,
@@ -348,15 +361,18 @@ impl ScriptRunner {
         if matches!(recording, Recording::Trace(_)) {
             self.in_words = action_text::in_words(&*self.cluster, action);
         }
+
         let (cluster, mut observers) = self.watched(recording);
         let done = cluster.act(action, &mut observers);
         self.refusal = done.err().map(|refusal| refusal.to_string()).unwrap_or_default();
         if !self.refusal.is_empty() && !tolerant {
             self.fail(self.refusal.clone());
         }
+
         if let Some(attempt) = &mut self.attempt {
             attempt.moves += u32::from(!attempt.reached);
         }
+
         self.after_event(Some(action));
         self.finish_line(scenario);
         Progress::Event
@@ -397,6 +413,7 @@ impl ScriptRunner {
         }
     }
 
+    /// Returns how many events have happened at `at` if that is the current time, and otherwise 0.
     fn events_at(&self, at: Time) -> u32 {
         if self.cluster.now() == at { self.cluster.events_now() } else { 0 }
     }
@@ -410,6 +427,7 @@ impl ScriptRunner {
                     self.progress.cost = Cost::of(condition);
                 }
                 let deadline = *self.progress.deadline.get_or_insert(self.cluster.now() + *within);
+
                 match holds(condition, &ConditionContext::of_wait(self), &self.monitor) {
                     Ok(true) => return true,
                     Ok(false) | Err(scenario::EvalError::Absent(_)) => {}
@@ -423,14 +441,18 @@ impl ScriptRunner {
             Line::At(moment) => moment.at,
             _ => return true,
         };
+
         let next = self.cluster.next_at();
         if next.is_some_and(|next| self.belongs(line, next)) || deadline > limit {
             return false;
         }
+
         self.cluster.advance(deadline);
         if let Line::Until { condition, .. } = line {
             self.resume_checks_for(scenario, condition);
         }
+
+        // The time is up, so the line fails if what it was waiting for hasn't happened.
         match line {
             // Some conditions become true just because time passes.
             Line::Until { condition, .. }
@@ -460,12 +482,14 @@ impl ScriptRunner {
             // The line is about a comparison of protocols, which a single run can't evaluate.
             return;
         }
+
         if matches!(line, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. }) {
             self.decide(scenario);
         }
         if matches!(line, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. } | Line::Invite { .. }) {
             self.clear_step();
         }
+
         match line {
             Line::Ask { .. } => self.question = Some((self.line, None)),
             Line::Look(_) => self.looks.push(self.line),
@@ -500,6 +524,7 @@ impl ScriptRunner {
         if !has_values(caption) {
             return;
         }
+
         // The caption was validated when the scenario was parsed.
         let pieces = parse_caption(caption, self.spec(), &scenario.config).unwrap_or_default();
         let (text, lacking) = fill(&pieces, &ConditionContext::of(self), &self.monitor, self.spec());
@@ -511,16 +536,19 @@ impl ScriptRunner {
     fn decide(&mut self, scenario: &Scenario) {
         let Some((line, None)) = self.question else { return };
         let Some(Line::Ask { answers, .. }) = scenario.lines.get(line) else { return };
+
         answers.iter().for_each(|answer| self.resume_checks_for(scenario, &answer.condition));
         let right = |condition| holds(condition, &ConditionContext::of(self), &self.monitor) == Ok(true);
         let correct = answers.iter().enumerate().filter(|(_, answer)| right(&answer.condition));
         let correct: Vec<usize> = correct.map(|(index, _)| index).collect();
+
         if correct.len() != 1 {
             self.fail_at(
                 line,
                 format!("this question has {} correct answers, but must have exactly one", correct.len()),
             );
         }
+
         self.question = Some((line, Some(correct)));
     }
 
@@ -539,21 +567,24 @@ impl ScriptRunner {
         if self.progress.delivered.len() >= MAX_DELIVERIES {
             return None;
         }
+
         let is_up = |node| self.cluster.server(node).is_some_and(Server::is_up);
         let down = |addr| matches!(addr, Addr::Server(node) if !is_up(node));
         let lost = |message: &Message<'_>| message.is_lost || down(message.to);
-        let mut passed = None;
+
+        let mut skipped = None;
         loop {
             let wanted = |InFlight { message, is_held }: &InFlight<'_>| {
-                passed.is_none_or(|passed| message.id > passed) && (lost(message) || !is_held)
+                skipped.is_none_or(|skipped| message.id > skipped) && (lost(message) || !is_held)
             };
             let InFlight { message, .. } = self.cluster.oldest(&wanted)?;
+
             let reference = self.cluster.reference(message.id)?;
             let action = if lost(&message) { Action::Drop(reference) } else { Action::Deliver(reference) };
             if self.cluster.check(&action).is_ok() {
                 return Some(action);
             }
-            passed = Some(message.id);
+            skipped = Some(message.id);
         }
     }
 
@@ -574,8 +605,10 @@ impl ScriptRunner {
         self.check_attempt();
     }
 
+    /// Evaluates the scenario's `always` and `never` conditions in the current state.
     fn feed_monitor(&mut self) {
         if self.watches {
+            // The context borrows the whole runner, so the monitor has to be moved out while it's updated.
             let mut monitor = std::mem::take(&mut self.monitor);
             monitor.feed(self.moment(), &ConditionContext::of(self));
             self.monitor = monitor;

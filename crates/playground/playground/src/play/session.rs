@@ -24,6 +24,10 @@ const MAX_CHECKPOINT_BYTES: u64 = 64 << 20;
 const MAX_BRANCHES: usize = 50;
 /// The initial number of events between checkpoints.
 const FIRST_SPACING: u32 = 1_024;
+/// How many events past the cursor to compute in search of the next moment.
+const MOMENT_HORIZON: u32 = 50_000;
+/// How many events that search computes at a time.
+const MOMENT_BATCH: u32 = 64;
 
 /// A continuation that the user left by acting in the past.
 #[derive(Clone, Debug)]
@@ -64,6 +68,7 @@ impl Session {
     pub(crate) fn new(cluster: Box<dyn Cluster>, mut scenario: Scenario) -> Session {
         let left = scenario.left.take();
         let start = ScriptRunner::new(cluster, &scenario);
+
         let mut session = Session {
             trace: Trace::new(scenario.config.servers),
             head: start.clone(),
@@ -79,6 +84,7 @@ impl Session {
             narrates: false,
             scenario,
         };
+
         session.seek(1);
         session
     }
@@ -110,31 +116,37 @@ impl Session {
 
     /// Advances the head by one event. Returns false if there is none by `limit`.
     fn grow(&mut self, limit: Time) -> bool {
-        if self.head.advance(&self.scenario, limit, usize::MAX, Recording::Trace(&mut self.trace))
-            != Progress::Event
-        {
+        let progress =
+            self.head.advance(&self.scenario, limit, usize::MAX, Recording::Trace(&mut self.trace));
+        if progress != Progress::Event {
             return false;
         }
+
         let position = self.head.cluster.position();
-        if let Some(What::Action(_) | What::Refused(_)) = self.trace.records.last().map(|record| record.what)
-        {
+        let last_event = self.trace.records.last().map(|record| record.what);
+        if let Some(What::Action(_) | What::Refused(_)) = last_event {
             self.note_action(position - 1);
         }
+
         if position.is_multiple_of(self.spacing) {
             self.checkpoints.push(self.head.clone());
             self.thin_out();
         }
+
         true
     }
 
+    /// Adds the action that the head has just performed or refused to `past_actions`.
     fn note_action(&mut self, position: u32) {
         let line = self.head.line.checked_sub(1).map(|line| &self.scenario.lines[line]);
         let Some(Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. }) = line else {
             return;
         };
+        // During a `deliver all`, the previous line isn't the action that has just happened.
         if !self.head.progress.delivered.is_empty() {
             return;
         }
+
         // A schedule copied from another run may name a message that doesn't exist in this one. No server is
         // involved in that refusal, so it isn't worth a moment.
         if let Some(Line::Act { action, tolerant: true }) = line
@@ -143,6 +155,7 @@ impl Session {
         {
             self.trace.hush();
         }
+
         self.past_actions.push(PastAction {
             position,
             at: self.head.cluster.now(),
@@ -153,6 +166,7 @@ impl Session {
         });
     }
 
+    /// Drops every other checkpoint if there are too many, or if they take too much memory.
     fn thin_out(&mut self) {
         if self.checkpoints.len() > MAX_CHECKPOINTS || self.checkpoint_bytes() > MAX_CHECKPOINT_BYTES {
             self.spacing *= 2;
@@ -195,6 +209,7 @@ impl Session {
             if let Some(end) = self.head.script_end {
                 return end;
             }
+
             if !self.grow(Time(u64::MAX)) {
                 return self.head.cluster.position();
             }
@@ -203,12 +218,16 @@ impl Session {
 
     /// Moves the cursor to `position`, or to the end of the run if that comes first.
     pub(crate) fn seek(&mut self, position: u32) {
+        // Position 1 is just after the cluster has booted, so there is nothing to show before it.
         let position = self.ahead_to(position.max(1)).min(position.max(1));
         self.rewind(position);
         while self.position() < position && self.follow(Time(u64::MAX), usize::MAX) == Progress::Event {}
+
         self.at = self.cursor.cluster.now();
+        // After a seek, the story waits again at lines that the user had already continued past.
         self.gate = 0;
         self.cursor.settle(&self.scenario, self.at, self.gate);
+
         if self.head.script_end == Some(position) {
             // Time may still have to pass before the script ends, but the history is complete, so show its verdict.
             self.cursor.checker.search_on(&mut { check::history::BUDGET });
@@ -227,10 +246,13 @@ impl Session {
     /// Moves the cursor to a moment given in scenario form.
     pub(crate) fn seek_moment(&mut self, moment: Moment) {
         self.ahead(moment.at);
+
+        // Several events can share a time, and `moment.n` says how many of them have happened.
         let before = self.trace.records.partition_point(|record| record.at < moment.at);
-        let at_most = self.trace.events_by(moment.at);
         let before = u32::try_from(before).unwrap_or(u32::MAX);
+        let at_most = self.trace.events_by(moment.at);
         self.seek(before.saturating_add(moment.n).min(at_most).max(1));
+
         self.cursor.settle(&self.scenario, moment.at, self.gate);
         self.wait_until(moment.at);
     }
@@ -239,6 +261,7 @@ impl Session {
     fn rewind(&mut self, position: u32) {
         let near = self.checkpoints.partition_point(|checkpoint| checkpoint.cluster.position() <= position);
         let Some(checkpoint) = near.checked_sub(1).map(|near| &self.checkpoints[near]) else { return };
+
         // Rewind even at the exact position, because the cursor may have passed waiting lines that a seek
         // should stop at.
         if self.position() >= position || self.position() < checkpoint.cluster.position() {
@@ -259,6 +282,7 @@ impl Session {
         if until < self.at {
             return self.at;
         }
+
         // Let the head follow the cursor rather than run ahead, since nothing past a waiting line is needed
         // yet.
         loop {
@@ -273,6 +297,7 @@ impl Session {
                 Progress::Waits(_) => break,
             }
         }
+
         self.ahead(self.at);
         self.at
     }
@@ -283,6 +308,7 @@ impl Session {
         if self.ahead_to(next) < next {
             return false;
         }
+
         self.seek(next);
         true
     }
@@ -294,11 +320,13 @@ impl Session {
         let wanted = |trace: &Trace, moment: u32| {
             !turning || trace.records[moment as usize].grade == protocol::Grade::Turning
         };
+
         if !forward {
             let earlier = self.trace.moments.partition_point(|moment| moment + 1 < here);
             let mut moments = self.trace.moments[..earlier].iter().rev();
             return moments.find(|moment| wanted(&self.trace, **moment)).map(|moment| moment + 1);
         }
+
         let mut from = self.trace.moments.partition_point(|moment| *moment < here);
         loop {
             while let Some(moment) = self.trace.moments.get(from) {
@@ -307,8 +335,9 @@ impl Session {
                 }
                 from += 1;
             }
+
             let known = self.head.cluster.position();
-            if known > here + 50_000 || self.ahead_to(known + 64) == known {
+            if known > here + MOMENT_HORIZON || self.ahead_to(known + MOMENT_BATCH) == known {
                 return None;
             }
         }
@@ -333,17 +362,19 @@ impl Session {
     /// # Errors
     /// Fails if the scenario would exceed a limit, and says which one.
     pub(crate) fn check_size(&self, lines: &[Line]) -> Result<(), Refusal> {
-        let no = |why: &str| Err(Refusal(why.to_owned()));
+        let refuse = |why: &str| Err(Refusal(why.to_owned()));
         if self.at > limits::MOMENT {
-            return no("a run is limited to 24 hours");
+            return refuse("a run is limited to 24 hours");
         }
+
         let actions = lines.iter().filter(|line| matches!(line, Line::Act { .. } | Line::Invite { .. }));
         if lines.len() > limits::LINES || actions.count() > limits::ACTIONS {
-            return no("this run has reached the maximum number of actions in a scenario");
+            return refuse("this run has reached the maximum number of actions in a scenario");
         }
+
         let whole = Scenario { lines: lines.to_vec(), ..self.saved() };
         if print(&whole, self.spec()).len() > limits::TEXT {
-            return no("this run has reached the maximum size of a scenario");
+            return refuse("this run has reached the maximum size of a scenario");
         }
         Ok(())
     }
@@ -354,6 +385,7 @@ impl Session {
         let mut lines = self.lines_done();
         let delivered = &self.cursor.progress.delivered;
         lines.extend(delivered.iter().map(|action| Line::Act { action: action.clone(), tolerant: false }));
+
         if (self.cursor.drifted && delivered.is_empty()) || self.at > self.cursor.cluster.now() {
             lines.push(Line::At(self.moment()));
         }
@@ -366,11 +398,15 @@ impl Session {
             return Err(Refusal(why.to_owned()));
         }
         self.cursor.cluster.check(&action)?;
+
+        // The action becomes a scenario line and is played like any other, so a link replays it exactly.
         let mut lines = self.lines_to_here();
         lines.push(Line::Act { action, tolerant: false });
         self.check_size(&lines)?;
+
         self.keep_branch();
         self.switched = None;
+
         let target = self.position() + 1;
         self.replace_script(lines);
         self.seek(target);
@@ -391,8 +427,9 @@ impl Session {
     /// original story.
     pub(crate) fn keep(&mut self, branch: Branch) {
         let here = &self.scenario;
-        let is_there = |kept: &Branch| kept.scenario == branch.scenario || kept.scenario == *here;
-        self.branches.retain(|kept| kept.left.is_none() || !is_there(kept));
+        let is_duplicate = |kept: &Branch| kept.scenario == branch.scenario || kept.scenario == *here;
+        self.branches.retain(|kept| kept.left.is_none() || !is_duplicate(kept));
+
         if self.branches.len() >= MAX_BRANCHES
             && let Some(oldest) = self.branches.iter().position(|kept| kept.left.is_some())
         {
@@ -410,15 +447,21 @@ impl Session {
     /// Replaces the script. The new lines must match the old ones up to the cursor.
     pub(crate) fn replace_script(&mut self, lines: Vec<Line>) {
         self.scenario.lines = lines;
+
         let position = self.position();
         let progress = std::mem::take(&mut self.cursor.progress);
-        let whole = |checkpoint: &ScriptRunner| checkpoint.progress.delivered.is_empty();
-        self.checkpoints.retain(|checkpoint| checkpoint.cluster.position() <= position && whole(checkpoint));
+        let is_valid = |checkpoint: &ScriptRunner| {
+            checkpoint.cluster.position() <= position && checkpoint.progress.delivered.is_empty()
+        };
+        self.checkpoints.retain(is_valid);
+
         // The old script's end doesn't apply to the new one.
         self.checkpoints.iter_mut().for_each(|checkpoint| checkpoint.script_end = None);
         self.cursor.script_end = None;
+
         // An unfinished `deliver all` has been replaced by one line per delivery.
         self.cursor.line += progress.delivered.len();
+
         self.past_actions.retain(|done| done.position < position);
         self.cursor.cluster.cut(&mut self.trace);
         self.head = self.cursor.clone();
@@ -431,6 +474,7 @@ impl Session {
         let taken = std::mem::replace(other, present);
         let branches = std::mem::take(&mut self.branches);
         *self = Session { branches, left: taken.left, ..self.anew(taken.scenario) };
+
         self.seek(taken.position);
         self.at = self.at.max(taken.at);
         self.pass_to(taken.gate);
@@ -448,12 +492,15 @@ impl Session {
         if from >= to {
             return Vec::new();
         }
+
+        // The trace doesn't store the text of its lines, so replay the events from the nearest checkpoint.
         let near = self.checkpoints.partition_point(|checkpoint| checkpoint.cluster.position() <= from);
         let mut replay = self.checkpoints[near.saturating_sub(1)].clone();
         let end = Time(u64::MAX);
         while replay.cluster.position() < from {
             replay.advance(&self.scenario, end, usize::MAX, Recording::None);
         }
+
         let mut writer = TraceLineWriter::default();
         let mut lines = Vec::new();
         for position in from..to {

@@ -25,11 +25,13 @@ pub(crate) fn in_words(session: &Session, title: &str, sentence: &str) -> Result
 fn say_here(session: &Session, scenario: &mut Scenario, sentence: &str) {
     let line = session.cursor.line;
     let rest = lines_from_here(session);
+
     let mut lines =
         if session.waits_at().is_some() { scenario.lines[..line].to_vec() } else { session.lines_to_here() };
     lines.push(Line::Caption(as_caption(sentence)));
     let added = lines.len() - line;
     lines.extend(rest);
+
     scenario.lines = lines;
     scenario.left = scenario.left.map(|left| if left > line { left + added } else { left });
 }
@@ -39,6 +41,7 @@ fn lines_from_here(session: &Session) -> Vec<Line> {
     let Some((now, later)) = session.scenario.lines[session.cursor.line..].split_first() else {
         return Vec::new();
     };
+
     let left =
         session.cursor.progress.deadline.map(|deadline| Span(deadline.0.saturating_sub(session.at.0).max(1)));
     let now = match (now, left) {

@@ -19,6 +19,7 @@ impl Session {
         }
     }
 
+    /// Continues past the waiting lines before `waits_from`.
     pub(crate) fn pass_to(&mut self, gate: usize) {
         self.gate = gate;
         self.cursor.settle(&self.scenario, self.at, gate);
@@ -31,9 +32,11 @@ impl Session {
         if self.cursor.script_done(&self.scenario) {
             return moment.map(|position| self.seek(position)).is_some();
         }
+
         let from = (self.position(), self.cursor.line);
         let gate = self.waits_at().map_or(self.gate, |line| line + 1);
         self.gate = gate;
+
         while moment.is_none_or(|moment| self.position() < moment) {
             self.cursor.settle(&self.scenario, Time(u64::MAX), gate);
             let rests = self.waits_at().is_some() || self.cursor.script_done(&self.scenario);
@@ -41,6 +44,7 @@ impl Session {
                 break;
             }
         }
+
         self.at = self.at.max(self.cursor.cluster.now());
         self.cursor.settle(&self.scenario, self.at, gate);
         (self.position(), self.cursor.line) != from
@@ -67,6 +71,7 @@ impl Session {
         let mut other = without(line);
         let known = other.ahead_to_script_end().min(self.head.cluster.position());
         let fork = (1..=known).find(|at| self.trace.fingerprint(*at) != other.trace.fingerprint(*at));
+
         if let Some(fork) = fork {
             other.seek(fork);
             let before = other.moment_near(false, false).unwrap_or(1);
@@ -75,6 +80,7 @@ impl Session {
             other = without(self.scenario.lines.len());
             other.seek(self.position());
         }
+
         other.left = Some(self.left.map_or(line, |left| left.min(line)));
         other.branches = std::mem::take(&mut self.branches);
         other.keep(Branch { gate: line + 1, ..self.present() });
@@ -88,6 +94,7 @@ impl Session {
         if self.cursor.script_done(&self.scenario) || self.check_size(&lines).is_err() {
             return;
         }
+
         self.keep_branch();
         self.replace_script(lines);
         self.cursor.settle(&self.scenario, self.at, self.gate);
@@ -98,9 +105,11 @@ impl Session {
     pub(crate) fn seek_line(&mut self, line: usize) {
         let Some(there) = self.scenario.lines.get(line) else { return };
         let end = if waits(there) { line } else { line + 1 };
+
         let near = self.checkpoints.iter().rposition(|checkpoint| checkpoint.line <= line).unwrap_or(0);
         let mut cursor = self.checkpoints[near].clone();
         cursor.play_to_line(&self.scenario, end);
+
         self.ahead_to(cursor.cluster.position());
         self.at = cursor.cluster.now();
         self.cursor = cursor;
@@ -112,6 +121,7 @@ impl Session {
     pub(crate) fn captions(&self, from: u32) -> Vec<(u32, Time, String)> {
         let near = self.checkpoints.partition_point(|one| one.cluster.position() <= from);
         let mut replay = self.checkpoints[near.saturating_sub(1)].clone();
+
         let mut passed = Vec::new();
         for line in replay.line..self.cursor.line {
             let Some(Line::Caption(text)) = self.scenario.lines.get(line) else { continue };
@@ -131,6 +141,7 @@ impl Session {
         while fresh.cluster.position() < self.position()
             && fresh.advance(&self.scenario, end, usize::MAX, Recording::None) == Progress::Event
         {}
+
         fresh.settle(&self.scenario, self.at, 0);
         let passed = self.scenario.lines.get(fresh.line..self.cursor.line).unwrap_or(&[]);
         u16::try_from(passed.iter().filter(|line| waits(line)).count()).unwrap_or(u16::MAX)

@@ -155,6 +155,7 @@ impl Tally {
         let (Some(log), Some(settled)) = (self.logs.get_mut(slot), self.settled.get_mut(slot)) else {
             return;
         };
+
         let held = log.iter().filter(|(index, _)| *index > *settled);
         let held: Vec<(Index, Term, u64)> =
             held.filter_map(|(index, held)| held.map(|(term, content)| (*index, term, content))).collect();
@@ -165,6 +166,7 @@ impl Tally {
                 self.overwritten.note(index, content, self.now);
             }
         }
+
         *settled = server.status().unwrap_or_default().applied;
     }
 
@@ -187,6 +189,7 @@ fn leader(cluster: &dyn Cluster) -> Option<NodeId> {
         let to = Addr::Server(to);
         from == to || (!cluster.is_cut(from, to) && !cluster.is_cut(to, from))
     };
+
     let needed = cluster.quorums().to_commit(cluster.config().servers.into());
     let leading = cluster.servers().filter_map(|server| {
         let id = server.id();
@@ -195,6 +198,7 @@ fn leader(cluster: &dyn Cluster) -> Option<NodeId> {
         let count = cluster.servers().filter(|other| awake(*other) && reaches(id, other.id())).count();
         (leads && awake(server) && count >= needed).then_some((status.term, id))
     });
+
     leading.max().map(|(_, node)| node)
 }
 
@@ -224,6 +228,7 @@ impl Recorder for Tally {
             // Count one byte for the kind, plus each field and its separator.
             self.bytes += 1 + fields.iter().map(|(_, value)| value.len() as u64 + 1).sum::<u64>();
         }
+
         // Message IDs are consecutive, so they can index `causes`.
         debug_assert_eq!(self.causes.len(), message.id as usize);
         let request = message.kind == Kind::Request;
@@ -259,6 +264,7 @@ impl Recorder for Tally {
         if let (Outcome::Done(_), true, Some(id)) = (&operation.outcome, writes, answer) {
             self.hops.extend(self.hops(id));
         }
+
         let sent_at = answer.and_then(|id| self.causes.get(id as usize)).map(|cause| cause.sent_at);
         self.answers.push(ClientAnswer {
             client: operation.command.client(),
@@ -276,16 +282,19 @@ impl Recorder for Tally {
                 begun.push((server.issued(), cause));
             }
         }
+
         if let Some(node) = self.booted.take() {
             // Unsynced entries that were lost in a crash don't count as overwritten.
             let last = cluster.server(node).and_then(Server::status).map(|status| status.last);
             self.clear(node, last.unwrap_or_default() + 1);
         }
+
         if let (true, Some(Addr::Server(node))) = (cluster.spec().slots, event.place)
             && let Some(server) = cluster.server(node).filter(|server| server.is_up())
         {
             self.compare(server);
         }
+
         let leads = leader(cluster);
         if leads != self.leader_changes.last().and_then(|change| change.leader) {
             self.leader_changes.push(LeaderChange { at: self.now, leader: leads, action: "" });

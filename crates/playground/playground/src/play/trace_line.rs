@@ -56,6 +56,7 @@ impl TraceLineWriter {
         let boots = event.what == What::Boot;
         let whose =
             |place: Addr| if event.place == Some(place) { String::new() } else { format!("{place} ") };
+
         let mut changes = Vec::new();
         let after = cluster.servers().zip(statuses(cluster));
         for ((before, was_up), (server, (after, up))) in self.before.iter().zip(after) {
@@ -72,10 +73,12 @@ impl TraceLineWriter {
                 changes.push(format!("{id} up{found}"));
             }
         }
+
         for (from, label, to) in self.sends.drain(..) {
             changes.push(format!("{}send {label} to {}", whose(from), to.join(" ")));
         }
         changes.extend(self.outcomes.drain(..).map(|(client, outcome)| whose(client) + &outcome));
+
         if !changes.is_empty() {
             // Writing into a String cannot fail.
             let _ = write!(self.line, " -> {}", changes.join("; "));
@@ -133,6 +136,7 @@ impl Recorder for TraceLineWriter {
         let from = message.from;
         let to = message.to;
         let name = format!("{kind} {from}->{to}");
+
         self.got = match fate {
             Fate::Delivered => {
                 let fields = message.body.fields();
@@ -176,6 +180,7 @@ impl Recorder for TraceLineWriter {
             What::Channel(_, other, true) => format!("channel to {other} opens"),
             What::Channel(_, other, false) => format!("channel to {other} closes"),
         };
+
         let place = event.place.map_or("-".to_owned(), |place: Addr| place.to_string());
         self.line = format!("{:>5} {:>12} {:<3} {what}", event.position + 1, event.at.to_string(), place);
         self.write_changes(event, cluster);

@@ -33,11 +33,14 @@ pub(crate) fn scenario_for_answer(session: &Session, line: usize, number: usize)
     if answer.without.is_empty() {
         return Err(format!("“{}” doesn't leave out any rule", answer.words));
     }
+
     let Variant { scenario: mut what_if, times, fork, belief } = variant(session, line, answer);
     keep_times(&session.cursor, &mut what_if, &times);
     let Played { worst, .. } = play(&session.cursor, &what_if, fork);
+
     // There is nothing more to see after the violation.
     what_if.lines.truncate(worst.max(belief) + 1);
+
     let Played { runner, forked_at, .. } = play(&session.cursor, &what_if, fork);
     if runner.failures.iter().any(|failure| failure.line == belief) {
         return Err(format!("“{}” doesn't come true here", answer.words));
@@ -45,12 +48,14 @@ pub(crate) fn scenario_for_answer(session: &Session, line: usize, number: usize)
     if runner.checker.violations().is_empty() {
         return Err(format!("“{}” doesn't violate any invariant here", answer.words));
     }
+
     for failure in &runner.failures {
         // An action that is impossible in this run does not count as a failure.
         if let Line::Act { tolerant, .. } = &mut what_if.lines[failure.line] {
             *tolerant = true;
         }
     }
+
     (what_if.open_at, what_if.passed) = (Some(forked_at), 0);
     what_if.lines.extend(ending(spec, runner.checker.violations()));
     Ok(print(&what_if, spec))
@@ -75,20 +80,24 @@ fn variant(session: &Session, line: usize, answer: &Answer) -> Variant {
     let title =
         if scenario.title.is_empty() { "What if".to_owned() } else { scenario.title.clone() + " (what if)" };
     what_if.title = cut(&format!("{title}: {}", answer.words));
+
     let times = times(&session.cursor, scenario);
     let lines: Vec<(&Line, Time)> = scenario.lines.iter().zip(times).collect();
     let before = &lines[..line];
     let rest = &lines[line + 1..];
-    let asked_at = lines[line].1;
+    let (_, asked_at) = lines[line];
+
     let mut kept: Vec<(Line, Time)> = before
         .iter()
         .filter_map(|(line, at)| Some((played(line).or_else(|| captioned(line))?, *at)))
         .collect();
     let fork = kept.len();
+
     let rules: Vec<&str> = answer.without.iter().map(|rule| spec.rule(rule).words).collect();
     let these = if rules.len() == 1 { "this rule" } else { "these rules" };
     let words = format!("“{}” would be right without {these}: {}", answer.words, rules.join(" "));
     kept.push((Line::Caption(as_caption(&words)), asked_at));
+
     // Check the answer where the original run does, at the next step of the story.
     let speaks = |(line, _): &(&Line, Time)| {
         matches!(line, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. } | Line::Invite { .. })
@@ -101,6 +110,7 @@ fn variant(session: &Session, line: usize, answer: &Answer) -> Variant {
     let belief = kept.len();
     kept.push((Line::Expect(answer.condition.clone()), asked_at));
     kept.extend(after(&rest[decided..]));
+
     let (lines, times) = kept.into_iter().unzip();
     Variant { scenario: Scenario { lines, ..what_if }, times, fork, belief }
 }
@@ -138,15 +148,18 @@ fn play(like: &ScriptRunner, what_if: &Scenario, fork: usize) -> Played {
     let mut forked_at = None;
     let mut severity = None;
     let mut worst = what_if.lines.len();
+
     loop {
         runner.settle(what_if, end, usize::MAX);
         let now = runner.checker.violations().iter().map(|broken| broken.harm).min();
         if now.is_some_and(|now| severity.is_none_or(|before| now < before)) {
             (severity, worst) = (now, runner.line);
         }
+
         if runner.line > fork {
             forked_at.get_or_insert(runner.moment());
         }
+
         if runner.script_done(what_if)
             || runner.advance(what_if, end, usize::MAX, Recording::None) != Progress::Event
         {
@@ -162,11 +175,13 @@ fn ending(spec: &ProtocolSpec, violations: &[Violation]) -> Vec<Line> {
     let name = |key| {
         spec.promises.iter().find(|invariant| invariant.key == key).map_or(key, |invariant| invariant.name)
     };
+
     let worst = violations
         .iter()
         .min_by_key(|broken| broken.harm)
         .map(|broken| in_words(broken, name(broken.promise)));
     let mut lines: Vec<Line> = worst.map(|text| Line::Caption(as_caption(&text))).into_iter().collect();
+
     let mut expected: Vec<&str> = Vec::new();
     for broken in violations {
         if !expected.contains(&broken.promise) {

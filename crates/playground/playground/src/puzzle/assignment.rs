@@ -71,8 +71,10 @@ impl Assignment {
         if !puzzle.is_solvable(run) {
             return Err("variants need a solution, but the lines after the goal don't reach it".to_owned());
         }
+
         puzzle.scenario =
             scenario::Scenario { left: None, rival: None, ..puzzle.tried_by(puzzle.solution()) };
+
         let mut digest = Digest::default();
         digest.text(secret);
         if let Line::Goal { condition, .. } = &puzzle.scenario.lines[puzzle.goal] {
@@ -87,6 +89,7 @@ impl Assignment {
         if renamed.is_none() {
             writes.clear();
         }
+
         let needs_write =
             renamed.is_none_or(|renamed| renamed.is_solved_by(run, &copied_moves(&puzzle, &renamed)));
         let extended = needs_write.then(|| with_own_write(&puzzle, run, &writes)).flatten();
@@ -95,6 +98,7 @@ impl Assignment {
             puzzle = extended;
             writes.extend(Some(write).filter(|write| !writes.contains(write)));
         }
+
         let original = run.with_scenario(run.scenario().clone());
         Ok(Assignment { original, template: puzzle, writes, has_own_write, digest })
     }
@@ -115,6 +119,7 @@ impl Assignment {
         if student.chars().count() > MAX_NAME || student.contains(scenario::is_refused) {
             return Err(format!("a student's name can have up to {MAX_NAME} printable characters"));
         }
+
         let found = (0..CANDIDATES).find_map(|number| self.candidate(&self.template, student, number));
         let mut puzzle = found.ok_or(
             "the puzzle's solution only works with its own seed; wait with `until`, not for exact times",
@@ -168,14 +173,17 @@ impl Assignment {
         if number < CANDIDATES - SEEDS_PER_SHUFFLE {
             renaming.shuffle_servers(servers, Choices::new(hash, 1 + number / SEEDS_PER_SHUFFLE));
         }
+
         let like = self.original.as_ref();
         let mut puzzle = renaming.puzzle(template, like.spec())?;
         puzzle.scenario.config.seed = self.first_seed(student) + number;
         puzzle.scenario.open_at = None;
+
         // Some protocols elect the same server with any seed, unless that server starts late.
         if number % SEEDS_PER_SHUFFLE >= SEEDS_PER_SHUFFLE / 2 {
             start_late(&mut puzzle, u8::try_from(number % u64::from(servers) + 1).ok()?);
         }
+
         let is_acceptable = self.start_of(template, &renaming)
             == self.start_of(&puzzle, &Renaming::default())
             && puzzle.is_solvable(like)
@@ -187,6 +195,7 @@ impl Assignment {
     fn start_of(&self, puzzle: &Puzzle, renaming: &Renaming) -> Vec<String> {
         let mut run = self.original.with_scenario(puzzle.scenario.clone());
         run.seek_line(puzzle.goal);
+
         let describe = |NodeFrame { name, role, up, paused, term, commit, cells, .. }: &NodeFrame| {
             let term = term.0.map(|term| term.number);
             let log: Vec<(u64, &String)> = cells.iter().map(|cell| (cell.index, &cell.text)).collect();

@@ -22,12 +22,14 @@ pub(super) fn with_own_write(puzzle: &Puzzle, like: &dyn Run, renamed: &[Write])
     if let Some(write) = first_write(&solution).filter(|write| renamed.contains(write)) {
         candidates.push((asking_for(puzzle, &write, false, solution.clone()), write));
     }
+
     let write = ((*unused_keys(&puzzle.scenario).first()?).to_owned(), "1".to_owned());
     let committed = Line::Until { condition: is_applied(puzzle, &write), within: COMMIT_TIMEOUT };
     let extra = vec![submit(&write), committed];
     for moves in [[solution.clone(), extra.clone()], [extra, solution]] {
         candidates.push((asking_for(puzzle, &write, true, moves.concat()), write.clone()));
     }
+
     candidates.into_iter().find(|(puzzle, _)| puzzle.scenario.config.clients > 0 && puzzle.is_solvable(like))
 }
 
@@ -42,6 +44,7 @@ fn asking_for(puzzle: &Puzzle, write: &Write, is_extra_move: bool, solution: Vec
     let mut changed = puzzle.clone();
     let lines = &mut changed.scenario.lines;
     lines.truncate(puzzle.goal + 1);
+
     if let Some(Line::Goal { words, condition, moves }) = lines.last_mut() {
         let (key, value) = write;
         let extra = if is_extra_move { ", with one extra move" } else { "" };
@@ -50,6 +53,7 @@ fn asking_for(puzzle: &Puzzle, write: &Write, is_extra_move: bool, solution: Vec
         *condition = Expr::All(vec![has_held(condition.clone()), has_held(is_applied(puzzle, write))]);
         *moves += u16::from(is_extra_move);
     }
+
     lines.extend(solution);
     changed
 }

@@ -53,6 +53,7 @@ impl Renaming {
         let mut keys = unused_keys(scenario);
         let mut values: Vec<u16> = (100..1_000).collect();
         let mut renaming = Renaming::default();
+
         for write @ (key, _) in writes {
             let is_letter = matches!(key.as_bytes(), [b'b'..=b'z']);
             if is_letter && renaming.name(key).is_none() {
@@ -84,10 +85,12 @@ impl Renaming {
         for piece in text.split_inclusive(|c: char| !is_in_word(c)) {
             let word = piece.trim_end_matches(|c: char| !is_in_word(c));
             let before = &text[..start];
+
             // The ending of a contraction isn't a key, and neither is the unit of “5 s”.
             let is_suffix = before.ends_with(['\'', '’'])
                 || (word == "s" && before.trim_end().ends_with(|c: char| c.is_ascii_digit()));
             let new = self.value(before, word).or_else(|| self.name(word).filter(|_| !is_suffix));
+
             renamed += new.unwrap_or(word);
             renamed += &piece[word.len()..];
             start += piece.len();
@@ -104,11 +107,13 @@ impl Renaming {
         let assigned = before.strip_suffix('=');
         let operand = before.trim_end_matches('"');
         let compared = operand.strip_suffix(" == ").or_else(|| operand.strip_suffix(" != "));
+
         let is_meant = |key: &str| {
             assigned.and_then(|left| left.strip_suffix(key)).is_some_and(|rest| !rest.ends_with(is_in_word))
                 || compared
                     .is_some_and(|left| left.ends_with(".reply") || left.ends_with(&format!("kv[{key}]")))
         };
+
         let found = self.values.iter().find(|((key, value), _)| value == word && is_meant(key));
         found.map(|(_, new)| new.as_str())
     }

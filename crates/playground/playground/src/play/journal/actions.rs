@@ -24,6 +24,7 @@ fn resolved(cx: &Context<'_>, action: &Action) -> Option<UserAction> {
         Place::Server(target) => cx.cluster.node(*target).ok().map(Addr::Server),
         Place::Client(client) => Some(Addr::Client(*client)),
     };
+
     // A target such as `leader` may no longer resolve, so the event's own location names the server.
     Some(match action {
         Action::Submit { client, to, op } => UserAction::Submit {
@@ -55,6 +56,7 @@ fn smaller_side(cluster: &dyn Cluster) -> Option<NodeSet> {
         let is_linked = |other: &NodeId| !cluster.is_cut(Addr::Server(node), Addr::Server(*other));
         NodeSet::of(all.iter().filter(is_linked)).with(node)
     };
+
     let one = side_of(all.iter().next()?);
     let other = side_of(all.less(one).iter().next()?);
     (one.and(other) == all).then_some(if one.len() < other.len() { one } else { other })

@@ -25,11 +25,13 @@ impl Journal {
         let last = self.attempts[client.slot()];
         let answer = cx.seen.arrival.as_ref().and_then(|arrival| arrival.answer.as_ref());
         let sender = cx.sender().and_then(super::server_of);
+
         if let Some((seq, Answer::NotLeader { .. } | Answer::Behind)) = answer {
             // A request to register a session has the sequence number 0.
             let is_current = sender == Some(last.server) && [0, last.seq].contains(seq);
             self.attempts[client.slot()].is_rejected |= is_current;
         }
+
         if let Some(operation) = &cx.seen.concluded {
             self.has_changed = true;
             let Operation { command, outcome, .. } = operation.clone();
@@ -39,8 +41,10 @@ impl Journal {
                 self.push(Happening::Answered { command, server, outcome, sent: last.sent, is_timeout });
             }
         }
+
         let operation = cx.cluster.clients()[client.slot()].busy_with();
         let (Some(to), Some(operation)) = (cx.seen.requested, operation) else { return };
+
         let mut attempt =
             Attempt { seq: operation.command.seq(), server: to, sent: self.now, ..Attempt::default() };
         if operation.tries > 1 && matches!(cx.seen.what, Some(What::Action(_))) && answer.is_none() {
@@ -64,6 +68,7 @@ impl Journal {
                 reason,
             });
         }
+
         self.has_changed = true;
         self.attempts[client.slot()] = attempt;
     }

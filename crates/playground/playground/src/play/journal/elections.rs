@@ -62,6 +62,7 @@ impl Journal {
                 _ => {}
             }
         }
+
         // These votes aren't facts, because no invariant depends on them, so read the server's own tally.
         if self.style() == Style::Syncs
             && let Some(vote) = server.voted_for()
@@ -77,6 +78,7 @@ impl Journal {
         let Some(role) = self.server(node).role else { return };
         let term = self.server(node).term();
         let is_same = role == before.role && term == before.term;
+
         if !is_same {
             self.note_step_down(cx, node, before);
         }
@@ -89,6 +91,7 @@ impl Journal {
         } else if role == RoleKind::Seeking {
             self.note_campaign(cx, node, before);
         }
+
         self.note_denial(cx, node);
         if self.style() == Style::Votes {
             self.note_split_vote();
@@ -100,6 +103,7 @@ impl Journal {
         let led = before.role == RoleKind::Leading && self.spec.has_leader;
         let received =
             cx.seen.arrival.as_ref().and_then(|arrival| Some((arrival.term, server_of(arrival.from)?)));
+
         // A proposer that has promised a higher term to its owner may only give up later.
         let promised = server.status.and_then(|status| Some((status.term, status.term.owner()?)));
         let is_newer = |(term, from): &(Term, NodeId)| *term > before.term && *from != node;
@@ -108,6 +112,7 @@ impl Journal {
             Some((term, from)) => StepDown::NewerTerm(term, from),
             None => StepDown::Other,
         };
+
         // Being outbid is how competing proposers take turns, so it matters even before phase 1 is over.
         let is_outbid = self.spec.slots
             && before.role != RoleKind::Idle
@@ -136,6 +141,7 @@ impl Journal {
         let is_hopeless = self.lacks_quorum(server);
         let was_seeking = before.role == RoleKind::Seeking;
         let is_new_term = term > before.term && (self.style() != Style::Syncs || term > before.entered);
+
         if self.style() == Style::Syncs && !was_seeking {
             if before.role != RoleKind::Leading && before.leader != Some(node) {
                 self.note_lost_leader(node, before.leader);
@@ -145,6 +151,7 @@ impl Journal {
         if was_seeking && !is_new_term && !cx.is_timeout {
             return;
         }
+
         let has_tried = self.recent().any(|event| match event.what {
             Happening::Campaigned { node: other, .. } | Happening::CannotWin { node: other, .. } => {
                 other == node
@@ -154,6 +161,7 @@ impl Journal {
         if is_hopeless && cx.is_timeout && (was_seeking || has_tried) {
             return self.push_once(Happening::CannotWin { node, term, is_new_term, reach });
         }
+
         let start = match cx.sender() {
             _ if !is_new_term && self.style() != Style::Votes => return,
             _ if self.style() == Style::Syncs => Start::Voted(server.votes(server.supporters)),
@@ -167,6 +175,7 @@ impl Journal {
             Some(sender) => Start::Asked(sender),
             None => Start::Other,
         };
+
         self.push(Happening::Campaigned { node, term, start });
     }
 
@@ -184,18 +193,21 @@ impl Journal {
     fn note_denial(&mut self, cx: &Context<'_>, voter: NodeId) {
         let (Some(arrival), Some(Addr::Server(candidate))) = (&cx.seen.arrival, cx.sender()) else { return };
         let Kind::Protocol(kind) = arrival.kind else { return };
+
         // Refusals don't matter to a candidate that can't reach a majority anyway.
         if self.spec.kinds[usize::from(kind)].family != Family::Solicit
             || self.lacks_quorum(&self.servers[candidate.slot()])
         {
             return;
         }
+
         let refusal = self.spec.topics.iter().find_map(|(topic, _)| match topic {
             Topic::Denial(reason) if cx.has_fired(voter, *topic, Verdict::Refused) => Some(*reason),
             _ => None,
         });
         let Some(reason) = refusal else { return };
         let term = arrival.term;
+
         // It's no news that a candidate votes for itself, or that an election that is over can't be won.
         let is_leader =
             |server: &ServerState| server.role == Some(RoleKind::Leading) && server.term() == term;
@@ -204,6 +216,7 @@ impl Journal {
         if reason == Denial::AlreadyVoted && (is_over || is_rival) {
             return;
         }
+
         let denied = |voters| Happening::Denied { voters, candidate, term, reason };
         let others = self.recent().find_map(|event| match event.what {
             Happening::Denied { voters, .. } if denied(voters) == event.what => Some(voters),
@@ -220,6 +233,7 @@ impl Journal {
         if voted.len() == *reported || votes.len() < 2 || !self.needs_majority {
             return;
         }
+
         let state = |node: NodeId| -> &ServerState { &self.servers[node.slot()] };
         let can_win = |(node, voters): &(NodeId, NodeSet)| {
             state(*node).members.is_majority(voters.and(state(*node).reach.less(voted)))
@@ -228,6 +242,7 @@ impl Journal {
         if contenders.count() < 2 || votes.iter().any(can_win) {
             return;
         }
+
         let votes = votes.iter().map(|(node, voters)| (*node, state(*node).votes(*voters)));
         let split = Happening::SplitVote { term: *term, votes: votes.collect() };
         self.election.reported = voted.len();

@@ -13,6 +13,7 @@ impl Journal {
             assert_eq!(self.events[event.series].series, event.series, "a series is named after its start");
             assert_eq!(self.changes.last(), Some(&event.moment.position), "a key event changes the feed");
         }
+
         for (state, server) in self.servers.iter().zip(cx.cluster.servers()) {
             let node = state.id;
             assert_eq!(state.status, server.status(), "{node}'s status is up to date");

@@ -95,6 +95,7 @@ impl Journal {
             if firing.verdict != Verdict::Overridden || !self.spec.is_about(firing.rule, Topic::Repair) {
                 continue;
             }
+
             let term = Some(self.servers[leader.slot()].term());
             let is_follower = |server: &&mut ServerState| firing.field("follower") == Some(server.id);
             if let Some(follower) = self.servers.iter_mut().find(is_follower) {

@@ -151,6 +151,7 @@ impl Journal {
         });
         let has_learned = self.spec.slots && before.log_hash != after.log_hash;
         let learned = has_learned.then(|| learned_slots(cx, node, before, after)).into_iter().flatten();
+
         reported
             .chain(learned)
             .reduce(|one, other| *one.start().min(other.start())..=*one.end().max(other.end()))
@@ -170,6 +171,7 @@ impl Journal {
         let replaced =
             log.partition_point(|entry| entry.index < from)..log.partition_point(|entry| entry.index <= to);
         let mut gone: Vec<Entry> = log.splice(replaced, current.iter().cloned()).collect();
+
         let is_committed =
             |entry: &Entry| entry.commit_status(cx.checker, has_slots, u32::MAX) == CommitStatus::Committed;
         gone.retain(|old| match entry_at(&current, old.index) {
@@ -177,6 +179,7 @@ impl Journal {
             None if old.index > after.snapshot => true,
             None => old.commit_status(cx.checker, has_slots, u32::MAX) == CommitStatus::Conflicts,
         });
+
         log.drain(..log.partition_point(|entry| entry.index + COMMITTED_TAIL <= after.commit));
 
         // Entries that a crash took from a server weren't discarded by the protocol.
@@ -187,6 +190,7 @@ impl Journal {
         let write = gone.iter().find(|entry| entry.write().is_some());
         let command = gone.iter().find(|entry| entry.content.command().is_some());
         let entry = lost.or(write).or(command).unwrap_or(first);
+
         self.push(Happening::Discarded(Discard {
             node,
             from: first.index,
@@ -219,12 +223,14 @@ impl Journal {
             let Cell { index, term, .. } = cell;
             let content = server.content_at(index)?.clone();
             let mut entry = self.new_entry(server.id(), index, term, content);
+
             let held = entry_at(own, index).filter(|held| held.is_same(&entry, self.spec.slots));
             let copied = self.find_entry(index, entry.content.hash(), term).filter(|_| !is_request);
             if let Some(known) = held.or(copied) {
                 entry.author = known.author;
                 entry.created = known.created;
             }
+
             entry.stored = held.filter(|held| held.term == term).map_or(self.now, |held| held.stored);
             Some(entry)
         });
@@ -267,10 +273,12 @@ impl Journal {
             self.commits += 1;
             self.highest_commit = self.highest_commit.max(chosen.index);
             self.has_changed = true;
+
             let Some(node) = cx.node().or_else(|| chosen.by.iter().next()) else { continue };
             let Some(entry) = self.resolve(cx, node, chosen.index, chosen.content, chosen.term) else {
                 continue;
             };
+
             let counted = counts.iter().find_map(|(by, fact)| match *fact {
                 Fact::Counted { index, servers } if *by == node && index >= chosen.index => {
                     Some(NodeSet::from_bits(servers))
@@ -302,6 +310,7 @@ impl Journal {
             if server.role != Some(RoleKind::Leading) || !server.is_running || !self.lacks_quorum(server) {
                 continue;
             }
+
             let Some(entry) = self.pending_entry(server.id, cx.checker) else { continue };
             // Acknowledgements from servers that were reachable earlier may still complete a majority.
             if !server.copies(self.holders(entry).and(server.reach)).is_quorum() {
@@ -327,6 +336,7 @@ impl Journal {
             if firing.verdict != Verdict::Refused || !self.spec.rule(firing.rule).keeps_from_committing {
                 continue;
             }
+
             let server = &self.servers[node.slot()];
             let entry =
                 firing.field("index").and_then(|index| entry_at(&server.log, index)).filter(|entry| {

@@ -231,6 +231,7 @@ impl Journal {
         let mut off = cluster.config().off.iter();
         let quorums = cluster.quorums();
         let state = |server: &dyn Server| ServerState { id: server.id(), quorums, ..ServerState::default() };
+
         Journal {
             spec,
             quorums,
@@ -302,9 +303,11 @@ impl Journal {
             matches!(seen.what, Some(What::Timer(..))) || matches!(action, Some(Action::Fire { .. }));
         let cx = Context { cluster, checker, seen: &seen, is_timeout };
         let first_new = self.events.len();
+
         self.now = Moment { position: cluster.position(), at: cluster.now() };
         self.message = seen.message;
         self.ever_members = self.ever_members.and(checker.members().all());
+
         if seen.what == Some(What::Boot) {
             self.note_settings(&cx);
         }
@@ -323,19 +326,23 @@ impl Journal {
         if matches!(seen.what, Some(What::Boot | What::Action(_) | What::Ended(_))) {
             self.follow_network(&cx);
         }
+
         self.note_commits(&cx);
         self.note_earlier_terms(&cx);
         self.note_unrepaired(&cx);
         self.follow_lags(&cx);
         self.follow_clients(&cx);
+
         if self.has_changed {
             self.note_stall(&cx);
             self.note_stuck_entries(&cx);
         }
         self.note_violations(checker);
+
         if std::mem::take(&mut self.has_changed) {
             self.changes.push(self.now.position);
         }
+
         if cfg!(debug_assertions) {
             self.assert_invariants(&cx, first_new);
         }
@@ -346,6 +353,7 @@ impl Journal {
         let status = server.status();
         let role = status.map(|status| self.spec.roles[usize::from(status.role)].kind);
         let members = server.members().unwrap_or_else(|| cx.checker.members());
+
         let state = &mut self.servers[node.slot()];
         let old_status = state.status;
         let before = Before::of(state);
@@ -353,10 +361,12 @@ impl Journal {
         state.status = status;
         state.role = role;
         state.earlier_members = std::mem::replace(&mut state.members, members);
+
         if old_status.is_none() {
             let behind = Behind { index: self.highest_commit, returned: self.now, restarted: true };
             state.behind = Some(behind).filter(|behind| behind.index > 0);
         }
+
         self.follow_votes(cx, server);
         if let Some(before) = before {
             self.follow_role(cx, node, before);
@@ -384,15 +394,18 @@ impl Journal {
             let [from, to] = [from, to].map(Addr::Server);
             from == to || !cluster.is_cut(from, to) && cluster.link(from, to).loss < TOTAL_LOSS
         };
+
         for state in &mut self.servers {
             let node = state.id;
             let was_cut_off = !state.reached().is_quorum();
             state.is_running = running.has(node);
+
             let recipients = NodeSet::of(running.iter().filter(|to| state.is_running && is_open(node, *to)));
             let reach = NodeSet::of(recipients.iter().filter(|from| is_open(*from, node)));
             self.has_changed |= state.reach != reach || state.unheard != recipients.less(reach);
             state.reach = reach;
             state.unheard = recipients.less(reach);
+
             let is_behind = state.status.is_some_and(|status| status.commit < self.highest_commit);
             if was_cut_off && is_behind && state.reached().is_quorum() {
                 let behind = Behind { index: self.highest_commit, returned: self.now, restarted: false };
@@ -451,8 +464,10 @@ impl Session {
         if self.head.journal.is_some() {
             return;
         }
+
         self.ahead_to(self.position());
         let mut replay = Replay::new(&self.head, &self.scenario);
+
         let mut runners: Vec<&mut ScriptRunner> = self.checkpoints.iter_mut().collect();
         let cursor = self.cursor.cluster.position();
         runners.insert(runners.partition_point(|one| one.cluster.position() <= cursor), &mut self.cursor);
