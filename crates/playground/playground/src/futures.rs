@@ -67,7 +67,7 @@ impl Tally {
 pub struct Futures {
     session: Session,
     /// The run's scenario without its script.
-    bare: Scenario,
+    settings: Scenario,
     damage: Damage,
     invariant: &'static str,
     /// The key that clients read and write.
@@ -134,7 +134,7 @@ impl Futures {
         let lines = actions_of(&parsed.lines);
         let scenario = Scenario { lines, left: None, open_at: None, passed: 0, rival: None, ..parsed };
         let key = key_of(&scenario);
-        let bare = Scenario { lines: Vec::new(), ..scenario.clone() };
+        let settings = Scenario { lines: Vec::new(), ..scenario.clone() };
 
         let mut session = Session::new(protocols.boot(&scenario)?, scenario);
         let end = match until {
@@ -163,7 +163,7 @@ impl Futures {
         let is_refined = false;
         Ok(Futures {
             session,
-            bare,
+            settings,
             damage,
             invariant,
             key,
@@ -230,7 +230,7 @@ impl Futures {
     fn breaks(&self, index: usize, number: u32) -> bool {
         let (mut runner, scenario) = match self.moments.get(index) {
             Some(moment) => (moment.runner.clone(), self.future(moment, number)),
-            None => self.anew(number),
+            None => self.random_run(number),
         };
 
         while runner.checker.holds(self.invariant) && !runner.script_done(&scenario) {
@@ -247,20 +247,20 @@ impl Futures {
         digest.word(number.into());
         let fault_pattern = self.damage.fault_pattern(self.session.spec());
         let lines = draw(fault_pattern, &*moment.runner.cluster, &self.key, digest.finish());
-        Scenario { lines, ..self.bare.clone() }
+        Scenario { lines, ..self.settings.clone() }
     }
 
     /// Generates a random run from the start.
-    fn anew(&self, number: u32) -> (ScriptRunner, Scenario) {
-        let mut scenario = self.bare.clone();
+    fn random_run(&self, number: u32) -> (ScriptRunner, Scenario) {
+        let mut scenario = self.settings.clone();
         scenario.config.seed = u64::from(number) + 1;
-        let mut runner = self.session.head.anew(&scenario);
+        let mut runner = self.session.head.with_scenario(&scenario);
 
         // Boot the servers.
         runner.advance(&scenario, Time(0), usize::MAX, Recording::None);
         scenario.lines =
             draw(FaultPattern::Chaos, &*runner.cluster, &self.key, Digest::from(number.into()).finish());
-        (at_rest(runner), scenario)
+        (without_script(runner), scenario)
     }
 
     /// Returns the curve as computed so far.
@@ -383,11 +383,11 @@ fn moments_of(session: &Session, last: u32, fault: Option<u32>) -> Vec<u32> {
 
 fn moment(session: &mut Session, event: u32) -> Moment {
     session.seek(event + 1);
-    Moment { event, runner: at_rest(session.cursor.clone()) }
+    Moment { event, runner: without_script(session.cursor.clone()) }
 }
 
 /// Resets a runner's script progress, so that it can play a new script from its current state.
-fn at_rest(mut runner: ScriptRunner) -> ScriptRunner {
+fn without_script(mut runner: ScriptRunner) -> ScriptRunner {
     (runner.line, runner.script_end, runner.progress) = (0, None, LineProgress::default());
     runner
 }

@@ -179,7 +179,7 @@ fn restore_puzzle(session: &mut Session) {
     scenario.lines.truncate(goal + 1);
     let mut puzzle = session.anew(scenario);
     puzzle.seek_line(goal);
-    session.keep(puzzle.present());
+    session.keep(puzzle.to_branch());
 }
 
 const DIFFERS: &str = "This link was made by an engine that played the run differently, so you may not see what the sender saw.";

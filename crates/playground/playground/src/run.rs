@@ -15,7 +15,7 @@ use crate::page::logs::ServerLog;
 use crate::page::step_card::StepCard;
 use crate::play::script::Failure;
 use crate::play::session::Session;
-use crate::play::shared::in_words;
+use crate::play::shared::for_sharing;
 use crate::text::{stopped, when};
 use crate::views::{
     ActionView, Bar, BranchView, DifferenceView, Error, Explanation, MomentView, NamedBranchView,
@@ -305,12 +305,12 @@ impl Playback for Session {
         let mut ops = Vec::new();
         for client in self.head.cluster.clients() {
             let overlaps = |operation: &&sim::Operation| {
-                let (start, end) = stretch(scale, operation);
+                let (start, end) = extent(scale, operation);
                 start <= to && end.is_none_or(|end| end >= from)
             };
             ops.extend(client.operations.iter().filter(overlaps).map(|op| Bar {
                 client: client.id.0,
-                stretch: stretch(scale, op),
+                stretch: extent(scale, op),
                 op: OpView::of(op),
             }));
         }
@@ -505,7 +505,8 @@ impl Run for Session {
 
     fn act(&mut self, line: &str) -> Result<(), Error> {
         let action = parse_action(line, self.spec(), &self.scenario.config).map_err(|error| error.said())?;
-        Session::act(self, settled(&action, self)).map_err(|refusal| format!("{line}: {refusal}"))
+        Session::act(self, with_resolved_target(&action, self))
+            .map_err(|refusal| format!("{line}: {refusal}"))
     }
 
     fn message_line(&self, verb: &str, id: u32) -> Result<String, Error> {
@@ -604,7 +605,7 @@ impl Run for Session {
     }
 
     fn shared(&self, title: &str, sentence: &str) -> Result<Shared, Error> {
-        let scenario = in_words(self, title, sentence).map_err(|refusal| refusal.to_string())?;
+        let scenario = for_sharing(self, title, sentence).map_err(|refusal| refusal.to_string())?;
         let here = (self.moment(), self.passed());
         let text = print(&scenario, self.spec());
         let mut copy = self.anew(scenario);
@@ -677,7 +678,7 @@ impl Run for Session {
 }
 
 /// Returns an operation's start and end on the timeline's scale.
-fn stretch(scale: Scale, operation: &sim::Operation) -> (u64, Option<u64>) {
+fn extent(scale: Scale, operation: &sim::Operation) -> (u64, Option<u64>) {
     match scale {
         Scale::Time => (operation.invoked_at.0, operation.ended_at.map(|at| at.0)),
         // As with marks, an event is drawn at the position that follows it.
@@ -688,7 +689,7 @@ fn stretch(scale: Scale, operation: &sim::Operation) -> (u64, Option<u64>) {
 }
 
 /// Replaces a symbolic target such as `leader` with the server it currently refers to, for saving.
-fn settled(action: &Action, session: &Session) -> Action {
+fn with_resolved_target(action: &Action, session: &Session) -> Action {
     let node = |target: &Target| session.cluster().node(*target).map_or(*target, Target::Node);
     match action {
         Action::Crash(target) => Action::Crash(node(target)),

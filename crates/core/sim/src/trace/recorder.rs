@@ -88,7 +88,7 @@ impl Trace {
     }
 
     /// Downgrades the last event to routine, so that playback skips it.
-    pub fn hush(&mut self) {
+    pub fn mark_last_routine(&mut self) {
         let Some(last) = self.records.last_mut() else { return };
         last.grade = Grade::Routine;
         let position = self.records.len() - 1;

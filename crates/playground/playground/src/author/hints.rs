@@ -35,7 +35,7 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
                     "nothing checks what this caption says about {name}; add an `expect`, or use a placeholder such as `{{leader}}`"
                 )
             }
-            _ if own_words(line).into_iter().any(has_values) => {
+            _ if visible_text(line).into_iter().any(has_values) => {
                 "placeholders only work in captions; here the braces will be shown literally".to_owned()
             }
             _ => continue,
@@ -48,7 +48,7 @@ pub(super) fn hints(text: &str, source: &Source) -> Vec<Remark> {
 }
 
 /// Returns the user-visible text of any line other than a caption.
-fn own_words(line: &Line) -> Vec<&str> {
+fn visible_text(line: &Line) -> Vec<&str> {
     match line {
         Line::Ask { question, answers } => [question]
             .into_iter()

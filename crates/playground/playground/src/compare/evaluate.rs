@@ -11,26 +11,26 @@ use scenario::{Expr, print_condition};
 /// One protocol's run so far, with the vocabulary for translating conditions into that protocol.
 #[derive(Clone, Copy)]
 pub(super) struct Side<'a> {
-    pub(super) words: Vocabulary,
+    pub(super) vocabulary: Vocabulary,
     pub(super) play: &'a Play,
 }
 
 impl Side<'_> {
     fn evaluate(&self, condition: &Expr) -> Result<bool, String> {
-        self.play.evaluate(condition).map_err(|error| format!("{}: {error}", self.words.to.name))
+        self.play.evaluate(condition).map_err(|error| format!("{}: {error}", self.vocabulary.to.name))
     }
 }
 
 /// Returns the parts of a condition that apply to one protocol, translated for it. Untranslatable parts are omitted.
-pub(super) fn asked_of(condition: &Expr, words: Vocabulary) -> Vec<Expr> {
+pub(super) fn asked_of(condition: &Expr, vocabulary: Vocabulary) -> Vec<Expr> {
     match condition {
-        Expr::With { protocol, condition } if protocol == words.to.key => vec![(**condition).clone()],
+        Expr::With { protocol, condition } if protocol == vocabulary.to.key => vec![(**condition).clone()],
         Expr::With { .. } => Vec::new(),
-        Expr::Not(inner) if inner.names_a_protocol() => asked_of(inner, words),
+        Expr::Not(inner) if inner.names_a_protocol() => asked_of(inner, vocabulary),
         Expr::All(parts) | Expr::Any(parts) if condition.names_a_protocol() => {
-            parts.iter().flat_map(|part| asked_of(part, words)).collect()
+            parts.iter().flat_map(|part| asked_of(part, vocabulary)).collect()
         }
-        _ => words.condition(condition).into_iter().collect(),
+        _ => vocabulary.condition(condition).into_iter().collect(),
     }
 }
 
@@ -41,7 +41,7 @@ pub(super) fn asked_of(condition: &Expr, words: Vocabulary) -> Vec<Expr> {
 pub(super) fn holds(condition: &Expr, sides: &[Side<'_>]) -> Result<bool, String> {
     match condition {
         Expr::With { protocol, condition } => {
-            let side = sides.iter().find(|side| side.words.to.key == protocol);
+            let side = sides.iter().find(|side| side.vocabulary.to.key == protocol);
             side.ok_or_else(|| format!("{protocol} isn't part of this comparison"))?.evaluate(condition)
         }
         Expr::Not(inner) if inner.names_a_protocol() => holds(inner, sides).map(|holds| !holds),
@@ -66,9 +66,9 @@ fn several(parts: &[Expr], decisive: bool, sides: &[Side<'_>]) -> Result<bool, S
 
 fn with_each(condition: &Expr, sides: &[Side<'_>]) -> Result<bool, String> {
     for side in sides {
-        let translated = side.words.condition(condition).ok_or_else(|| {
-            let text = print_condition(condition, side.words.from);
-            format!("“{text}” has no equivalent in {}", side.words.to.name)
+        let translated = side.vocabulary.condition(condition).ok_or_else(|| {
+            let text = print_condition(condition, side.vocabulary.from);
+            format!("“{text}” has no equivalent in {}", side.vocabulary.to.name)
         })?;
         if !side.evaluate(&translated)? {
             return Ok(false);
@@ -81,9 +81,9 @@ fn with_each(condition: &Expr, sides: &[Side<'_>]) -> Result<bool, String> {
 pub(super) fn report(condition: &Expr, spec: &ProtocolSpec, sides: &[Side<'_>]) -> String {
     let mut text = format!("{} does not hold side by side", print_condition(condition, spec));
     for side in sides {
-        for asked in asked_of(condition, side.words) {
+        for asked in asked_of(condition, side.vocabulary) {
             if side.evaluate(&asked) != Ok(true) {
-                text += &format!("; {}: {}", side.words.to.name, side.play.report(&asked));
+                text += &format!("; {}: {}", side.vocabulary.to.name, side.play.report(&asked));
             }
         }
     }

@@ -34,7 +34,7 @@ impl Play {
         while self.runner.advance(scenario, until, usize::MAX, Recording::Other(tally)) == Progress::Event {
             let done = self.runner.line.checked_sub(1).and_then(|line| scenario.lines.get(line));
             if let Some(Line::Act { action, .. }) = done {
-                tally.note_blow(fault_name(action));
+                tally.note_fault(fault_name(action));
             }
         }
     }

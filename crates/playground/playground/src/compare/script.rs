@@ -27,7 +27,7 @@ pub(super) struct Script {
 /// The state of one protocol while its script is being built.
 struct Writer {
     play: Play,
-    words: Vocabulary,
+    vocabulary: Vocabulary,
     /// The lines played so far. Unlike `script`, this includes the `until` lines.
     played: Scenario,
     script: Vec<Line>,
@@ -35,13 +35,13 @@ struct Writer {
 }
 
 impl Writer {
-    fn new(protocols: &Protocols, scenario: &Scenario, words: Vocabulary) -> Result<Writer, Error> {
-        let (config, lacks) = words.config(&scenario.config);
-        let lines = scenario.lines.iter().filter_map(|line| words.line(line)).flatten();
-        let lines = lines.chain(questions(scenario, words).into_iter().map(Line::Expect)).collect();
+    fn new(protocols: &Protocols, scenario: &Scenario, vocabulary: Vocabulary) -> Result<Writer, Error> {
+        let (config, lacks) = vocabulary.config(&scenario.config);
+        let lines = scenario.lines.iter().filter_map(|line| vocabulary.line(line)).flatten();
+        let lines = lines.chain(questions(scenario, vocabulary).into_iter().map(Line::Expect)).collect();
 
         let whole = Scenario {
-            protocol: words.to.key.to_owned(),
+            protocol: vocabulary.to.key.to_owned(),
             beside: Vec::new(),
             config,
             lines,
@@ -54,7 +54,7 @@ impl Writer {
 
         let play = Play::new(protocols, &whole)?;
         let played = Scenario { lines: Vec::new(), ..whole };
-        Ok(Writer { play, words, played, script: Vec::new(), lacks })
+        Ok(Writer { play, vocabulary, played, script: Vec::new(), lacks })
     }
 
     /// Plays one more line.
@@ -70,16 +70,16 @@ impl Writer {
 
     /// Translates a line for this protocol, and records it in `lacks` if that isn't possible.
     fn translate(&mut self, line: &Line) -> Vec<Line> {
-        let translated = self.words.line(line);
+        let translated = self.vocabulary.line(line);
         if translated.is_none() {
-            self.lacks.push(print_line(line, self.words.from));
+            self.lacks.push(print_line(line, self.vocabulary.from));
         }
         translated.unwrap_or_default()
     }
 }
 
 /// Returns the story's conditions for one protocol. The run has to monitor them from the start.
-fn questions(scenario: &Scenario, words: Vocabulary) -> Vec<Expr> {
+fn questions(scenario: &Scenario, vocabulary: Vocabulary) -> Vec<Expr> {
     if !scenario.compares() {
         return Vec::new();
     }
@@ -89,7 +89,7 @@ fn questions(scenario: &Scenario, words: Vocabulary) -> Vec<Expr> {
         Line::Ask { answers, .. } => answers.iter().map(|answer| &answer.condition).collect(),
         _ => Vec::new(),
     });
-    conditions.flat_map(|condition| asked_of(condition, words)).collect()
+    conditions.flat_map(|condition| asked_of(condition, vocabulary)).collect()
 }
 
 /// Prints an action or an `until` as its author wrote it.
@@ -125,9 +125,10 @@ pub(super) fn write<'a>(
         return Err(format!("can't compare a scenario with more than {MAX_LINES} lines"));
     }
 
-    let words = specs.iter().map(|to| Vocabulary { from: specs[0], to });
-    let mut writers =
-        words.map(|words| Writer::new(protocols, scenario, words)).collect::<Result<Vec<_>, _>>()?;
+    let vocabulary = specs.iter().map(|to| Vocabulary { from: specs[0], to });
+    let mut writers = vocabulary
+        .map(|vocabulary| Writer::new(protocols, scenario, vocabulary))
+        .collect::<Result<Vec<_>, _>>()?;
 
     // `at` lines refer to the timeline of the original run, which never waits for the others.
     let mut alone = Play::new(protocols, scenario)?;
@@ -173,7 +174,7 @@ pub(super) fn write<'a>(
 }
 
 fn sides(writers: &[Writer]) -> Vec<Side<'_>> {
-    writers.iter().map(|writer| Side { words: writer.words, play: &writer.play }).collect()
+    writers.iter().map(|writer| Side { vocabulary: writer.vocabulary, play: &writer.play }).collect()
 }
 
 /// Advances all runs by the same amount of time.
@@ -194,7 +195,7 @@ fn wait(writers: &mut [Writer], line: &Line) {
         let failures = writer.play.failures();
         writer.translate(line).into_iter().for_each(|line| writer.play(line));
         if writer.play.failures() > failures {
-            writer.lacks.push(format!("{} (timed out)", print_line(line, writer.words.from)));
+            writer.lacks.push(format!("{} (timed out)", print_line(line, writer.vocabulary.from)));
         }
     }
 

@@ -31,7 +31,7 @@ impl Session {
             }
 
             let waits = matches!(
-                runner.advance(&self.scenario, Time(u64::MAX), self.gate, Recording::None),
+                runner.advance(&self.scenario, Time(u64::MAX), self.waits_from, Recording::None),
                 Progress::Waits(_)
             );
             if waits {

@@ -30,7 +30,7 @@ pub(crate) enum Recording<'a> {
 
 impl Recording<'_> {
     /// Reborrows the recording.
-    pub(crate) fn lend(&mut self) -> Recording<'_> {
+    pub(crate) fn reborrow(&mut self) -> Recording<'_> {
         match self {
             Recording::None => Recording::None,
             Recording::Trace(trace) => Recording::Trace(trace),

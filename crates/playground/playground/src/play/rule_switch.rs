@@ -70,7 +70,7 @@ impl Session {
 
         other.left = Some(self.left.map_or(line, |left| left.min(line)));
         other.branches = std::mem::take(&mut self.branches);
-        other.keep(self.present());
+        other.keep(self.to_branch());
         *self = other;
     }
 }

@@ -28,7 +28,7 @@ fn action_of(line: &Line) -> Option<Line> {
 
 /// Returns the time at which each line of a scenario completes. `like` is any runner for the same protocol.
 pub(crate) fn times(like: &ScriptRunner, scenario: &Scenario) -> Vec<Time> {
-    let mut runner = like.anew(scenario);
+    let mut runner = like.with_scenario(scenario);
     let line_done = |line: usize| {
         runner.play_to_line(scenario, line + 1);
         runner.cluster.now()
@@ -43,7 +43,7 @@ pub(crate) fn times(like: &ScriptRunner, scenario: &Scenario) -> Vec<Time> {
 /// wait that fails takes as long as it did in the other run, and no wait extends past the next `at` line.
 pub(crate) fn keep_times(like: &ScriptRunner, scenario: &mut Scenario, times: &[Time]) {
     let latest = next_instants(&scenario.lines);
-    let mut runner = like.anew(scenario);
+    let mut runner = like.with_scenario(scenario);
 
     for line in 0..scenario.lines.len() {
         let begins = runner.cluster.now();
@@ -111,7 +111,7 @@ pub(crate) fn without_rule(like: &ScriptRunner, scenario: &Scenario, to: usize, 
 /// Returns a caption for an impossible reply that a client receives by the end of a scenario, if there is
 /// one.
 fn false_reply_caption(like: &ScriptRunner, scenario: &Scenario) -> Option<Line> {
-    let mut runner = like.anew(scenario);
+    let mut runner = like.with_scenario(scenario);
     runner.play_to_line(scenario, scenario.lines.len());
     let violation = runner.checker.violations().iter().find(|broken| reaches_client(broken))?;
     Some(Line::Caption(as_caption(&stopped(violation.text.clone()))))
@@ -124,7 +124,7 @@ fn reaches_client(broken: &Violation) -> bool {
 
 /// Describes a violation and names the guarantee it breaks. The name is omitted if a client can see the
 /// violation.
-pub(super) fn in_words(broken: &Violation, invariant: &str) -> String {
+pub(super) fn describe_violation(broken: &Violation, invariant: &str) -> String {
     let sentence = stopped(broken.text.clone());
     if reaches_client(broken) { sentence } else { format!("{sentence} That breaks {invariant}.") }
 }
@@ -172,7 +172,7 @@ pub(crate) fn with_config(like: &ScriptRunner, scenario: &Scenario, to: usize, c
 /// Returns the violated invariant that best shows a rule's purpose: the one that depends on the rule, or else
 /// the first one violated.
 fn broken_by(like: &ScriptRunner, scenario: &Scenario, rule: RuleId) -> Option<&'static str> {
-    let mut runner = like.anew(scenario);
+    let mut runner = like.with_scenario(scenario);
     runner.play_to_line(scenario, scenario.lines.len());
     let broken = runner.checker.violations();
     let own = like.spec().rule(rule).promise;
@@ -186,7 +186,7 @@ fn end_where_broken(like: &ScriptRunner, scenario: &mut Scenario, rule: RuleId) 
     let key = broken_by(like, scenario, rule)?;
     let invariant = like.spec().promises.iter().find(|invariant| invariant.key == key)?;
 
-    let mut scratch = like.anew(scenario);
+    let mut scratch = like.with_scenario(scenario);
     while scratch.checker.holds(key) {
         if scratch.script_done(scenario)
             || scratch.advance(scenario, Time(u64::MAX), usize::MAX, Recording::None) != Progress::Event
@@ -202,7 +202,7 @@ fn end_where_broken(like: &ScriptRunner, scenario: &mut Scenario, rule: RuleId) 
 
     let broken = scratch.checker.violations();
     let first = broken.iter().find(|violation| violation.promise == key);
-    let words = first.map_or_else(String::new, |violation| in_words(violation, invariant.name));
+    let words = first.map_or_else(String::new, |violation| describe_violation(violation, invariant.name));
     scenario.lines.extend([
         Line::Until { condition: Expr::Violated(key.to_owned()), within: limits::SPAN },
         Line::Caption(as_caption(&words)),

@@ -145,7 +145,7 @@ impl ScriptRunner {
     }
 
     /// Creates a runner at the start of another scenario of the same protocol.
-    pub(crate) fn anew(&self, scenario: &Scenario) -> ScriptRunner {
+    pub(crate) fn with_scenario(&self, scenario: &Scenario) -> ScriptRunner {
         ScriptRunner::new(self.cluster.fresh(scenario.config.clone()), scenario)
     }
 
@@ -209,12 +209,12 @@ impl ScriptRunner {
     }
 
     /// Processes one event, if there is one by `limit`. Lines that don't need an event are completed on the
-    /// way. The runner stops at any line from `gate` onwards that waits for the user.
+    /// way. The runner stops at any line from `waits_from` onwards that waits for the user.
     pub(crate) fn advance(
         &mut self,
         scenario: &Scenario,
         limit: Time,
-        gate: usize,
+        waits_from: usize,
         mut recording: Recording<'_>,
     ) -> Progress {
         if let Some(why) = self.exhausted() {
@@ -230,7 +230,7 @@ impl ScriptRunner {
         }
 
         while let Some(line) = scenario.lines.get(self.line) {
-            match self.take_line(scenario, line, limit, gate, recording.lend()) {
+            match self.advance_line(scenario, line, limit, waits_from, recording.reborrow()) {
                 Some(progress) => return progress,
                 None => self.finish_line(scenario),
             }
@@ -248,12 +248,12 @@ impl ScriptRunner {
     }
 
     /// Completes the lines that are due by `limit` and don't need an event.
-    pub(crate) fn settle(&mut self, scenario: &Scenario, limit: Time, gate: usize) {
-        self.settle_to(scenario, limit, gate, usize::MAX);
+    pub(crate) fn settle(&mut self, scenario: &Scenario, limit: Time, waits_from: usize) {
+        self.settle_to(scenario, limit, waits_from, usize::MAX);
     }
 
     /// Like [`Self::settle`], but only for the lines before `end`.
-    fn settle_to(&mut self, scenario: &Scenario, limit: Time, gate: usize, end: usize) {
+    fn settle_to(&mut self, scenario: &Scenario, limit: Time, waits_from: usize, end: usize) {
         if self.cluster.position() == 0 {
             return;
         }
@@ -262,11 +262,11 @@ impl ScriptRunner {
             let done = match line {
                 Line::Act { .. } => false,
                 Line::Invite { what: Invitation::Act(_), .. } => false,
-                _ if waits(line) && self.line >= gate => false,
-                Line::Run(_) | Line::At(_) | Line::Until { .. } => self.time_line_done(scenario, line, limit),
+                _ if waits(line) && self.line >= waits_from => false,
+                Line::Run(_) | Line::At(_) | Line::Until { .. } => self.advance_wait(scenario, line, limit),
                 Line::DeliverAll => self.next_delivery().is_none(),
                 _ => {
-                    self.pass(scenario, line);
+                    self.execute(scenario, line);
                     true
                 }
             };
@@ -297,26 +297,26 @@ impl ScriptRunner {
     }
 
     /// Works on one line. Returns `None` once the line is complete.
-    fn take_line(
+    fn advance_line(
         &mut self,
         scenario: &Scenario,
         line: &Line,
         limit: Time,
-        gate: usize,
+        waits_from: usize,
         recording: Recording<'_>,
     ) -> Option<Progress> {
-        if waits(line) && self.line >= gate {
+        if waits(line) && self.line >= waits_from {
             return Some(Progress::Waits(self.line));
         }
 
         match line {
-            Line::Act { action, tolerant } => Some(self.take_act(scenario, action, *tolerant, recording)),
+            Line::Act { action, tolerant } => Some(self.perform(scenario, action, *tolerant, recording)),
             Line::Invite { what: Invitation::Act(action), .. } => {
                 // Clear the caption, so that the engine narrates what follows and thereby answers the
                 // question.
                 self.caption = None;
                 self.clear_step();
-                Some(self.take_act(scenario, action, false, recording))
+                Some(self.perform(scenario, action, false, recording))
             }
             Line::DeliverAll => {
                 let next = self.next_delivery()?;
@@ -324,18 +324,18 @@ impl ScriptRunner {
                 self.progress.delivered.push(next.clone());
 
                 // `next_delivery` only returns actions that are possible, so this can't fail.
-                let (cluster, mut observers) = self.watched(recording);
+                let (cluster, mut observers) = self.cluster_and_observers(recording);
                 let _ = cluster.act(&next, &mut observers);
                 self.after_event(None);
                 Some(Progress::Event)
             }
             Line::Run(_) | Line::At(_) | Line::Until { .. } => {
-                if self.time_line_done(scenario, line, limit) {
+                if self.advance_wait(scenario, line, limit) {
                     return None;
                 }
 
                 match self.cluster.next_at() {
-                    Some(next) if next <= limit && self.belongs(line, next) => {
+                    Some(next) if next <= limit && self.covers(line, next) => {
                         self.process_event(recording);
                         Some(Progress::Event)
                     }
@@ -343,14 +343,14 @@ impl ScriptRunner {
                 }
             }
             _ => {
-                self.pass(scenario, line);
+                self.execute(scenario, line);
                 None
             }
         }
     }
 
     /// Performs a line's action. A refusal counts as a failure unless the line is `tolerant`.
-    fn take_act(
+    fn perform(
         &mut self,
         scenario: &Scenario,
         action: &Action,
@@ -362,7 +362,7 @@ impl ScriptRunner {
             self.in_words = action_text::in_words(&*self.cluster, action);
         }
 
-        let (cluster, mut observers) = self.watched(recording);
+        let (cluster, mut observers) = self.cluster_and_observers(recording);
         let done = cluster.act(action, &mut observers);
         self.refusal = done.err().map(|refusal| refusal.to_string()).unwrap_or_default();
         if !self.refusal.is_empty() && !tolerant {
@@ -385,7 +385,7 @@ impl ScriptRunner {
     }
 
     /// Whether an event at time `next` falls within a `run`, `at` or `until` line.
-    fn belongs(&self, line: &Line, next: Time) -> bool {
+    fn covers(&self, line: &Line, next: Time) -> bool {
         match line {
             Line::At(moment) => {
                 next < moment.at || (next == moment.at && self.events_at(moment.at) < moment.n)
@@ -419,7 +419,7 @@ impl ScriptRunner {
     }
 
     /// Advances the clock as far as the line and `limit` allow. Returns whether the line is complete.
-    fn time_line_done(&mut self, scenario: &Scenario, line: &Line, limit: Time) -> bool {
+    fn advance_wait(&mut self, scenario: &Scenario, line: &Line, limit: Time) -> bool {
         let deadline = match line {
             Line::Run(span) => *self.progress.deadline.get_or_insert(self.cluster.now() + *span),
             Line::Until { within, condition } => {
@@ -443,7 +443,7 @@ impl ScriptRunner {
         };
 
         let next = self.cluster.next_at();
-        if next.is_some_and(|next| self.belongs(line, next)) || deadline > limit {
+        if next.is_some_and(|next| self.covers(line, next)) || deadline > limit {
             return false;
         }
 
@@ -477,7 +477,7 @@ impl ScriptRunner {
     }
 
     /// Executes a line that needs neither time nor an event.
-    fn pass(&mut self, scenario: &Scenario, line: &Line) {
+    fn execute(&mut self, scenario: &Scenario, line: &Line) {
         if line.names_a_protocol() {
             // The line is about a comparison of protocols, which a single run can't evaluate.
             return;
@@ -499,7 +499,7 @@ impl ScriptRunner {
             }
             Line::Caption(text) => {
                 self.caption = Some((self.line, self.cluster.position(), self.cluster.now()));
-                self.look_up(scenario, text);
+                self.fill_caption(scenario, text);
             }
             Line::Expect(condition) => {
                 self.resume_checks_for(scenario, condition);
@@ -520,7 +520,7 @@ impl ScriptRunner {
     }
 
     /// Fills in a caption's `{…}` placeholders.
-    fn look_up(&mut self, scenario: &Scenario, caption: &str) {
+    fn fill_caption(&mut self, scenario: &Scenario, caption: &str) {
         if !has_values(caption) {
             return;
         }
@@ -589,7 +589,7 @@ impl ScriptRunner {
     }
 
     fn process_event(&mut self, recording: Recording<'_>) {
-        let (cluster, mut observers) = self.watched(recording);
+        let (cluster, mut observers) = self.cluster_and_observers(recording);
         cluster.step(&mut observers);
         self.after_event(None);
     }
@@ -627,7 +627,10 @@ impl ScriptRunner {
     }
 
     /// Borrows the cluster together with its observers.
-    fn watched<'a>(&'a mut self, recording: Recording<'a>) -> (&'a mut dyn Cluster, Observers<'a>) {
+    fn cluster_and_observers<'a>(
+        &'a mut self,
+        recording: Recording<'a>,
+    ) -> (&'a mut dyn Cluster, Observers<'a>) {
         let ScriptRunner { cluster, checker, counts, meter, journal, .. } = self;
         let seen = journal.as_mut().map(|journal| &mut journal.seen);
         (&mut **cluster, Observers { checker, counts, meter, seen, recording })

@@ -36,8 +36,8 @@ pub(crate) struct Branch {
     /// The user's position when they left the branch.
     pub(crate) position: u32,
     pub(crate) at: Time,
-    /// The branch's [`Session::gate`].
-    pub(crate) gate: usize,
+    /// The branch's [`Session::waits_from`].
+    pub(crate) waits_from: usize,
     pub(crate) left: Option<usize>,
 }
 
@@ -53,7 +53,7 @@ pub(crate) struct Session {
     /// The playback time, which is never before the cursor's last event.
     pub(crate) at: Time,
     /// The user has continued past every waiting line (such as `stop`) before this one.
-    pub(crate) gate: usize,
+    pub(crate) waits_from: usize,
     /// The line at which this branch left the original story; `None` for the story itself.
     pub(crate) left: Option<usize>,
     pub(crate) branches: Vec<Branch>,
@@ -77,7 +77,7 @@ impl Session {
             spacing: FIRST_SPACING,
             past_actions: Vec::new(),
             at: Time(0),
-            gate: 0,
+            waits_from: 0,
             left,
             branches: Vec::new(),
             switched: None,
@@ -153,7 +153,7 @@ impl Session {
             && action.is_for_a_message()
             && !self.head.refusal.is_empty()
         {
-            self.trace.hush();
+            self.trace.mark_last_routine();
         }
 
         self.past_actions.push(PastAction {
@@ -225,8 +225,8 @@ impl Session {
 
         self.at = self.cursor.cluster.now();
         // After a seek, the story waits again at lines that the user had already continued past.
-        self.gate = 0;
-        self.cursor.settle(&self.scenario, self.at, self.gate);
+        self.waits_from = 0;
+        self.cursor.settle(&self.scenario, self.at, self.waits_from);
 
         if self.head.script_end == Some(position) {
             // Time may still have to pass before the script ends, but the history is complete, so show its verdict.
@@ -239,7 +239,7 @@ impl Session {
         let at = at.min(limits::MOMENT);
         self.ahead(at);
         self.seek(self.trace.events_by(at).max(1));
-        self.cursor.settle(&self.scenario, at, self.gate);
+        self.cursor.settle(&self.scenario, at, self.waits_from);
         self.wait_until(at);
     }
 
@@ -253,7 +253,7 @@ impl Session {
         let at_most = self.trace.events_by(moment.at);
         self.seek(before.saturating_add(moment.n).min(at_most).max(1));
 
-        self.cursor.settle(&self.scenario, moment.at, self.gate);
+        self.cursor.settle(&self.scenario, moment.at, self.waits_from);
         self.wait_until(moment.at);
     }
 
@@ -270,8 +270,8 @@ impl Session {
     }
 
     /// Advances the cursor by one event. The head keeps up with it, because only the head writes the trace.
-    pub(crate) fn follow(&mut self, limit: Time, gate: usize) -> Progress {
-        let progress = self.cursor.advance(&self.scenario, limit, gate, Recording::None);
+    pub(crate) fn follow(&mut self, limit: Time, waits_from: usize) -> Progress {
+        let progress = self.cursor.advance(&self.scenario, limit, waits_from, Recording::None);
         self.ahead_to(self.position());
         progress
     }
@@ -286,7 +286,7 @@ impl Session {
         // Let the head follow the cursor rather than run ahead, since nothing past a waiting line is needed
         // yet.
         loop {
-            let progress = self.follow(until, self.gate);
+            let progress = self.follow(until, self.waits_from);
             self.at = self.cursor.cluster.now().max(self.at);
             match progress {
                 Progress::Event => {}
@@ -347,7 +347,7 @@ impl Session {
     pub(crate) fn waits_at(&self) -> Option<usize> {
         let line = self.cursor.line;
         let waits = self.scenario.lines.get(line).is_some_and(waits);
-        (waits && line >= self.gate).then_some(line)
+        (waits && line >= self.waits_from).then_some(line)
     }
 
     /// Returns the lines before the cursor, including a goal that the user is about to attempt.
@@ -418,7 +418,7 @@ impl Session {
         let line = self.cursor.line;
         let matters = |line: &Line| matches!(line, Line::Act { .. } | Line::Caption(_)) || waits(line);
         if self.scenario.lines[line..].iter().any(matters) {
-            self.keep(self.present());
+            self.keep(self.to_branch());
             self.left = Some(self.left.map_or(line, |left| left.min(line)));
         }
     }
@@ -439,9 +439,15 @@ impl Session {
     }
 
     /// Returns the current run as a branch.
-    pub(crate) fn present(&self) -> Branch {
+    pub(crate) fn to_branch(&self) -> Branch {
         let scenario = self.scenario.clone();
-        Branch { scenario, position: self.position(), at: self.at, gate: self.gate, left: self.left }
+        Branch {
+            scenario,
+            position: self.position(),
+            at: self.at,
+            waits_from: self.waits_from,
+            left: self.left,
+        }
     }
 
     /// Replaces the script. The new lines must match the old ones up to the cursor.
@@ -469,15 +475,15 @@ impl Session {
 
     /// Switches to another branch. The current run takes its place in the list.
     pub(crate) fn switch(&mut self, branch: usize) {
-        let present = self.present();
+        let current = self.to_branch();
         let Some(other) = self.branches.get_mut(branch) else { return };
-        let taken = std::mem::replace(other, present);
+        let taken = std::mem::replace(other, current);
         let branches = std::mem::take(&mut self.branches);
         *self = Session { branches, left: taken.left, ..self.anew(taken.scenario) };
 
         self.seek(taken.position);
         self.at = self.at.max(taken.at);
-        self.pass_to(taken.gate);
+        self.pass_to(taken.waits_from);
     }
 
     /// Returns an event's trace line, or an empty string if there is no such event.

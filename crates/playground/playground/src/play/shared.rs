@@ -11,18 +11,18 @@ use sim::Refusal;
 ///
 /// # Errors
 /// Fails if the result would exceed the scenario size limits.
-pub(crate) fn in_words(session: &Session, title: &str, sentence: &str) -> Result<Scenario, Refusal> {
+pub(crate) fn for_sharing(session: &Session, title: &str, sentence: &str) -> Result<Scenario, Refusal> {
     let mut scenario = Scenario { title: cut(&one_line(title)), ..session.saved() };
     let sentence = one_line(sentence);
     if !sentence.is_empty() {
-        say_here(session, &mut scenario, &sentence);
+        add_caption(session, &mut scenario, &sentence);
         session.check_size(&scenario.lines)?;
     }
     Ok(scenario)
 }
 
 /// Adds a caption at the cursor.
-fn say_here(session: &Session, scenario: &mut Scenario, sentence: &str) {
+fn add_caption(session: &Session, scenario: &mut Scenario, sentence: &str) {
     let line = session.cursor.line;
     let rest = lines_from_here(session);
 

@@ -20,9 +20,9 @@ impl Session {
     }
 
     /// Continues past the waiting lines before `waits_from`.
-    pub(crate) fn pass_to(&mut self, gate: usize) {
-        self.gate = gate;
-        self.cursor.settle(&self.scenario, self.at, gate);
+    pub(crate) fn pass_to(&mut self, waits_from: usize) {
+        self.waits_from = waits_from;
+        self.cursor.settle(&self.scenario, self.at, waits_from);
     }
 
     /// Moves to the next moment or turning point, stopping earlier if the story waits or ends. This may only
@@ -34,31 +34,31 @@ impl Session {
         }
 
         let from = (self.position(), self.cursor.line);
-        let gate = self.waits_at().map_or(self.gate, |line| line + 1);
-        self.gate = gate;
+        let waits_from = self.waits_at().map_or(self.waits_from, |line| line + 1);
+        self.waits_from = waits_from;
 
         while moment.is_none_or(|moment| self.position() < moment) {
-            self.cursor.settle(&self.scenario, Time(u64::MAX), gate);
+            self.cursor.settle(&self.scenario, Time(u64::MAX), waits_from);
             let rests = self.waits_at().is_some() || self.cursor.script_done(&self.scenario);
-            if rests || self.follow(Time(u64::MAX), gate) != Progress::Event {
+            if rests || self.follow(Time(u64::MAX), waits_from) != Progress::Event {
                 break;
             }
         }
 
         self.at = self.at.max(self.cursor.cluster.now());
-        self.cursor.settle(&self.scenario, self.at, gate);
+        self.cursor.settle(&self.scenario, self.at, waits_from);
         (self.position(), self.cursor.line) != from
     }
 
     /// Goes back to the last turning point. The invitation isn't shown again when the user returns here.
     fn look_back(&mut self) {
-        let gate = self.cursor.line + 1;
+        let waits_from = self.cursor.line + 1;
         match self.moment_near(false, true) {
             Some(position) => {
                 self.seek(position);
-                self.gate = gate;
+                self.waits_from = waits_from;
             }
-            None => self.pass_to(gate),
+            None => self.pass_to(waits_from),
         }
     }
 
@@ -83,7 +83,7 @@ impl Session {
 
         other.left = Some(self.left.map_or(line, |left| left.min(line)));
         other.branches = std::mem::take(&mut self.branches);
-        other.keep(Branch { gate: line + 1, ..self.present() });
+        other.keep(Branch { waits_from: line + 1, ..self.to_branch() });
         *self = other;
     }
 
@@ -97,7 +97,7 @@ impl Session {
 
         self.keep_branch();
         self.replace_script(lines);
-        self.cursor.settle(&self.scenario, self.at, self.gate);
+        self.cursor.settle(&self.scenario, self.at, self.waits_from);
         self.head = self.cursor.clone();
     }
 

@@ -102,7 +102,7 @@ impl Tally {
     }
 
     /// Attributes a leader change in the last event to the given action.
-    pub(crate) fn note_blow(&mut self, action: &'static str) {
+    pub(crate) fn note_fault(&mut self, action: &'static str) {
         if let (true, Some(last)) = (std::mem::take(&mut self.changed), self.leader_changes.last_mut()) {
             last.action = action;
         }

@@ -6,7 +6,7 @@
 //! added instead, so that the new scenario passes `verify`.
 
 use crate::play::observers::Recording;
-use crate::play::schedule::in_words;
+use crate::play::schedule::describe_violation;
 use crate::play::schedule::{keep_times, times};
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::Session;
@@ -144,7 +144,7 @@ struct Played {
 
 fn play(like: &ScriptRunner, what_if: &Scenario, fork: usize) -> Played {
     let end = Time(u64::MAX);
-    let mut runner = like.anew(what_if);
+    let mut runner = like.with_scenario(what_if);
     let mut forked_at = None;
     let mut severity = None;
     let mut worst = what_if.lines.len();
@@ -179,7 +179,7 @@ fn ending(spec: &ProtocolSpec, violations: &[Violation]) -> Vec<Line> {
     let worst = violations
         .iter()
         .min_by_key(|broken| broken.harm)
-        .map(|broken| in_words(broken, name(broken.promise)));
+        .map(|broken| describe_violation(broken, name(broken.promise)));
     let mut lines: Vec<Line> = worst.map(|text| Line::Caption(as_caption(&text))).into_iter().collect();
 
     let mut expected: Vec<&str> = Vec::new();

@@ -495,7 +495,7 @@ struct Replay<'a> {
 impl<'a> Replay<'a> {
     /// `like` is any runner for the same protocol.
     fn new(like: &ScriptRunner, scenario: &'a Scenario) -> Replay<'a> {
-        let mut runner = like.anew(scenario);
+        let mut runner = like.with_scenario(scenario);
         runner.journal = Some(Box::new(Journal::new(&*runner.cluster)));
         Replay { runner, scenario }
     }
