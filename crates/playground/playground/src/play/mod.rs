@@ -6,7 +6,6 @@ pub(crate) mod budget;
 pub(crate) mod cluster;
 pub(crate) mod conditions;
 pub(crate) mod counts;
-pub(crate) mod goal;
 mod heartbeats;
 pub(crate) mod journal;
 pub(crate) mod observers;

@@ -8,7 +8,6 @@ use crate::play::budget::{Cost, Effort};
 use crate::play::cluster::{Cluster, InFlight, Message, Server};
 use crate::play::conditions::ConditionContext;
 use crate::play::counts::Counts;
-use crate::play::goal::Attempt;
 use crate::play::journal::Journal;
 use crate::play::observers::{Observers, Recording};
 use check::history::BUDGET;
@@ -56,6 +55,31 @@ pub(crate) struct LineProgress {
     cost: Cost,
     /// The deliveries that a `deliver all` has made so far.
     pub(crate) delivered: Vec<Action>,
+}
+
+/// A goal, and the user's progress towards it.
+#[derive(Clone, Debug)]
+pub(crate) struct Attempt {
+    /// The script line that set the goal.
+    pub(crate) line: usize,
+    /// The condition to reach.
+    pub(crate) condition: Expr,
+    /// The cost of evaluating the condition.
+    pub(crate) cost: Cost,
+    /// The maximum number of moves allowed.
+    pub(crate) most: u32,
+    /// The number of moves made so far.
+    pub(crate) moves: u32,
+    /// True once the condition has held within the move limit.
+    pub(crate) reached: bool,
+}
+
+impl Attempt {
+    pub(crate) fn new(line: usize, condition: &Expr, most: u16) -> Attempt {
+        let cost = Cost::of(condition);
+        let most = u32::from(most);
+        Attempt { line, condition: condition.clone(), cost, most, moves: 0, reached: false }
+    }
 }
 
 /// A run in progress: the cluster, its checker, and the position in the script.
