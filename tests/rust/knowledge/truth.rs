@@ -118,14 +118,14 @@ impl Truth {
 
     fn is_true<P: Protocol>(&self, speaker: NodeId, claim: Claim, sim: &Sim<P>) -> bool {
         let core = sim.machines()[speaker.slot()].core.as_deref();
-        let own = match claim.deed {
+        let own = match claim.action {
             PastAction::Stored(index) | PastAction::Held(index) => {
                 core.and_then(|core| Some((index, core.prefix_hash(index)?)))
             }
             _ => None,
         };
         let servers = (1..=sim.config().servers).map(NodeId).filter(|node| claim.of.has(*node));
-        servers.filter(|node| self.has(*node, speaker, claim.deed, own)).count() >= claim.least
+        servers.filter(|node| self.has(*node, speaker, claim.action, own)).count() >= claim.least
     }
 }
 

@@ -14,7 +14,7 @@ pub struct Claim {
     /// The servers that may be counted.
     pub of: NodeSet,
     /// What those servers have done.
-    pub deed: PastAction,
+    pub action: PastAction,
 }
 
 /// Something that servers have done at any point in the run so far. The *speaker* is the server making the
@@ -48,7 +48,7 @@ pub type Deed = PastAction;
 impl Claim {
     /// Claims that every server in `of` has done something.
     pub fn all(of: NodeSet, action: PastAction) -> Claim {
-        Claim { least: of.len(), of, deed: action }
+        Claim { least: of.len(), of, action }
     }
 
     /// Claims that one server has done something.
@@ -58,7 +58,7 @@ impl Claim {
 
     /// Claims that at least `least` servers have done something, without saying which.
     pub fn some(least: usize, action: PastAction) -> Claim {
-        Claim { least, of: NodeSet::ALL, deed: action }
+        Claim { least, of: NodeSet::ALL, action }
     }
 }
 
