@@ -28,7 +28,7 @@ fn action_of(line: &Line) -> Option<Line> {
 
 /// Returns the time at which each line of a scenario completes. `like` is any runner for the same protocol.
 pub(crate) fn times(like: &ScriptRunner, scenario: &Scenario) -> Vec<Time> {
-    let mut runner = like.anew(scenario);
+    let mut runner = like.with_scenario(scenario);
     let line_done = |line: usize| {
         runner.play_to_line(scenario, line + 1);
         runner.cluster.now()
@@ -43,7 +43,8 @@ pub(crate) fn times(like: &ScriptRunner, scenario: &Scenario) -> Vec<Time> {
 /// wait that fails takes as long as it did in the other run, and no wait extends past the next `at` line.
 pub(crate) fn keep_times(like: &ScriptRunner, scenario: &mut Scenario, times: &[Time]) {
     let latest = next_instants(&scenario.lines);
-    let mut runner = like.anew(scenario);
+    let mut runner = like.with_scenario(scenario);
+
     for line in 0..scenario.lines.len() {
         let begins = runner.cluster.now();
         let rest = times[line].min(latest[line]) - begins;
@@ -60,6 +61,7 @@ pub(crate) fn keep_times(like: &ScriptRunner, scenario: &mut Scenario, times: &[
             }
             _ => {}
         }
+
         runner.play_to_line(scenario, line + 1);
         if let Line::At(moment) = &mut scenario.lines[line] {
             let happened = if runner.cluster.now() == moment.at { runner.cluster.events_now() } else { 0 };
@@ -86,29 +88,33 @@ fn next_instants(lines: &[Line]) -> Vec<Time> {
 pub(crate) fn without_rule(like: &ScriptRunner, scenario: &Scenario, to: usize, rule: RuleId) -> Scenario {
     let mut changed = switched(like, scenario, to, rule, false);
     let Some(mut rest) = end_where_broken(like, &mut changed, rule) else { return changed };
+
     let asks = |line: &Line| matches!(line, Line::Act { action: Action::Submit { .. }, .. });
     let reads =
         |line: &Line| matches!(line, Line::Act { action: Action::Submit { op: Op::Get { .. }, .. }, .. });
     let Some(first) = rest.iter().position(asks).filter(|_| rest.iter().any(reads)) else { return changed };
+
     if let Line::Act { action, .. } = rest[first].clone() {
         let words = "See what clients are told".to_owned();
         rest[first] = Line::Invite { words, what: Invitation::Act(action) };
     }
+
     // Drop the `stop` line, because the invitation waits for the user instead.
     changed.lines.pop();
     changed.lines.extend(rest);
-    let in_words = false_reply_caption(like, &changed);
-    changed.lines.extend(in_words);
+
+    let caption = false_reply_caption(like, &changed);
+    changed.lines.extend(caption);
     changed
 }
 
 /// Returns a caption for an impossible reply that a client receives by the end of a scenario, if there is
 /// one.
 fn false_reply_caption(like: &ScriptRunner, scenario: &Scenario) -> Option<Line> {
-    let mut runner = like.anew(scenario);
+    let mut runner = like.with_scenario(scenario);
     runner.play_to_line(scenario, scenario.lines.len());
-    let in_words = runner.checker.violations().iter().find(|broken| reaches_client(broken))?;
-    Some(Line::Caption(as_caption(&stopped(in_words.text.clone()))))
+    let violation = runner.checker.violations().iter().find(|broken| reaches_client(broken))?;
+    Some(Line::Caption(as_caption(&stopped(violation.text.clone()))))
 }
 
 /// Whether a violation involves a reply to a client.
@@ -118,7 +124,7 @@ fn reaches_client(broken: &Violation) -> bool {
 
 /// Describes a violation and names the guarantee it breaks. The name is omitted if a client can see the
 /// violation.
-pub(super) fn in_words(broken: &Violation, invariant: &str) -> String {
+pub(super) fn describe_violation(broken: &Violation, invariant: &str) -> String {
     let sentence = stopped(broken.text.clone());
     if reaches_client(broken) { sentence } else { format!("{sentence} That breaks {invariant}.") }
 }
@@ -157,6 +163,7 @@ pub(crate) fn with_config(like: &ScriptRunner, scenario: &Scenario, to: usize, c
     let before = times(like, scenario);
     let kept = scenario.lines[..to].iter().zip(before).filter_map(|(line, at)| Some((action_of(line)?, at)));
     let (lines, times): (Vec<Line>, Vec<Time>) = kept.unzip();
+
     let mut changed = Scenario { config, lines, open_at: None, passed: 0, ..scenario.clone() };
     keep_times(like, &mut changed, &times);
     changed
@@ -165,7 +172,7 @@ pub(crate) fn with_config(like: &ScriptRunner, scenario: &Scenario, to: usize, c
 /// Returns the violated invariant that best shows a rule's purpose: the one that depends on the rule, or else
 /// the first one violated.
 fn broken_by(like: &ScriptRunner, scenario: &Scenario, rule: RuleId) -> Option<&'static str> {
-    let mut runner = like.anew(scenario);
+    let mut runner = like.with_scenario(scenario);
     runner.play_to_line(scenario, scenario.lines.len());
     let broken = runner.checker.violations();
     let own = like.spec().rule(rule).promise;
@@ -178,7 +185,8 @@ fn broken_by(like: &ScriptRunner, scenario: &Scenario, rule: RuleId) -> Option<&
 fn end_where_broken(like: &ScriptRunner, scenario: &mut Scenario, rule: RuleId) -> Option<Vec<Line>> {
     let key = broken_by(like, scenario, rule)?;
     let invariant = like.spec().promises.iter().find(|invariant| invariant.key == key)?;
-    let mut scratch = like.anew(scenario);
+
+    let mut scratch = like.with_scenario(scenario);
     while scratch.checker.holds(key) {
         if scratch.script_done(scenario)
             || scratch.advance(scenario, Time(u64::MAX), usize::MAX, Recording::None) != Progress::Event
@@ -186,13 +194,15 @@ fn end_where_broken(like: &ScriptRunner, scenario: &mut Scenario, rule: RuleId) 
             return None;
         }
     }
+
     let rest = scenario.lines.split_off(scratch.line);
     // If the violation interrupts a `deliver all`, keep the deliveries made so far.
     let delivered = scratch.progress.delivered.iter();
     scenario.lines.extend(delivered.map(|action| Line::Act { action: action.clone(), tolerant: true }));
+
     let broken = scratch.checker.violations();
     let first = broken.iter().find(|violation| violation.promise == key);
-    let words = first.map_or_else(String::new, |violation| in_words(violation, invariant.name));
+    let words = first.map_or_else(String::new, |violation| describe_violation(violation, invariant.name));
     scenario.lines.extend([
         Line::Until { condition: Expr::Violated(key.to_owned()), within: limits::SPAN },
         Line::Caption(as_caption(&words)),
@@ -200,5 +210,6 @@ fn end_where_broken(like: &ScriptRunner, scenario: &mut Scenario, rule: RuleId) 
     let expected = broken.iter().map(|violation| Line::ExpectViolation(violation.promise.to_owned()));
     scenario.lines.extend(expected);
     scenario.lines.push(Line::Stop);
+
     Some(rest)
 }

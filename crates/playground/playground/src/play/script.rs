@@ -8,7 +8,6 @@ use crate::play::budget::{Cost, Effort};
 use crate::play::cluster::{Cluster, InFlight, Message, Server};
 use crate::play::conditions::ConditionContext;
 use crate::play::counts::Counts;
-use crate::play::goal::Attempt;
 use crate::play::journal::Journal;
 use crate::play::observers::{Observers, Recording};
 use check::history::BUDGET;
@@ -56,6 +55,31 @@ pub(crate) struct LineProgress {
     cost: Cost,
     /// The deliveries that a `deliver all` has made so far.
     pub(crate) delivered: Vec<Action>,
+}
+
+/// A goal, and the user's progress towards it.
+#[derive(Clone, Debug)]
+pub(crate) struct Attempt {
+    /// The script line that set the goal.
+    pub(crate) line: usize,
+    /// The condition to reach.
+    pub(crate) condition: Expr,
+    /// The cost of evaluating the condition.
+    pub(crate) cost: Cost,
+    /// The maximum number of moves allowed.
+    pub(crate) most: u32,
+    /// The number of moves made so far.
+    pub(crate) moves: u32,
+    /// True once the condition has held within the move limit.
+    pub(crate) reached: bool,
+}
+
+impl Attempt {
+    pub(crate) fn new(line: usize, condition: &Expr, most: u16) -> Attempt {
+        let cost = Cost::of(condition);
+        let most = u32::from(most);
+        Attempt { line, condition: condition.clone(), cost, most, moves: 0, reached: false }
+    }
 }
 
 /// A run in progress: the cluster, its checker, and the position in the script.
@@ -145,7 +169,7 @@ impl ScriptRunner {
     }
 
     /// Creates a runner at the start of another scenario of the same protocol.
-    pub(crate) fn anew(&self, scenario: &Scenario) -> ScriptRunner {
+    pub(crate) fn with_scenario(&self, scenario: &Scenario) -> ScriptRunner {
         ScriptRunner::new(self.cluster.fresh(scenario.config.clone()), scenario)
     }
 
@@ -185,11 +209,13 @@ impl ScriptRunner {
         if self.checker.unjudged().is_empty() {
             return;
         }
-        let goes_on = |line: &Line| {
+
+        let continues_run = |line: &Line| {
             let act = matches!(line, Line::Act { .. } | Line::Invite { what: Invitation::Act(_), .. });
             act || matches!(line, Line::Run(_) | Line::At(_) | Line::Until { .. } | Line::DeliverAll)
         };
-        let is_over = !scenario.lines.iter().skip(self.line + 1).any(goes_on);
+        let is_over = !scenario.lines.iter().skip(self.line + 1).any(continues_run);
+
         self.checker.search_on(&mut self.check_budget[usize::from(is_over)]);
         self.feed_monitor();
     }
@@ -207,30 +233,35 @@ impl ScriptRunner {
     }
 
     /// Processes one event, if there is one by `limit`. Lines that don't need an event are completed on the
-    /// way. The runner stops at any line from `gate` onwards that waits for the user.
+    /// way. The runner stops at any line from `waits_from` onwards that waits for the user.
     pub(crate) fn advance(
         &mut self,
         scenario: &Scenario,
         limit: Time,
-        gate: usize,
+        waits_from: usize,
         mut recording: Recording<'_>,
     ) -> Progress {
         if let Some(why) = self.exhausted() {
             self.give_up(scenario, why);
             return Progress::Limit;
         }
+
+        // The first event boots the cluster, before any line of the script.
         if self.cluster.position() == 0 {
             self.process_event(recording);
             self.drifted = false;
             return Progress::Event;
         }
+
         while let Some(line) = scenario.lines.get(self.line) {
-            match self.take_line(scenario, line, limit, gate, recording.lend()) {
+            match self.advance_line(scenario, line, limit, waits_from, recording.reborrow()) {
                 Some(progress) => return progress,
                 None => self.finish_line(scenario),
             }
         }
         self.note_script_end(scenario);
+
+        // The script has finished, so the cluster runs freely.
         match self.cluster.next_at() {
             Some(next) if next <= limit => {
                 self.process_event(recording);
@@ -241,32 +272,35 @@ impl ScriptRunner {
     }
 
     /// Completes the lines that are due by `limit` and don't need an event.
-    pub(crate) fn settle(&mut self, scenario: &Scenario, limit: Time, gate: usize) {
-        self.settle_to(scenario, limit, gate, usize::MAX);
+    pub(crate) fn settle(&mut self, scenario: &Scenario, limit: Time, waits_from: usize) {
+        self.settle_to(scenario, limit, waits_from, usize::MAX);
     }
 
     /// Like [`Self::settle`], but only for the lines before `end`.
-    fn settle_to(&mut self, scenario: &Scenario, limit: Time, gate: usize, end: usize) {
+    fn settle_to(&mut self, scenario: &Scenario, limit: Time, waits_from: usize, end: usize) {
         if self.cluster.position() == 0 {
             return;
         }
+
         while let Some(line) = scenario.lines.get(self.line).filter(|_| self.line < end) {
             let done = match line {
                 Line::Act { .. } => false,
                 Line::Invite { what: Invitation::Act(_), .. } => false,
-                _ if waits(line) && self.line >= gate => false,
-                Line::Run(_) | Line::At(_) | Line::Until { .. } => self.time_line_done(scenario, line, limit),
+                _ if waits(line) && self.line >= waits_from => false,
+                Line::Run(_) | Line::At(_) | Line::Until { .. } => self.advance_wait(scenario, line, limit),
                 Line::DeliverAll => self.next_delivery().is_none(),
                 _ => {
-                    self.pass(scenario, line);
+                    self.execute(scenario, line);
                     true
                 }
             };
             if !done {
                 return;
             }
+
             self.finish_line(scenario);
         }
+
         self.note_script_end(scenario);
     }
 
@@ -279,51 +313,53 @@ impl ScriptRunner {
     pub(crate) fn play_to_line_by(&mut self, scenario: &Scenario, end: usize, limit: Time) {
         loop {
             self.settle_to(scenario, limit, usize::MAX, end);
-            if (self.line >= end && self.cluster.position() > 0)
-                || self.advance(scenario, limit, usize::MAX, Recording::None) != Progress::Event
-            {
+            let is_there = self.line >= end && self.cluster.position() > 0;
+            if is_there || self.advance(scenario, limit, usize::MAX, Recording::None) != Progress::Event {
                 return;
             }
         }
     }
 
     /// Works on one line. Returns `None` once the line is complete.
-    fn take_line(
+    fn advance_line(
         &mut self,
         scenario: &Scenario,
         line: &Line,
         limit: Time,
-        gate: usize,
+        waits_from: usize,
         recording: Recording<'_>,
     ) -> Option<Progress> {
-        if waits(line) && self.line >= gate {
+        if waits(line) && self.line >= waits_from {
             return Some(Progress::Waits(self.line));
         }
+
         match line {
-            Line::Act { action, tolerant } => Some(self.take_act(scenario, action, *tolerant, recording)),
+            Line::Act { action, tolerant } => Some(self.perform(scenario, action, *tolerant, recording)),
             Line::Invite { what: Invitation::Act(action), .. } => {
                 // Clear the caption, so that the engine narrates what follows and thereby answers the
                 // question.
                 self.caption = None;
                 self.clear_step();
-                Some(self.take_act(scenario, action, false, recording))
+                Some(self.perform(scenario, action, false, recording))
             }
             Line::DeliverAll => {
                 let next = self.next_delivery()?;
                 self.effort.add_action(&*self.cluster, &next);
                 self.progress.delivered.push(next.clone());
+
                 // `next_delivery` only returns actions that are possible, so this can't fail.
-                let (cluster, mut observers) = self.watched(recording);
+                let (cluster, mut observers) = self.cluster_and_observers(recording);
                 let _ = cluster.act(&next, &mut observers);
                 self.after_event(None);
                 Some(Progress::Event)
             }
             Line::Run(_) | Line::At(_) | Line::Until { .. } => {
-                if self.time_line_done(scenario, line, limit) {
+                if self.advance_wait(scenario, line, limit) {
                     return None;
                 }
+
                 match self.cluster.next_at() {
-                    Some(next) if next <= limit && self.belongs(line, next) => {
+                    Some(next) if next <= limit && self.covers(line, next) => {
                         self.process_event(recording);
                         Some(Progress::Event)
                     }
@@ -331,13 +367,14 @@ impl ScriptRunner {
                 }
             }
             _ => {
-                self.pass(scenario, line);
+                self.execute(scenario, line);
                 None
             }
         }
     }
 
-    fn take_act(
+    /// Performs a line's action. A refusal counts as a failure unless the line is `tolerant`.
+    fn perform(
         &mut self,
         scenario: &Scenario,
         action: &Action,
@@ -348,15 +385,18 @@ impl ScriptRunner {
         if matches!(recording, Recording::Trace(_)) {
             self.in_words = action_text::in_words(&*self.cluster, action);
         }
-        let (cluster, mut observers) = self.watched(recording);
+
+        let (cluster, mut observers) = self.cluster_and_observers(recording);
         let done = cluster.act(action, &mut observers);
         self.refusal = done.err().map(|refusal| refusal.to_string()).unwrap_or_default();
         if !self.refusal.is_empty() && !tolerant {
             self.fail(self.refusal.clone());
         }
+
         if let Some(attempt) = &mut self.attempt {
             attempt.moves += u32::from(!attempt.reached);
         }
+
         self.after_event(Some(action));
         self.finish_line(scenario);
         Progress::Event
@@ -369,7 +409,7 @@ impl ScriptRunner {
     }
 
     /// Whether an event at time `next` falls within a `run`, `at` or `until` line.
-    fn belongs(&self, line: &Line, next: Time) -> bool {
+    fn covers(&self, line: &Line, next: Time) -> bool {
         match line {
             Line::At(moment) => {
                 next < moment.at || (next == moment.at && self.events_at(moment.at) < moment.n)
@@ -397,12 +437,13 @@ impl ScriptRunner {
         }
     }
 
+    /// Returns how many events have happened at `at` if that is the current time, and otherwise 0.
     fn events_at(&self, at: Time) -> u32 {
         if self.cluster.now() == at { self.cluster.events_now() } else { 0 }
     }
 
     /// Advances the clock as far as the line and `limit` allow. Returns whether the line is complete.
-    fn time_line_done(&mut self, scenario: &Scenario, line: &Line, limit: Time) -> bool {
+    fn advance_wait(&mut self, scenario: &Scenario, line: &Line, limit: Time) -> bool {
         let deadline = match line {
             Line::Run(span) => *self.progress.deadline.get_or_insert(self.cluster.now() + *span),
             Line::Until { within, condition } => {
@@ -410,6 +451,7 @@ impl ScriptRunner {
                     self.progress.cost = Cost::of(condition);
                 }
                 let deadline = *self.progress.deadline.get_or_insert(self.cluster.now() + *within);
+
                 match holds(condition, &ConditionContext::of_wait(self), &self.monitor) {
                     Ok(true) => return true,
                     Ok(false) | Err(scenario::EvalError::Absent(_)) => {}
@@ -423,14 +465,18 @@ impl ScriptRunner {
             Line::At(moment) => moment.at,
             _ => return true,
         };
+
         let next = self.cluster.next_at();
-        if next.is_some_and(|next| self.belongs(line, next)) || deadline > limit {
+        if next.is_some_and(|next| self.covers(line, next)) || deadline > limit {
             return false;
         }
+
         self.cluster.advance(deadline);
         if let Line::Until { condition, .. } = line {
             self.resume_checks_for(scenario, condition);
         }
+
+        // The time is up, so the line fails if what it was waiting for hasn't happened.
         match line {
             // Some conditions become true just because time passes.
             Line::Until { condition, .. }
@@ -455,17 +501,19 @@ impl ScriptRunner {
     }
 
     /// Executes a line that needs neither time nor an event.
-    fn pass(&mut self, scenario: &Scenario, line: &Line) {
+    fn execute(&mut self, scenario: &Scenario, line: &Line) {
         if line.names_a_protocol() {
             // The line is about a comparison of protocols, which a single run can't evaluate.
             return;
         }
+
         if matches!(line, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. }) {
             self.decide(scenario);
         }
         if matches!(line, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. } | Line::Invite { .. }) {
             self.clear_step();
         }
+
         match line {
             Line::Ask { .. } => self.question = Some((self.line, None)),
             Line::Look(_) => self.looks.push(self.line),
@@ -475,7 +523,7 @@ impl ScriptRunner {
             }
             Line::Caption(text) => {
                 self.caption = Some((self.line, self.cluster.position(), self.cluster.now()));
-                self.look_up(scenario, text);
+                self.fill_caption(scenario, text);
             }
             Line::Expect(condition) => {
                 self.resume_checks_for(scenario, condition);
@@ -496,10 +544,11 @@ impl ScriptRunner {
     }
 
     /// Fills in a caption's `{…}` placeholders.
-    fn look_up(&mut self, scenario: &Scenario, caption: &str) {
+    fn fill_caption(&mut self, scenario: &Scenario, caption: &str) {
         if !has_values(caption) {
             return;
         }
+
         // The caption was validated when the scenario was parsed.
         let pieces = parse_caption(caption, self.spec(), &scenario.config).unwrap_or_default();
         let (text, lacking) = fill(&pieces, &ConditionContext::of(self), &self.monitor, self.spec());
@@ -511,16 +560,19 @@ impl ScriptRunner {
     fn decide(&mut self, scenario: &Scenario) {
         let Some((line, None)) = self.question else { return };
         let Some(Line::Ask { answers, .. }) = scenario.lines.get(line) else { return };
+
         answers.iter().for_each(|answer| self.resume_checks_for(scenario, &answer.condition));
         let right = |condition| holds(condition, &ConditionContext::of(self), &self.monitor) == Ok(true);
         let correct = answers.iter().enumerate().filter(|(_, answer)| right(&answer.condition));
         let correct: Vec<usize> = correct.map(|(index, _)| index).collect();
+
         if correct.len() != 1 {
             self.fail_at(
                 line,
                 format!("this question has {} correct answers, but must have exactly one", correct.len()),
             );
         }
+
         self.question = Some((line, Some(correct)));
     }
 
@@ -539,26 +591,29 @@ impl ScriptRunner {
         if self.progress.delivered.len() >= MAX_DELIVERIES {
             return None;
         }
+
         let is_up = |node| self.cluster.server(node).is_some_and(Server::is_up);
         let down = |addr| matches!(addr, Addr::Server(node) if !is_up(node));
         let lost = |message: &Message<'_>| message.is_lost || down(message.to);
-        let mut passed = None;
+
+        let mut skipped = None;
         loop {
             let wanted = |InFlight { message, is_held }: &InFlight<'_>| {
-                passed.is_none_or(|passed| message.id > passed) && (lost(message) || !is_held)
+                skipped.is_none_or(|skipped| message.id > skipped) && (lost(message) || !is_held)
             };
             let InFlight { message, .. } = self.cluster.oldest(&wanted)?;
+
             let reference = self.cluster.reference(message.id)?;
             let action = if lost(&message) { Action::Drop(reference) } else { Action::Deliver(reference) };
             if self.cluster.check(&action).is_ok() {
                 return Some(action);
             }
-            passed = Some(message.id);
+            skipped = Some(message.id);
         }
     }
 
     fn process_event(&mut self, recording: Recording<'_>) {
-        let (cluster, mut observers) = self.watched(recording);
+        let (cluster, mut observers) = self.cluster_and_observers(recording);
         cluster.step(&mut observers);
         self.after_event(None);
     }
@@ -574,8 +629,10 @@ impl ScriptRunner {
         self.check_attempt();
     }
 
+    /// Evaluates the scenario's `always` and `never` conditions in the current state.
     fn feed_monitor(&mut self) {
         if self.watches {
+            // The context borrows the whole runner, so the monitor has to be moved out while it's updated.
             let mut monitor = std::mem::take(&mut self.monitor);
             monitor.feed(self.moment(), &ConditionContext::of(self));
             self.monitor = monitor;
@@ -594,7 +651,10 @@ impl ScriptRunner {
     }
 
     /// Borrows the cluster together with its observers.
-    fn watched<'a>(&'a mut self, recording: Recording<'a>) -> (&'a mut dyn Cluster, Observers<'a>) {
+    fn cluster_and_observers<'a>(
+        &'a mut self,
+        recording: Recording<'a>,
+    ) -> (&'a mut dyn Cluster, Observers<'a>) {
         let ScriptRunner { cluster, checker, counts, meter, journal, .. } = self;
         let seen = journal.as_mut().map(|journal| &mut journal.seen);
         (&mut **cluster, Observers { checker, counts, meter, seen, recording })

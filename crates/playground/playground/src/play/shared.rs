@@ -11,25 +11,27 @@ use sim::Refusal;
 ///
 /// # Errors
 /// Fails if the result would exceed the scenario size limits.
-pub(crate) fn in_words(session: &Session, title: &str, sentence: &str) -> Result<Scenario, Refusal> {
+pub(crate) fn for_sharing(session: &Session, title: &str, sentence: &str) -> Result<Scenario, Refusal> {
     let mut scenario = Scenario { title: cut(&one_line(title)), ..session.saved() };
     let sentence = one_line(sentence);
     if !sentence.is_empty() {
-        say_here(session, &mut scenario, &sentence);
+        add_caption(session, &mut scenario, &sentence);
         session.check_size(&scenario.lines)?;
     }
     Ok(scenario)
 }
 
 /// Adds a caption at the cursor.
-fn say_here(session: &Session, scenario: &mut Scenario, sentence: &str) {
+fn add_caption(session: &Session, scenario: &mut Scenario, sentence: &str) {
     let line = session.cursor.line;
     let rest = lines_from_here(session);
+
     let mut lines =
         if session.waits_at().is_some() { scenario.lines[..line].to_vec() } else { session.lines_to_here() };
     lines.push(Line::Caption(as_caption(sentence)));
     let added = lines.len() - line;
     lines.extend(rest);
+
     scenario.lines = lines;
     scenario.left = scenario.left.map(|left| if left > line { left + added } else { left });
 }
@@ -39,6 +41,7 @@ fn lines_from_here(session: &Session) -> Vec<Line> {
     let Some((now, later)) = session.scenario.lines[session.cursor.line..].split_first() else {
         return Vec::new();
     };
+
     let left =
         session.cursor.progress.deadline.map(|deadline| Span(deadline.0.saturating_sub(session.at.0).max(1)));
     let now = match (now, left) {

@@ -19,9 +19,10 @@ impl Session {
         }
     }
 
-    pub(crate) fn pass_to(&mut self, gate: usize) {
-        self.gate = gate;
-        self.cursor.settle(&self.scenario, self.at, gate);
+    /// Continues past the waiting lines before `waits_from`.
+    pub(crate) fn pass_to(&mut self, waits_from: usize) {
+        self.waits_from = waits_from;
+        self.cursor.settle(&self.scenario, self.at, waits_from);
     }
 
     /// Moves to the next moment or turning point, stopping earlier if the story waits or ends. This may only
@@ -31,30 +32,33 @@ impl Session {
         if self.cursor.script_done(&self.scenario) {
             return moment.map(|position| self.seek(position)).is_some();
         }
+
         let from = (self.position(), self.cursor.line);
-        let gate = self.waits_at().map_or(self.gate, |line| line + 1);
-        self.gate = gate;
+        let waits_from = self.waits_at().map_or(self.waits_from, |line| line + 1);
+        self.waits_from = waits_from;
+
         while moment.is_none_or(|moment| self.position() < moment) {
-            self.cursor.settle(&self.scenario, Time(u64::MAX), gate);
+            self.cursor.settle(&self.scenario, Time(u64::MAX), waits_from);
             let rests = self.waits_at().is_some() || self.cursor.script_done(&self.scenario);
-            if rests || self.follow(Time(u64::MAX), gate) != Progress::Event {
+            if rests || self.follow(Time(u64::MAX), waits_from) != Progress::Event {
                 break;
             }
         }
+
         self.at = self.at.max(self.cursor.cluster.now());
-        self.cursor.settle(&self.scenario, self.at, gate);
+        self.cursor.settle(&self.scenario, self.at, waits_from);
         (self.position(), self.cursor.line) != from
     }
 
     /// Goes back to the last turning point. The invitation isn't shown again when the user returns here.
     fn look_back(&mut self) {
-        let gate = self.cursor.line + 1;
+        let waits_from = self.cursor.line + 1;
         match self.moment_near(false, true) {
             Some(position) => {
                 self.seek(position);
-                self.gate = gate;
+                self.waits_from = waits_from;
             }
-            None => self.pass_to(gate),
+            None => self.pass_to(waits_from),
         }
     }
 
@@ -67,6 +71,7 @@ impl Session {
         let mut other = without(line);
         let known = other.ahead_to_script_end().min(self.head.cluster.position());
         let fork = (1..=known).find(|at| self.trace.fingerprint(*at) != other.trace.fingerprint(*at));
+
         if let Some(fork) = fork {
             other.seek(fork);
             let before = other.moment_near(false, false).unwrap_or(1);
@@ -75,9 +80,10 @@ impl Session {
             other = without(self.scenario.lines.len());
             other.seek(self.position());
         }
+
         other.left = Some(self.left.map_or(line, |left| left.min(line)));
         other.branches = std::mem::take(&mut self.branches);
-        other.keep(Branch { gate: line + 1, ..self.present() });
+        other.keep(Branch { waits_from: line + 1, ..self.to_branch() });
         *self = other;
     }
 
@@ -88,9 +94,10 @@ impl Session {
         if self.cursor.script_done(&self.scenario) || self.check_size(&lines).is_err() {
             return;
         }
+
         self.keep_branch();
         self.replace_script(lines);
-        self.cursor.settle(&self.scenario, self.at, self.gate);
+        self.cursor.settle(&self.scenario, self.at, self.waits_from);
         self.head = self.cursor.clone();
     }
 
@@ -98,9 +105,11 @@ impl Session {
     pub(crate) fn seek_line(&mut self, line: usize) {
         let Some(there) = self.scenario.lines.get(line) else { return };
         let end = if waits(there) { line } else { line + 1 };
+
         let near = self.checkpoints.iter().rposition(|checkpoint| checkpoint.line <= line).unwrap_or(0);
         let mut cursor = self.checkpoints[near].clone();
         cursor.play_to_line(&self.scenario, end);
+
         self.ahead_to(cursor.cluster.position());
         self.at = cursor.cluster.now();
         self.cursor = cursor;
@@ -112,6 +121,7 @@ impl Session {
     pub(crate) fn captions(&self, from: u32) -> Vec<(u32, Time, String)> {
         let near = self.checkpoints.partition_point(|one| one.cluster.position() <= from);
         let mut replay = self.checkpoints[near.saturating_sub(1)].clone();
+
         let mut passed = Vec::new();
         for line in replay.line..self.cursor.line {
             let Some(Line::Caption(text)) = self.scenario.lines.get(line) else { continue };
@@ -131,6 +141,7 @@ impl Session {
         while fresh.cluster.position() < self.position()
             && fresh.advance(&self.scenario, end, usize::MAX, Recording::None) == Progress::Event
         {}
+
         fresh.settle(&self.scenario, self.at, 0);
         let passed = self.scenario.lines.get(fresh.line..self.cursor.line).unwrap_or(&[]);
         u16::try_from(passed.iter().filter(|line| waits(line)).count()).unwrap_or(u16::MAX)
