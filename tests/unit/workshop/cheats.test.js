@@ -7,7 +7,7 @@ import { attackWith } from "../../../www/workshop/program/coordinator.js";
 import { attack, load, shipped } from "./harness.js";
 import { plant } from "./planted-bugs.js";
 
-const ELECT = shipped("workshop/elect");
+const ELECT = shipped("stages/elect");
 const RAFT = shipped("examples/raft");
 
 const ELECTION_CHEATS = [
@@ -110,7 +110,7 @@ test.each(REPLICATION_CHEATS)("replicate fails if %s", async (_, source, invaria
 test("crashes fails if a restarted server stays silent instead of remembering its state", async () => {
   const silent = `const disk = persistent({ boots: 0 });
     disk.boots += 1;
-    ${shipped("workshop/replicate").replace(/^(on\w*\(.*=> \{)$/gm, "$1 if (disk.boots > 1) return;")}`;
+    ${shipped("stages/replicate").replace(/^(on\w*\(.*=> \{)$/gm, "$1 if (disk.boots > 1) return;")}`;
   await load(silent, "crashes");
   expect(attack().failure?.invariant).toBe("progress");
 });

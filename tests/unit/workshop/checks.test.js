@@ -74,7 +74,7 @@ test("two leaders in a term only fail the election stage, and are otherwise a hi
 
 test("a log in memory is only a sign of trouble once servers restart", async () => {
   const hintsAt = async (stage) => {
-    await load(shipped("workshop/replicate"), stage);
+    await load(shipped("stages/replicate"), stage);
     return play("run 700ms\nsubmit c1 set x=1\nrun 200ms").hints();
   };
   expect(await hintsAt("replicate")).toEqual([]);

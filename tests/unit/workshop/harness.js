@@ -12,9 +12,9 @@ const STRIDE = 20_000;
 /** @type {import("../../../www/workshop/program/types").Interpreter | undefined} */
 let interpreter;
 
-/** @param {string} name a path in www/workshop/program, without the extension */
+/** @param {string} name a path in www/workshop, without the extension */
 export const shipped = (name) =>
-  readFileSync(new URL(`../../../www/workshop/program/${name}.js`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../www/workshop/${name}.js`, import.meta.url), "utf8");
 
 /**
  * Makes a program the engine's current one, and returns its interpreter.

@@ -5,8 +5,8 @@ import { reviewFailure } from "../../../www/workshop/program/failure.js";
 import { load, Program, play, Run, shipped } from "./harness.js";
 import { plant } from "./planted-bugs.js";
 
-const ELECT = shipped("workshop/elect");
-const REPLICATE = shipped("workshop/replicate");
+const ELECT = shipped("stages/elect");
+const REPLICATE = shipped("stages/replicate");
 
 /** Slower heartbeats make the ten seconds of a stall quicker to play. */
 const SLOW = ['"heartbeat", 100', '"heartbeat", 250'];

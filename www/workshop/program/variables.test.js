@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { load, play, shipped } from "../../../tests/unit/workshop/harness.js";
 import { EXAMPLES } from "./examples.js";
 
-const ELECT = shipped("workshop/elect").replace(/\/\/.*/g, "");
+const ELECT = shipped("stages/elect").replace(/\/\/.*/g, "");
 
 /** Renames the variable, but not the messages' field. */
 const withTerm = (name) =>
