@@ -38,6 +38,7 @@ export async function attack(args, version) {
     console.log(HELP);
     return 0;
   }
+
   const { settings } = options;
   const submissions = await readSubmissions(options.inputs, options.column);
   const isClass = submissions.length > 1;
@@ -64,6 +65,7 @@ export async function attack(args, version) {
       else if (wasReached) printReport(report, { isLink, showsLink });
     }
   });
+
   if (isClass && !options.json) printSummary(reports, options, showsLink);
   // A shell only stops its own loop if the command dies of the signal.
   if (endedBy) process.once("beforeExit", () => process.kill(process.pid, endedBy));
@@ -80,14 +82,17 @@ async function gradeSubmission({ name, source, mistake }, { settings, timeLimit,
   const recorded = journal?.find(source);
   if (recorded) return recorded;
   if (interruption.aborted) return unfinished(settings);
+
   const controller = new AbortController();
   const stop = () => controller.abort();
   const timer = timeLimit > 0 ? setTimeout(stop, 1000 * timeLimit) : undefined;
   interruption.addEventListener("abort", stop);
+
   const result = await grade(THREADS, source, settings, {
     signal: controller.signal,
     onProgress: progressOf(name),
   });
+
   interruption.removeEventListener("abort", stop);
   clearTimeout(timer);
   journal?.record(source, result);

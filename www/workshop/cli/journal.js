@@ -21,10 +21,12 @@ export class Journal {
   constructor(file, settings, version) {
     this.file = file;
     this.conditions = JSON.stringify([version, settings]);
+
     const [header, ...lines] = (existsSync(file) ? readFileSync(file, "utf8") : "").split(/\r?\n/);
     const isNew = header === "" && lines.length === 0;
     if (!isNew && header !== HEADER)
       throw new Error(`--resume ${file}: this file wasn't written by --resume, so choose another name`);
+
     for (const line of lines) {
       try {
         const { key, grade } = JSON.parse(line);
@@ -33,6 +35,7 @@ export class Journal {
         // The run was killed while it wrote this line, so that program is attacked again.
       }
     }
+
     appendFileSync(file, isNew ? HEADER : "");
   }
 

@@ -76,6 +76,7 @@ Exits with 0 if no failure was found, 1 if a program is broken, and 2 if one doe
 export function readOptions(args) {
   const { values, positionals, tokens } = parsed(args);
   if (values.help) return null;
+
   const inputs = positionals.flatMap(expandWildcards);
   const { stage = DEFAULT_STAGE, highest = false, page = "", json = false, csv, resume, column } = values;
   const allowed = highest ? WORKSHOP_STAGES : STAGE_KEYS;
@@ -83,6 +84,7 @@ export function readOptions(args) {
     throw new Error(
       `--stage ${stage}: ${highest ? "--highest needs" : "expected"} one of ${allowed.join(", ")}`,
     );
+
   const number = (name, min, max) => {
     const text = values[name];
     if (text === undefined) return undefined;
@@ -97,8 +99,10 @@ export function readOptions(args) {
     servers: number("servers", 1, MAX_SERVERS),
   };
   const timeLimit = number("time-limit", 0, MAX_TIME_LIMIT);
+
   if (inputs.length === 0) throw new Error(`attack needs at least one file or link\n\n${HELP}`);
   if (csv !== undefined) checkCsvPath(csv, [...inputs, resume ?? ""]);
+
   const stages = tokens.filter(({ name }) => name === "stage").length;
   return { inputs, column, settings, stages, timeLimit, page: page.replace(/#.*/s, ""), json, csv, resume };
 }
@@ -137,5 +141,6 @@ function parsed(args) {
     if (OPTIONS[name].type === "string" && isMissing) throw new Error(`${rawName} needs a value`);
     if (OPTIONS[name].type === "boolean" && !isMissing) throw new Error(`${rawName} doesn't take a value`);
   }
+
   return result;
 }

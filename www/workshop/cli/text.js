@@ -47,11 +47,13 @@ export function printReport(report, { isLink, showsLink }) {
   const where =
     isLink && position.line > 0 ? `${name}, program line ${position.line}` : location(name, position);
   print(`${LABELS[verdict]} ${where}: ${describe(report)}`);
+
   if (failure) {
     const steps = counted(failure.steps, "step");
     print(`${INDENT}Found after ${counted(schedules, "schedule")} and shrunk to ${steps} (stage ${stage}).`);
   }
   if ((mistake || failure) && !isLink) annotate("error", file, position, describe(report));
+
   for (const { line, message } of warnings)
     print(`${INDENT}Warning${line > 0 ? ` (line ${line})` : ""}: ${message}`);
   if (highest !== undefined && verdict !== "unfinished")
@@ -71,8 +73,10 @@ export function printTotals(reports) {
       .map(({ words, count }) => `${formatCount(count)} ${words}`)
       .join(", ");
   const verdicts = Object.entries(TOTALS).map(([key, words]) => [words, ({ verdict }) => verdict === key]);
+
   print("");
   print(`${counted(reports.length, "submission")}: ${tally(verdicts)}.`);
+
   const stages = [...WORKSHOP_STAGES.toReversed(), null].map((stage) => [
     stage ?? "none",
     ({ highest, verdict }) => highest === stage && verdict !== "unfinished",

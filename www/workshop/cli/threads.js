@@ -12,6 +12,7 @@ function connect() {
     postMessage: (request) => thread.postMessage(request),
     terminate: () => thread.terminate(),
   };
+
   thread.on("message", (data) => line.onmessage?.({ data }));
   thread.on("error", (error) => line.onerror?.(error));
   return line;

@@ -24,6 +24,7 @@ export function adviceFor({ message, line, caller }, syntax) {
   let text = message;
   if (/^'?structuredClone'? is not defined$/.test(message)) text = NO_CLONE;
   if (message === "not a function") text = describeCall(line, syntax) ?? message;
+
   if (!caller) return text;
   return `${text}${/[.?!]$/.test(text) ? "" : "."} This code was called from line ${caller}.`;
 }
@@ -41,6 +42,7 @@ function describeCall(line, syntax) {
   );
   const constant = CONSTANTS.find((name) => callees.some((callee) => syntax.isBuiltIn(callee, name)));
   if (constant) return `\`${constant}\` is a value, not a function. Write it without \`()\`.`;
+
   // Any other name that the program doesn't declare is a built-in function.
   const suspects = callees.filter((callee) => callee.type !== "Identifier" || syntax.resolve(callee));
   const texts = suspects.map(({ start, end }) =>

@@ -33,9 +33,11 @@ const MAX_WORKERS = 16;
 export async function attackWith(pool, { source, stage }, options = {}) {
   const { signal } = options;
   signal?.throwIfAborted();
+
   const coordinator = new Coordinator(pool, { source, stage }, options);
   const release = () => coordinator.release();
   signal?.addEventListener("abort", release);
+
   try {
     const result = await coordinator.run();
     signal?.throwIfAborted();
@@ -98,22 +100,26 @@ class Coordinator {
     // The other workers only start once the program is known to load and to need a search.
     const first = this.startWorker();
     this.batchSize = await first.call("prepare", this.program);
+
     /** @type {Inspection} */
     const { warnings, obstacle } = await first.call("inspect");
     if (obstacle) return { verdict: "invalid", mistake: obstacle };
     this.warnings = warnings;
+
     for (const text of this.earlier) {
       const failure = await first.call("replay", text);
       if (failure) return this.broken(first, failure, 0);
     }
     const silence = await first.call("checkSilence", this.servers);
     if (silence) return { verdict: "invalid", mistake: silence };
+
     const count = Math.min(this.pool.size, MAX_WORKERS, Math.ceil(this.budget / this.batchSize));
     const others = Array.from({ length: count - 1 }, () => this.join());
     await this.work(first);
     // Every batch that matters has been handed out, so don't wait for workers that are still starting.
     this.releaseAfter(Number.MAX_SAFE_INTEGER);
     await Promise.all(others);
+
     return this.conclude?.() ?? { verdict: "passed", seed: this.seed, schedules: this.budget, warnings };
   }
 
@@ -148,6 +154,7 @@ class Coordinator {
       const before = number * this.batchSize;
       const schedules = Math.min(this.batchSize, this.budget - before);
       this.workers.set(worker, { number, played: 0 });
+
       try {
         /** @type {BatchView} */
         const view = await worker.call("batch", this.seed, number, schedules, this.servers);
@@ -177,9 +184,11 @@ class Coordinator {
   follow(worker, { phase, schedules, failure }) {
     const batch = this.workers.get(worker);
     if (!batch) return;
+
     this.played += schedules - batch.played;
     batch.played = schedules;
     if (phase === "shrinking" || failure) this.fail(batch.number, null);
+
     const isShrinking = Number.isFinite(this.firstFailing);
     this.onProgress?.({
       phase: isShrinking ? "shrinking" : "searching",

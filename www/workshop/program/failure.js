@@ -29,11 +29,13 @@ export function replayFailure({ Program, Run }, stage, earlier, notesOf) {
     .split("\n")
     .map((line) => line.trim());
   const script = lines.filter((line) => !/^expect\b/.test(line));
+
   const invariants = Program.stages().find(({ key }) => key === stage)?.invariants ?? [];
   // Expect every invariant to be violated, and see which of those expectations come true.
   const expectations = invariants.map(({ key }) => `expect violation ${key}`);
   const { remarks } = Program.verify([...script, ...expectations].join("\n"));
   if (remarks.some(({ kind }) => kind === "error")) return null;
+
   const failed = new Set(remarks.filter(({ kind }) => kind === "failure").map(({ line }) => line - 1));
   const violated = invariants.filter((_, n) => !failed.has(script.length + n)).map(({ key }) => key);
   if (violated.length === 0) return null;
@@ -43,6 +45,7 @@ export function replayFailure({ Program, Run }, stage, earlier, notesOf) {
   try {
     const violation = playToViolation(run, violated);
     if (!violation) return null;
+
     return {
       invariant: violation.key,
       name: violation.name,
@@ -69,6 +72,7 @@ export function reviewFailure({ Run }, { text, invariant }, notesOf) {
   try {
     const violation = playToViolation(run, [invariant]);
     if (!violation) return { run: run.link(true), warnings: [] };
+
     const warnings = warningsUntil(violation.position, run, notesOf);
     const hint = run.hints().find(({ position }) => position < violation.position);
     run.seek((lastWorkingStep(violation) ?? hint ?? violation).position);
@@ -99,6 +103,7 @@ function warningsUntil(end, run, notesOf) {
     run.seek(position);
     return notesOf(run).flatMap(({ warnings }) => warnings);
   });
+
   const isFirst = (/** @type {Mistake} */ warning) =>
     all.find(({ line }) => line === warning.line) === warning;
   return all.filter(isFirst).slice(0, MAX_WARNINGS);
@@ -117,6 +122,7 @@ export function playToViolation(run, keys) {
     const [first] = checks.broken
       .filter(({ key }) => keys.includes(key))
       .sort((a, b) => a.position - b.position);
+
     if (first) {
       run.seek(first.position);
       return first;

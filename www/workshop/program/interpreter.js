@@ -55,6 +55,7 @@ const ABORTS = {
 export async function openInterpreter(source, realm) {
   const syntax = compile(source);
   const program = new LoadedProgram(syntax, realm ?? (await openSandbox()));
+
   try {
     const { names, size, duplicates } = program.load();
     const step = (/** @type {string} */ request) => program.step(request);
@@ -137,6 +138,7 @@ class LoadedProgram {
       if (typeof started === "string") return collected;
       failure = started;
     }
+
     throw new ProgramError({
       line: failure.line,
       message: failure.isOutOfMemory ? ABORTS.memory : failure.message,
@@ -147,6 +149,7 @@ class LoadedProgram {
   step(request) {
     const result = this.#handle(request);
     if (typeof result === "string") return result;
+
     const [, memory, disk] = request.split("\n");
     const { line, message, isFatal } = result;
     return `${memory}\n${disk}\nerror ${JSON.stringify({ line, message, isFatal })}`;
@@ -157,10 +160,12 @@ class LoadedProgram {
     const result = this.#handle(request);
     const error =
       typeof result === "string" ? null : { line: result.line, column: 0, message: result.message };
+
     this.#snapshots = [];
     const traced = isDead(request) ? {} : this.#run(true, decodeRequest(request));
     const snapshots = this.#snapshots;
     if (typeof result !== "string" && result.isFatal) this.#reset();
+
     const program = { kinds: this.#names.on, timers: this.#names.onTimer, diskName: this.outline.diskName };
     return writeNotes(request, program, { lines: [], output: [], warnings: [], ...traced, snapshots, error });
   }
@@ -177,16 +182,19 @@ class LoadedProgram {
    */
   #handle(request) {
     if (isDead(request)) return `\n${request.split("\n")[2]}`;
+
     const server = request.slice(0, request.indexOf("\n"));
     let result = this.#continue(server, request) ?? this.#run(false, decodeRequest(request));
     // Earlier events may have left garbage behind, so only a failure in a fresh sandbox counts.
     if (result.isOutOfMemory) result = this.#run(false, decodeRequest(request));
+
     this.#resident.delete(server);
     if (typeof result === "string") {
       const { state } = this.#snapshots[this.#snapshots.length - 1];
       if (this.#isOrdinary && !isStart(request)) this.#resident.set(server, state);
       return state + result;
     }
+
     const message = result.isOutOfMemory ? ABORTS.memory : adviceFor(result, this.syntax);
     // The engine's JSON parser rejects half of a surrogate pair.
     return { ...result, message: message.replace(/\p{Surrogate}/gu, "\uFFFD") };
@@ -212,6 +220,7 @@ class LoadedProgram {
   #run(isTraced, input) {
     if (this.#isClosed) throw new Error("the interpreter is closed");
     this.#snapshots = [];
+
     try {
       const result = (this.#entries.get(isTraced) ?? this.#link(isTraced))(input);
       if (result?.isOutOfMemory) this.#reset();
@@ -231,6 +240,7 @@ class LoadedProgram {
       (items) => this.#encodeMessage(items),
       (items) => this.#saveState(items),
     ]);
+
     entry({ names: this.#names });
     this.#entries.set(isTraced, entry);
     return entry;
@@ -256,6 +266,7 @@ class LoadedProgram {
   /** @type {HostFunction} */
   #saveState(items) {
     if (items === UNSUPPORTED) return false;
+
     try {
       const snapshot = snapshotOf(items);
       if (snapshot.state !== this.#snapshots.at(-1)?.state) this.#snapshots.push(snapshot);
@@ -263,6 +274,7 @@ class LoadedProgram {
       return snapshot.state.length;
     } catch (error) {
       if (!(error instanceof ValueError)) throw error;
+
       const name = error.path[0] === "disk" ? this.outline.diskName : String(error.path[1] ?? "");
       const line = Object.hasOwn(this.outline.lines, name) ? this.outline.lines[name] : 0;
       const suspect = line > 0 ? ` Does \`${name}\` grow without limit?` : "";

@@ -30,6 +30,7 @@ export function writeNotes(
   const [server, memory, disk, event] = request.split("\n");
   // A server that is starting has no earlier values, and an event that fails has no effect.
   const history = memory && !error ? [{ line: 0, state: `${memory}\n${disk}` }, ...snapshots] : [];
+
   return {
     server: JSON.parse(server)[0],
     event: describeEvent(JSON.parse(event), kinds, timers),
@@ -56,6 +57,7 @@ function describeEvent([type, subject, from, message], kinds, timers) {
   if (type === "timer") return { type, name: timers[subject] };
   if (type === "request") return { type, command: formatCommand(subject) };
   if (type !== "message") return { type: "start" };
+
   const fields = hasFields(message)
     ? Object.entries(message)
         .filter(([name]) => name !== "$type")
@@ -75,12 +77,14 @@ function findChanges(history, diskName) {
     const { $store, $applied, $shared, $anchors, ...variables } = JSON.parse(memory);
     return { ...(disk ? { [diskName]: JSON.parse(disk) } : {}), ...variables, $store };
   });
+
   return differences(states[0], states.at(-1), [])
     .slice(0, MAX_CHANGES)
     .map((path) => {
       const values = states.map((state) => path.reduce(field, state));
       const final = JSON.stringify(values.at(-1));
       const last = values.findLastIndex((value) => JSON.stringify(value) !== final) + 1;
+
       const keys = path.slice(1).map((key) => (/^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${key}]`));
       const name = (path[0] === "$store" ? "store" : path[0]) + keys.join("");
       return {
@@ -106,10 +110,12 @@ const field = (object, key) => (hasFields(object) && Object.hasOwn(object, key) 
  */
 function differences(before, after, path) {
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
+
   const canDescend = [before, after].every(
     (value) => hasFields(value) && (!path.length || !isCommand(value)),
   );
   if (!canDescend || path.length === MAX_LEVELS || before.$type !== after.$type) return [path];
+
   const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
   return [...keys].flatMap((key) => differences(field(before, key), field(after, key), [...path, key]));
 }

@@ -80,13 +80,16 @@ export class ProgramSession extends RunTable {
       this.programs.set(number, /** @type {LoadedProgram} */ (this.current));
       return null;
     }
+
     if (method === "free") {
       this.programs.delete(number);
       return this.do(number, call);
     }
+
     const program = this.programs.get(number);
     if (!program) throw new Error("No program is open.");
     this.activate(program);
+
     if (method === "inspect") return this.inspect();
     if (method === "output") return this.readerOf(number, program).read(Number(args[0]));
     if (method !== "notes") return super.doAnywhere(number, call);
@@ -166,6 +169,7 @@ export class ProgramSession extends RunTable {
       if (heartbeat.view.phase === before) heartbeat.beat();
       else heartbeat.send();
     }
+
     heartbeat.view = null;
     const view = batch.view();
     batch.free();
@@ -210,6 +214,7 @@ export class ProgramSession extends RunTable {
       program = { source, stage, interpreter: await this.interpret(source) };
       this.opened.add(program);
     }
+
     this.engine ??= await this.heartbeat.unwatched(this.loadEngine);
     this.maker = /** @type {RunConstructor} */ (/** @type {unknown} */ (this.engine.Run));
     this.activate(program);
@@ -250,6 +255,7 @@ export class ProgramSession extends RunTable {
       );
       this.current = program;
     }
+
     const needed = [program, ...this.programs.values()];
     for (const other of this.opened) {
       if (needed.includes(other)) continue;

@@ -61,7 +61,7 @@ pub(crate) struct ProgramState {
     waits_since: Moment,
     longest_timeout: Span,
     /// Each server's term when the wait began.
-    terms_then: Vec<Option<Term>>,
+    terms_before_wait: Vec<Option<Term>>,
     /// The position of the last event in which a client gave up.
     gave_up_in: u32,
     elections: Elections,
@@ -87,8 +87,9 @@ impl Checker {
         if !self.invariant_keys.has(Invariant::KeepWhatMatches) {
             return;
         }
+
         let record = &self.records[node.slot()];
-        let term = record.entered.0;
+        let (term, _) = record.entered;
         let removed = self.cut(record.tip, from);
         let mut servers = (1u8..).map(NodeId).zip(&self.records);
         let leader = servers.find(|(other, theirs)| {
@@ -98,6 +99,7 @@ impl Checker {
                 && self.has(theirs.tip, removed)
         });
         let Some((leader, _)) = leader else { return };
+
         self.violate(Invariant::KeepWhatMatches, node, leader, |checker| {
             let (what, index) = checker.entry_text(removed);
             let text =
@@ -115,7 +117,10 @@ impl Checker {
         if self.serves_clients() {
             sim.clients().iter().any(|client| client.busy_with().is_some())
         } else {
-            self.program.elections.tenure.is_none_or(|tenure| sim.now() < tenure.since.at + self.lasting())
+            self.program
+                .elections
+                .tenure
+                .is_none_or(|tenure| sim.now() < tenure.since.at + self.required_tenure())
         }
     }
 
@@ -139,12 +144,14 @@ impl Checker {
         self.program.shows_leadership = P::shows_leadership();
         self.program.elections = Elections::new(self.records.len());
         self.invariant_keys = InvariantKeys::with_hints(self.spec, P::hints());
+
         if !self.program.liars.is_empty() {
             // The hints and these invariants assume that every server can be believed.
             let unfair = [Invariant::ElectedByMajority, Invariant::Progress];
             self.invariant_keys =
                 unfair.into_iter().fold(InvariantKeys::by(self.spec), InvariantKeys::without);
         }
+
         // A verdict on elections would rest on a guess if the role or the term can't be read.
         if !P::shows_leadership() && !self.serves_clients() {
             let unknown = [Invariant::ElectionSafety, Invariant::ElectedByMajority, Invariant::Progress];
@@ -203,15 +210,18 @@ impl Checker {
             let timeouts = machine.timers.iter().filter_map(|timer| Some(timer.due_at? - timer.set_at));
             self.program.longest_timeout = timeouts.fold(self.program.longest_timeout, Span::max);
         }
+
         if !self.invariant_keys.has(Invariant::Progress) {
             return;
         }
+
         self.program.journeys.end_event(self.now);
         if sim.in_flight() > MAX_IN_FLIGHT && is_undisturbed(sim) {
             let flood = format!("More than {MAX_IN_FLIGHT} messages are in flight");
             let details = "The servers send messages faster than they consume them".to_owned();
             return self.stalled(flood, details, self.program.waits_since);
         }
+
         if !self.serves_clients() {
             self.follow_leader(sim);
         }
@@ -220,9 +230,12 @@ impl Checker {
             self.note_progress();
         }
         if self.program.waits_since == self.now {
-            self.program.terms_then.clear();
-            self.program.terms_then.extend(sim.machines().iter().map(|machine| term_of(sim, machine.id)));
+            self.program.terms_before_wait.clear();
+            self.program
+                .terms_before_wait
+                .extend(sim.machines().iter().map(|machine| term_of(sim, machine.id)));
         }
+
         // If nothing is left to happen, no later event could report the stall.
         let is_idle = is_waiting && sim.in_flight() == 0 && sim.coming().is_none();
         let deadline = self.program.waits_since.at + self.patience();
@@ -253,6 +266,7 @@ impl Checker {
         if !self.serves_clients() {
             return self.election_stalled(sim, majority, is_idle);
         }
+
         let mut clients = sim.clients().iter().filter(|client| reaches_only(sim, client, majority));
         match clients.find_map(Client::busy_with) {
             Some(operation) => self.command_stalled(sim, majority, &operation.command),
@@ -326,6 +340,7 @@ fn calm_majority<P: Protocol>(sim: &Sim<P>) -> Option<NodeSet> {
     };
     let majority =
         running(sim).map(reached_by).find(|group| is_majority(group.len(), sim.machines().len()))?;
+
     let is_sealed = majority.iter().all(|node| is_within(sim, Addr::Server(node), majority));
     (is_sealed && is_undisturbed(sim)).then_some(majority)
 }

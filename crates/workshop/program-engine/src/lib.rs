@@ -55,6 +55,7 @@ impl Program {
             Ok(response) => response.as_string().unwrap_or_default(),
             Err(error) => wasm_bindgen::throw_val(error),
         };
+
         WORKSHOP
             .set(Some(workshop::load(&kinds, &timers, layout, stage, Box::new(interpreter)).map_err(fault)?));
         Ok(())

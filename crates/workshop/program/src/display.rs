@@ -41,6 +41,7 @@ fn format(value: &Value) -> String {
     if let Some(command) = wire::command(value) {
         return command.op().to_string();
     }
+
     let join = |parts: Vec<String>| parts.join(", ");
     match value {
         Value::String(text) => text.clone(),
@@ -66,6 +67,7 @@ fn abbreviate(text: String) -> String {
     if chars.len() <= MAX_CHARS {
         return text;
     }
+
     let head = &chars[..MAX_CHARS / 2];
     let tail = &chars[chars.len() - MAX_CHARS / 2..];
     head.iter().chain(&[' ', '…', ' ']).chain(tail).collect()

@@ -125,8 +125,10 @@ pub(crate) fn step(
     let server = u64::from(before.is_zero_based) << 16 | u64::from(node.0) << 8 | servers as u64;
     let key = mix([server, before.hash(), key]);
     let cached = CACHE.with_borrow(|cache| cache.steps.get(&key).cloned());
+
     let Statistics { events, interpreted } = STATISTICS.get();
     STATISTICS.set(Statistics { events: events + 1, interpreted: interpreted + u64::from(cached.is_none()) });
+
     cached.unwrap_or_else(|| {
         let event = event();
         let response = INTERPRETER.with_borrow(|run| run(&request(node, servers, before, &event)));
@@ -134,6 +136,7 @@ pub(crate) fn step(
             if cache.bytes > MAX_CACHE_BYTES {
                 *cache = Cache::default();
             }
+
             let step = Rc::new(read_response(&response, servers, before, event, cache));
             cache.bytes += step.event.len() + OVERHEAD_BYTES + 64 * (step.outputs.len() + step.facts.len());
             cache.steps.insert(key, step.clone());
@@ -157,6 +160,7 @@ fn read_response(response: &str, servers: usize, before: &State, event: String, 
     let facts = before.facts_until(&after);
     let hash = after.hash();
     let mut step = Step { before: before.clone(), event, after, hash, facts, ..Step::default() };
+
     let mut applied = before.memory.applied;
     let is_timer = |timer: TimerId| usize::from(timer.0) < spec().timers.len();
     for effect in lines.filter_map(wire::effect) {
@@ -183,5 +187,6 @@ fn read_response(response: &str, servers: usize, before: &State, event: String, 
             _ => {}
         }
     }
+
     step
 }

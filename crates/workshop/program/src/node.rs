@@ -137,6 +137,7 @@ impl Program {
         if before.disk.json.hash != after.disk.json.hash {
             fx.persist(self.durable());
         }
+
         for output in outputs {
             match output {
                 Output::Send(to, message) => fx.send(*to, message.clone()),
@@ -211,6 +212,7 @@ impl Protocol for Program {
             }
             _ => return,
         };
+
         self.events += 1;
         self.perform(fx);
     }
@@ -285,6 +287,7 @@ impl Protocol for Program {
                 acks: Vec::new(),
             })
         };
+
         (from.max(1)..=to.min(state.log().len() as Index)).filter_map(cell).collect()
     }
 }

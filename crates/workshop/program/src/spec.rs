@@ -139,6 +139,7 @@ fn kind(name: &str) -> KindInfo {
         (false, false) => Family::Propose,
         (false, true) => Family::Acknowledge,
     };
+
     KindInfo { name: intern(name), family, reply }
 }
 

@@ -73,6 +73,7 @@ impl State {
             let content = entry.content.hash();
             facts.push(Fact::Appended { index, term, hash, content });
         }
+
         if after.commit() != self.commit() {
             facts.push(Fact::Committed { index: after.commit(), leading: after.leads() });
         }
@@ -86,6 +87,7 @@ pub(crate) fn applied_facts(last: Index, index: Index, command: Option<&Command>
     let skip = |index: Index| [Fact::Skipped { index }, Fact::Applied { index, content: no_op }];
     let mut facts: Vec<Fact> = (last + 1..index).flat_map(skip).collect();
     facts.push(Fact::Applied { index, content: command.map_or(no_op, Command::hash) });
+
     if let Some(write) = command.filter(|command| command.op().writes()) {
         facts.push(Fact::Ran { index, client: write.client(), seq: write.seq() });
     }

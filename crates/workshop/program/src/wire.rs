@@ -116,6 +116,7 @@ pub(crate) fn command(value: &Value) -> Option<Command> {
     let client = ClientId(numbered('c', value.get("client")?.as_str()?)?);
     let text = |name: &str| value.get(name)?.as_str().map(Into::into);
     let key = text("key")?;
+
     let op = match value["op"].as_str()? {
         "set" => Op::Set { key, value: text("value")? },
         "append" => Op::Append { key, value: text("value")? },
@@ -137,6 +138,7 @@ pub(crate) fn command_text(command: &Command) -> String {
         Op::Incr { .. } => ("incr", String::new()),
         Op::Get { .. } | Op::Sync { .. } => ("get", String::new()),
     };
+
     let client = command.client();
     let seq = command.seq();
     let key = field("key", command.op().key());

@@ -69,6 +69,7 @@ impl Workshop {
             Some(Ok(servers)) if (1..=max_servers).contains(&servers) => servers,
             Some(_) => return Err(format!("a cluster has 1 to {max_servers} servers")),
         };
+
         let threats = Threats {
             servers,
             has_clients: stage.has_clients,
@@ -93,6 +94,7 @@ impl Batch {
             (false, true) => "shrinking",
             (false, false) => "searching",
         };
+
         let tried = self.0.tried();
         BatchView {
             phase,
@@ -107,6 +109,7 @@ impl Batch {
 fn failure(Schedule { config, steps, violation, .. }: &Schedule) -> Failure {
     let spec = Program::spec();
     let name = program::invariant(violation.promise).map_or(violation.promise, |invariant| invariant.name);
+
     let line = |step: &Step| match step {
         Step::Act(action) => Line::Act { action: action.clone(), tolerant: false },
         Step::Run(span) => Line::Run(*span),
@@ -122,6 +125,7 @@ fn failure(Schedule { config, steps, violation, .. }: &Schedule) -> Failure {
         left: None,
         rival: None,
     };
+
     Failure {
         invariant: violation.promise,
         name,

@@ -44,6 +44,7 @@ pub fn load(
     let stage = Stage::named(stage)?;
     let Stage { invariants, has_crashes: has_restarts, .. } = *stage;
     program::load(&Description { kinds, timers, layout, invariants, has_restarts }, interpreter);
+
     let playable = Vec::leak(vec![Playable::loaded::<Program>()]);
     Ok(Workshop {
         protocols: Box::leak(Box::new(Protocols { keys: &[ProtocolSpec::PROGRAM], playable })),

@@ -118,6 +118,7 @@ impl Stage {
         let infos = invariants.iter().filter_map(|key| program::invariant(key));
         let invariants =
             infos.map(|info| InvariantView { key: info.key, name: info.name, words: info.words });
+
         StageView {
             key,
             invariants: invariants.collect(),

@@ -98,9 +98,11 @@ export class Boot {
       roots.push([value, name, this.runtime.outline.lines[name]]);
       if (value?.prototype) this.classNames.set(value.prototype, name);
     }
+
     const state = this.findState(roots);
     const handlers = Object.values(this.handlers).flat();
     roots.push([handlers, "handlers", 0]);
+
     this.captured = this.captured.filter((variable) => {
       try {
         variable.value = variable.get();
@@ -109,6 +111,7 @@ export class Boot {
       }
       return roots.push([variable.value, variable.id, variable.line]);
     });
+
     this.freeze(roots, state);
     this.isResumable = roots.every(
       ([value, path]) => value === handlers || path.endsWith(".prototype") || !this.isData(value),
@@ -122,6 +125,7 @@ export class Boot {
   findState(roots) {
     const { lines, diskName } = this.runtime.outline;
     const state = new Set();
+
     /** @type {[any, string, number][]} */
     const queue = Object.entries(this.variables.save({}, 0)).map(([name, value]) => [
       value,
@@ -129,6 +133,7 @@ export class Boot {
       lines[name],
     ]);
     queue.push([this.disk, diskName, lines[diskName]]);
+
     for (const [value, path, line] of queue) {
       if (typeof value === "function" || typeof value === "symbol") roots.push([value, path, line]);
       if (typeof value !== "object" || value === null || state.has(value)) continue;
@@ -138,6 +143,7 @@ export class Boot {
         queue.push([child, `${path}.${key}`, line]);
       }
     }
+
     return state;
   }
 
@@ -151,15 +157,18 @@ export class Boot {
     const iterators = Object.getPrototypeOf(Object.getPrototypeOf([].values()));
     const stateful = [Set.prototype, Map.prototype, iterators];
     const seen = new Set();
+
     for (const [value, path, line] of queue) {
       const isCode = typeof value === "function" || typeof value === "symbol";
       if ((!isCode && Object(value) !== value) || seen.has(value)) continue;
       seen.add(value);
+
       if (isCode) {
         this.constants.set(path, value);
         this.constantIds.set(value, path);
       }
       if (typeof value === "symbol" || frozen.has(value)) continue;
+
       const prototype = Object.getPrototypeOf(value);
       if (!frozen.has(prototype)) queue.push([prototype, `${path}.super`, line]);
       if (state.has(value) && Object.isExtensible(value) && !(value instanceof RegExp)) {
@@ -169,6 +178,7 @@ export class Boot {
       if (stateful.some((type) => Object.prototype.isPrototypeOf.call(type, value))) {
         throw this.hidden(path.replace(/@\d+#\d+/, ""), line);
       }
+
       Object.freeze(value);
       if (bound.has(value)) queue.push([bound.get(value), `${path}.bound`, line]);
       for (const key of ownKeys(value)) {
@@ -215,6 +225,7 @@ export class Boot {
   clearAnchors() {
     for (const anchor of this.anchors.values()) {
       if (!Object.isExtensible(anchor)) return false;
+
       if (anchor instanceof Set || anchor instanceof Map) anchor.clear();
       if (Array.isArray(anchor)) anchor.length = 0;
       for (const key of this.runtime.builtIns.ownKeys(anchor)) {

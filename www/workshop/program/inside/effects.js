@@ -31,6 +31,7 @@ export class Effects {
     if (this.text.length + line.length > this.limits.effectsLength) {
       throw new Error("The messages that this event sends are too large in total.");
     }
+
     this.text += line;
   }
 
@@ -40,12 +41,14 @@ export class Effects {
    */
   show(value) {
     if (typeof value === "function") return "a function";
+
     let text;
     try {
       text = typeof value === "object" || typeof value === "string" ? JSON.stringify(value) : String(value);
     } catch {
       text = "an object";
     }
+
     return text.length > 80 ? `${text.slice(0, 79)}…` : text;
   }
 
@@ -59,6 +62,7 @@ export class Effects {
     const index = names.indexOf(name);
     // While the names are being collected, the handler may still be further down.
     if (index >= 0 || this.runtime.isCollecting) return index;
+
     const what = registrar === "on" ? "message kind" : "timer";
     if (typeof name !== "string")
       throw new Error(`Expected the name of a ${what}, but got ${this.show(name)}.`);
@@ -115,6 +119,7 @@ export class Effects {
       const given = Object.is(min, max) ? this.show(min) : `${this.show(min)} to ${this.show(max)}`;
       throw new Error(`setTimer(name, min, max) needs a time from 1 to ${timerMs} ms, but got ${given}.`);
     }
+
     this.add(`\ntimer ${index} ${Math.round(min)} ${Math.round(max)}`);
   }
 
@@ -142,6 +147,7 @@ export class Effects {
     if (index - store.applied - 1 > this.limits.skipped) {
       throw new Error(`Applying index ${index} would skip more than ${this.limits.skipped} indexes.`);
     }
+
     const command =
       value === null || value === undefined ? null : this.command(value, "apply(index, command)");
     this.add(`\napply ${index} ${JSON.stringify(command)}`);
@@ -168,6 +174,7 @@ export class Effects {
           "Reply with the value that apply(index, command) returned.",
       );
     }
+
     this.add(`\nreply [${JSON.stringify(command)},${text}]`);
   }
 

@@ -91,10 +91,12 @@ export class Failures {
     const { fatal, last } = this;
     const error = fatal ? fatal.error : exception;
     const isOutOfMemory = this.isOutOfMemory(error);
+
     const lines = this.linesOf(error);
     let caller = isInHandler && !fatal ? lines.find((one) => one !== lines[0]) : undefined;
     let line = lines[0] ?? (last && Object.is(last.value, error) ? last.line : 0);
     let message = isOutOfMemory ? "" : this.messageOf(error);
+
     if (error instanceof this.InternalError && message.includes("stack")) {
       // The innermost frame depends on the size of the runtime's own frames, so name a line of the cycle.
       const cycle = lines.filter((one, index) => lines.indexOf(one) < index - 1);
@@ -102,6 +104,7 @@ export class Failures {
       caller = undefined;
       message = "Too many nested calls. Is there an endless recursion?";
     }
+
     this.fatal = null;
     this.last = null;
     const isFatal = fatal !== null || isOutOfMemory;
@@ -114,6 +117,7 @@ export class Failures {
       if (!(error instanceof Error)) {
         return `The program threw ${typeof error === "object" ? JSON.stringify(error) : String(error)}`;
       }
+
       const message = String(error.message) || String(error.name);
       if (!(error instanceof TypeError && /read-only|not extensible|could not delete/.test(message)))
         return message;

@@ -154,6 +154,7 @@ export class Runtime {
       redirect: (command, server) => effects.redirect(command, server),
     };
     Object.values(functions).forEach(Object.freeze);
+
     const assert = Object.freeze((/** @type {unknown} */ holds, /** @type {unknown[]} */ ...values) =>
       holds ? undefined : log("Assertion failed", ...values),
     );
@@ -174,6 +175,7 @@ export class Runtime {
     if (typeof initial !== "object" || initial === null) {
       throw new Error("persistent needs an object, as in `const disk = persistent({ term: 0 })`.");
     }
+
     if (this.starting?.links) this.packer.unpack(this.starting, this.starting.links, new Map());
     this.boot.disk = this.starting?.disk ?? initial;
     return this.boot.disk;
@@ -189,6 +191,7 @@ export class Runtime {
     if (typeof handler !== "function") {
       throw new Error(`${registrar}(…) needs a handler function, but got ${this.effects.show(handler)}.`);
     }
+
     const index = registrar === "onRequest" ? 0 : this.indexOf(registrar, name);
     this.boot.handlers[registrar][index] = handler;
     if (this.isCollecting)
@@ -204,6 +207,7 @@ export class Runtime {
     const earlier = this.boot.registrations.get(call);
     this.boot.registrations.set(call, lines);
     if (!earlier || this.duplicates.has(call)) return;
+
     // If a helper registers both, its callers tell them apart.
     const depth = Math.max(
       0,
@@ -223,6 +227,7 @@ export class Runtime {
   indexOf(registrar, name) {
     const names = this.names[registrar];
     if (names.includes(name)) return names.indexOf(name);
+
     const { nameLength } = this.limits;
     const refuse = (/** @type {string} */ reason) =>
       this.failures.stop(new Error(`Can't use the name ${this.effects.show(name)}: ${reason}.`));
@@ -230,6 +235,7 @@ export class Runtime {
       refuse(`it must start with a letter, and have at most ${nameLength} letters, digits, \`_\` and \`-\``);
     }
     if (!this.isCollecting) refuse("a server must register the same handlers every time it starts");
+
     if (registrar === "on") {
       if (/^(Client(Request|Reply)|[nc]\d+|leader|follower|last-crashed|for)$/i.test(name)) {
         if (/^Client/i.test(name)) refuse("it's reserved. Use onRequest and reply to talk to clients");
@@ -243,6 +249,7 @@ export class Runtime {
         `a program can have at most ${this.limits.names} ${registrar === "on" ? "message kinds" : "timers"}`,
       );
     }
+
     return names.push(name) - 1;
   }
 
@@ -255,10 +262,12 @@ export class Runtime {
   runTop(me, size, starting) {
     const boot = new this.parts.Boot(this, me, size);
     const { servers, others } = boot;
+
     this.boot = boot;
     this.starting = starting;
     this.packer.waiting = [];
     this.begin(true, {}, 0);
+
     boot.variables = this.program.boot(
       { ...this.api, me, servers, others, majority: (size >> 1) + 1 },
       (fixed) => {
@@ -266,6 +275,7 @@ export class Runtime {
       },
     );
     this.isBooting = false;
+
     for (const [instance, name] of this.packer.waiting.splice(0)) this.packer.instantiate(instance, name);
     this.failures.check();
   }
@@ -295,6 +305,7 @@ export class Runtime {
     let size = 0;
     let failure = /** @type {Failure | null} */ (null);
     this.isCollecting = true;
+
     for (let turn = 0; turn < this.limits.servers; turn++) {
       const count = ((turn + 2) % this.limits.servers) + 1;
       try {
@@ -306,6 +317,7 @@ export class Runtime {
         failure ??= described;
       }
     }
+
     this.isCollecting = false;
     return {
       size,
@@ -327,10 +339,12 @@ export class Runtime {
       this.names = request.names;
       return true;
     }
+
     const isResumed = Array.isArray(request);
     const key = isResumed ? request[0] : JSON.stringify([request.me, request.size]);
     const event = isResumed ? request[1] : request.event;
     if (isResumed && !this.resume(key)) return null;
+
     const tracer = this.isTraced ? new this.parts.Tracer(this) : null;
     let result;
     try {
@@ -347,6 +361,7 @@ export class Runtime {
       this.boots.delete(key);
       result = this.failures.describe(error, !this.isBooting);
     }
+
     return tracer ? tracer.finish() : result;
   }
 
@@ -358,6 +373,7 @@ export class Runtime {
     const boot = this.boots.get(key);
     if (!boot?.left) return false;
     const { values, applied, needsPacking, hasCollections } = boot.left;
+
     this.boot = boot;
     this.begin(false, values, applied);
     this.needsPacking = needsPacking;
@@ -371,6 +387,7 @@ export class Runtime {
     this.failures.check();
     boot.checkCaptured();
     this.saveState(this.tracer?.line ?? 0);
+
     if (this.outline.isResumable && boot.isResumable) {
       const { needsPacking, hasCollections } = this;
       boot.left = { values: store.values, applied: store.applied, needsPacking, hasCollections };
@@ -389,6 +406,7 @@ export class Runtime {
       this.boot = cached;
       return;
     }
+
     this.runTop(me, size, null);
     this.boot.seal();
     this.boot.clearAnchors();
@@ -403,10 +421,12 @@ export class Runtime {
   start(input, key, tracer) {
     if (tracer && input.disk) this.reuseBoot(input, key);
     const usual = tracer && input.disk ? this.boot.captured : [];
+
     this.tracer = tracer;
     this.runTop(input.me, input.size, input);
     this.boot.seal();
     this.needsPacking = true;
+
     for (const { id, name, line, value } of this.boot.captured) {
       if (Object(value) === value || usual.every((other) => other.id !== id || other.value === value))
         continue;
@@ -426,6 +446,7 @@ export class Runtime {
     const { boot } = this;
     const { memory, links } = input;
     this.begin(false, memory.$store, memory.$applied);
+
     if (links) this.packer.unpack(input, links, boot.anchors);
     boot.disk = input.disk;
     boot.variables.load(memory, input.disk);
@@ -441,6 +462,7 @@ export class Runtime {
     const { on, onTimer, onRequest } = this.boot.handlers;
     const handler = type === "message" ? on[event[1]] : type === "timer" ? onTimer[event[1]] : onRequest[0];
     if (type === "message") tracer?.receive(this.names.on[event[1]], event[3]);
+
     if (!handler) tracer?.warn(0, `${this.boot.me} ignores this ${type}, because it has no handler for it.`);
     else if (type === "message") handler(event[3], event[2]);
     else if (type === "timer") handler();
@@ -454,6 +476,7 @@ export class Runtime {
   namedKeys(collection) {
     const keys = Object.keys(collection);
     if (!Array.isArray(collection)) return keys;
+
     // Indexes come first.
     let first = keys.length;
     while (first > 0 && String(Number(keys[first - 1]) >>> 0) !== keys[first - 1]) first--;
@@ -486,6 +509,7 @@ export class Runtime {
     const { variables, disk, anchors } = this.boot;
     const memory = variables.save(this.store.values, this.store.applied);
     if (anchors.size > 0) memory.$anchors = Object.fromEntries(anchors);
+
     const { host, packer } = this;
     /** @type {ReturnType<Host["saveState"]>} */
     let result = false;
@@ -494,6 +518,7 @@ export class Runtime {
       this.hasCollections ||= !result;
     }
     result ||= host.saveState([line, ...packer.packState(memory, disk)]);
+
     if (typeof result === "number") return result;
     throw result ? this.errorAt(result.line, result.message) : this.tooLarge(memory, disk);
   }
@@ -508,6 +533,7 @@ export class Runtime {
     const variables = Object.entries({ [this.outline.diskName]: packedDisk, ...packedMemory });
     const [name = ""] =
       variables.find(([, value]) => typeof this.host.encodeMessage([value]) !== "string") ?? [];
+
     const line = this.lineOf(name);
     return this.errorAt(
       line,

@@ -87,9 +87,11 @@ impl Checker {
             1 => Support::Own,
             _ => Support::Minority,
         };
+
         let campaign = Campaign { candidate, term, voters, support, moment: self.now };
         elections.campaigns.retain(|other| other.candidate != candidate);
         elections.campaigns.push(campaign);
+
         if elections.furthest_since(self.program.waits_since).is_none_or(|best| support > best.support) {
             elections.furthest = Some(campaign);
         }
@@ -104,6 +106,7 @@ impl Checker {
         if is_initial || is_majority(heard.len(), self.records.len()) {
             return;
         }
+
         self.violate(Invariant::ElectedByMajority, node, node, |checker| {
             let others = heard.without(node);
             let sources =
@@ -121,6 +124,7 @@ impl Checker {
         if current == elections.tenure.map(|tenure| (tenure.leader, tenure.term)) {
             return;
         }
+
         elections.tenure = current.map(|(leader, term)| Tenure { leader, term, since: self.now });
         elections.first_tenure = elections.first_tenure_since(self.program.waits_since).or(elections.tenure);
     }

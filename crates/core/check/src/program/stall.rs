@@ -34,18 +34,20 @@ impl Checker {
         } else {
             format!("{client} got no reply to {op} for {seconds} s")
         };
+
         let arrival = self.program.journeys.furthest(command);
         // Servers are right to redirect a command while there is no leader, so the election is then at fault.
         let is_turned_away = arrival.is_none_or(|arrival| arrival.milestone == Milestone::Redirected);
         let has_leader = majority.iter().any(|node| leads(sim, node));
         let election = self.failed_election().filter(|_| is_turned_away && !has_leader);
+
         self.stalled_in_calm(sim, majority, what, election.or(arrival.map(command_diagnosis)));
     }
 
     /// Reports that `majority` hasn't elected a leader that lasts.
     pub(super) fn election_stalled<P: Protocol>(&mut self, sim: &Sim<P>, majority: NodeSet, is_idle: bool) {
         let patience = seconds(self.patience());
-        let lasting = seconds(self.lasting());
+        let lasting = seconds(self.required_tenure());
         let tenure = self.program.elections.first_tenure_since(self.program.waits_since);
         if let Some(Tenure { leader, term, since }) = tenure {
             let diagnosis = Diagnosis {
@@ -56,6 +58,7 @@ impl Checker {
             let what = format!("No leader lasted for {lasting} s");
             return self.stalled_in_calm(sim, majority, what, Some(diagnosis));
         }
+
         let what = match (majority.iter().any(|node| leads(sim, node)), is_idle) {
             (true, true) => "The servers don't agree on one leader, and no timer is running".to_owned(),
             (true, false) => format!("The servers didn't agree on one leader for {patience} s"),
@@ -73,6 +76,7 @@ impl Checker {
         if self.leaderships.iter().any(|one| one.moment.position >= since.position) {
             return None;
         }
+
         let term_text = self.term_text(term);
         let never_led = format!("a majority voted for {candidate}, but it never became the leader");
         let (missing, last_step) = match support {
@@ -91,6 +95,7 @@ impl Checker {
                 (never_led, format!("{candidate} heard from one of its voters in {term_text}"))
             }
         };
+
         Some(Diagnosis { missing, last_step, moment })
     }
 
@@ -105,6 +110,7 @@ impl Checker {
             if majority.len() == sim.machines().len() { "all servers".into() } else { majority.listed() };
         let leadership = self.leadership_during_wait(sim, majority);
         let calm = format!("During the wait, {servers} were up and connected{leadership}");
+
         match diagnosis {
             Some(Diagnosis { missing, last_step, moment }) => {
                 let event = moment.position + 1;
@@ -120,12 +126,14 @@ impl Checker {
         let highest = |term: &dyn Fn(NodeId) -> Option<Term>| {
             majority.iter().filter_map(term).max().unwrap_or_default()
         };
-        let then = highest(&|node| *self.program.terms_then.get(node.slot())?);
+        let then = highest(&|node| *self.program.terms_before_wait.get(node.slot())?);
         let now = highest(&|node| term_of(sim, node));
+
         let term = self.spec.term;
         let since = self.program.waits_since.position;
         let elections = self.leaderships.iter().filter(|one| one.moment.position > since).count();
         let leaders = NodeSet::of(majority.iter().filter(|node| leads(sim, *node)));
+
         match (elections, leaders.len()) {
             _ if !self.program.shows_leadership => String::new(),
             (2.., _) => format!(", and a leader was elected {elections} times"),

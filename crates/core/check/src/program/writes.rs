@@ -18,10 +18,12 @@ impl Checker {
         if !command.op().writes() || is_refused || self.has_diverged {
             return;
         }
+
         self.note_tested(&[Invariant::AcknowledgedWrites]);
         if self.applied.iter().rev().flatten().any(|applied| applied.content == command.hash()) {
             return;
         }
+
         self.violate(Invariant::AcknowledgedWrites, node, node, |checker| {
             let op = command.op();
             let text = format!("{node} answered {client}'s {op}, but no server had applied it");
@@ -50,11 +52,13 @@ impl Checker {
             let command = checker.named(apply.content);
             let skipped = format!("{} skipped {index}", skip.node);
             let applied = format!("{} applied {command} at {index}", apply.node);
+
             let text = match (skip.node == apply.node, first.is_skipped) {
                 (false, _) => format!("{skipped}, but {} applied {command} there", apply.node),
                 (true, false) => format!("{skipped} after restarting, but it had applied {command} there"),
                 (true, true) => format!("{applied} after restarting, but it had skipped that index"),
             };
+
             let skipped = Witness::of(skipped).by(skip.node).on(skip.moment);
             (text, [skipped, Witness::of(applied).by(apply.node).on(apply.moment).about(&command)])
         });

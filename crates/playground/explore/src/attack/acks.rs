@@ -16,7 +16,9 @@ struct Ack {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(super) struct Acks(Vec<Ack>);
+pub(super) struct Acks {
+    in_flight: Vec<Ack>,
+}
 
 impl Acks {
     /// Records the reply to a message that `node` has just received from `sender`, if it is an acknowledgement.
@@ -31,10 +33,11 @@ impl Acks {
     ) {
         let Addr::Server(to) = sender else { return };
         let Some(status) = walk.status(node).filter(|after| after.last > before.last) else { return };
+
         let sim = &walk.stage.sim;
         if sim.sent() == id + 1 && sim.each_flight().any(|one| one.id == id && one.to == sender) {
-            self.0.retain(|ack| is_in_flight(walk, ack.id));
-            self.0.push(Ack { id, to, status });
+            self.in_flight.retain(|ack| is_in_flight(walk, ack.id));
+            self.in_flight.push(Ack { id, to, status });
         }
     }
 
@@ -45,7 +48,7 @@ impl Acks {
             recipient.is_some_and(|core| core.prefix_hash(status.last) != Some(status.log_hash))
                 && is_in_flight(walk, *id)
         };
-        self.0.iter().filter(is_misleading).map(|ack| (ack.id, ack.to))
+        self.in_flight.iter().filter(is_misleading).map(|ack| (ack.id, ack.to))
     }
 }
 

@@ -35,12 +35,15 @@ impl<P: Protocol> Walk<P> {
                 self.make(Move::Crash(node));
             }
         }
+
         for node in self.servers(|node| !absent.contains(&node)) {
             self.make(Move::Restart(node));
         }
+
         if deposes || random.percent(40) {
             while self.with_message(self.first(|flight| flight.doomed.is_none()), Move::Drop) {}
         }
+
         if threats.has_partitions && !absent.is_empty() && random.percent(50) {
             self.make(Move::Isolate(absent.iter().fold(0, |set, node| set | 1 << node.slot())));
         } else {
@@ -48,6 +51,7 @@ impl<P: Protocol> Walk<P> {
                 self.make(Move::Crash(node));
             }
         }
+
         let idle = self.stage.sim.clients().iter().find(|client| client.busy_with().is_none());
         let is_needed = !self.stage.observer.checker.is_waiting(&self.stage.sim);
         let submits = threats.has_clients && (is_needed || random.percent(EXTRA_COMMAND_PERCENT));
@@ -56,6 +60,7 @@ impl<P: Protocol> Walk<P> {
             let op = if random.percent(60) { Op::Get { key: "x".into() } } else { self.store() };
             self.make(Move::Submit(client, server, op));
         }
+
         self.settle();
     }
 
@@ -63,6 +68,7 @@ impl<P: Protocol> Walk<P> {
     fn settle(&mut self) {
         let began = self.stage.sim.now();
         self.make(Move::Settle);
+
         let is_abandoned = |operation: &Operation| {
             operation.ended_at >= Some(began)
                 && matches!(operation.outcome, Outcome::Failed | Outcome::Unknown)
@@ -70,6 +76,7 @@ impl<P: Protocol> Walk<P> {
         let has_given_up = |client: &&Client| client.operations.last().is_some_and(is_abandoned);
         let client = self.stage.sim.clients().iter().find(has_given_up).map(|client| client.id);
         let Some(client) = client.filter(|_| !self.stage.has_run_away()) else { return };
+
         for _ in 0..QUEUED_COMMANDS {
             self.make(Move::Submit(client, NodeId(1), self.store()));
         }

@@ -44,7 +44,7 @@ pub(super) struct Path<P: Protocol> {
     /// The servers whose logs have become shorter.
     shortened: u32,
     /// Whether the most recent leader has taken note of a reply since its election.
-    heard: bool,
+    has_leader_heard: bool,
     /// The number of times that a message from an earlier term has changed a server's state, either itself
     /// or through the reply to it. A message that was held back counts too.
     pub(super) stale_effects: u32,
@@ -64,7 +64,7 @@ impl<P: Protocol> Path<P> {
             reactions: 0,
             truncated: 0,
             shortened: 0,
-            heard: false,
+            has_leader_heard: false,
             stale_effects: 0,
             last_group: 0,
             held: None,
@@ -121,12 +121,13 @@ impl<P: Protocol> Frontier<P> {
         if after.state_hash == before.state_hash {
             return;
         }
+
         let age = message.term().cmp(&before.term);
         let truncates = before.last > 0 && core.prefix_hash(before.last) != Some(before.log_hash);
         path.truncated |= u32::from(truncates) << node.slot();
         path.shortened |= u32::from(after.last < before.last) << node.slot();
         if path.walk.leads(node) {
-            path.heard = before.role == after.role;
+            path.has_leader_heard = before.role == after.role;
         }
         path.stale_effects += u32::from(age.is_lt() && message.term().number > 0);
 
@@ -154,6 +155,7 @@ impl<P: Protocol> Frontier<P> {
         if moves > MAX_MOVES || path.walk.stage.has_run_away() {
             return;
         }
+
         let signs = signs(path);
         let nearness = path.walk.stage.nearness().min(3);
         let may_mislead = path.acks.misleading(&path.walk).next().is_some();
@@ -162,15 +164,17 @@ impl<P: Protocol> Frontier<P> {
             signs,
             nearness,
             path.reactions & self.rare(),
-            path.heard,
+            path.has_leader_heard,
             path.held.is_some(),
             may_mislead,
         ));
+
         let worth =
             signs.iter().zip(self.weights).map(|(sign, weight)| weight * i64::from(*sign)).sum::<i64>()
                 + HINT_WEIGHT * i64::try_from(nearness).unwrap_or_default()
                 + MISLEADING_ACK_WEIGHT * i64::from(may_mislead)
                 - i64::try_from(moves / 12).unwrap_or_default();
+
         match self.situations.get(&situation).map(|index| &mut self.saved[*index]) {
             Some(saved) if moves < saved.path.walk.moves.len() => {
                 (saved.path, saved.worth) = (path.clone(), worth)
@@ -191,10 +195,10 @@ impl<P: Protocol> Frontier<P> {
         let rare = self.rare();
         let score = |index: &usize| {
             let saved = self.saved.get(*index)?;
-            Some(
-                saved.worth + 2 * i64::from((saved.path.reactions & rare).count_ones().min(2)) - saved.visits,
-            )
+            let rare_reactions = (saved.path.reactions & rare).count_ones().min(2);
+            Some(saved.worth + 2 * i64::from(rare_reactions) - saved.visits)
         };
+
         let size = *random.pick(&TOURNAMENTS)?;
         let prefers_suspects = !self.suspects.is_empty() && random.percent(SUSPECT_PERCENT);
         let draw = |_| {
@@ -204,6 +208,7 @@ impl<P: Protocol> Frontier<P> {
                 random.below(self.saved.len())
             }
         };
+
         let index = (0..size).map(draw).max_by_key(score)?;
         let saved = self.saved.get_mut(index)?;
         saved.visits += 1;

@@ -53,7 +53,7 @@ const DIVERGED_CALM_PERCENT: u32 = 20;
 
 /// A failure of at most this many steps is good enough. After a longer one, the batch looks for others, up to
 /// `MAX_FAILURES` in `MAX_LATER_SCHEDULES` more schedules.
-const SHORT: usize = 30;
+const SHORT_RUN: usize = 30;
 const MAX_FAILURES: u32 = 6;
 const MAX_LATER_SCHEDULES: u64 = 600;
 
@@ -106,6 +106,7 @@ impl<P: Protocol> Attack<P> {
         if let Some(liar) = threats.liar {
             config.add_twin(liar);
         }
+
         let mut random = Random::new(seed, batch.into());
         Attack {
             threats,
@@ -174,17 +175,20 @@ impl<P: Protocol> Attack<P> {
             Some(path) => (path, 1 + random.weighted_index(&[5, 4, 1]).unwrap_or_default()),
             None => (Path::new(Walk::new(&self.setting, random, false)), 2 + random.below(3)),
         };
+
         let began = path.walk.stage.sim.position();
         Rounds::new(&mut path, &mut self.frontier, self.threats, &self.setting, self.holds, random)
             .play(rounds);
         self.frontier.finish(&path);
         let mut walk = path.walk;
+
         // The first schedule always ends in a calm, so that a program that does nothing fails at once.
         let is_checked = P::spec().promises.iter().any(|invariant| invariant.key == "progress");
         let chance = if has_diverged(&walk) { DIVERGED_CALM_PERCENT } else { CALM_PERCENT };
         if walk.moves.is_empty() || is_checked && (self.tried.schedules == 0 || random.percent(chance)) {
             walk.calm_down(self.threats, random);
         }
+
         self.tried.schedules += 1;
         self.tried.events += u64::from(walk.stage.sim.position() - began);
         self.has_violated_hint |= !walk.stage.observer.checker.hints().is_empty();
@@ -196,10 +200,12 @@ impl<P: Protocol> Attack<P> {
     fn note_failure(&mut self, walk: &Walk<P>, violation: &Violation) {
         // We can only show a violation that replaying the moves reproduces.
         let Some(broken) = replay::<P>(&self.setting, &walk.moves, violation.promise).1 else { return };
+
         if self.found_after.is_none() {
             self.found_after = Some(self.tried.schedules);
             self.budget = self.tried.schedules + MAX_LATER_SCHEDULES;
         }
+
         if matches!(violation.evidence, Evidence::Exception { is_fatal: true, .. }) {
             self.keep(&broken, violation.promise);
             self.budget = 0;
@@ -217,7 +223,10 @@ impl<P: Protocol> Attack<P> {
         let schedule = write_down::<P>(&broken.setting, &broken.moves, invariant);
         self.best = self.best.take().into_iter().chain(schedule).min_by_key(|one| one.steps.len());
         self.failures += 1;
-        if self.failures >= MAX_FAILURES || self.best.as_ref().is_some_and(|best| best.steps.len() <= SHORT) {
+
+        if self.failures >= MAX_FAILURES
+            || self.best.as_ref().is_some_and(|best| best.steps.len() <= SHORT_RUN)
+        {
             self.budget = 0;
         } else {
             self.branch_from(broken);
@@ -229,12 +238,14 @@ impl<P: Protocol> Attack<P> {
         self.frontier = Frontier::new(&mut self.random);
         let mut setting = setting.clone();
         setting.config.clients = setting.config.clients.max(self.setting.config.clients);
+
         let mut path = Path::new(Walk::new(&setting, &mut self.random, false));
-        for step in moves.iter().take(SHORT) {
+        for step in moves.iter().take(SHORT_RUN) {
             path.walk.requests += usize::from(matches!(step, Move::Submit(..)));
             path.walk.make(step.clone());
             self.frontier.offer(&path);
         }
+
         self.setting = setting;
     }
 }

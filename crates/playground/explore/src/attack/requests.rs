@@ -16,6 +16,7 @@ pub(super) fn with_direct_requests<P: Protocol>(run: &Broken, invariant: &str) -
     let mut stage = Stage::<P>::new(&run.setting.config, run.setting.clock, false);
     let mut direct = Vec::new();
     let mut clients = 0;
+
     for step in &run.moves {
         let sent = stage.sim.sent();
         let id = step.message_key().and_then(|key| moves::find(&stage.sim, key));
@@ -23,11 +24,13 @@ pub(super) fn with_direct_requests<P: Protocol>(run: &Broken, invariant: &str) -
             let (Body::Request(command), Addr::Server(node)) = (&flight.body, flight.to) else { return None };
             Some((node, command.op().clone()))
         });
+
         stage.make(step);
         let is_redirected = stage.sim.each_flight().any(|flight| {
             flight.id >= sent
                 && matches!(&flight.body, Body::Reply { answer: protocol::Answer::NotLeader { .. }, .. })
         });
+
         match (step, request) {
             (Move::Deliver(_), Some((node, op))) if !is_redirected => {
                 clients += 1;
@@ -40,10 +43,12 @@ pub(super) fn with_direct_requests<P: Protocol>(run: &Broken, invariant: &str) -
             _ if step.message_key().is_some_and(|key| !matches!(key.kind, Kind::Protocol(_))) => {}
             _ => direct.push(step.clone()),
         }
+
         if clients > MAX_CLIENTS {
             return None;
         }
     }
+
     let mut setting = run.setting.clone();
     setting.config.clients = clients.max(1);
     replay::<P>(&setting, &direct, invariant).1.filter(|shorter| shorter.moves.len() < run.moves.len())

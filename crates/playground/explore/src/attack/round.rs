@@ -26,7 +26,7 @@ const MAX_IN_FLIGHT: usize = 200;
 /// The maximum number of deliveries in one exchange.
 const MAX_DELIVERIES: usize = 40;
 /// The maximum number of old messages that a re-elected leader is confronted with.
-const MAX_HAUNTS: usize = 6;
+const MAX_OLD_MESSAGES: usize = 6;
 /// How often a server campaigns before a round gives up. It may need one attempt to learn the current term.
 const MAX_ATTEMPTS: usize = 3;
 /// The percentage of rounds in which a liar equivocates, if there is one.
@@ -44,7 +44,7 @@ struct Style {
     /// A round keeps an existing leader.
     stay: u32,
     /// A former leader campaigns.
-    again: u32,
+    former_leader: u32,
     /// A rival campaigns at the same time.
     duel: u32,
     /// A candidate times out again before any of its messages arrive.
@@ -56,11 +56,11 @@ struct Style {
     /// A message is held back across a later round, unless another one already is.
     hold: u32,
     /// A message is duplicated before it is delivered.
-    double: u32,
+    duplicate: u32,
     /// A command is a read.
     read: u32,
     /// Replies don't reach their clients.
-    mute: u32,
+    lose_replies: u32,
     /// The clock runs for a while.
     wait: u32,
     /// The weights for how many servers hear from a leader: none, one, a bare majority or all.
@@ -79,15 +79,15 @@ impl Style {
             wander: some(&[0, 0, 0, 15, 60]),
             crash: if threats.has_restarts { some(&[0, 0, 15, 40]) } else { 0 },
             stay: some(&[0, 15, 50]),
-            again: some(&[20, 50, 70]),
+            former_leader: some(&[20, 50, 70]),
             duel: some(&[0, 0, 30]),
             skip: if holds { some(&[0, 0, 60]) } else { 0 },
             abandon: some(&[0, 0, 30]),
             late: some(&[0, 30, 70]),
             hold: if holds { some(&[0, 10, 20, 40]) } else { 0 },
-            double: some(&[0, 0, 5, 20]),
+            duplicate: some(&[0, 0, 5, 20]),
             read: some(&[0, 0, 30]),
-            mute: some(&[0, 0, 30, 100]),
+            lose_replies: some(&[0, 0, 30, 100]),
             wait: some(&[0, 0, 0, 15]),
         }
     }
@@ -180,6 +180,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     /// Plays one round. If `may_stay` is true, the round is more likely to keep an existing leader.
     fn round(&mut self, may_stay: bool) {
         self.crash_or_restart();
+
         if self.threats.liar.is_some() && self.random.percent(LIE_PERCENT) {
             return self.equivocate();
         }
@@ -188,13 +189,15 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             (0..=self.random.below(3)).for_each(|_| self.round_without_timers());
             return;
         }
+
         let leaders = self.walk().servers(|node| self.walk().leads(node));
         let former = self.walk().stage.observer.led;
         let stays = self.random.percent(self.style.stay) || may_stay && self.random.percent(35);
         let staying = self.random.pick(&leaders).copied().filter(|_| stays);
         let Some(leader) = staying.or_else(|| self.elect()) else { return };
+
         if staying.is_none() && former >> leader.slot() & 1 == 1 && self.random.percent(50) {
-            self.haunt(leader);
+            self.deliver_from_earlier_terms(leader);
         } else {
             self.deliver_late(leader);
         }
@@ -214,9 +217,11 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             self.fire(leader);
             informed |= self.spread(leader, since, informed);
         }
+
         if self.random.percent(40) {
             self.fire(leader); // leaves up-to-date messages in flight, to arrive in a later round
         }
+
         self.read_anywhere();
         if self.random.percent(self.style.wait) {
             let span = self.random.pick(&[50, 200, 600]).copied().map(Span::ms).unwrap_or_default();
@@ -238,11 +243,13 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let Some(&node) = [&outsiders, &unaware, &up].iter().find_map(|nodes| self.random.pick(nodes)) else {
             return;
         };
+
         self.release_after_round();
         self.begin_round();
         let mut since = self.round_began;
         self.submit(node);
         self.deliver_late(node);
+
         for _ in 0..=self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
             let size = if self.random.percent(20) { 2 } else { self.quorum_size() };
             let group = self.group_by(node, size, |_, other| is_avoided(other));
@@ -253,11 +260,13 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             self.exchange(Exchange { group, since, deaf: None, limit }, |rounds| {
                 rounds.walk().first(is_next_phase).is_some()
             });
+
             // What is left of an earlier phase is already late.
             (since, self.round_began) = (began, began);
             let listener = self.random.pick(&up).copied().filter(|_| self.random.percent(50));
             self.deliver_late(listener.unwrap_or(node));
         }
+
         self.read_anywhere();
     }
 
@@ -267,6 +276,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 self.make(Move::Restart(node));
             }
         }
+
         if !self.random.percent(self.style.crash) {
             return;
         }
@@ -282,6 +292,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     /// Runs an election. Returns the new leader, or the candidate if the program shows no leader at all.
     fn elect(&mut self) -> Option<NodeId> {
         let candidate = self.candidate()?;
+
         let servers = usize::from(self.threats.servers);
         let lacking = self.walk().stage.lacking();
         let quorum = self.quorum_size();
@@ -293,6 +304,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             group =
                 self.group_by(candidate, quorum, |walk, node| walk.status(node).map(|status| status.last));
         }
+
         for _ in 0..MAX_ATTEMPTS {
             let since = self.walk().stage.sim.sent();
             let led = self.leaders();
@@ -305,6 +317,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 let rival = self.candidate()?;
                 self.fire(rival);
             }
+
             self.deliver_late(candidate);
             let mut exchange = Exchange { group, since, deaf: None, limit: MAX_DELIVERIES };
             if self.random.percent(self.style.abandon) {
@@ -312,6 +325,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 self.exchange(exchange, |_| false);
                 return None;
             }
+
             self.exchange(exchange, |rounds| rounds.leaders() & !led != 0);
             let elected = self.leaders() & !led;
             if elected != 0 {
@@ -320,10 +334,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             if self.walk().leads(candidate) {
                 break;
             }
+
             if self.random.percent(50) {
                 group = self.group(candidate, servers);
             }
         }
+
         Some(candidate).filter(|node| self.walk().leads(*node) || self.walk().stage.observer.led == 0)
     }
 
@@ -337,10 +353,12 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let among = |set: u32| {
             walk.servers(|node| set >> node.slot() & 1 == 1 && walk.is_up(node) && !is_in_office(node))
         };
+
         let lacking = if self.random.percent(50) { walk.stage.lacking() } else { 0 };
-        let former = if self.random.percent(self.style.again) { walk.stage.observer.led } else { 0 };
+        let former = if self.random.percent(self.style.former_leader) { walk.stage.observer.led } else { 0 };
         let overruled =
             if self.random.percent(40) { self.path.truncated & walk.stage.observer.led } else { 0 };
+
         let choices =
             [lacking, overruled, former, u32::MAX].into_iter().map(among).find(|nodes| !nodes.is_empty())?;
         self.random.pick(&choices).copied()
@@ -410,6 +428,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let deposed = self.walk().deposed();
         let up = self.walk().servers(|node| self.walk().is_up(node));
         let Some(node) = self.random.pick(&deposed).or(self.random.pick(&up)).copied() else { return };
+
         let since = self.walk().stage.sim.sent();
         self.request(node, Op::Get { key: "x".into() });
         let size = 1 + self.random.below(2);
@@ -428,6 +447,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             4..=6 => !informed,
             _ => 0,
         };
+
         let exchange = Exchange {
             group: self.group_by(leader, size, |_, node| preferred >> node.slot() & 1 == 0),
             since: if self.random.percent(25) { self.round_began } else { since },
@@ -445,7 +465,8 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         is_done: impl Fn(&Self) -> bool,
     ) {
         let shuffles = self.random.percent(40);
-        let loses_replies = self.random.percent(self.style.mute);
+        let loses_replies = self.random.percent(self.style.lose_replies);
+
         for _ in 0..limit {
             let walk = &self.path.walk;
             let is_unheard = |flight: &Flight<P::Message>| match &flight.body {
@@ -458,6 +479,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             };
             let next = if shuffles { walk.any(self.random, wanted) } else { walk.first(wanted) };
             let Some(id) = next else { return };
+
             if !self.hold_back(id) && (!self.deliver(id) || is_done(self)) {
                 return;
             }
@@ -470,6 +492,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         if !self.random.percent(self.style.late) {
             return;
         }
+
         let is_to_node = self.random.percent(50);
         for _ in 0..=self.random.below(4) {
             let walk = &self.path.walk;
@@ -479,6 +502,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             let involves = |flight: &Flight<P::Message>| {
                 (if is_to_node { flight.to } else { flight.from }) == Addr::Server(node)
             };
+
             // Most late messages are of the kind that was broadcast, so choose the kind first.
             let mut kinds: Vec<_> = walk
                 .stage
@@ -495,6 +519,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
                 }
                 None => walk.any(self.random, is_late),
             };
+
             let Some(id) = next else { return };
             let with_reply = self.random.percent(60);
             self.deliver_old(id, with_reply);
@@ -502,27 +527,29 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     }
 
     /// Confronts a re-elected leader with the messages that it sent and was sent during its earlier terms.
-    fn haunt(&mut self, leader: NodeId) {
+    fn deliver_from_earlier_terms(&mut self, leader: NodeId) {
         let began = self.round_began;
         let endpoint = Addr::Server(leader);
+
         if self.random.percent(70) {
             // The servers that didn't take part in the election first learn of the new term.
             let term = self.walk().status(leader).map(|status| status.term);
-            for node in
-                self.walk().servers(|node| self.walk().status(node).is_some_and(|one| Some(one.term) < term))
-            {
+            let is_behind = |node: NodeId| self.walk().status(node).is_some_and(|one| Some(one.term) < term);
+            for node in self.walk().servers(is_behind) {
                 let is_news = |one: &Flight<P::Message>| {
                     one.id >= began && (one.from, one.to) == (endpoint, Addr::Server(node))
                 };
                 self.walk().first(is_news).map(|id| self.deliver(id));
             }
         }
+
         let misleading: Vec<_> =
             self.path.acks.misleading(self.walk()).filter(|(_, to)| *to == leader).collect();
         for (id, _) in misleading {
             self.deliver(id);
         }
-        for _ in 0..MAX_HAUNTS {
+
+        for _ in 0..MAX_OLD_MESSAGES {
             let walk = &self.path.walk;
             let is_old = |one: &Flight<P::Message>| {
                 one.id < began
@@ -539,6 +566,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let reply = self.walk().stage.sim.sent();
         let is_stale = self.is_stale(id);
         self.deliver(id);
+
         if with_reply && self.walk().stage.sim.sent() == reply + 1 {
             let before = self.states();
             self.deliver(reply);
@@ -570,16 +598,19 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         if self.is_over() {
             return false;
         }
+
         let walk = &mut self.path.walk;
-        if self.random.percent(self.style.double) {
+        if self.random.percent(self.style.duplicate) {
             walk.with_message(Some(id), Move::Duplicate);
         }
+
         let arrival = walk.stage.sim.each_flight().find(|flight| flight.id == id).and_then(|flight| {
             let (Addr::Server(node), Body::Protocol(message)) = (flight.to, &flight.body) else {
                 return None;
             };
             Some((flight.from, node, message.clone(), walk.status(node)?))
         });
+
         let reply = walk.stage.sim.sent();
         let is_delivered = walk.with_message(Some(id), Move::Deliver);
         if let Some((sender, node, message, before)) = arrival.filter(|_| is_delivered) {
@@ -605,10 +636,12 @@ fn prepare_wandering<P: Protocol>(
     };
     (walk.late, walk.twice) = (kinds(50), kinds(30));
     walk.reads = threats.has_clients && random.percent(30);
+
     let crashes = random.percent(40);
     let rivals = random.percent(40);
     let shape = Setting { clock: Clock::Still, late: walk.late, crashes, rivals, ..setting.clone() };
     walk.mix = Mix::draw(random, &shape, false);
+
     for (start, weight) in STARTS.iter().zip(&mut walk.mix.starts) {
         let is_allowed = match start {
             Start::Crash | Start::Return | Start::Blackout => threats.has_restarts,

@@ -89,11 +89,13 @@ impl<P: Protocol> Rounds<'_, P> {
     /// Delivers a message that was held back. Its recipient may then get to talk to a quorum.
     fn release(&mut self, id: u32) {
         let Some(&Flight { to: Addr::Server(node), .. }) = self.path.flight(id) else { return };
+
         let since = self.walk().stage.sim.sent();
         let before = self.states();
         self.deliver(id);
         self.path.stale_effects += u32::from(self.states() != before);
         self.frontier.offer(self.path);
+
         if self.random.percent(FOLLOW_UP_PERCENT) {
             let size = self.quorum_size();
             let group = self.group(node, size);

@@ -10,6 +10,7 @@ impl<P: Protocol> Rounds<'_, P> {
         if self.random.percent(50) {
             copies.reverse();
         }
+
         for copy in copies {
             let avoided = self.path.last_group;
             let size = self.quorum_size();
@@ -29,6 +30,7 @@ impl<P: Protocol> Rounds<'_, P> {
                 self.exchange(exchange, |rounds| rounds.walk().leads(copy));
             }
         }
+
         self.submit(copy);
         self.exchange(exchange, |_| false);
         // Honest servers may only learn of the commit from a heartbeat.
