@@ -33,11 +33,13 @@ export class JsonReader extends Cursor {
   readLines(at) {
     this.at = at + 1;
     this.#length = 0;
+
     for (let index = 0, count = this.number(); index < count; index++) {
       this.#names[index] = this.at;
       const header = this.number();
       this.at += (header >>> 1) << (header & 1);
     }
+
     if (this.bytes[this.at++] !== ARRAY || !this.#items(LINE_BREAK, 0)) return null;
     return this.#length < LIMITS.text ? decoder.decode(this.#text.subarray(0, this.#length)) : null;
   }
@@ -97,6 +99,7 @@ export class JsonReader extends Cursor {
   #string() {
     const header = this.number();
     if (header & 1) return false;
+
     const { bytes } = this;
     const text = this.#text;
     const end = this.at + (header >>> 1);
@@ -107,6 +110,7 @@ export class JsonReader extends Cursor {
       if (byte < SPACE || byte > TILDE || byte === QUOTE || byte === BACKSLASH) return false;
       text[length++] = byte;
     }
+
     this.at = end;
     this.#length = length;
     return this.#put(QUOTE);
@@ -131,10 +135,12 @@ export class JsonReader extends Cursor {
     let lastInteger = -1;
     for (let index = 0, count = this.number(); index < count; index++) {
       if (index > 0) this.#put(COMMA);
+
       const atom = this.number();
       const isInteger = (atom & 1) === 1;
       if (isInteger && atom >>> 1 <= lastInteger) return false;
       lastInteger = isInteger ? atom >>> 1 : Number.POSITIVE_INFINITY;
+
       const hasKey = isInteger ? this.#write(`"${lastInteger}"`) : this.#name(this.#names[(atom >>> 1) - 1]);
       if (!(hasKey && this.#put(COLON) && this.#value(depth + 1))) return false;
     }
@@ -149,6 +155,7 @@ export class JsonReader extends Cursor {
     if (first >= ZERO && first <= NINE && bytes[offset] >>> 1 >= 10) return false;
     if (first === TAG.charCodeAt(0) && this.#isAt(offset, TAG)) return this.#write('"$type"');
     if (first === DOLLAR && !this.#isAt(offset, "$store") && !this.#isAt(offset, "$applied")) return false;
+
     this.at = offset;
     const isCopied = this.#string();
     this.at = at;

@@ -66,6 +66,7 @@ export class Reader extends Cursor {
     this.names = [];
     this.objects = [];
     this.isSupported = true;
+
     for (let count = this.number(); count > 0; count--) this.names.push(this.#string());
     const value = this.#value();
     return this.isSupported ? value : UNSUPPORTED;
@@ -75,12 +76,14 @@ export class Reader extends Cursor {
     const { bytes } = this;
     const header = this.number();
     const end = this.at + ((header >>> 1) << (header & 1));
+
     let text = "";
     if (header & 1) {
       for (let at = this.at; at < end; at += 2) text += String.fromCharCode(bytes[at] | (bytes[at + 1] << 8));
     } else {
       for (let at = this.at; at < end; at++) text += String.fromCharCode(bytes[at]);
     }
+
     this.at = end;
     return text;
   }
@@ -118,6 +121,7 @@ export class Reader extends Cursor {
     /** @type {Record<string, unknown>} */
     const object = {};
     this.objects.push(object);
+
     for (let count = this.number(); count > 0 && this.isSupported; count--) {
       const atom = this.number();
       const key = atom & 1 ? atom >>> 1 : this.names[(atom >>> 1) - 1];
@@ -126,6 +130,7 @@ export class Reader extends Cursor {
         Object.defineProperty(object, key, { value, enumerable: true, writable: true });
       else object[key] = value;
     }
+
     return object;
   }
 
@@ -133,11 +138,13 @@ export class Reader extends Cursor {
     /** @type {unknown[]} */
     const array = [];
     this.objects.push(array);
+
     for (let count = this.number(); count > 0 && this.isSupported; count--) {
       // The format doesn't distinguish `undefined` from a hole.
       if (this.bytes[this.at] === UNDEFINED) this.isSupported = false;
       array.push(this.#value());
     }
+
     return array;
   }
 }
@@ -165,6 +172,7 @@ export class Writer {
     this.at = 0;
     this.#value(value);
     const length = this.at;
+
     this.bytes = this.target;
     this.at = 0;
     this.#number(VERSION);
@@ -185,6 +193,7 @@ export class Writer {
     const { bytes } = this;
     const start = this.at;
     this.#number(text.length << 1);
+
     let at = this.at;
     let bits = 0;
     for (let i = 0; i < text.length; i++) {
@@ -192,6 +201,7 @@ export class Writer {
       bits |= code;
       bytes[at++] = code;
     }
+
     if (bits > 0xff) {
       // Latin-1 wasn't enough, so flag the string as UTF-16 and write it again.
       bytes[start] |= 1;
@@ -201,6 +211,7 @@ export class Writer {
         bytes[at++] = text.charCodeAt(i) >> 8;
       }
     }
+
     this.at = at;
   }
 
@@ -233,9 +244,11 @@ export class Writer {
       for (const item of object) this.#value(item);
       return;
     }
+
     const keys = Object.keys(object);
     this.bytes[this.at++] = OBJECT;
     this.#number(keys.length);
+
     for (const key of keys) {
       let atom = this.names.get(key);
       if (atom === undefined) {

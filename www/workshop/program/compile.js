@@ -68,23 +68,27 @@ function analyse(source) {
     .replace(/^\uFEFF/, "")
     .replace(/^#!/, "//")
     .replace(/\r\n?/g, "\n");
+
   if (text.length > LIMITS.source) {
     const message = `The program is longer than ${LIMITS.source.toLocaleString("en")} characters.`;
     return { mistakes: [{ line: 0, column: 0, message }] };
   }
   // A fence around the whole program is valid JavaScript, though not what anyone means.
   if (/^\s*```/.test(text)) return { mistakes: [fenceMistake(text)] };
+
   let syntax;
   try {
     syntax = new Syntax(text);
   } catch (error) {
     return { mistakes: [syntaxMistake(/** @type {Error} */ (error), text)] };
   }
+
   const mistakes = [];
   for (const node of syntax.nodes) {
     const message = node.type === "Identifier" ? checkName(node, syntax) : checkFeature(node, syntax);
     if (message) mistakes.push({ line: lineOf(node), column: (node.loc?.start.column ?? -1) + 1, message });
   }
+
   mistakes.sort((a, b) => a.line - b.line || a.column - b.column);
   return { syntax, mistakes: mistakes.slice(0, MAX_MISTAKES) };
 }
@@ -98,6 +102,7 @@ function syntaxMistake({ message, pos, loc }, text) {
   // Without a position, the parser has run out of stack.
   if (!loc) return { line: 0, column: 0, message: "The program is nested too deeply." };
   if (FENCE.test(text)) return fenceMistake(text);
+
   const invisible = INVISIBLE.exec(text.slice(pos))?.[0].codePointAt(0);
   if (invisible !== undefined && message.startsWith("Unexpected character")) {
     const code = invisible.toString(16).toUpperCase().padStart(4, "0");
@@ -107,6 +112,7 @@ function syntaxMistake({ message, pos, loc }, text) {
       message: `Unexpected invisible character (U+${code}). Delete it.`,
     };
   }
+
   const isAtEnd = pos === text.length && message.startsWith("Unexpected token");
   const line = text.split("\n")[loc.line - 1];
   const isTyped = TYPE_ANNOTATION.test(line.slice(loc.column)) || TYPE_DECLARATION.test(line);
@@ -139,10 +145,12 @@ function fenceMistake(text) {
 function checkName(id, syntax) {
   const { name } = id;
   if (/^\$(\$|(store|applied|shared|anchors)$)/.test(name)) return `The name \`${name}\` is reserved.`;
+
   const variable = syntax.resolve(id);
   if (!variable) {
     return UNAVAILABLE.has(name) ? `\`${name}\` isn't available. ${UNAVAILABLE.get(name)}` : undefined;
   }
+
   if (!variable.writes.includes(id)) return undefined;
   if (syntax.isDisk(variable.value)) {
     return `This wouldn't change the disk. Assign to one of its fields, as in \`${name}.term = 1\`.`;
@@ -168,6 +176,7 @@ function checkFeature(node, syntax) {
   if ("key" in node && node.key.type === "PrivateIdentifier") {
     return `Private members can't be saved between events. Remove the \`#\` from \`#${node.key.name}\`.`;
   }
+
   switch (node.type) {
     case "MetaProperty":
       return `\`${node.meta.name}.${node.property.name}\` isn't available.`;

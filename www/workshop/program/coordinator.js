@@ -146,10 +146,8 @@ class Coordinator {
    * @param {WatchedWorker} worker
    */
   async work(worker) {
-    while (
-      this.workers.has(worker) &&
-      this.next < Math.min(this.firstFailing, this.budget / this.batchSize)
-    ) {
+    const batches = this.budget / this.batchSize;
+    while (this.workers.has(worker) && this.next < Math.min(this.firstFailing, batches)) {
       const number = this.next++;
       const before = number * this.batchSize;
       const schedules = Math.min(this.batchSize, this.budget - before);

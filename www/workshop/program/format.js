@@ -31,11 +31,14 @@ export function formatCommand({ op, key, old, value }) {
 export function formatValue(value, isBrief = false) {
   if (typeof value === "string") return /^[A-Za-z][\w.-]*$/.test(value) ? value : JSON.stringify(value);
   if (typeof value !== "object" || value === null) return String(value);
+
   const format = (/** @type {unknown} */ part) => formatValue(part, isBrief);
   if (Array.isArray(value)) return `[${value.map(format).join(", ")}]`;
   if (isCommand(value)) return isBrief ? formatCommand(value).replace(/^set /, "") : formatCommand(value);
+
   const { $type: type = "", ...fields } = value;
   const list = (/** @type {any[][]} */ pairs) => pairs.map(([key, part]) => `${key}: ${format(part)}`);
+
   if (Array.isArray(fields.items) && ["Set", "Map", "Array"].includes(type)) {
     /** @type {any[]} */
     const parts = fields.items;
@@ -43,10 +46,12 @@ export function formatValue(value, isBrief = false) {
     const text = [...items, ...list(Object.entries(fields.fields ?? {}))].join(", ");
     return type === "Array" ? `[${text}]` : `${type} {${text}}`;
   }
+
   if (hasFields(value)) {
     const command = isBrief ? Object.values(fields).find(isCommand) : undefined;
     return command ? format(command) : `{${list(Object.entries(fields)).join(", ")}}`;
   }
+
   if (type === "RegExp") return `/${fields.source}/${fields.flags}`;
   return type === "hole" ? "empty" : String(fields.value ?? fields.id ?? type);
 }
@@ -65,6 +70,7 @@ export const hasFields = (value) => isRecord(value) && /^(class .*|dictionary|)$
 export function formatChange(before, after) {
   const isList = Array.isArray(before) && Array.isArray(after);
   let texts = [before, after].map((value) => formatValue(value, isList));
+
   if (isList) {
     let same = 0;
     while (same < before.length && JSON.stringify(before[same]) === JSON.stringify(after[same])) same++;
@@ -77,6 +83,7 @@ export function formatChange(before, after) {
       texts = [before, after].map((list) => `[${[`…${same} more`, ...tail(list)].join(", ")}]`);
     }
   }
+
   let common = 0;
   while (common < texts[0].length && texts[0][common] === texts[1][common]) common++;
   const cut = common > WIDTH - 12 && texts.some((text) => text.length > WIDTH) ? common - 16 : 0;

@@ -77,6 +77,7 @@ export function instrument(syntax, isTraced) {
   const insertions = new Insertions();
   const captures = syntax.captures();
   const assigned = new Set(syntax.nodes.flatMap(assignedBy));
+
   for (const node of syntax.nodes) {
     if (node.type === "MemberExpression" && assigned.has(node) && node.object.type !== "Super") {
       insertions.wrap(node.object, "$$touch(", ")");
@@ -86,6 +87,7 @@ export function instrument(syntax, isTraced) {
     if (isTraced) trace(node, syntax, insertions);
     watch(node, syntax, captures, insertions);
   }
+
   const names = (/** @type {Variable[]} */ variables) => variables.map(({ name }) => name);
   const disks = syntax.globals.filter(({ value }) => syntax.isDisk(value));
   const fixed = syntax.globals.filter((variable) => isFixed(variable, syntax));
@@ -96,6 +98,7 @@ export function instrument(syntax, isTraced) {
     ...state.map((name) => `${name}=$$memory.${name}`),
     ...names(disks).map((name) => `${name}=$$disk`),
   ];
+
   // Only arrow functions surround the program, so it can't reach them through `this` or `arguments`.
   return [
     `($$hooks)=>{"use strict";const{${HOOKS.map((name) => `${name}:$$${name}`)}}=$$hooks;`,
@@ -118,6 +121,7 @@ export function outline(syntax) {
   const diskName = syntax.globals.find(({ value }) => value === disk)?.name ?? "disk";
   const lines = Object.fromEntries(syntax.globals.map(({ name, id }) => [name, lineOf(id)]));
   if (disk) lines[diskName] = lineOf(disk);
+
   // The binary format rejects a Set or a Map, but it would silently drop an object's prototype.
   const hasPrototypes = syntax.nodes.some((node) => {
     if (node.type === "NewExpression")
@@ -127,6 +131,7 @@ export function outline(syntax) {
     const property = node.type === "MemberExpression" && "name" in node.property ? node.property.name : "";
     return property === "create" || property === "groupBy";
   });
+
   const isResumable = !syntax.nodes.some((node) => isLostInSaving(node, syntax));
   return { lines, diskName, hasPrototypes, isResumable };
 }
@@ -142,6 +147,7 @@ function isLostInSaving(node, syntax) {
   const named = node.type === "MemberExpression" ? node.property : node;
   if (named.type === "Identifier" && LOSSY_BUILT_INS.includes(named.name)) return true;
   if (!syntax.isBuiltIn(node, "servers") && !syntax.isBuiltIn(node, "others")) return false;
+
   // These two arrays are frozen. Reading or copying them is harmless.
   const parent = syntax.parents.get(node);
   if (parent?.type === "NewExpression") return !syntax.isBuiltIn(parent.callee, "Set");
@@ -216,8 +222,10 @@ function traceFields(node, syntax, insertions) {
     if (object.type !== "Identifier" || !syntax.resolve(object) || names.length === 0) return;
     insertions.wrap(object, "$$fields(", `,${lineOf(object)},${JSON.stringify(names)})`);
   };
+
   if (node.type === "VariableDeclarator" && node.init) report(node.init, requiredNames(node.id));
   if (node.type !== "MemberExpression" || node.computed || node.property.type !== "Identifier") return;
+
   const isConstructor = syntax
     .ancestors(node)
     .some((above) => above.type === "NewExpression" && above.callee.start === node.start);
@@ -257,10 +265,12 @@ function trace(node, syntax, insertions) {
     else insertions.wrap(inside(node.body), enter, leave);
     return;
   }
+
   const parent = syntax.parents.get(node);
   const isStatement = /^(?!Block|Empty)\w+Statement$|^VariableDeclaration$/.test(node.type);
   if (!isStatement || !parent || parent.type === "LabeledStatement") return;
   if (parent.type.startsWith("For") && "body" in parent && parent.body !== node) return;
+
   const isInList = /^(Program|BlockStatement|StaticBlock|SwitchCase)$/.test(parent.type);
   const report = `$$at(${lineOf(node)});`;
   insertions.wrap(node, isInList ? report : `{${report}`, isInList ? "" : "}");
@@ -277,6 +287,7 @@ function watch(node, syntax, captures, insertions) {
   const parent = syntax.parents.get(node);
   const isMethod = parent?.type === "MethodDefinition" || (parent?.type === "Property" && parent.method);
   if (isMethod && parent.value === node) return;
+
   // A method or a hoisted function can't be wrapped, so its object or block reports for it.
   /** @type {AnyNode[]} */
   let closures = node.type === "FunctionDeclaration" ? [] : [node];
@@ -287,6 +298,7 @@ function watch(node, syntax, captures, insertions) {
   } else if (node.type === "BlockStatement" || node.type === "StaticBlock") {
     closures = node.body.filter(({ type }) => type === "FunctionDeclaration");
   }
+
   const captured = new Map(closures.flatMap((closure) => [...(captures.get(closure) ?? [])]));
   if (node.type === "ClassDeclaration" && node.id && parent !== syntax.root) {
     captured.set(node.id.name, lineOf(node));
@@ -294,6 +306,7 @@ function watch(node, syntax, captures, insertions) {
   // Methods can reach their class through `super`, even if nothing else refers to it.
   if (node.type === "ClassExpression") insertions.wrap(node, `($$keep(${lineOf(node)},`, "))");
   if (captured.size === 0) return;
+
   const calls = [...captured].map(([name, line]) => `$$watch("${name}",${line},()=>${name})`);
   const report = `$$isBooting&&(${calls})`;
   if (node.type.endsWith("Expression")) {

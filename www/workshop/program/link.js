@@ -40,6 +40,7 @@ export function encodeProgramLink({ source, stage, run, passed }) {
   const claim = passed && { seed: passed.seed, schedules: passed.schedules };
   const json = new TextEncoder().encode(JSON.stringify({ api: API, stage, source, passed: claim, run }));
   if (json.length > MAX_INFLATED) throw new Error("this program and its run are too large for a link");
+
   const binary = Array.from(deflateSync(json, { level: 9 }), (byte) => String.fromCharCode(byte)).join("");
   const data = btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   return `program${FORMAT}=${base36(data.length, LENGTH_DIGITS)}${data}${checksum(data)}`;
@@ -56,9 +57,11 @@ export function decodeProgramLink(address) {
     // Quoted-printable email ends each wrapped line with `=`, but so does a line that ends with the prefix.
     lineBreak.startsWith("=") && /program\d+$/.test(address.slice(Math.max(0, at - 12), at)) ? "=" : "",
   );
+
   const prefix = PROGRAM_PREFIX.exec(joined);
   if (!prefix) throw new Error("this link doesn't contain a program");
   if (Number(prefix[1]) > FORMAT) throw new Error(NEWER);
+
   const code = restored(joined.slice(prefix[0].length));
   const end = LENGTH_DIGITS + Number.parseInt(code.slice(0, LENGTH_DIGITS), 36);
   const data = code.slice(LENGTH_DIGITS, end);
@@ -93,10 +96,10 @@ function unpack(data) {
     size += bytes.length;
     json += decoder.decode(bytes, { stream: !isLast });
   });
+
   try {
-    const bytes = Uint8Array.from(atob(data.replaceAll("-", "+").replaceAll("_", "/")), (c) =>
-      c.charCodeAt(0),
-    );
+    const binary = atob(data.replaceAll("-", "+").replaceAll("_", "/"));
+    const bytes = Uint8Array.from(binary, (character) => character.charCodeAt(0));
     for (let at = 0; at < bytes.length; at += CHUNK) {
       inflater.push(bytes.subarray(at, at + CHUNK), at + CHUNK >= bytes.length);
       if (size > MAX_INFLATED) return null;
@@ -114,9 +117,11 @@ function unpack(data) {
 function validated(contents) {
   const { api, stage, source, run, passed = null } = contents ?? {};
   const isCount = (/** @type {any} */ value) => Number.isInteger(value) && value >= 0 && value <= MAX_UINT32;
+
   if (isCount(api) && api > API) throw new Error(NEWER);
   if (api !== API || [stage, source, run].some((text) => typeof text !== "string")) throw new Error(INVALID);
   if (!STAGES.some(({ key }) => key === stage)) throw new Error(NEWER);
+
   if (passed === null) return { source, stage, run, passed };
   const { seed, schedules } = passed;
   if (!isCount(seed) || !isCount(schedules) || schedules === 0) throw new Error(INVALID);

@@ -79,6 +79,7 @@ export async function openSandbox() {
   const reused = idle;
   idle = undefined;
   if (reused) return reused;
+
   const [load, FFI] = await Promise.all([variant.importModuleLoader(), variant.importFFI()]);
   const isLocation = typeof wasm === "string" || wasm instanceof URL;
   const module = await /** @type {any} */ (load)({
@@ -104,12 +105,14 @@ class Sandbox {
     /** @type {Uint8Array} */
     this.heap = module.HEAPU8;
     this.words = new Uint32Array(this.heap.buffer);
+
     module.callbacks = {
       shouldInterrupt: () => Number(++this.#polls > MAX_POLLS),
       /** @type {(...values: number[]) => number} */
       callFunction: (_asyncify, _context, _this, _count, argv, id) => this.#answer(argv, id),
       freeHostRef: () => {},
     };
+
     // Emscripten restores its stack pointer after a call with a string argument. Catching an exception inside
     // such a call is the only way to get the pointer back after the native stack has overflowed.
     module._guarded = (/** @type {number} */ _, /** @type {() => unknown} */ action) => {
@@ -122,6 +125,7 @@ class Sandbox {
       }
     };
     this.guarded = module.cwrap("guarded", null, ["string"]);
+
     const runtime = ffi.QTS_NewRuntime();
     ffi.QTS_RuntimeSetMaxStackSize(runtime, STACK_BYTES);
     ffi.QTS_RuntimeEnableInterruptHandler(runtime);
@@ -129,11 +133,13 @@ class Sandbox {
     this.undefined = ffi.QTS_GetUndefined();
     this.arguments = module._malloc(64);
     this.builtIns = this.#evaluate(`"use strict"; (${harden})()`, "harden.js");
+
     const buffer = module._malloc(BUFFER_BYTES);
     this.buffer = ffi.QTS_NewArrayBuffer(this.context, buffer, BUFFER_BYTES);
     this.reader = new Reader(this.heap);
     this.jsonReader = new JsonReader(this.heap);
     this.writer = new Writer(this.heap.subarray(buffer, buffer + BUFFER_BYTES));
+
     // A large allocation comes from the end of the heap, so everything in use lies before it.
     const end = module._malloc(BUFFER_BYTES);
     this.snapshot = this.heap.slice(0, end + BUFFER_BYTES + 1024);
@@ -149,6 +155,7 @@ class Sandbox {
       const loader = this.#evaluate(program, PROGRAM_FILE);
       return this.#call(this.#evaluate(runtime, "runtime.js"), [loader, this.builtIns, ...functions]);
     });
+
     return (input) =>
       this.#guard(() => {
         const argument = this.#copyIn(input);
@@ -156,6 +163,7 @@ class Sandbox {
         const output = this.#copyOut(result, false);
         ffi.QTS_FreeValuePointer(context, argument);
         ffi.QTS_FreeValuePointer(context, result);
+
         if (output === UNSUPPORTED) throw new Abort("memory");
         return output;
       });
@@ -220,6 +228,7 @@ class Sandbox {
   #unwrap(result, reason) {
     const exception = this.ffi.QTS_ResolveException(this.context, result);
     if (!exception) return result;
+
     const isLate = this.#polls > MAX_POLLS;
     this.#polls = 0;
     throw new Abort(
@@ -245,10 +254,12 @@ class Sandbox {
     const exception = ffi.QTS_ResolveException(context, encoded);
     const length = exception ? Infinity : ffi.QTS_GetArrayBufferLength(context, encoded);
     const start = length <= BUFFER_BYTES ? ffi.QTS_GetArrayBuffer(context, encoded) : null;
+
     if (exception) ffi.QTS_FreeValuePointer(context, exception);
     ffi.QTS_FreeValuePointer(context, encoded);
     if (start === null) return UNSUPPORTED;
     if (start === 0) throw new Abort("memory");
+
     const copy = (prefersJson && this.jsonReader.readLines(start)) || this.reader.read(start);
     this.module._free(start);
     return copy;

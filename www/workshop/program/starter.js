@@ -20,15 +20,18 @@ export function withStarter(source, starter, handled = []) {
   const { names, strings } = wordsIn(source.replaceAll("console.log", "console"));
   // The playground doesn't allow message kinds that only differ in case.
   const known = new Set([...names, ...strings, ...handled].map((name) => name.toLowerCase()));
+
   const parts = starter
     .replace(SUGGESTED_VARIABLE, (line, name) => (names.includes(name) ? "" : line))
     .replace(EMPTY_SUGGESTION, "")
     .trim()
     .split("\n\n");
+
   const missing = parts.filter((part) => {
     const [, name, registrar] = HANDLER.exec(part) ?? [];
     return !known.has((name ?? registrar)?.toLowerCase());
   });
+
   return `${source.trimEnd()}\n\n${missing.join("\n\n")}\n`;
 }
 

@@ -78,6 +78,7 @@ export class Syntax {
       locations: true,
       preserveParens: true,
     });
+
     /**
      * The parent of every node. Children are listed before their parents.
      * @type {Map<AnyNode, AnyNode | undefined>}
@@ -85,12 +86,14 @@ export class Syntax {
     this.parents = new Map();
     /** @type {Map<AnyNode, Map<string, Variable>>} */
     this.scopes = new Map();
+
     fullAncestor(this.root, (node, _, ancestors) => this.parents.set(node, ancestors.at(-2)));
     this.nodes = [...this.parents.keys()];
     for (const node of this.nodes) this.#declareAll(node);
     for (const target of this.nodes.flatMap(assignedBy)) {
       if (target.type === "Identifier") this.resolve(target)?.writes.push(target);
     }
+
     /** The top-level variables, in source order. */
     this.globals = [...(this.scopes.get(this.root)?.values() ?? [])].sort((a, b) => a.id.start - b.id.start);
   }
@@ -143,12 +146,14 @@ export class Syntax {
     const captures = new Map();
     for (const node of this.nodes) {
       if (node.type !== "Identifier" && node.type !== "ThisExpression") continue;
+
       const name = node.type === "Identifier" ? node.name : "this";
       const variable = node.type === "Identifier" ? this.resolve(node) : undefined;
       const ancestors = this.ancestors(node);
       const isImplicit = name === "this" || name === "arguments";
       const scope = isImplicit ? ancestors.find((above) => bindsThis(above, node)) : variable?.scope;
       if (!scope || scope === this.root) continue;
+
       for (const closure of ancestors.slice(0, ancestors.indexOf(scope))) {
         if (!isFunction(closure) && !/^Class(Declaration|Expression)$/.test(closure.type)) continue;
         const names = captures.get(closure) ?? new Map();
@@ -162,6 +167,7 @@ export class Syntax {
   #declareAll(node) {
     const enclosing = (isVar = false) =>
       this.ancestors(node).find((above) => (isVar ? this.#holdsVars(above) : SCOPE.test(above.type)));
+
     if (node.type === "VariableDeclaration") {
       for (const { id, init } of node.declarations) {
         this.#declare(enclosing(node.kind === "var"), node.kind, id, id.type === "Identifier" ? init : null);
@@ -175,6 +181,7 @@ export class Syntax {
     } else if (node.type === "CatchClause") {
       this.#declare(node, "parameter", node.param, null);
     }
+
     if (isFunction(node))
       for (const parameter of node.params) this.#declare(node, "parameter", parameter, null);
   }
@@ -194,6 +201,7 @@ export class Syntax {
   #declare(scope = this.root, kind, pattern, value) {
     const variables = this.scopes.get(scope) ?? new Map();
     this.scopes.set(scope, variables);
+
     for (const id of targetsOf(pattern)) {
       if (id.type !== "Identifier") continue;
       const earlier = variables.get(id.name);

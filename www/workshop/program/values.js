@@ -61,10 +61,12 @@ class Encoder {
     // Shared objects can make the text exponentially larger than the data, so stop early.
     this.length += typeof value === "string" ? value.length + 2 : 2;
     if (this.length > 2 * LIMITS.text) throw new ValueError(TOO_LARGE, [...this.path, key]);
+
     if (value === undefined || (typeof value === "number" && !Number.isFinite(value))) {
       return `{"$type":"${value}"}`;
     }
     if (typeof value !== "object" || value === null) return JSON.stringify(value);
+
     this.path.push(key);
     const text = this.#reference(value);
     this.path.pop();
@@ -77,6 +79,7 @@ class Encoder {
     const { isCopying } = this;
     if (!first) this.seen.set(object, [...this.path]);
     else if (!isCopying) this.shared.push([[...this.path], first]);
+
     if (first && this.open.includes(object)) {
       if (this.allowsCycles) return "null";
       throw new ValueError("contains itself", this.path);
@@ -84,6 +87,7 @@ class Encoder {
     if (this.open.push(object) > LIMITS.depth) {
       throw new ValueError(`is nested more than ${LIMITS.depth} levels deep`, this.path);
     }
+
     this.isCopying = first !== undefined;
     const text = Array.isArray(object)
       ? `[${object.map((item, index) => this.child(index, item))}]`
@@ -124,10 +128,12 @@ export function encodeState(memory, disk) {
   // The disk must make sense without the memory's `$shared`, which a crash erases.
   encoder.allowsCycles = true;
   let memoryText = encoder.child("memory", memory);
+
   if (encoder.shared.length > 0) {
     memoryText = `${memoryText.slice(0, -1)},"$shared":${JSON.stringify(encoder.shared)}}`;
   }
   if (memoryText.length + diskText.length < LIMITS.text) return `${memoryText}\n${diskText}`;
+
   const sizes = Object.entries(JSON.parse(memoryText)).map(([name, value]) => ({
     path: ["memory", name],
     size: JSON.stringify(value).length,
@@ -169,17 +175,20 @@ export function decodeRequest(request) {
   const [server, memory, disk, event] = request.split("\n");
   const isPlain = isPlainText(request);
   const json = `[${server},${memory || null},${disk || null},${event}]`;
-  const [[me, size], ...values] = JSON.parse(isPlain ? json : retag(json));
+  const [[me, size], memoryValue, diskValue, eventValue] = JSON.parse(isPlain ? json : retag(json));
+
   /** @type {Input} */
-  const input = { me, size, memory: values[0], disk: values[1], event: values[2] };
+  const input = { me, size, memory: memoryValue, disk: diskValue, event: eventValue };
   if (isPlain) return input;
+
   /** @type {Links} */
   const links = { tagged: [], shared: input.memory?.$shared ?? [] };
   delete input.memory?.$shared;
   for (const [copy] of links.shared) {
-    copy.slice(0, -1).reduce((/** @type {any} */ object, key) => object[key], input)[copy[copy.length - 1]] =
-      null;
+    const holder = copy.slice(0, -1).reduce((/** @type {any} */ object, key) => object[key], input);
+    holder[copy[copy.length - 1]] = null;
   }
+
   findTagged(input, [], links.tagged);
   if (links.tagged.length > 0 || links.shared.length > 0 || input.memory?.$anchors) input.links = links;
   return input;
@@ -210,6 +219,7 @@ function findTagged(holder, path, found) {
       holder[key] = PRIMITIVES[value[TAG]];
       continue;
     }
+
     path.push(key);
     if (TAG in value) found.push([...path]);
     findTagged(value, path, found);

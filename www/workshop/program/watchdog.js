@@ -77,6 +77,7 @@ export class WatchedWorker extends Remote {
     if (this.isPaused) return;
     this.silentMs += TICK_MS;
     if (this.silentMs < SILENCE_MS) return;
+
     const error = new EngineDied(HUNG, true);
     error.cause = new ProgramError({ message: HUNG });
     const [oldest] = this.pending.values();

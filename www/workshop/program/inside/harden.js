@@ -36,6 +36,7 @@ export function harden() {
     ReferenceError SyntaxError TypeError URIError EvalError InternalError`.split(/\s+/);
   for (const name of ownKeys(global))
     if (!allowed.includes(/** @type {string} */ (name))) delete global[name];
+
   // These would let a program generate code, or disguise an object whose state can't be saved.
   const remove = (/** @type {any} */ owner, /** @type {string} */ names) => {
     for (const name of names.split(" ")) delete owner[name];
@@ -46,6 +47,7 @@ export function harden() {
   remove(RegExp.prototype, "compile");
   remove(getPrototypeOf(getPrototypeOf(iterator)), "constructor");
   remove(Math, "random");
+
   const { bind } = functions;
   functions.bind = function (/** @type {unknown[]} */ ...values) {
     const result = bind.apply(this, values);
@@ -77,5 +79,6 @@ export function harden() {
       frozen.add(property?.value).add(property?.get).add(property?.set);
     }
   }
+
   return { frozen, defineProperty, setPrototypeOf, ownKeys, bound };
 }

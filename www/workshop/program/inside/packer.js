@@ -45,6 +45,7 @@ export class Packer {
     const copy = { ...memory };
     /** @type {unknown[]} */
     const seen = [];
+
     for (const name in memory) {
       const value = memory[name];
       if (typeof value !== "object" || !(value instanceof Set || value instanceof Map)) continue;
@@ -52,6 +53,7 @@ export class Packer {
       seen.push(value);
       copy[name] = { [this.tag]: value instanceof Set ? "Set" : "Map", items: [...value] };
     }
+
     return copy;
   }
 
@@ -77,6 +79,7 @@ export class Packer {
     if (type === "string" || type === "number" || type === "boolean" || value === null) return value;
     if (type === "undefined") return { [this.tag]: type };
     if (type === "bigint") return { [this.tag]: "BigInt", value: String(value) };
+
     const { limits } = this.runtime;
     if (this.path.push(key) > limits.depth)
       throw this.error(`is nested more than ${limits.depth} levels deep.`, 1);
@@ -108,6 +111,7 @@ export class Packer {
     if (prototype === RegExp.prototype) {
       return { [this.tag]: "RegExp", source: value.source, flags: value.flags, lastIndex: +value.lastIndex };
     }
+
     const name = this.runtime.className(prototype);
     if (name === undefined || [Array, Set, Map, RegExp, Error].some((type) => value instanceof type)) {
       throw this.error(
@@ -138,6 +142,7 @@ export class Packer {
     const isArray = Array.isArray(value);
     const source = isArray ? value : [...value];
     if (source.length > this.runtime.limits.text) throw this.error("has too many items to be saved or sent.");
+
     // Programs sometimes use a collection as an object, as in `votes["n2"] = true`.
     const names = this.runtime.namedKeys(value);
     /** @type {unknown[]} */
@@ -146,9 +151,11 @@ export class Packer {
     /** @type {any} */
     const copy = isArray && names.length === 0 ? items : { [this.tag]: type, items };
     this.copies.set(value, copy);
+
     for (let i = 0; i < source.length; i++) {
       items[i] = i in source ? this.pack(i, source[i]) : { [this.tag]: "hole" };
     }
+
     if (names.length > 0)
       copy.fields = this.fields(Object.fromEntries(names.map((key) => [key, value[key]])), {});
     return copy;
@@ -180,16 +187,20 @@ export class Packer {
       const key = path[path.length - 1];
       return [holder, key, holder[key]];
     };
+
     const slots = tagged.map(locate);
     for (const [copy, first] of shared) {
       const [[holder, key], original] = [locate(copy), locate(first)];
-      holder[key] = original[2];
-      slots.push(original, [holder, key, original[2]]);
+      const [, , object] = original;
+      holder[key] = object;
+      slots.push(original, [holder, key, object]);
     }
+
     const targets = new Map();
     for (const id in input.memory?.$anchors) {
       if (anchors.has(id)) targets.set(input.memory.$anchors[id], anchors.get(id));
     }
+
     // Values can contain each other, so they are all created before any is filled.
     for (const [holder, key, packed] of slots) {
       const type = packed[this.tag];
@@ -247,6 +258,7 @@ export class Packer {
   fill(target, packed) {
     const type = packed[this.tag];
     if (type === "BigInt" || type === "RegExp" || type === "constant") return;
+
     let fields = packed;
     if (type === "Set" || type === "Map" || Array.isArray(target)) {
       const items = type ? packed.items : packed;
@@ -255,6 +267,7 @@ export class Packer {
       else Object.assign(target, items).length = items.length;
       fields = packed.fields ?? {};
     }
+
     // An assignment could run a setter, or fail because the frozen prototype has the same key.
     const { defineProperty } = this.runtime.builtIns;
     for (const key of Object.keys(fields)) {

@@ -32,6 +32,7 @@ export class Store {
     const { client, seq, op, key, old, value } = command;
     if (typeof client !== "string" || !/^c([1-9]|1[0-2])$/.test(client)) return null;
     if (typeof seq !== "number" || seq !== seq >>> 0 || typeof key !== "string") return null;
+
     if (op === "get" || op === "incr") return { client, seq, op, key };
     if (typeof value !== "string") return null;
     if (op === "set" || op === "append") return { client, seq, op, key, value };
@@ -52,6 +53,7 @@ export class Store {
     if (op === "get") return current;
     if (op === "incr") return this.increment(key, current ?? "0");
     if (op === "cas" && current !== old) return { found: current };
+
     const next = op === "append" ? (current ?? "") + value : value;
     if (op === "append" && this.isTooLong(next)) return { error: this.reasons.long };
     this.values[key] = next;
@@ -66,6 +68,7 @@ export class Store {
   increment(key, current) {
     const number = /^[-+]?\d+$/.test(current) ? BigInt(current) : null;
     if (number === null || number !== BigInt.asIntN(64, number)) return { error: this.reasons.text };
+
     const next = number + 1n;
     if (next !== BigInt.asIntN(64, next)) return { error: this.reasons.large };
     this.values[key] = String(next);
@@ -91,6 +94,7 @@ export class Store {
     if (op === "get") return isValue(result) ? JSON.stringify(result) : null;
     if (op === "incr" && (Number.isSafeInteger(result) || typeof result === "bigint")) return String(result);
     if (op !== "incr" && result === "ok") return '"ok"';
+
     const { found, error } = result ?? {};
     if (op === "cas") return isValue(found) ? JSON.stringify({ found }) : null;
     return op !== "set" && Object.values(this.reasons).includes(error) ? JSON.stringify({ error }) : null;

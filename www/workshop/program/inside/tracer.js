@@ -49,6 +49,7 @@ export class Tracer {
    */
   checkFields(object, line, names) {
     if (!this.received || object !== this.received.message) return object;
+
     const { kind, message } = this.received;
     for (const name of names.filter((one) => !(one in message))) {
       const fields = Object.keys(message).slice(0, 10);
@@ -83,6 +84,7 @@ export class Tracer {
         this.budget -= 20_000;
       }
     }
+
     this.line = line;
     if (line > 0) this.lines.add(line);
   }
@@ -104,6 +106,7 @@ export class Tracer {
     if (typeof value === "function") return { text: "function" };
     if (Object(value) !== value || value instanceof Error)
       return { text: String(value).slice(0, outputLength + 1) };
+
     try {
       const json = this.runtime.encodeMessage(value);
       return json.length > 20 * outputLength ? { text: json.slice(0, outputLength + 1) } : { json };
