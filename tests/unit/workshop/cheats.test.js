@@ -61,6 +61,20 @@ test.each(["safety", "byzantine"])("%s rejects a program that never answers", as
   });
 });
 
+test.each([
+  [
+    "n1 does everything alone",
+    'let n = 0; onRequest((c) => (me === "n1" ? reply(c, apply(++n, c)) : redirect(c, "n1")));',
+  ],
+  [
+    "only the first write is applied",
+    'on("Do", (c) => apply(1, c)); onRequest((c) => c.seq === 1 && (broadcast("Do", c), reply(c, apply(1, c))));',
+  ],
+])("byzantine rejects a program in which %s", async (_, source) => {
+  const { mistake } = await attackWith(THREADS, { source, stage: "byzantine" }, { schedules: 1 });
+  expect(mistake?.message).toContain("Not every server applied 3 writes");
+});
+
 const LOGS = "  disk.log.push({ term: disk.term, command });";
 
 const REPLICATION_CHEATS = [

@@ -56,3 +56,20 @@ export function attack(schedules = Program.batchSize()) {
   batch.free();
   return view;
 }
+
+/**
+ * Plays batches until one fails, without shrinking the failure. Returns that batch and the number of schedules so far.
+ * @param {{ seed?: number, from?: number, batches: number }} range
+ */
+export function firstFailure({ seed = 1, from = 0, batches }) {
+  const size = Program.batchSize();
+  for (let number = from; number < from + batches; number += 1) {
+    const batch = Attack.batch(seed, number, size, 0);
+    while (batch.advance() && batch.view().phase === "searching");
+    const { phase, failure, schedules } = batch.view();
+    batch.free();
+
+    if (phase === "shrinking" || failure) return { batch: number, schedules: number * size + schedules };
+  }
+  return null;
+}

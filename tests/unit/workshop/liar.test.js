@@ -69,6 +69,17 @@ test.each([
   expect(() => play(settings)).toThrow(message);
 });
 
+test("a violation states the lie, but only if both copies have spoken", async () => {
+  await load('onRequest((c) => send(c.value, "Do", c)); on("Do", (c) => apply(1, c));', "byzantine");
+  const frameAfter = (second) =>
+    play(`${TWIN}submit c1 -> n1 set x=n2\nrun 100ms\nsubmit c2 -> ${second} set x=n3\nrun 100ms`).frame();
+
+  const lie = "n1 lied: it told n2 “set x=n2”, but told n3 “set x=n3”. ";
+  const { checks, harm } = frameAfter("n4");
+  expect([checks.broken[0].text, harm.harm].map((text) => text.slice(0, lie.length))).toEqual([lie, lie]);
+  expect(frameAfter("n1").checks.broken[0].text).toMatch(/^n3 applied/);
+});
+
 /** A failure of at most this many steps is quick to step through. */
 const SHORT_RUN = 30;
 
@@ -80,6 +91,7 @@ test.each([
   await load(source, "byzantine");
   const { failure } = attack();
   expect(failure.invariant).toBe("state-machine-safety");
+  expect(failure.words).toMatch(/^n1 (lied|acted as two servers): /);
   expect(failure.steps).toBeLessThanOrEqual(SHORT_RUN);
   const { broken } = play(failure.text.replace(/^(consensus|protocol|client-retries) .*\n/gm, "")).frame()
     .checks;

@@ -4,6 +4,36 @@
 const CHECK = "if (disk.log[m.prevIndex]?.term !== m.prevTerm)";
 const IS_NEW = "seq > (sessions[client]?.seq ?? 0)";
 
+/**
+ * Adds reads that skip the log (§6.4 of Ongaro's thesis). A leader commits an empty entry first, and answers a read
+ * once a majority has acknowledged a later round of heartbeats. This variant of Raft is correct.
+ */
+export const READ_INDEX = [
+  ["let votes = [];", "let reads = [];\nlet round = 0;\nlet votes = [];"],
+  [
+    '  cancelTimer("election");',
+    '  reads = [];\n  disk.log.push({ term: disk.term });\n  cancelTimer("election");',
+  ],
+  [
+    "  disk.log.push({ term: disk.term, command });",
+    `  if (command.op !== "get") disk.log.push({ term: disk.term, command });
+  else if (disk.log[commitIndex].term === disk.term) reads.push({ command, round: ++round, acks: [me] });`,
+  ],
+  ["    prevTerm,\n", "    prevTerm,\n    round,\n"],
+  ["    success: true,\n", "    success: true,\n    round: m.round,\n"],
+  [
+    "    countCopies(matchIndex[from]);",
+    `    countCopies(matchIndex[from]);
+    for (const r of reads) if (m.round >= r.round && !r.acks.includes(from)) r.acks.push(from);
+    for (const r of reads) if (r.acks.length >= majority) reply(r.command, read(r.command));
+    reads = reads.filter((r) => r.acks.length < majority);`,
+  ],
+  [
+    "    const { client, seq } = command;",
+    "    if (!command) continue;\n    const { client, seq } = command;",
+  ],
+];
+
 /** For each bug, pairs of a piece of raft.js and its replacement. */
 export const BUGS = {
   "vote-not-on-disk": [
@@ -51,6 +81,8 @@ export const BUGS = {
   "candidate-waits-for-ever": [["  votes = [me];\n  waitForLeader();", "  votes = [me];"]],
   "deposed-without-timer": [['  if (role === "leader") waitForLeader();\n', ""]],
   "timeout-not-random": [['"election", 300, 600', '"election", 300']],
+  "followers-never-apply": [["  commitUpTo(Math.min(m.commitIndex, index));\n", ""]],
+  "read-counts-old-acks": [...READ_INDEX, ["m.round >= r.round && ", ""]],
   "silent-on-retry": [
     [`if (${IS_NEW})`, `const isNew = ${IS_NEW};\n    if (isNew)`],
     ['role === "leader" && seq === sessions[client].seq', 'role === "leader" && isNew'],

@@ -42,6 +42,27 @@ test.each([
   expect(stall).toMatchObject({ words: expect.stringContaining(words), opensAt });
 });
 
+test("copies at different indexes aren't a majority", async () => {
+  const source = `let log = [];
+    onRequest((command) => { if (log.length === 0) broadcast("Copy", log[0] = command); });
+    on("Copy", (command) => { log[servers.indexOf(me) + 1] = command; });`;
+  const { words } = await stallOf(source, "replicate", "submit c1 -> n1 set x=a");
+  expect(words).toContain("logged, but never copied to a majority");
+});
+
+test("a stall names a server that has no timer running", async () => {
+  const source =
+    'onTimer("t", () => setTimer("t", 600)); if (me !== "n2") setTimer("t", 600); onRequest(() => {});';
+  const { words } = await stallOf(source, "replicate", "submit c1 set x=a");
+  expect(words).toMatch(/answered\. n2 has no timer running$/);
+});
+
+test("a stall names a message that is refused again and again", async () => {
+  const source = plant(REPLICATE, [SLOW, ["!== m.prevTerm)", "!== m.prevTerm || m.entries.length > 0)"]]);
+  const { words } = await stallOf(source, "replicate", "run 1s\nsubmit c1 set x=a");
+  expect(words).toMatch(/\. n\d refused n\d's AppendEntries \d\d times in a row$/);
+});
+
 test("a stall says if nobody votes, and opens at the first election", async () => {
   const stall = await stallOf(plant(ELECT, [["&& isFree", "&& false"]]), "elect", "");
   expect(stall).toMatchObject({ words: expect.stringContaining("no server voted"), opensAt: "election" });

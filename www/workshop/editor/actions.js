@@ -83,20 +83,24 @@ function renderSavingProblem(saving, draft) {
 }
 
 /**
- * Says which variables are read as the role and the term. It's empty until the program has loaded.
+ * Says which variables are read as the role, the term and the log. It's empty until the program has loaded.
  * @param {WritePage} page
  */
 function readingsOf({ workbench: { running, inspection } }) {
   if (!running || !inspection) return "";
   const nameOf = (/** @type {string | null} */ name) => (name ? `\`${name}\`` : "not found");
-  return `Role: ${nameOf(inspection.role)} · Term: ${nameOf(inspection.term)}`;
+  const { role, term, vote, log, commit } = inspection;
+  const readings = { Role: role, Term: term, Vote: vote, Log: log, "Commit index": commit };
+  return Object.entries(readings)
+    .map(([label, name]) => `${label}: ${nameOf(name)}`)
+    .join(" · ");
 }
 
 /** @param {WritePage} page */
 export function renderReference(page) {
   return html`
     <section class="reference" aria-label="API reference" tabindex="0">
-      <p>The picture and the checks read two of your variables. ${prose(readingsOf(page))}</p>
+      <p>The picture and the checks read some of your variables. ${prose(readingsOf(page))}</p>
       <dl>${API.map(({ signature, summary }) => html`<dt translate="no">${signature}</dt><dd>${prose(summary)}</dd>`)}</dl>
     </section>`;
 }

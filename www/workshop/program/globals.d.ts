@@ -74,6 +74,8 @@ declare function redirect(command: Command, server?: Server | null): void;
 interface Console {
   /** Prints values to the editor's console, and beside the line as you step. */
   log(...values: any[]): void;
+  /** Fails the attack if the condition is false. The handler still runs to its end. */
+  assert(condition?: unknown, ...values: any[]): void;
 }
 
 declare var console: Console;

@@ -167,7 +167,15 @@ class LoadedProgram {
     if (typeof result !== "string" && result.isFatal) this.#reset();
 
     const program = { kinds: this.#names.on, timers: this.#names.onTimer, diskName: this.outline.diskName };
-    return writeNotes(request, program, { lines: [], output: [], warnings: [], ...traced, snapshots, error });
+    const notes = writeNotes(request, program, {
+      lines: [],
+      output: [],
+      warnings: [],
+      ...traced,
+      snapshots,
+      error,
+    });
+    return typeof result === "string" ? { ...notes, error: failedAssertionIn(result) } : notes;
   }
 
   close() {
@@ -292,9 +300,19 @@ class LoadedProgram {
  * @returns {Snapshot}
  */
 function snapshotOf(items) {
-  if (typeof items !== "string") return { line: items[0], state: encodeState(items[1], items[2]) };
+  if (typeof items !== "string") {
+    const [line, memory, disk] = items;
+    return { line, state: encodeState(memory, disk) };
+  }
+
   const state = items.slice(items.indexOf("\n") + 1, items.endsWith("\nnull") ? -"null".length : undefined);
   return { line: Number.parseInt(items, 10), state };
+}
+
+/** @param {string} response */
+function failedAssertionIn(response) {
+  const [, line, message] = /\nassert (\d+) ([^\n]*)$/.exec(response) ?? [];
+  return message ? { line: Number(line), column: 0, message: JSON.parse(message) } : null;
 }
 
 /** @param {string} request */

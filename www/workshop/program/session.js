@@ -133,20 +133,21 @@ export class ProgramSession extends RunTable {
    */
   inspect() {
     const { interpreter, stage } = /** @type {LoadedProgram} */ (this.current);
-    const { role, term, problems } = interpreter.variables();
-    // A stage without clients checks nothing but the roles and terms.
-    const needsVariables = !STAGES.find(({ key }) => key === stage)?.hasClients;
+    const { problems, missing, layout, ...names } = interpreter.variables();
+    const { hasClients, hasLiar } = STAGES.find(({ key }) => key === stage) ?? {};
+
+    // A stage without clients checks nothing but the roles and terms, and one with a liar has no hints.
+    const unrecognised = hasLiar ? [] : [...problems, ...(hasClients ? missing : [])];
     return {
-      role,
-      term,
+      ...names,
       handled: [...interpreter.kinds, ...interpreter.timers],
-      warnings: [...interpreter.duplicates, ...problems],
-      obstacle: (needsVariables && problems[0]) || null,
+      warnings: [...interpreter.duplicates, ...unrecognised],
+      obstacle: (!hasClients && problems[0]) || null,
     };
   }
 
   /**
-   * Returns a mistake if the current program could pass its stage just by never answering.
+   * Returns a mistake if the current program could pass its stage just by doing next to nothing.
    * @param {number} servers the cluster size, or 0 for the stage's smallest
    */
   checkSilence(servers) {

@@ -5,7 +5,10 @@
 
 /** @type {Record<string, { name: string, words: string }>} */
 const INVARIANTS = {
-  "no-errors": { name: "No exceptions", words: "The program never throws an exception." },
+  "no-errors": {
+    name: "No exceptions",
+    words: "The program never throws an exception or fails an assertion.",
+  },
   "election-safety": {
     name: "Election Safety",
     words: "At most one server becomes the leader in each term.",

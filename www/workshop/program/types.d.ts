@@ -42,7 +42,7 @@ export interface Interpreter {
   timers: string[];
   /** A warning for each handler that replaces an earlier one for the same event. */
   duplicates: Mistake[];
-  /** Finds the role and the term. The first call plays a short run. */
+  /** Finds the role, the term and the log. The first call plays a short run. */
   variables(): Variables;
   /** Handles one event. An exception in the program becomes an `error` effect, so this doesn't throw. */
   step(request: string): string;
@@ -51,19 +51,24 @@ export interface Interpreter {
   close(): void;
 }
 
-/** Where a program keeps its role and its term. */
+/** Where a program keeps the variables that the engine reads. */
 export interface Variables {
   /** Their names, such as `disk.term`, or null if they can't be identified. */
   role: string | null;
   term: string | null;
-  /** Why they can't be identified. */
+  vote: string | null;
+  log: string | null;
+  commit: string | null;
+  /** Why the role or the term can't be identified. */
   problems: Mistake[];
+  /** A warning for each other variable that the program seems to have, but that wasn't found. */
+  missing: Mistake[];
   /** Where the engine finds these variables, in the format of `crates/workshop/program/src/layout.rs`. */
   layout: string;
 }
 
 /** What is known about a program before it is attacked. */
-export interface Inspection extends Pick<Variables, "role" | "term"> {
+export interface Inspection extends Pick<Variables, "role" | "term" | "vote" | "log" | "commit"> {
   /** The message kinds and timers that have handlers. */
   handled: string[];
   /** Likely mistakes that don't stop the program from running. */
@@ -88,6 +93,7 @@ export interface StepNotes {
   output: { line: number; text: string }[];
   /** Likely mistakes, such as reading a field that the message doesn't have. */
   warnings: Mistake[];
+  /** The exception that ended the event, or else its first failed assertion. */
   error: Mistake | null;
 }
 
@@ -116,7 +122,7 @@ export interface Failure {
   name: string;
   /** What went wrong, as a sentence without a full stop. */
   words: string;
-  /** The program's line if it threw an exception, and otherwise 0. */
+  /** The program's line if it threw an exception or failed an assertion, and otherwise 0. */
   line: number;
   /** The run as scenario text, and its length in steps. */
   text: string;

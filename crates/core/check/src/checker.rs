@@ -547,6 +547,9 @@ impl<P: Protocol> Watch<P> for Checker {
 
     fn invoked(&mut self, command: &Command) {
         self.on_invoked(command);
+        if P::IS_PROGRAM {
+            self.on_program_invoked();
+        }
     }
 
     fn end(&mut self, event: &Event, sim: &Sim<P>) {

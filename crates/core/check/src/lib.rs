@@ -43,7 +43,7 @@
 //! | `session-consistency`: a client's reads from one server never go back in time | Zab | reply | O(versions of the key) |
 //! | `single-system-image`: a client's reads don't go back in time when it changes servers | ZooKeeper | reply | O(versions of the key) |
 //! | `keep-what-matches`: a follower keeps the entries that its leader has (a hint for programs) | §5.3 | truncation | O(log entries) |
-//! | `no-errors`: a user's program throws no exception | | any event | O(servers) |
+//! | `no-errors`: a user's program throws no exception and fails no assertion | | any event | O(servers) |
 //! | `acknowledged-writes`: a user's program applies a write before it answers | | reply | O(later commands) |
 //! | `elected-by-majority`: a user's program elects no leader that hasn't heard from a majority | | election | O(1) |
 //! | `progress`: a user's program answers its clients once the faults stop | | any event | O(servers) |

@@ -1,31 +1,39 @@
-//! The checks that only apply to a user's program: it must not throw, it must apply the writes that it
-//! acknowledges (`writes`), and it must make progress.
+//! The checks that only apply to a user's program: it must not throw or fail an assertion, it must apply the
+//! writes that it acknowledges (`writes`), and it must make progress.
 //!
 //! No protocol can make progress under every fault, so progress is only demanded during a *calm*. In a calm,
 //! a majority is running and connected by healthy links, every other server is down or completely cut off,
 //! nothing is held, and no action is performed. The limit grows with the program's own timeouts, so that a
 //! slow but correct program isn't accused. Progress is a reply to a client or, without clients, a leader that
-//! lasts. `journey` and `leadership` record how far the servers get, and `stall` puts that into words.
+//! lasts. Every connected server must also apply the acknowledged writes (`catch_up`). `journey`, `leadership`
+//! and `refusals` record how far the servers get, and `stall` puts that into words.
 //!
 //! A program also has *hints*, which are invariants that it probably relies on but doesn't have to keep. They
 //! are checked like any other, but their violations are stored separately.
 //!
 //! A liar can do anything, so the checker ignores what its two copies report, including their exceptions.
+//! `lie` records what they tell the others.
 
+mod catch_up;
 mod journey;
 mod leadership;
+mod lie;
+mod refusals;
 mod stall;
 mod writes;
 
 use crate::checker::Checker;
 use crate::invariant::{Invariant, InvariantKeys};
 use crate::violation::{Evidence, Moment, Violation, Witness};
+use catch_up::CatchUp;
 use journey::Journeys;
 use leadership::Elections;
+use lie::Statement;
 use protocol::{
-    Answer, Exception, Fact, Index, NodeId, NodeSet, Protocol, RoleKind, Span, Term, is_majority,
+    Answer, Exception, Fact, Index, Message, NodeId, NodeSet, Protocol, RoleKind, Span, Term, is_majority,
 };
-use sim::{Addr, Body, Client, Event, Flight, Link, Operation, Outcome, Sim, What};
+use refusals::{Refusals, Request};
+use sim::{Addr, AppendOnlyList, Body, Client, Event, Flight, Link, Operation, Outcome, Sim, What};
 use std::sync::Arc;
 
 /// The shortest time that a program gets to make progress during a calm.
@@ -66,6 +74,10 @@ pub(crate) struct ProgramState {
     gave_up_in: u32,
     elections: Elections,
     journeys: Journeys,
+    /// The refusals since the wait began.
+    refusals: Refusals,
+    catch_up: CatchUp,
+    statements: AppendOnlyList<Statement>,
 }
 
 impl Checker {
@@ -169,9 +181,16 @@ impl Checker {
         }
     }
 
-    pub(crate) fn on_program_sent<M>(&mut self, flight: &Flight<M>) {
+    pub(crate) fn on_program_invoked(&mut self) {
+        self.program.catch_up.submitted_in = self.now.position;
+    }
+
+    pub(crate) fn on_program_sent<M: Message>(&mut self, flight: &Flight<M>) {
         match (flight.from, flight.to, &flight.body) {
             (_, _, Body::Request(command)) => self.program.journeys.note_request(command),
+            (Addr::Server(from), Addr::Server(to), Body::Protocol(message)) => {
+                self.program.refusals.note_sent(from, to, message.refuses());
+            }
             (Addr::Server(node), Addr::Client(client), Body::Reply { seq, answer, .. }) => {
                 self.program.journeys.note_answer(node, (client, *seq), answer, self.now);
                 if let Answer::Done(reply) = answer {
@@ -182,10 +201,14 @@ impl Checker {
         }
     }
 
-    pub(crate) fn on_program_delivered<M>(&mut self, flight: &Flight<M>) {
+    pub(crate) fn on_program_delivered<M: Message>(&mut self, flight: &Flight<M>) {
         let Addr::Server(node) = flight.to else { return };
         match (flight.from, &flight.body) {
-            (Addr::Server(from), _) => self.program.elections.note_delivery(from, node, self.now),
+            (Addr::Server(from), Body::Protocol(message)) => {
+                self.program.elections.note_delivery(from, node, self.now);
+                self.program.refusals.note_delivery(Request { from, to: node, kind: message.kind() });
+                self.note_statement(from, node, message);
+            }
             (_, Body::Request(command)) => self.program.journeys.note_delivery(command, node),
             _ => {}
         }
@@ -201,20 +224,36 @@ impl Checker {
 
     pub(crate) fn check_program<P: Protocol>(&mut self, event: &Event, sim: &Sim<P>) {
         self.note_tested(&[Invariant::NoErrors, Invariant::Progress]);
+        self.program.refusals.end_event();
+        self.check_errors(sim);
+        self.state_lies();
+
+        if self.invariant_keys.has(Invariant::Progress) {
+            self.note_timeouts(sim);
+            self.check_catch_up(event, sim);
+            self.check_progress(event, sim);
+        }
+    }
+
+    fn check_errors<P: Protocol>(&mut self, sim: &Sim<P>) {
         for machine in sim.machines() {
-            if let Some(exception) = machine.core.as_deref().and_then(P::exception)
-                && !self.is_liar(machine.id)
-            {
-                self.threw(machine.id, exception);
+            let Some(core) = machine.core.as_deref().filter(|_| !self.is_liar(machine.id)) else { continue };
+            if let Some(exception) = core.exception() {
+                self.report_error(machine.id, "threw an exception", exception);
             }
-            let timeouts = machine.timers.iter().filter_map(|timer| Some(timer.due_at? - timer.set_at));
-            self.program.longest_timeout = timeouts.fold(self.program.longest_timeout, Span::max);
+            if let Some(assertion) = core.failed_assertion() {
+                self.report_error(machine.id, "failed an assertion", assertion);
+            }
         }
+    }
 
-        if !self.invariant_keys.has(Invariant::Progress) {
-            return;
-        }
+    fn note_timeouts<P: Protocol>(&mut self, sim: &Sim<P>) {
+        let timers = sim.machines().iter().flat_map(|machine| machine.timers.iter());
+        let timeouts = timers.filter_map(|timer| Some(timer.due_at? - timer.set_at));
+        self.program.longest_timeout = timeouts.fold(self.program.longest_timeout, Span::max);
+    }
 
+    fn check_progress<P: Protocol>(&mut self, event: &Event, sim: &Sim<P>) {
         self.program.journeys.end_event(self.now);
         if sim.in_flight() > MAX_IN_FLIGHT && is_undisturbed(sim) {
             let flood = format!("More than {MAX_IN_FLIGHT} messages are in flight");
@@ -230,6 +269,7 @@ impl Checker {
             self.note_progress();
         }
         if self.program.waits_since == self.now {
+            self.program.refusals.clear();
             self.program.terms_before_wait.clear();
             self.program
                 .terms_before_wait
@@ -251,7 +291,7 @@ impl Checker {
     }
 
     /// Returns the time for which a leader has to last.
-    fn lasting(&self) -> Span {
+    fn required_tenure(&self) -> Span {
         self.timeouts(TENURE_TIMEOUTS).max(MIN_TENURE)
     }
 
@@ -274,24 +314,18 @@ impl Checker {
         }
     }
 
-    fn threw(&mut self, node: NodeId, exception: &Exception) {
-        let Exception { line, is_fatal, ref message } = *exception;
-        self.violate_with(
-            Evidence::Exception { line, is_fatal },
-            Invariant::NoErrors,
-            node,
-            node,
-            |checker| {
-                let location = if line > 0 { format!(" on line {line}") } else { String::new() };
-                let (what, message) =
-                    (format!("{node} threw an exception{location}"), message.trim_end_matches('.'));
-                let witness = |text: &str| Witness::of(text.to_owned()).by(node).on(checker.now);
-                (
-                    format!("{what}: {message}"),
-                    [witness(&what), witness(&format!("The error was “{message}”"))],
-                )
-            },
-        );
+    /// Reports an exception or a failed assertion. `verb` says which it was.
+    fn report_error(&mut self, node: NodeId, verb: &str, error: &Exception) {
+        let Exception { line, is_fatal, ref message } = *error;
+        let evidence = Evidence::Exception { line, is_fatal };
+
+        self.violate_with(evidence, Invariant::NoErrors, node, node, |checker| {
+            let location = if line > 0 { format!(" on line {line}") } else { String::new() };
+            let what = format!("{node} {verb}{location}");
+            let message = message.trim_end_matches('.');
+            let witness = |text: &str| Witness::of(text.to_owned()).by(node).on(checker.now);
+            (format!("{what}: {message}"), [witness(&what), witness(&format!("The error was “{message}”"))])
+        });
     }
 }
 

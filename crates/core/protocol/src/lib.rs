@@ -144,6 +144,10 @@ pub trait Message: Clone + Debug + PartialEq + Hash {
     fn entries(&self) -> Vec<SentEntry> {
         Vec::new()
     }
+    /// The clients' commands anywhere in a program's message. They show what a liar told whom.
+    fn commands(&self) -> Vec<Command> {
+        Vec::new()
+    }
     /// All fields under their names from the paper, for the message's detail panel.
     fn fields(&self) -> Vec<(&'static str, String)>;
     /// Whether this is keep-alive traffic that carries no new information.
@@ -232,9 +236,14 @@ pub trait Protocol: Clone + Debug + Hash {
         true
     }
 
-    /// The term and role that go into a run's fingerprint, if they aren't those of [`Protocol::status`]. This
-    /// keeps the fingerprints in links valid when a program's variables are recognised better.
-    fn fingerprinted_status(&self) -> Option<(Term, u8)> {
+    /// The status that goes into a run's fingerprint, if it isn't [`Protocol::status`]. This keeps the
+    /// fingerprints in links valid when a program's variables are recognised better.
+    fn fingerprinted_status(&self) -> Option<Status> {
+        None
+    }
+
+    /// The first `console.assert` that failed in this node's last step. Unlike an exception, it doesn't undo the step.
+    fn failed_assertion(&self) -> Option<&Exception> {
         None
     }
 

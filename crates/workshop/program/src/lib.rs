@@ -4,10 +4,10 @@
 //! one event to its next state and effects, all as text (see `wire`). A server is therefore just two strings,
 //! its memory and its disk. Checkpoints share them, and a step that has been computed once is cached.
 //!
-//! A program reports nothing about itself. Its role and term are read from the variables that the caller has
-//! identified (`layout`), and its log and vote from variables with well-known names (`variables`). Facts for the
-//! checker are the differences between two such readings. A program without these variables still runs, but
-//! there is less to draw and its elections can't be checked.
+//! A program reports nothing about itself. Its role, term, vote, log and commit index are read (`variables`) from
+//! wherever the caller has found them (`layout`). Facts for the checker are the differences between two such
+//! readings. A program without these variables still runs, but there is less to draw, it gets fewer hints, and its
+//! elections can't be checked.
 //!
 //! Each thread holds one program at a time; see [`load`].
 //!
@@ -16,6 +16,7 @@
 //! Programs have no snapshots, membership changes or slow disks.
 
 mod display;
+mod fingerprint;
 mod layout;
 mod loaded;
 mod names;

@@ -31,7 +31,7 @@ pub struct Description<'a> {
     pub kinds: &'a [String],
     /// The names of its timers.
     pub timers: &'a [String],
-    /// Where it keeps its role and term, in the format that `layout` describes.
+    /// Where it keeps its variables, in the format that `layout` describes.
     pub layout: &'a str,
     /// The keys of the invariants that it must keep.
     pub invariants: &'a [&'a str],
@@ -57,11 +57,16 @@ struct Cache {
 }
 
 /// Returns the cached result for a string, or parses it.
-fn read<T>(cache: &mut BTreeMap<u64, Rc<T>>, bytes: &mut usize, text: &str, read: fn(Text) -> T) -> Rc<T> {
+fn read<T>(
+    cache: &mut BTreeMap<u64, Rc<T>>,
+    bytes: &mut usize,
+    text: &str,
+    read: fn(Text, &Layout) -> T,
+) -> Rc<T> {
     let hash = Text::hash_of(text);
     let new = || {
         *bytes += 2 * text.len() + OVERHEAD_BYTES;
-        Rc::new(read(Text { hash, text: text.to_owned() }))
+        Rc::new(LAYOUT.with_borrow(|layout| read(Text { hash, text: text.to_owned() }, layout)))
     };
     cache.entry(hash).or_insert_with(new).clone()
 }
@@ -79,15 +84,9 @@ thread_local! {
 /// must not be used while another is loaded.
 pub fn load(description: &Description<'_>, interpreter: Interpreter) {
     let layout = Layout::parse(description.layout);
-    let has_terms = layout.is_certain && layout.word == "term";
     SPEC.set(spec::build(description, layout.word));
+    HINTS.set(spec::hints(&layout, description.has_restarts));
     LAYOUT.set(layout);
-    // A server's initial state shows whether the program has a variable for its vote.
-    let response = interpreter(&request(NodeId(1), 3, &State::default(), wire::START));
-    let initial = state_of(&mut response.split('\n'), &mut Cache::default(), false);
-    let uses_disk = description.has_restarts || initial.disk.log.is_some();
-    let hints = if uses_disk { spec::RAFT_HINTS } else { spec::DISKLESS_RAFT_HINTS };
-    HINTS.set(if has_terms && initial.vote().is_some() { hints } else { &[] });
     INTERPRETER.set(interpreter);
     CACHE.take();
     STATISTICS.take();
@@ -122,7 +121,7 @@ pub(crate) fn step(
     key: u64,
     event: impl FnOnce() -> String,
 ) -> Rc<Step> {
-    let server = u64::from(before.is_zero_based) << 16 | u64::from(node.0) << 8 | servers as u64;
+    let server = u64::from(before.had_negative_commit) << 16 | u64::from(node.0) << 8 | servers as u64;
     let key = mix([server, before.hash(), key]);
     let cached = CACHE.with_borrow(|cache| cache.steps.get(&key).cloned());
 
@@ -145,18 +144,19 @@ pub(crate) fn step(
     })
 }
 
-fn state_of<'a>(lines: &mut impl Iterator<Item = &'a str>, cache: &mut Cache, is_zero_based: bool) -> State {
-    let parse = |text: Text| LAYOUT.with_borrow(|layout| Variables::read(text, layout));
-    let mut next = || read(&mut cache.variables, &mut cache.bytes, lines.next().unwrap_or_default(), parse);
-    let mut state = State { memory: next(), disk: next(), is_zero_based };
-    state.is_zero_based |= state.raw_commit() == Some(-1);
+/// Reads the first two lines of a response.
+fn state_after<'a>(before: &State, lines: &mut impl Iterator<Item = &'a str>, cache: &mut Cache) -> State {
+    let mut next =
+        || read(&mut cache.variables, &mut cache.bytes, lines.next().unwrap_or_default(), Variables::read);
+    let mut state = State { memory: next(), disk: next(), had_negative_commit: before.had_negative_commit };
+    state.had_negative_commit |= state.named_commit() == Some(-1);
     state
 }
 
 /// Converts a response to a step. The interpreter has validated the effects, so an invalid one is just ignored.
 fn read_response(response: &str, servers: usize, before: &State, event: String, cache: &mut Cache) -> Step {
     let mut lines = response.split('\n');
-    let after = state_of(&mut lines, cache, before.is_zero_based);
+    let after = state_after(before, &mut lines, cache);
     let facts = before.facts_until(&after);
     let hash = after.hash();
     let mut step = Step { before: before.clone(), event, after, hash, facts, ..Step::default() };
@@ -183,6 +183,7 @@ fn read_response(response: &str, servers: usize, before: &State, event: String, 
                 applied = index;
             }
             Effect::Answer { command, answer } => step.outputs.push(Output::Answer(command, answer)),
+            Effect::FailedAssertion(assertion) => step.failed_assertion = Some(assertion),
             Effect::Error(exception) => step.exception = Some(exception),
             _ => {}
         }

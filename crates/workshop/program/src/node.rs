@@ -3,10 +3,10 @@
 use crate::spec::{EMPTY, ROLES};
 use crate::step::{Output, State, Step};
 use crate::variables::{Entry, Fields, Variables, mix};
-use crate::{display, loaded, wire};
+use crate::{display, fingerprint, loaded, wire};
 use protocol::{
-    Cell, Content, Digest, Durable, Effects, Exception, FactView, Index, Input, InvariantInfo, Message,
-    NodeId, NodeView, Protocol, ProtocolSpec, Requirement, Setup, Status, Term, Time,
+    Cell, Command, Content, Digest, Durable, Effects, Exception, FactView, Index, Input, InvariantInfo,
+    Message, NodeId, NodeView, Protocol, ProtocolSpec, Requirement, Setup, Status, Term, Time,
 };
 use std::hash::{Hash, Hasher};
 use std::rc::Rc;
@@ -42,6 +42,10 @@ impl Message for ProgramMessage {
         display::fields(&self.fields.json.text)
     }
 
+    fn commands(&self) -> Vec<Command> {
+        wire::commands_in(&wire::parse(&self.fields.json.text))
+    }
+
     fn is_routine(&self) -> bool {
         self.is_routine
     }
@@ -61,17 +65,19 @@ impl Message for ProgramMessage {
 
 /// The object that a program declared with `persistent`.
 #[derive(Clone, Debug, Default)]
-pub struct Disk(Rc<Variables>);
+pub struct Disk {
+    variables: Rc<Variables>,
+}
 
 impl PartialEq for Disk {
     fn eq(&self, other: &Disk) -> bool {
-        self.0.json == other.0.json
+        self.variables.json == other.variables.json
     }
 }
 
 impl Hash for Disk {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        self.0.json.hash.hash(hasher);
+        self.variables.json.hash.hash(hasher);
     }
 }
 
@@ -91,11 +97,11 @@ impl Durable for Disk {
     }
 
     fn digest(&self, digest: &mut Digest) {
-        digest.word(self.0.json.hash);
+        digest.word(self.variables.json.hash);
     }
 
     fn log_end(&self) -> Option<(Index, u64)> {
-        Some(end_of(self.0.log.as_deref().unwrap_or_default()))
+        Some(end_of(self.variables.log.as_deref().unwrap_or_default()))
     }
 }
 
@@ -167,10 +173,12 @@ impl Protocol for Program {
         loaded::shows_leadership()
     }
 
-    fn fingerprinted_status(&self) -> Option<(Term, u8)> {
-        let State { memory, disk, .. } = self.state();
-        let term = disk.first_term.or(memory.first_term).unwrap_or_default();
-        Some((term, memory.first_role.or(disk.first_role).unwrap_or_default()))
+    fn fingerprinted_status(&self) -> Option<Status> {
+        Some(fingerprint::status(self.state(), self.status()))
+    }
+
+    fn failed_assertion(&self) -> Option<&Exception> {
+        self.last.failed_assertion.as_ref()
     }
 
     fn exception(&self) -> Option<&Exception> {
@@ -183,7 +191,7 @@ impl Protocol for Program {
 
     fn start(id: NodeId, setup: &Setup, disk: &Disk, _: Time, fx: &mut Effects<Self>) -> Self {
         let servers = setup.servers.len();
-        let state = State { disk: disk.0.clone(), ..State::default() };
+        let state = State { disk: disk.variables.clone(), ..State::default() };
         let last = loaded::step(id, servers, &state, 0, || wire::START.to_owned());
         let program = Program { id, servers, events: 1, last };
         program.perform(fx);
@@ -218,7 +226,7 @@ impl Protocol for Program {
     }
 
     fn durable(&self) -> Disk {
-        Disk(self.state().disk.clone())
+        Disk { variables: self.state().disk.clone() }
     }
 
     fn status(&self) -> Status {
@@ -256,7 +264,7 @@ impl Protocol for Program {
 
     fn view(&self, _: &Disk) -> NodeView {
         let state = self.state();
-        let vote = state.vote().flatten().filter(|vote| *vote != self.id);
+        let vote = state.vote().filter(|vote| *vote != self.id);
         NodeView {
             id: self.id,
             term: state.term(),

@@ -1,5 +1,6 @@
 //! Builds the spec that a built-in protocol writes by hand, from what a program declares.
 
+use crate::layout::Layout;
 use crate::loaded::Description;
 use crate::names::intern;
 use protocol::{Family, InvariantInfo, KindInfo, ProtocolSpec, RoleInfo, RoleKind, TimerInfo};
@@ -31,7 +32,7 @@ const ELECTION_SAFETY: InvariantInfo =
 
 /// The invariants that a program can fail on.
 const INVARIANTS: [InvariantInfo; 9] = [
-    info("no-errors", "No exceptions", "The program never throws an exception."),
+    info("no-errors", "No exceptions", "The program never throws an exception or fails an assertion."),
     ELECTION_SAFETY,
     info(
         "state-machine-safety",
@@ -62,10 +63,8 @@ const INVARIANTS: [InvariantInfo; 9] = [
     ),
 ];
 
-/// Raft's internal invariants. They are hints for a program that has Raft's variables.
-pub(crate) const RAFT_HINTS: &[InvariantInfo] = &[
-    ELECTION_SAFETY,
-    info("vote-once-a-term", "One vote per term", "A server votes for at most one candidate in each term."),
+/// Raft's invariants about logs, which need the term of each entry.
+const LOG_HINTS: [InvariantInfo; 4] = [
     info(
         "leader-completeness",
         "Leader Completeness",
@@ -82,11 +81,16 @@ pub(crate) const RAFT_HINTS: &[InvariantInfo] = &[
         "Truncation rule",
         "A follower only removes entries that conflict with its leader's log.",
     ),
-    info(
-        "commit-never-goes-back",
-        "Commits are final",
-        "A server never takes back an entry that it committed.",
-    ),
+];
+
+const COMMIT_HINT: InvariantInfo = info(
+    "commit-never-goes-back",
+    "Commits are final",
+    "A server never takes back an entry that it committed.",
+);
+
+/// The invariants that count the copies of an entry on disks.
+const DISK_HINTS: [InvariantInfo; 2] = [
     info(
         "commit-on-majority",
         "Commit rule",
@@ -95,8 +99,28 @@ pub(crate) const RAFT_HINTS: &[InvariantInfo] = &[
     info("quorum-durability", "Quorum durability", "A committed entry stays on a majority of the servers."),
 ];
 
-/// The hints for a program that rightly keeps its log in memory. The last two count the copies on disks.
-pub(crate) const DISKLESS_RAFT_HINTS: &[InvariantInfo] = RAFT_HINTS.split_at(RAFT_HINTS.len() - 2).0;
+/// Returns Raft's internal invariants, as hints for a program that votes in terms. Each one is left out if a variable
+/// that it depends on wasn't found.
+pub(crate) fn hints(layout: &Layout, has_restarts: bool) -> &'static [InvariantInfo] {
+    if !layout.is_certain || layout.vote.is_none() {
+        return &[];
+    }
+
+    let vote_key = intern(&format!("vote-once-a-{}", layout.word));
+    let one_vote =
+        info(vote_key, "One vote per term", "A server votes for at most one candidate in each term.");
+    let mut hints = vec![ELECTION_SAFETY, one_vote];
+
+    if let Some(log) = layout.log.as_ref().filter(|_| layout.entry_term.is_some()) {
+        hints.extend(LOG_HINTS);
+        if layout.commit.is_some() {
+            hints.push(COMMIT_HINT);
+            // Without restarts, a program is right to keep its log in memory.
+            hints.extend(DISK_HINTS.into_iter().filter(|_| has_restarts || log.is_on_disk));
+        }
+    }
+    hints.leak()
+}
 
 /// Returns the invariant with this key, if a program can fail on it.
 pub fn invariant(key: &str) -> Option<InvariantInfo> {

@@ -11,8 +11,8 @@ use std::rc::Rc;
 pub(crate) struct State {
     pub(crate) memory: Rc<Variables>,
     pub(crate) disk: Rc<Variables>,
-    /// True if the program numbers its log from 0, so that its commit index starts at −1.
-    pub(crate) is_zero_based: bool,
+    /// True if [`State::named_commit`] has been −1 since the server booted. Only fingerprints use this.
+    pub(crate) had_negative_commit: bool,
 }
 
 impl State {
@@ -32,7 +32,7 @@ impl State {
         self.disk.term.or(self.memory.term).unwrap_or_default()
     }
 
-    pub(crate) fn vote(&self) -> Option<Option<NodeId>> {
+    pub(crate) fn vote(&self) -> Option<NodeId> {
         self.disk.vote.or(self.memory.vote)
     }
 
@@ -44,14 +44,14 @@ impl State {
         self.log().get(usize::try_from(index).ok()?.checked_sub(1)?)
     }
 
-    /// The commit index as the program stores it.
-    pub(crate) fn raw_commit(&self) -> Option<i64> {
-        self.memory.commit.or(self.disk.commit)
+    /// The commit index as fingerprints read it.
+    pub(crate) fn named_commit(&self) -> Option<i64> {
+        self.memory.named_commit.or(self.disk.named_commit)
     }
 
     /// The number of committed entries. Anything that has been applied counts as committed.
     pub(crate) fn commit(&self) -> Index {
-        let declared = self.raw_commit().map_or(0, |commit| commit.saturating_add(self.is_zero_based.into()));
+        let declared = self.memory.commit.or(self.disk.commit).unwrap_or_default();
         Index::try_from(declared).unwrap_or_default().max(self.memory.applied).min(self.log().len() as Index)
     }
 
@@ -61,7 +61,7 @@ impl State {
         let term = after.term();
         let is_new_term = term != self.term();
         facts.extend(is_new_term.then_some(Fact::TermAdopted { term }));
-        let vote = after.vote().flatten().filter(|_| is_new_term || after.vote() != self.vote());
+        let vote = after.vote().filter(|_| is_new_term || after.vote() != self.vote());
         facts.extend(vote.map(|node| Fact::Supported { term, node }));
         facts.extend((after.leads() && (is_new_term || !self.leads())).then_some(Fact::Led { term }));
 
@@ -114,4 +114,5 @@ pub(crate) struct Step {
     pub(crate) facts: Vec<Fact>,
     pub(crate) outputs: Vec<Output>,
     pub(crate) exception: Option<Exception>,
+    pub(crate) failed_assertion: Option<Exception>,
 }

@@ -1,24 +1,20 @@
-//! Reads a server's role, term and log from a program's variables.
-//!
-//! The [`Layout`] locates the role and the term. The other variables are found by name, and may be at the top level or one level inside an object, in memory or on the disk.
+//! Reads a server's role, term and log from the variables that the [`Layout`] locates, and a message's term and
+//! verdict from its fields.
 
-use crate::layout::Layout;
+use crate::fingerprint::{NamedVariables, named_commit};
+use crate::layout::{Layout, Location};
 use crate::spec::ROLES;
 use crate::wire;
 use protocol::{Content, Digest, Index, NodeId, Term};
 use serde_json::Value;
+use std::cell::OnceCell;
 
-const VOTE: &[&str] = &["votedFor", "voted_for"];
-const LEADER: &[&str] = &["leader", "leaderId", "primary", "leader_id", "currentLeader", "current_leader"];
-
-// Fingerprints depend on the following four lists, so they must never change.
-const ROLE: &[&str] = &["role", "state", "status"];
-const COMMIT: &[&str] = &["commitIndex", "commit", "commitNumber"];
-const LOG: &[&str] = &["log"];
-const TERM: &[&str] = &["term", "currentTerm", "view", "viewNumber", "ballot", "epoch"];
-
-/// The fields in which a reply says whether it is positive.
+// The layout only knows the messages of a short run, so these names are recognised in any other.
+const MESSAGE_TERM: &[&str] = &["term", "currentTerm", "view", "viewNumber", "ballot", "epoch"];
 const VERDICT: &[&str] = &["success", "ok", "granted", "voteGranted", "accepted"];
+
+/// A log that is keyed by index is only read up to here, because every gap before an entry takes memory.
+const MAX_KEYED_INDEX: usize = 10_000;
 
 /// A string with its hash. The hash is part of a run's fingerprint, so it must never change.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -50,51 +46,50 @@ pub(crate) struct Entry {
     pub(crate) hash: u64,
 }
 
-/// A server's memory or disk, with the well-known variables that it contains.
+/// A server's memory or disk, with the recognised variables that it contains.
 #[derive(Debug, Default)]
 pub(crate) struct Variables {
     pub(crate) json: Text,
     /// An index into [`ROLES`].
     pub(crate) role: Option<u8>,
     pub(crate) term: Option<Term>,
-    /// The first variables with the usual names for a role and a term, which go into fingerprints.
-    pub(crate) first_role: Option<u8>,
-    pub(crate) first_term: Option<Term>,
-    /// `Some(None)` if there is a variable for the vote, but it doesn't name a server.
-    pub(crate) vote: Option<Option<NodeId>>,
+    pub(crate) vote: Option<NodeId>,
     pub(crate) leader: Option<NodeId>,
+    /// The number of entries that the program says are committed.
     pub(crate) commit: Option<i64>,
     pub(crate) log: Option<Vec<Entry>>,
     pub(crate) applied: Index,
     pub(crate) store: Vec<(String, String)>,
+    /// The readings for fingerprints. An attack doesn't need `named`, so it's filled on demand.
+    pub(crate) named_commit: Option<i64>,
+    named: OnceCell<NamedVariables>,
 }
 
 impl Variables {
     pub(crate) fn read(json: Text, layout: &Layout) -> Variables {
         let all = wire::parse(&json.text);
-        let objects = all.as_object().into_iter().flatten();
-        let nested = objects.filter(|(name, value)| value.is_object() && !name.starts_with('$'));
-        let scopes: Vec<&Value> = [&all].into_iter().chain(nested.map(|(_, value)| value)).collect();
+        let at = |location: &Option<Location>| location.as_ref()?.value_in(&all);
         let store = all["$store"].as_object().into_iter().flatten();
+        let commit = at(&layout.commit).and_then(Value::as_i64);
+
         Variables {
-            role: layout.role_in(&all),
-            term: layout.term_in(&all),
-            first_role: find(&scopes, ROLE, role_named),
-            first_term: find(&scopes, TERM, term_of),
-            vote: find(&scopes, VOTE, |value| Some(wire::server(value))),
-            leader: find(&scopes, LEADER, wire::server),
-            commit: find(&scopes, COMMIT, Value::as_i64),
-            log: find(&scopes, LOG, |value| Some(log(value.as_array()?))),
+            role: at(&layout.role).and_then(|value| layout.role_for(value)),
+            term: at(&layout.term).and_then(term_of),
+            vote: at(&layout.vote).and_then(wire::server),
+            leader: at(&layout.leader).and_then(wire::server),
+            commit: commit.map(|commit| commit.saturating_add(layout.is_zero_based.into())),
+            log: at(&layout.log).map(|value| log(&slots(value), layout.entry_term.as_deref())),
             applied: all["$applied"].as_u64().unwrap_or_default(),
             store: store.filter_map(|(key, value)| Some((key.clone(), value.as_str()?.to_owned()))).collect(),
+            named_commit: named_commit(&all),
+            named: OnceCell::new(),
             json,
         }
     }
-}
 
-/// Returns the first variable with one of these names that `read` accepts.
-fn find<T>(scopes: &[&Value], names: &[&str], read: impl Fn(&Value) -> Option<T>) -> Option<T> {
-    scopes.iter().find_map(|scope| names.iter().find_map(|name| read(scope.get(name)?)))
+    pub(crate) fn named(&self) -> &NamedVariables {
+        self.named.get_or_init(|| NamedVariables::read(&self.json.text))
+    }
 }
 
 /// Recognises a role, ignoring case and punctuation.
@@ -107,19 +102,49 @@ pub(crate) fn term_of(value: &Value) -> Option<Term> {
     u32::try_from(value.as_u64()?).ok().map(Term::new)
 }
 
-fn log(entries: &[Value]) -> Vec<Entry> {
-    let mut log: Vec<Entry> = Vec::with_capacity(entries.len());
-    for (position, entry) in entries.iter().enumerate() {
-        let term = find(&[entry], TERM, term_of).unwrap_or_default();
-        let command = wire::command(entry).or_else(|| entry.as_object()?.values().find_map(wire::command));
+/// Returns what a log has at each position. It may be an array, or a Map or an object whose keys are indexes.
+fn slots(log: &Value) -> Vec<Option<&Value>> {
+    let keyed: Vec<(usize, &Value)> = match log {
+        Value::Array(entries) => {
+            let is_filled = |entry: &&Value| !matches!(entry["$type"].as_str(), Some("hole" | "undefined"));
+            return entries.iter().map(|entry| Some(entry).filter(is_filled)).collect();
+        }
+        Value::Object(_) if log["$type"] == "Map" => {
+            let pairs = log["items"].as_array().into_iter().flatten();
+            pairs.filter_map(|pair| Some((pair[0].as_u64()?.try_into().ok()?, &pair[1]))).collect()
+        }
+        Value::Object(fields) => {
+            fields.iter().filter_map(|(key, entry)| Some((key.parse().ok()?, entry))).collect()
+        }
+        _ => Vec::new(),
+    };
+
+    let mut slots = Vec::new();
+    for (index, entry) in keyed.into_iter().filter(|(index, _)| *index <= MAX_KEYED_INDEX) {
+        slots.resize(slots.len().max(index + 1), None);
+        slots[index] = Some(entry);
+    }
+    slots
+}
+
+fn log(slots: &[Option<&Value>], term_field: Option<&str>) -> Vec<Entry> {
+    let term_in = |entry: &Value| match entry {
+        Value::Array(parts) => term_of(parts.get(term_field?.parse::<usize>().ok()?)?),
+        _ => term_of(entry.get(term_field?)?),
+    };
+
+    let mut log: Vec<Entry> = Vec::with_capacity(slots.len());
+    for (position, slot) in slots.iter().enumerate() {
+        let term = slot.and_then(term_in).unwrap_or_default();
+        let command = slot.and_then(|entry| wire::commands_in(entry).into_iter().next());
         // Many programs start their log with a placeholder, so that entries count from 1.
         if position == 0 && term.number == 0 && command.is_none() {
             continue;
         }
+
         let content = command.map_or(Content::Noop, Content::Command);
         let hash = mix([log.last().map_or(0, |last| last.hash), term.number.into(), content.hash()]);
-        let is_missing = matches!(entry["$type"].as_str(), Some("hole" | "undefined"));
-        log.push(Entry { term, content, is_missing, hash });
+        log.push(Entry { term, content, is_missing: slot.is_none(), hash });
     }
     log
 }
@@ -135,14 +160,20 @@ pub(crate) struct Fields {
 }
 
 impl Fields {
-    pub(crate) fn read(json: Text) -> Fields {
+    pub(crate) fn read(json: Text, layout: &Layout) -> Fields {
         let all = wire::parse(&json.text);
         let is_payload = |value: &Value| {
             value.as_array().is_some_and(|list| !list.is_empty()) || value.get("op").is_some()
         };
+        let mut term_fields = layout.message_term.as_deref().into_iter().chain(MESSAGE_TERM.iter().copied());
+        let own_refusals = layout.refusals.iter().map(|(name, no)| (name.as_str(), *no));
+        let mut refusals = VERDICT.iter().map(|name| (*name, false)).chain(own_refusals);
+
         Fields {
-            term: find(&[&all], TERM, term_of).unwrap_or_default(),
-            is_refusal: find(&[&all], VERDICT, Value::as_bool) == Some(false),
+            term: term_fields.find_map(|name| term_of(all.get(name)?)).unwrap_or_default(),
+            is_refusal: refusals
+                .find_map(|(name, no)| Some(all.get(name)?.as_bool()? == no))
+                .unwrap_or_default(),
             has_payload: all.as_object().is_some_and(|fields| fields.values().any(is_payload)),
             json,
         }
@@ -153,30 +184,30 @@ impl Fields {
 mod tests {
     use super::*;
 
-    fn read(json: &str) -> Variables {
-        Variables::read(Text { hash: 0, text: json.to_owned() }, &Layout::default())
+    const COMMAND: &str = r#"{"client":"c1","seq":1,"op":"get","key":"x"}"#;
+
+    /// Returns the hashes of a log on the disk, in which `@` stands for a command.
+    fn hashes(log: &str, term_field: &str) -> Vec<u64> {
+        let layout = format!(r#"{{"log":{{"path":["a"],"isOnDisk":true}},"entryTerm":"{term_field}"}}"#);
+        let text = format!(r#"{{"a":{}}}"#, log.replace('@', COMMAND));
+        let variables = Variables::read(Text { hash: 0, text }, &Layout::parse(&layout));
+        variables.log.unwrap().iter().map(|entry| entry.hash).collect()
     }
 
     #[test]
-    fn variables_are_found_inside_an_object_and_under_other_names() {
-        let found = read(r#"{"state":{"status":"view-change","viewNumber":4,"primary":"n2"}}"#);
-        assert_eq!(found.first_role.map(|role| ROLES[usize::from(role)].name), Some("ViewChange"));
-        assert_eq!((found.first_term, found.leader), (Some(Term::new(4)), Some(NodeId(2))));
-    }
-
-    #[test]
-    fn a_placeholder_does_not_count_as_an_entry() {
-        let entry = r#"{"term":1,"cmd":{"client":"c1","seq":1,"op":"get","key":"x"}}"#;
-        let hashes =
-            |json: String| read(&json).log.unwrap().iter().map(|entry| entry.hash).collect::<Vec<_>>();
-        let plain = hashes(format!(r#"{{"log":[{entry}]}}"#));
+    fn a_log_reads_the_same_in_every_style() {
+        let plain = hashes(r#"[{"t":1,"c":@}]"#, "t");
         assert_eq!(plain.len(), 1);
-        assert_eq!(hashes(format!(r#"{{"log":[null,{entry}]}}"#)), plain);
-        assert_eq!(hashes(format!(r#"{{"log":[{{"term":0}},{entry}]}}"#)), plain);
-    }
+        assert_ne!(hashes(r#"[{"t":2,"c":@}]"#, "t"), plain);
 
-    #[test]
-    fn the_keys_of_the_store_are_not_variables() {
-        assert_eq!(read(r#"{"$store":{"role":"leader"}}"#).first_role, None);
+        for (log, term_field) in [
+            (r#"[null,{"t":1,"c":@}]"#, "t"),
+            (r#"[{"t":0},{"t":1,"c":{"request":@}}]"#, "t"),
+            ("[[1,@]]", "0"),
+            (r#"{"1":{"t":1,"c":@}}"#, "t"),
+            (r#"{"$type":"Map","items":[[1,{"t":1,"c":@}]]}"#, "t"),
+        ] {
+            assert_eq!(hashes(log, term_field), plain, "{log}");
+        }
     }
 }

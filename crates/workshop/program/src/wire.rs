@@ -23,13 +23,15 @@
 //! apply INDEX COMMAND
 //! reply [COMMAND,RESULT]
 //! redirect [COMMAND,SERVER]
+//! assert LINE "MESSAGE"
 //! error {"line":12,"message":"x is not defined","isFatal":false}
 //! ```
 //!
 //! `apply` takes `null` for an entry without a command, and `redirect` takes `null` for an unknown leader. A
 //! result is `"ok"`, a value or `null` for `get`, a number for `incr`, `{"found":VALUE}` for a failed `cas`, or
 //! `{"error":REASON}` with the reason that [`Op::run`] gives. After an `error`, the state is unchanged and there
-//! are no other effects. A fatal error, such as an endless loop, is too slow to reproduce many times.
+//! are no other effects. A fatal error, such as an endless loop, is too slow to reproduce many times. `assert`
+//! reports a failed `console.assert`, and the event's other effects still happen.
 
 use crate::names::intern;
 use protocol::{Answer, ClientId, Command, Exception, Index, NodeId, Op, Reply, Span, TimerId};
@@ -49,6 +51,7 @@ pub(crate) enum Effect<'a> {
     CancelTimer(TimerId),
     Apply { index: Index, command: Option<Command> },
     Answer { command: Command, answer: Answer },
+    FailedAssertion(Exception),
     Error(Exception),
 }
 
@@ -89,6 +92,11 @@ pub(crate) fn effect(line: &str) -> Option<Effect<'_>> {
             };
             Effect::Answer { command, answer }
         }
+        "assert" => {
+            let (line, message) = rest.split_once(' ')?;
+            let message = parse(message).as_str().unwrap_or_default().to_owned();
+            Effect::FailedAssertion(Exception { line: line.parse().ok()?, message, is_fatal: false })
+        }
         "error" => {
             let error = parse(rest);
             Effect::Error(Exception {
@@ -126,6 +134,16 @@ pub(crate) fn command(value: &Value) -> Option<Command> {
         _ => return None,
     };
     Some(Command::new(client, u32::try_from(value["seq"].as_u64()?).ok()?, op))
+}
+
+/// Returns the client commands anywhere in a value.
+pub(crate) fn commands_in(value: &Value) -> Vec<Command> {
+    match (command(value), value) {
+        (Some(command), _) => vec![command],
+        (None, Value::Array(items)) => items.iter().flat_map(commands_in).collect(),
+        (None, Value::Object(fields)) => fields.values().flat_map(commands_in).collect(),
+        _ => Vec::new(),
+    }
 }
 
 /// Formats a command for a request. The order of the fields is fixed, because it ends up in fingerprints.

@@ -29,7 +29,7 @@ pub struct Workshop {
 }
 
 /// Loads a program that has handlers for these message kinds and timers. `layout` says, as JSON, where it keeps
-/// its role and term. This replaces the thread's previous program, whose runs and batches must not be used until
+/// its variables. This replaces the thread's previous program, whose runs and batches must not be used until
 /// it is loaded again.
 ///
 /// # Errors

@@ -16,9 +16,12 @@ export class Effects {
     /** The lines so far, each preceded by a line break. */
     this.text = "";
     this.count = 0;
+    /** The line for the event's first failed assertion, or nothing. It doesn't count towards the limits. */
+    this.assertion = "";
   }
 
   clear() {
+    this.assertion = "";
     this.text = "";
     this.count = 0;
   }
@@ -33,6 +36,19 @@ export class Effects {
     }
 
     this.text += line;
+  }
+
+  /**
+   * Reports a failed `console.assert`. It doesn't throw, so the event goes on as it would in a browser.
+   * @param {unknown[]} values
+   */
+  failAssertion(values) {
+    if (this.assertion) return;
+
+    const [line = 0] = this.runtime.failures.linesOf(new Error());
+    const texts = values.slice(0, 20).map((value) => (typeof value === "string" ? value : this.show(value)));
+    const message = texts.join(" ").slice(0, 500) || "Assertion failed";
+    this.assertion = `\nassert ${line} ${JSON.stringify(message)}`;
   }
 
   /**

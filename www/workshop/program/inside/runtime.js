@@ -155,9 +155,11 @@ export class Runtime {
     };
     Object.values(functions).forEach(Object.freeze);
 
-    const assert = Object.freeze((/** @type {unknown} */ holds, /** @type {unknown[]} */ ...values) =>
-      holds ? undefined : log("Assertion failed", ...values),
-    );
+    const assert = Object.freeze((/** @type {unknown} */ holds, /** @type {unknown[]} */ ...values) => {
+      if (holds) return;
+      log("Assertion failed", ...values);
+      effects.failAssertion(values);
+    });
     const levels = ["log", "info", "warn", "error", "debug", "trace", "dir", "table"].map((name) => [
       name,
       log,
@@ -214,7 +216,9 @@ export class Runtime {
       lines.findIndex((line, n) => line !== earlier[n]),
     );
     const line = lines[depth] ?? 0;
-    const message = `The second \`${call}\`, on line ${line}, replaces the one on line ${earlier[depth] ?? 0}, which never runs. Merge them or delete one.`;
+    const message =
+      `The second \`${call}\`, on line ${line}, replaces the one on line ${earlier[depth] ?? 0}, ` +
+      "which never runs. Merge them or delete one.";
     this.duplicates.set(call, { line, column: 0, message });
   }
 
@@ -392,7 +396,7 @@ export class Runtime {
       const { needsPacking, hasCollections } = this;
       boot.left = { values: store.values, applied: store.applied, needsPacking, hasCollections };
     }
-    return this.effects.text;
+    return this.effects.text + this.effects.assertion;
   }
 
   /**

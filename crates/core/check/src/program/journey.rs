@@ -10,7 +10,7 @@ pub(super) enum Milestone {
     /// A server received the command and didn't redirect it.
     Received,
     Logged,
-    /// The command was in the logs of a majority.
+    /// The command was in the logs of a majority, at the same index.
     Copied,
     Committed,
     Applied,
@@ -29,7 +29,7 @@ pub(super) struct Arrival {
 struct Journey {
     command: Command,
     furthest: Option<Arrival>,
-    /// The servers that have the command in their logs, each with its first index there.
+    /// Each server and index at which the command is in a log. A retry may be logged at another index.
     copies: Vec<(NodeId, Index)>,
 }
 
@@ -41,19 +41,21 @@ impl Journey {
     }
 
     fn note_fact(&mut self, node: NodeId, fact: Fact, servers: usize, now: Moment) {
-        let copy = self.copies.iter().find(|(holder, _)| *holder == node).map(|(_, index)| *index);
-        let is_within = |from: Index| copy.is_some_and(|copy| copy >= from);
+        // A log that only lives in memory is rewritten after a restart, without being truncated.
+        if let Fact::Truncated { from } | Fact::Appended { index: from, .. } = fact {
+            self.copies.retain(|&(holder, index)| holder != node || index < from);
+        }
+
         match fact {
             Fact::Appended { index, content, .. } if content == self.command.hash() => {
-                self.copies.extend(copy.is_none().then_some((node, index)));
-                let is_copied = is_majority(self.copies.len(), servers);
+                self.copies.push((node, index));
+                let holders = self.copies.iter().filter(|(_, other)| *other == index).count();
+                let is_copied = is_majority(holders, servers);
                 self.reach(if is_copied { Milestone::Copied } else { Milestone::Logged }, node, now);
             }
-            // A log that only lives in memory is rewritten after a restart, without being truncated.
-            Fact::Truncated { from } | Fact::Appended { index: from, .. } if is_within(from) => {
-                self.copies.retain(|(holder, _)| *holder != node);
-            }
-            Fact::Committed { index, .. } if copy.is_some_and(|copy| copy <= index) => {
+            Fact::Committed { index: commit, .. }
+                if self.copies.iter().any(|&(holder, index)| holder == node && index <= commit) =>
+            {
                 self.reach(Milestone::Committed, node, now);
             }
             Fact::Applied { content, .. } if content == self.command.hash() => {

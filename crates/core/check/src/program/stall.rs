@@ -1,13 +1,19 @@
-//! Describes a stall: what didn't happen, how far the servers got, and the last step that worked.
+//! Describes a stall: what didn't happen, how far the servers got, the last step that worked, and any facts that
+//! point at the cause.
 
+use super::catch_up::Acknowledged;
 use super::journey::{Arrival, Milestone};
 use super::leadership::{Campaign, Support, Tenure};
+use super::refusals::Request;
 use super::{leads, term_of};
 use crate::checker::Checker;
 use crate::invariant::Invariant;
 use crate::violation::{Moment, Witness};
 use protocol::{Command, NodeId, NodeSet, Protocol, Span, Term};
 use sim::Sim;
+
+/// Fewer refusals in a row than this are normal, for example while a leader looks for a follower's last entry.
+const MIN_REFUSALS: u32 = 10;
 
 /// How far the servers got with the work that stalled.
 struct Diagnosis {
@@ -44,6 +50,29 @@ impl Checker {
         self.stalled_in_calm(sim, majority, what, election.or(arrival.map(command_diagnosis)));
     }
 
+    /// Reports that some connected servers haven't applied an acknowledged write.
+    pub(super) fn servers_stalled<P: Protocol>(
+        &mut self,
+        sim: &Sim<P>,
+        behind: NodeSet,
+        write: &Acknowledged,
+    ) {
+        let Acknowledged { ref command, node, moment, .. } = *write;
+        let (op, seconds) = (command.op(), seconds(self.patience()));
+        let clues = self.clues(sim, behind);
+
+        let what = format!(
+            "{} didn't apply {op} for {seconds} s, although it was acknowledged{clues}",
+            behind.listed()
+        );
+        let details = format!(
+            "The last step that worked was event {}: {node} answered the write. Later writes were answered too, \
+             and every connected server has to apply them",
+            moment.position + 1
+        );
+        self.stalled(what, details, moment);
+    }
+
     /// Reports that `majority` hasn't elected a leader that lasts.
     pub(super) fn election_stalled<P: Protocol>(&mut self, sim: &Sim<P>, majority: NodeSet, is_idle: bool) {
         let patience = seconds(self.patience());
@@ -60,9 +89,9 @@ impl Checker {
         }
 
         let what = match (majority.iter().any(|node| leads(sim, node)), is_idle) {
-            (true, true) => "The servers don't agree on one leader, and no timer is running".to_owned(),
+            (true, true) => "The servers don't agree on one leader".to_owned(),
             (true, false) => format!("The servers didn't agree on one leader for {patience} s"),
-            (false, true) => "There's no leader, and no timer is running".to_owned(),
+            (false, true) => "There's no leader".to_owned(),
             (false, false) => format!("There was no leader for {patience} s"),
         };
         self.stalled_in_calm(sim, majority, what, self.failed_election());
@@ -110,15 +139,37 @@ impl Checker {
             if majority.len() == sim.machines().len() { "all servers".into() } else { majority.listed() };
         let leadership = self.leadership_during_wait(sim, majority);
         let calm = format!("During the wait, {servers} were up and connected{leadership}");
+        let clues = self.clues(sim, majority);
 
         match diagnosis {
             Some(Diagnosis { missing, last_step, moment }) => {
                 let event = moment.position + 1;
                 let details = format!("The last step that worked was event {event}: {last_step}. {calm}");
-                self.stalled(format!("{what}: {missing}"), details, moment);
+                self.stalled(format!("{what}: {missing}{clues}"), details, moment);
             }
-            None => self.stalled(what, calm, self.program.waits_since),
+            None => self.stalled(what + &clues, calm, self.program.waits_since),
         }
+    }
+
+    /// Returns the facts about these servers that often explain a stall. Each sentence has a full stop before it.
+    fn clues<P: Protocol>(&self, sim: &Sim<P>, servers: NodeSet) -> String {
+        let has_timer =
+            |node: &NodeId| sim.machines()[node.slot()].timers.iter().any(|one| one.due_at.is_some());
+        let idle = NodeSet::of(servers.iter().filter(|node| !has_timer(node)));
+        let mut clues = match idle.len() {
+            0 => String::new(),
+            1 => format!(". {idle} has no timer running"),
+            count if count == sim.machines().len() => ". No server has a timer running".to_owned(),
+            _ => format!(". {} have no timer running", idle.listed()),
+        };
+
+        if let Some((Request { from, to, kind }, count @ MIN_REFUSALS..)) =
+            self.program.refusals.longest_streak()
+        {
+            let kind = self.spec.kinds[usize::from(kind)].name;
+            clues += &format!(". {to} refused {from}'s {kind} {count} times in a row");
+        }
+        clues
     }
 
     /// Returns a clause on what became of the leadership during a stall, which is usually where to look.

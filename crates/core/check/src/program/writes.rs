@@ -3,6 +3,7 @@
 //! A write must be applied before it is acknowledged. State Machine Safety then protects it, because it counts
 //! a skipped index as a different command.
 
+use super::catch_up::Acknowledged;
 use crate::checker::{Applied, Checker};
 use crate::invariant::Invariant;
 use crate::violation::{Evidence, Subject, Witness};
@@ -20,8 +21,10 @@ impl Checker {
         }
 
         self.note_tested(&[Invariant::AcknowledgedWrites]);
-        if self.applied.iter().rev().flatten().any(|applied| applied.content == command.hash()) {
-            return;
+        let holds_it = |slot: &usize| self.applied[*slot].is_some_and(|one| one.content == command.hash());
+        if let Some(slot) = (0..self.applied.len()).rfind(holds_it) {
+            let write = Acknowledged { command, index: slot as Index, node, moment: self.now };
+            return self.program.catch_up.note_acknowledged(write);
         }
 
         self.violate(Invariant::AcknowledgedWrites, node, node, |checker| {

@@ -249,12 +249,11 @@ impl Trace {
 
     /// Mixes a server's state and disk into the fingerprint.
     fn digest_server<P: Protocol>(&mut self, sim: &Sim<P>, slot: usize) {
-        let status = self.lane_states[slot].status;
         let core = sim.machines()[slot].core.as_deref();
-        let (term, role) = core.and_then(P::fingerprinted_status).unwrap_or((status.term, status.role));
+        let status = core.and_then(P::fingerprinted_status).unwrap_or(self.lane_states[slot].status);
 
-        term.digest(&mut self.digest);
-        self.digest.word(u64::from(role) << 8 | u64::from(self.lane_states[slot].row.flags));
+        status.term.digest(&mut self.digest);
+        self.digest.word(u64::from(status.role) << 8 | u64::from(self.lane_states[slot].row.flags));
         for word in [status.last, status.commit, status.applied, status.log_hash, status.state_hash] {
             self.digest.word(word);
         }

@@ -72,7 +72,7 @@ pub(crate) fn impact(
     let confirmed = scene.confirmed(&writes);
     let invariant = frame.checks.promises.iter().find(|invariant| invariant.key == broken.promise)?;
     Some(ImpactView {
-        harm: impact,
+        harm: checker.lie_before(broken).map(|lie| format!("{lie}. {impact}")).unwrap_or(impact),
         reaches_client: is_seen || !confirmed.is_empty() && !faults.is_empty(),
         clients: clients.unwrap_or_else(|| {
             if !confirmed.is_empty() || frame.clients.is_empty() && cluster.spec().is_program() {
