@@ -2,21 +2,26 @@
 // correct example.
 //
 //   node scripts/bench/attack.mjs [BUG…]   attacks each bug with SEEDS seeds (default 10), on all cores
-//   node scripts/bench/attack.mjs correct  attacks each correct example and solution with SCHEDULES schedules (default 200,000)
+//   node scripts/bench/attack.mjs styles [BUG…]   attacks each Raft bug with every identifier renamed and in classes,
+//                                          with SEEDS seeds (default 3), on one core
+//   node scripts/bench/attack.mjs correct  attacks each correct example and solution, as it is and renamed, with
+//                                          SCHEDULES schedules (default 100,000)
 //   node scripts/bench/attack.mjs speed    plays schedules of the Raft example on one core
 //   node scripts/bench/attack.mjs first    times the first result for the Raft example against a full pass
 
 import { readFileSync } from "node:fs";
 import { CORRECT_EXAMPLES } from "../../tests/unit/workshop/mutants.js";
-import { BUGS, PAXOS_BUGS, plant } from "../../tests/unit/workshop/planted-bugs.js";
+import { BUGS, PAXOS_BUGS, plant, READ_INDEX } from "../../tests/unit/workshop/planted-bugs.js";
+import { inClasses, renamed, STYLES } from "../../tests/unit/workshop/restyled.js";
 import { THREADS } from "../../www/workshop/cli/threads.js";
-import { attackWith } from "../../www/workshop/program/coordinator.js";
+import { attackWith, DEFAULT_SCHEDULES } from "../../www/workshop/program/coordinator.js";
 import { openInterpreter } from "../../www/workshop/program/interpreter.js";
 import { buildEngines, loadEngine } from "../build/engine.mjs";
 import { at, main } from "../tools.mjs";
 
 const SEEDS = Number(process.env.SEEDS ?? 10);
-const SCHEDULES = Number(process.env.SCHEDULES ?? 200_000);
+const STYLE_SEEDS = Number(process.env.SEEDS ?? 3);
+const SCHEDULES = Number(process.env.SCHEDULES ?? 100_000);
 /** The number of batches that the speed is measured over, after one to warm up. */
 const BATCHES = 6;
 /** The workshop's stages that have a solution of their own. The last stage's is the Raft example. */
@@ -51,16 +56,52 @@ async function findBugs(names) {
   }
 }
 
+/**
+ * Searches for each bug in the renamed program. Batches share nothing, so the other styles only have to play the batch
+ * that failed. They should fail at the very same schedule.
+ * @param {string[]} names
+ */
+async function compareStyles(names) {
+  const { firstFailure, load, Program } = await import("../../tests/unit/workshop/harness.js"); // needs the engine
+  const { renamed: _, ...otherStyles } = STYLES;
+  console.log(`bug, seed, schedules until it's found: renamed, ${Object.keys(otherStyles).join(", ")}`);
+
+  for (const name of names) {
+    const source = plant(example("raft"), BUGS[name]);
+    for (let seed = 1; seed <= STYLE_SEEDS; seed += 1) {
+      await load(renamed(source));
+      const found = [firstFailure({ seed, batches: DEFAULT_SCHEDULES / Program.batchSize() })];
+      const range = found[0]
+        ? { from: found[0].batch, batches: 1 }
+        : { batches: DEFAULT_SCHEDULES / Program.batchSize() };
+
+      for (const restyle of Object.values(otherStyles)) {
+        await load(restyle(source));
+        found.push(firstFailure({ seed, ...range }));
+      }
+      const cells = [seed, ...found.map((one) => one?.schedules ?? "missed")];
+      console.log(name.padEnd(26) + cells.map((cell) => String(cell).padStart(8)).join(""));
+    }
+  }
+}
+
 async function attackCorrect() {
-  const programs = [
+  const originals = [
     ...Object.entries(CORRECT_EXAMPLES).map(([name, stage]) => ({ name, stage, source: example(name) })),
     ...SOLVED_STAGES.map((stage) => ({ name: stage, stage, source: solution(stage) })),
+    { name: "raft with read index", stage: "retries", source: plant(example("raft"), READ_INDEX) },
+    { name: "raft in classes", stage: "retries", source: inClasses(example("raft")) },
   ];
+  const programs = originals.flatMap((one) => [
+    one,
+    { ...one, name: `${one.name}, renamed`, source: renamed(one.source) },
+  ]);
+
   for (const { name, ...program } of programs) {
     const result = await attackWith(THREADS, program, { schedules: SCHEDULES });
     const verdict =
       result.verdict === "passed" ? `no failure in ${SCHEDULES} schedules` : JSON.stringify(result);
-    console.log(`${name.padEnd(12)}${verdict}`);
+    console.log(`${name.padEnd(32)}${verdict}`);
   }
 }
 
@@ -114,6 +155,7 @@ async function measureSpeed() {
 await main(async (args) => {
   await buildEngines(["program"]);
   if (args[0] === "correct") await attackCorrect();
+  else if (args[0] === "styles") await compareStyles(args.length > 1 ? args.slice(1) : Object.keys(BUGS));
   else if (args[0] === "speed") await measureSpeed();
   else if (args[0] === "first") await timeFirstResult();
   else await findBugs(args.length > 0 ? args : Object.keys({ ...BUGS, ...PAXOS_BUGS }));

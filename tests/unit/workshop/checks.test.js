@@ -2,8 +2,9 @@
 // that a correct program is left alone.
 
 import { expect, test } from "vitest";
-import { attack, load, Program, play, shipped, violated } from "./harness.js";
+import { attack, firstFailure, load, Program, play, shipped, violated } from "./harness.js";
 import { BUGS, plant } from "./planted-bugs.js";
+import { STYLES } from "./restyled.js";
 
 const raft = shipped("examples/raft");
 const SILENT = "onRequest(() => {});";
@@ -33,6 +34,39 @@ test("a program with long timeouts gets more time", async () => {
   await load(`${SILENT} setTimer("t", 1000); onTimer("t", () => {});`);
   expect(violated("submit c1 set x=1\nrun 14s")).toEqual([]);
   expect(violated("submit c1 set x=1\nrun 16s")).toEqual(["progress"]);
+});
+
+/** Three writes, which are spread over more than the time allowed for progress. */
+const WRITES = "run 1s\nsubmit c1 set x=1\nrun 4s\nsubmit c1 set x=2\nrun 4s\nsubmit c1 set x=3\nrun 3s";
+const SLOW_HEARTBEATS = ['"heartbeat", 100', '"heartbeat", 250'];
+
+test("a connected server has to apply an acknowledged write, if more writes follow", async () => {
+  await load(plant(raft, [...BUGS["followers-never-apply"], SLOW_HEARTBEATS]));
+  expect(play(WRITES).frame().checks.broken).toMatchObject([
+    { key: "progress", text: expect.stringMatching(/^n\d and n\d didn't apply set x=1 for 10 s/) },
+  ]);
+  expect(violated("run 1s\nsubmit c1 set x=1\nrun 11s")).toEqual([]);
+});
+
+test("a server that is cut off doesn't have to apply anything", async () => {
+  await load(plant(raft, [SLOW_HEARTBEATS]));
+  expect(violated(`partition n1 | n2 n3 c1\n${WRITES}`)).toEqual([]);
+});
+
+test("a failed assertion is a failure, but doesn't stop its event", async () => {
+  const interpreter = await load(
+    'onRequest((c) => {\n  console.assert(c.seq > 1, "seq", c.seq);\n  apply(1, c);\n});',
+  );
+  const run = play("submit c1 -> n1 set x=1\nrun 100ms");
+  const { checks, nodes } = run.frame();
+  expect(checks.broken).toMatchObject([
+    { key: "no-errors", text: "n1 failed an assertion on line 2: seq 1" },
+  ]);
+  expect(nodes[0].applied).toBe(1);
+
+  run.seek(checks.broken[0].position);
+  expect(run.calls().map(interpreter.explain)).toMatchObject([{ error: { line: 2, message: "seq 1" } }]);
+  expect(attack().failure).toMatchObject({ invariant: "no-errors", line: 2 });
 });
 
 test("messages that multiply are a failure", async () => {
@@ -101,10 +135,26 @@ test.each([
   ["leader-reads-alone", "linearizability"],
   ["reads-past-the-log", "no-errors"],
   ["never-backs-up", "progress"],
+  ["followers-never-apply", "progress"],
 ])("the attack finds a short run for %s, which violates %s when replayed", async (bug, invariant) => {
   await load(plant(raft, BUGS[bug]));
   const { failure } = attack();
   expect(failure.invariant).toBe(invariant);
   expect(failure.steps).toBeLessThanOrEqual(20);
   expect(Program.verify(failure.text).remarks.filter(({ kind }) => kind !== "hint")).toEqual([]);
+});
+
+test("a bug is found at the same schedule in every style", async () => {
+  const found = [];
+  for (const restyle of Object.values(STYLES)) {
+    await load(restyle(plant(raft, BUGS["longer-log-wins"])));
+    found.push(firstFailure({ batches: 1 }));
+  }
+  expect(found[0]).not.toBeNull();
+  expect(found).toEqual(found.map(() => found[0]));
+});
+
+test("the attack finds a read that counts an old acknowledgement", async () => {
+  await load(plant(raft, BUGS["read-counts-old-acks"]));
+  expect(firstFailure({ batches: 4 })).not.toBeNull();
 });

@@ -66,25 +66,17 @@ export const HARMLESS = {
 };
 
 const NEEDS_FORGERY = "This needs a message that the program never sends, which a twin can't produce.";
-const NEEDS_LATE_COPY =
-  "This needs a copy of a request that is logged after the client's next command. mutants.test.js has the run.";
 
 /**
  * Bugs that the attack doesn't find with its default seed and budget.
  * @type {Record<string, Record<string, string>>}
  */
 export const MISSED = {
-  raft: {
-    'commitUpTo: invert role === "leader" && seq === sessions[client].seq': NEEDS_LATE_COPY,
-  },
-  viewstamped: {
-    "GetState: delete !isNormalIn(view)":
-      "This needs five servers, a gap in a backup's log and a request that outlasts a view. mutants.test.js has the run.",
-  },
+  raft: {},
+  viewstamped: {},
   paxos: {},
   pbft: {
     "PrePrepare: delete from !== primary": NEEDS_FORGERY,
     "Prepare: delete from === primary": NEEDS_FORGERY,
-    "advance: invert seq === last.seq": NEEDS_LATE_COPY,
   },
 };

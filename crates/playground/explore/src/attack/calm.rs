@@ -1,4 +1,5 @@
 //! Ends a schedule with a calm: the faults stop, the clock runs, and the program has to make progress.
+//! Every connected server then has to apply the writes that were acknowledged.
 //!
 //! A stall often hides behind a healthy server that could take over, so a minority may stay away. Messages in
 //! flight may be lost first, which shows whether the program retransmits.
@@ -7,7 +8,7 @@ use super::Threats;
 use crate::moves::Move;
 use crate::random::Random;
 use crate::walk::Walk;
-use protocol::{NodeId, Op, Protocol};
+use protocol::{NodeId, Op, Protocol, Span};
 use sim::{Client, Operation, Outcome};
 
 /// The percentage of calms that begin by crashing the leader, so that the servers have to elect one.
@@ -20,6 +21,13 @@ const EXTRA_COMMAND_PERCENT: u32 = 60;
 /// The number of commands that a client queues after giving up. Being redirected in circles uses up one
 /// command's retries before the program's time is over.
 const QUEUED_COMMANDS: usize = 12;
+
+/// Servers that are behind get this many more writes, each followed by a wait. Together, the waits outlast the time
+/// that any program is allowed.
+const CATCH_UP_WRITES: usize = 6;
+const CATCH_UP_WAIT: Span = Span::ms(5_000);
+/// How long a wait goes on between two looks at the servers.
+const SLICE: Span = Span::ms(200);
 
 impl<P: Protocol> Walk<P> {
     pub(super) fn calm_down(&mut self, threats: Threats, random: &mut Random) {
@@ -62,6 +70,28 @@ impl<P: Protocol> Walk<P> {
         }
 
         self.settle();
+        self.catch_up();
+    }
+
+    /// Waits for the connected servers to apply the acknowledged writes. Some protocols need further commands for that.
+    fn catch_up(&mut self) {
+        let index = self.stage.observer.checker.acknowledged_index();
+        let is_done = |Walk { stage, .. }: &Self| {
+            stage.has_run_away() || stage.observer.checker.servers_behind(&stage.sim, index).is_empty()
+        };
+        if !is_done(self) {
+            self.make(Move::Wait(SLICE));
+        }
+
+        for _ in 0..CATCH_UP_WRITES {
+            let idle = self.stage.sim.clients().iter().find(|client| client.busy_with().is_none());
+            let Some(client) = idle.filter(|_| !is_done(self)) else { return };
+            self.make(Move::Submit(client.id, client.leader.unwrap_or(NodeId(1)), self.store()));
+            self.requests += 1;
+
+            let end = self.stage.sim.now() + CATCH_UP_WAIT;
+            while !is_done(self) && self.stage.sim.now() < end && self.make(Move::Wait(SLICE)) {}
+        }
     }
 
     /// Waits for progress. If a client gives up instead, it tries again with more commands.

@@ -1,7 +1,7 @@
 //! The attack on a user's program: a search that has no rules to guide it.
 //!
 //! Most consensus bugs need several changes of leader, each of which leaves something half done. Uniformly
-//! random schedules rarely get that far, so an attack combines three techniques:
+//! random schedules rarely get that far, so an attack combines four techniques:
 //!
 //! * Schedules are built from **rounds** (`round`), which elect a leader, give it commands and let only part
 //!   of the cluster hear about them. The explorer's ordinary random moves are mixed in. Some rounds hold a
@@ -9,6 +9,7 @@
 //! * The **frontier** (`frontier`) remembers each new situation, and most schedules continue from one that
 //!   looks close to a failure.
 //! * Some schedules end in a **calm** (`calm`), in which the faults stop and the program has to make progress.
+//! * Some others get an **ending** (`round::ending`), in which old messages arrive after the cluster has moved on.
 //!
 //! An attack is split into batches that share nothing, so they can run on any number of threads.
 
@@ -51,6 +52,9 @@ const HOLDING_PERCENT: u32 = 35;
 const CALM_PERCENT: u32 = 8;
 const DIVERGED_CALM_PERCENT: u32 = 20;
 
+/// The percentage of the other schedules that get an ending.
+const ENDING_PERCENT: u32 = 10;
+
 /// A failure of at most this many steps is good enough. After a longer one, the batch looks for others, up to
 /// `MAX_FAILURES` in `MAX_LATER_SCHEDULES` more schedules.
 const SHORT_RUN: usize = 30;
@@ -79,6 +83,8 @@ pub struct Attack<P: Protocol> {
     threats: Threats,
     setting: Setting,
     random: Random,
+    /// The endings have a stream of their own, so that changing them doesn't change the rest of the search.
+    ending_random: Random,
     /// True if this batch holds messages back across rounds.
     holds: bool,
     frontier: Frontier<P>,
@@ -114,6 +120,7 @@ impl<P: Protocol> Attack<P> {
             frontier: Frontier::new(&mut random),
             holds: P::spec().timers.is_empty() || random.percent(HOLDING_PERCENT),
             random,
+            ending_random: Random::new(!seed, batch.into()),
             budget: schedules.into(),
             tried: Tried::default(),
             found_after: None,
@@ -180,15 +187,20 @@ impl<P: Protocol> Attack<P> {
         Rounds::new(&mut path, &mut self.frontier, self.threats, &self.setting, self.holds, random)
             .play(rounds);
         self.frontier.finish(&path);
-        let mut walk = path.walk;
 
         // The first schedule always ends in a calm, so that a program that does nothing fails at once.
         let is_checked = P::spec().promises.iter().any(|invariant| invariant.key == "progress");
-        let chance = if has_diverged(&walk) { DIVERGED_CALM_PERCENT } else { CALM_PERCENT };
-        if walk.moves.is_empty() || is_checked && (self.tried.schedules == 0 || random.percent(chance)) {
-            walk.calm_down(self.threats, random);
+        let chance = if has_diverged(&path.walk) { DIVERGED_CALM_PERCENT } else { CALM_PERCENT };
+        if path.walk.moves.is_empty() || is_checked && (self.tried.schedules == 0 || random.percent(chance)) {
+            path.walk.calm_down(self.threats, random);
+        } else if self.threats.has_clients && self.ending_random.percent(ENDING_PERCENT) {
+            // No schedule continues from an ending, so what it finds stays out of the frontier.
+            let random = &mut self.ending_random;
+            let mut scratch = Frontier::new(random);
+            Rounds::new(&mut path, &mut scratch, self.threats, &self.setting, false, random).play_ending();
         }
 
+        let walk = path.walk;
         self.tried.schedules += 1;
         self.tried.events += u64::from(walk.stage.sim.position() - began);
         self.has_violated_hint |= !walk.stage.observer.checker.hints().is_empty();

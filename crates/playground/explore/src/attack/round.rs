@@ -8,6 +8,7 @@
 //! Nothing here depends on the names of messages. For a program without recognisable roles, a round is simply
 //! a timeout and some commands, each followed by deliveries within a group.
 
+mod ending;
 mod held;
 mod liar;
 
@@ -18,7 +19,7 @@ use crate::moves::Move;
 use crate::random::Random;
 use crate::shape::{Clock, Setting};
 use crate::walk::{Phase, Walk};
-use protocol::{Message, NodeId, Op, Protocol, Span};
+use protocol::{ClientId, Message, NodeId, Op, Protocol, Span};
 use sim::{Addr, Body, Flight};
 
 /// A schedule ends once this many messages are in flight, so that a calm doesn't start with a flood.
@@ -409,10 +410,15 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.request(node, op);
     }
 
+    fn idle_clients(&self) -> impl Iterator<Item = ClientId> {
+        let clients = self.walk().stage.sim.clients().iter();
+        clients.filter(|client| client.busy_with().is_none()).map(|client| client.id)
+    }
+
     /// Has the first idle client send a command, and delivers it.
     fn request(&mut self, node: NodeId, op: Op) {
-        let idle = self.walk().stage.sim.clients().iter().find(|client| client.busy_with().is_none());
-        let (Some(client), id) = (idle.map(|client| client.id), self.walk().stage.sim.sent()) else { return };
+        let Some(client) = self.idle_clients().next() else { return };
+        let id = self.walk().stage.sim.sent();
         if self.make(Move::Submit(client, node, op)) {
             self.path.walk.requests += 1;
             self.hold_request(id);

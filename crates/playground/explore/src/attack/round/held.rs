@@ -37,7 +37,7 @@ impl<P: Protocol> Path<P> {
     }
 
     /// Duplicates a message, and returns the copy's ID.
-    fn copy(&mut self, id: u32) -> Option<u32> {
+    pub(super) fn copy(&mut self, id: u32) -> Option<u32> {
         let copy = self.walk.stage.sim.sent();
         self.walk.with_message(Some(id), Move::Duplicate).then_some(copy)
     }
