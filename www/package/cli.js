@@ -144,6 +144,12 @@ async function main([command, ...rest]) {
   return wantsHelp ? 0 : 2;
 }
 
+// A command such as `head` may close the pipe early. The work goes on, so that files and the exit code are complete.
+for (const stream of [process.stdout, process.stderr])
+  stream.on("error", (error) => {
+    if (error.code !== "EPIPE") throw error;
+  });
+
 try {
   process.exitCode = await main(process.argv.slice(2));
 } catch (error) {

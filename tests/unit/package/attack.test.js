@@ -6,7 +6,7 @@ import path from "node:path";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { attack } from "../../../www/workshop/cli/attack.js";
 import { createCsv } from "../../../www/workshop/cli/csv.js";
-import { grade, unfinished } from "../../../www/workshop/cli/grade.js";
+import { grade, isProvisional, unfinished } from "../../../www/workshop/cli/grade.js";
 import { Journal } from "../../../www/workshop/cli/journal.js";
 import { readOptions } from "../../../www/workshop/cli/options.js";
 import { readSubmissions } from "../../../www/workshop/cli/submissions.js";
@@ -203,8 +203,35 @@ test("the highest stage comes with the failure at the next one", async () => {
   const { code, printed } = await run(file, "--highest", "--stage", "crashes", "--schedules", "20", "--json");
   expect([code, ...JSON.parse(printed)]).toMatchObject([
     1,
-    { verdict: "broken", stage: "replicate", highest: "elect" },
+    { verdict: "broken", stage: "replicate", highest: "elect", provisional: true },
   ]);
+});
+
+test("a stage only counts if the earlier ones pass", async () => {
+  const raft = readFileSync(new URL("../../../www/workshop/examples/raft.js", import.meta.url), "utf8");
+  const file = write("no-heartbeats.js", raft.replace('"heartbeat", replicate', '"heartbeat", () => {}'));
+  const { printed } = await run(file, "--highest", "--stage", "replicate", "--schedules", "1", "--json");
+  expect(JSON.parse(printed)).toMatchObject([
+    { verdict: "broken", stage: "elect", highest: null, provisional: false },
+  ]);
+});
+
+test("a pass with less than the full budget is provisional, in the terminal and in the spreadsheet", async () => {
+  const elect = readFileSync(new URL("../../../www/workshop/stages/elect.js", import.meta.url), "utf8");
+  const csv = path.join(folder, "provisional.csv");
+  const { code, printed } = await run(
+    write("passes.js", elect),
+    "--stage",
+    "elect",
+    "--schedules",
+    "5",
+    "--csv",
+    csv,
+  );
+
+  expect([code, printed]).toEqual([0, expect.stringMatching(/^ok .+ This pass is provisional/)]);
+  expect(readFileSync(csv, "utf8")).toMatch(/,provisional\r\n.+,passed,.+,yes\r\n$/);
+  expect(isProvisional({ verdict: "passed" }, { schedules: 20_000 })).toBe(false);
 });
 
 test("a class is graded in order despite unreadable files, and a second run needs no attack", async () => {
@@ -215,7 +242,7 @@ test("a class is graded in order despite unreadable files, and a second run need
   expect(first.printed).toMatch(
     /^ERROR .+no such file\nFAIL {2}link 2.+\n[^#]+2 submissions: 1 broken, 1 invalid[^#]+$/,
   );
-  expect(readFileSync(csv, "utf8")).toMatch(/\r\nlink 2,broken,crashes,.+,#program1=[\w-]+\r\n$/);
+  expect(readFileSync(csv, "utf8")).toMatch(/\r\nlink 2,broken,crashes,.+,#program1=[\w-]+,\r\n$/);
   const connect = vi.spyOn(THREADS, "connect");
   const second = await run(...args, "--json");
   expect(JSON.parse(second.printed).map(({ verdict }) => verdict)).toEqual(["invalid", "broken"]);

@@ -4,7 +4,7 @@
 
 import { print, printError, printJsonItem } from "../../package/cli/output.js";
 import { createCsv } from "./csv.js";
-import { grade, unfinished } from "./grade.js";
+import { grade, isProvisional, unfinished } from "./grade.js";
 import { Journal } from "./journal.js";
 import { defaultTimeLimit, HELP, readOptions } from "./options.js";
 import { readSubmissions } from "./submissions.js";
@@ -56,8 +56,11 @@ export async function attack(args, version) {
       const { file, name, isLink, remark } = submission;
       const wasReached = !interruption.aborted;
       const result = await gradeSubmission(submission, { settings, timeLimit, journal, interruption });
-      const report = { file, name, ...result, link: result.link && options.page + result.link };
+
+      const link = result.link && options.page + result.link;
+      const report = { file, name, ...result, link, provisional: isProvisional(result, settings) };
       if (remark) report.warnings = [{ line: 0, column: 0, message: `${remark}.` }, ...report.warnings];
+
       showProgress("");
       reports.push(report);
       addRow?.(report);

@@ -25,6 +25,7 @@ const COLUMNS = {
   details: describe,
   warnings: ({ warnings }) => warnings.map(({ message }) => message).join(" "),
   link: ({ link }) => link ?? "",
+  provisional: ({ provisional }) => (provisional ? "yes" : ""),
 };
 
 /**

@@ -1,7 +1,7 @@
-// Attacks one submission, at one stage or until it finds the highest that the submission passes.
+// Attacks one submission, at one stage or at each in turn until it fails one.
 
 import { messageOf } from "../../package/cli/output.js";
-import { attackWith } from "../program/coordinator.js";
+import { attackWith, DEFAULT_SCHEDULES } from "../program/coordinator.js";
 import { encodeProgramLink } from "../program/link.js";
 import { WORKSHOP_STAGES } from "../program/stages.js";
 
@@ -12,7 +12,7 @@ import { WORKSHOP_STAGES } from "../program/stages.js";
  * Everything that a verdict depends on, apart from the program.
  * @typedef {object} Settings
  * @property {StageKey} stage
- * @property {boolean} findsHighest true to go on to the earlier stages if the program doesn't pass
+ * @property {boolean} findsHighest true to attack at the earlier stages first
  * @property {number} seed
  * @property {number} schedules
  * @property {number} [servers]
@@ -53,17 +53,35 @@ export function unfinished({ stage, seed, findsHighest }) {
  * @returns {Promise<Grade>}
  */
 export async function grade(pool, source, settings, control) {
-  let result = await attackOnce(pool, source, settings, control);
-  if (!settings.findsHighest) return result;
-  // A failure is quick to find and a pass is slow, so going down takes one slow attack instead of up to five.
-  let tried = result;
-  for (const stage of WORKSHOP_STAGES.slice(0, WORKSHOP_STAGES.indexOf(settings.stage)).reverse()) {
-    if (tried.verdict !== "broken") break;
-    tried = await attackOnce(pool, source, { ...settings, stage }, control);
-    // Report the lowest stage that fails, because the student has to pass it next.
-    if (tried.verdict !== "passed") result = tried;
+  if (!settings.findsHighest) return attackOnce(pool, source, settings, control);
+
+  // A later stage doesn't repeat every check of an earlier one, so none can be skipped.
+  let result = unfinished(settings);
+  for (const stage of stagesOf(settings)) {
+    const { highest } = result;
+    result = await attackOnce(pool, source, { ...settings, stage }, control);
+    if (result.verdict === "unfinished") return result;
+    if (result.verdict !== "passed") return { ...result, highest };
+    result.highest = stage;
   }
-  return { ...result, highest: tried.verdict === "passed" ? tried.stage : null };
+  return result;
+}
+
+/**
+ * Returns the stages that a program has to pass, in order.
+ * @param {Settings} settings
+ */
+export function stagesOf({ stage, findsHighest }) {
+  return findsHighest ? WORKSHOP_STAGES.slice(0, WORKSHOP_STAGES.indexOf(stage) + 1) : [stage];
+}
+
+/**
+ * Whether a grade credits a program with a pass on less than the full budget.
+ * @param {Grade} grade
+ * @param {Settings} settings
+ */
+export function isProvisional({ verdict, highest }, { schedules }) {
+  return schedules < DEFAULT_SCHEDULES && (verdict === "passed" || Boolean(highest));
 }
 
 /**
@@ -81,6 +99,7 @@ async function attackOnce(pool, source, settings, { signal, onProgress }) {
     result.schedules = progress.schedules;
     onProgress?.(progress);
   };
+
   let run = "";
   try {
     const options = { seed, schedules, servers, signal, onProgress: follow };
@@ -91,6 +110,7 @@ async function attackOnce(pool, source, settings, { signal, onProgress }) {
     const mistake = { line: 0, column: 0, message: messageOf(error) };
     if (!signal?.aborted) Object.assign(result, { verdict: "invalid", schedules: 0, mistake });
   }
+
   // A link can't record the cluster size, so the page couldn't repeat such an attack.
   const passed = result.verdict === "passed" && !servers ? { seed, schedules } : null;
   try {

@@ -6,6 +6,7 @@ import { parseArgs } from "node:util";
 import { STAGE_KEYS } from "../../package/cli/files.js";
 import { DEFAULT_SCHEDULES, DEFAULT_SEED } from "../program/coordinator.js";
 import { WORKSHOP_STAGES } from "../program/stages.js";
+import { stagesOf } from "./grade.js";
 import { expandWildcards } from "./paths.js";
 
 /** @import { Settings } from "./grade.js" */
@@ -29,7 +30,7 @@ const MAX_SERVERS = 12;
 /** The longest delay that a timer can have, in seconds. */
 const MAX_TIME_LIMIT = Math.floor((2 ** 31 - 1) / 1000);
 
-/** In a class, each submission gets this long for the default budget, and at least a minute for any other. */
+/** In a class, a submission gets this long for each default budget, and at least a minute in all. */
 const DEFAULT_TIME_LIMIT = 1_200;
 const MIN_DEFAULT_TIME_LIMIT = 60;
 
@@ -54,12 +55,12 @@ Searches for a run that breaks each program, and prints its verdict. A file hold
 class list with a link in each row. A folder holds one student's program.
 
   --stage NAME          ${STAGE_KEYS.join(", ")} (default: ${DEFAULT_STAGE})
-  --highest             find the highest stage that each program passes, up to --stage
+  --highest             attack at each stage up to --stage, and stop at the first that doesn't pass
   --seed N              selects the schedules; the same seed gives the same result (default: ${DEFAULT_SEED})
-  --schedules N         how many schedules to try (default: ${DEFAULT_SCHEDULES})
+  --schedules N         how many schedules to try; a pass with fewer is provisional (default: ${DEFAULT_SCHEDULES})
   --servers N           a fixed cluster size (default: the stage's sizes)
   --time-limit SECONDS  leave a program unfinished after this long, or never if 0
-                        (default: ${DEFAULT_TIME_LIMIT} per ${DEFAULT_SCHEDULES} schedules if there are several programs)
+                        (default: ${DEFAULT_TIME_LIMIT} per ${DEFAULT_SCHEDULES} schedules and stage, in a class)
   --column HEADING      the column that identifies the students in a class list (default: their names)
   --page ADDRESS        the playground's URL, to print complete links
   --json                print the results as a JSON array
@@ -111,7 +112,8 @@ export function readOptions(args) {
  * Returns the seconds that each submission of a class gets by default.
  * @param {Settings} settings
  */
-export function defaultTimeLimit({ schedules }) {
+export function defaultTimeLimit(settings) {
+  const schedules = settings.schedules * stagesOf(settings).length;
   const seconds = Math.ceil((DEFAULT_TIME_LIMIT * schedules) / DEFAULT_SCHEDULES);
   return Math.min(MAX_TIME_LIMIT, Math.max(MIN_DEFAULT_TIME_LIMIT, seconds));
 }

@@ -95,9 +95,8 @@ function submissionIn(folder, hasLink) {
   if (candidates) {
     const names = candidates.slice(0, MAX_LISTED).map((file) => path.relative(folder, file));
     const listed = [...names, ...(candidates.length > MAX_LISTED ? ["…"] : [])].join(", ");
-    throw new Error(
-      `this folder has ${candidates.length} programs (${listed}); pass the one to grade, or ${path.join(folder, "*")} to grade each`,
-    );
+    const advice = `pass the one to grade, or ${path.join(folder, "*")} to grade each`;
+    throw new Error(`this folder has ${candidates.length} programs (${listed}); ${advice}`);
   }
 
   const archive = files.find((file) => ARCHIVE_FILE.test(file));

@@ -2,6 +2,7 @@
 
 import { location } from "../../package/cli/files.js";
 import { annotate, plain, print } from "../../package/cli/output.js";
+import { DEFAULT_SCHEDULES } from "../program/coordinator.js";
 import { WORKSHOP_STAGES } from "../program/stages.js";
 
 /** @import { AttackOptions } from "../program/types" */
@@ -9,7 +10,7 @@ import { WORKSHOP_STAGES } from "../program/stages.js";
 
 /**
  * The result for one submission, as `--json` prints it.
- * @typedef {{ file: string, name: string } & Grade} Report
+ * @typedef {{ file: string, name: string, provisional: boolean } & Grade} Report
  */
 
 const LABELS = { passed: "ok   ", broken: "FAIL ", invalid: "ERROR", unfinished: "LATER" };
@@ -25,15 +26,19 @@ const formatCount = (count) => count.toLocaleString("en-GB");
  */
 const counted = (count, noun) => `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
 
+const FULL_BUDGET = `the full budget is ${counted(DEFAULT_SCHEDULES, "schedule")}`;
+
 /**
  * Returns a sentence on a verdict.
- * @param {Grade} grade
+ * @param {Report} report
  */
-export function describe({ verdict, stage, schedules, failure, mistake }) {
+export function describe({ verdict, stage, schedules, failure, mistake, provisional }) {
   if (mistake) return mistake.message;
   if (failure) return `“${failure.name}” is violated: ${failure.words}.`;
+
   const tried = `${counted(schedules, "schedule")} (stage ${stage})`;
-  return verdict === "passed" ? `No failure in ${tried}.` : `Not finished: stopped after ${tried}.`;
+  if (verdict !== "passed") return `Not finished: stopped after ${tried}.`;
+  return `No failure in ${tried}.${provisional ? ` This pass is provisional: ${FULL_BUDGET}.` : ""}`;
 }
 
 /**
@@ -42,7 +47,8 @@ export function describe({ verdict, stage, schedules, failure, mistake }) {
  *   so that its line numbers aren't those of a file
  */
 export function printReport(report, { isLink, showsLink }) {
-  const { file, name, verdict, stage, schedules, failure, mistake, warnings, highest, link } = report;
+  const { file, name, verdict, stage, schedules, failure, mistake, warnings, highest, link, provisional } =
+    report;
   const position = mistake ?? { line: failure?.line ?? 0, column: 0 };
   const where =
     isLink && position.line > 0 ? `${name}, program line ${position.line}` : location(name, position);
@@ -57,7 +63,7 @@ export function printReport(report, { isLink, showsLink }) {
   for (const { line, message } of warnings)
     print(`${INDENT}Warning${line > 0 ? ` (line ${line})` : ""}: ${message}`);
   if (highest !== undefined && verdict !== "unfinished")
-    print(`${INDENT}Highest stage passed: ${highest ?? "none"}.`);
+    print(`${INDENT}Highest stage passed: ${highest ?? "none"}${provisional ? " (provisional)" : ""}.`);
   if (link && showsLink) print(`${INDENT}${link}`);
 }
 
@@ -82,6 +88,7 @@ export function printTotals(reports) {
     ({ highest, verdict }) => highest === stage && verdict !== "unfinished",
   ]);
   if (tally(stages)) print(`Highest stage passed: ${tally(stages)}.`);
+  if (reports.some(({ provisional }) => provisional)) print(`The passes are provisional: ${FULL_BUDGET}.`);
 }
 
 /**

@@ -5,6 +5,7 @@ import { html, nothing } from "../../ui/element.js";
 import { capital, counted, grouped } from "../../ui/format.js";
 import { withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
+import { DEFAULT_SCHEDULES } from "../program/coordinator.js";
 import { EXAMPLES } from "../program/examples.js";
 import { STAGE_NAMES } from "./actions.js";
 import { prose } from "./prose.js";
@@ -43,9 +44,13 @@ export function renderVerdict(page, draft, restore) {
  */
 function renderPass(page, draft, { schedules }) {
   const isLast = workshopStep(draft) && !workshopStep(draft, 1);
+  const caveat =
+    schedules < DEFAULT_SCHEDULES
+      ? `This pass is provisional, because a full attack tries ${grouped(DEFAULT_SCHEDULES)}.`
+      : "This is evidence, not proof.";
   return html`
     <h1>No failure in ${grouped(schedules)} schedules.</h1>
-    <p>${isLast ? "That was the last stage. " : ""}This is evidence, not proof. The link has your code and this result, so a teacher can repeat the attack.</p>
+    <p>${isLast ? "That was the last stage. " : ""}${caveat} The link has your code and this result, so a teacher can repeat the attack.</p>
     ${renderWarning(page)}
     <div class="choices">
       ${renderNextStage(page, draft)}
