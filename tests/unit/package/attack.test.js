@@ -1,8 +1,12 @@
 // Grades small classes with the `attack` command, in worker threads.
 
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { text as textOf } from "node:stream/consumers";
+import { fileURLToPath } from "node:url";
 import { afterAll, afterEach, expect, test, vi } from "vitest";
 import { attack } from "../../../www/workshop/cli/attack.js";
 import { createCsv } from "../../../www/workshop/cli/csv.js";
@@ -247,4 +251,14 @@ test("a class is graded in order despite unreadable files, and a second run need
   const second = await run(...args, "--json");
   expect(JSON.parse(second.printed).map(({ verdict }) => verdict)).toEqual(["invalid", "broken"]);
   expect(connect).not.toHaveBeenCalled();
+});
+
+test("a closed pipe, as after `head`, prints no stack trace and keeps the exit code", async () => {
+  const cli = fileURLToPath(new URL("../../../www/package/cli.js", import.meta.url));
+  const file = write("piped.js", THROWS);
+  const child = spawn(process.execPath, [cli, "attack", file, file, "--stage", "crashes"]);
+  child.stdout.destroy();
+
+  const [errors, [code]] = await Promise.all([textOf(child.stderr), once(child, "exit")]);
+  expect([errors, code]).toEqual(["", 1]);
 });

@@ -80,6 +80,19 @@ test("a violation states the lie, but only if both copies have spoken", async ()
   expect(frameAfter("n1").checks.broken[0].text).toMatch(/^n3 applied/);
 });
 
+test("a violation that isn't about two commands says what each copy sent last", async () => {
+  await load(
+    'onRequest((c) => send(c.value, "Vote")); on("Vote", () => console.assert(me === "n2"));',
+    "byzantine",
+  );
+  const { checks } = play(
+    `${TWIN}submit c1 -> n1 set x=n2\nrun 100ms\nsubmit c2 -> n4 set x=n3\nrun 100ms`,
+  ).frame();
+  expect(checks.broken[0].text).toMatch(
+    /^n1 acted as two servers: one copy sent Vote to n2, and the other sent Vote to n3\. /,
+  );
+});
+
 /** A failure of at most this many steps is quick to step through. */
 const SHORT_RUN = 30;
 

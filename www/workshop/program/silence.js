@@ -22,7 +22,7 @@ const DOESNT_REPLICATE =
 
 /**
  * Plays some writes without faults or a liar, and returns a mistake if the program does too little with them. Returns
- * null if the attack can judge the program, because the stage checks progress or the writes violate an invariant.
+ * null if the attack can check the program, because the stage checks progress or the writes violate an invariant.
  * @param {ProgramEngine} engine holds the program
  * @param {StageKey} stage
  * @param {number} servers the cluster size, or 0 for the stage's smallest

@@ -16,8 +16,8 @@ import { chooseTerm, findLeader, findVote, termWordIn } from "./variables/term.j
 /** @import { Choice, Field } from "./variables/fields.js" */
 
 const HINTS_OFF = "are switched off, so the attack may miss a bug.";
-const NO_VOTE = `Can't find the vote. Raft's hints ${HINTS_OFF} Keep the name of the chosen candidate in a variable.`;
-const NO_LOG = `Can't find the log, so it isn't drawn. The hints about logs ${HINTS_OFF} Keep the commands in an array.`;
+const NO_VOTE = `Can't find the variable that names a server's vote. All hints ${HINTS_OFF}`;
+const NO_LOG = `Can't find the log, an array that holds the commands. The hints about logs ${HINTS_OFF}`;
 const NO_ENTRY_TERM = `Can't find the term in the log's entries. The hints about logs ${HINTS_OFF}`;
 const NO_COMMIT = `Can't find the commit index. The hints about commits ${HINTS_OFF}`;
 

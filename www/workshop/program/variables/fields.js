@@ -103,7 +103,7 @@ export function changesOf({ values }, samples) {
 }
 
 /**
- * Returns the sum of a field's numbers over all samples. Of two counters, the one that rises first has more.
+ * Returns the sum of a field's numbers over all samples. A counter that rises earlier has a larger sum.
  * @param {Field} field
  */
 export const totalOf = ({ values }) => values.reduce((sum, value) => sum + (Number(value) || 0), 0);
