@@ -6,8 +6,6 @@ const HINT = "This is only a hint for redirects, and a client without one tries 
 const REPLY =
   "Any server that has applied a command knows its result, and clients ignore replies to earlier ones.";
 const STALL = "At worst a client isn't answered, and this stage doesn't check progress.";
-const OWN_LOG =
-  "A server only prepares a command that the primary sent it, so logging one by itself gains no votes.";
 const EARLY_REPORT =
   "The server has already left the old view, so it may report its log at any time, and repeatedly.";
 
@@ -56,12 +54,9 @@ export const HARMLESS = {
   pbft: {
     "FAULTY: invert servers.length > 1": "With more than one server, this only makes the quorum larger.",
     "FAULTY: delete servers.length > 1": "This only matters to a single server, and the stage has four.",
-    "role: delete me === primary": OWN_LOG,
     "onRequest: delete command.seq === last?.seq": STALL,
-    'onRequest: delete role !== "primary"': OWN_LOG,
     "PrePrepare: delete disk.log[n]":
       "A server still sends only one Commit for each number, and those quorums overlap.",
-    "advance: delete !disk.commits[n]?.[me]": "The server repeats the same vote.",
   },
 };
 
