@@ -7,7 +7,7 @@ import { attackWith } from "../../../www/workshop/program/coordinator.js";
 import { attack, load, shipped } from "./harness.js";
 import { plant } from "./planted-bugs.js";
 
-const ELECT = shipped("workshop/elect");
+const ELECT = shipped("stages/elect");
 const RAFT = shipped("examples/raft");
 
 const ELECTION_CHEATS = [
@@ -61,6 +61,20 @@ test.each(["safety", "byzantine"])("%s rejects a program that never answers", as
   });
 });
 
+test.each([
+  [
+    "n1 does everything alone",
+    'let n = 0; onRequest((c) => (me === "n1" ? reply(c, apply(++n, c)) : redirect(c, "n1")));',
+  ],
+  [
+    "only the first write is applied",
+    'on("Do", (c) => apply(1, c)); onRequest((c) => c.seq === 1 && (broadcast("Do", c), reply(c, apply(1, c))));',
+  ],
+])("byzantine rejects a program in which %s", async (_, source) => {
+  const { mistake } = await attackWith(THREADS, { source, stage: "byzantine" }, { schedules: 1 });
+  expect(mistake?.message).toContain("Not every server applied 3 writes");
+});
+
 const LOGS = "  disk.log.push({ term: disk.term, command });";
 
 const REPLICATION_CHEATS = [
@@ -110,7 +124,7 @@ test.each(REPLICATION_CHEATS)("replicate fails if %s", async (_, source, invaria
 test("crashes fails if a restarted server stays silent instead of remembering its state", async () => {
   const silent = `const disk = persistent({ boots: 0 });
     disk.boots += 1;
-    ${shipped("workshop/replicate").replace(/^(on\w*\(.*=> \{)$/gm, "$1 if (disk.boots > 1) return;")}`;
+    ${shipped("stages/replicate").replace(/^(on\w*\(.*=> \{)$/gm, "$1 if (disk.boots > 1) return;")}`;
   await load(silent, "crashes");
   expect(attack().failure?.invariant).toBe("progress");
 });

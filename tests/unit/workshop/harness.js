@@ -12,9 +12,9 @@ const STRIDE = 20_000;
 /** @type {import("../../../www/workshop/program/types").Interpreter | undefined} */
 let interpreter;
 
-/** @param {string} name a path in www/workshop/program, without the extension */
+/** @param {string} name a path in www/workshop, without the extension */
 export const shipped = (name) =>
-  readFileSync(new URL(`../../../www/workshop/program/${name}.js`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../www/workshop/${name}.js`, import.meta.url), "utf8");
 
 /**
  * Makes a program the engine's current one, and returns its interpreter.
@@ -55,4 +55,21 @@ export function attack(schedules = Program.batchSize()) {
   const view = batch.view();
   batch.free();
   return view;
+}
+
+/**
+ * Plays batches until one fails, without shrinking the failure. Returns that batch and the number of schedules so far.
+ * @param {{ seed?: number, from?: number, batches: number }} range
+ */
+export function firstFailure({ seed = 1, from = 0, batches }) {
+  const size = Program.batchSize();
+  for (let number = from; number < from + batches; number += 1) {
+    const batch = Attack.batch(seed, number, size, 0);
+    while (batch.advance() && batch.view().phase === "searching");
+    const { phase, failure, schedules } = batch.view();
+    batch.free();
+
+    if (phase === "shrinking" || failure) return { batch: number, schedules: number * size + schedules };
+  }
+  return null;
 }

@@ -4,7 +4,7 @@
 
 import { print, printError, printJsonItem } from "../../package/cli/output.js";
 import { createCsv } from "./csv.js";
-import { grade, unfinished } from "./grade.js";
+import { grade, isProvisional, unfinished } from "./grade.js";
 import { Journal } from "./journal.js";
 import { defaultTimeLimit, HELP, readOptions } from "./options.js";
 import { readSubmissions } from "./submissions.js";
@@ -38,6 +38,7 @@ export async function attack(args, version) {
     console.log(HELP);
     return 0;
   }
+
   const { settings } = options;
   const submissions = await readSubmissions(options.inputs, options.column);
   const isClass = submissions.length > 1;
@@ -55,8 +56,11 @@ export async function attack(args, version) {
       const { file, name, isLink, remark } = submission;
       const wasReached = !interruption.aborted;
       const result = await gradeSubmission(submission, { settings, timeLimit, journal, interruption });
-      const report = { file, name, ...result, link: result.link && options.page + result.link };
+
+      const link = result.link && options.page + result.link;
+      const report = { file, name, ...result, link, provisional: isProvisional(result, settings) };
       if (remark) report.warnings = [{ line: 0, column: 0, message: `${remark}.` }, ...report.warnings];
+
       showProgress("");
       reports.push(report);
       addRow?.(report);
@@ -64,6 +68,7 @@ export async function attack(args, version) {
       else if (wasReached) printReport(report, { isLink, showsLink });
     }
   });
+
   if (isClass && !options.json) printSummary(reports, options, showsLink);
   // A shell only stops its own loop if the command dies of the signal.
   if (endedBy) process.once("beforeExit", () => process.kill(process.pid, endedBy));
@@ -80,14 +85,17 @@ async function gradeSubmission({ name, source, mistake }, { settings, timeLimit,
   const recorded = journal?.find(source);
   if (recorded) return recorded;
   if (interruption.aborted) return unfinished(settings);
+
   const controller = new AbortController();
   const stop = () => controller.abort();
   const timer = timeLimit > 0 ? setTimeout(stop, 1000 * timeLimit) : undefined;
   interruption.addEventListener("abort", stop);
+
   const result = await grade(THREADS, source, settings, {
     signal: controller.signal,
     onProgress: progressOf(name),
   });
+
   interruption.removeEventListener("abort", stop);
   clearTimeout(timer);
   journal?.record(source, result);

@@ -80,13 +80,16 @@ export class ProgramSession extends RunTable {
       this.programs.set(number, /** @type {LoadedProgram} */ (this.current));
       return null;
     }
+
     if (method === "free") {
       this.programs.delete(number);
       return this.do(number, call);
     }
+
     const program = this.programs.get(number);
     if (!program) throw new Error("No program is open.");
     this.activate(program);
+
     if (method === "inspect") return this.inspect();
     if (method === "output") return this.readerOf(number, program).read(Number(args[0]));
     if (method !== "notes") return super.doAnywhere(number, call);
@@ -130,20 +133,21 @@ export class ProgramSession extends RunTable {
    */
   inspect() {
     const { interpreter, stage } = /** @type {LoadedProgram} */ (this.current);
-    const { role, term, problems } = interpreter.variables();
-    // A stage without clients checks nothing but the roles and terms.
-    const needsVariables = !STAGES.find(({ key }) => key === stage)?.hasClients;
+    const { problems, missing, layout, ...names } = interpreter.variables();
+    const { hasClients, hasLiar } = STAGES.find(({ key }) => key === stage) ?? {};
+
+    // A stage without clients checks nothing but the roles and terms, and one with a liar has no hints.
+    const unrecognised = hasLiar ? [] : [...problems, ...(hasClients ? missing : [])];
     return {
-      role,
-      term,
+      ...names,
       handled: [...interpreter.kinds, ...interpreter.timers],
-      warnings: [...interpreter.duplicates, ...problems],
-      obstacle: (needsVariables && problems[0]) || null,
+      warnings: [...interpreter.duplicates, ...unrecognised],
+      obstacle: (!hasClients && problems[0]) || null,
     };
   }
 
   /**
-   * Returns a mistake if the current program could pass its stage just by never answering.
+   * Returns a mistake if the current program could pass its stage just by doing next to nothing.
    * @param {number} servers the cluster size, or 0 for the stage's smallest
    */
   checkSilence(servers) {
@@ -166,6 +170,7 @@ export class ProgramSession extends RunTable {
       if (heartbeat.view.phase === before) heartbeat.beat();
       else heartbeat.send();
     }
+
     heartbeat.view = null;
     const view = batch.view();
     batch.free();
@@ -210,6 +215,7 @@ export class ProgramSession extends RunTable {
       program = { source, stage, interpreter: await this.interpret(source) };
       this.opened.add(program);
     }
+
     this.engine ??= await this.heartbeat.unwatched(this.loadEngine);
     this.maker = /** @type {RunConstructor} */ (/** @type {unknown} */ (this.engine.Run));
     this.activate(program);
@@ -250,6 +256,7 @@ export class ProgramSession extends RunTable {
       );
       this.current = program;
     }
+
     const needed = [program, ...this.programs.values()];
     for (const other of this.opened) {
       if (needed.includes(other)) continue;

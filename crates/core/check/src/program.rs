@@ -1,31 +1,39 @@
-//! The checks that only apply to a user's program: it must not throw, it must apply the writes that it
-//! acknowledges (`writes`), and it must make progress.
+//! The checks that only apply to a user's program: it must not throw or fail an assertion, it must apply the
+//! writes that it acknowledges (`writes`), and it must make progress.
 //!
 //! No protocol can make progress under every fault, so progress is only demanded during a *calm*. In a calm,
 //! a majority is running and connected by healthy links, every other server is down or completely cut off,
 //! nothing is held, and no action is performed. The limit grows with the program's own timeouts, so that a
 //! slow but correct program isn't accused. Progress is a reply to a client or, without clients, a leader that
-//! lasts. `journey` and `leadership` record how far the servers get, and `stall` puts that into words.
+//! lasts. Every connected server must also apply the acknowledged writes (`catch_up`). `journey`, `leadership`
+//! and `refusals` record how far the servers get, and `stall` puts that into words.
 //!
 //! A program also has *hints*, which are invariants that it probably relies on but doesn't have to keep. They
 //! are checked like any other, but their violations are stored separately.
 //!
 //! A liar can do anything, so the checker ignores what its two copies report, including their exceptions.
+//! `lie` records what they tell the others.
 
+mod catch_up;
 mod journey;
 mod leadership;
+mod lie;
+mod refusals;
 mod stall;
 mod writes;
 
 use crate::checker::Checker;
 use crate::invariant::{Invariant, InvariantKeys};
 use crate::violation::{Evidence, Moment, Violation, Witness};
+use catch_up::CatchUp;
 use journey::Journeys;
 use leadership::Elections;
+use lie::Statement;
 use protocol::{
-    Answer, Exception, Fact, Index, NodeId, NodeSet, Protocol, RoleKind, Span, Term, is_majority,
+    Answer, Exception, Fact, Index, Message, NodeId, NodeSet, Protocol, RoleKind, Span, Term, is_majority,
 };
-use sim::{Addr, Body, Client, Event, Flight, Link, Operation, Outcome, Sim, What};
+use refusals::{Refusals, Request};
+use sim::{Addr, AppendOnlyList, Body, Client, Event, Flight, Link, Operation, Outcome, Sim, What};
 use std::sync::Arc;
 
 /// The shortest time that a program gets to make progress during a calm.
@@ -61,11 +69,15 @@ pub(crate) struct ProgramState {
     waits_since: Moment,
     longest_timeout: Span,
     /// Each server's term when the wait began.
-    terms_then: Vec<Option<Term>>,
+    terms_before_wait: Vec<Option<Term>>,
     /// The position of the last event in which a client gave up.
     gave_up_in: u32,
     elections: Elections,
     journeys: Journeys,
+    /// The refusals since the wait began.
+    refusals: Refusals,
+    catch_up: CatchUp,
+    statements: AppendOnlyList<Statement>,
 }
 
 impl Checker {
@@ -87,8 +99,9 @@ impl Checker {
         if !self.invariant_keys.has(Invariant::KeepWhatMatches) {
             return;
         }
+
         let record = &self.records[node.slot()];
-        let term = record.entered.0;
+        let (term, _) = record.entered;
         let removed = self.cut(record.tip, from);
         let mut servers = (1u8..).map(NodeId).zip(&self.records);
         let leader = servers.find(|(other, theirs)| {
@@ -98,6 +111,7 @@ impl Checker {
                 && self.has(theirs.tip, removed)
         });
         let Some((leader, _)) = leader else { return };
+
         self.violate(Invariant::KeepWhatMatches, node, leader, |checker| {
             let (what, index) = checker.entry_text(removed);
             let text =
@@ -115,7 +129,10 @@ impl Checker {
         if self.serves_clients() {
             sim.clients().iter().any(|client| client.busy_with().is_some())
         } else {
-            self.program.elections.tenure.is_none_or(|tenure| sim.now() < tenure.since.at + self.lasting())
+            self.program
+                .elections
+                .tenure
+                .is_none_or(|tenure| sim.now() < tenure.since.at + self.required_tenure())
         }
     }
 
@@ -139,12 +156,14 @@ impl Checker {
         self.program.shows_leadership = P::shows_leadership();
         self.program.elections = Elections::new(self.records.len());
         self.invariant_keys = InvariantKeys::with_hints(self.spec, P::hints());
+
         if !self.program.liars.is_empty() {
             // The hints and these invariants assume that every server can be believed.
             let unfair = [Invariant::ElectedByMajority, Invariant::Progress];
             self.invariant_keys =
                 unfair.into_iter().fold(InvariantKeys::by(self.spec), InvariantKeys::without);
         }
+
         // A verdict on elections would rest on a guess if the role or the term can't be read.
         if !P::shows_leadership() && !self.serves_clients() {
             let unknown = [Invariant::ElectionSafety, Invariant::ElectedByMajority, Invariant::Progress];
@@ -162,9 +181,16 @@ impl Checker {
         }
     }
 
-    pub(crate) fn on_program_sent<M>(&mut self, flight: &Flight<M>) {
+    pub(crate) fn on_program_invoked(&mut self) {
+        self.program.catch_up.submitted_in = self.now.position;
+    }
+
+    pub(crate) fn on_program_sent<M: Message>(&mut self, flight: &Flight<M>) {
         match (flight.from, flight.to, &flight.body) {
             (_, _, Body::Request(command)) => self.program.journeys.note_request(command),
+            (Addr::Server(from), Addr::Server(to), Body::Protocol(message)) => {
+                self.program.refusals.note_sent(from, to, message.refuses());
+            }
             (Addr::Server(node), Addr::Client(client), Body::Reply { seq, answer, .. }) => {
                 self.program.journeys.note_answer(node, (client, *seq), answer, self.now);
                 if let Answer::Done(reply) = answer {
@@ -175,10 +201,14 @@ impl Checker {
         }
     }
 
-    pub(crate) fn on_program_delivered<M>(&mut self, flight: &Flight<M>) {
+    pub(crate) fn on_program_delivered<M: Message>(&mut self, flight: &Flight<M>) {
         let Addr::Server(node) = flight.to else { return };
         match (flight.from, &flight.body) {
-            (Addr::Server(from), _) => self.program.elections.note_delivery(from, node, self.now),
+            (Addr::Server(from), Body::Protocol(message)) => {
+                self.program.elections.note_delivery(from, node, self.now);
+                self.program.refusals.note_delivery(Request { from, to: node, kind: message.kind() });
+                self.note_statement(from, node, message);
+            }
             (_, Body::Request(command)) => self.program.journeys.note_delivery(command, node),
             _ => {}
         }
@@ -194,24 +224,43 @@ impl Checker {
 
     pub(crate) fn check_program<P: Protocol>(&mut self, event: &Event, sim: &Sim<P>) {
         self.note_tested(&[Invariant::NoErrors, Invariant::Progress]);
+        self.program.refusals.end_event();
+        self.check_errors(sim);
+        self.state_lies();
+
+        if self.invariant_keys.has(Invariant::Progress) {
+            self.note_timeouts(sim);
+            self.check_catch_up(event, sim);
+            self.check_progress(event, sim);
+        }
+    }
+
+    fn check_errors<P: Protocol>(&mut self, sim: &Sim<P>) {
         for machine in sim.machines() {
-            if let Some(exception) = machine.core.as_deref().and_then(P::exception)
-                && !self.is_liar(machine.id)
-            {
-                self.threw(machine.id, exception);
+            let Some(core) = machine.core.as_deref().filter(|_| !self.is_liar(machine.id)) else { continue };
+            if let Some(exception) = core.exception() {
+                self.report_error(machine.id, "threw an exception", exception);
             }
-            let timeouts = machine.timers.iter().filter_map(|timer| Some(timer.due_at? - timer.set_at));
-            self.program.longest_timeout = timeouts.fold(self.program.longest_timeout, Span::max);
+            if let Some(assertion) = core.failed_assertion() {
+                self.report_error(machine.id, "failed an assertion", assertion);
+            }
         }
-        if !self.invariant_keys.has(Invariant::Progress) {
-            return;
-        }
+    }
+
+    fn note_timeouts<P: Protocol>(&mut self, sim: &Sim<P>) {
+        let timers = sim.machines().iter().flat_map(|machine| machine.timers.iter());
+        let timeouts = timers.filter_map(|timer| Some(timer.due_at? - timer.set_at));
+        self.program.longest_timeout = timeouts.fold(self.program.longest_timeout, Span::max);
+    }
+
+    fn check_progress<P: Protocol>(&mut self, event: &Event, sim: &Sim<P>) {
         self.program.journeys.end_event(self.now);
         if sim.in_flight() > MAX_IN_FLIGHT && is_undisturbed(sim) {
             let flood = format!("More than {MAX_IN_FLIGHT} messages are in flight");
             let details = "The servers send messages faster than they consume them".to_owned();
             return self.stalled(flood, details, self.program.waits_since);
         }
+
         if !self.serves_clients() {
             self.follow_leader(sim);
         }
@@ -220,9 +269,13 @@ impl Checker {
             self.note_progress();
         }
         if self.program.waits_since == self.now {
-            self.program.terms_then.clear();
-            self.program.terms_then.extend(sim.machines().iter().map(|machine| term_of(sim, machine.id)));
+            self.program.refusals.clear();
+            self.program.terms_before_wait.clear();
+            self.program
+                .terms_before_wait
+                .extend(sim.machines().iter().map(|machine| term_of(sim, machine.id)));
         }
+
         // If nothing is left to happen, no later event could report the stall.
         let is_idle = is_waiting && sim.in_flight() == 0 && sim.coming().is_none();
         let deadline = self.program.waits_since.at + self.patience();
@@ -238,7 +291,7 @@ impl Checker {
     }
 
     /// Returns the time for which a leader has to last.
-    fn lasting(&self) -> Span {
+    fn required_tenure(&self) -> Span {
         self.timeouts(TENURE_TIMEOUTS).max(MIN_TENURE)
     }
 
@@ -253,6 +306,7 @@ impl Checker {
         if !self.serves_clients() {
             return self.election_stalled(sim, majority, is_idle);
         }
+
         let mut clients = sim.clients().iter().filter(|client| reaches_only(sim, client, majority));
         match clients.find_map(Client::busy_with) {
             Some(operation) => self.command_stalled(sim, majority, &operation.command),
@@ -260,24 +314,18 @@ impl Checker {
         }
     }
 
-    fn threw(&mut self, node: NodeId, exception: &Exception) {
-        let Exception { line, is_fatal, ref message } = *exception;
-        self.violate_with(
-            Evidence::Exception { line, is_fatal },
-            Invariant::NoErrors,
-            node,
-            node,
-            |checker| {
-                let location = if line > 0 { format!(" on line {line}") } else { String::new() };
-                let (what, message) =
-                    (format!("{node} threw an exception{location}"), message.trim_end_matches('.'));
-                let witness = |text: &str| Witness::of(text.to_owned()).by(node).on(checker.now);
-                (
-                    format!("{what}: {message}"),
-                    [witness(&what), witness(&format!("The error was “{message}”"))],
-                )
-            },
-        );
+    /// Reports an exception or a failed assertion. `verb` says which it was.
+    fn report_error(&mut self, node: NodeId, verb: &str, error: &Exception) {
+        let Exception { line, is_fatal, ref message } = *error;
+        let evidence = Evidence::Exception { line, is_fatal };
+
+        self.violate_with(evidence, Invariant::NoErrors, node, node, |checker| {
+            let location = if line > 0 { format!(" on line {line}") } else { String::new() };
+            let what = format!("{node} {verb}{location}");
+            let message = message.trim_end_matches('.');
+            let witness = |text: &str| Witness::of(text.to_owned()).by(node).on(checker.now);
+            (format!("{what}: {message}"), [witness(&what), witness(&format!("The error was “{message}”"))])
+        });
     }
 }
 
@@ -326,6 +374,7 @@ fn calm_majority<P: Protocol>(sim: &Sim<P>) -> Option<NodeSet> {
     };
     let majority =
         running(sim).map(reached_by).find(|group| is_majority(group.len(), sim.machines().len()))?;
+
     let is_sealed = majority.iter().all(|node| is_within(sim, Addr::Server(node), majority));
     (is_sealed && is_undisturbed(sim)).then_some(majority)
 }

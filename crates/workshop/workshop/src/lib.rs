@@ -29,7 +29,7 @@ pub struct Workshop {
 }
 
 /// Loads a program that has handlers for these message kinds and timers. `layout` says, as JSON, where it keeps
-/// its role and term. This replaces the thread's previous program, whose runs and batches must not be used until
+/// its variables. This replaces the thread's previous program, whose runs and batches must not be used until
 /// it is loaded again.
 ///
 /// # Errors
@@ -44,6 +44,7 @@ pub fn load(
     let stage = Stage::named(stage)?;
     let Stage { invariants, has_crashes: has_restarts, .. } = *stage;
     program::load(&Description { kinds, timers, layout, invariants, has_restarts }, interpreter);
+
     let playable = Vec::leak(vec![Playable::loaded::<Program>()]);
     Ok(Workshop {
         protocols: Box::leak(Box::new(Protocols { keys: &[ProtocolSpec::PROGRAM], playable })),

@@ -1,4 +1,5 @@
 //! Ends a schedule with a calm: the faults stop, the clock runs, and the program has to make progress.
+//! Every connected server then has to apply the writes that were acknowledged.
 //!
 //! A stall often hides behind a healthy server that could take over, so a minority may stay away. Messages in
 //! flight may be lost first, which shows whether the program retransmits.
@@ -7,7 +8,7 @@ use super::Threats;
 use crate::moves::Move;
 use crate::random::Random;
 use crate::walk::Walk;
-use protocol::{NodeId, Op, Protocol};
+use protocol::{NodeId, Op, Protocol, Span};
 use sim::{Client, Operation, Outcome};
 
 /// The percentage of calms that begin by crashing the leader, so that the servers have to elect one.
@@ -20,6 +21,13 @@ const EXTRA_COMMAND_PERCENT: u32 = 60;
 /// The number of commands that a client queues after giving up. Being redirected in circles uses up one
 /// command's retries before the program's time is over.
 const QUEUED_COMMANDS: usize = 12;
+
+/// Servers that are behind get this many more writes, each followed by a wait. Together, the waits outlast the time
+/// that any program is allowed.
+const CATCH_UP_WRITES: usize = 6;
+const CATCH_UP_WAIT: Span = Span::ms(5_000);
+/// How long a wait goes on between two looks at the servers.
+const SLICE: Span = Span::ms(200);
 
 impl<P: Protocol> Walk<P> {
     pub(super) fn calm_down(&mut self, threats: Threats, random: &mut Random) {
@@ -35,12 +43,15 @@ impl<P: Protocol> Walk<P> {
                 self.make(Move::Crash(node));
             }
         }
+
         for node in self.servers(|node| !absent.contains(&node)) {
             self.make(Move::Restart(node));
         }
+
         if deposes || random.percent(40) {
             while self.with_message(self.first(|flight| flight.doomed.is_none()), Move::Drop) {}
         }
+
         if threats.has_partitions && !absent.is_empty() && random.percent(50) {
             self.make(Move::Isolate(absent.iter().fold(0, |set, node| set | 1 << node.slot())));
         } else {
@@ -48,6 +59,7 @@ impl<P: Protocol> Walk<P> {
                 self.make(Move::Crash(node));
             }
         }
+
         let idle = self.stage.sim.clients().iter().find(|client| client.busy_with().is_none());
         let is_needed = !self.stage.observer.checker.is_waiting(&self.stage.sim);
         let submits = threats.has_clients && (is_needed || random.percent(EXTRA_COMMAND_PERCENT));
@@ -56,13 +68,37 @@ impl<P: Protocol> Walk<P> {
             let op = if random.percent(60) { Op::Get { key: "x".into() } } else { self.store() };
             self.make(Move::Submit(client, server, op));
         }
+
         self.settle();
+        self.catch_up();
+    }
+
+    /// Waits for the connected servers to apply the acknowledged writes. Some protocols need further commands for that.
+    fn catch_up(&mut self) {
+        let index = self.stage.observer.checker.acknowledged_index();
+        let is_done = |Walk { stage, .. }: &Self| {
+            stage.has_run_away() || stage.observer.checker.servers_behind(&stage.sim, index).is_empty()
+        };
+        if !is_done(self) {
+            self.make(Move::Wait(SLICE));
+        }
+
+        for _ in 0..CATCH_UP_WRITES {
+            let idle = self.stage.sim.clients().iter().find(|client| client.busy_with().is_none());
+            let Some(client) = idle.filter(|_| !is_done(self)) else { return };
+            self.make(Move::Submit(client.id, client.leader.unwrap_or(NodeId(1)), self.store()));
+            self.requests += 1;
+
+            let end = self.stage.sim.now() + CATCH_UP_WAIT;
+            while !is_done(self) && self.stage.sim.now() < end && self.make(Move::Wait(SLICE)) {}
+        }
     }
 
     /// Waits for progress. If a client gives up instead, it tries again with more commands.
     fn settle(&mut self) {
         let began = self.stage.sim.now();
         self.make(Move::Settle);
+
         let is_abandoned = |operation: &Operation| {
             operation.ended_at >= Some(began)
                 && matches!(operation.outcome, Outcome::Failed | Outcome::Unknown)
@@ -70,6 +106,7 @@ impl<P: Protocol> Walk<P> {
         let has_given_up = |client: &&Client| client.operations.last().is_some_and(is_abandoned);
         let client = self.stage.sim.clients().iter().find(has_given_up).map(|client| client.id);
         let Some(client) = client.filter(|_| !self.stage.has_run_away()) else { return };
+
         for _ in 0..QUEUED_COMMANDS {
             self.make(Move::Submit(client, NodeId(1), self.store()));
         }
