@@ -10,7 +10,6 @@ const BUILT = ["**/node_modules/**", "www/dist/**", "www/wasm/**"];
 const SLOW = [
   // These need another engine than the main one.
   "tests/unit/engine.test.js",
-  "tests/unit/package/attack.test.js",
   "tests/unit/workshop/*.test.js",
   "www/workshop/program/content.test.js",
   "www/workshop/program/interpreter.test.js",

@@ -1,5 +1,5 @@
-import { caption, goOn, proceed } from "./support/cluster.js";
-import { expect, test } from "./support/playground.js";
+import { caption, goOn, proceed } from "../support/cluster.js";
+import { expect, test } from "../support/playground.js";
 
 test("a plan link shows its answer, follows an edit and replays the slowest crash", async ({ page }) => {
   await page.goto("./#plan/etcd/virginia=2,washington=2,ireland=1");

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { bar, caption, compareProtocols, open } from "./support/cluster.js";
-import { drop } from "./support/drop.js";
-import { expect, test } from "./support/playground.js";
+import { bar, caption, compareProtocols, open } from "../support/cluster.js";
+import { drop } from "../support/drop.js";
+import { expect, test } from "../support/playground.js";
 
 const FOLDER = "www/operator/logs/a-disk-forgets-a-vote";
 const VIOLATION = "c95f1d27a08b64e3 went back from term 5 to term 4.";

@@ -1,6 +1,6 @@
-import { bar, caption, open } from "./support/cluster.js";
-import { drop } from "./support/drop.js";
-import { expect, test } from "./support/playground.js";
+import { bar, caption, open } from "../support/cluster.js";
+import { drop } from "../support/drop.js";
+import { expect, test } from "../support/playground.js";
 
 const view = (page) => page.getByRole("main", { name: "A client history" });
 
