@@ -1,6 +1,7 @@
 // The link from a figure to its run in the playground.
 
 import { html, nothing } from "../../ui/element.js";
+import { onSite } from "../../ui/site-root.js";
 import { playgroundAt } from "../../ui/urls.js";
 
 /** @import { Figure } from "./figure.js" */
@@ -36,8 +37,7 @@ export class PlaygroundLink {
   render() {
     if (!this.fragment) return nothing;
 
-    const { url } = import.meta; // with `import.meta.url` inline, the bundler would look for a file
-    const { href } = new URL(playgroundAt(`#${this.fragment}`), new URL("..", url));
+    const href = onSite(playgroundAt(`#${this.fragment}`));
     const refresh = () => this.refresh();
     return html`<a class="out" slot="out" href=${href} target="_blank" rel="noopener" aria-label=${LABEL}
       title=${LABEL} @pointerenter=${refresh} @focus=${refresh}>

@@ -5,6 +5,7 @@
 import { Superseded } from "../../engine/errors.js";
 import { css, html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
+import { onSite } from "../../ui/site-root.js";
 import { writeAt } from "../../ui/urls.js";
 import { startProgramHost } from "../program/host.js";
 import { decodeProgramLink, encodeProgramLink } from "../program/link.js";
@@ -111,9 +112,7 @@ const styles = css`
  * @param {string} link
  */
 function editorAddress(link) {
-  if (import.meta.env.IS_PACKAGE) return "";
-  const { url } = import.meta; // with `import.meta.url` inline, the bundler would look for a file
-  return new URL(writeAt(link), new URL("..", url)).href;
+  return import.meta.env.IS_PACKAGE ? "" : onSite(writeAt(link));
 }
 
 export class FigureProgram {
