@@ -6,8 +6,8 @@ use crate::{code, examples};
 use plan::{
     Answer, Configuration, PLACES, PlaceView, Plan, PlanFile, Region, SYSTEMS, Study, System, Verdict,
 };
+use plan_trials::RAFT_TRIALS;
 use playground::Address;
-use protocols::RAFT_TRIALS;
 use serde_json::json;
 use std::path::Path;
 use std::process::ExitCode;

@@ -4,8 +4,6 @@ mod plan;
 
 use wasm_bindgen::prelude::*;
 
-static RAFT_TRIALS: ::plan::Trials = ::plan::Trials::of::<raft::Raft>();
-
 /// Runs once, when the module is instantiated.
 #[wasm_bindgen(start)]
 pub fn start() {

@@ -1,8 +1,8 @@
 //! JavaScript bindings for the cluster planner.
 
-use crate::RAFT_TRIALS;
 use bridge::{Fallible, fault, to_js};
 use plan::{PLACES, Plan, Region, SYSTEMS, Study};
+use plan_trials::RAFT_TRIALS;
 use wasm_bindgen::prelude::*;
 
 /// A plan and its results so far.

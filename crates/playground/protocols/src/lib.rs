@@ -29,10 +29,6 @@ macro_rules! registry {
 /// Raft's description, for front ends that show server logs in Raft's terms.
 pub const RAFT: &protocol::ProtocolSpec = <raft::Raft as protocol::Protocol>::SPEC;
 
-/// The planner's failover trials, run with Raft.
-#[cfg(feature = "plan")]
-pub static RAFT_TRIALS: plan::Trials = plan::Trials::of::<raft::Raft>();
-
 registry! {
     "raft" => raft::Raft,
     "paxos" => paxos::Paxos,

@@ -2,7 +2,7 @@
 
 use crate::{answer, assert_contains, chosen, failover, study};
 use plan::{Answer, Plan, PlanFile, SYSTEMS, Study};
-use protocols::RAFT_TRIALS;
+use plan_trials::RAFT_TRIALS;
 
 fn recommended(answer: &Answer) -> &str {
     answer.recommendation.as_ref().map_or("nothing", |recommendation| &recommendation.setting)

@@ -6,7 +6,7 @@ mod replay;
 mod validation;
 
 use plan::{Answer, Plan, RowView, Study};
-use protocols::RAFT_TRIALS;
+use plan_trials::RAFT_TRIALS;
 
 fn read(text: &str) -> Plan {
     Plan::read(text).unwrap_or_else(|error| panic!("{text}: {error}"))
