@@ -168,7 +168,7 @@ async function writeCli() {
       rolldownOptions: {
         input,
         // `RunTable` imports these on demand for the page. The CLI never opens logs or comparisons with it.
-        external: ["./log-files.js", "./comparison/open.js"],
+        external: ["../side-products/runs.js", "./comparison/open.js"],
         // All chunks are in one folder, so that relative URLs mean the same in each.
         output: { entryFileNames: "[name].js", chunkFileNames: "[name]-[hash].js" },
       },

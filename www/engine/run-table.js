@@ -65,7 +65,7 @@ export class RunTable {
   async doAnywhere(number, call) {
     const [method, args = []] = call;
     if (method === "fromFiles") {
-      const { runOfFiles } = await import("./log-files.js");
+      const { runOfFiles } = await import("../side-products/runs.js");
       return this.put(number, validated(await runOfFiles(/** @type {File[]} */ (args[0]))));
     }
 

@@ -8,7 +8,7 @@ import { formatPosition } from "../../ui/format.js";
 import { hasMouse, PORTRAIT } from "../../ui/media-queries.js";
 import { Viewport } from "../../views/player/viewport.js";
 import { chooseFiles, dropStyles, renderDrop } from "../drop-zone.js";
-import { readSample } from "./files.js";
+import { readSample } from "./sample.js";
 import { answer, event, question } from "./words.js";
 
 /** @import { Explanation, Frame, Moment, ObservedView } from "../../engine/types" */

@@ -1,23 +1,27 @@
-// The commands that check a scenario and create its link. A scenario with `protocol program` is played in a
-// worker thread, with the program that it names.
+// The commands that check a scenario and create its link.
 
-import { THREADS } from "../../workshop/cli/threads.js";
-import { encodeProgramLink } from "../../workshop/program/link.js";
-import { ProgramError } from "../../workshop/program/mistake.js";
-import { WatchedWorker } from "../../workshop/program/watchdog.js";
 import { loadEngine } from "./engines.js";
-import { FileError, programOf, read } from "./files.js";
+import { read } from "./files.js";
 import { annotate, plain, print, printError } from "./output.js";
+
+/**
+ * Takes over a scenario that doesn't use a built-in protocol. Returns null for any other.
+ * @callback Takeover
+ * @param {string} file
+ * @param {string} text
+ * @returns {{ verify(): Promise<any>, link(): Promise<string> } | null}
+ */
 
 /**
  * Runs scenarios and checks their expectations. Returns the highest exit code.
  * @param {string[]} files
+ * @param {Takeover} takeOver
  */
-export async function verify(files) {
+export async function verify(files, takeOver) {
   let code = 0;
   for (const file of files) {
     try {
-      code = Math.max(code, await verifyOne(file));
+      code = Math.max(code, await verifyOne(file, takeOver));
     } catch (error) {
       printError(error);
       code = 2; // the remaining files are still checked
@@ -26,13 +30,15 @@ export async function verify(files) {
   return code;
 }
 
-/** @param {string} file */
-async function verifyOne(file) {
+/**
+ * @param {string} file
+ * @param {Takeover} takeOver
+ */
+async function verifyOne(file, takeOver) {
   const text = read(file);
-  const named = programOf(file, text);
-  const { remarks, stuck } = named
-    ? await withProgram(named, (worker) => worker.call("verify", text))
-    : (await loadEngine()).Author.verify(text);
+  const other = takeOver(file, text);
+  const { remarks, stuck } = other ? await other.verify() : (await loadEngine()).Author.verify(text);
+
   const passed = remarks.every(({ kind }) => kind === "hint");
   print(`${passed ? "ok   " : "FAIL "} ${file}${passed && stuck ? ` (${stuck})` : ""}`);
   for (const remark of remarks) {
@@ -47,12 +53,13 @@ async function verifyOne(file) {
 /**
  * Prints a scenario's link.
  * @param {string} file
+ * @param {Takeover} takeOver
  * @param {string} [page]
  */
-export async function link(file, page = "") {
+export async function link(file, takeOver, page = "") {
   const text = read(file);
-  const named = programOf(file, text);
-  const fragment = named ? await programLink(file, text, named) : (await open(file, text)).link(false);
+  const other = takeOver(file, text);
+  const fragment = other ? await other.link() : (await open(file, text)).link(false);
   console.log(`${page}#${fragment}`);
   return 0;
 }
@@ -68,46 +75,12 @@ export async function open(file, text = read(file)) {
 }
 
 /**
- * @param {string} file
- * @param {string} text
- * @param {NonNullable<ReturnType<typeof programOf>>} named
- */
-function programLink(file, text, named) {
-  const { program } = named;
-  return withProgram(named, async (worker) => {
-    throwErrors(file, (await worker.call("verify", text)).remarks);
-    const opening = ["withProgram", [program, ["fromText", [text]]]];
-    const [, run] = await worker.call(0, [opening, ["link", [false]]]);
-    return encodeProgramLink({ ...program, run, passed: null });
-  });
-}
-
-/**
  * Throws the remarks that are errors, if there are any.
  * @param {string} file
  * @param {import("../../engine/answers").Remark[]} remarks
  */
-function throwErrors(file, remarks) {
+export function throwErrors(file, remarks) {
   const errors = remarks.filter(({ kind }) => kind === "error");
   const messages = errors.map(({ line, column, text }) => plain(`${file}:${line}:${column}: ${text}`));
   if (messages.length > 0) throw new Error(messages.join("\n"));
-}
-
-/**
- * Loads a program in a worker thread for the duration of some work.
- * @template T
- * @param {NonNullable<ReturnType<typeof programOf>>} named
- * @param {(worker: WatchedWorker) => Promise<T>} work
- */
-async function withProgram({ file, program }, work) {
-  const worker = new WatchedWorker(THREADS.connect);
-  try {
-    await worker.call("prepare", program);
-    return await work(worker);
-  } catch (error) {
-    const cause = error.cause ?? error;
-    throw cause instanceof ProgramError ? new FileError(file, cause) : error;
-  } finally {
-    worker.close();
-  }
 }

@@ -2,8 +2,7 @@
 // here is first repaired by the engine, whose parser the CLI uses too.
 
 import { lessonNamed } from "../../content/scenarios.js";
-import { writeAt } from "../../ui/urls.js";
-import { isProgramLink } from "../../workshop/program/address.js";
+import { pageOfLink } from "../../side-products/links.js";
 
 /** @import { Page } from "../modes/types" */
 
@@ -37,8 +36,9 @@ export async function repaired(engine, pasted) {
 export async function openLink(page, pasted) {
   const { address, modes, lesson } = page;
   address.protect(pasted);
+  const elsewhere = pageOfLink(pasted);
   // Replace the history entry, or Back would redirect again.
-  if (isProgramLink(pasted)) return location.replace(writeAt(pasted));
+  if (elsewhere) return location.replace(elsewhere);
   const link = await repaired(page.engine, pasted).catch((error) => {
     page.fail("Couldn't open this link", error);
     return null;

@@ -5,7 +5,7 @@ import { lessonWith, PUZZLES, START_TITLE } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
 import { html, nothing } from "../../ui/element.js";
 import { courseAt, landingAt } from "../../ui/urls.js";
-import { MODE_SECTIONS } from "../modes/registry.js";
+import { MODES } from "../modes/registry.js";
 import { experimentName } from "../sandbox/experiment-story.js";
 
 /** @import { SectionKey } from "../../ui/sections.js" */
@@ -18,7 +18,7 @@ import { experimentName } from "../sandbox/experiment-story.js";
  */
 export function sectionOf(page) {
   const { activity } = page.modes;
-  if (activity) return MODE_SECTIONS[activity];
+  if (activity) return MODES[activity].section ?? "";
   const { lesson, title } = currentView(page);
   if (isInSandbox(page) || title === FREE) return "sandbox";
   if (lesson) return lesson.chapter.key === PUZZLES ? "play" : "learn";

@@ -12,7 +12,7 @@ const header = /** @type {HTMLElement} */ (document.querySelector("header.site")
 /** The home page's URL. Lesson pages are in a subfolder, so the site's relative URLs resolve against this. */
 const home = /** @type {HTMLAnchorElement} */ (header.querySelector(".name a")).href;
 const figure = document.querySelector("consensus-playground");
-/** @type {import("../../workshop/editor/page.js").WritePage | null} */
+/** @type {import("../../side-products/pages.js").EditorPage | null} */
 const editor = document.querySelector("write-page");
 /** The lesson that this page shows, or an empty string. */
 const lesson = figure?.getAttribute("link") ?? "";

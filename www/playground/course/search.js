@@ -6,7 +6,7 @@ import { texts } from "virtual:course-texts";
 import MiniSearch from "minisearch";
 import { loadGlossary, SHARED } from "../../content/glossary.js";
 import { PROTOCOLS } from "../../content/protocols.js";
-import { PROGRAM_ENTRIES, PROGRAMS_CHAPTER } from "../../workshop/editor/search-entries.js";
+import { loadWorkshopEntries } from "../../side-products/pages.js";
 import RULES from "./rules.txt?raw";
 
 /**
@@ -164,8 +164,9 @@ function lessonItems() {
   );
 }
 
-/** @returns {Item[]} */
-function programItems() {
+/** @returns {Promise<Item[]>} */
+async function programItems() {
+  const { PROGRAM_ENTRIES, PROGRAMS_CHAPTER } = await loadWorkshopEntries();
   return PROGRAM_ENTRIES.map(({ part, name, note, summary, keywords }) => ({
     kind: "program",
     key: part,
@@ -213,5 +214,6 @@ function ruleItems() {
 
 /** Builds the index of the whole course. */
 export async function courseIndex() {
-  return new SearchIndex([...(await termItems()), ...lessonItems(), ...programItems(), ...ruleItems()]);
+  const [terms, programs] = await Promise.all([termItems(), programItems()]);
+  return new SearchIndex([...terms, ...lessonItems(), ...programs, ...ruleItems()]);
 }

@@ -6,6 +6,7 @@ import "../../views/timeline/overview.js";
 import { checkCall, checkedArguments } from "../../engine/bindings/arguments.js";
 import { Superseded } from "../../engine/errors.js";
 import { shareHost } from "../../engine/shared-host.js";
+import { isProgramLink, loadFigureProgram } from "../../side-products/links.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { addStyles, define, html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
@@ -18,7 +19,6 @@ import { FeedSource } from "../../views/player/feed-source.js";
 import { answerKey, isTaken, keepKeys, moveOf } from "../../views/player/keys.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
-import { isProgramLink } from "../../workshop/program/address.js";
 import { hasPicture, partsOf, runOf, sourceOf, unknownText } from "./attributes.js";
 import { figureMarks, figureOrigin } from "./caption.js";
 import { bandContent, figureBar, figureContent, showsHeadline } from "./controls.js";
@@ -39,7 +39,7 @@ import { onPageColours, stylesFor, themeFor } from "./theme.js";
 /** @import { Move } from "../../views/player/keys.js" */
 /** @import { Offer } from "../../views/player/story/offer.js" */
 /** @import { ConsensusPlayground } from "./element.js" */
-/** @import { FigureProgram } from "../../workshop/editor/figure-program.js" */
+/** @import { FigureProgram } from "../../side-products/links.js" */
 
 /**
  * The stage is first drawn in an animation frame of its own, so that the figure doesn't block the host page.
@@ -386,7 +386,7 @@ export class Figure extends RunElement {
    * @returns {Promise<boolean>} true if the user had to press Run
    */
   async openProgram(link) {
-    const { FigureProgram } = await track(import("../../workshop/editor/figure-program.js"));
+    const FigureProgram = await loadFigureProgram();
     const next = new FigureProgram(this, link);
     if (this.program?.state === "running" && this.program.contents.source === next.contents.source) {
       await this.engine.open(next.source);

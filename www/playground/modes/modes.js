@@ -4,7 +4,7 @@
 import { addStyles } from "../../ui/element.js";
 import { isTaken } from "../../views/player/keys.js";
 import { ALONE } from "../../views/player/story/content.js";
-import { MODE_SECTIONS, MODES } from "./registry.js";
+import { MODES } from "./registry.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Content } from "../../views/player/story/story-bar.js" */
@@ -37,7 +37,8 @@ export class Modes {
 
   /** The name of the open activity, such as a game or the planner, or an empty string. */
   get activity() {
-    return Object.keys(MODE_SECTIONS).find((name) => this.loaded.get(name)?.isOpen) ?? "";
+    const activities = Object.keys(this.registry).filter((name) => this.registry[name].section);
+    return activities.findLast((name) => this.loaded.get(name)?.isOpen) ?? "";
   }
 
   get isProjected() {

@@ -92,6 +92,11 @@ export interface Mode {
 export interface Entry {
   load(): Promise<new (page: Page) => Mode>;
   /**
+   * The section of the site that lists the mode, if it's an activity of its own. The other modes are tools that
+   * work on whichever run is open.
+   */
+  section?: import("../../ui/sections.js").SectionKey;
+  /**
    * Where the mode is offered: in the protocol list, the Share dialog or the “Break it” menu, next to the rules
    * that are off (which become its request), or after a violation.
    */

@@ -1,12 +1,12 @@
 // <playground-embed> offers the HTML that shows a figure on another page. If nobody else can reach this site,
 // it offers the player's files first, so that the author can host the figure themselves.
 
+import { isProgramLink } from "../../side-products/links.js";
 import { copyField, fieldStyles } from "../../ui/dialog.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
 import { track } from "../../ui/pending.js";
 import { base, controls } from "../../ui/styles.js";
-import { isProgramLink } from "../../workshop/program/address.js";
 import { download } from "./download.js";
 import { allowsCrossOrigin, isFile, isLocal } from "./site-address.js";
 import { elementSnippet, frameSnippet, ownSiteSnippet } from "./snippets.js";

@@ -1,8 +1,7 @@
 // The HTML snippets that show a run on another page.
 
+import { pageOfLink } from "../../side-products/links.js";
 import { escaped } from "../../ui/escape.js";
-import { writeAt } from "../../ui/urls.js";
-import { isProgramLink } from "../../workshop/program/address.js";
 
 /** The folder that the player's zip unpacks to. */
 export const PLAYER_FOLDER = "consensus";
@@ -59,7 +58,7 @@ export function frameSnippet(embedding) {
  */
 export function elementSnippet(embedding) {
   const { root, link, title } = embedding;
-  const page = new URL(isProgramLink(link) ? writeAt(link) : `#${link}`, root);
+  const page = new URL(pageOfLink(link) ?? `#${link}`, root);
   const fallback = `<a ${attributes({ href: page.href })}>${escaped(title)}</a>`;
   return withScript(new URL("embed.js", root).href, elementOptionsOf(embedding), fallback);
 }

@@ -1,14 +1,5 @@
 import { expect, test } from "vitest";
-import { runOfFiles } from "../../engine/log-files.js";
-import { kindOf } from "./files.js";
-
-const file = (/** @type {string} */ name, /** @type {string} */ text) => new File([text], name);
-
-test("a scenario is recognised without an engine, whatever its captions say", async () => {
-  const scenario = 'consensus 1\nprotocol raft\ncaption "n1 leads at term 1"\nstop\n';
-  expect(await kindOf(file("a.scenario", "protocol raft"))).toBe("scenario");
-  expect(await kindOf(file("my.log", `\uFEFF# at term 1\r\n\r\n  # {\r\n${scenario}`))).toBe("scenario");
-});
+import { runOfFiles } from "./read-files.js";
 
 test("files are read in chunks, in the order that the engine asks for", async () => {
   /** @type {string[]} */
@@ -26,6 +17,6 @@ test("files are read in chunks, in the order that the engine asks for", async ()
   }
   const large = new File([new Uint8Array(5 * 1024 * 1024)], "n1.log");
   const engine = { Logs: /** @type {any} */ (Logs) };
-  expect(await runOfFiles([file("n2.log", ""), large], engine)).toBe("a run");
+  expect(await runOfFiles([new File([], "n2.log"), large], engine)).toBe("a run");
   expect(calls).toEqual(["begin n1.log", "4194304 bytes", "1048576 bytes", "end", "begin n2.log", "end"]);
 });

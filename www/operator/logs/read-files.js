@@ -1,14 +1,14 @@
 // Reads log files in chunks, so they can be larger than memory, and turns them into a read-only run.
 
-import { loadFiles } from "./load-wasm.js";
-import { readBytes } from "./read-bytes.js";
+import { loadFiles } from "../../engine/load-wasm.js";
+import { readBytes } from "../../engine/read-bytes.js";
 
 /** The number of bytes read at a time. */
 const CHUNK_BYTES = 4 * 1024 * 1024;
 /** The number of bytes from which the engine takes a file's first timestamp. */
 const PREVIEW_BYTES = 16 * 1024;
 
-/** @import { FilesEngine } from "./types" */
+/** @import { FilesEngine } from "../../engine/types" */
 
 /**
  * @param {File[]} files

@@ -1,0 +1,86 @@
+// Opens a cluster's logs or a client history that is dropped on the main page.
+
+import { loadFiles } from "../engine/load-wasm.js";
+import { readBytes } from "../engine/read-bytes.js";
+import { listed } from "../ui/format.js";
+import { readScenario } from "../views/panel/editor/read-file.js";
+
+/** @import { FileKind } from "../engine/types" */
+
+/** How many bytes at the start of a file are used to classify it. */
+const BEGINNING = 64 * 1024;
+
+/** Matches file names that are treated as logs when their content isn't recognised. */
+const LOGS = /\.(log|jsonl|ndjson|trace|out)(\.gz)?$/i;
+
+/**
+ * The kinds of file that can only be opened one at a time.
+ * @type {FileKind[]}
+ */
+const ALONE = ["scenario", "history"];
+
+/** The modes that read files and report their own errors. */
+const VIEWS = ["logs", "history"];
+
+/**
+ * Opens files in the mode that reads them. Returns false for a single file that no mode claims.
+ * @param {import("../playground/modes/types").Page} page
+ * @param {File[]} files
+ */
+export async function openLogsOrHistory({ modes }, files) {
+  const kinds = await Promise.all(files.map(kindOf));
+  rejectMixture(files, kinds);
+
+  const openView = VIEWS.find((name) => modes.loaded.get(name)?.isOpen);
+  const mode = files.length > 1 ? "logs" : modeOf(files[0], kinds[0], openView);
+  if (!mode) return false;
+
+  await modes.open(mode, files);
+  return true;
+}
+
+/**
+ * Returns the kind of a file. Recognising a scenario doesn't need an engine.
+ * @param {File} file
+ * @returns {Promise<FileKind>}
+ */
+export async function kindOf(file) {
+  const beginning = await readScenario(file); // throws a helpful error for a folder
+  if (/\.scenario$/i.test(file.name) || isScenario(beginning)) return "scenario";
+  return (await loadFiles()).kindOf(file.name, await readBytes(file, 0, BEGINNING));
+}
+
+/**
+ * Returns true if the first line that isn't a comment is a scenario's header.
+ * @param {string} text
+ */
+function isScenario(text) {
+  const first = text.split("\n").find((line) => /^\s*[^\s#]/.test(line)) ?? "";
+  return /^\s*consensus \d/.test(first); // \s also matches a byte order mark
+}
+
+/**
+ * Throws if there are several files, and one of them must be opened alone.
+ * @param {File[]} files
+ * @param {FileKind[]} kinds
+ */
+function rejectMixture(files, kinds) {
+  const kind = ALONE.find((one) => kinds.includes(one));
+  if (!kind || files.length === 1) return;
+
+  const names = files.filter((_, n) => kinds[n] === kind).map(({ name }) => `“${name}”`);
+  throw new Error(`The page shows one ${kind} at a time, so drop it without other files: ${listed(names)}.`);
+}
+
+/**
+ * Returns the mode that reads a single file, if any.
+ * @param {File} file
+ * @param {FileKind} kind
+ * @param {string} [openView] the mode that is open, which gets any file that isn't recognised
+ */
+function modeOf(file, kind, openView) {
+  if (kind === "history") return "history";
+  if (kind === "log") return "logs";
+  if (kind === "other") return LOGS.test(file.name) ? "logs" : openView;
+  return undefined;
+}

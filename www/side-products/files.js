@@ -1,0 +1,10 @@
+// The file types that belong to the side products. This module is loaded when the first file is dropped.
+
+import { openLogsOrHistory } from "../operator/dropped-files.js";
+import { pointToEditor } from "../workshop/editor/dropped-program.js";
+
+/**
+ * Dropped files are offered to each of these in turn, until one returns true.
+ * @type {((page: import("../playground/modes/types").Page, files: File[]) => boolean | Promise<boolean>)[]}
+ */
+export const FILE_HANDLERS = [pointToEditor, openLogsOrHistory];

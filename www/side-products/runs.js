@@ -1,0 +1,3 @@
+// The runs that the side products open in the engine's worker.
+
+export { runOfFiles } from "../operator/logs/read-files.js";
