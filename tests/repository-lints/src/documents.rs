@@ -49,20 +49,44 @@ fn no_command_fetches_this_project_from_a_registry() {
     none(&findings, "name the tarball or the clone, as docs/install.md does");
 }
 
+/// Returns a test for whether a path is a file or a folder of the repository.
+fn exists() -> impl Fn(&str) -> bool {
+    let files = paths();
+    let folders = files.iter().flat_map(|path| path.match_indices('/').map(|(at, _)| path[..at].to_owned()));
+    let known: BTreeSet<String> = folders.chain(files.iter().cloned()).collect();
+    move |path| known.contains(path)
+}
+
 #[test]
 fn every_local_link_in_the_documents_resolves() {
-    let link = pattern(r"\]\(([^)#:\s]+)(#[^)]*)?\)");
-    let known: BTreeSet<String> = paths().into_iter().collect();
-    let leads = |to: &str| {
-        known.contains(to)
-            || known.iter().any(|path| path.starts_with(&format!("{}/", to.trim_end_matches('/'))))
-    };
+    // The first alternative skips inline code, and captures nothing.
+    let link = pattern(r"`[^`]*`|\]\(([^)#:\s]+)(#[^)]*)?\)");
+    let exists = exists();
+
     let mut findings = Vec::new();
-    for source in sources(|path| !path.contains('/') && path.ends_with(".md")) {
+    for source in sources(|path| path.ends_with(".md")) {
         let links =
-            source.lines().flat_map(|(n, line)| link.captures_iter(line).map(move |found| (n, found)));
-        let dead = links.filter(|(_, found)| !leads(&found[1]));
+            source.prose().flat_map(|(n, line)| link.captures_iter(line).map(move |found| (n, found)));
+        let dead =
+            links.filter(|(_, found)| found.get(1).is_some_and(|to| !exists(&source.resolve(to.as_str()))));
         findings.extend(dead.map(|(n, found)| source.at(n, format!("`{}`", &found[1]))));
     }
     none(&findings, "fix the link, or add the missing file");
+}
+
+/// The pages in `docs` are exempt, because they also name former paths and files that the user creates.
+#[test]
+fn every_path_in_the_guides_to_the_code_exists() {
+    let code = pattern(r"`((crates|www|tests|scripts)/[\w./-]*[\w-])/?`");
+    let is_built = |path: &str| ["www/dist", "www/wasm"].contains(&path);
+    let exists = exists();
+
+    let mut findings = Vec::new();
+    for source in sources(|path| path.ends_with(".md") && !path.starts_with("docs/")) {
+        let named =
+            source.prose().flat_map(|(n, line)| code.captures_iter(line).map(move |found| (n, found)));
+        let missing = named.filter(|(_, found)| !exists(&found[1]) && !is_built(&found[1]));
+        findings.extend(missing.map(|(n, found)| source.at(n, &found[0])));
+    }
+    none(&findings, "correct the path");
 }

@@ -37,7 +37,7 @@ fn only_campaign_tests_are_ignored() {
     let outside = |path: &str| is_in(path, "", &[".rs"]) && is_text(path) && !path.contains("campaign");
     none(
         &hits(outside, r"#\[ignore"),
-        "fix or remove the test; a long-running test belongs in tests/rust/campaigns.rs",
+        "fix or remove the test; a long-running test belongs in its crate's campaigns.rs",
     );
 }
 

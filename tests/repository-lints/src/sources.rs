@@ -55,8 +55,8 @@ pub(crate) fn is_page(path: &str) -> bool {
         "www/lessons/",
         "www/package/",
         "www/workshop/cli/",
-        "www/workshop/examples",
-        "www/workshop/stages",
+        "www/workshop/examples/",
+        "www/workshop/stages/",
         "www/wasm/",
         "www/dist/",
     ]
@@ -82,6 +82,30 @@ impl Source {
 
     pub(crate) fn lines(&self) -> impl Iterator<Item = (usize, &str)> {
         self.text.lines().enumerate().map(|(n, line)| (n + 1, line))
+    }
+
+    /// Returns the numbered lines of a Markdown file that are outside its code blocks.
+    pub(crate) fn prose(&self) -> impl Iterator<Item = (usize, &str)> {
+        let mut is_code = false;
+        self.lines().filter(move |(_, line)| {
+            is_code ^= line.trim_start().starts_with("```");
+            !is_code
+        })
+    }
+
+    /// Returns the path from the repository's root of a path that is relative to this file.
+    pub(crate) fn resolve(&self, relative: &str) -> String {
+        let mut resolved: Vec<&str> = self.path.split('/').collect();
+        resolved.pop();
+
+        for part in relative.split('/') {
+            match part {
+                "." | "" => {}
+                ".." => drop(resolved.pop()),
+                name => resolved.push(name),
+            }
+        }
+        resolved.join("/")
     }
 
     /// Formats a finding as `path:line: what`.

@@ -58,8 +58,9 @@ fn the_simulator_and_its_dependents_use_no_protocol_terms() {
 fn the_page_uses_no_protocol_terms() {
     let word = pattern(WORDS);
     let message = message_in_quotes();
-    // That file recognises the names in users' programs, which follow any paper they like.
-    let is_neutral = |path: &str| is_page(path) && path != "www/workshop/program/variables.js";
+    // One file recognises the names in users' programs, which follow any paper they like. The other teaches Raft.
+    let exempt = ["www/workshop/program/variables.js", "www/workshop/program/workshop.js"];
+    let is_neutral = |path: &str| is_page(path) && !exempt.contains(&path);
     let findings: Vec<String> =
         sources(is_neutral).iter().flat_map(|source| protocol_terms(source, &word, &message)).collect();
     none(&findings, ADVICE);
