@@ -1,7 +1,10 @@
 //! Turns a run into sentences: what happened, which rule applied, and why.
 //!
-//! All generated prose about a run comes from here, so the page and the CLI describe it in the same words. The
-//! sentences are derived from the trace, the journal and the checker's results, and never claim more than those show.
+//! The page and the CLI both use these sentences, so they describe a run in the same words. The sentences are derived
+//! from the trace, the journal and the checker's results, and never claim more than those show.
+//!
+//! Actions are worded in `play::action_text`, comparisons in `compare`, and each rule in its protocol's crate. The
+//! page's games have their own narration.
 
 pub(crate) mod branch_names;
 pub(crate) mod caption;
