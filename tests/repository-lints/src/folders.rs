@@ -10,7 +10,7 @@ use crate::sources::{none, paths, read, sources};
 /// the workers' files.
 const ENTRIES: [&str; 2] = ["www/embed.js", "www/workers.js"];
 
-/// The folders whose subfolders each have their own place in the layers.
+/// The folders whose subfolders are listed separately in the layers.
 const GROUPS: [&str; 4] = ["operator", "playground", "views", "workshop"];
 
 /// Folders outside the layers: content and build output.

@@ -1,5 +1,9 @@
 //! Finds the files that the modules in `www` refer to.
 
+use std::sync::LazyLock;
+
+use regex::Regex;
+
 use crate::sources::{Source, is_in, pattern};
 
 /// Returns true for the modules, type declarations and style sheets in `www`. Tests and their support may import
@@ -12,10 +16,11 @@ pub(crate) fn is_shipped(path: &str) -> bool {
 /// Returns the paths that a module refers to, from the repository's root and with line numbers. Any quoted
 /// relative path counts, which covers imports, type imports, worker URLs and globs.
 pub(crate) fn imported_paths(source: &Source) -> Vec<(usize, String)> {
-    let relative = pattern(r#"["'`](\.{1,2}/[^"'`?]*)"#);
+    static RELATIVE: LazyLock<Regex> = LazyLock::new(|| pattern(r#"["'`](\.{1,2}/[^"'`?]*)"#));
+
     let mut found = Vec::new();
     for (n, line) in source.lines() {
-        found.extend(relative.captures_iter(line).map(|import| (n, source.resolve(&import[1]))));
+        found.extend(RELATIVE.captures_iter(line).map(|import| (n, source.resolve(&import[1]))));
     }
     found
 }
