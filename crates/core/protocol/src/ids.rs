@@ -90,7 +90,6 @@ impl Term {
     }
 
     /// The term's number as an `i32`, kept for existing programs.
-    #[doc(hidden)]
     pub const fn value(self) -> i32 {
         self.number.cast_signed()
     }
