@@ -28,7 +28,7 @@ fn the_page_has_no_unseeded_randomness() {
     let random = pattern(r"\bMath\.random\b|\bgetRandomValues\b|\brandomUUID\b");
     let mut findings = Vec::new();
     for source in sources(is_page) {
-        let hits = source.lines().filter(|(_, line)| random.is_match(line));
+        let hits = source.lines().filter(|(_, line)| !is_comment(line) && random.is_match(line));
         findings.extend(hits.map(|(n, _)| source.at(n, "unseeded randomness")));
     }
     none(
