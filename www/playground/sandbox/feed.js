@@ -218,6 +218,13 @@ export class PlaygroundFeed extends FeedElement {
     this.focusList();
   }
 
+  /** @param {NonNullable<Causes["remedy"]>} setting */
+  async setOption({ option, value }) {
+    this.bubble("rewrite");
+    await this.player?.jump(["setOption", [option, value]]);
+    this.focusList();
+  }
+
   /** Keeps the keyboard focus in the feed when the button that had it disappears. */
   focusList() {
     /** @type {HTMLElement | null} */ (this.renderRoot.querySelector("ol"))?.focus({ preventScroll: true });
@@ -286,7 +293,7 @@ export class PlaygroundFeed extends FeedElement {
   }
 
   /** @param {Causes} why */
-  explanation({ causes, rule, isRuleOff, note }) {
+  explanation({ causes, rule, isRuleOff, note, remedy }) {
     const label = `Turn this rule ${isRuleOff ? "on" : "off"}`;
     const cited =
       rule &&
@@ -296,7 +303,12 @@ export class PlaygroundFeed extends FeedElement {
           <button class="link" @click=${() => this.switchRule(rule.key, isRuleOff)}>${label}</button>
         </p>`;
 
-    const reason = html`<div class="reason">${note ? html`<p>${note}</p>` : nothing}${cited}</div>`;
+    const offer =
+      remedy &&
+      html`<p>
+        <button class="link" @click=${() => this.setOption(remedy)}>Replay with “${remedy.option}” ${remedy.value}</button>
+      </p>`;
+    const reason = html`<div class="reason">${note ? html`<p>${note}</p>` : nothing}${offer}${cited}</div>`;
 
     return html`<div class="why">
       <ol aria-label="Causes">${causes.map((cause) => html`<li>${this.moment(cause)}</li>`)}</ol>

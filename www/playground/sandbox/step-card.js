@@ -54,9 +54,25 @@ export class PlaygroundStepCard extends BaseElement {
       ${renderChecks(checks)}
       ${renderChanges(this.card)}
       ${sent.map((messages) => renderSent(messages, frame))}
+      ${renderFootnote(this.card)}
       ${rule ? renderRule(rule) : nothing}
     </article>`;
   }
+}
+
+/**
+ * Returns a field's name, with a dagger if the paper's figure doesn't have the field.
+ * @param {MessageField} field
+ */
+function nameOf({ name, additionTo }) {
+  return additionTo ? `${name}†` : name;
+}
+
+/** @param {StepCard} card */
+function renderFootnote({ fields, sent }) {
+  const shown = [...fields, ...sent.flatMap((messages) => messages.fields)];
+  const figure = shown.find(({ additionTo }) => additionTo)?.additionTo;
+  return figure ? html`<p class="dim">† An addition to ${figure}</p>` : nothing;
 }
 
 /** @param {NonNullable<StepCard["rule"]>} rule */
@@ -82,7 +98,7 @@ function renderFields(fields, frame) {
     const isList = entries.length > 1 || entries.some(({ index }) => index !== null);
     return html`
       <div class=${isList ? "list" : nothing}>
-        <dt translate="no">${field.name}</dt>
+        <dt translate="no">${nameOf(field)}</dt>
         <dd>${renderValue(field, frame)}</dd>
       </div>`;
   });
@@ -236,7 +252,7 @@ function renderChange({ name, before, after, entryBefore, entryAfter }, frame) {
 function renderSent({ kind, to, fields, isWaiting }, frame) {
   const details = fields.map(
     (field) =>
-      html`<div class="field"><span translate="no">${field.name}</span> ${renderValue(field, frame)}</div> `,
+      html`<div class="field"><span translate="no">${nameOf(field)}</span> ${renderValue(field, frame)}</div> `,
   );
   return html`<section class="sent">
     <h3>${isWaiting ? "Will send" : "Sent"}</h3>

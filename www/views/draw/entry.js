@@ -90,7 +90,7 @@ export function stateWords({ protocol: { committed, slots } }, { harm }) {
     unlearned: slots ? "not learned here" : "not known here",
     uncommitted: slots ? "accepted" : "uncommitted",
     // Once an invariant is violated, the committed entry may be the one that disappears.
-    conflicts: harm ? "conflicting" : slots ? `not ${committed}` : "will be overwritten",
+    conflicts: harm ? "conflicting" : `can't be ${committed}`,
     discarded: "discarded",
   };
 }

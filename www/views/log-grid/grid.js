@@ -261,7 +261,7 @@ export class LogGrid extends BaseElement {
     const names = this.servers ? serverSpace(width).names : NAMES_WIDTH;
     const leader = this.needsLeader ? leadersOf(frame)[0]?.name : undefined;
     /** @param {{ name: string }} server */
-    const isWanted = ({ name }) => decidesOneValue(info) || (name === leader && (!seenAs || seenAs === name));
+    const isWanted = ({ name }) => name === leader && (!seenAs || seenAs === name);
 
     return {
       frame,
@@ -334,8 +334,7 @@ export class LogGrid extends BaseElement {
    */
   requestMore(player, { frame, info }, grid) {
     const inside = (/** @type {{ name: string }} */ { name }) => /** @type {Call} */ (["inside", [name]]);
-    if (decidesOneValue(info))
-      return this.queries.request(player, frame.nodes.map(inside), player.frame?.nodes);
+    if (decidesOneValue(info)) return this.queries.request(player, [], frame);
 
     const { needsLeader } = this;
     const calls = logCalls(frame, grid, this.start);

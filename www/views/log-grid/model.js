@@ -8,7 +8,7 @@ import { isBlank } from "./cells.js";
 import { fitColumns } from "./fit.js";
 import { NO_MENTIONS, pinsOf } from "./mentions.js";
 import { progressOf, variableName } from "./progress.js";
-import { proposalCells, proposalTitles } from "./proposals.js";
+import { PROPOSAL_TITLES, proposalCells } from "./proposals.js";
 import { placedAfter, removalOf } from "./removed.js";
 import { rowsOf } from "./rows.js";
 import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
@@ -30,8 +30,7 @@ import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
  * @property {number} size the font size
  * @property {number | null} [start] the first index to show if the user has scrolled
  * @property {ServerLog[]} [logs] the parts of the logs that the frame omits
- * @property {Inside[]} [insides] the variables of every server if the protocol decides one value. Otherwise
- *   the leader's, if the user has asked for them
+ * @property {Inside[]} [insides] the leader's variables, if the user has asked for them
  * @property {Map<string, NonNullable<NodeFrame["lost"]>>} losses the entries to strike out, by server
  * @property {string} [seenAs] limits the grid to what this server or client knows
  * @property {Mentions} [mentions] what the text on screen names, which is never folded
@@ -245,15 +244,14 @@ function valueColumn(title, labels, input) {
  */
 function proposalGrid(rows, pins, input) {
   const { names = NAMES_WIDTH } = input;
-  const titles = proposalTitles(input);
-  const width = Math.floor((input.width - names) / titles.length);
+  const width = Math.floor((input.width - names) / PROPOSAL_TITLES.length);
   /** @param {GridCell} cell */
   const marked = (cell) =>
     cell.kind === "entry" && pins.has({ index: 1, chip: cell.text }) ? { ...cell, isPinned: true } : cell;
 
   return {
     corner: "",
-    columns: titles.map((title) => ({ from: 1, to: 1, title, width })),
+    columns: PROPOSAL_TITLES.map((title) => ({ from: 1, to: 1, title, width })),
     values: [],
     markers: [],
     rows: rows.map((row) => ({

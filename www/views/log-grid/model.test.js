@@ -59,7 +59,7 @@ test("the minority's write will be overwritten, and a line separates the sides",
   expect(shown.rows.map(({ badge }) => badge)).toEqual(["", "leader", "", "", "stale"]);
   expect(shown.rows.filter(({ startsSide }) => startsSide).map(({ name }) => name)).toEqual(["n4"]);
   expect(shown.rows.map(({ values }) => values.at(-1))).toEqual(["x=3", "x=3", "x=3", "x=1", "x=1"]);
-  expect(shown.legend.map(({ words }) => words)).toEqual(["committed", "will be overwritten"]);
+  expect(shown.legend.map(({ words }) => words)).toEqual(["committed", "can't be committed"]);
 });
 
 test("each term is one strip, which starts with a tab that shows whether the term is current", () => {
@@ -221,10 +221,9 @@ test("a snapshot spans the columns that it covers", () => {
 
 test("single-decree Paxos shows what each server has promised, accepted and learned", () => {
   const run = runAt("consensus 1\nprotocol paxos\nsubmit c1 -> n1 set x=1\nrun 1s\n", 900_000);
-  const shown = grid(run, { insides: ["n1", "n2", "n3"].map((name) => run.inside(name)) });
+  const shown = grid(run);
   expect(shown.columns.map(({ title }) => title)).toEqual(["promised", "accepted", "learned"]);
   expect(row(shown, "n2")).toEqual(["promise ballot 1.1", "committed 1.1 x=1", "committed x=1"]);
-  expect(row(grid(run, { insides: undefined }), "n2")).toEqual(["promise ballot 1.1", "committed 1.1 x=1"]);
 });
 
 test("a chosen Paxos value stays gold when a later ballot proposes it again", () => {
@@ -241,7 +240,7 @@ at 1660ms heal
 `;
   const run = runAt(healed, 2_000_000);
   const names = ["n1", "n2", "n3", "n4", "n5"];
-  const shown = grid(run, { insides: names.map((name) => run.inside(name)) });
+  const shown = grid(run);
 
   const accepted = names.map((name) => row(shown, name)[1]);
   expect(accepted.filter((cell) => !/^committed \S+ x=2$/.test(cell))).toEqual([]);

@@ -16,7 +16,7 @@ test("an exported grid has the page's colours, even for no-ops, and explains onl
   expect(entries).toEqual(["no-op var(--data)", "x=1 var(--data)", "x=2 var(--red-pale)"]);
   expect(partOf("legend").flatMap(({ text }) => text ?? [])).toEqual([
     "committed",
-    "will be overwritten",
+    "can't be committed",
     "commit index",
   ]);
 });

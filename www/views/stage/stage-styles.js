@@ -69,18 +69,13 @@ const shapeStyles = css`
   .server.seeking .body {
     stroke-dasharray: 8 5;
   }
-  .server.syncing .body {
-    stroke-dasharray: 2 4;
-  }
   .server.learner .body {
-    stroke-width: 1.6;
-    stroke-dasharray: 3 4;
+    stroke-width: 1.2;
   }
   .server.outside:not(.leading) .body {
     fill: var(--ground);
     stroke: var(--edge);
-    stroke-width: 1.6;
-    stroke-dasharray: 3 4;
+    stroke-width: 1.2;
   }
   .server.down .body {
     fill: var(--ground);
@@ -105,9 +100,7 @@ const shapeStyles = css`
   }
   .server.looked .halo {
     stroke: var(--ink);
-    stroke-width: 2.5;
-    stroke-dasharray: 1 6;
-    stroke-linecap: round;
+    stroke-width: 1.5;
   }
   .server.answer .halo {
     fill: color-mix(in srgb, var(--ink) 8%, transparent);

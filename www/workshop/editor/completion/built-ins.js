@@ -1,5 +1,5 @@
 // The members of the built-in types that the editor suggests. They are listed here, and not read from the browser's
-// own objects, because programs run in another interpreter and can't use everything, such as `Math.random`.
+// own objects, because programs run in another interpreter and can't use everything, such as random numbers.
 
 /**
  * What a member evaluates to or returns, after the arrow in the lists below.

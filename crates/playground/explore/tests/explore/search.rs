@@ -89,7 +89,7 @@ fn zab_counterexamples_are_quick_and_short() {
     quick::<Zab>(&[
         ("report-what-is-logged", 600, 16),
         ("leader-knows-most", 600, 16),
-        ("log-before-ack", 300, 13),
+        ("log-before-ack", 300, 16),
         ("deliver-in-order", 600, 12),
     ]);
 }

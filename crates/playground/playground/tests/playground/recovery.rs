@@ -162,7 +162,9 @@ fn the_oracle_names_the_current_leader_to_a_restarted_server() {
 #[test]
 fn a_server_joins_a_leader_whose_followers_elected_it_in_different_rounds() {
     let spec = PROTOCOLS.spec("zab").expect("a registered protocol");
-    let recovers_with = |settings| recovers(spec, calmed(&storm(spec, 188, settings)).as_mut());
+    let recovers_with = |settings| {
+        [37, 174, 188, 331].iter().all(|seed| recovers(spec, calmed(&storm(spec, *seed, settings)).as_mut()))
+    };
     assert!(recovers_with("") && !recovers_with("engine 6\n"));
 }
 

@@ -42,7 +42,7 @@ pub(crate) static ZAB: ProtocolSpec = ProtocolSpec {
     timers: &[
         TimerInfo { key: "notification", name: "notification timer", ring: false },
         TimerInfo { key: "finalize", name: "finalize timer", ring: true },
-        TimerInfo { key: "limit", name: "connection timer", ring: true },
+        TimerInfo { key: "limit", name: "limit timer", ring: true },
         TimerInfo { key: "ping", name: "ping timer", ring: false },
     ],
     kinds: KINDS,

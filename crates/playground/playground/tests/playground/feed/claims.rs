@@ -137,6 +137,10 @@ const ENTRIES: &[(&str, Check)] = &[
     ("{} committed {} at index {}, acknowledged by {}.", |c| c.has_committed(0, 1, 2) && c.is_counted(3)),
     ("{} committed {}'s retry of {} at index {}.", |c| c.has_committed(0, 2, 3) && c.was_retried(1, 2)),
     ("{} committed a {} at index {}.", |c| c.has_committed(0, 1, 2)),
+    ("{} knew that {} had it, and {} is a majority. It's also from {}'s current term, {}.", |c| {
+        let has_committed = c.node(0).commit > c.earlier(0).commit;
+        c.names(1) == c.counted() && c.is_counted(2) && has_committed && c.has_term(c.earlier(3), 4)
+    }),
     ("{} knew that {} had it, and {} is a majority.", |c| {
         c.names(1) == c.counted() && c.is_counted(2) && c.node(0).commit > c.earlier(0).commit
     }),
@@ -151,8 +155,31 @@ const ENTRIES: &[(&str, Check)] = &[
     ("{} truncated its log at index {}, dropping {}.", |c| c.has_dropped(0, 2)),
     ("{} replaced {} in index {}.", |c| c.has_dropped(0, 1)),
     ("{} replaced {} with another value.", |c| c.has_dropped(0, 1)),
-    ("{}'s log doesn't have that entry, and the leader's log wins.", |c| c.ever(c.values[0], leads_or_syncs)),
-    ("{} told {} about a different value.", |c| c.arrived(0, 1).is_some()),
+    (
+        "{}'s entry {} is from term {} and the leader's is from term {}, so {} deletes it and everything after it.",
+        |c| {
+            let is_from = |node: &NodeFrame, term: usize| {
+                node.cells
+                    .iter()
+                    .any(|cell| cell.index == c.number(1) && cell.term.to_string() == c.values[term])
+            };
+            is_from(c.earlier(0), 2) && is_from(c.node(0), 3)
+        },
+    ),
+    ("{}'s snapshot ends with entry {} from term {}. {} doesn't have that entry, {}.", |c| {
+        c.arrived(0, 3).is_some()
+    }),
+    ("{} sends {} a TRUNC, because {}.", |c| c.ever(c.values[0], leads_or_syncs)),
+    ("{} sent its whole log, which doesn't have that entry.", |c| c.ever(c.values[0], leads_or_syncs)),
+    ("{} has {} from term {} at index {}, and the leader's log wins.", |c| {
+        c.ever(c.values[0], leads_or_syncs)
+    }),
+    ("{} sent {} for index {} in term {}, which is higher than term {}.", |c| {
+        let ballot =
+            |gap: usize| c.values[gap].split('.').map(|part| part.parse::<u64>().ok()).collect::<Vec<_>>();
+        ballot(3) > ballot(4)
+    }),
+    ("{} told {} that a different value was chosen for index {}.", |c| c.arrived(0, 1).is_some()),
     ("{} filled the gap in index {} with a no-op.", |c| c.node(0).kind == "leading"),
     ("The votes to {} reported nothing in index {}, {}.", |c| c.node(0).kind == "leading"),
     ("{} found {} in index {} and proposed it again.", |c| c.is_held_at(1, 2)),
