@@ -103,6 +103,7 @@ export type Causes = {
   /** The protocol rule behind the event, if there is one. */ rule: RuleCite | null,
   /** True if that rule is switched off in this run. */ isRuleOff: boolean,
   /** A further remark, such as an option that would have prevented the event. May be empty. */ note: string,
+  /** An option that would have prevented the event, if there is one and the run doesn't have it. */ remedy?: OptionSetting,
 };
 
 /** One entry in a server's log, or its snapshot. */
@@ -566,6 +567,7 @@ export type MessageField = {
   /** The field's name in the paper. */ name: string,
   /** The formatted value. */ value: string,
   /** The log entries that `value` describes, if any. */ entries?: Array<CardEntry>,
+  /** The paper's figure, such as `Figure 2`, if it defines the message without this field. */ additionTo?: string,
 };
 
 /** A message in flight. */
@@ -641,6 +643,7 @@ export type NodeFrame = {
   /** True if an imported log only suggests that the server is down, because the server has stopped logging. */ silent?: boolean,
   /** The server that this one has voted for in its current election, if the protocol has votes. */ votedFor?: string,
   /** The highest term that the server has promised to respect, if the protocol has promises. It can be higher than `term`, in which the server is still trying to lead. */ promised?: string,
+  /** The proposal that the server has accepted, if the protocol decides a single value. Once the server has learned the decision, `cells` shows that instead. */ accepted?: Cell,
   /** The servers whose support this one has counted so far, while it is trying to become the leader. */ supporters?: Array<string>,
   /** The status line shown below the server's name. */ note: string,
   /** The log entries, starting at the frame's `log.from`. */ cells: Array<Cell>,

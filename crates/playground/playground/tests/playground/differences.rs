@@ -4,8 +4,9 @@ use crate::feed::{headline, open, played, text_of};
 use crate::recovery::faults::storm;
 use protocols::PROTOCOLS;
 
-/// The rules that change a run before any server reports them. Timeouts are drawn as the servers start.
-const REPORTED_LATE: [&str; 1] = ["random-timeout"];
+/// The rules that can change a run's trace before any server reports them. The second is both Raft's and
+/// Multi-Paxos's.
+const REPORTED_LATE: [&str; 2] = ["random-timeout", "run-each-command-once"];
 
 const DORMANT: &str = "hasn't made a difference yet";
 
@@ -29,6 +30,7 @@ fn a_run_is_unchanged_until_the_feed_reports_the_rule_that_is_off() {
             }
         }
     }
+    unreported.dedup();
     assert_eq!(unreported, REPORTED_LATE);
 }
 
