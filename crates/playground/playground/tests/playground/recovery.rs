@@ -169,6 +169,13 @@ fn a_server_joins_a_leader_whose_followers_elected_it_in_different_rounds() {
 }
 
 #[test]
+fn a_learner_stops_ignoring_candidates_once_its_leader_is_gone() {
+    let spec = PROTOCOLS.spec("raft").expect("a registered protocol");
+    let recovers_with = |settings| recovers(spec, calmed(&storm(spec, 1818, settings)).as_mut());
+    assert!(recovers_with("") && !recovers_with("engine 6\n"));
+}
+
+#[test]
 fn a_long_snapshot_transfer_is_not_called_stuck() {
     let script = format!("{NEEDS_SNAPSHOT}\nnetwork n1 <-> n3 latency 600ms\nrelease timers n1");
     let mut run =

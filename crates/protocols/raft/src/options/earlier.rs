@@ -27,6 +27,8 @@ pub(crate) struct Earlier {
     pub(crate) rewinds_only_to_start: bool,
     /// A follower with part of an earlier leader's snapshot ignores a shorter one from the current leader.
     pub(crate) keeps_abandoned_snapshot: bool,
+    /// With `leader-stickiness own-timer`, a learner ignores candidates however long its leader has been gone.
+    pub(crate) learners_wait_forever: bool,
 }
 
 impl Earlier {
@@ -44,6 +46,7 @@ impl Earlier {
             leaves_wiped_empty: fifth,
             rewinds_only_to_start: sixth,
             keeps_abandoned_snapshot: sixth,
+            learners_wait_forever: sixth,
         }
     }
 }

@@ -56,7 +56,11 @@ impl Raft {
 
     /// Returns true if this server is the leader, or has a leader that it still considers alive.
     pub(crate) fn has_live_leader(&self, now: Time) -> bool {
-        let waits = self.options.leader_stickiness == Stickiness::OwnTimer;
+        // A learner never times out, so waiting for its own timer would tie it to a lost leader for good. It may
+        // have been promoted without knowing it, and then its vote is needed.
+        let has_timer = self.is_electable() || self.options.earlier.learners_wait_forever;
+        let waits = self.options.leader_stickiness == Stickiness::OwnTimer && has_timer;
+
         self.is_leader() || self.leader.is_some() && (waits || self.is_leader_recent(now))
     }
 
