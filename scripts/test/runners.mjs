@@ -11,6 +11,7 @@ const SLOW_RUST_TESTS = [
   "bad_input::thousands_of_actions",
   "consensus::an_inconclusive_check",
   "cross_platform::",
+  "differences::a_run_is_unchanged",
   "frozen::every_frozen_link_plays",
   "frozen::the_frozen_links_cover",
   "golden::a_link_plays_the_same_run",
