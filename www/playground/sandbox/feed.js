@@ -114,6 +114,7 @@ const styles = css`
   }
   .reason b,
   .reason .link {
+    padding-inline: 0;
     color: var(--ink);
   }
   .reason .row {

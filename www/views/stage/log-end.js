@@ -172,7 +172,7 @@ export function logEndShape({ name, up }, { entries, holes, folded, lack, w, siz
     part(key, "rect", { x: round(x), width: round(width), height, rx: round(height * 0.28) });
 
   /**
-   * Draws a box with a text that isn't an entry.
+   * Draws a labelled box that isn't an entry.
    * @param {string} key
    * @param {string} text
    */

@@ -64,7 +64,7 @@ export class ConsoleLines {
   }
 
   /**
-   * Wraps a text, and splits it at the query's occurrences, which are then the parts with odd indexes.
+   * Wraps a string and splits it around the query's matches, which end up at the odd indexes.
    * @param {string} text
    */
   format(text) {
@@ -104,7 +104,7 @@ export function countUpTo(lines, position) {
 }
 
 /**
- * Returns how many items pass a test, by binary search. Those that do must all come first.
+ * Returns how many items pass a test, by binary search. The passing items must all come first.
  * @template T
  * @param {T[]} items
  * @param {(item: T) => boolean} test

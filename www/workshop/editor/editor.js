@@ -178,7 +178,7 @@ export class ProgramEditor extends BaseElement {
     this.measure();
   }
 
-  /** Marks the lines that ran, and adds the notes. A line that already has a problem gets no further warning. */
+  /** Marks the lines that ran and adds the notes. A line that already has a problem doesn't get another warning. */
   markLines() {
     const { lines, annotations } = marksOf(this.notes);
     const errors = this.mistakes.filter(({ line }) => line > 0).map((mistake) => noteFor(mistake));

@@ -1,4 +1,4 @@
-// Reads the texts of an author in a worker of its own.
+// Parses and checks the editor's scenario in a separate worker.
 
 import { loadSearch } from "../../../engine/load-wasm.js";
 import { serve } from "../../../engine/worker/serve.js";

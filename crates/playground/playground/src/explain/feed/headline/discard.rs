@@ -1,4 +1,4 @@
-//! The headline for a discarded entry. If a rival write took its place, `survivor` compares the two instead.
+//! The headline for a discarded entry. If a rival write replaced it, `survivor` compares the two instead.
 
 use super::Draft;
 use crate::explain::feed::rows::names;

@@ -131,7 +131,7 @@ impl<'a> Draft<'a> {
 
         self.state("{0} never learned of its removal, so it keeps starting elections.", &[&outsider.id]);
         if let Some(setting) = narrator.option_for(Topic::RemovedServer) {
-            self.state("The “{0}” option ignores them.", &[&setting.option]);
+            self.state("With “{0}” on, the others ignore it.", &[&setting.option]);
         }
     }
 }

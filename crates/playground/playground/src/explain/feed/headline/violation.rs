@@ -15,7 +15,7 @@ impl Draft<'_> {
         }
     }
 
-    /// Turns the words of a text that name a write into chips. A write that no server has any more is
+    /// Turns each mention of a write into a chip. A write that no server has any more is
     /// drawn as discarded, even if it was committed.
     fn with_chips(&self, text: &str) -> Sentence {
         let narrator = self.narrator;
