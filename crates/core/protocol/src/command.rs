@@ -169,6 +169,11 @@ impl Command {
         self.0.session
     }
 
+    /// Whether this is a later command than `other` in the same client's session.
+    pub fn overtakes(&self, other: &Command) -> bool {
+        (self.client(), self.session()) == (other.client(), other.session()) && self.seq() > other.seq()
+    }
+
     /// The precomputed [`share`] of the key-value pair that a `set` stores, so that each server doesn't have
     /// to hash it again.
     pub(crate) fn share(&self) -> Option<u64> {

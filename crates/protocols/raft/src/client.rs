@@ -39,7 +39,9 @@ impl Raft {
             return self.on_read(now, command, fx);
         }
 
-        if fx.is_on::<RunEachCommandOnce>() && self.answer_retry(command, fx) {
+        if fx.is_off::<RunEachCommandOnce>() {
+            narrate::ignored_retry(self, command, fx);
+        } else if self.answer_retry(command, fx) {
             return;
         }
         if self.rejects_during_transfer(client, seq, fx) {

@@ -10,8 +10,9 @@ use crate::miscounts;
 use crate::node::Fx;
 use crate::request_vote::Poll;
 use crate::rules::{
-    self, ALL_SERVERS, CANDIDATES, CopyCounted, Count, DiskBeforeSend, FOLLOWERS, LEADERS, LookPastOldTerms,
-    Overtaken, OwnCopyCounts, OwnEntryCommitted, RandomTimeout, RunEachCommandOnce, figure_2,
+    self, ALL_SERVERS, AlreadyInTheLog, CANDIDATES, CopyCounted, Count, DiskBeforeSend, FOLLOWERS, LEADERS,
+    LookPastOldTerms, Overtaken, OwnCopyCounts, OwnEntryCommitted, RandomTimeout, RunEachCommandOnce,
+    figure_2,
 };
 use crate::state::{Raft, Role};
 use protocol::{Check, Clause, Command, Content, Fact, Index, NodeId, NodeSet, Repeated, compared};
@@ -50,6 +51,37 @@ pub(crate) fn repeated(command: &Command, repeated: Repeated, fx: &mut Fx) {
     }
 }
 
+/// Reports that the leader treats a command as new, although it would have recognised it as a retry or as
+/// overtaken if [`rules::RUN_EACH_COMMAND_ONCE`] were on.
+pub(crate) fn ignored_retry(server: &Raft, command: &Command, fx: &mut Fx) {
+    if !fx.is_observed() {
+        return;
+    }
+
+    let (client, seq) = (command.client(), command.seq());
+    let is_copy = |index: &Index| {
+        server.log.entry(*index).is_some_and(|entry| {
+            let is_recognised = *index <= server.last_applied || entry.term == server.current_term;
+            is_recognised && entry.content.command() == Some(command)
+        })
+    };
+
+    if let Some(index) = (1..=server.log.last_index()).rfind(is_copy) {
+        fx.obeys(AlreadyInTheLog { client, seq, index });
+    } else {
+        ignored_order(server, server.last_applied, command, fx);
+    }
+}
+
+/// Reports that a server accepts a command, although it has applied a later one from the same client at or
+/// before `last_applied`.
+pub(crate) fn ignored_order(server: &Raft, last_applied: Index, command: &Command, fx: &mut Fx) {
+    let mut applied = (1..=last_applied).filter_map(|index| server.log.entry(index)?.content.command());
+    if let Some(later) = applied.rfind(|other| other.overtakes(command)) {
+        fx.obeys(Overtaken { client: command.client(), seq: command.seq(), later: later.seq() });
+    }
+}
+
 // Followers and candidates.
 
 pub(crate) fn election_timeout(server: &Raft, fx: &mut Fx) {
@@ -60,6 +92,13 @@ pub(crate) fn election_timeout(server: &Raft, fx: &mut Fx) {
     fx.check(|| {
         figure_2(heading, rules::TIMEOUT_STARTS_ELECTION).passed(test.into(), "time for an election")
     });
+}
+
+/// Reports that a server boots with a fixed timeout. A random one goes without saying.
+pub(crate) fn first_timeout(server: &Raft, fx: &mut Fx) {
+    if fx.is_off::<RandomTimeout>() && server.is_electable() {
+        new_timeout(fx);
+    }
 }
 
 /// Reports whether a candidate's next timeout is random.

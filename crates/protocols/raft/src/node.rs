@@ -8,6 +8,7 @@
 use crate::configuration::Configurations;
 use crate::display::spec::RAFT;
 use crate::message::Message;
+use crate::narrate;
 use crate::options::slow_disk::Writes;
 use crate::options::{Options, with};
 use crate::persistent_state::{Delta, Durable, Flushing};
@@ -78,6 +79,8 @@ impl Protocol for Raft {
         if durable.current_term.number > 0 {
             raft.promise_lease(now);
         }
+
+        narrate::first_timeout(&raft, fx);
         raft.restart_election_timer(fx);
         raft
     }

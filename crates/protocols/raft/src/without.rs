@@ -223,6 +223,8 @@ pub(crate) fn run_each_command_once(
     let is_same = |entry: &Entry| entry.content.command() == Some(command);
     if (1..index).any(|index| server.log.entry(index).is_some_and(is_same)) {
         fx.obeys(RunEachCommandOnce { client: command.client(), seq: command.seq() });
+    } else if fx.is_observed() {
+        narrate::ignored_order(server, index - 1, command, fx);
     }
     narrate::executed(index, command, fx);
 

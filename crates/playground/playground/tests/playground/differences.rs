@@ -2,13 +2,21 @@
 
 use crate::feed::{headline, open, played, text_of};
 use crate::recovery::faults::storm;
+use playground::Run;
 use protocols::PROTOCOLS;
 
-/// The rules that can change a run's trace before any server reports them. The second is both Raft's and
-/// Multi-Paxos's.
-const REPORTED_LATE: [&str; 2] = ["random-timeout", "run-each-command-once"];
-
 const DORMANT: &str = "hasn't made a difference yet";
+
+/// Returns the first lines of a run's trace. It leaves out the clients' sessions in a snapshot, which are the
+/// bookkeeping of `run-each-command-once` and only matter once a command is retried.
+fn trace(run: &mut dyn Run, count: u32) -> Vec<String> {
+    let is_session = |part: &&str| {
+        let item = part.strip_prefix("data ").unwrap_or(part);
+        item.starts_with('c') && matches!(item.split(' ').nth(1), Some("ran" | "since"))
+    };
+    let without_sessions = |line: &String| line.split(", ").filter(|part| !is_session(part)).collect();
+    run.lines(0, count).iter().map(without_sessions).collect()
+}
 
 #[test]
 fn a_run_is_unchanged_until_the_feed_reports_the_rule_that_is_off() {
@@ -25,13 +33,12 @@ fn a_run_is_unchanged_until_the_feed_reports_the_rule_that_is_off() {
             let events = run.feed(0, usize::MAX).events;
             let report = events.iter().find(|event| text_of(&event.sentence).starts_with("With “"));
             let last = report.map_or(end, |event| event.position - 1);
-            if run.lines(0, last) != intact.lines(0, last) {
+            if trace(run.as_mut(), last) != trace(intact.as_mut(), last) {
                 unreported.push(rule.key);
             }
         }
     }
-    unreported.dedup();
-    assert_eq!(unreported, REPORTED_LATE);
+    assert!(unreported.is_empty(), "these rules changed the run without a report: {unreported:?}");
 }
 
 #[test]

@@ -30,16 +30,14 @@ impl MultiPaxos {
             return self.redirect(&command, fx);
         }
 
-        let detects_retries = fx.is_on::<RunEachCommandOnce>();
-        if let Some(repeated) = self.state_machine.repeated(&command)
+        if fx.is_off::<RunEachCommandOnce>() {
+            without::recognise_retries(self, &command, fx);
+        } else if let Some(repeated) = self.state_machine.repeated(&command)
             && let Some(answer) = self.state_machine.answer(&command)
-            && detects_retries
         {
             note_repeated(&command, repeated, fx);
             return fx.answer(client, seq, answer);
-        }
-
-        if let Some(slot) = self.slot_of(&command).filter(|_| detects_retries) {
+        } else if let Some(slot) = self.slot_of(&command) {
             fx.note(AlreadyProposed { client, seq, slot });
             // We may have adopted this proposal from an earlier leader, in which case the client isn't
             // registered as waiting yet.
@@ -54,7 +52,7 @@ impl MultiPaxos {
     }
 
     /// Returns the slot of a command that is proposed by this leader or decided, but not yet executed.
-    fn slot_of(&self, command: &Command) -> Option<Slot> {
+    pub(crate) fn slot_of(&self, command: &Command) -> Option<Slot> {
         let Role::Leader(leader) = &self.role else { return None };
         let is_command = |value: &Value| value.command() == Some(command);
         let proposed = leader.commanders.iter().find(|commander| is_command(&commander.value));

@@ -7,7 +7,9 @@ use crate::multi::display::spec::ELECTION;
 use crate::multi::durable::{Delta, Durable};
 use crate::multi::leader::{Leader, Role};
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules::{MinorityReportCounts, OneValueASlot, RunEachCommandOnce};
+use crate::multi::rules::{
+    AlreadyProposed, MinorityReportCounts, OneValueASlot, Overtaken, RunEachCommandOnce,
+};
 use crate::multi::slots::Slot;
 use crate::proposal::{Ballot, Proposal, Value};
 use protocol::{Answer, Command, Durable as _, Fact, Span, StateMachine, is_majority};
@@ -63,6 +65,19 @@ pub(crate) fn drop_torn_proposals(
 
 // The replica.
 
+/// The leader treats every command as new. This only reports the ones that it would have recognised.
+pub(crate) fn recognise_retries(server: &MultiPaxos, command: &Command, fx: &mut Fx) {
+    if !fx.is_observed() {
+        return;
+    }
+
+    if let Some(slot) = server.slot_of(command).or_else(|| slot_before(server, server.slot_out, command)) {
+        fx.obeys(AlreadyProposed { client: command.client(), seq: command.seq(), slot });
+    } else {
+        report_overtaken(server, server.slot_out, command, fx);
+    }
+}
+
 /// A command is executed in every slot it is decided in.
 pub(crate) fn run_each_command_once(
     server: &mut MultiPaxos,
@@ -73,11 +88,10 @@ pub(crate) fn run_each_command_once(
     let client = command.client();
     let seq = command.seq();
 
-    let is_same = |earlier: Slot| {
-        server.decisions.get(earlier).is_some_and(|decision| decision.value.command() == Some(command))
-    };
-    if (1..slot).any(is_same) {
+    if slot_before(server, slot, command).is_some() {
         fx.obeys(RunEachCommandOnce { client, seq });
+    } else if fx.is_observed() {
+        report_overtaken(server, slot, command, fx);
     }
     fx.fact(|| Fact::Ran { index: slot, client, seq });
 
@@ -120,4 +134,21 @@ pub(crate) fn snapshot_keeps_sessions(server: &MultiPaxos) -> StateMachine {
 pub(crate) fn promise_outlives_snapshot(server: &mut MultiPaxos, fx: &mut Fx) {
     server.acceptor.promised = Ballot::default();
     server.outbox.write(Delta::Promised(Ballot::default()), fx);
+}
+
+/// Returns the first slot before `end` in which a command has been decided.
+fn slot_before(server: &MultiPaxos, end: Slot, command: &Command) -> Option<Slot> {
+    (1..end).find(|&slot| decided_command(server, slot) == Some(command))
+}
+
+/// Reports a later command from the same client in a slot before `end`, if there is one.
+fn report_overtaken(server: &MultiPaxos, end: Slot, command: &Command, fx: &mut Fx) {
+    let mut executed = (1..end).filter_map(|slot| decided_command(server, slot));
+    if let Some(later) = executed.rfind(|other| other.overtakes(command)) {
+        fx.obeys(Overtaken { client: command.client(), seq: command.seq(), later: later.seq() });
+    }
+}
+
+fn decided_command(server: &MultiPaxos, slot: Slot) -> Option<&Command> {
+    server.decisions.get(slot)?.value.command()
 }

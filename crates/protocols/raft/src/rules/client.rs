@@ -127,6 +127,8 @@ rule!(
     const WORDING: Wording = Wording {
         held: "{me} already has {client}'s command {seq} in its log as entry {index}, so it doesn't add it \
                again.",
+        overridden: "{me} treats {client}'s command {seq} as new, even though it's already in the log as entry \
+                     {index}.",
         ..Wording::NONE
     };
 );
@@ -141,6 +143,8 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} skips {client}'s command {seq} because it has already applied the later command {later}.",
+        overridden: "{me} doesn't skip {client}'s command {seq}, even though it has already applied the later \
+                     command {later}.",
         ..Wording::NONE
     };
 );

@@ -63,6 +63,7 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} already has {client}'s command {seq} in slot {slot}, so it doesn't propose it again",
+        overridden: "{me} treats {client}'s command {seq} as new, even though it's already in slot {slot}",
         ..Wording::NONE
     };
 );
@@ -77,6 +78,8 @@ rule!(
 
     const WORDING: Wording = Wording {
         held: "{me} skips {client}'s command {seq} because it has already executed the later command {later}",
+        overridden: "{me} doesn't skip {client}'s command {seq}, even though it has already executed the later \
+                     command {later}",
         ..Wording::NONE
     };
 );
