@@ -38,6 +38,8 @@ fn calmed(Storm { text, servers }: &Storm) -> Box<dyn Run> {
 fn recovers(spec: &ProtocolSpec, run: &mut dyn Run) -> bool {
     let has_write =
         |node: &NodeFrame| if spec.has_leader { node.state.contains("a=new") } else { node.applied > 0 };
+    let lacks_no_op =
+        spec.option_named("no-op").is_some_and(|index| run.scenario().config.options[index] == 0);
 
     for _ in 0..DEADLINE {
         let frame = run.frame();
@@ -50,11 +52,14 @@ fn recovers(spec: &ProtocolSpec, run: &mut dyn Run) -> bool {
         }
 
         let mut lines = repairs(run, &members, &removed);
-        // A client may give up. In Paxos, a server that missed the decision only learns it by proposing.
+        // A client may give up. In Paxos, a server that missed the decision only learns it by proposing, and
+        // so does a Raft leader that doesn't start its term with a no-op.
         let client = frame.clients.last().expect("a storm has clients");
+        let must_propose = |node: &NodeFrame| !spec.has_leader || node.kind == "leading" && lacks_no_op;
+        let is_unwritten = !members.iter().any(|node| has_write(node));
         if client.ops.iter().all(|op| op.outcome != "pending")
-            && let Some(lacking) = members.iter().find(|node| !has_write(node))
-            && (!spec.has_leader || !members.iter().any(|node| has_write(node)))
+            && let Some(lacking) =
+                members.iter().find(|node| !has_write(node) && (is_unwritten || must_propose(node)))
         {
             lines.push(format!("submit {} -> {} set a=new", client.name, lacking.name));
         }
@@ -67,14 +72,24 @@ fn recovers(spec: &ProtocolSpec, run: &mut dyn Run) -> bool {
 
 /// Returns what an operator would do about the protocols' own limits.
 fn repairs(run: &dyn Run, members: &[&NodeFrame], removed: &[&NodeFrame]) -> Vec<String> {
-    let restarts = members.iter().filter(|node| !node.up).map(|node| format!("restart {}", node.name));
-    let shutdowns = removed.iter().filter(|node| node.up).map(|node| format!("crash {}", node.name));
+    let fact = |node: &NodeFrame, key: &str| {
+        let facts = run.inside(&node.name).ok()?.facts;
+        facts.into_iter().find(|inside| inside.fact.key == key).map(|inside| inside.fact.value)
+    };
+
+    // A leader stops sending to a server as soon as it appends the removal, so the server can disrupt the
+    // cluster before that entry is committed.
+    let leader = members.iter().find(|node| node.up && node.kind == "leading");
+    let configuration = leader.and_then(|leader| fact(leader, "members"));
+    let (staying, leaving): (Vec<&NodeFrame>, Vec<&NodeFrame>) = members.iter().partition(|node| {
+        node.kind == "leading" || configuration.as_ref().is_none_or(|names| names.contains(&node.name))
+    });
+    let restarts = staying.iter().filter(|node| !node.up).map(|node| format!("restart {}", node.name));
+    let shutdowns =
+        removed.iter().chain(&leaving).filter(|node| node.up).map(|node| format!("crash {}", node.name));
 
     // A ZAB server can't join a leader whose epoch is below one that it has accepted.
-    let accepted_epoch = |node: &&NodeFrame| {
-        let facts = run.inside(&node.name).ok()?.facts;
-        facts.iter().find(|inside| inside.fact.key == "accepted_epoch")?.fact.value.parse::<u64>().ok()
-    };
+    let accepted_epoch = |node: &&NodeFrame| fact(node, "accepted_epoch")?.parse::<u64>().ok();
     let highest = members.iter().filter_map(accepted_epoch).max();
     let outdated =
         members.iter().filter(|node| node.up && node.kind == "leading" && accepted_epoch(node) < highest);
