@@ -19,7 +19,7 @@ impl<P: Protocol> Walk<P> {
                     && self.is_late(flight)
                     && self.is_up(to)
                     && self.leads(to)
-                    && (deposed.contains(&to) && (!self.reads || self.is_behind(to))
+                    && (deposed.contains(&to) && (!self.needs_reads || self.is_behind(to))
                         || Some(message.term()) < self.status(to).map(|status| status.term))
             }
             _ => false,
@@ -31,7 +31,7 @@ impl<P: Protocol> Walk<P> {
         let Some(Addr::Server(node)) = receiver else { return false };
 
         self.with_message(ripe, Move::Deliver);
-        if self.reads {
+        if self.needs_reads {
             self.read_at(node, random);
         }
 

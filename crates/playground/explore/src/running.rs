@@ -23,7 +23,7 @@ impl<P: Protocol> Walk<P> {
     /// Lets time pass, or injects a command or a fault.
     pub(crate) fn step_with_clock(&mut self, random: &mut Random) {
         let waited = matches!(self.moves.last(), Some(Move::Wait(_)));
-        if !waited && random.percent(self.mix.calm) {
+        if !waited && random.percent(self.mix.pass_time) {
             return self.pass(random);
         }
         if let Some(start) = random.weighted_index(&self.mix.starts).map(|position| STARTS[position]) {

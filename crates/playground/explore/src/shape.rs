@@ -8,6 +8,18 @@ use crate::stage::Stage;
 use protocol::{NodeId, NodeSet, OptionKind, Protocol, ProtocolSpec, RuleSet, Shape, Span};
 use sim::{Config, Disk};
 
+/// Enough clients that a short schedule always has an idle one for its next command.
+const MAX_CLIENTS: u8 = 4;
+
+/// The settings that a search does not draw at random.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Fixed {
+    /// The rules that are switched off.
+    pub(crate) off: RuleSet,
+    /// Fixed settings, if any were given.
+    pub(crate) config: Option<Config>,
+}
+
 /// How time passes in a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Clock {
@@ -27,26 +39,26 @@ pub(crate) struct Setting {
     pub(crate) config: Config,
     pub(crate) clock: Clock,
     /// Bit sets of the message kinds that need to arrive late, and of those that need to arrive twice.
-    pub(crate) late: u64,
-    pub(crate) twice: u64,
+    pub(crate) late_kinds: u64,
+    pub(crate) duplicated_kinds: u64,
     /// True if the run needs crashes.
-    pub(crate) crashes: bool,
+    pub(crate) needs_crashes: bool,
     /// True if the run needs servers to campaign at the same time.
-    pub(crate) rivals: bool,
+    pub(crate) needs_rivals: bool,
     /// True if clients need to read from a server that they used before.
-    pub(crate) reads: bool,
+    pub(crate) needs_reads: bool,
     /// True if time needs to pass while messages are in flight.
-    pub(crate) passes: bool,
+    pub(crate) needs_time_to_pass: bool,
     /// True if leadership transfers are allowed.
-    pub(crate) transfers: bool,
+    pub(crate) allows_transfers: bool,
     /// True if servers can take snapshots.
-    pub(crate) snapshots: bool,
+    pub(crate) allows_snapshots: bool,
     /// True if membership changes are allowed.
-    pub(crate) changes: bool,
+    pub(crate) allows_reconfiguration: bool,
     /// True if entries on disk can be damaged.
-    pub(crate) damages: bool,
+    pub(crate) allows_damage: bool,
     /// True if one server's disk can be slower than the others.
-    pub(crate) slows: bool,
+    pub(crate) allows_slow_disk: bool,
 }
 
 impl Setting {
@@ -55,17 +67,17 @@ impl Setting {
         Setting {
             config,
             clock: Clock::Still,
-            late: 0,
-            twice: 0,
-            crashes: false,
-            rivals: false,
-            reads: false,
-            passes: false,
-            transfers: false,
-            snapshots: false,
-            changes: false,
-            damages: false,
-            slows: false,
+            late_kinds: 0,
+            duplicated_kinds: 0,
+            needs_crashes: false,
+            needs_rivals: false,
+            needs_reads: false,
+            needs_time_to_pass: false,
+            allows_transfers: false,
+            allows_snapshots: false,
+            allows_reconfiguration: false,
+            allows_damage: false,
+            allows_slow_disk: false,
         }
     }
 }
@@ -88,82 +100,63 @@ pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
         }
     }
 
-    let torn = wanted.iter().any(|shape| shape.torn_writes);
-    let slow = wanted.iter().any(|shape| shape.slow_disk) || random.percent(10);
-    config.disk = draw_disk(&wanted, torn, slow, random);
-
-    let crashes = wanted.iter().any(|shape| shape.crashes);
-    let rivals = wanted.iter().any(|shape| shape.rivals);
-    let reads = wanted.iter().any(|shape| shape.reads) || wanted.is_empty() && random.percent(30);
-    let impatient = wanted.iter().any(|shape| shape.impatient_clients);
-    let hands_over = wanted.iter().any(|shape| shape.transfers);
-    let passes = wanted.iter().any(|shape| shape.time_passes);
-    let patient = impatient || passes || (wanted.is_empty() && random.percent(30));
-
-    let set = |names: fn(&Shape) -> &'static [&'static str]| {
+    // If no rule is off, nothing is needed, so some runs try each condition anyway.
+    let needs = |condition: fn(&Shape) -> bool| wanted.iter().any(|shape| condition(shape));
+    let tries_anyway = |random: &mut Random| wanted.is_empty() && random.percent(30);
+    let kinds = |names: fn(&Shape) -> &'static [&'static str]| {
         let kinds = wanted.iter().flat_map(|shape| names(shape)).filter_map(|name| spec.kind_named(name));
         kinds.fold(0, |set, kind| set | 1 << kind)
     };
-    let late = set(|shape| shape.late);
-    let twice = set(|shape| shape.twice);
+
+    let torn = needs(|shape| shape.torn_writes);
+    let slow = needs(|shape| shape.slow_disk) || random.percent(10);
+    config.disk = draw_disk(&wanted, torn, slow, random);
+
+    let needs_reads = needs(|shape| shape.reads) || tries_anyway(random);
+    let needs_retries = needs(|shape| shape.impatient_clients);
+    let needs_time_to_pass = needs(|shape| shape.time_passes);
+    let needs_clock = needs_retries || needs_time_to_pass || tries_anyway(random);
+    let late_kinds = kinds(|shape| shape.late);
 
     // With ordered channels or slow disks, electing a leader takes many moves, so let the protocol run by
     // itself.
     let running_chance = match (Stage::<P>::FIFO, slow) {
         (true, _) if config.disk == Disk::Torn => 0, // nobody gets elected if every write needs a manual sync
         (true, _) => 75,
-        (false, true) if late == 0 => 30,
+        (false, true) if late_kinds == 0 => 30,
         (false, _) => 0, // explicit moves are easier to read than waits
     };
-    let clock = match (Stage::<P>::FIFO, patient) {
+    let clock = match (Stage::<P>::FIFO, needs_clock) {
         _ if random.percent(running_chance) => Clock::Running,
         (false, false) => Clock::Still,
         _ => Clock::Held,
     };
 
     if clock == Clock::Running {
-        draw_pace(&mut config, slow && !torn, impatient, random);
+        draw_pace(&mut config, slow && !torn, needs_retries, random);
     }
 
-    let transfers = spec.no_transfer.is_empty() && (hands_over || wanted.is_empty() && random.percent(30));
-    let snapshots = spec.no_snapshot.is_empty();
-    let changes = draw_members(spec, &wanted, &mut config, random);
-    let damaged = wanted.iter().any(|shape| shape.damage);
-    let damages = spec.no_damage.is_empty() && (damaged || wanted.is_empty() && random.percent(30));
-    let slows = wanted.is_empty() && random.percent(30);
-
     let mut setting = Setting {
-        config,
         clock,
-        late,
-        twice,
-        crashes,
-        rivals,
-        reads,
-        passes,
-        transfers,
-        snapshots,
-        changes,
-        damages,
-        slows,
+        late_kinds,
+        duplicated_kinds: kinds(|shape| shape.twice),
+        needs_crashes: needs(|shape| shape.crashes),
+        needs_rivals: needs(|shape| shape.rivals),
+        needs_reads,
+        needs_time_to_pass,
+        allows_transfers: spec.no_transfer.is_empty()
+            && (needs(|shape| shape.transfers) || tries_anyway(random)),
+        allows_snapshots: spec.no_snapshot.is_empty(),
+        allows_reconfiguration: draw_members(spec, &wanted, &mut config, random),
+        allows_damage: spec.no_damage.is_empty() && (needs(|shape| shape.damage) || tries_anyway(random)),
+        allows_slow_disk: tries_anyway(random),
+        config,
     };
 
     if let Some(given) = &fixed.config {
         setting.config = Config { off: fixed.off, clients: given.clients.max(MAX_CLIENTS), ..given.clone() };
     }
     setting
-}
-
-/// Enough clients that a short schedule always has an idle one for its next command.
-const MAX_CLIENTS: u8 = 4;
-
-/// The settings that a search does not draw at random.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Fixed {
-    /// The rules that are switched off.
-    pub(crate) off: RuleSet,
-    /// Fixed settings, if any were given.
-    pub(crate) config: Option<Config>,
 }
 
 fn servers(wanted: &[&Shape], random: &mut Random) -> u8 {
@@ -198,13 +191,13 @@ fn draw_disk(wanted: &[&Shape], torn: bool, slow: bool, random: &mut Random) -> 
 
 /// Draws the settings that matter only with a running clock: the latency of messages and writes, and the
 /// clients' retries.
-fn draw_pace(config: &mut Config, slow: bool, impatient: bool, random: &mut Random) {
+fn draw_pace(config: &mut Config, slow: bool, needs_retries: bool, random: &mut Random) {
     config.seed = 1 + random.below(1_000) as u64;
     if slow && random.percent(85) {
         let (least, most) = *random.pick(&[(30, 30), (80, 80), (10, 200), (10, 200)]).unwrap_or(&(30, 30));
         config.disk = Disk::Takes { least: Span::ms(least), most: Span::ms(most) };
     }
-    if !impatient && random.percent(60) {
+    if !needs_retries && random.percent(60) {
         config.client_retries = 0;
     }
 }

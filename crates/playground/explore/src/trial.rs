@@ -129,7 +129,7 @@ impl<P: Protocol> Trial<P> {
             && self.walk.stage.differs()
         {
             self.remember(Worth::Split);
-        } else if self.first && self.setting.rivals && self.walk.stage.observer.rivalled > rivalled {
+        } else if self.first && self.setting.needs_rivals && self.walk.stage.observer.rivalled > rivalled {
             self.remember(Worth::Rivalled);
         } else if self.first && overridden > overridden_before {
             self.remember(if significant > significant_before { Worth::Significant } else { Worth::Quiet });

@@ -17,7 +17,7 @@ use sim::{Addr, Body, Flight, Kind};
 const MAX_IN_FLIGHT: usize = 48;
 
 /// The limit on deliveries in a phase that doesn't drain its group.
-const FEW: usize = 5;
+const MAX_PARTIAL_DELIVERIES: usize = 5;
 
 /// A schedule being generated: the cluster, the moves so far and the plan for the next ones.
 #[derive(Clone, Debug)]
@@ -27,20 +27,20 @@ pub(crate) struct Walk<P: Protocol> {
     pub(crate) mix: Mix,
     pub(crate) phase: Phase,
     /// The number of moves left.
-    left: u32,
+    moves_left: u32,
     /// Bit sets of the message kinds that need to arrive late, and of those that need to arrive twice.
-    pub(crate) late: u64,
-    pub(crate) twice: u64,
+    pub(crate) late_kinds: u64,
+    pub(crate) duplicated_kinds: u64,
     /// The IDs of the messages that have been held back.
     held_back: Vec<u32>,
     /// The number of commands submitted.
     pub(crate) requests: usize,
     /// True if clients need to read from a server that they used before.
-    pub(crate) reads: bool,
+    pub(crate) needs_reads: bool,
     /// The last client to submit a command, and the server it used.
-    asker: Option<(ClientId, NodeId)>,
+    last_request: Option<(ClientId, NodeId)>,
     /// True if that command was a sync.
-    synced: bool,
+    was_sync: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -48,9 +48,9 @@ pub(crate) struct Phase {
     /// The servers in the group. Bit 0 is n1.
     pub(crate) group: u32,
     /// The servers whose disks are stalled for this phase.
-    pub(crate) lazy: u32,
+    pub(crate) stalled_disks: u32,
     /// True if leaders' disks are stalled too.
-    pub(crate) lags: bool,
+    pub(crate) stalls_leaders: bool,
     pub(crate) deliveries: u32,
     pub(crate) shuffle: bool,
     /// Only deliver messages with this ID or higher.
@@ -64,30 +64,30 @@ impl<P: Protocol> Walk<P> {
             stage: Stage::new(&setting.config, setting.clock, counts),
             moves: Vec::new(),
             phase: Phase::default(),
-            left: mix.moves,
+            moves_left: mix.moves,
             mix,
-            late: setting.late,
-            twice: setting.twice,
+            late_kinds: setting.late_kinds,
+            duplicated_kinds: setting.duplicated_kinds,
             held_back: Vec::new(),
             requests: 0,
-            reads: setting.reads,
-            asker: None,
-            synced: false,
+            needs_reads: setting.needs_reads,
+            last_request: None,
+            was_sync: false,
         }
     }
 
     /// Starts an alternative continuation from here, with a limit on its number of moves.
     pub(crate) fn fork(&self, setting: &Setting, random: &mut Random, limit: u32) -> Walk<P> {
         let mix = Mix::draw(random, setting, Stage::<P>::FIFO);
-        Walk { left: mix.moves.min(limit), mix, phase: Phase::default(), ..self.clone() }
+        Walk { moves_left: mix.moves.min(limit), mix, phase: Phase::default(), ..self.clone() }
     }
 
     /// Makes one move. Returns false once the schedule is over.
     pub(crate) fn advance(&mut self, random: &mut Random) -> bool {
-        if self.left == 0 {
+        if self.moves_left == 0 {
             return false;
         }
-        self.left -= 1;
+        self.moves_left -= 1;
 
         if self.stage.clock == Clock::Running {
             self.step_with_clock(random);
@@ -139,12 +139,12 @@ impl<P: Protocol> Walk<P> {
 
     /// Finishes the pending writes of one server in the group, unless its disk is stalled.
     fn flush(&mut self, random: &mut Random) -> bool {
-        let Phase { group, lazy, lags, .. } = self.phase;
+        let Phase { group, stalled_disks, stalls_leaders, .. } = self.phase;
         let waits = |node: NodeId| {
-            self.stage.sim.machines()[node.slot()].unsynced() > 0 && !(lags && self.leads(node))
+            self.stage.sim.machines()[node.slot()].unsynced() > 0 && !(stalls_leaders && self.leads(node))
         };
-        let ready = self.servers(|node| (group & !lazy) >> node.slot() & 1 == 1 && waits(node));
-        let chosen = random.pick(&ready).copied().filter(|_| random.percent(self.mix.flush));
+        let ready = self.servers(|node| (group & !stalled_disks) >> node.slot() & 1 == 1 && waits(node));
+        let chosen = random.pick(&ready).copied().filter(|_| random.percent(self.mix.sync_disk));
         chosen.is_some_and(|node| self.make(Move::Sync(node)))
     }
 
@@ -153,7 +153,7 @@ impl<P: Protocol> Walk<P> {
         if self.phase.deliveries == 0 {
             return false;
         }
-        if self.mix.flush > 0 && self.flush(random) {
+        if self.mix.sync_disk > 0 && self.flush(random) {
             return true;
         }
 
@@ -165,12 +165,13 @@ impl<P: Protocol> Walk<P> {
 
         if let Some(id) = chosen {
             let wanted = self.stage.sim.each_flight().any(|flight| flight.id == id && self.is_late(flight));
-            if random.percent(if wanted { self.mix.keep_late } else { self.mix.keep }) {
+            if random.percent(if wanted { self.mix.hold_back_late } else { self.mix.hold_back }) {
                 self.held_back.push(id);
                 return true;
             }
-            let needs_copy = |flight: &Flight<P::Message>| flight.id == id && is_of(self.twice, flight);
-            if self.stage.sim.each_flight().any(needs_copy) && random.percent(self.mix.twice) {
+            let needs_copy =
+                |flight: &Flight<P::Message>| flight.id == id && is_of(self.duplicated_kinds, flight);
+            if self.stage.sim.each_flight().any(needs_copy) && random.percent(self.mix.duplicate) {
                 self.with_message(chosen, Move::Duplicate);
             }
         }
@@ -189,7 +190,7 @@ impl<P: Protocol> Walk<P> {
 
     /// Returns true if a message is of a kind that needs to arrive late.
     pub(crate) fn is_late(&self, flight: &Flight<P::Message>) -> bool {
-        is_of(self.late, flight)
+        is_of(self.late_kinds, flight)
     }
 
     /// Returns the id of the oldest matching message.
@@ -224,7 +225,8 @@ impl<P: Protocol> Walk<P> {
 
     /// Starts a new phase.
     fn begin(&mut self, random: &mut Random) {
-        if self.late != 0 && random.percent(self.mix.ripe) && self.deliver_stale_message(random) {
+        if self.late_kinds != 0 && random.percent(self.mix.deliver_late) && self.deliver_stale_message(random)
+        {
             return;
         }
 
@@ -234,24 +236,26 @@ impl<P: Protocol> Walk<P> {
             let Some(start) = random.weighted_index(&self.mix.starts).map(|position| STARTS[position]) else {
                 return;
             };
-            returned = start == Start::Return;
+            returned = start == Start::RestartLeader;
             self.disturb(start, random)
         } else {
             self.fire(false, usurpers, random)
         };
 
         let drains = random.percent(self.mix.drain);
-        let few = u32::try_from(random.below(FEW)).unwrap_or_default();
-        let stale = returned || random.percent(self.mix.stale);
-        let all = self.servers(|_| self.mix.flush > 0);
-        let lazy =
-            all.iter().filter(|_| random.percent(self.mix.lazy)).fold(0, |set, node| set | 1 << node.slot());
+        let few = u32::try_from(random.below(MAX_PARTIAL_DELIVERIES)).unwrap_or_default();
+        let stale = returned || random.percent(self.mix.include_older);
+        let all = self.servers(|_| self.mix.sync_disk > 0);
+        let stalled_disks = all
+            .iter()
+            .filter(|_| random.percent(self.mix.stall_disk))
+            .fold(0, |set, node| set | 1 << node.slot());
         let group = if usurpers == 0 { self.draw_group(node, random) } else { usurpers };
 
         self.phase = Phase {
-            group: if self.reads { self.spare_deposed(group, node, random) } else { group },
-            lazy,
-            lags: self.late != 0 && random.percent(self.mix.lazy * 2),
+            group: if self.needs_reads { self.spare_deposed(group, node, random) } else { group },
+            stalled_disks,
+            stalls_leaders: self.late_kinds != 0 && random.percent(self.mix.stall_disk * 2),
             deliveries: if drains { 40 } else { few },
             shuffle: random.percent(self.mix.shuffle),
             since: if stale { 0 } else { self.stage.fresh },
@@ -261,13 +265,13 @@ impl<P: Protocol> Walk<P> {
     /// Sometimes returns the servers that lack a committed entry, so that they form this phase's group.
     /// Otherwise returns 0.
     fn usurpers(&self, random: &mut Random) -> u32 {
-        if random.percent(self.mix.usurp) { self.stage.lacking() } else { 0 }
+        if random.percent(self.mix.elect_lagging) { self.stage.lacking() } else { 0 }
     }
 
     /// Draws a random group of servers, which includes `node` if it is given.
     pub(crate) fn draw_group(&self, node: Option<NodeId>, random: &mut Random) -> u32 {
         let servers = self.stage.sim.machines().len();
-        let size = match random.weighted_index(&self.mix.groups) {
+        let size = match random.weighted_index(&self.mix.group_sizes) {
             Some(1) => servers / 2 + 1,
             Some(2) => 2,
             Some(3) => 1,
@@ -285,25 +289,25 @@ impl<P: Protocol> Walk<P> {
     /// Picks one of these servers, preferring a leader.
     pub(crate) fn prefer_leader(&self, of: &[NodeId], random: &mut Random) -> Option<NodeId> {
         let leaders: Vec<NodeId> = of.iter().copied().filter(|node| self.leads(*node)).collect();
-        let leaders = if random.percent(self.mix.lead) { leaders } else { Vec::new() };
+        let leaders = if random.percent(self.mix.prefer_leader) { leaders } else { Vec::new() };
         random.pick(&leaders).or(random.pick(of)).copied()
     }
 
     /// Makes the move that starts a phase. Returns the server it happened on.
     pub(crate) fn disturb(&mut self, start: Start, random: &mut Random) -> Option<NodeId> {
         match start {
-            Start::Seek => return self.seek(random),
-            Start::Tick => return self.fire(true, u32::MAX, random),
+            Start::Campaign => return self.seek(random),
+            Start::Heartbeat => return self.fire(true, u32::MAX, random),
             Start::Submit => return self.submit(random),
             Start::Crash => return self.crash(random),
             Start::Restart => {
                 let node = *random.pick(&self.servers(|node| !self.is_up(node)))?;
                 return self.make(Move::Restart(node)).then_some(node);
             }
-            Start::Return => return self.bounce_leader(random),
+            Start::RestartLeader => return self.bounce_leader(random),
             Start::Blackout => return self.black_out(random),
-            Start::Late | Start::Double | Start::Lose => {
-                let focus = self.focus(random).filter(|_| start == Start::Late);
+            Start::DeliverLate | Start::Duplicate | Start::Lose => {
+                let focus = self.focus(random).filter(|_| start == Start::DeliverLate);
                 let arrives = |flight: &Flight<P::Message>| self.passes(u32::MAX, flight);
                 let to_focus = |flight: &Flight<P::Message>| {
                     arrives(flight) && focus.is_some_and(|node| flight.to == Addr::Server(node))
@@ -321,8 +325,8 @@ impl<P: Protocol> Walk<P> {
                 self.with_message(
                     id,
                     match start {
-                        Start::Late => Move::Deliver,
-                        Start::Double => Move::Duplicate,
+                        Start::DeliverLate => Move::Deliver,
+                        Start::Duplicate => Move::Duplicate,
                         _ => Move::Drop,
                     },
                 );
@@ -346,13 +350,13 @@ impl<P: Protocol> Walk<P> {
                 let b = *random.pick(&all)?;
                 self.make(if random.percent(40) { Move::Heal } else { Move::Cut(a, b) });
             }
-            Start::Split => return self.split(random),
+            Start::Partition => return self.split(random),
             Start::Transfer => return self.hand_over(random),
-            Start::Change => return self.change_members(random),
+            Start::Reconfigure => return self.change_members(random),
             Start::Damage => return self.damage(random),
             Start::Disk => return self.slow_down(random),
-            Start::Hold => return self.hold(random),
-            Start::Stall => return self.stall(random),
+            Start::HoldMessages => return self.hold(random),
+            Start::HoldTimers => return self.stall(random),
             Start::Wait => {
                 let short = [Span::ms(40), Span::ms(500)];
                 self.make(Move::Wait(*random.pick(&short)?));
@@ -364,16 +368,19 @@ impl<P: Protocol> Walk<P> {
     /// Sometimes returns the server where a disabled rule would last have applied, to make it the next
     /// target.
     pub(crate) fn focus(&self, random: &mut Random) -> Option<NodeId> {
-        self.stage.observer.last_overridden.filter(|node| self.is_up(*node) && random.percent(self.mix.focus))
+        self.stage
+            .observer
+            .last_overridden
+            .filter(|node| self.is_up(*node) && random.percent(self.mix.target_disabled_rule))
     }
 
     /// Has a server campaign, sometimes followed immediately by a rival.
     fn seek(&mut self, random: &mut Random) -> Option<NodeId> {
-        if self.mix.patience > 0 && random.percent(self.mix.patience) {
+        if self.mix.wait_before_campaign > 0 && random.percent(self.mix.wait_before_campaign) {
             self.make(Move::Wait(Span::ms(500)));
         }
         let first = self.fire(false, u32::MAX, random);
-        if let Some(first) = first.filter(|_| random.percent(self.mix.duel)) {
+        if let Some(first) = first.filter(|_| random.percent(self.mix.second_candidate)) {
             self.fire(false, !(1 << first.slot()), random);
         }
         first
@@ -392,7 +399,7 @@ impl<P: Protocol> Walk<P> {
 
         let led: Vec<NodeId> =
             nodes.iter().copied().filter(|node| self.stage.observer.led >> node.slot() & 1 == 1).collect();
-        let again = !leading && random.percent(self.mix.again);
+        let again = !leading && random.percent(self.mix.reelect);
         let focus = self.focus(random).filter(|node| nodes.contains(node));
         let node = match focus {
             Some(node) => node,
@@ -414,7 +421,7 @@ impl<P: Protocol> Walk<P> {
     fn operation(&self, random: &mut Random) -> Op {
         let key = "x".into();
         let syncs = P::spec().no_sync.is_empty();
-        if self.synced && self.reads && random.percent(80) {
+        if self.was_sync && self.needs_reads && random.percent(80) {
             return Op::Get { key }; // a sync is only useful before a read
         }
 
@@ -422,8 +429,8 @@ impl<P: Protocol> Walk<P> {
             0 => Op::Get { key },
             1 => Op::Incr { key: "n".into() },
             2 if syncs => Op::Sync { key },
-            3..=5 if self.reads => Op::Get { key },
-            6..=7 if self.reads && syncs => Op::Sync { key },
+            3..=5 if self.needs_reads => Op::Get { key },
+            6..=7 if self.needs_reads && syncs => Op::Sync { key },
             _ => self.store(),
         }
     }
@@ -438,7 +445,8 @@ impl<P: Protocol> Walk<P> {
     fn submit(&mut self, random: &mut Random) -> Option<NodeId> {
         let mut candidates = self.servers(|node| self.is_up(node));
         // If any server can answer reads, a lagging one will show how stale they can be.
-        let behind = self.servers(|node| self.reads && P::spec().no_sync.is_empty() && self.is_behind(node));
+        let behind =
+            self.servers(|node| self.needs_reads && P::spec().no_sync.is_empty() && self.is_behind(node));
         if !behind.is_empty() && random.percent(60) {
             candidates = behind;
         }
@@ -450,19 +458,20 @@ impl<P: Protocol> Walk<P> {
         let client = *random.pick(&free)?;
 
         let is_available = |(client, node): &(ClientId, NodeId)| free.contains(client) && self.is_up(*node);
-        let again = self.asker.filter(|asker| self.reads && is_available(asker) && random.percent(70));
+        let again =
+            self.last_request.filter(|asker| self.needs_reads && is_available(asker) && random.percent(70));
         let (client, node) = again.unwrap_or((client, node));
 
-        let both = if self.reads { self.ask_both(random) } else { None };
+        let both = if self.needs_reads { self.ask_both(random) } else { None };
         let (node, op) = both.unwrap_or_else(|| (node, self.operation(random)));
         let synced = matches!(op, Op::Sync { .. });
         if !self.make(Move::Submit(client, node, op)) {
             return None;
         }
 
-        self.synced = synced;
+        self.was_sync = synced;
         self.requests += 1;
-        self.asker = Some((client, node));
+        self.last_request = Some((client, node));
 
         if self.stage.clock != Clock::Running && random.percent(90) {
             let request =

@@ -640,17 +640,21 @@ fn prepare_wandering<P: Protocol>(
             (0..P::spec().kinds.len()).filter(|_| random.percent(50)).fold(0, |set, kind| set | 1 << kind);
         if random.percent(chance) { set } else { 0 }
     };
-    (walk.late, walk.twice) = (kinds(50), kinds(30));
-    walk.reads = threats.has_clients && random.percent(30);
+    (walk.late_kinds, walk.duplicated_kinds) = (kinds(50), kinds(30));
+    walk.needs_reads = threats.has_clients && random.percent(30);
 
-    let crashes = random.percent(40);
-    let rivals = random.percent(40);
-    let shape = Setting { clock: Clock::Still, late: walk.late, crashes, rivals, ..setting.clone() };
-    walk.mix = Mix::draw(random, &shape, false);
+    let setting = Setting {
+        clock: Clock::Still,
+        late_kinds: walk.late_kinds,
+        needs_crashes: random.percent(40),
+        needs_rivals: random.percent(40),
+        ..setting.clone()
+    };
+    walk.mix = Mix::draw(random, &setting, false);
 
     for (start, weight) in STARTS.iter().zip(&mut walk.mix.starts) {
         let is_allowed = match start {
-            Start::Crash | Start::Return | Start::Blackout => threats.has_restarts,
+            Start::Crash | Start::RestartLeader | Start::Blackout => threats.has_restarts,
             Start::Submit => threats.has_clients,
             Start::Probe => false,
             _ => true,
