@@ -45,8 +45,8 @@ export function othersThan(key) {
  * leader. Without this, the scenario would end at its last action.
  * @param {string} text
  * @param {number} at how far the user had watched, in microseconds
- * @param {boolean} findsLeader false if the protocol's servers only lead when a client asks them
+ * @param {boolean} hasLeader false if the protocol's servers only lead when a client asks them
  */
-export function asWatched(text, at, findsLeader) {
-  return `${text}\nat ${Math.floor(at)}us\n${findsLeader ? "until leader within 5s\n" : ""}`;
+export function asWatched(text, at, hasLeader) {
+  return `${text}\nat ${Math.floor(at)}us\n${hasLeader ? "until leader within 5s\n" : ""}`;
 }

@@ -2,6 +2,7 @@
 
 import { leadersOf } from "../../../engine/leaders.js";
 import { isManual, manualModeCalls } from "../../../engine/manual-mode.js";
+import { decidesOneValue } from "../../../engine/terms.js";
 import { menuItem } from "../../../ui/menu-item.js";
 
 /** @import { Frame } from "../../../engine/types" */
@@ -48,7 +49,7 @@ export function breakItems(page) {
 
   /** Returns the items that target the leader, if the protocol has one. */
   function leaderItems() {
-    if (!info?.protocol.findsLeader) return [];
+    if (!info || decidesOneValue(info)) return [];
 
     const leader = leadersOf(/** @type {Frame} */ (frame))[0]?.name;
     if (!leader)

@@ -4,10 +4,10 @@ import { breakItems } from "./break-menu.js";
 const protocol = { findsLeader: true, leads: "leads" };
 
 /** Returns a fake page whose run has the given servers. */
-function page(nodes, { cuts = [], isFaulty = false, findsLeader = true } = {}) {
+function page(nodes, { cuts = [], isFaulty = false, findsLeader = true, slots = false } = {}) {
   const frame = { nodes, cuts, holds: [] };
   const fault = { name: "Random faults", isOpen: isFaulty, open: vi.fn() };
-  const info = { protocol: { ...protocol, findsLeader } };
+  const info = { protocol: { ...protocol, findsLeader, slots } };
   return { player: { frame, info }, modes: { menuItems: () => [fault] }, act: vi.fn(), fault };
 }
 
@@ -37,5 +37,12 @@ test("targets the newer of two leaders, and is disabled when there is no leader"
 
   const none = breakItems(page([node("n1"), node("n2")])).find(({ label }) => label === "Crash the leader");
   expect(none).toMatchObject({ enabled: false, why: "No server leads right now" });
-  expect(labels(breakItems(page([node("n1")], { findsLeader: false })))).not.toContain("Crash the leader");
+  expect(labels(breakItems(page([node("n1")], { findsLeader: false, slots: true })))).not.toContain(
+    "Crash the leader",
+  );
+});
+
+test("targets the leader even if clients don't have to find it, as in ZAB", () => {
+  const zab = page([node("n1", { kind: "leading", term: "1" })], { findsLeader: false });
+  expect(labels(breakItems(zab))).toContain("Crash the leader, n1");
 });

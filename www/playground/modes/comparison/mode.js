@@ -5,6 +5,7 @@ import "../../compare/lanes.js";
 import "../../compare/tables.js";
 import { asWatched, COMPARISONS, defaultComparison } from "../../../content/comparisons.js";
 import { START_TITLE } from "../../../content/scenarios.js";
+import { decidesOneValue } from "../../../engine/terms.js";
 import { html } from "../../../ui/element.js";
 import { branchHeading } from "../../compare/branch-heading.js";
 import { VisitingMode } from "../visiting-mode.js";
@@ -63,7 +64,8 @@ export class ComparisonMode extends VisitingMode {
 
     const text = await engine.do("text");
     const isPlain = player.frame?.scriptDone && story.length === 0 && !rival;
-    const watched = isPlain ? asWatched(text, player.at, protocol?.findsLeader ?? false) : text;
+    const hasLeader = protocol !== undefined && !decidesOneValue({ protocol });
+    const watched = isPlain ? asWatched(text, player.at, hasLeader) : text;
     const source = { text: watched, beside: defaultComparison(protocol?.key ?? "") };
     this.own = { title: title || "Your current run", source };
     await this.visit(source);
