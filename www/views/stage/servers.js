@@ -51,7 +51,7 @@ export function serverShape(node, scene, terms) {
     part("body", "circle", { r: form === "leading" ? plan.radius : plan.radius - 1.5 }),
     ...textShapes(nameOf(node, scene), showsRole ? roles : [], plan),
     ...(plan.term && node.term !== "?" ? [termShape(node.term, info.protocol.term, plan.term)] : []),
-    ...(pointOfView && pointOfView.place !== node.name ? [] : voteShapes(node, scene)),
+    ...(pointOfView && pointOfView.place !== node.name ? [] : voteShapes(node, plan)),
     ...diskShapes(node, plan.radius),
   ];
 
@@ -201,13 +201,10 @@ function termShape(term, word, { w: room, h, y, size }) {
 /**
  * Draws a tick on a candidate's right edge for each vote that it has counted.
  * @param {NodeFrame} node
- * @param {Scene} scene
+ * @param {Layout} plan
  * @returns {Shape[]}
  */
-function voteShapes({ name: own, up, votedFor, supporters = [] }, { info, plan: { radius } }) {
-  // Where the servers agree on a leader together, one that backs another counts the votes for that one.
-  if (info.protocol.findsLeader && votedFor && votedFor !== own) return [];
-
+function voteShapes({ up, supporters = [] }, { radius }) {
   const r = round(Math.max(4, Math.min(11, radius * 0.2)));
   const step = (2 * r + 1.5) / radius;
   const tick = [

@@ -12,6 +12,7 @@ use crate::page::logs::{LogTail, cells, message_entry};
 use crate::page::{disk, liveness};
 use crate::play::cluster::{Cluster, InFlight, MessageBody, Server};
 use crate::play::conditions::no_member;
+use crate::play::journal::Style;
 use crate::play::partition::groups;
 use crate::play::session::Session;
 use crate::text::role_words;
@@ -66,9 +67,10 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
         pause: pause(session),
         question: question(session),
         line: session.cursor.line,
-        on_story: session.left.is_none(),
-        story_waits: session.left.is_some() && session.branches.iter().any(|branch| branch.left.is_none()),
-        said: said(session),
+        on_story: session.forks_at.is_none(),
+        story_waits: session.forks_at.is_some()
+            && session.branches.iter().any(|branch| branch.forks_at.is_none()),
+        said: filled_captions(session),
         looks: session.cursor.looks.iter().filter_map(|line| look(session, *line)).collect(),
         attempt: attempt(session),
         meter: liveness::view(&session.cursor.meter, cluster, session.at),
@@ -138,7 +140,13 @@ fn node(
     let role = cluster.spec().roles[usize::from(facts.status().role)];
     let membership = membership(session, server);
     let promised = Some(facts.status().term).filter(|term| cluster.spec().slots && *term != Term::default());
-    let tally = view.tally.as_ref().filter(|_| up && role.kind == RoleKind::Seeking && !is_asking(session));
+
+    // Where the servers agree on a leader together, one that backs another is counting the votes for that one.
+    let voted_for = facts.running().voted_for();
+    let backs_another =
+        Style::of(cluster.spec()) == Style::Syncs && voted_for.is_some_and(|node| node != server.id());
+    let is_campaigning = up && role.kind == RoleKind::Seeking && !backs_another && !is_asking(session);
+    let tally = view.tally.as_ref().filter(|_| is_campaigning);
 
     Some(NodeFrame {
         id: server.id().0,
@@ -158,7 +166,7 @@ fn node(
         twin_of: config.liar.filter(|_| config.twin() == Some(server.id())).map(|liar| liar.to_string()),
         sealed: false,
         silent: false,
-        voted_for: facts.running().voted_for().map(|node| node.to_string()),
+        voted_for: voted_for.map(|node| node.to_string()),
         promised: promised.map(|term| term.to_string()),
         accepted: super::logs::accepted(session, facts, tail),
         supporters: tally.map(|tally| tally.have.iter().map(NodeId::to_string).collect()),
@@ -563,13 +571,13 @@ fn last_server(session: &Session) -> Option<String> {
 
 /// Returns the user's attempt at a goal. The story's own solution doesn't count as an attempt.
 fn attempt(session: &Session) -> Option<AttemptView> {
-    let attempt = session.cursor.attempt.as_ref().filter(|_| session.left.is_some())?;
+    let attempt = session.cursor.attempt.as_ref().filter(|_| session.forks_at.is_some())?;
     let Some(Line::Goal { words, .. }) = session.scenario.lines.get(attempt.line) else { return None };
     Some(AttemptView {
         line: attempt.line,
         text: words.clone(),
         moves: attempt.moves,
-        of: attempt.most,
+        of: attempt.max_moves,
         reached: attempt.reached,
         place: last_server(session).filter(|_| attempt.reached),
     })
@@ -602,9 +610,9 @@ fn is_server(words: &str, server: &str) -> bool {
 }
 
 /// Returns the captions with `{…}` placeholders that have been shown up to the cursor.
-fn said(session: &Session) -> Vec<SaidView> {
-    let said = session.cursor.said.iter();
-    said.map(|(line, text)| SaidView { line: *line, text: text.to_string() }).collect()
+fn filled_captions(session: &Session) -> Vec<SaidView> {
+    let captions = session.cursor.filled_captions.iter();
+    captions.map(|(line, text)| SaidView { line: *line, text: text.to_string() }).collect()
 }
 
 fn witness(spec: &ProtocolSpec, witness: &Witness) -> WitnessView {

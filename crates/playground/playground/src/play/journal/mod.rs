@@ -58,6 +58,18 @@ pub(crate) enum Style {
     Program,
 }
 
+impl Style {
+    pub(crate) fn of(spec: &ProtocolSpec) -> Style {
+        match (spec.slots, spec.has_leader) {
+            _ if spec.is_program() => Style::Program,
+            (_, false) => Style::Decree,
+            (true, true) => Style::Promises,
+            _ if spec.roles.iter().any(|role| role.kind == RoleKind::Syncing) => Style::Syncs,
+            _ => Style::Votes,
+        }
+    }
+}
+
 /// What the simulator has reported during the current event.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Seen {
@@ -257,13 +269,7 @@ impl Journal {
     }
 
     pub(crate) fn style(&self) -> Style {
-        match (self.spec.slots, self.spec.has_leader) {
-            _ if self.spec.is_program() => Style::Program,
-            (_, false) => Style::Decree,
-            (true, true) => Style::Promises,
-            _ if self.spec.roles.iter().any(|role| role.kind == RoleKind::Syncing) => Style::Syncs,
-            _ => Style::Votes,
-        }
+        Style::of(self.spec)
     }
 
     pub(crate) fn server(&self, node: NodeId) -> &ServerState {
