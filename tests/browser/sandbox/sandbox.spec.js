@@ -60,7 +60,7 @@ test("a write to the minority stays there, and healing shows which write survive
   await expect(feed(page)).toContainText("n5 stepped down");
   await page.getByRole("button", { name: /^Why\? n5 truncated/ }).click();
   await expect(page.getByRole("list", { name: "Causes" })).toContainText("n5 stored x=1");
-  await expect(timeline(page).locator(".reign")).toHaveCount(2);
+  await expect(timeline(page).locator(".leadership")).toHaveCount(2);
   await expect(timeline(page).locator(".partition")).toHaveCount(1);
 });
 
@@ -316,6 +316,23 @@ test("at 200 % zoom, the cluster, the logs and the main buttons are all on scree
     await expect(button(page, name)).toBeInViewport({ ratio: 0.99 });
   for (const part of ["playground-stage", "playground-log-grid", "playground-panel"])
     await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
+});
+
+test("when a removed server deposes the leader, Why? offers a replay with the option that stops it", async ({
+  page,
+}) => {
+  const scenario = "consensus 1\nprotocol raft\nservers 4\nfire n1 election\nrun 500ms\nremove n4\nrun 2s";
+  await open(page, `?play=free#text7=${encodeURIComponent(scenario)}`);
+  await halt(page);
+  await runTo(page, 2500);
+
+  const stepDowns = feed(page).getByRole("button", { name: /^Why\? n1 stepped down/ });
+  await stepDowns.last().click();
+  await button(page, "Replay with “leader-stickiness” on").click();
+  await settled(page);
+
+  await expect(feed(page)).toContainText("leader-stickiness");
+  await expect(stepDowns).toHaveCount(0);
 });
 
 test("with reduced motion, a fresh cluster waits for the user", async ({ page }) => {

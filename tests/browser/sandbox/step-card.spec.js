@@ -66,6 +66,7 @@ test("a truncation's card has a cell for each change, and draws entries as the l
   await expect(card(page).locator(".change .entry")).toContainClass(["discarded", "committed", "committed"]);
   await expect(card(page).locator(".fields .entries")).toHaveText("3 t2 no-op 4 t2 x=3");
   await expect(card(page).locator(".checks header")).toHaveText("Checked Raft Fig. 2, AppendEntries");
+  await expect(card(page)).toContainText("† An addition to");
   expect(await violationsInAnyLight(page, card(page))).toEqual([]);
 });
 
