@@ -35,15 +35,20 @@ export function writeAbout(site, bytes) {
   };
   const body = `    <main>
       <h1>The servers have to agree. You decide what goes wrong.</h1>
-      <p class="lead">Run Raft, Paxos, Multi-Paxos and ZAB in your browser. Crash the leader, partition the network and find out why the servers still agree.</p>
-      <consensus-playground link="three-servers-agree-on-one-command" height="480"><a href="./">Open the playground</a></consensus-playground>
-      <p class="open"><a class="go" href="./">Open the playground</a> <a href="./course.html">Start with the first lesson</a></p>
+      <p class="lead">Run Raft, Paxos, Multi-Paxos and ZAB in your browser. Crash the leader, partition the network and
+        find out why the servers still agree.</p>
+      <consensus-playground link="three-servers-agree-on-one-command" height="480">
+        <a href="./">Open the playground</a>
+      </consensus-playground>
+      <p class="open"><a class="go" href="./">Open the playground</a>
+        <a href="./course.html">Start with the first lesson</a></p>
       <div class="both">
         <section><h2>What is simulated</h2>${list(SIMULATED)}</section>
         <section><h2>What isn't</h2>${list(NOT_SIMULATED)}</section>
       </div>
       <p class="small">To use the playground offline, download it as <a href="./${ONE_FILE}" download>one file</a> (${size} MB).</p>
-      <p class="small">Nothing you do here leaves your browser. A link replays the same run on every machine. <a href="./licences.md">Third-party licences</a></p>
+      <p class="small">Nothing you do here leaves your browser. A link replays the same run on every machine.
+        <a href="./licences.md">Third-party licences</a></p>
     </main>`;
   writeFileSync(path.join(site.out, about.file), page(about, body, "./", site));
 }

@@ -101,7 +101,10 @@ function writePage(address) {
     ? `<a class="go" href="${escaped(address)}write.html">Open it online</a>`
     : "<p>Use a hosted copy of the playground, or run <code>npm start</code> in a clone of its repository.</p>";
   return `${withLocalLinks(headerOf({ section: "write" }))}<main><div id="front"><div class="words">
-      <div class="said"><h1>Write your own needs the full site</h1><p>This file doesn't include the editor or the JavaScript interpreter that runs your protocol.</p></div>
+      <div class="said">
+        <h1>Write your own needs the full site</h1>
+        <p>This file doesn't include the editor or the JavaScript interpreter that runs your protocol.</p>
+      </div>
       <div>${way}</div></div></div></main>`;
 }
 

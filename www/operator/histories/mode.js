@@ -170,7 +170,7 @@ export class HistoryMode {
       headline: verdict,
       text: why,
       // shows the verdict above its explanation
-      tone: history.verdict === "not linearizable" ? "failure" : "dare",
+      tone: history.verdict === "not linearizable" ? "failure" : "standalone",
       detail: first === null ? "" : `${first} was read but never written. Was it the initial value?`,
       offer: shown && countSteps(shown) ? offer : { ...links[0], lit: true },
       links: [...initialValueLinks, ...links],

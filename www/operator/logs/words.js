@@ -32,7 +32,7 @@ export function question() {
 export function answer({ files, headline, details, advice, steps, broken }) {
   return {
     ...ALONE,
-    tone: broken.length ? "failure" : "dare",
+    tone: broken.length ? "failure" : "standalone",
     heading: files.join(", "),
     headline,
     text: details[0] ?? "",
@@ -55,7 +55,7 @@ export function event(caption, when, isLast) {
     ...ALONE,
     heading: when,
     text: caption?.text ?? "Nothing has happened yet.",
-    tone: caption?.rule ? "failure" : "dare",
+    tone: caption?.rule ? "failure" : "standalone",
     offer: isLast ? { ...toAnswer, lit: true } : { kind: "watch", words: "Next", lit: true },
     links: [...(isLast ? [] : [toAnswer]), DETAILS, OTHER_LOGS, BACK],
   };

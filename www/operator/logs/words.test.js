@@ -18,7 +18,7 @@ test("the headline and the first detail are shown unchanged", () => {
     headline: observed.headline,
     text: observed.details[0],
     detail: "Check retry_join.",
-    tone: "dare",
+    tone: "standalone",
   });
 });
 

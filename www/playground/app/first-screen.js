@@ -97,7 +97,7 @@ export class FirstScreen {
     const offer = { kind: "proceed", words: invitation.text, lit: true };
     return {
       ...content,
-      tone: "dare",
+      tone: "standalone",
       steps: [],
       heading: "",
       text: "",

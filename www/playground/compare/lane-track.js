@@ -8,7 +8,7 @@ import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { formatPosition, formatTime } from "../../ui/format.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
-import { groupedFaults, reignsOf } from "./times.js";
+import { groupedFaults, leadershipsOf } from "./times.js";
 
 /** @import { Comparison, Info } from "../../engine/types" */
 /** @import { Player } from "../../views/player/player.js" */
@@ -167,8 +167,8 @@ export class LaneTrack extends BaseElement {
         .style=${style}>${hasRoom ? label : nothing}</span>`;
     };
 
-    const reigns = reignsOf(windows[side], seen);
-    const newest = Math.max(...reigns.map(({ from }) => from));
+    const leaderships = leadershipsOf(windows[side], seen);
+    const newest = Math.max(...leaderships.map(({ from }) => from));
     const gaps = sides[side].gaps
       .filter(({ lost }) => lost < seen)
       .map(({ lost, again }) => {
@@ -178,7 +178,7 @@ export class LaneTrack extends BaseElement {
       });
 
     return html`<div class="bar">
-      ${reigns.map(({ name, from, to }) => piece(from === newest ? "now" : "", from, to, name))} ${gaps}
+      ${leaderships.map(({ name, from, to }) => piece(from === newest ? "now" : "", from, to, name))} ${gaps}
     </div>`;
   }
 

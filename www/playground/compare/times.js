@@ -7,7 +7,7 @@ import { lanesOf } from "../../views/timeline/window.js";
 
 /**
  * A period during which one server was leader.
- * @typedef {{ name: string, from: number, to: number }} Reign
+ * @typedef {{ name: string, from: number, to: number }} Leadership
  */
 
 /** Matches the actions that cause a failure, as opposed to a recovery. */
@@ -17,20 +17,22 @@ const FAILURE = /^(cut|crash|partition|drop|wipe)\b/;
  * Returns the leadership periods in order, up to the time `seen`.
  * @param {Pick<TimelineWindow, "lanes" | "to">} window
  * @param {number} seen
- * @returns {Reign[]}
+ * @returns {Leadership[]}
  */
-export function reignsOf(window, seen) {
-  /** @type {Reign[]} */
-  const reigns = [];
-  const led = lanesOf(window).filter(({ leads, from }) => leads && from < seen);
-  for (const { lane, from, to: end } of led.sort((a, b) => a.from - b.from)) {
+export function leadershipsOf(window, seen) {
+  /** @type {Leadership[]} */
+  const leaderships = [];
+  const segments = lanesOf(window).filter(({ leads, from }) => leads && from < seen);
+
+  for (const { lane, from, to: end } of segments.sort((a, b) => a.from - b.from)) {
     const name = `n${lane + 1}`;
     const to = Math.min(end, seen);
-    const last = reigns.findLast((reign) => reign.name === name);
+    const last = leaderships.findLast((leadership) => leadership.name === name);
     if (last && last.to >= from) last.to = Math.max(last.to, to);
-    else reigns.push({ name, from, to });
+    else leaderships.push({ name, from, to });
   }
-  return reigns;
+
+  return leaderships;
 }
 
 /**

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { comparison, window } from "../../engine/testing/fake-comparison.js";
-import { groupedFaults, reignsOf } from "./times.js";
+import { groupedFaults, leadershipsOf } from "./times.js";
 
 test("reports leaders only up to the time that has been seen", () => {
-  const all = reignsOf(window, 2_000_000);
+  const all = leadershipsOf(window, 2_000_000);
   expect(all.length).toBeGreaterThan(0);
   for (const { from, to } of all) expect(to).toBeGreaterThan(from);
   const [first] = all;
-  expect(reignsOf(window, first.from)).toEqual([]);
-  expect(reignsOf(window, first.from + 1)).toEqual([{ ...first, to: first.from + 1 }]);
+  expect(leadershipsOf(window, first.from)).toEqual([]);
+  expect(leadershipsOf(window, first.from + 1)).toEqual([{ ...first, to: first.from + 1 }]);
 });
 
 test("summarises simultaneous actions with one label, preferring a failure", () => {

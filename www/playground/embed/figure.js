@@ -729,7 +729,7 @@ export class Figure extends RunElement {
   }
 
   render() {
-    if (this.program && this.program.state !== "running") return this.program.renderGate();
+    if (this.program && this.program.state !== "running") return this.program.renderConsent();
     if (!this.sandbox?.isOpen) return this.renderFigure();
 
     return html`

@@ -5,7 +5,7 @@ import { unsafeCSS } from "../../ui/element.js";
 
 /** @import { Theme } from "../../ui/colour.js" */
 
-const system = globalThis.matchMedia?.("(prefers-color-scheme: dark)");
+const prefersDark = globalThis.matchMedia?.("(prefers-color-scheme: dark)");
 /** The minimum alpha (out of 255) for a background to count as opaque. */
 const OPAQUE = 128;
 
@@ -20,8 +20,9 @@ const sheets = new Map();
 export function themeFor(element) {
   const wanted = element.getAttribute("theme");
   if (wanted === "light" || wanted === "dark") return wanted;
-  const ground = backgroundOf(element);
-  return contrast(ground, "#ffffff") > contrast(ground, "#000000") ? "dark" : "light";
+
+  const background = backgroundOf(element);
+  return contrast(background, "#ffffff") > contrast(background, "#000000") ? "dark" : "light";
 }
 
 /**
@@ -29,8 +30,8 @@ export function themeFor(element) {
  * @param {Element} element
  */
 function backgroundOf(element) {
-  for (let at = parentOf(element); at; at = parentOf(at)) {
-    const [red, green, blue, opacity] = channelsOf(getComputedStyle(at).backgroundColor);
+  for (let ancestor = parentOf(element); ancestor; ancestor = parentOf(ancestor)) {
+    const [red, green, blue, opacity] = channelsOf(getComputedStyle(ancestor).backgroundColor);
     if (opacity >= OPAQUE) return hexOf([red, green, blue]);
   }
   // Set to the system colour `Canvas` in element.js.
@@ -56,6 +57,7 @@ let pixel = null;
 function channelsOf(colour) {
   pixel ??= new OffscreenCanvas(1, 1).getContext("2d", { willReadFrequently: true });
   if (!pixel) return [255, 255, 255, 255];
+
   pixel.clearRect(0, 0, 1, 1);
   pixel.fillStyle = colour;
   pixel.fillRect(0, 0, 1, 1);
@@ -74,6 +76,7 @@ function hexOf(channels) {
 export function stylesFor(theme) {
   const known = sheets.get(theme);
   if (known) return known;
+
   const sheet = unsafeCSS(`.figure{color-scheme:${theme};${colourRules(theme)}${sizeRules("small")}}`);
   sheets.set(theme, sheet);
   return sheet;
@@ -85,19 +88,19 @@ export function stylesFor(theme) {
  * @returns {() => void} a function that unsubscribes
  */
 export function onPageColours(listener) {
-  const faded = (/** @type {TransitionEvent} */ { propertyName }) =>
+  const onTransitionEnd = (/** @type {TransitionEvent} */ { propertyName }) =>
     propertyName.endsWith("color") && listener();
 
   const changes = new MutationObserver(listener);
   // Sites usually record their theme in an attribute on one of these.
   for (const element of [document.documentElement, document.body])
     changes.observe(element, { attributes: true });
-  system?.addEventListener("change", listener);
-  document.addEventListener("transitionend", faded);
+  prefersDark?.addEventListener("change", listener);
+  document.addEventListener("transitionend", onTransitionEnd);
 
   return () => {
     changes.disconnect();
-    system?.removeEventListener("change", listener);
-    document.removeEventListener("transitionend", faded);
+    prefersDark?.removeEventListener("change", listener);
+    document.removeEventListener("transitionend", onTransitionEnd);
   };
 }

@@ -1,20 +1,51 @@
-// The registry of modes, one per line. A mode's code is loaded the first time it opens. The fields are
+// The registry of modes. A mode's code is loaded the first time it opens. The fields are
 // described in types.d.ts. If several activities are open, the page is named after the one listed last.
 
 import { OPERATOR_MODES } from "../../side-products/pages.js";
 import { track } from "../../ui/pending.js";
 import { isPresentKey } from "../../views/player/keys.js";
 
-// biome-ignore format: one line per mode
 /** @type {Record<string, import("./types").Entry>} */
 export const MODES = {
-  counterexample: { load: async () => (await track(import("./counterexample/mode.js"))).Counterexample, offeredIn: "rules", name: "What breaks?", suits: ({ rival }) => rival !== null },
-  late: { load: async () => (await track(import("./late/mode.js"))).TooLate, offeredIn: "failure", name: "When was it too late?", option: true },
+  counterexample: {
+    load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,
+    offeredIn: "rules",
+    name: "What breaks?",
+    suits: ({ rival }) => rival !== null,
+  },
+  late: {
+    load: async () => (await track(import("./late/mode.js"))).TooLate,
+    offeredIn: "failure",
+    name: "When was it too late?",
+    option: true,
+  },
   drop: { load: async () => (await track(import("./drop/mode.js"))).DropMode, section: "learn" },
   quiz: { load: async () => (await track(import("./quiz/mode.js"))).RuleQuiz, section: "play" },
-  comparison: { load: async () => (await track(import("./comparison/mode.js"))).ComparisonMode, offeredIn: "protocols", name: "Compare protocols", suits: ({ beside }) => beside.length > 0 },
+  comparison: {
+    load: async () => (await track(import("./comparison/mode.js"))).ComparisonMode,
+    offeredIn: "protocols",
+    name: "Compare protocols",
+    suits: ({ beside }) => beside.length > 0,
+  },
   ...OPERATOR_MODES,
-  build: { load: async () => (await track(import("../games/mode.js"))).BuildMode, section: "play", link: /^build-(paxos|raft)(-\d+=.*|\W*)$/ },
-  present: { load: async () => (await track(import("./present/mode.js"))).Presentation, offeredIn: "menu", name: "Present", title: "Present on a projector (P)", end: "Stop presenting", key: isPresentKey, option: true },
-  chaos: { load: async () => (await track(import("./chaos/mode.js"))).ChaosMode, offeredIn: "faults", name: "Random faults", end: "Stop random faults" },
+  build: {
+    load: async () => (await track(import("../games/mode.js"))).BuildMode,
+    section: "play",
+    link: /^build-(paxos|raft)(-\d+=.*|\W*)$/,
+  },
+  present: {
+    load: async () => (await track(import("./present/mode.js"))).Presentation,
+    offeredIn: "menu",
+    name: "Present",
+    title: "Present on a projector (P)",
+    end: "Stop presenting",
+    key: isPresentKey,
+    option: true,
+  },
+  chaos: {
+    load: async () => (await track(import("./chaos/mode.js"))).ChaosMode,
+    offeredIn: "faults",
+    name: "Random faults",
+    end: "Stop random faults",
+  },
 };

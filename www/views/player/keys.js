@@ -64,9 +64,9 @@ export function isPresentKey({ key, ctrlKey, altKey, metaKey }) {
  * The keys that activate a control, and the controls they activate. The story button leaves Space to the
  * player.
  */
-const PRESSING = [" ", "Enter"];
-const PRESSED = "button, a, [role=button], [role=tab], summary";
-const LEAVES_SPACE = "button.go";
+const ACTIVATION_KEYS = [" ", "Enter"];
+const CONTROLS = "button, a, [role=button], [role=tab], summary";
+const STORY_BUTTON = "button.go";
 
 /**
  * True if the focused element, such as a text field, list or button, handles the key itself.
@@ -76,8 +76,8 @@ const LEAVES_SPACE = "button.go";
 export function isTaken(key, target) {
   if (!(target instanceof Element)) return false;
   if (target.matches("input, textarea, select, [contenteditable]")) return true;
-  if (key === " " && target.matches(LEAVES_SPACE)) return false;
-  return PRESSING.includes(key) && target.matches(PRESSED);
+  if (key === " " && target.matches(STORY_BUTTON)) return false;
+  return ACTIVATION_KEYS.includes(key) && target.matches(CONTROLS);
 }
 
 /**
@@ -91,22 +91,22 @@ export function keepKeys(root, passesOn) {
   const captured = new Set();
 
   /** @param {KeyboardEvent} event */
-  const note = (event) => {
+  const capture = (event) => {
     const target = event.composedPath()[0];
-    const modified = event.ctrlKey || event.altKey || event.metaKey;
-    const leaves = event.key === "Tab" || event.key === "Escape" || passesOn(event);
-    const used = !modified && !leaves && (moveOf(event) !== null || isTaken(event.key, target));
-    if (used) captured.add(event.code);
+    const hasModifier = event.ctrlKey || event.altKey || event.metaKey;
+    const isForHost = event.key === "Tab" || event.key === "Escape" || passesOn(event);
+    const isUsed = !hasModifier && !isForHost && (moveOf(event) !== null || isTaken(event.key, target));
+    if (isUsed) captured.add(event.code);
     else captured.delete(event.code);
   };
 
   /** @param {KeyboardEvent} event */
-  const keep = (event) => {
+  const stopIfCaptured = (event) => {
     if (event.type === "keypress" ? captured.size > 0 : captured.has(event.code)) event.stopPropagation();
     if (event.type === "keyup") captured.delete(event.code);
   };
 
-  root.addEventListener("keydown", /** @type {EventListener} */ (note), { capture: true });
+  root.addEventListener("keydown", /** @type {EventListener} */ (capture), { capture: true });
   for (const type of ["keydown", "keypress", "keyup"])
-    root.addEventListener(type, /** @type {EventListener} */ (keep));
+    root.addEventListener(type, /** @type {EventListener} */ (stopIfCaptured));
 }

@@ -67,28 +67,28 @@ export function steppedAxis(stops) {
  * @param {TimelineWindow} window
  * @param {number} end how far the run has been played
  */
-export function reignsOf(window, end) {
+export function leadershipsOf(window, end) {
   const segments = lanesOf(window, end).filter(({ leads }) => leads);
 
   /** @type {typeof segments} */
-  const reigns = [];
+  const leaderships = [];
   for (const segment of segments) {
     // A lane starts a new segment whenever anything about its server changes, such as being paused.
-    const last = reigns.at(-1);
+    const last = leaderships.at(-1);
     const continues =
       last?.lane === segment.lane && rankOf(last) === rankOf(segment) && last.to >= segment.from;
     if (last && continues) last.to = segment.to;
-    else reigns.push({ ...segment });
+    else leaderships.push({ ...segment });
   }
-  reigns.sort((a, b) => a.from - b.from);
+  leaderships.sort((a, b) => a.from - b.from);
 
-  const newest = reigns.reduce((highest, reign) => Math.max(highest, rankOf(reign)), 0);
+  const newest = leaderships.reduce((highest, leadership) => Math.max(highest, rankOf(leadership)), 0);
   const freeFrom = Array.from({ length: LEADER_ROWS }, () => 0);
-  return reigns.map((reign) => {
-    const free = freeFrom.findIndex((time) => time <= reign.from);
+  return leaderships.map((leadership) => {
+    const free = freeFrom.findIndex((time) => time <= leadership.from);
     const row = free < 0 ? LEADER_ROWS - 1 : free;
-    freeFrom[row] = Math.max(freeFrom[row], reign.to);
-    return { ...reign, row, isNewest: rankOf(reign) === newest };
+    freeFrom[row] = Math.max(freeFrom[row], leadership.to);
+    return { ...leadership, row, isNewest: rankOf(leadership) === newest };
   });
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { placeLabels, reignsOf, steppedAxis } from "./track-model.js";
+import { leadershipsOf, placeLabels, steppedAxis } from "./track-model.js";
 import { LEADING } from "./window.js";
 
 /** Returns a window in which servers lead, from rows of [lane, from, to, term]. */
@@ -9,8 +9,8 @@ function led(...rows) {
 }
 
 test("a leader only takes the second row while an earlier one still leads", () => {
-  const reigns = reignsOf(led([0, 600, 900, 3], [1, 300, 550, 2], [4, 100, 500, 1]), 1_000);
-  expect(reigns.map(({ term, row, isNewest }) => [term, row, isNewest])).toEqual([
+  const leaderships = leadershipsOf(led([0, 600, 900, 3], [1, 300, 550, 2], [4, 100, 500, 1]), 1_000);
+  expect(leaderships.map(({ term, row, isNewest }) => [term, row, isNewest])).toEqual([
     [1, 0, false],
     [2, 1, false],
     [3, 0, true],
@@ -18,7 +18,9 @@ test("a leader only takes the second row while an earlier one still leads", () =
 });
 
 test("the segments of one term's leader form one bar", () => {
-  expect(reignsOf(led([0, 100, 300, 1], [0, 300, 500, 1]), 1_000)).toMatchObject([{ from: 100, to: 500 }]);
+  expect(leadershipsOf(led([0, 100, 300, 1], [0, 300, 500, 1]), 1_000)).toMatchObject([
+    { from: 100, to: 500 },
+  ]);
 });
 
 test("an experiment's stretches have equal widths, and steps at the same time share a place", () => {

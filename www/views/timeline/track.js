@@ -9,7 +9,7 @@ import { formatPosition, formatSeconds } from "../../ui/format.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
 import { commitsOf, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
-import { evenAxis, LEADER_ROWS, placeLabels, reignsOf, steppedAxis } from "./track-model.js";
+import { evenAxis, LEADER_ROWS, leadershipsOf, placeLabels, steppedAxis } from "./track-model.js";
 import { termText } from "./window.js";
 
 /** @import { Info, TimelineWindow } from "../../engine/types" */
@@ -81,13 +81,13 @@ const styles = css`
   .partition {
     fill: var(--red-pale);
   }
-  .reign rect {
+  .leadership rect {
     fill: var(--past);
   }
-  .reign.newest rect {
+  .leadership.newest rect {
     fill: var(--now);
   }
-  .reign text {
+  .leadership text {
     fill: var(--on-now);
   }
   .commit {
@@ -253,14 +253,14 @@ function renderPartitions({ scale, end, height, x }, { actions }) {
  * @param {Info} info
  */
 function renderLeaders({ end, row: pitch, x, y }, window, { protocol }) {
-  const reigns = reignsOf(window, end);
+  const leaderships = leadershipsOf(window, end);
   const commits = commitsOf(window, x).map((commit) => {
-    const reign = reigns.findLast(({ lane, from }) => lane === commit.lane && x(from) <= commit.x);
-    return { x: commit.x, row: reign?.row ?? 0 };
+    const leadership = leaderships.findLast(({ lane, from }) => lane === commit.lane && x(from) <= commit.x);
+    return { x: commit.x, row: leadership?.row ?? 0 };
   });
 
   const thickness = pitch - 1.5;
-  const bars = reigns.map(({ lane, from, to, term, owner, row, isNewest }) => {
+  const bars = leaderships.map(({ lane, from, to, term, owner, row, isNewest }) => {
     const [left, right] = [x(from), x(Math.min(to, end))];
     const diamonds = commits.filter((commit) => commit.row === row).map((commit) => commit.x);
     const names = [
@@ -274,7 +274,7 @@ function renderLeaders({ end, row: pitch, x, y }, window, { protocol }) {
     const label = thickness >= NAMED_BAR ? placed.find(({ start }) => start !== null) : undefined;
 
     return svg`
-      <g class="reign ${isNewest ? "newest" : ""}">
+      <g class="leadership ${isNewest ? "newest" : ""}">
         <rect x=${left} y=${y(row) - thickness / 2}
           width=${Math.max(1, right - left)} height=${thickness} rx="3"></rect>
         ${label ? svg`<text x=${label.start} y=${y(row)}>${label.name}</text>` : nothing}

@@ -23,10 +23,10 @@ const ISOLATION =
   "This code comes from a link. It runs on simulated servers, and can't reach this page, your files or the network.";
 
 const styles = css`
-  .figure.gate {
+  .figure.consent {
     grid-template: minmax(0, 1fr) / min(41%, 420px) minmax(0, 1fr);
   }
-  .gate .invitation {
+  .consent .invitation {
     display: grid;
     gap: 12px;
     align-content: safe center;
@@ -35,31 +35,31 @@ const styles = css`
     overflow: auto;
     overflow-wrap: anywhere;
   }
-  .gate h2 {
+  .consent h2 {
     font-size: var(--s3);
     line-height: 1.25;
     letter-spacing: -0.01em;
   }
-  .gate .choices {
+  .consent .choices {
     display: flex;
     flex-wrap: wrap;
     gap: 4px 18px;
     align-items: center;
     margin-top: 4px;
   }
-  .gate .first {
+  .consent .first {
     min-height: 44px;
     padding: 4px 26px;
     border-radius: 12px;
   }
-  .gate .first[aria-disabled="true"] {
+  .consent .first[aria-disabled="true"] {
     opacity: 0.6;
     cursor: progress;
   }
-  .gate .invitation p {
+  .consent .invitation p {
     font-size: var(--s1);
   }
-  .gate pre {
+  .consent pre {
     margin: 0;
     padding: 16px 20px;
     overflow: auto;
@@ -97,10 +97,10 @@ const styles = css`
     text-decoration-color: currentColor;
   }
   @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
-    .figure.gate {
+    .figure.consent {
       grid-template: auto minmax(0, 1fr) / minmax(0, 1fr);
     }
-    .gate pre {
+    .consent pre {
       border: 0;
       border-top: 1px solid var(--line);
     }
@@ -243,7 +243,7 @@ export class FigureProgram {
   }
 
   /** Renders what the figure shows until the program is running. */
-  renderGate() {
+  renderConsent() {
     const { source } = this.contents;
     const lines = counted(source.trimEnd().split("\n").length, "line");
     const isStarting = this.state === "starting";
@@ -256,7 +256,7 @@ export class FigureProgram {
         @click=${() => this.onRun()}>${isStarting ? "Starting…" : "Run"}</button>`;
 
     return html`
-      <div class="figure gate" role="group" aria-label="A user-written protocol" tabindex="-1">
+      <div class="figure consent" role="group" aria-label="A user-written protocol" tabindex="-1">
         <div class="invitation">
           <h2>A protocol in ${lines} of JavaScript</h2>
           ${hasFailed ? failure : reassurance}

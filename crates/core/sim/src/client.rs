@@ -1,7 +1,7 @@
 //! The state of a simulated client and the history of its operations.
 //!
 //! The history records what each client actually observed, which may be less than what happened: an operation
-//! whose reply was lost can still have taken effect. `ask.rs` implements the clients' behaviour.
+//! whose reply was lost can still have taken effect. `requests.rs` implements the clients' behaviour.
 
 use crate::AppendOnlyList;
 use crate::earlier::Earlier;
@@ -60,7 +60,7 @@ pub(crate) struct Current {
     /// The server that the request was last sent to.
     pub(crate) server: NodeId,
     /// Whether a server may have accepted the request.
-    pub(crate) doubt: bool,
+    pub(crate) is_in_doubt: bool,
     /// The number of copies of the request that reached a server and weren't rejected.
     pub(crate) accepted: u32,
     /// Whether the client is backing off after a rejection, rather than waiting for a reply.
@@ -75,7 +75,15 @@ pub(crate) struct Current {
 impl Current {
     /// Returns the state of an operation that is about to be sent to `server` for the first time.
     pub(crate) fn new(op: usize, server: NodeId) -> Current {
-        Current { op, server, doubt: false, accepted: 0, backing_off: false, order: 0, earlier_tries: 0 }
+        Current {
+            op,
+            server,
+            is_in_doubt: false,
+            accepted: 0,
+            backing_off: false,
+            order: 0,
+            earlier_tries: 0,
+        }
     }
 }
 

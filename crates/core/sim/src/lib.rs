@@ -35,7 +35,6 @@
 mod act;
 mod action;
 mod append_only_list;
-mod ask;
 mod channel;
 mod client;
 mod config;
@@ -50,6 +49,7 @@ mod port;
 mod preset;
 mod queue;
 mod random;
+mod requests;
 mod resolve;
 mod run;
 mod trace;

@@ -171,13 +171,13 @@ impl Protocols {
 /// If the run is an attempt at a goal, adds the story up to that goal as a branch. A link only holds one
 /// branch, so the user couldn't otherwise try again after reloading the page.
 fn restore_puzzle(session: &mut Session) {
-    let Some(left) = session.left else { return };
+    let Some(fork) = session.forks_at else { return };
     let is_goal = |line: &usize| matches!(session.scenario.lines.get(*line), Some(Line::Goal { .. }));
-    let Some(goal) = (left.saturating_sub(1)..=left).find(is_goal) else { return };
+    let Some(goal) = (fork.saturating_sub(1)..=fork).find(is_goal) else { return };
 
     let mut scenario = session.scenario.clone();
     scenario.lines.truncate(goal + 1);
-    let mut puzzle = session.anew(scenario);
+    let mut puzzle = session.for_scenario(scenario);
     puzzle.seek_line(goal);
     session.keep(puzzle.to_branch());
 }

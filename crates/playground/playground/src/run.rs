@@ -210,10 +210,10 @@ pub trait Run: Playback {
     }
     /// Returns the fingerprint at a position that has been computed.
     fn fingerprint(&self, position: u32) -> u64;
-    /// Returns the trace lines of up to `most` computed events, starting at `from`.
-    fn lines(&mut self, from: u32, most: u32) -> Vec<String>;
-    /// Returns up to `most` computed events, starting at `from`, as data.
-    fn events(&self, _from: u32, _most: u32) -> Vec<RunEventView> {
+    /// Returns the trace lines of up to `max_count` computed events, starting at `from`.
+    fn lines(&mut self, from: u32, max_count: u32) -> Vec<String>;
+    /// Returns up to `max_count` computed events, starting at `from`, as data.
+    fn events(&self, _from: u32, _max_count: u32) -> Vec<RunEventView> {
         Vec::new()
     }
     /// Returns the failed expectations so far, each as its line index, time and actual result.
@@ -386,7 +386,7 @@ impl Run for Session {
     }
 
     fn with_scenario(&self, scenario: Scenario) -> Box<dyn Run> {
-        Box::new(self.anew(scenario))
+        Box::new(self.for_scenario(scenario))
     }
 
     fn inside(&self, node: &str) -> Result<Inside, Error> {
@@ -608,7 +608,7 @@ impl Run for Session {
         let scenario = for_sharing(self, title, sentence).map_err(|refusal| refusal.to_string())?;
         let here = (self.moment(), self.passed());
         let text = print(&scenario, self.spec());
-        let mut copy = self.anew(scenario);
+        let mut copy = self.for_scenario(scenario);
         Ok(Shared { here: copy.link_to(Some(here))?, whole: copy.link_to(None)?, text })
     }
 
@@ -620,12 +620,12 @@ impl Run for Session {
         self.trace.fingerprint(position)
     }
 
-    fn lines(&mut self, from: u32, most: u32) -> Vec<String> {
-        self.lines_from(from, most)
+    fn lines(&mut self, from: u32, max_count: u32) -> Vec<String> {
+        self.lines_from(from, max_count)
     }
 
-    fn events(&self, from: u32, most: u32) -> Vec<RunEventView> {
-        crate::page::events::events(self, from, most)
+    fn events(&self, from: u32, max_count: u32) -> Vec<RunEventView> {
+        crate::page::events::events(self, from, max_count)
     }
 
     fn failures(&self) -> Vec<(usize, String, String)> {

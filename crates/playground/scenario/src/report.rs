@@ -13,7 +13,7 @@ pub fn report(condition: &Expr, world: &dyn World, monitor: &Monitor, spec: &Pro
     while let Expr::Not(inner) = whole {
         whole = inner;
     }
-    Findings { world, monitor, spec, whole }.collect(condition, &mut findings);
+    Reporter { world, monitor, spec, whole }.collect(condition, &mut findings);
 
     let mut text = Printer::show(condition, spec);
     text.push_str(" does not hold");
@@ -24,7 +24,7 @@ pub fn report(condition: &Expr, world: &dyn World, monitor: &Monitor, spec: &Pro
     text
 }
 
-struct Findings<'a> {
+struct Reporter<'a> {
     world: &'a dyn World,
     monitor: &'a Monitor,
     spec: &'a ProtocolSpec,
@@ -33,7 +33,7 @@ struct Findings<'a> {
     whole: &'a Expr,
 }
 
-impl Findings<'_> {
+impl Reporter<'_> {
     fn collect(&self, expr: &Expr, findings: &mut Vec<String>) {
         match expr {
             // Only the failing operands are worth reporting.
@@ -49,16 +49,16 @@ impl Findings<'_> {
             Expr::Literal(_) | Expr::Server(Target::Node(_)) => {}
             Expr::Always(_) | Expr::Never(_) => {
                 if let Some(moment) = self.monitor.broke(expr) {
-                    self.find(
+                    self.describe(
                         expr,
                         &format!("first failed at {}, after event {} at that time", moment.at, moment.n),
                         findings,
                     );
                 } else if let Err(error) = eval(expr, self.world, self.monitor) {
-                    push(findings, error.to_string());
+                    push_unique(findings, error.to_string());
                 }
             }
-            Expr::Stalled(_) => push(
+            Expr::Stalled(_) => push_unique(
                 findings,
                 match self.world.stalled() {
                     Some(time) => format!("there has been no progress for {time}"),
@@ -66,19 +66,19 @@ impl Findings<'_> {
                 },
             ),
             Expr::Server(target) if self.world.server(*target).is_none() => {
-                push(findings, EvalError::Absent(Missing::Server(*target)).to_string());
+                push_unique(findings, EvalError::Absent(Missing::Server(*target)).to_string());
             }
             _ => match eval(expr, self.world, self.monitor) {
                 Ok(Value::Flag(_)) if expr == self.whole => {}
-                Ok(value) => self.find(expr, &format!("is {value}"), findings),
-                Err(error) => push(findings, error.to_string()),
+                Ok(value) => self.describe(expr, &format!("is {value}"), findings),
+                Err(error) => push_unique(findings, error.to_string()),
             },
         }
     }
 
-    fn find(&self, expr: &Expr, what: &str, findings: &mut Vec<String>) {
+    fn describe(&self, expr: &Expr, what: &str, findings: &mut Vec<String>) {
         let name = if expr == self.whole { "it".to_owned() } else { Printer::show(expr, self.spec) };
-        push(findings, format!("{name} {what}"));
+        push_unique(findings, format!("{name} {what}"));
     }
 
     fn holds(&self, expr: &Expr) -> bool {
@@ -86,7 +86,7 @@ impl Findings<'_> {
     }
 }
 
-fn push(findings: &mut Vec<String>, finding: String) {
+fn push_unique(findings: &mut Vec<String>, finding: String) {
     if !findings.contains(&finding) {
         findings.push(finding);
     }

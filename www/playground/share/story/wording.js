@@ -5,7 +5,7 @@ import { decidesOneValue } from "../../../engine/terms.js";
 import { formatSeconds } from "../../../ui/format.js";
 import { plainText } from "../../../views/player/commands.js";
 import { isWrite } from "../../../views/player/story/key-steps.js";
-import { reignsOf } from "../../../views/timeline/track-model.js";
+import { leadershipsOf } from "../../../views/timeline/track-model.js";
 
 /** @import { Headline, Info, KeyEvent, TimelineWindow } from "../../../engine/types" */
 
@@ -104,7 +104,7 @@ export function titleOf(info, events, window) {
 function outcomesOf(events, window, isSingleValue) {
   /** @param {KeyEvent["kind"]} kind */
   const all = (kind) => events.filter((event) => event.kind === kind);
-  const hasTwoLeaders = !isSingleValue && reignsOf(window, window.to).some(({ row }) => row > 0);
+  const hasTwoLeaders = !isSingleValue && leadershipsOf(window, window.to).some(({ row }) => row > 0);
   const elections = isSingleValue ? 0 : all("elected").length;
 
   /** @type {[happened: boolean, topic: string][]} */

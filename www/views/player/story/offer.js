@@ -8,7 +8,7 @@
 /**
  * @typedef {object} Offer
  * @property {string} kind `proceed`, `play`, `halt`, `skip`, `ahead`, `moment`, `return`, `act`, `lesson`,
- *   `again`, `rewatch`, `breaks`, `dare`, `cards`, or a kind defined by a mode's `acts`
+ *   `again`, `rewatch`, `breaks`, `cards`, or a kind defined by a mode's `acts`
  * @property {string} words the button's label
  * @property {boolean} lit true if the button is highlighted as the recommended action
  * @property {boolean} [isDestructive] true if an accidental press would do damage

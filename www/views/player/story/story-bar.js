@@ -30,7 +30,7 @@ import { WordTip } from "./word-tip.js";
  * @property {unknown} heading replaces the step number when the user has left the story
  * @property {string} lastAction the user's last action in a run they control
  * @property {Pick<Offer, "kind" | "words">[]} links secondary navigation links
- * @property {"" | "dare" | "solved" | "failure"} tone `dare` is a challenge to the user, which has no back button
+ * @property {"" | "standalone" | "solved" | "failure"} tone `standalone` isn't a step, so it has no back button
  * @property {boolean} [isPast] true if the text describes the step that the run has just left
  * @property {boolean} [isCommandLost] true if the headline names a command that a server has lost
  * @property {import("../commands.js").CommandStates} stateOfCommand colours the commands in plain text
@@ -259,7 +259,7 @@ export class StoryBar extends BaseElement {
   renderActions({ offer, lastAction, answers, links, note, tone, isAlone }) {
     const look = answers.length ? "plain" : offer.lit ? "first" : "";
 
-    const hasBack = !isAlone && tone !== "dare" && links.length <= 2;
+    const hasBack = !isAlone && tone !== "standalone" && links.length <= 2;
     const backLabel = lastAction ? "Undo" : "Back";
     const goBack = () => this.emit("back", null);
     const back = html`

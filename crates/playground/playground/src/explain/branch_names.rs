@@ -16,7 +16,7 @@ type TimedAction<'a> = (&'a Action, Option<Time>);
 /// Returns every branch of the run, with the current one last.
 pub(crate) fn ways(session: &Session) -> Vec<NamedBranchView> {
     let stored =
-        session.branches.iter().map(|branch| Scenario { left: branch.left, ..branch.scenario.clone() });
+        session.branches.iter().map(|branch| Scenario { left: branch.forks_at, ..branch.scenario.clone() });
     let all: Vec<Scenario> = stored.chain([session.saved()]).collect();
 
     let view = |(id, scenario): (usize, &Scenario)| NamedBranchView {

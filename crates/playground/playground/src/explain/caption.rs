@@ -17,7 +17,7 @@ pub(crate) fn authored(session: &Session) -> Option<Caption> {
     let (line, position, at) = session.cursor.caption?;
     let Some(Line::Caption(caption)) = session.scenario.lines.get(line) else { return None };
 
-    let has_left = session.left.is_some_and(|left| session.cursor.line >= left);
+    let has_left = session.forks_at.is_some_and(|fork| session.cursor.line >= fork);
     let last = if has_left { Some(position) } else { session.cursor.script_end };
     if last.is_some_and(|last| last_moment(session).is_some_and(|moment| moment >= last)) {
         return None;
@@ -36,8 +36,8 @@ pub(crate) fn authored(session: &Session) -> Option<Caption> {
 
 /// Returns a caption's text with its values filled in, or `None` if it has no placeholders.
 fn filled_in(session: &Session, line: usize) -> Option<String> {
-    let said = session.cursor.said.iter().find(|(said, _)| *said == line);
-    said.map(|(_, text)| text.to_string())
+    let filled = session.cursor.filled_captions.iter().find(|(caption_line, _)| *caption_line == line);
+    filled.map(|(_, text)| text.to_string())
 }
 
 /// Returns a caption explaining why the run ends, if it ends at the cursor.

@@ -21,13 +21,13 @@ struct End<'a> {
 /// Compares the run up to the cursor with the scenario `other` up to the same point. If `other` is empty, the
 /// run is compared with the original story, up to where the user left it.
 pub(crate) fn difference(session: &Session, other: &str) -> Result<DifferenceView, Error> {
-    let story = session.branches.iter().find(|branch| branch.left.is_none());
+    let story = session.branches.iter().find(|branch| branch.forks_at.is_none());
     let (run, [own_name, other_name], has_times) = match story.filter(|_| other.is_empty()) {
         Some(story) => {
-            let mut run = session.anew(story.scenario.clone());
+            let mut run = session.for_scenario(story.scenario.clone());
             run.seek(story.position);
-            let left = story.position;
-            if left < session.position() && session.trace.fingerprint(left) == run.trace.fingerprint(left) {
+            let fork = story.position;
+            if fork < session.position() && session.trace.fingerprint(fork) == run.trace.fingerprint(fork) {
                 return Ok(DifferenceView { at: 0, text: unanswered(session) });
             }
             (run, ["here", "in the story"], false)
@@ -36,7 +36,7 @@ pub(crate) fn difference(session: &Session, other: &str) -> Result<DifferenceVie
             let scenario =
                 parse(other, &|_: &str| Some(session.spec())).map_err(|error| error.to_string())?;
             let by_hand = is_by_hand(&scenario) && is_by_hand(&session.scenario);
-            let mut run = session.anew(scenario);
+            let mut run = session.for_scenario(scenario);
             if by_hand {
                 run.seek(session.position())
             } else {

@@ -48,7 +48,7 @@ impl<'a> EventSummary<'a> {
         let record = session.trace.records[position as usize];
         let found = session.past_actions.binary_search_by_key(&position, |past| past.position);
         // The deliveries of a `deliver all` have no lines of their own, but are described in the same way.
-        let action = found.map_or(&ActionText::Message, |index| &session.past_actions[index].in_words);
+        let action = found.map_or(&ActionText::Message, |index| &session.past_actions[index].description);
 
         let messages = &session.trace.messages;
         let message_id = match (record.what, action) {

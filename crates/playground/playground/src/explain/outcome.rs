@@ -161,7 +161,7 @@ impl Outcome<'_> {
 
 /// Returns the user's actions up to the cursor.
 fn actions(session: &Session) -> impl DoubleEndedIterator<Item = &Action> {
-    let from = session.left.unwrap_or(0).min(session.cursor.line);
+    let from = session.forks_at.unwrap_or(0).min(session.cursor.line);
     session.scenario.lines[from..session.cursor.line].iter().filter_map(|line| match line {
         Line::Act { action, .. } => Some(action),
         _ => None,

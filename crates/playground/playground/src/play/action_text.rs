@@ -29,7 +29,7 @@ pub(crate) struct PastAction {
     pub(crate) text: String,
     /// Why the action was refused; empty if it succeeded.
     pub(crate) refused: String,
-    pub(crate) in_words: ActionText,
+    pub(crate) description: ActionText,
     /// The sides of the partition after the action; empty if there is none.
     pub(crate) groups: Vec<Vec<String>>,
 }
@@ -42,7 +42,7 @@ impl PastAction {
 }
 
 /// Describes an action that is about to be performed or refused.
-pub(crate) fn in_words(cluster: &dyn Cluster, action: &Action) -> ActionText {
+pub(crate) fn describe(cluster: &dyn Cluster, action: &Action) -> ActionText {
     let describer = Describer { cluster };
     match cluster.check(action) {
         Err(refusal) => {

@@ -54,7 +54,7 @@ impl Session {
         let line = self.cursor.line;
 
         self.ahead_to_script_end();
-        let mut other = self.anew(variant);
+        let mut other = self.for_scenario(variant);
         let known = other.ahead_to_script_end().max(here);
         let known = other.ahead_to(known).min(self.ahead_to(known));
         let fork = (1..=known).find(|at| self.trace.fingerprint(*at) != other.trace.fingerprint(*at));
@@ -68,7 +68,7 @@ impl Session {
             None => other.seek(here),
         }
 
-        other.left = Some(self.left.map_or(line, |left| left.min(line)));
+        other.forks_at = Some(self.forks_at.map_or(line, |fork| fork.min(line)));
         other.branches = std::mem::take(&mut self.branches);
         other.keep(self.to_branch());
         *self = other;

@@ -67,7 +67,7 @@ pub(crate) struct Attempt {
     /// The cost of evaluating the condition.
     pub(crate) cost: Cost,
     /// The maximum number of moves allowed.
-    pub(crate) most: u32,
+    pub(crate) max_moves: u32,
     /// The number of moves made so far.
     pub(crate) moves: u32,
     /// True once the condition has held within the move limit.
@@ -75,10 +75,10 @@ pub(crate) struct Attempt {
 }
 
 impl Attempt {
-    pub(crate) fn new(line: usize, condition: &Expr, most: u16) -> Attempt {
+    pub(crate) fn new(line: usize, condition: &Expr, max_moves: u16) -> Attempt {
         let cost = Cost::of(condition);
-        let most = u32::from(most);
-        Attempt { line, condition: condition.clone(), cost, most, moves: 0, reached: false }
+        let max_moves = u32::from(max_moves);
+        Attempt { line, condition: condition.clone(), cost, max_moves, moves: 0, reached: false }
     }
 }
 
@@ -113,14 +113,14 @@ pub(crate) struct ScriptRunner {
     /// The line, position and time of the most recent caption.
     pub(crate) caption: Option<(usize, u32, Time)>,
     /// The text that each caption with `{…}` placeholders showed, by line.
-    pub(crate) said: Vec<(usize, Arc<str>)>,
+    pub(crate) filled_captions: Vec<(usize, Arc<str>)>,
     pub(crate) failures: Vec<Failure>,
     /// True if the run hit a limit before the end of its script.
     gave_up: bool,
     /// Why the last action was refused; empty if it succeeded.
     pub(crate) refusal: String,
     /// The description of the last action.
-    pub(crate) in_words: ActionText,
+    pub(crate) last_action: ActionText,
     /// The most recent question's line, and its correct answers once the run has settled it.
     pub(crate) question: Option<(usize, Option<Vec<usize>>)>,
     /// The `look` lines since the last step of the story.
@@ -157,11 +157,11 @@ impl ScriptRunner {
             progress: LineProgress::default(),
             drifted: false,
             caption: None,
-            said: Vec::new(),
+            filled_captions: Vec::new(),
             failures: Vec::new(),
             gave_up: false,
             refusal: String::new(),
-            in_words: ActionText::default(),
+            last_action: ActionText::default(),
             question: None,
             looks: Vec::new(),
             attempt: None,
@@ -383,7 +383,7 @@ impl ScriptRunner {
     ) -> Progress {
         self.effort.add_action(&*self.cluster, action);
         if matches!(recording, Recording::Trace(_)) {
-            self.in_words = action_text::in_words(&*self.cluster, action);
+            self.last_action = action_text::describe(&*self.cluster, action);
         }
 
         let (cluster, mut observers) = self.cluster_and_observers(recording);
@@ -552,7 +552,7 @@ impl ScriptRunner {
         // The caption was validated when the scenario was parsed.
         let pieces = parse_caption(caption, self.spec(), &scenario.config).unwrap_or_default();
         let (text, lacking) = fill(&pieces, &ConditionContext::of(self), &self.monitor, self.spec());
-        self.said.push((self.line, text.into()));
+        self.filled_captions.push((self.line, text.into()));
         lacking.into_iter().for_each(|lack| self.fail(lack));
     }
 
@@ -642,7 +642,7 @@ impl ScriptRunner {
     /// Checks whether the user has reached the goal.
     fn check_attempt(&mut self) {
         let Some(mut attempt) = self.attempt.take() else { return };
-        if !attempt.reached && attempt.moves <= attempt.most {
+        if !attempt.reached && attempt.moves <= attempt.max_moves {
             self.effort.add_event(&*self.cluster, attempt.cost);
             attempt.reached =
                 holds(&attempt.condition, &ConditionContext::of(self), &self.monitor) == Ok(true);

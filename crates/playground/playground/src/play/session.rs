@@ -38,7 +38,8 @@ pub(crate) struct Branch {
     pub(crate) at: Time,
     /// The branch's [`Session::waits_from`].
     pub(crate) waits_from: usize,
-    pub(crate) left: Option<usize>,
+    /// The branch's [`Session::forks_at`].
+    pub(crate) forks_at: Option<usize>,
 }
 
 /// A run with its past, its computed future and its branches.
@@ -55,7 +56,7 @@ pub(crate) struct Session {
     /// The user has continued past every waiting line (such as `stop`) before this one.
     pub(crate) waits_from: usize,
     /// The line at which this branch left the original story; `None` for the story itself.
-    pub(crate) left: Option<usize>,
+    pub(crate) forks_at: Option<usize>,
     pub(crate) branches: Vec<Branch>,
     /// The rule that the user last switched and its new state. Cleared by the next action.
     pub(crate) switched: Option<(RuleId, bool)>,
@@ -66,7 +67,7 @@ pub(crate) struct Session {
 impl Session {
     /// Starts a session, with the cursor just after the cluster has booted.
     pub(crate) fn new(cluster: Box<dyn Cluster>, mut scenario: Scenario) -> Session {
-        let left = scenario.left.take();
+        let forks_at = scenario.left.take();
         let start = ScriptRunner::new(cluster, &scenario);
 
         let mut session = Session {
@@ -78,7 +79,7 @@ impl Session {
             past_actions: Vec::new(),
             at: Time(0),
             waits_from: 0,
-            left,
+            forks_at,
             branches: Vec::new(),
             switched: None,
             narrates: false,
@@ -90,7 +91,7 @@ impl Session {
     }
 
     /// Starts a session for another scenario of the same protocol.
-    pub(crate) fn anew(&self, scenario: Scenario) -> Session {
+    pub(crate) fn for_scenario(&self, scenario: Scenario) -> Session {
         let mut session = Session::new(self.cluster().fresh(scenario.config.clone()), scenario);
         session.narrates = self.narrates;
         if session.narrates {
@@ -161,7 +162,7 @@ impl Session {
             at: self.head.cluster.now(),
             text: print_action(action, self.spec()),
             refused: self.head.refusal.clone(),
-            in_words: std::mem::take(&mut self.head.in_words),
+            description: std::mem::take(&mut self.head.last_action),
             groups: groups(&*self.head.cluster, &self.head.cluster.cuts()),
         });
     }
@@ -419,7 +420,7 @@ impl Session {
         let matters = |line: &Line| matches!(line, Line::Act { .. } | Line::Caption(_)) || waits(line);
         if self.scenario.lines[line..].iter().any(matters) {
             self.keep(self.to_branch());
-            self.left = Some(self.left.map_or(line, |left| left.min(line)));
+            self.forks_at = Some(self.forks_at.map_or(line, |fork| fork.min(line)));
         }
     }
 
@@ -428,10 +429,10 @@ impl Session {
     pub(crate) fn keep(&mut self, branch: Branch) {
         let here = &self.scenario;
         let is_duplicate = |kept: &Branch| kept.scenario == branch.scenario || kept.scenario == *here;
-        self.branches.retain(|kept| kept.left.is_none() || !is_duplicate(kept));
+        self.branches.retain(|kept| kept.forks_at.is_none() || !is_duplicate(kept));
 
         if self.branches.len() >= MAX_BRANCHES
-            && let Some(oldest) = self.branches.iter().position(|kept| kept.left.is_some())
+            && let Some(oldest) = self.branches.iter().position(|kept| kept.forks_at.is_some())
         {
             self.branches.remove(oldest);
         }
@@ -446,7 +447,7 @@ impl Session {
             position: self.position(),
             at: self.at,
             waits_from: self.waits_from,
-            left: self.left,
+            forks_at: self.forks_at,
         }
     }
 
@@ -479,7 +480,7 @@ impl Session {
         let Some(other) = self.branches.get_mut(branch) else { return };
         let taken = std::mem::replace(other, current);
         let branches = std::mem::take(&mut self.branches);
-        *self = Session { branches, left: taken.left, ..self.anew(taken.scenario) };
+        *self = Session { branches, forks_at: taken.forks_at, ..self.for_scenario(taken.scenario) };
 
         self.seek(taken.position);
         self.at = self.at.max(taken.at);
@@ -492,9 +493,9 @@ impl Session {
         self.lines_from(position, 1).pop().unwrap_or_default()
     }
 
-    /// Returns the trace lines of up to `most` computed events, starting at `from`.
-    pub(crate) fn lines_from(&self, from: u32, most: u32) -> Vec<String> {
-        let to = self.head.cluster.position().min(from.saturating_add(most));
+    /// Returns the trace lines of up to `max_count` computed events, starting at `from`.
+    pub(crate) fn lines_from(&self, from: u32, max_count: u32) -> Vec<String> {
+        let to = self.head.cluster.position().min(from.saturating_add(max_count));
         if from >= to {
             return Vec::new();
         }
@@ -526,7 +527,7 @@ impl Session {
 
     /// Returns the scenario to save, including the point where the user left the story.
     pub(crate) fn saved(&self) -> Scenario {
-        let left = self.left.map(|left| left.min(self.scenario.lines.len()));
+        let left = self.forks_at.map(|fork| fork.min(self.scenario.lines.len()));
         Scenario { left, ..self.scenario.clone() }
     }
 

@@ -67,7 +67,7 @@ impl Session {
     /// the script is played without it.
     fn go_without(&mut self, rule: RuleId) {
         let line = self.cursor.line;
-        let without = |to| self.anew(without_rule(&self.cursor, &self.scenario, to, rule));
+        let without = |to| self.for_scenario(without_rule(&self.cursor, &self.scenario, to, rule));
         let mut other = without(line);
         let known = other.ahead_to_script_end().min(self.head.cluster.position());
         let fork = (1..=known).find(|at| self.trace.fingerprint(*at) != other.trace.fingerprint(*at));
@@ -81,7 +81,7 @@ impl Session {
             other.seek(self.position());
         }
 
-        other.left = Some(self.left.map_or(line, |left| left.min(line)));
+        other.forks_at = Some(self.forks_at.map_or(line, |fork| fork.min(line)));
         other.branches = std::mem::take(&mut self.branches);
         other.keep(Branch { waits_from: line + 1, ..self.to_branch() });
         *self = other;
@@ -126,8 +126,8 @@ impl Session {
         for line in replay.line..self.cursor.line {
             let Some(Line::Caption(text)) = self.scenario.lines.get(line) else { continue };
             replay.play_to_line(&self.scenario, line + 1);
-            let said = replay.said.iter().rfind(|(said, _)| *said == line);
-            let text = said.map_or_else(|| text.clone(), |(_, said)| said.to_string());
+            let filled = replay.filled_captions.iter().rfind(|(caption_line, _)| *caption_line == line);
+            let text = filled.map_or_else(|| text.clone(), |(_, filled)| filled.to_string());
             passed.push((replay.cluster.position(), replay.cluster.now(), text));
         }
         passed
@@ -149,8 +149,8 @@ impl Session {
 
     /// Returns to the original story, at the point where the user left it.
     pub(crate) fn back_to_story(&mut self) {
-        if self.left.is_some()
-            && let Some(story) = self.branches.iter().position(|branch| branch.left.is_none())
+        if self.forks_at.is_some()
+            && let Some(story) = self.branches.iter().position(|branch| branch.forks_at.is_none())
         {
             self.switch(story);
         }

@@ -101,20 +101,21 @@ impl Printer<'_> {
     }
 
     pub(super) fn op(&mut self, op: &Op) {
-        let (word, key, texts): (&str, &str, &[&str]) = match op {
-            Op::Set { key, value } => ("set ", key, &["=", value]),
+        // Each operand comes with the separator that precedes it.
+        let (word, key, operands): (&str, &str, &[(&str, &str)]) = match op {
+            Op::Set { key, value } => ("set ", key, &[("=", value)]),
             Op::Get { key } => ("get ", key, &[]),
-            Op::Append { key, value } => ("append ", key, &[" ", value]),
-            Op::Cas { key, old, new } => ("cas ", key, &[" ", old, " ", new]),
+            Op::Append { key, value } => ("append ", key, &[(" ", value)]),
+            Op::Cas { key, old, new } => ("cas ", key, &[(" ", old), (" ", new)]),
             Op::Incr { key } => ("incr ", key, &[]),
             Op::Sync { key } => ("sync ", key, &[]),
         };
 
         self.push(word);
         self.unquoted(key);
-        for pair in texts.chunks(2) {
-            self.push(pair[0]);
-            self.unquoted(pair[1]);
+        for (separator, operand) in operands {
+            self.push(separator);
+            self.unquoted(operand);
         }
     }
 

@@ -155,7 +155,7 @@ impl Narrator<'_> {
             UserAction::Submit { .. } | UserAction::Partition(None) | UserAction::Other => {
                 let actions = &self.session.past_actions;
                 let found = actions.binary_search_by_key(&event.moment.position, |past| past.position + 1);
-                match found.map(|index| &actions[index].in_words) {
+                match found.map(|index| &actions[index].description) {
                     Ok(ActionText::Sentence(text)) => say("{0}", &[text]),
                     _ => say("The cluster changed.", &[]),
                 }

@@ -288,7 +288,9 @@ impl<'a> Chain<'a> {
             let is_new = |event: &&u32| {
                 self.sentences.iter().all(|one| one.event != **event || one.part == Part::Outcome)
             };
-            if let Some(event) = self.history.mishaps.iter().rfind(|event| **event <= end).filter(is_new) {
+            if let Some(event) =
+                self.history.hardware_faults.iter().rfind(|event| **event <= end).filter(is_new)
+            {
                 self.say(*event, Part::Fault, EventSummary::of(session, *event).plain());
             } else {
                 self.add_small_quorums();

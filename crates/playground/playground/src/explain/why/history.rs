@@ -94,14 +94,14 @@ pub(super) struct History<'a> {
     journal: Cow<'a, Journal>,
     reports: Vec<Report>,
     /// The events in which a disk or a clock misbehaved, which protocols assume never happens.
-    pub(super) mishaps: Vec<u32>,
+    pub(super) hardware_faults: Vec<u32>,
 }
 
 impl<'a> History<'a> {
     pub(super) fn of(session: &'a Session) -> History<'a> {
         let mut runner = at(session, 0);
         let mut collector = Collector::default();
-        let mut mishaps = Vec::new();
+        let mut hardware_faults = Vec::new();
 
         for event in 0..session.position() {
             let recording = Recording::Other(&mut collector);
@@ -112,13 +112,16 @@ impl<'a> History<'a> {
             let is_scripted = matches!(session.trace.records[event as usize].what, What::Action(_))
                 && runner.progress.delivered.is_empty();
             if is_scripted
-                && runner.line.checked_sub(1).is_some_and(|line| is_mishap(&session.scenario.lines[line]))
+                && runner
+                    .line
+                    .checked_sub(1)
+                    .is_some_and(|line| is_hardware_fault(&session.scenario.lines[line]))
             {
-                mishaps.push(event);
+                hardware_faults.push(event);
             }
         }
 
-        History { session, journal: session.journal(), reports: collector.reports, mishaps }
+        History { session, journal: session.journal(), reports: collector.reports, hardware_faults }
     }
 
     /// Returns the reports up to and including an event.
@@ -228,9 +231,9 @@ impl<'a> History<'a> {
     }
 
     /// Returns the event in which a server gave a candidate its vote or promise for a term.
-    pub(super) fn vote(&self, voter: NodeId, candidate: NodeId, term: Term, by: u32) -> Option<u32> {
+    pub(super) fn vote(&self, voter: NodeId, candidate: NodeId, term: Term, until: u32) -> Option<u32> {
         let fact = Fact::Supported { term, node: candidate };
-        Some(self.last(by, &|report| report.node == voter && report.fact == fact)?.event)
+        Some(self.last(until, &|report| report.node == voter && report.fact == fact)?.event)
     }
 
     /// Counts the servers whose support let a server lead or propose in a term. With a rule off, it may have
@@ -259,13 +262,13 @@ impl<'a> History<'a> {
         self.after(event).cluster.server(node).is_some_and(|server| !server.is_up())
     }
 
-    /// Returns the event in which a server lost an entry, if it once had it but no longer does after `by`.
-    pub(super) fn loss(&self, node: NodeId, entry: Entry, by: u32) -> Option<u32> {
-        self.last(by, &|report| report.node == node && report.stores(entry))?;
-        if has(&self.after(by), node, entry) {
+    /// Returns the event in which a server lost an entry, if it once had it but no longer does after `until`.
+    pub(super) fn loss(&self, node: NodeId, entry: Entry, until: u32) -> Option<u32> {
+        self.last(until, &|report| report.node == node && report.stores(entry))?;
+        if has(&self.after(until), node, entry) {
             return None;
         }
-        last_change(self.session, by + 1, &|runner| has(runner, node, entry))
+        last_change(self.session, until + 1, &|runner| has(runner, node, entry))
     }
 
     /// Returns the first event from `from` to `to` in which a server crashed or restarted.
@@ -278,7 +281,7 @@ impl<'a> History<'a> {
     }
 }
 
-fn is_mishap(line: &Line) -> bool {
+fn is_hardware_fault(line: &Line) -> bool {
     let (Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. }) = line else {
         return false;
     };

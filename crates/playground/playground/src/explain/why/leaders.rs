@@ -202,7 +202,7 @@ impl<'a> Chain<'a> {
                     .is_some_and(|other| other.index == entry.index && other != entry && report.stores(other))
         };
 
-        let text = if self.history.mishaps.contains(&event) {
+        let text = if self.history.hardware_faults.contains(&event) {
             format!("{node}'s disk fails, and its copy of {name} is lost")
         } else if self.history.mark(node, MarkKind::Crashed, event, event).is_some() {
             format!("{node} crashes without an intact copy of {name} on its disk, so it loses the entry")

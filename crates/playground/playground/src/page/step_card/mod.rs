@@ -102,7 +102,7 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
 /// Returns the description of the scenario's action in an event, if the event is one.
 fn action_in(session: &Session, event: u32) -> Option<&ActionText> {
     let index = session.past_actions.binary_search_by_key(&event, |action| action.position).ok()?;
-    Some(&session.past_actions[index].in_words)
+    Some(&session.past_actions[index].description)
 }
 
 fn title(session: &Session, event: u32, recorder: &StepRecorder, fired: Option<TimerId>) -> String {

@@ -67,7 +67,7 @@ impl<P: Protocol> Sim<P> {
         operation.outcome = Outcome::Pending;
         operation.ended_at = None;
         operation.ended_in = None;
-        state.current = Some(Current { doubt: true, earlier_tries: operation.tries, ..abandoned });
+        state.current = Some(Current { is_in_doubt: true, earlier_tries: operation.tries, ..abandoned });
         self.try_again(client, None, watch);
     }
 
@@ -133,7 +133,7 @@ impl<P: Protocol> Sim<P> {
                 state.leader = Some(from);
 
                 // The command itself hasn't been sent yet, so its attempts start from scratch.
-                current.doubt = false;
+                current.is_in_doubt = false;
                 if let Some(operation) = state.operations.get_mut(current.op) {
                     operation.tries = 0;
                 }
@@ -182,7 +182,7 @@ impl<P: Protocol> Sim<P> {
         let is_registering = self.is_registering(client);
         let state = &mut self.clients[client.slot()];
         let Some(current) = state.current.as_mut() else { return };
-        current.doubt = true;
+        current.is_in_doubt = true;
 
         // A client that is still registering hasn't sent its command, so the command isn't in doubt.
         if state.auto_retry || is_registering {
@@ -210,8 +210,8 @@ impl<P: Protocol> Sim<P> {
             let seq = state.operations[current.op].command.seq();
             // One copy of the request may have been rejected while another was accepted.
             let accepted = current.accepted > 0 && !self.earlier.trusts_refusals;
-            let in_doubt =
-                !self.is_registering(client) && (current.doubt || accepted || self.is_in_flight(client, seq));
+            let in_doubt = !self.is_registering(client)
+                && (current.is_in_doubt || accepted || self.is_in_flight(client, seq));
             return if in_doubt {
                 self.abandon(client, watch)
             } else {
