@@ -6,6 +6,7 @@
  * @param {string} relative
  */
 export function onSite(relative) {
-  const { url } = import.meta; // with `import.meta.url` inline, the bundler would look for a file
-  return new URL(relative, new URL("..", url)).href;
+  // Bundlers take `new URL("..", import.meta.url)` for an import, and Next.js sees through a plain variable.
+  const thisModule = new URL(import.meta.url);
+  return new URL(relative, new URL("..", thisModule)).href;
 }
