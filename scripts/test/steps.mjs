@@ -8,6 +8,9 @@ import { add, formatTally, NONE } from "./tally.mjs";
 /** Runners end with their failures, so this many lines are repeated after the later steps have buried them. */
 const REPEATED_LINES = 80;
 
+/** The summary's first column fits the longest step name, `other-libraries`. */
+const NAME_WIDTH = 15;
+
 /** Former names of steps, which the commands still accept. */
 const ALIASES = new Map([["beside", "other-libraries"]]);
 
@@ -73,5 +76,5 @@ function secondsSince(startedAt) {
  * @param {string} result
  */
 function rowOf(name, seconds, result) {
-  return `${name.padEnd(13)}${String(seconds).padStart(5)} s  ${result}`.trimEnd();
+  return `${name.padEnd(NAME_WIDTH)}${String(seconds).padStart(5)} s  ${result}`.trimEnd();
 }
