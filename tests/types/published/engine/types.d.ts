@@ -1,4 +1,10 @@
-import type { AuthorConstructor, BesideConstructor, FuturesConstructor, RunConstructor, SearchConstructor } from "../types/engine/types.js";
+import type {
+  AuthorConstructor,
+  BesideConstructor,
+  FuturesConstructor,
+  RunConstructor,
+  SearchConstructor,
+} from "../types/engine/types.js";
 
 export type * from "../types/engine/types.js";
 

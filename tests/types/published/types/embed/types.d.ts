@@ -4,11 +4,19 @@
 import type { Caption, Info, Pause, Run, Violation } from "../engine/types.js";
 
 export type Asked = {
-  [Method in Exclude<keyof Run, "free" | "frameDelta" | "text" | "link">]: (...args: Parameters<Run[Method]>) => Promise<ReturnType<Run[Method]>>;
+  [Method in Exclude<keyof Run, "free" | "frameDelta" | "text" | "link">]: (
+    ...args: Parameters<Run[Method]>
+  ) => Promise<ReturnType<Run[Method]>>;
 } & {
   /** Starts and stops playback. */
   play(): Promise<void>;
   halt(): Promise<void>;
+  /** Plays to the next step and resolves there. Resolves to false if there is none. */
+  next(): Promise<boolean>;
+  /** Jumps to a step. The first is 1. */
+  goToStep(step: number): Promise<void>;
+  /** Outlines a target such as `"n5"` or `"n5.log[2]"`, and dims the rest. Null clears the highlight. */
+  highlight(target: string | null): Promise<void>;
   /** Opens a scenario. */
   fromText(text: string): Promise<void>;
   /** Opens a link, or the lesson with this name. A program link only opens when the visitor presses Run. */
@@ -29,6 +37,8 @@ export interface FigureAttributes {
   set theme(theme: "light" | "dark" | "auto" | null);
   get show(): string;
   set show(parts: string | null);
+  get labels(): string;
+  set labels(labels: "plain" | "protocol" | null);
   get autoplay(): boolean;
   set autoplay(plays: boolean | null);
   get sandbox(): boolean;
@@ -54,8 +64,16 @@ export interface FigureEvents {
 
 /** Typed listeners for the figure's events. These overloads take precedence over those of `HTMLElement`. */
 export interface FigureListeners {
-  addEventListener<Type extends keyof FigureEvents>(type: Type, listener: (event: FigureEvents[Type]) => unknown, options?: boolean | AddEventListenerOptions): void;
-  removeEventListener<Type extends keyof FigureEvents>(type: Type, listener: (event: FigureEvents[Type]) => unknown, options?: boolean | EventListenerOptions): void;
+  addEventListener<Type extends keyof FigureEvents>(
+    type: Type,
+    listener: (event: FigureEvents[Type]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  removeEventListener<Type extends keyof FigureEvents>(
+    type: Type,
+    listener: (event: FigureEvents[Type]) => unknown,
+    options?: boolean | EventListenerOptions,
+  ): void;
 }
 
 /** The element as the host page sees it. */

@@ -80,6 +80,16 @@ export type Caption = {
   /** The number of moments up to and including this one. */ moment: number,
 };
 
+/** A log entry in a message's field, or on one side of a change. */
+export type CardEntry = {
+  /** The entry's index, if it is in a list that gives indexes. */ index: number | null,
+  /** The entry's term. */ term: Term,
+  /** The label in front of the content, such as `t2`, or the protocol's own id for the entry. */ mark: string,
+  /** The entry's content, such as `x=1`. */ text: string,
+  /** True if the content is a client's command. */ isCommand: boolean,
+  /** The entry's state after the event. */ state: EntryState,
+};
+
 /** Something that led to a key event. */
 export type Cause = {
   /** The position just after it happened. */ position: number,
@@ -93,6 +103,7 @@ export type Causes = {
   /** The protocol rule behind the event, if there is one. */ rule: RuleCite | null,
   /** True if that rule is switched off in this run. */ isRuleOff: boolean,
   /** A further remark, such as an option that would have prevented the event. May be empty. */ note: string,
+  /** An option that would have prevented the event, if there is one and the run doesn't have it. */ remedy?: OptionSetting,
 };
 
 /** One entry in a server's log, or its snapshot. */
@@ -231,6 +242,13 @@ export type DiskView = {
 
 /** The state of the writes that an event made or completed. */
 export type DiskWrite = "saved" | "pending";
+
+/** A message that was delivered or lost. */
+export type EndedMessage = {
+  /** The message's ID. */ id: number,
+  /** The message's term, if it has one. */ term: Term | null,
+  /** Why it was lost, or `None` if it was delivered. */ loss: "chance" | "cut" | "closed" | "down" | "dropped" | null,
+};
 
 /** Version information for the engine. */
 export type EngineInfo = {
@@ -548,6 +566,8 @@ export type MessageEntry = {
 export type MessageField = {
   /** The field's name in the paper. */ name: string,
   /** The formatted value. */ value: string,
+  /** The log entries that `value` describes, if any. */ entries?: Array<CardEntry>,
+  /** The paper's figure, such as `Figure 2`, if it defines the message without this field. */ additionTo?: string,
 };
 
 /** A message in flight. */
@@ -620,8 +640,10 @@ export type NodeFrame = {
   /** True for both copies of a server that lies. The invariants don't apply to them. */ isLiar?: boolean,
   /** For a liar's second copy, the name under which it runs, such as `n1`. */ twinOf?: string,
   /** True if an imported log shows that the server is down because it is sealed. */ sealed?: boolean,
+  /** True if an imported log only suggests that the server is down, because the server has stopped logging. */ silent?: boolean,
   /** The server that this one has voted for in its current election, if the protocol has votes. */ votedFor?: string,
   /** The highest term that the server has promised to respect, if the protocol has promises. It can be higher than `term`, in which the server is still trying to lead. */ promised?: string,
+  /** The proposal that the server has accepted, if the protocol decides a single value. Once the server has learned the decision, `cells` shows that instead. */ accepted?: Cell,
   /** The servers whose support this one has counted so far, while it is trying to become the leader. */ supporters?: Array<string>,
   /** The status line shown below the server's name. */ note: string,
   /** The log entries, starting at the frame's `log.from`. */ cells: Array<Cell>,
@@ -769,12 +791,12 @@ export type OptionView = {
 /** The consequences of the user's actions so far, and a suggestion for what to try next. */
 export type Outcomes = {
   /** The last action, addressed to the user: `you crashed n1`. */ did: string,
-  /** What to watch for right after the action. */ watch: string,
+  /** The headline's title, or the rule that the action switched. */ watch: string,
   /** The last reply that a client received. */ answer: Consequence | null,
   /** The leader that can reach a majority. */ leader: Consequence | null,
   /** The agreement reached by servers that the action reconnected. */ agreement: Consequence | null,
   /** What to say once the action has no further effects. */ rest: Consequence,
-  /** The remaining risk; empty if there is none. */ stake: string,
+  /** The headline's details while there are two leaders or no quorum; otherwise empty. */ stake: string,
   /** What to try next. */ next: NextAct | null,
   /** True while the action may still have further effects. */ stirs: boolean,
   /** True if the last action switched off a rule, and nothing has gone wrong yet. */ seeksHarm: boolean,
@@ -893,6 +915,20 @@ export type RuleView = {
   /** Whether `toFiring` can jump to an earlier firing. */ before: boolean,
   /** Whether `toFiring` can jump to a later firing, within the search limit. */ after: boolean,
 };
+
+/** One event of a run. */
+export type RunEvent = {
+  /** The position after the event. */ position: number,
+  /** The event's time, in microseconds. */ at: number,
+  /** The server or client at which it happened, if there is a single one. */ place: string | null,
+  /** What set it off. */ kind: RunEventKind,
+  /** The action that was performed or refused, as a scenario line. */ action: string | null,
+  /** True if it changed a server's role or term, or whether it is running. */ changesServer: boolean,
+  /** The messages that it delivered or lost. */ ended: Array<EndedMessage>,
+};
+
+/** What sets off an event. */
+export type RunEventKind = "action" | "refusal" | "message" | "timer" | "other";
 
 /** A caption's text at the time it was shown. */
 export type SaidView = {
@@ -1032,6 +1068,8 @@ export type VariableChange = {
   /** The name in the paper, such as `commitIndex` or `log[3]`. */ name: string,
   /** The old value, or `None` if it didn't exist. */ before: string | null,
   /** The new value, or `None` if it was deleted. */ after: string | null,
+  /** The log entry that `before` describes, if it is one. */ entryBefore?: CardEntry,
+  /** The log entry that `after` describes, if it is one. */ entryAfter?: CardEntry,
 };
 
 /** An invariant violation. */

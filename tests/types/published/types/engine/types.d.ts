@@ -5,7 +5,7 @@
 import type * as Answers from "./answers.js";
 import type {
   ActionView, BranchView, Causes, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Feed, Heard, HistoryPicture, HistoryView, Inside, LinkView, Moment, NamedBranch, OfferView,
-  OptionView, Remark, RuleView, SearchView, Shared, StepCard, Why,
+  OptionView, Remark, RuleView, RunEvent, SearchView, Shared, StepCard, Why,
 } from "./answers.js";
 
 export type * from "./answers.js";
@@ -69,10 +69,10 @@ export type FactView = Omit<FactInside, "was" | "synced">;
 
 export interface NodeFrame extends Answers.NodeFrame {
   /**
-   * Entries just lost: overwritten by `by`, or lost in a crash if that is null. Set by `player/losses.js`.
+   * Entries just lost: overwritten by `by`, or lost in a crash if that is null. Set by `views/player/losses.js`.
    */
   lost?: { by: Place | null; cells: Cell[] };
-  /** Shown instead of the role during a violation. `player/violation.js` sets this, `isWrong` and `isHarmed`. */
+  /** Shown instead of the role during a violation. `views/player/violation.js` sets this, `isWrong` and `isHarmed`. */
   fault?: Answers.Fault;
 }
 export interface OpView extends Answers.OpView {
@@ -104,6 +104,8 @@ export interface Info extends Answers.Info {
   windows?: TimelineWindow[];
   /** For the logs of a real cluster: the name to draw for each server, instead of its number. */
   labels?: string[];
+  /** Where the servers and clients sit, if not in their usual seats. Set by whoever opens the run. */
+  seats?: { servers: string[]; clients: string[] };
 }
 
 /**
@@ -153,6 +155,8 @@ export interface Run {
   frameDelta(all: boolean): string;
   /** Returns up to `most` trace lines, one per event, starting at a position. */
   lines(from: Position, most: Amount): string[];
+  /** Returns up to `most` computed events as data, starting at a position. */
+  events(from: Position, most: Amount): RunEvent[];
   inside(node: Server): Inside;
   /** The clients, with up to 500 operations each. */
   clients(): ClientFrame[];
@@ -411,7 +415,7 @@ export interface AuthorConstructor {
   written(source: Scenario, text: Scenario): string;
 }
 
-/** The results for one value of the setting being planned. See crates/play/plan/src/answer.rs. */
+/** The results for one value of the setting being planned. See crates/operator/plan/src/answer.rs. */
 export interface PlanRow {
   setting: string;
   label: string;
