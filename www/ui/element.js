@@ -47,6 +47,17 @@ export function keepAllButEscape(event) {
   if (event.key !== "Escape" || event.defaultPrevented) event.stopPropagation();
 }
 
+/**
+ * Returns the click handler of a form's default button, which Enter in a field presses too. Forms don't use the
+ * `submit` event, because browsers never dispatch it in an iframe whose sandbox lacks `allow-forms`.
+ * @param {(form: HTMLFormElement) => void} send called if the fields are valid
+ */
+export const onSend = (send) => (/** @type {Event} */ event) => {
+  event.preventDefault();
+  const { form } = /** @type {HTMLButtonElement} */ (event.currentTarget);
+  if (form?.reportValidity()) send(form);
+};
+
 /** A Lit element that can react to its size, and that keeps working when the browser translates the page. */
 export class BaseElement extends LitElement {
   /** Created before the element is connected, because subclasses use it in their constructors. */

@@ -418,6 +418,26 @@ test("a story fits in a small iframe and passes axe", async ({ page, site, baseU
   expect(await violationsInAnyLight(frame)).toEqual([]);
 });
 
+test("the sandbox's forms work in an iframe that may not submit forms", async ({ page, site, baseURL }) => {
+  const source = `${baseURL}embed.html?sandbox#text=${encodeURIComponent(three)}`;
+  const body = `<iframe src="${source}" title="A sandbox" width="1100" height="800" sandbox="allow-scripts"></iframe>`;
+  await page.goto(site.put("/article", html(body)));
+  const frame = page.frameLocator("iframe");
+  const scenario = () => frame.locator("playground-figure").evaluate(({ engine }) => engine.do("text"));
+  const pressEnterAfter = async (field, text) => {
+    await field.fill(text);
+    await field.press("Enter");
+    await playFor(frame, 100);
+  };
+
+  await frame.getByRole("button", { name: /^Submit( to leader)?$/ }).click();
+  await pressEnterAfter(frame.getByLabel("Command to submit"), "set y=2");
+  await frame.locator("playground-panel").getByRole("button", { name: "More" }).click();
+  await frame.getByRole("menuitemradio", { name: "Network" }).click();
+  await pressEnterAfter(frame.getByLabel("Lost (%)"), "10");
+  expect(await scenario()).toMatch(/set x=1.*set y=2.*loss 10%/s);
+});
+
 test("the Embed dialog's snippets show the same run on another page", async ({ page, kept, site }) => {
   await knowThePage(kept);
   await openPage(page);

@@ -1,7 +1,7 @@
 // The main view of a plan: any errors and warnings, the map of regions, and the failover time for each
 // timeout.
 
-import { BaseElement, define, html, keepKey, nothing } from "../../ui/element.js";
+import { BaseElement, define, html, keepKey, nothing, onSend } from "../../ui/element.js";
 import { chosen } from "../../ui/lists.js";
 import { base, controls } from "../../ui/styles.js";
 import { customRegion, withRoundTrip, withServers, withSetting } from "./edits.js";
@@ -66,18 +66,15 @@ export class PlanView extends BaseElement {
    * @param {string[]} errors
    */
   renderErrors(errors) {
-    const submit = (/** @type {SubmitEvent} */ event) => {
-      event.preventDefault();
-      this.mode?.load(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get("plan")));
-    };
+    const load = onSend((form) => this.mode?.load(String(new FormData(form).get("plan"))));
 
-    return html`<form class="error" @submit=${submit}>
+    return html`<form class="error">
       <p role="alert">
         This link has a mistake: ${errors[0]}. The plan below is a best guess, which you can edit.
       </p>
       <input name="plan" aria-label="Plan" spellcheck="false" autocapitalize="off" .value=${this.mode?.source}
         @keydown=${keepKey}>
-      <button>Apply</button>
+      <button @click=${load}>Apply</button>
     </form>`;
   }
 

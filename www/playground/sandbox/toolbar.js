@@ -7,7 +7,7 @@ import { leadersOf } from "../../engine/leaders.js";
 import { nextValue } from "../../engine/next-value.js";
 import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { commandOf } from "../../engine/typed-command.js";
-import { BaseElement, define, html, nothing } from "../../ui/element.js";
+import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
 import { base, controls } from "../../ui/styles.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
@@ -160,10 +160,6 @@ export class Toolbar extends BaseElement {
     const onInput = (/** @type {Event} */ { target }) => {
       this.typed = /** @type {HTMLInputElement} */ (target).value;
     };
-    const onSubmit = (/** @type {Event} */ event) => {
-      event.preventDefault();
-      this.submit();
-    };
     /** @param {Event} event */
     const offerServers = (event) =>
       this.owner?.openMenu(`Submit ${this.command} to`, this.serverItems(), event);
@@ -176,10 +172,10 @@ export class Toolbar extends BaseElement {
     });
 
     return html`
-      <form class="group" @submit=${onSubmit}>
+      <form class="group">
         <input aria-label="Command to submit" maxlength="256" spellcheck="false" autocomplete="off"
           autocapitalize="off" .value=${live(this.command)} @input=${onInput}>
-        <button title="Submit this command (S)">
+        <button title="Submit this command (S)" @click=${onSend(() => this.submit())}>
           <span>Submit${this.hasLeaders ? html`<span class="wide"> to leader</span>` : nothing}</span>
         </button>
         <button type="button" class="more narrow" aria-haspopup="menu" aria-label="Choose a server to submit to"

@@ -1,7 +1,7 @@
 // The form for sending a command from a client.
 
 import { commandOf } from "../../engine/typed-command.js";
-import { BaseElement, css, define, html } from "../../ui/element.js";
+import { BaseElement, css, define, html, onSend } from "../../ui/element.js";
 import { base, controls } from "../../ui/styles.js";
 
 export class CommandBox extends BaseElement {
@@ -50,14 +50,14 @@ export class CommandBox extends BaseElement {
 
   render() {
     return html`
-      <form @submit=${this.onSubmit} aria-label="Send a command from ${this.client}">
+      <form aria-label="Send a command from ${this.client}">
         <input id="command" type="text" aria-label="Command" value="set x=1" maxlength="256"
           spellcheck="false" autocomplete="off">
         <select id="target" aria-label="Target server">
           <option value="">${this.finds ? "to the leader" : "to any server"}</option>
           ${this.servers.map((name) => html`<option value=${name}>to ${name}</option>`)}
         </select>
-        <button>Send</button>
+        <button @click=${onSend(() => this.send())}>Send</button>
       </form>`;
   }
 
@@ -66,10 +66,7 @@ export class CommandBox extends BaseElement {
     if (this.asked && changed.has("asked")) this.renderRoot.querySelector("input")?.select();
   }
 
-  /** @param {Event} event */
-  onSubmit(event) {
-    event.preventDefault();
-
+  send() {
     /** @param {string} id */
     const read = (id) =>
       /** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)).value.trim();

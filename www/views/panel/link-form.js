@@ -1,7 +1,7 @@
 // The form that sets latency and fault rates, for all links or for one link in both directions.
 
 import { networkLine } from "../../engine/network-actions.js";
-import { html, keepKey, nothing } from "../../ui/element.js";
+import { html, keepKey, nothing, onSend } from "../../ui/element.js";
 import { formatTime } from "../../ui/format.js";
 
 /** @import { LinkSettings } from "../../engine/types" */
@@ -43,10 +43,9 @@ export function linkForm({ frame, links: [usual, ...own], ends }, send) {
     form?.reset(); // show the newly selected link's settings
     send("ends", value)();
   };
-  /** @param {SubmitEvent} event */
-  const set = (event) => {
-    event.preventDefault();
-    const fields = new FormData(/** @type {HTMLFormElement} */ (event.currentTarget));
+  /** @param {HTMLFormElement} form */
+  const apply = (form) => {
+    const fields = new FormData(form);
     const link = { ...settings };
     for (const [name, , unit] of FIELDS)
       link[name] = Math.round(Math.max(0, Number(fields.get(name))) * unit);
@@ -66,14 +65,14 @@ export function linkForm({ frame, links: [usual, ...own], ends }, send) {
   );
 
   return html`
-    <form class="link" @submit=${set} @keydown=${keepKey}>
+    <form class="link" @keydown=${keepKey}>
       <label for="ends">Apply to</label>
       <select id="ends" @change=${choose}>
         <option value="">All links</option>
         ${options}
       </select>
       ${inputs}
-      <button>Apply</button>
+      <button @click=${onSend(apply)}>Apply</button>
     </form>`;
 }
 
