@@ -80,6 +80,8 @@ export default defineConfig({
       input: inputs,
       output: {
         entryFileNames: ({ name }) => (name in FIXED ? "[name].js" : "assets/[name]-[hash].js"),
+        // A virtual module's chunk would start with an underscore, and Jekyll doesn't publish such files.
+        chunkFileNames: ({ name }) => `assets/${name.replace(/^_+/, "")}-[hash].js`,
       },
     },
   },
