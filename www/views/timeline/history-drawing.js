@@ -106,6 +106,11 @@ export const historyStyles = css`
     fill: var(--ground);
     font-weight: 600;
   }
+  .deadline {
+    stroke: var(--red);
+    stroke-width: 2;
+    stroke-dasharray: 4 3;
+  }
   polyline {
     fill: none;
     stroke: var(--ink);
@@ -154,6 +159,7 @@ export function draw(picture, room, step) {
           ${bars.map((bar) => (bar.to === null ? drawRest(bar, width) : nothing))}
           ${stretches.map((stretch) => (isOver || stretch.x <= now ? drawStretch(stretch) : nothing))}
           ${bars.map((bar) => drawBar(bar, waits(bar)))}
+          ${drawDeadline(bars)}
           <polyline points=${done.map(({ x, bar }) => `${x},${foot(bar.row)}`).join(" ")} />
           ${done.map(({ x, bar }) => svg`<circle cx=${x} cy=${foot(bar.row)} r="4.5" />`)}
         </svg>
@@ -219,6 +225,19 @@ function drawStretch({ x, width, value, hue }) {
  */
 function drawRest({ x, width, row }, end) {
   return svg`<line class="rest" x1=${x + width} x2=${end} y1=${middle(row)} y2=${middle(row)} />`;
+}
+
+/**
+ * Draws a line from the end of a write to the row of the later read that missed it.
+ * @param {Bar[]} bars
+ */
+function drawDeadline(bars) {
+  const [write, read] = ["missed", "misfit"].map((wanted) => bars.find(({ role }) => role === wanted));
+  if (!write || !read) return nothing;
+
+  const x = write.x + write.width;
+  const rows = [write.row, read.row];
+  return svg`<line class="deadline" x1=${x} x2=${x} y1=${foot(Math.min(...rows)) - BAR} y2=${foot(Math.max(...rows))} />`;
 }
 
 /**

@@ -32,7 +32,8 @@ const MAX_COLUMN = 92;
  */
 export function layOut({ clients, bars: all, values, places }, room) {
   const columnWidth = Math.min(MAX_COLUMN, Math.max(MIN_COLUMN, room / places));
-  const rows = rowsOf(clients, all);
+  // Without values, the rows keep their order, so that a story's bars don't jump when a result is false.
+  const rows = values.length > 0 ? rowsOf(clients, all) : clients.map((_, client) => client);
 
   /** @type {string[]} */
   const known = [];

@@ -1,6 +1,7 @@
 // Turns a run's client operations into the bars of a history.
 
 import { operationText } from "../../ui/format.js";
+import { instantsOf } from "./intervals-order.js";
 
 /** @import { Frame, HistoryPicture, OpView } from "../../engine/types" */
 
@@ -48,8 +49,8 @@ function isOrdered(events) {
 }
 
 /**
- * Returns the clients' operations as a history without a linearization, or null if their order isn't known.
- * @param {Pick<Frame, "clients">} frame
+ * Returns the clients' operations as a history, or null if their order isn't known.
+ * @param {Pick<Frame, "clients" | "harm">} frame
  * @returns {HistoryPicture | null}
  */
 export function intervalsOf(frame) {
@@ -66,18 +67,31 @@ export function intervalsOf(frame) {
     (isRequest ? starts : ends).set(op, column);
   }
 
-  const bars = frame.clients.flatMap(({ name, ops }, client) =>
+  const intervals = frame.clients.flatMap(({ name, ops }, client) =>
     ops.map((op) => ({
+      op,
       client,
       from: starts.get(op) ?? 0,
-      to: ends.get(op) ?? null,
-      text: operationText(op),
-      told: `${name}: ${operationText(op)}`,
-      writes: false,
-      role: ends.has(op) ? (op.outcome === "failed" ? "failed" : "") : "open",
-      effect: null,
+      to: ends.get(op) ?? Infinity,
+      isFalse: frame.harm?.falseAnswers.some((answer) => answer.client === name && answer.seq === op.seq),
     })),
   );
+
+  // A frame only has each client's latest operations, whose results may depend on the earlier ones.
+  const isComplete = frame.clients.every(({ ops }) => (ops[0]?.seq ?? 1) === 1);
+  const instants = instantsOf(isComplete ? intervals.filter(({ isFalse }) => !isFalse) : []);
+  const missed = missedWrite(intervals);
+
+  const bars = intervals.map(({ op, client, from, to, isFalse }) => ({
+    client,
+    from,
+    to: ends.has(op) ? to : null,
+    text: operationText(op),
+    told: `${frame.clients[client].name}: ${operationText(op)}`,
+    writes: false,
+    role: isFalse ? "misfit" : op === missed ? "missed" : roleOf(op),
+    effect: instants.has(op) ? 100 * Number(instants.get(op)) : null,
+  }));
 
   const last = events.at(-1)?.isRequest ? SPACING.label : SPACING.gap;
   return {
@@ -89,6 +103,28 @@ export function intervalsOf(frame) {
     before: 0,
     after: 0,
   };
+}
+
+/** @param {OpView} op */
+function roleOf(op) {
+  if (responseTime(op) === null) return "open";
+  return op.outcome === "failed" ? "failed" : "";
+}
+
+/**
+ * Returns the last write that had finished when a read with a false result began, unless the read returned it.
+ * @param {(import("./intervals-order.js").Interval & { isFalse?: boolean })[]} intervals
+ */
+function missedWrite(intervals) {
+  const read = intervals.find(({ op, isFalse }) => isFalse && op.kind === "get");
+  if (!read) return null;
+
+  const { key, reply } = read.op;
+  const writes = intervals.filter(
+    ({ op, to }) => op.kind === "set" && op.key === key && op.outcome === "ok" && to < read.from,
+  );
+  const last = writes.sort((one, other) => one.to - other.to).at(-1)?.op;
+  return last?.chip === `${key}=${reply}` ? null : last;
 }
 
 /**

@@ -32,3 +32,47 @@ test("the intervals aren't drawn if the times don't show the order", () => {
   const paused = frameOf([op("set x=1", 0, 0)], [op("get x", 0, 0)]);
   expect(intervalsOf(paused)).toBe(null);
 });
+
+const write = (value, ...rest) => ({
+  ...op(`set x=${value}`, ...rest),
+  kind: "set",
+  key: "x",
+  chip: `x=${value}`,
+});
+const read = (value, from, to) => ({
+  ...op("get x", from, to, "ok", `${value}`),
+  kind: "get",
+  key: "x",
+  seq: 1,
+});
+
+/** Returns the operations that have a dot, in the order of their dots, after checking that each is on its bar. */
+function orderOfDots(frame) {
+  const dotted = intervalsOf(frame).bars.filter(({ effect }) => effect !== null);
+  for (const { from, to, effect } of dotted) {
+    expect(effect / 100).toBeGreaterThan(from);
+    expect(effect / 100).toBeLessThan(to ?? Infinity);
+  }
+  return dotted.sort((one, other) => one.effect - other.effect).map(({ text }) => text);
+}
+
+test.each([
+  [1, write(2, 20, 900), ["set x=1", "get x → 1", "set x=2"]],
+  [2, write(2, 20, 900), ["set x=1", "set x=2", "get x → 2"]],
+  [1, write(2, 20, null, "pending"), ["set x=1", "get x → 1"]],
+  [2, write(2, 20, null, "pending"), ["set x=1", "set x=2", "get x → 2"]],
+  [3, write(2, 20, 900), []],
+])("the dots explain a read of %i that overlaps a write (case %#)", (value, second, expected) => {
+  const writes = [write(1, 0, 10), second].map((one) => ({ ...one, replyKind: "done" }));
+  expect(orderOfDots(frameOf(writes, [read(value, 30, 40)]))).toEqual(expected);
+});
+
+test("a stale read gets no dot, and is marked together with the write that it missed", () => {
+  const frame = frameOf([write(1, 0, 10), write(2, 20, 30)], [read(1, 40, 50)]);
+  const { bars } = intervalsOf({ ...frame, harm: { falseAnswers: [{ client: "c2", seq: 1 }] } });
+  expect(bars.map(({ role, effect }) => [role, effect !== null])).toEqual([
+    ["", true],
+    ["missed", true],
+    ["misfit", false],
+  ]);
+});

@@ -49,8 +49,10 @@ class Intervals extends BaseElement {
   render() {
     const picture = this.frame && intervalsOf(this.frame);
     if (!picture) return nothing;
+
+    const hasDots = picture.bars.some(({ effect }) => effect !== null);
     return html`
-      <p>Each bar runs from a request to its response.</p>
+      <p>Each bar runs from a request to its response.${hasDots ? " It could take effect at its dot." : ""}</p>
       ${draw(picture, this.room, null)}`;
   }
 }
