@@ -5,7 +5,7 @@ import { PROTOCOLS } from "../../www/content/protocols.js";
 import { DirectEngine } from "../../www/engine/direct.js";
 import { freshCluster } from "../../www/playground/sandbox/fresh-cluster.js";
 import { Draft } from "../../www/playground/share/story/draft.js";
-import { withoutStory } from "../../www/playground/share/story/script.js";
+import { isPlainStory, withoutStory } from "../../www/playground/share/story/script.js";
 import { storyMoments } from "../../www/views/pictures/story-moments.js";
 import { plainText } from "../../www/views/player/commands.js";
 import { MAX_STEPS, MIN_STEPS } from "../../www/views/player/story/key-steps.js";
@@ -70,6 +70,15 @@ test("the classic partition becomes a story about two leaders and the write that
     expect.stringMatching(/^The partition healed\./),
     "x=2 survived. x=1 was discarded.",
   ]);
+  expect(draft.steps.map(({ looks }) => looks)).toEqual([
+    [expect.stringMatching(/^look group "3 of 5 votes"( n\d){3}$/)],
+    ["look n4", "look n5"],
+    ["look n5"],
+    [expect.stringMatching(/^look group "3 of 5 votes" n1 n2 n3$/)],
+    ["look entry 3"],
+    [],
+    [expect.stringMatching(/^look n[45]$/)],
+  ]);
 });
 
 test.each(Array.from({ length: RUNS }, (_, n) => n + 1))(
@@ -111,6 +120,7 @@ test("an author's words stay text, and a shared story can be edited again", asyn
   await draft.add(engine, draft.events[0]);
 
   const shared = Run.fromLink(Run.fromText(await draft.text(engine)).link(false));
+  expect(isPlainStory(shared.info().story, shared.text())).toBe(true);
   const reopened = await Draft.reopen(engine, shared.text());
   const oneLine = words.replace("\n", " ");
   expect(reopened.title).toBe(oneLine);
@@ -131,6 +141,51 @@ test("edits are kept when the run goes on, and steps are proposed for what is ne
   const captions = captionsOf(await propose(run, first));
   expect(captions.slice(0, first.steps.length)).toEqual(captionsOf(first));
   expect(captions.at(-1)).toBe("x=2 survived. x=1 was discarded.");
+});
+
+test("edits before an action in the past are kept, unless the runs have nothing in common", async () => {
+  const run = splitRun();
+  const first = await propose(run);
+  first.reword(1, "Mine.");
+  run.seek(first.steps[2].position);
+  run.act("crash n5");
+
+  const captions = captionsOf(await propose(run, first));
+  expect(captions.slice(0, 4)).toEqual([
+    ...captionsOf(first).slice(0, 3),
+    expect.stringMatching(/^n5 crashed/),
+  ]);
+
+  const other = Run.fromText(freshCluster("raft"));
+  other.run(1_500_000);
+  other.act("crash n1");
+  expect((await propose(other, first)).title).not.toBe(first.title);
+});
+
+test.each([2, 4])("acting at step %i of a shared story keeps its steps so far", async (count) => {
+  const draft = await propose(splitRun());
+  draft.rename("My title");
+  draft.reword(count - 1, "Mine.");
+  const run = Run.fromText(await draft.text(engine));
+  run.seekLine(run.info().story[2 * count - 1].line);
+  run.act("crash n1");
+
+  const resumed = await Draft.resume(engine, run.text(), run.frame());
+  expect(resumed.title).toBe("My title");
+  expect(resumed.steps.slice(0, count)).toEqual(draft.steps.slice(0, count));
+  expect(resumed.steps[count].caption).toMatch(/^n1 crashed/);
+});
+
+test("a setting or the commit of a no-op is never a step", async () => {
+  const run = Run.fromText("consensus 1\nprotocol raft\noption snapshot-after 3\n");
+  run.run(1_000_000);
+  run.act(`crash ${run.frame().nodes.find(({ kind }) => kind === "leading").name}`);
+
+  const { steps } = await propose(run);
+  expect(captionsOf({ steps }).join(" ")).not.toMatch(/option|no-op/);
+  expect([steps[0], steps.at(-1)].map(({ looks }) => looks[0])).toEqual(
+    Array(2).fill(expect.stringMatching(/^look group "2 of 3 votes"/)),
+  );
 });
 
 test("a lesson has the same events without its story", () => {

@@ -6,7 +6,7 @@ import { unzipSync } from "fflate";
 import { foreignSite } from "../figures/third-party-site.js";
 import { violations } from "../support/axe.js";
 import { open, share } from "../support/cluster.js";
-import { settled } from "../support/playback.js";
+import { playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 test.use({ asksOthers: true });
@@ -25,6 +25,8 @@ at 2400ms submit c2 -> n3 set x=2
 at 2900ms heal
 `;
 const TYPES = { ".js": "text/javascript", ".wasm": "application/wasm" };
+/** GitHub Pages runs Jekyll by default, which leaves these files and folders out of the site. */
+const SKIPPED_BY_JEKYLL = /(^|\/)[_.#~]|~$/;
 
 const steps = (dialog) => dialog.getByRole("list", { name: "Steps" }).locator(".step");
 
@@ -66,7 +68,9 @@ test("a run becomes a captioned figure on a static site that hosts the player it
   console.log(`the player is ${Math.round(bytes.length / 1000)} kB`);
 
   const site = await foreignSite();
-  for (const [name, file] of Object.entries(unzipSync(bytes)))
+  const files = unzipSync(bytes);
+  expect(Object.keys(files).filter((name) => SKIPPED_BY_JEKYLL.test(name))).toEqual([]);
+  for (const [name, file] of Object.entries(files))
     site.put(`/${name}`, Buffer.from(file), { "Content-Type": TYPES[path.extname(name)] ?? "text/plain" });
   const requests = [];
   page.on("request", (request) => requests.push(request.url()));
@@ -147,4 +151,29 @@ test("on a public address, two clicks put a stepped figure on the clipboard", as
 
   await page.goto(/src="(.+?)"/.exec(snippet)[1]);
   await expect(page.locator("playground-figure")).toContainText("1 of 7");
+});
+
+test("acting on a shared story keeps its captions, and a replay asks before it drops them", async ({
+  page,
+}) => {
+  const story = `${PARTITION.replace("open at 3s\n", "")}caption "My own words."\nstop\n`;
+  await open(page, `?sandbox#text=${encodeURIComponent(story)}`);
+  await playToStop(page);
+  await page.getByRole("button", { name: /^Submit( to leader)?$/ }).click();
+
+  const dialog = await share(page);
+  await expect(steps(dialog).first()).toContainText("My own words.");
+  await dialog.getByRole("button", { name: "Close" }).click();
+
+  await page.getByRole("tab", { name: "Rules" }).click();
+  const rule = page.locator("playground-panel").getByRole("switch").first();
+  for (const [choice, isOn] of [
+    ["Cancel", true],
+    ["Replay", false],
+  ]) {
+    await rule.click();
+    await page.getByRole("dialog").getByRole("button", { name: choice }).click();
+    await settled(page);
+    await expect(rule).toBeChecked({ checked: isOn });
+  }
 });

@@ -19,6 +19,7 @@ import { noticeStyles, RunElement } from "../../views/run/run-element.js";
 import { iconStyles } from "../sandbox/icons.js";
 import { Address } from "./address.js";
 import { appStyles } from "./app-styles.js";
+import { isReplay, mayReplay } from "./authored-story.js";
 import { FirstVisit } from "./first-visit.js";
 import { lessonStyles } from "./lesson-styles.js";
 import { openLink } from "./open-link.js";
@@ -161,7 +162,8 @@ export class App extends RunElement {
   }
 
   /** @param {import("../../engine/worker-host.js").Call[]} calls */
-  act(...calls) {
+  async act(...calls) {
+    if (isReplay(calls) && !(await mayReplay(this.page))) return false;
     this.address.onAct();
     return super.act(...calls);
   }

@@ -15,6 +15,7 @@ import { Draft } from "../share/story/draft.js";
 import { isPlainStory } from "../share/story/script.js";
 import { titleOf } from "../share/story/wording.js";
 import { FORMS, transcript } from "../share/transcript/transcript.js";
+import { drafts, hasAuthoredCaptions } from "./authored-story.js";
 import { linkTo, phoneLink, SAME } from "./phone-link.js";
 
 /** @import { Caption, Frame, Headline, Info } from "../../engine/types" */
@@ -26,13 +27,6 @@ import { linkTo, phoneLink, SAME } from "./phone-link.js";
 
 /** The number of latest key events from which a run gets its title. */
 const TITLE_EVENTS = 200;
-
-/**
- * The last story that was drafted and the scenario that it came from, so that edits survive closing the
- * dialog.
- * @type {{ draft: Draft, text: string } | null}
- */
-let last = null;
 
 /** @param {Page} page */
 export async function share(page) {
@@ -115,16 +109,23 @@ async function storyOf(page, info, { at, position }) {
   /** @type {(make: (engine: import("../share/story/script.js").Scratch) => Promise<Draft>) => StorySource} */
   const drafted = (make) => ({
     async draft(engine) {
-      last = { draft: await make(engine), text };
-      return last.draft;
+      drafts.last = { draft: await make(engine), info, text };
+      return drafts.last.draft;
     },
   });
+  const { last } = drafts;
 
-  if (!isOnStory(page))
-    return drafted((engine) => Draft.propose(engine, text, { at, position }, last?.draft));
-  if (isBuiltIn(info.title)) return { text, preset: STORY };
-  if (!isPlainStory(info.story, text)) return { text, preset: SANDBOX };
-  return drafted(async (engine) => (last?.text === text ? last.draft : Draft.reopen(engine, text)));
+  if (isOnStory(page)) {
+    if (isBuiltIn(info.title)) return { text, preset: STORY };
+    if (!isPlainStory(info.story, text)) return { text, preset: SANDBOX };
+    return drafted(async (engine) => (last?.text === text ? last.draft : Draft.reopen(engine, text)));
+  }
+
+  // Edits that were made to this run since it was opened are newer than the captions in its scenario.
+  const isEdited = last?.info === info && last.draft.isEdited;
+  if (!isEdited && (await hasAuthoredCaptions(page)))
+    return drafted((engine) => Draft.resume(engine, text, { at, position }));
+  return drafted((engine) => Draft.propose(engine, text, { at, position }, last?.draft));
 }
 
 /**

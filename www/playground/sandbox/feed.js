@@ -209,21 +209,10 @@ export class PlaygroundFeed extends FeedElement {
     this.focusList();
   }
 
-  /**
-   * @param {string} rule
-   * @param {boolean} on
-   */
-  async switchRule(rule, on) {
-    this.bubble("rewrite");
-    await this.player?.jump(["switchRule", [rule, on]]);
+  /** @param {import("../../engine/worker-host.js").Call} change a call that replays the run */
+  replayWith(change) {
     this.focusList();
-  }
-
-  /** @param {NonNullable<Causes["remedy"]>} setting */
-  async setOption({ option, value }) {
-    this.bubble("rewrite");
-    await this.player?.jump(["setOption", [option, value]]);
-    this.focusList();
+    this.bubble("do", change);
   }
 
   /** Keeps the keyboard focus in the feed when the button that had it disappears. */
@@ -301,13 +290,13 @@ export class PlaygroundFeed extends FeedElement {
       html`<p><b>${isRuleOff ? "Rule (off):" : "Rule:"}</b> ${rule.words}</p>
         <p class="row">
           <span>${renderCitation(rule.source)}</span>
-          <button class="link" @click=${() => this.switchRule(rule.key, isRuleOff)}>${label}</button>
+          <button class="link" @click=${() => this.replayWith(["switchRule", [rule.key, isRuleOff]])}>${label}</button>
         </p>`;
 
     const offer =
       remedy &&
       html`<p>
-        <button class="link" @click=${() => this.setOption(remedy)}>Replay with “${remedy.option}” ${remedy.value}</button>
+        <button class="link" @click=${() => this.replayWith(["setOption", [remedy.option, remedy.value]])}>Replay with “${remedy.option}” ${remedy.value}</button>
       </p>`;
     const reason = html`<div class="reason">${note ? html`<p>${note}</p>` : nothing}${offer}${cited}</div>`;
 

@@ -1,13 +1,15 @@
 // A story that is being made from a run: its title, its steps and the key events that could become steps.
 
 import { keySteps } from "../../../views/player/story/key-steps.js";
-import { cutAt, goTo, storyText, withoutStory } from "./script.js";
+import { lineOfStep } from "../../../views/player/story/story.js";
+import { looksAt } from "./looks.js";
+import { cutAt, goTo, looksOfCaptions, settingsOf, storyText, withoutStory } from "./script.js";
 import { Captions, titleOf } from "./wording.js";
 
-/** @import { Feed, Frame, Info, KeyEvent, TimelineWindow } from "../../../engine/types" */
+/** @import { Feed, Frame, Info, KeyEvent, PastActionView, TimelineWindow } from "../../../engine/types" */
 /** @import { Cursor, Scratch } from "./script.js" */
 
-/** @typedef {Cursor & { caption: string }} Step */
+/** @typedef {Cursor & { caption: string, looks: string[] }} Step `looks` are scenario lines */
 
 /** How long after the last action a story goes on, so that it shows the outcome. In microseconds. */
 const AFTERMATH = 1_500_000;
@@ -23,6 +25,11 @@ export class Draft {
    * @type {KeyEvent[]}
    */
   events = [];
+  /**
+   * The run's actions, oldest first.
+   * @type {PastActionView[]}
+   */
+  actions = [];
   /** True once the author has changed anything. */
   isEdited = false;
   /**
@@ -43,21 +50,25 @@ export class Draft {
    * @param {Scratch} engine
    * @param {string} text the run's printed scenario
    * @param {Cursor} now how far the author has watched it
-   * @param {Draft | null} [earlier] a draft whose edits are kept, if this run continues that one
+   * @param {Draft | null} [earlier] a draft whose edits are kept, for as long as this run matches that one
    */
   static async propose(engine, text, now, earlier = null) {
     const draft = new Draft(text);
     const { info, window } = await draft.survey(engine, now);
 
-    const kept = earlier?.isEdited && draft.run.startsWith(earlier.run) ? earlier : null;
-    draft.title = kept?.title ?? titleOf(info, draft.events, window);
-    draft.steps = [...(kept?.steps ?? [])];
-    draft.isEdited = kept !== null;
+    const fork = earlier?.isEdited ? draft.forkFrom(earlier) : 0;
+    const kept = earlier?.steps.filter(({ position }) => position < fork) ?? [];
+    if (!earlier || kept.length === 0) {
+      draft.title = titleOf(info, draft.events, window);
+      const proposed = keySteps(draft.events, draft.actions);
+      await draft.caption(engine, proposed.length > 0 ? proposed : [now]);
+      return draft;
+    }
 
     // The author has already decided about the events that the earlier draft knew.
-    const known = kept?.events.at(-1)?.position ?? -1;
-    const proposed = keySteps(draft.events, window.actions).filter(({ position }) => position > known);
-    await draft.caption(engine, proposed.length > 0 || kept ? proposed : [now]);
+    const known = earlier.events.findLast(({ position }) => position < fork)?.position ?? 0;
+    Object.assign(draft, { title: earlier.title, steps: kept, isEdited: true });
+    await draft.proposeAfter(engine, known);
     return draft;
   }
 
@@ -67,19 +78,82 @@ export class Draft {
    * @param {string} text its printed scenario, which must be a plain story
    */
   static async reopen(engine, text) {
-    await engine.open({ text });
-    const [{ story, title }] = /** @type {Info[]} */ (await engine.all([["info"]]));
-
     const draft = new Draft(text);
-    Object.assign(draft, { title, original: text });
-    for (const { line } of story.filter(({ kind }) => kind === "stop")) {
-      const [, frame] = await engine.all([["seekLine", [line]], ["frame"]]);
-      const { at, position, caption } = /** @type {Frame} */ (frame);
-      draft.steps.push({ at, position, caption: caption?.text ?? "" });
-    }
-
+    draft.original = text;
+    await draft.readSteps(engine, text);
     await draft.survey(engine, draft.steps[draft.steps.length - 1]);
     return draft;
+  }
+
+  /**
+   * Continues a story that its author has acted on. Its steps are kept, and new ones are proposed after them.
+   * @param {Scratch} engine
+   * @param {string} text the run's printed scenario, which has the captions up to the author's action
+   * @param {Cursor} now
+   */
+  static async resume(engine, text, now) {
+    const draft = new Draft(text);
+    draft.isEdited = true;
+    await draft.readSteps(engine, text);
+    await draft.survey(engine, now);
+    await draft.proposeAfter(engine, 0);
+    return draft;
+  }
+
+  /**
+   * Takes the title and the steps from a scenario.
+   * @param {Scratch} engine
+   * @param {string} text
+   */
+  async readSteps(engine, text) {
+    await engine.open({ text });
+    const [{ story, title }] = /** @type {Info[]} */ (await engine.all([["info"]]));
+    const looks = looksOfCaptions(text);
+
+    this.title = title;
+    for (const [n, { line }] of story.filter(({ kind }) => kind === "caption").entries()) {
+      const [, frame] = await engine.all([["seekLine", [lineOfStep(story, line)]], ["frame"]]);
+      const { at, position, caption } = /** @type {Frame} */ (frame);
+      this.steps.push({ at, position, caption: caption?.text ?? "", looks: looks[n] });
+    }
+  }
+
+  /**
+   * Proposes steps for the events that follow both a position and the existing steps.
+   * @param {Scratch} engine
+   * @param {number} known
+   */
+  async proposeAfter(engine, known) {
+    const from = Math.max(known, ...this.steps.map(({ position }) => position));
+    const later = this.events.filter(({ position }) => position > from);
+    await this.caption(engine, keySteps(later, this.actions));
+  }
+
+  /**
+   * True if a scenario has the same protocol, servers, rules and options as this draft's run.
+   * @param {string} text
+   */
+  hasSettingsOf(text) {
+    return settingsOf(text) === settingsOf(this.run);
+  }
+
+  /**
+   * Returns the first position at which this run differs from another draft's. It's 0 if they are unrelated.
+   * @param {Draft} other
+   */
+  forkFrom(other) {
+    if (!other.hasSettingsOf(this.run)) return 0;
+
+    const count = Math.max(this.actions.length, other.actions.length);
+    for (let n = 0; n < count; n += 1) {
+      const [ours, theirs] = [this.actions[n], other.actions[n]];
+      if (ours?.at === theirs?.at && ours.position === theirs.position && ours.text === theirs.text) continue;
+
+      // Every fresh cluster starts alike, so runs that begin with different actions have nothing in common.
+      if (n === 0 && theirs) return 0;
+      return Math.min(ours?.position ?? Infinity, theirs?.position ?? Infinity);
+    }
+    return Infinity;
   }
 
   /**
@@ -105,6 +179,7 @@ export class Draft {
       ])
     );
     this.events = feed.events.toReversed();
+    this.actions = window.actions;
     return { info, window };
   }
 
@@ -120,12 +195,13 @@ export class Draft {
     for (const moment of moments) {
       const { at, position } = moment;
       await goTo(engine, moment);
-      const [{ headline }] = /** @type {Feed[]} */ (await engine.all([["feed", [0, 0]]]));
-      this.steps.push({
-        at,
-        position,
-        caption: captions.write("kind" in moment ? moment : null, headline, at),
-      });
+      const [{ headline }, frame] = /** @type {[Feed, Frame]} */ (
+        await engine.all([["feed", [0, 0]], ["frame"]])
+      );
+
+      const event = "kind" in moment ? moment : null;
+      const caption = captions.write(event, headline, at);
+      this.steps.push({ at, position, caption, looks: event ? looksAt(event, frame) : [] });
     }
     this.steps.sort((a, b) => a.position - b.position || a.at - b.at);
   }
@@ -176,7 +252,6 @@ export class Draft {
     const cursors = steps.map(({ at, position }) => `${at}#${position}`).join(" ");
     if (cursors !== this.cut.cursors) this.cut = { pieces: await cutAt(engine, this.run, steps), cursors };
 
-    const captions = steps.map(({ caption }) => caption);
-    return storyText(this.cut.pieces, this.title, captions);
+    return storyText(this.cut.pieces, this.title, steps);
   }
 }

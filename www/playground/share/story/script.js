@@ -17,6 +17,9 @@ const STORY_LINE =
   /^\s*(caption|stop|ask|answer|goal|look|leave|expect|open at|invite "(\\.|[^"\\])*" (back|without))\b.*\n/gm;
 /** Matches the start of an invitation, up to its action. */
 const INVITATION = /^invite "(\\.|[^"\\])*" /gm;
+/** Matches a caption together with the `look` lines next to it. */
+const CAPTION_WITH_LOOKS = /(^look .*\n+)*^caption .*\n+(^look .*\n+)*/gm;
+const LOOK_LINE = /^look .*$/gm;
 const TITLE_LINE = /^title .*\n/m;
 /** Each step replays the run once whenever a step is added or removed. */
 const MAX_EDITABLE_STEPS = 50;
@@ -32,17 +35,33 @@ export function withoutStory(text) {
 }
 
 /**
- * True if a story is a few captions that are each followed by a stop, so that the Share dialog can rewrite
- * it.
+ * Returns a printed scenario's header without its title. A blank line ends the header.
+ * @param {string} text
+ */
+export function settingsOf(text) {
+  return withoutStory(text).replace(TITLE_LINE, "").split("\n\n")[0].trim();
+}
+
+/**
+ * Returns the `look` lines that belong to each caption.
+ * @param {string} text a printed scenario
+ * @returns {string[][]}
+ */
+export function looksOfCaptions(text) {
+  return Array.from(text.matchAll(CAPTION_WITH_LOOKS), ([lines]) => lines.match(LOOK_LINE) ?? []);
+}
+
+/**
+ * True if a story is a few captions that are each followed by a stop, with any `look` lines next to them. The
+ * Share dialog can rewrite such a story.
  * @param {Info["story"]} story
  * @param {string} text the printed scenario
  */
 export function isPlainStory(story, text) {
   const alternates = story.every(({ kind }, n) => kind === (n % 2 === 0 ? "caption" : "stop"));
+  const hasStrayLook = text.replace(CAPTION_WITH_LOOKS, "").match(LOOK_LINE) !== null;
   const steps = story.length / 2;
-  return (
-    Number.isInteger(steps) && steps > 0 && steps <= MAX_EDITABLE_STEPS && alternates && !/^look /m.test(text)
-  );
+  return Number.isInteger(steps) && steps > 0 && steps <= MAX_EDITABLE_STEPS && alternates && !hasStrayLook;
 }
 
 /**
@@ -80,14 +99,15 @@ export async function cutAt(engine, text, cursors) {
  * Returns the scenario of a story.
  * @param {string[]} pieces see `cutAt`
  * @param {string} title
- * @param {string[]} captions one for each piece
+ * @param {{ caption: string, looks: string[] }[]} steps one for each piece
  */
-export function storyText(pieces, title, captions) {
-  // A brace would start a value, such as {leader}.
-  const steps = pieces.map(
-    (piece, n) => `${piece}caption ${quoted(captions[n].replaceAll("{", "{{"))}\nstop\n`,
-  );
-  return steps.join("").replace("\n", () => `\ntitle ${quoted(title)}\n`);
+export function storyText(pieces, title, steps) {
+  const written = steps.map(({ caption, looks }, n) => {
+    // A brace would start a value, such as {leader}.
+    const lines = [`caption ${quoted(caption.replaceAll("{", "{{"))}`, ...looks, "stop"];
+    return `${pieces[n]}${lines.join("\n")}\n`;
+  });
+  return written.join("").replace("\n", () => `\ntitle ${quoted(title)}\n`);
 }
 
 /**

@@ -14,11 +14,14 @@ const TIERS = [
   ["violation", "truncated", "cannot-commit", "elected", "recovered"],
   ["election", "split-vote", "stepped-down", "outbid", "stalled"],
 ];
+/** The position just after the cluster has booted, at which the feed lists the run's rules and options. */
+const START = 1;
 /** Matches the scenario lines that are the run's input, rather than something that happens to the cluster. */
 const ROUTINE_ACTION = /^(submit|retry|deliver|fire|sync|hold|release|switch)\b/;
 
 /**
  * Returns the events that deserve a step, oldest first: between four and eight, if the run has that many.
+ * A setting or the commit of a no-op never does.
  * @param {KeyEvent[]} events oldest first
  * @param {Pick<PastActionView, "position" | "text">[]} actions
  */
@@ -27,14 +30,20 @@ export function keySteps(events, actions) {
     actions.filter(({ text }) => !ROUTINE_ACTION.test(text)).map(({ position }) => position),
   );
   /** @param {KeyEvent} event */
+  const isWorthAStep = (event) => {
+    if (event.kind === "committed") return isWrite(event);
+    const isSetting = event.kind === "action" && event.position <= START && event.servers.length === 0;
+    return !isSetting;
+  };
+  /** @param {KeyEvent} event */
   const tierOf = (event) => {
     if (event.kind === "action") return faults.has(event.position) ? 0 : TIERS.length;
-    if (event.kind === "committed") return isWrite(event) ? 0 : TIERS.length;
+    if (event.kind === "committed") return 0;
     const tier = TIERS.findIndex((kinds) => kinds.includes(event.kind));
     return tier < 0 ? TIERS.length : tier;
   };
 
-  const moments = onePerPosition(fromBeforeFirstAction(events), tierOf);
+  const moments = onePerPosition(fromBeforeFirstAction(events.filter(isWorthAStep)), tierOf);
   const ends = [moments[0], lastOf(moments, tierOf)].filter((event) => event !== undefined);
   const between = moments.filter(
     ({ position }) => position > ends[0].position && position < ends[1].position,

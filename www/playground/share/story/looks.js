@@ -1,0 +1,40 @@
+// Chooses what a proposed step highlights, so that its picture shows what its caption is about.
+
+/** @import { Frame, KeyEvent } from "../../../engine/types" */
+
+/**
+ * Returns the `look` lines for a key event: the voters of an election that was won, the entry of a commit, and
+ * otherwise the event's servers.
+ * @param {KeyEvent} event
+ * @param {Frame} frame the frame just after the event
+ * @returns {string[]}
+ */
+export function looksAt(event, frame) {
+  const voters = event.kind === "elected" ? lookAtVoters(frame) : "";
+  const entry = event.kind === "committed" ? lookAtEntry(event, frame) : "";
+  return voters || entry ? [voters || entry] : event.servers.map((server) => `look ${server}`);
+}
+
+/** @param {Frame} frame */
+function lookAtVoters({ majority, nodes }) {
+  if (!majority?.reached || majority.data) return "";
+
+  const voters = nodes.filter(({ id }) => majority.nodes.includes(id)).map(({ name }) => name);
+  const count = majority.groups ?? `${voters.length} of ${majority.of}`;
+  return `look group "${count} ${majority.what}" ${voters.join(" ")}`;
+}
+
+/**
+ * @param {KeyEvent} commit
+ * @param {Frame} frame
+ */
+function lookAtEntry({ sentence, servers }, { nodes, chosen }) {
+  const named = sentence.find(({ kind }) => kind === "entry")?.text;
+  const cells = nodes.filter(({ name }) => servers.includes(name)).flatMap((node) => node.cells);
+
+  // The same command may have been committed before, so take its latest entry.
+  const entry = chosen.findLast(({ index }) =>
+    cells.some((cell) => cell.index === index && cell.chip === named),
+  );
+  return entry ? `look entry ${entry.index}` : "";
+}
