@@ -100,9 +100,13 @@ test.each(Array.from({ length: RUNS }, (_, n) => n + 1))(
     for (const { caption, moment } of steps) {
       run.seek(moment.frame.position);
       const { headline, events } = run.feed(0, 5);
-      const said = [headline.titleParts, headline.body, ...events.map(({ sentence }) => sentence)].map(
-        plainText,
-      );
+      const moments = run.moments(moment.frame.position - 1, moment.frame.position).map(({ text }) => text);
+      const said = [
+        ...moments,
+        headline.titleParts,
+        headline.body,
+        ...events.map(({ sentence }) => sentence),
+      ].map(plainText);
       for (const sentence of caption.split(/(?<=\.) /).filter((one) => !one.startsWith("The time is ")))
         expect(said.join(" ")).toContain(sentence);
     }
@@ -186,6 +190,69 @@ test("a setting or the commit of a no-op is never a step", async () => {
   expect([steps[0], steps.at(-1)].map(({ looks }) => looks[0])).toEqual(
     Array(2).fill(expect.stringMatching(/^look group "2 of 3 votes"/)),
   );
+});
+
+test("an election explains itself, from the opening state to the deciding vote", async () => {
+  const run = Run.fromText(freshCluster("raft", 3));
+  run.run(1_500_000);
+  expect(captionsOf(await propose(run))).toEqual([
+    expect.stringMatching(/^3 servers start/),
+    expect.stringMatching(/^n2 timed out/),
+    expect.stringMatching(/n3 votes for n2/),
+    expect.stringMatching(/^n2 is the leader of term 1/),
+  ]);
+});
+
+test("a single write explains itself, up to the followers learning of its commit", async () => {
+  const run = Run.fromText(freshCluster("raft", 3));
+  run.run(1_500_000);
+  run.act("submit c1 -> n2 set key=value");
+  const draft = await propose(run);
+
+  expect(draft.title).toBe("Raft: a committed write");
+  expect(captionsOf(draft).slice(1)).toEqual([
+    "c1 submitted key=value to n2.",
+    expect.stringMatching(/^n2 stores c1's command/),
+    expect.stringMatching(/^n[13] stores n2's entries/),
+    expect.stringMatching(/^n2 committed key=value/),
+    expect.stringMatching(/^n2 tells c1/),
+    expect.stringMatching(/^n2 tells n[13] that entries up to 2 are committed/),
+  ]);
+});
+
+test("simultaneous faults share a step, and a re-elected server isn't a new leader", async () => {
+  const run = Run.fromText(freshCluster("raft", 3));
+  run.run(1_628_269);
+  run.act("cut n3<->n1");
+  run.act("cut n3<->n2");
+  run.run(2_831_570);
+  run.act("submit c2 -> n2 set x=1");
+  run.run(3_228_230);
+  run.act("heal");
+  const draft = await propose(run);
+
+  expect(captionsOf(draft).filter((caption) => /\bcut\./.test(caption))).toEqual(["2 links were cut."]);
+  expect(captionsOf(draft)).toContainEqual(expect.stringMatching(/^n2 is the leader of term [2-9]\. n2 won/));
+  expect(draft.title).toBe("Raft: a cut link, an election and a committed write");
+});
+
+test("a crowded story keeps the steps that its title names", async () => {
+  const run = splitRun();
+  run.act("heal");
+  for (let n = 0; n < 8; n += 1) {
+    run.run(3_500_000 + n * 200_000);
+    run.act(n % 2 === 0 ? "crash n1" : "restart n1");
+  }
+  const draft = await propose(run);
+
+  expect(draft.title).toBe("Raft: a partition, two leaders and a discarded write");
+  expect(captionsOf(draft).join(" ")).toMatch(/were partitioned.*Two leaders.*x=1 was discarded/);
+});
+
+test("a pasted direction mark doesn't stop a story from opening", async () => {
+  const draft = await propose(splitRun());
+  draft.reword(0, "המנהיג n5\u200f מנותק");
+  expect(Run.fromText(await draft.text(engine)).info().story[0].text).toBe("המנהיג n5 מנותק");
 });
 
 test("a lesson has the same events without its story", () => {

@@ -112,3 +112,11 @@ export function answerText({ text, kind, key, chip, outcome, reply, replyKind, s
   if (replyKind === "done") return `${chip} is ${kind === "set" ? "saved" : "done"}`;
   return kind === "get" ? `${key} is ${reply}` : `${text} → ${reply}`;
 }
+
+/**
+ * Splits text into sentences. Chinese and Japanese have full stops of their own, and no space after them.
+ * @param {string} text
+ */
+export function sentencesOf(text) {
+  return text.split(/(?<=[.?!؟])\s+|(?<=[。？！])(?![」』）”])\s*/).filter(Boolean);
+}

@@ -13,7 +13,7 @@ import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
 import { Draft } from "../share/story/draft.js";
 import { isPlainStory } from "../share/story/script.js";
-import { titleOf } from "../share/story/wording.js";
+import { titleOf } from "../share/story/title.js";
 import { FORMS, transcript } from "../share/transcript/transcript.js";
 import { drafts, hasAuthoredCaptions } from "./authored-story.js";
 import { linkTo, phoneLink, SAME } from "./phone-link.js";
@@ -91,7 +91,7 @@ async function defaultTitle(page, info, { at }) {
   if (player.isFixed || isOnStory(page) || !["", FREE].includes(lesson.title)) return lesson.title;
 
   const { events } = await engine.do("feed", 0, TITLE_EVENTS);
-  return titleOf(info, events, await engine.do("window", 0, at, 1, "time"));
+  return titleOf(info, events, await engine.do("window", 0, at, 1, "time")).title;
 }
 
 /**

@@ -4,6 +4,7 @@ import { errorMessage } from "../../ui/failure.js";
 import { delay, track } from "../../ui/pending.js";
 import { attributesOf, DEFAULT_OPTIONS } from "./figure-options.js";
 import { siteAddress } from "./site-address.js";
+import { withoutMarks } from "./story/script.js";
 import { SharedStory } from "./story/shared-story.js";
 import { FORMS } from "./transcript/transcript.js";
 
@@ -180,7 +181,8 @@ export class Sharing {
   }
 
   async writeMoment() {
-    this.moment = (await this.shareable.reword?.(this.momentTitle, this.sentence)) ?? this.moment;
+    const [title, sentence] = [this.momentTitle, this.sentence].map(withoutMarks);
+    this.moment = (await this.shareable.reword?.(title, sentence)) ?? this.moment;
   }
 
   async writeStory() {

@@ -1,12 +1,15 @@
-// A story that is being made from a run: its title, its steps and the key events that could become steps.
+// A story that is being made from a run: its title, its steps and the events that could become steps.
 
-import { keySteps } from "../../../views/player/story/key-steps.js";
+import { keySteps, MAX_STEPS } from "../../../views/player/story/key-steps.js";
 import { lineOfStep } from "../../../views/player/story/story.js";
+import { detailsOf, explanationOf } from "./details.js";
 import { looksAt } from "./looks.js";
 import { cutAt, goTo, looksOfCaptions, settingsOf, storyText, withoutStory } from "./script.js";
-import { Captions, titleOf } from "./wording.js";
+import { titleOf } from "./title.js";
+import { Captions, merged } from "./wording.js";
 
 /** @import { Feed, Frame, Info, KeyEvent, PastActionView, TimelineWindow } from "../../../engine/types" */
+/** @import { Detail } from "./details.js" */
 /** @import { Cursor, Scratch } from "./script.js" */
 
 /** @typedef {Cursor & { caption: string, looks: string[] }} Step `looks` are scenario lines */
@@ -15,6 +18,8 @@ import { Captions, titleOf } from "./wording.js";
 const AFTERMATH = 1_500_000;
 /** A story about a longer run only draws on its latest key events. */
 const MAX_EVENTS = 400;
+/** A story with more steps than this is about its outcomes, and isn't filled out with details. */
+const MAX_SHORT_STEPS = 5;
 
 export class Draft {
   title = "";
@@ -25,6 +30,11 @@ export class Draft {
    * @type {KeyEvent[]}
    */
   events = [];
+  /**
+   * The other events that could become steps, oldest first.
+   * @type {Detail[]}
+   */
+  details = [];
   /**
    * The run's actions, oldest first.
    * @type {PastActionView[]}
@@ -59,8 +69,9 @@ export class Draft {
     const fork = earlier?.isEdited ? draft.forkFrom(earlier) : 0;
     const kept = earlier?.steps.filter(({ position }) => position < fork) ?? [];
     if (!earlier || kept.length === 0) {
-      draft.title = titleOf(info, draft.events, window);
-      const proposed = keySteps(draft.events, draft.actions);
+      const { title, named } = titleOf(info, draft.events, window);
+      const proposed = draft.filledOut(keySteps(draft.events, draft.actions, named));
+      draft.title = title;
       await draft.caption(engine, proposed.length > 0 ? proposed : [now]);
       return draft;
     }
@@ -98,6 +109,49 @@ export class Draft {
     await draft.survey(engine, now);
     await draft.proposeAfter(engine, 0);
     return draft;
+  }
+
+  /**
+   * Adds the details that explain a short story, and the opening state of a run that nobody has acted on.
+   * @param {KeyEvent[]} steps
+   */
+  filledOut(steps) {
+    if (steps.length > MAX_SHORT_STEPS) return steps;
+
+    const isUntouched = this.actions.length === 0;
+    const opening = isUntouched ? this.details.filter(({ position }) => position === 1) : [];
+    const room = MAX_STEPS - steps.length - opening.length;
+    const all = [...opening, ...steps, ...explanationOf(steps, this.events, this.details, room)];
+    return all.sort((a, b) => a.position - b.position);
+  }
+
+  /**
+   * Returns the events that could become steps between two steps.
+   * @param {Cursor | null} from
+   * @param {Cursor | undefined} to
+   */
+  eventsBetween(from, to) {
+    return [...this.events, ...this.details]
+      .filter(({ position }) => position > (from?.position ?? -1) && position < (to?.position ?? Infinity))
+      .sort((a, b) => a.position - b.position);
+  }
+
+  /**
+   * Returns an event, merged with the actions that were performed at the same time since the previous step.
+   * @param {KeyEvent | Detail} event
+   */
+  withSimultaneous(event) {
+    if (event.kind !== "action") return event;
+
+    const previous = Math.max(
+      1,
+      ...this.steps.map(({ position }) => position).filter((n) => n < event.position),
+    );
+    const together = this.events.filter(
+      ({ kind, at, position }) =>
+        kind === "action" && at === event.at && position > previous && position <= event.position,
+    );
+    return together.length > 1 ? merged(together, this.actions) : event;
   }
 
   /**
@@ -180,17 +234,21 @@ export class Draft {
     );
     this.events = feed.events.toReversed();
     this.actions = window.actions;
+    this.details = await detailsOf(engine, this.events);
     return { info, window };
   }
 
   /**
    * Adds steps, with the engine's sentences as their captions.
    * @param {Scratch} engine
-   * @param {(KeyEvent | Cursor)[]} moments
+   * @param {(KeyEvent | Detail | Cursor)[]} moments
    */
   async caption(engine, moments) {
     await engine.open({ text: this.run });
-    const captions = new Captions(this.steps.map(({ caption }) => caption));
+    const captions = new Captions(
+      this.steps.map(({ caption }) => caption),
+      this.events,
+    );
 
     for (const moment of moments) {
       const { at, position } = moment;
@@ -199,7 +257,7 @@ export class Draft {
         await engine.all([["feed", [0, 0]], ["frame"]])
       );
 
-      const event = "kind" in moment ? moment : null;
+      const event = "kind" in moment ? this.withSimultaneous(moment) : null;
       const caption = captions.write(event, headline, at);
       this.steps.push({ at, position, caption, looks: event ? looksAt(event, frame) : [] });
     }
@@ -207,9 +265,9 @@ export class Draft {
   }
 
   /**
-   * Adds a step for a key event or any other moment, unless there is one already.
+   * Adds a step for an event or any other moment, unless there is one already.
    * @param {Scratch} engine
-   * @param {KeyEvent | Cursor} moment
+   * @param {KeyEvent | Detail | Cursor} moment
    * @returns {Promise<number>} the step's index
    */
   async add(engine, moment) {

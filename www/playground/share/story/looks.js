@@ -5,14 +5,18 @@
 /**
  * Returns the `look` lines for a key event: the voters of an election that was won, the entry of a commit, and
  * otherwise the event's servers.
- * @param {KeyEvent} event
+ * @param {KeyEvent | import("./details.js").Detail} event
  * @param {Frame} frame the frame just after the event
  * @returns {string[]}
  */
 export function looksAt(event, frame) {
   const voters = event.kind === "elected" ? lookAtVoters(frame) : "";
   const entry = event.kind === "committed" ? lookAtEntry(event, frame) : "";
-  return voters || entry ? [voters || entry] : event.servers.map((server) => `look ${server}`);
+  if (voters || entry) return [voters || entry];
+
+  // Highlighting every server would point at nothing.
+  const isEveryone = event.servers.length === frame.nodes.length && frame.nodes.length > 1;
+  return isEveryone ? [] : event.servers.map((server) => `look ${server}`);
 }
 
 /** @param {Frame} frame */

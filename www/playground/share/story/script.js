@@ -115,6 +115,16 @@ export function storyText(pieces, title, steps) {
  * @param {string} text
  */
 function quoted(text) {
-  const line = text.replace(/[\s\p{Cc}]+/gu, " ").trim();
+  const line = withoutMarks(text)
+    .replace(/[\s\p{Cc}]+/gu, " ")
+    .trim();
   return `"${line.replace(/["\\]/g, "\\$&")}"`;
+}
+
+/**
+ * Removes direction marks. They come with pasted text and the author can't see them, but the language refuses them.
+ * @param {string} text
+ */
+export function withoutMarks(text) {
+  return text.replace(/\p{Bidi_Control}/gu, "");
 }

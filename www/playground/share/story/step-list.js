@@ -1,23 +1,21 @@
-// <playground-step-list> lists a draft's steps, with the key events between them. The author can reword the
+// <playground-step-list> lists a draft's steps, with the events between them. The author can reword the
 // selected step, remove any step, and turn any event into one.
 
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import { BaseElement, css, define, html, nothing } from "../../../ui/element.js";
-import { counted } from "../../../ui/format.js";
+import { counted, sentencesOf } from "../../../ui/format.js";
 import { base, controls } from "../../../ui/styles.js";
 import { chipStyles, withChips } from "../../../views/player/chips.js";
 import { plainText } from "../../../views/player/commands.js";
 
-/** @import { KeyEvent } from "../../../engine/types" */
+/** @import { Cursor } from "./script.js" */
 /** @import { Draft, Step } from "./draft.js" */
 
 /**
  * The maximum length of a caption, in characters. Even a caption of nothing but braces then fits a scenario.
  */
 const MAX_CAPTION = 240;
-/** Splits a caption into its first sentence and the rest. */
-const FIRST_SENTENCE = /^(.+?[.?!])\s+(.+)$/s;
 
 const styles = css`
   :host {
@@ -37,7 +35,7 @@ const styles = css`
     padding: 4px;
     border: 0;
     background: none;
-    text-align: left;
+    text-align: start;
   }
   .mark {
     display: grid;
@@ -187,14 +185,14 @@ export class StepList extends BaseElement {
    * @param {number} n
    */
   renderCaption({ caption }, n) {
-    const [, first = caption, rest = ""] = FIRST_SENTENCE.exec(caption) ?? [];
+    const [first, ...rest] = sentencesOf(caption);
     // A command's state differs from step to step, and the preview shows it.
     const neutral = () => null;
 
     return html`
-      <button class="caption" title="Show and reword this step" @click=${() => this.choose("select", n)}>
+      <button class="caption" dir="auto" title="Show and reword this step" @click=${() => this.choose("select", n)}>
         <b>${first ? withChips(first, neutral) : "No caption"}</b>
-        <span class="dim">${withChips(rest, neutral)}</span>
+        <span class="dim">${withChips(rest.join(" "), neutral)}</span>
       </button>`;
   }
 
@@ -208,19 +206,17 @@ export class StepList extends BaseElement {
     /** @param {KeyboardEvent} event */
     const keepOneLine = (event) => event.key === "Enter" && event.preventDefault();
 
-    return html`<textarea aria-label="Caption of step ${n + 1}" rows="3" maxlength=${MAX_CAPTION}
+    return html`<textarea dir="auto" aria-label="Caption of step ${n + 1}" rows="3" maxlength=${MAX_CAPTION}
       .value=${live(caption)} @input=${onInput} @keydown=${keepOneLine}></textarea>`;
   }
 
   /**
-   * Renders the key events between two steps, folded into one line until the author asks for them.
+   * Renders the events between two steps, folded into one line until the author asks for them.
    * @param {Step | null} from
    * @param {Step | undefined} to
    */
   renderSkipped(from, to) {
-    const skipped = (this.draft?.events ?? []).filter(
-      ({ position }) => position > (from?.position ?? -1) && position < (to?.position ?? Infinity),
-    );
+    const skipped = this.draft?.eventsBetween(from, to) ?? [];
     if (skipped.length === 0) return nothing;
 
     if (skipped.some(({ position }) => this.unfolded.includes(position)))
@@ -253,7 +249,7 @@ export class StepList extends BaseElement {
   /**
    * Passes on a choice whose button is about to disappear.
    * @param {"select" | "remove" | "add"} name
-   * @param {number | KeyEvent} detail
+   * @param {number | Cursor} detail
    */
   choose(name, detail) {
     this.wantsFocus = true;

@@ -14,7 +14,7 @@ import { sentWhen } from "./late.js";
  */
 /**
  * An event. `line` is its trace line, and `text` describes it if it's worth mentioning.
- * @typedef {RunEvent & { line: string, text: string, isTurning: boolean }} Event
+ * @typedef {RunEvent & { line: string, text: string, grade: Moment["grade"] }} Event
  */
 /**
  * A message. `endedIn` is the event in which it arrived or was lost, or null while it's in flight. `term` is
@@ -148,7 +148,7 @@ function eventOf(event, line, described) {
     ...event,
     line: line.replace(COLUMNS, ""),
     text: moment?.text ?? "",
-    isTurning: moment?.grade === "turning",
+    grade: moment?.grade ?? "routine",
   };
 }
 

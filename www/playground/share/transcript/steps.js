@@ -111,11 +111,13 @@ export function isShown({ isRoutine }) {
  * @returns {Step[]}
  */
 function stepsIn(event, ended, isHeartbeat) {
-  const { position, at, place, kind, action, text, isTurning } = event;
+  const { position, at, place, kind, action, text, grade } = event;
   const arrows = ended.filter(isShown).map((message) => ({ ...arrowOf(message), position, at }));
   const isAction = kind === "refusal" || (kind === "action" && !QUIET.test(action ?? ""));
   const isDone = (isAction || (kind === "timer" && !isHeartbeat)) && ended.length === 0;
-  return text && (isTurning || isDone) ? [...arrows, { kind: "note", place, text, position, at }] : arrows;
+  return text && (grade === "turning" || isDone)
+    ? [...arrows, { kind: "note", place, text, position, at }]
+    : arrows;
 }
 
 /**

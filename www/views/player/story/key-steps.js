@@ -21,19 +21,28 @@ const ROUTINE_ACTION = /^(submit|retry|deliver|fire|sync|hold|release|switch)\b/
 
 /**
  * Returns the events that deserve a step, oldest first: between four and eight, if the run has that many.
- * A setting or the commit of a no-op never does.
+ * A setting or the commit of a no-op never does, and simultaneous faults share the step of the last one.
  * @param {KeyEvent[]} events oldest first
  * @param {Pick<PastActionView, "position" | "text">[]} actions
+ * @param {number[]} [named] the positions of the events that must be steps, because the story's title names them
  */
-export function keySteps(events, actions) {
+export function keySteps(events, actions, named = []) {
   const faults = new Set(
     actions.filter(({ text }) => !ROUTINE_ACTION.test(text)).map(({ position }) => position),
   );
+  const times = new Map(events.map(({ position, at }) => [position, at]));
+
   /** @param {KeyEvent} event */
   const isWorthAStep = (event) => {
     if (event.kind === "committed") return isWrite(event);
-    const isSetting = event.kind === "action" && event.position <= START && event.servers.length === 0;
-    return !isSetting;
+    if (event.kind !== "action") return true;
+
+    const isSetting = event.position <= START && event.servers.length === 0;
+    const sharesNextStep =
+      faults.has(event.position) &&
+      faults.has(event.position + 1) &&
+      times.get(event.position + 1) === event.at;
+    return !isSetting && !sharesNextStep;
   };
   /** @param {KeyEvent} event */
   const tierOf = (event) => {
@@ -56,7 +65,13 @@ export function keySteps(events, actions) {
       ends[1],
     );
 
-  const chosen = new Set([...ends, ...spread(inTier(0), MAX_STEPS - ends.length)]);
+  const violation = between.find(({ kind }) => kind === "violation");
+  const chosen = new Set([
+    ...ends,
+    ...between.filter((event) => event === violation || named.includes(event.position)),
+  ]);
+  const others = inTier(0).filter((event) => !chosen.has(event));
+  for (const event of spread(others, MAX_STEPS - chosen.size)) chosen.add(event);
   if (chosen.size + inTier(1).length <= MAX_STEPS) for (const event of inTier(1)) chosen.add(event);
   for (const event of [...inTier(1), ...moments]) if (chosen.size < MIN_STEPS) chosen.add(event);
 
@@ -117,18 +132,11 @@ function withoutRepeats(events, end) {
 }
 
 /**
- * Returns at most `count` events: any violation, and others at even distances.
+ * Returns at most `count` events, at even distances.
  * @param {KeyEvent[]} events
  * @param {number} count
  */
 function spread(events, count) {
   if (events.length <= count) return events;
-
-  const violation = events.filter(({ kind }) => kind === "violation").slice(0, 1);
-  const room = count - violation.length;
-  const others = Array.from(
-    { length: room },
-    (_, n) => events[Math.round((n * (events.length - 1)) / (room - 1))],
-  );
-  return [...violation, ...others];
+  return Array.from({ length: count }, (_, n) => events[Math.floor(((n + 0.5) * events.length) / count)]);
 }
