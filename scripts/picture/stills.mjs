@@ -2,7 +2,8 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { animationOf, FACES, fileOf, momentOf, renderWith } from "../../www/package/cli/picture.js";
+import { animationOf, momentOf } from "../../www/package/cli/picture.js";
+import { FACES, fileOf, Rasteriser } from "../../www/package/cli/raster.js";
 import { STORY } from "../../www/views/stage/presets.js";
 import { loadEngine } from "../build/engine.mjs";
 import { at, UserError } from "../tools.mjs";
@@ -67,7 +68,7 @@ export async function openRun(source) {
  */
 export async function pngOf(svg, scale) {
   const { Resvg } = await import("@resvg/resvg-js");
-  return renderWith(Resvg, fontFiles, svg, scale).png();
+  return new Rasteriser(Resvg, fontFiles).png(svg, scale);
 }
 
 /**
@@ -77,5 +78,6 @@ export async function pngOf(svg, scale) {
  */
 export async function gifOf(run, look) {
   const [{ Run }, { Resvg }] = await Promise.all([loadEngine(), import("@resvg/resvg-js")]);
-  return animationOf(Run, run, look, (svg) => renderWith(Resvg, fontFiles, svg).bitmap());
+  const rasteriser = new Rasteriser(Resvg, fontFiles);
+  return animationOf(Run, run, look, (svg) => rasteriser.bitmap(svg));
 }

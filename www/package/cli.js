@@ -10,6 +10,7 @@ import { programScenario } from "../workshop/cli/program-scenario.js";
 import { loadEngine } from "./cli/engines.js";
 import { read } from "./cli/files.js";
 import { messageOf, printError } from "./cli/output.js";
+import { FACES, fileOf, Rasteriser } from "./cli/raster.js";
 import { link, open, verify } from "./cli/scenarios.js";
 
 const USAGE = `usage:
@@ -48,23 +49,22 @@ async function picture(args) {
   const run = /#|:\/\//.test(what) ? Run.fromLink(what) : await open(what);
 
   if (file.endsWith(".gif")) {
-    const render = await loadRenderer();
-    writeFileSync(file, await animationOf(Run, run, look, (svg) => render(svg).bitmap()));
+    const rasteriser = await loadRasteriser();
+    writeFileSync(file, await animationOf(Run, run, look, (svg) => rasteriser.bitmap(svg)));
     return 0;
   }
 
   const svg = svgOf(momentOf(run, where), look);
-  if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRenderer())(svg).png() : svg);
+  if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRasteriser()).png(svg) : svg);
   else process.stdout.write(svg);
   return 0;
 }
 
-/** Returns a function that renders an SVG with the package's fonts. */
-async function loadRenderer() {
-  const { FACES, fileOf, renderWith } = await loadDrawing();
+/** Returns a rasteriser that has the package's fonts. */
+async function loadRasteriser() {
   const { Resvg } = await loadResvg();
   const fonts = FACES.map((face) => fileURLToPath(new URL(`fonts/${fileOf(face)}`, import.meta.url)));
-  return (svg) => renderWith(Resvg, fonts, svg);
+  return new Rasteriser(Resvg, fonts);
 }
 
 /**

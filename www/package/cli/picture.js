@@ -1,5 +1,5 @@
 // Parses the arguments of the `picture` command, and draws the requested moment or the whole story. The repository's
-// scripts use this module too, with their own engine and fonts, so it doesn't load either.
+// scripts use this module too, with their own engine, so it doesn't load one.
 
 import { parseArgs } from "node:util";
 import { DirectEngine } from "../../engine/direct.js";
@@ -145,28 +145,4 @@ export async function animationOf(maker, run, look, rasterise) {
     await engine.open({ text: await draft.text(engine) });
   }
   return storyGif(engine, look, rasterise);
-}
-
-/** A bundled font makes PNGs identical on every machine, including machines with no fonts installed. */
-const FONT = "Inter";
-export const FACES = ["400Regular", "600SemiBold", "700Bold"];
-
-/**
- * Returns the file name of a font face.
- * @param {string} face
- */
-export const fileOf = (face) => `${FONT}_${face}.ttf`;
-
-/**
- * Renders an SVG as pixels.
- * @param {typeof import("@resvg/resvg-js").Resvg} Resvg
- * @param {string[]} fontFiles the paths of all the font faces
- * @param {string} svg
- * @param {number} [scale] pixels per SVG pixel
- */
-export function renderWith(Resvg, fontFiles, svg, scale = 2) {
-  const font = { loadSystemFonts: false, fontFiles, defaultFontFamily: FONT };
-  const image = new Resvg(svg, { fitTo: { mode: "zoom", value: scale }, font }).render();
-  const { width, height } = image;
-  return { png: () => image.asPng(), bitmap: () => ({ data: image.pixels, width, height }) };
 }

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { momentOf, openRun, pngOf } from "../../../scripts/picture/stills.mjs";
 import { sampleRun } from "../../engine/testing/sample-run.js";
 import { STALE_LEADER, TRUNCATED } from "../../engine/testing/stale-leader.js";
@@ -11,7 +11,7 @@ import { pictureFile } from "./markup.js";
 import { colourOf, painted } from "./paint.js";
 import { asOnStage } from "./stage.js";
 import { still, stretchBefore } from "./still.js";
-import { wrapped } from "./words.js";
+import { paragraph, wrapped } from "./words.js";
 
 function moment(ms) {
   const run = sampleRun();
@@ -171,10 +171,36 @@ test("text never exceeds its width and is truncated if too long", () => {
   const face = { size: 10, width: 100, colour: "ink" };
   expect(wrapped("one two", face)).toEqual(["one two"]);
   expect(wrapped("one two three four five six", face).length).toBe(2);
-  expect(wrapped("x".repeat(100), face)).toEqual([expect.stringMatching(/^x{8,20}…$/)]);
+  expect(wrapped("x".repeat(30), face)).toEqual(["x".repeat(17), "x".repeat(13)]);
   const lines = wrapped("word ".repeat(200), { ...face, maxLines: 3 });
   expect(lines.length).toBe(3);
   expect(lines[2]).toMatch(/…$/);
+});
+
+test("Chinese wraps between characters, but not before punctuation", () => {
+  const face = { size: 10, width: 60, colour: "ink" };
+  expect(wrapped("旧的领导者们，n2 仍然接受写入。", face)).toEqual([
+    "旧的领导者",
+    "们，n2 仍然",
+    "接受写入。",
+  ]);
+});
+
+test("a Hebrew caption runs from the right edge", () => {
+  const [line] = paragraph("המנהיג n5 מנותק", 10, 0, { size: 10, width: 200, colour: "ink" }).shapes;
+  expect(line).toMatchObject({
+    text: "\u202bהמנהיג n5 מנותק\u202c",
+    attrs: { x: 210, "text-anchor": "end" },
+  });
+});
+
+test("a character that no font has gets a warning, and one that the bundled font has doesn't", async () => {
+  const warn = vi.spyOn(console, "error").mockImplementation(() => {});
+  await pngOf(
+    '<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"><text>Żółć \u{10fffd}</text></svg>',
+  );
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/can draw \u{10fffd}\. /u)]]);
+  warn.mockRestore();
 });
 
 test("a scenario's moment is drawn deterministically without a browser", async () => {

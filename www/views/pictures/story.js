@@ -1,7 +1,7 @@
 // Draws a story without a browser: each step as a card like the embedded figure, all steps as a strip, and the
 // frames of its animation.
 
-import { counted } from "../../ui/format.js";
+import { counted, sentencesOf } from "../../ui/format.js";
 import { readingTime } from "../player/captions.js";
 import { commandStates, partsOf } from "../player/commands.js";
 import { explainViolation } from "../player/violation.js";
@@ -48,8 +48,6 @@ const AROUND_ROWS = 100;
 const NUMBER = 56;
 const BAND_PADDING = 12;
 const STRIP = { columns: 2, gap: 20 };
-/** Splits a caption into its first sentence and the rest. */
-const FIRST_SENTENCE = /^(.+?[.?!])\s+(.+)$/s;
 
 /** The number of frames that lead up to each step, and how long each is shown in milliseconds. */
 export const APPROACH_FRAMES = 5;
@@ -195,7 +193,7 @@ function bandShape(steps, n, { width, picture, height }, isDimmed) {
  * @param {number} cardWidth
  */
 function captionShapes({ caption, moment: { frame } }, cardWidth) {
-  const [, first = caption, rest = ""] = FIRST_SENTENCE.exec(caption) ?? [];
+  const [first = "", ...rest] = sentencesOf(caption);
   const stateOf = commandStates(explainViolation({ frame })?.picture ?? frame);
   const width = cardWidth - EDGE - NUMBER - BAND_PADDING;
 
@@ -205,7 +203,7 @@ function captionShapes({ caption, moment: { frame } }, cardWidth) {
     colour: "ink",
     bold: true,
   });
-  const detail = paragraph(partsOf(rest, stateOf), EDGE, lead.bottom + 2, {
+  const detail = paragraph(partsOf(rest.join(" "), stateOf), EDGE, lead.bottom + 2, {
     width,
     size: SMALL + 1,
     colour: "dim",

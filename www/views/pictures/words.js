@@ -17,8 +17,14 @@ export const [SMALL, TEXT, STRONG] = SIZES.small;
 const BOLD = 1.1;
 /** The geometry of a command's chip, in ems. `ascent` is its height above the baseline. */
 const CHIP = { padding: 0.3, ascent: 0.98, height: 1.28, radius: 0.28 };
-/** `textWidth` errs on the wide side. This is the share of its estimate that a typical font needs. */
-const TYPICAL_WIDTH = 0.95;
+/** `textWidth` errs on the wide side. This share of its estimate lies between what Arial and Inter need. */
+const TYPICAL_WIDTH = 0.91;
+
+/** Matches where a line may break within Chinese or Japanese text, which is never before closing punctuation. */
+const BETWEEN_IDEOGRAPHS =
+  /(?<=[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}、。，：；！？])(?![\p{Po}\p{Pe}\p{Pf}\p{M}ー])/u;
+/** Matches text whose first letter belongs to a script that runs from right to left. */
+const RIGHT_TO_LEFT = /^\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/u;
 
 /** The style rules for groups whose classes are `entry` and a state. */
 export const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
@@ -95,14 +101,34 @@ function linesOf(sentence, face) {
   /** @type {Piece[][]} */
   const lines = [];
   for (const word of wordsOf(sentence)) {
-    const last = lines.at(-1);
-    const longer = last && joined([...last, { text: " " }, ...word]);
-    if (longer && !isWide(longer)) lines[lines.length - 1] = longer;
-    else lines.push(cut(word, isWide));
+    for (const [n, fragment] of fragmentsOf(word, isWide(word)).entries()) {
+      const last = lines.at(-1);
+      const longer = last && joined([...last, { text: n === 0 ? " " : "" }, ...fragment]);
+      if (longer && !isWide(longer)) lines[lines.length - 1] = longer;
+      else lines.push(cut(fragment, isWide));
+    }
   }
   if (lines.length <= maxLines) return lines;
 
   return [...lines.slice(0, maxLines - 1), cut(joined([...lines[maxLines - 1], { text: " …" }]), isWide)];
+}
+
+/**
+ * Splits a word wherever a line may break inside it: between ideographs, or else anywhere if it's too wide.
+ * @param {Piece[]} word
+ * @param {boolean} isTooWide
+ * @returns {Piece[][]}
+ */
+function fragmentsOf(word, isTooWide) {
+  const hasIdeographs = BETWEEN_IDEOGRAPHS.test(textOf(word));
+  if (!hasIdeographs && !isTooWide) return [word];
+
+  /** @param {string} text */
+  const split = (text) =>
+    hasIdeographs
+      ? text.split(BETWEEN_IDEOGRAPHS)
+      : Array.from(new Intl.Segmenter().segment(text), ({ segment }) => segment);
+  return word.flatMap((piece) => (piece.state ? [[piece]] : split(piece.text).map((text) => [{ text }])));
 }
 
 /**
@@ -143,10 +169,17 @@ export function paragraph(sentence, x, top, face) {
   const lines = linesOf(sentence, face);
   const look = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})` };
   const hasChips = lines.flat().some(({ state }) => state);
+  const isRightToLeft = RIGHT_TO_LEFT.test(textOf(lines.flat()));
 
   const shapes = lines.map((line, n) => {
     const key = `${top} ${n}`;
     const baseline = top + n * lineHeight + Math.round(size * 1.05);
+    // resvg ignores SVG's `direction`, so an embedding sets it. Chips would need the line's visual order.
+    if (isRightToLeft)
+      return words(key, `\u202b${textOf(line)}\u202c`, x + face.width, baseline, size, {
+        ...look,
+        "text-anchor": "end",
+      });
     return hasChips
       ? group(key, look, lineWithChips(line, x, baseline, face))
       : words(key, textOf(line), x, baseline, size, look);
