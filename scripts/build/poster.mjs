@@ -81,7 +81,7 @@ export function drawPoster(Run, scenario) {
   const headline = partsOf(first.text, commandStates(frame))
     .map((part) =>
       part.kind === "entry"
-        ? `<span class="${chipClasses(part.state)}">${escaped(part.text)}</span>`
+        ? `<span class="${chipClasses(part.state, part.term)}">${escaped(part.text)}</span>`
         : escaped(part.text),
     )
     .join("");

@@ -6,7 +6,7 @@
 /**
  * @typedef {object} Seats
  * @property {string[]} servers clockwise from the top
- * @property {string[]} clients top left, top right, bottom left and bottom right
+ * @property {string[]} clients top left, top right, bottom left and bottom right. An empty corner has an empty name
  */
 /** @typedef {{ nodes: { name: string, twinOf?: string }[], clients: { name: string }[] }} Cluster */
 
@@ -54,8 +54,9 @@ export function seatsFor(cluster, { story }, text) {
 
   const [first, ...others] = usual.servers;
   const servers = [first, ...improved(others, (order) => countBorders([first, ...order], partitions))];
-  const clients = improved(usual.clients, (order) => countStrays({ servers, clients: order }, partitions));
-  return { servers, clients };
+  const corners = [...usual.clients, ...CORNERS.slice(usual.clients.length).map(() => "")];
+  const clients = improved(corners, (order) => countStrays({ servers, clients: order }, partitions));
+  return { servers, clients: clients.slice(0, clients.findLastIndex(Boolean) + 1) };
 }
 
 /**
@@ -103,7 +104,7 @@ function countStrays(seats, partitions) {
 }
 
 /**
- * Swaps two names at a time for as long as that lowers the cost, so an order that is good enough stays as it is.
+ * Swaps two seats at a time for as long as that lowers the cost, so an order that is good enough stays as it is.
  * @param {string[]} order
  * @param {(order: string[]) => number} costOf
  * @returns {string[]}
@@ -112,9 +113,9 @@ function improved(order, costOf) {
   let best = order;
   let lowest = costOf(order);
 
-  for (const [n, a] of order.entries())
-    for (const b of order.slice(n + 1)) {
-      const swapped = order.map((name) => (name === a ? b : name === b ? a : name));
+  for (let a = 0; a < order.length; a += 1)
+    for (let b = a + 1; b < order.length; b += 1) {
+      const swapped = order.with(a, order[b]).with(b, order[a]);
       const cost = costOf(swapped);
       if (cost < lowest) [best, lowest] = [swapped, cost];
     }

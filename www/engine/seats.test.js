@@ -6,7 +6,7 @@ const named = (letter, count) => Array.from({ length: count }, (_, n) => ({ name
 /** Returns the seats for a script as one line: the servers clockwise, and then the clients. */
 function seated(servers, lines, story = [{ kind: "caption" }]) {
   const seats = seatsFor({ nodes: named("n", servers), clients: named("c", 2) }, { story }, lines.join("\n"));
-  return [...seats.servers, ...seats.clients].join(" ");
+  return [...seats.servers, ...seats.clients.map((name) => name || "-")].join(" ");
 }
 
 test("the usual seats stay if they keep the sides together", () => {
@@ -23,6 +23,10 @@ test("a story gets the order that keeps most of its sides together, with n1 on t
 
 test("a story's clients take the corners next to their sides", () => {
   expect(seated(5, ["partition n1 n2 c1 | n3 n4 n5 c2"])).toBe("n1 n2 n3 n4 n5 c2 c1");
+});
+
+test("a corner stays empty if no client belongs on its side", () => {
+  expect(seated(3, ["partition n1 c1 | n2 n3 c2"])).toBe("n1 n2 n3 c1 - c2");
 });
 
 test("the user's own partitions don't change the seats", () => {

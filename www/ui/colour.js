@@ -1,5 +1,6 @@
 // The colour palette, in which each colour has one meaning. Ink marks what can be pressed, blue the newest
-// term, gold client data, and red whatever is lost, cut off, down or broken. Everything else is grey.
+// term, gold client data, and red whatever is lost, cut off, down or broken. Teal and violet tell the terms of
+// uncommitted entries apart. Everything else is grey.
 
 /** @typedef {"light" | "dark"} Theme */
 
@@ -32,6 +33,11 @@ const COLOURS = {
   "red-pale": ["#fbe9e6", "#3a1d1e"],
   red: ["#c0271b", "#ff8676"],
   "red-ground": ["#fbf0ed", "#211618"],
+  // These stay apart from each other and from gold with all three kinds of colour blindness.
+  "tint-1": ["#68c6ba", "#16766c"],
+  "tint-2": ["#b9a0f2", "#6d4fc0"],
+  "tint-3": ["#bfebe2", "#27504b"],
+  "tint-4": ["#e0d2fc", "#3d3270"],
   t0: ["#66707e", "#828b9a"],
   ...Object.fromEntries(LIGHT_TERMS.map((hue, n) => [`t${n + 1}`, [hue, DARK_TERMS[n]]])),
 };

@@ -24,6 +24,7 @@ test.each(["light", "dark"])(
       ["ink", "band"],
       ["ink", "votes"],
       ["red", "red-ground"],
+      ...[1, 2, 3, 4].map((n) => ["ink", `tint-${n}`]),
     ])
       expect(contrast(colours[name], colours[ground]), `${name} on ${ground}`).toBeGreaterThanOrEqual(4.5);
     for (const name of ["edge", "data-edge"])

@@ -5,6 +5,7 @@ import { renderCitation } from "../../content/citations.js";
 import { termsOf } from "../../engine/terms.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
 import { base } from "../../ui/styles.js";
+import { entryClasses } from "../../views/draw/entry.js";
 import { chipStyles, withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
 import { icon, iconStyles } from "./icons.js";
@@ -138,7 +139,7 @@ function renderEntry({ term, mark, text, isCommand, state }, frame) {
   const age = termsOf(frame).current.has(term) ? "current" : "";
   const badge = html`<span class="mark ${age}">${mark}</span>`;
   const content = html`<span class=${isCommand ? "command" : nothing}>${text}</span>`;
-  return html`<span class="cell entry ${state}" translate="no">${badge} ${content}</span>`;
+  return html`<span class="cell ${entryClasses({ state, term })}" translate="no">${badge} ${content}</span>`;
 }
 
 /**

@@ -1,13 +1,21 @@
 // How a log entry looks, wherever it appears: in a log, on a message, in a sentence or in an exported picture.
-// Its colours only ever show its state.
+// Its colours show its state. Committed entries at one index are identical, so only an uncommitted entry also shows
+// its term, as a tint.
+
+import { round } from "./geometry.js";
 
 /**
  * - `committed`: it is the committed entry at its index.
  * - `unlearned`: it is committed, but the server that holds this copy doesn't know that.
  * - `uncommitted`: it isn't committed, but still could be.
- * - `conflicts`: a different entry is committed at its index.
+ * - `conflicts`: it can't be committed, because a different entry is committed at its index or before it.
  * - `discarded`: the server has removed it.
  * @typedef {"committed" | "unlearned" | "uncommitted" | "conflicts" | "discarded"} EntryState
+ */
+
+/**
+ * An entry's state, and its term if that is known.
+ * @typedef {{ state: EntryState, term?: string }} EntryStatus
  */
 
 /**
@@ -24,20 +32,45 @@ const LOOKS = {
   discarded: { fill: "red-pale", edge: "red", ink: "red", isStruck: true },
 };
 
-/** The CSS for HTML elements whose classes are `entry` and a state. */
-export const ENTRY_CSS = rules(
-  (entry, { fill, edge, ink, isDashed, isStruck }) => `
+/** The palette's tints, for terms 2 to 5. Term 1 goes without one, and the five repeat. */
+const TINTS = ["tint-1", "tint-2", "tint-3", "tint-4"];
+/** The horizontal distance between two lines of the hatching, in pixels. */
+const HATCH_PITCH = 9;
+
+/**
+ * Without hatching, pale red would look like one of the tints to someone with protanopia.
+ * @param {string} colour
+ */
+const hatching = (colour) => `repeating-linear-gradient(135deg, transparent 0 5px, ${colour} 0 6.5px)`;
+
+/** The CSS for HTML elements with the classes from `entryClasses`. */
+export const ENTRY_CSS = `
+  ${rules(
+    (entry, { fill, edge, ink, isDashed, isStruck }) => `
     ${entry} {
       border: 1px ${isDashed ? "dashed" : "solid"} var(--${edge});
       background: var(--${fill});
       color: var(--${ink});
       text-decoration-line: ${isStruck ? "line-through" : "none"};
     }`,
-);
+  )}
+  ${TINTS.map((tint) => `.entry.${tint} { background: var(--${tint}); }`).join("\n")}
+  .entry.conflicts {
+    background-image: ${hatching("color-mix(in srgb, var(--red) 22%, transparent)")};
+  }
+  @media (forced-colors: active) {
+    .entry.conflicts {
+      forced-color-adjust: none;
+      border-color: CanvasText;
+      background: ${hatching("color-mix(in srgb, CanvasText 35%, Canvas)")};
+      color: CanvasText;
+    }
+  }`;
 
-/** The CSS for SVG groups whose classes are `entry` and a state, and which contain a `rect` and `text`. */
-export const ENTRY_SVG_CSS = rules(
-  (entry, { fill, edge, ink, isDashed, isStruck }) => `
+/** The CSS for SVG groups with those classes, which contain a `rect`, `text` and possibly a `hatch` path. */
+export const ENTRY_SVG_CSS = `
+  ${rules(
+    (entry, { fill, edge, ink, isDashed, isStruck }) => `
     ${entry} rect {
       fill: var(--${fill});
       stroke: var(--${edge});
@@ -47,13 +80,53 @@ export const ENTRY_SVG_CSS = rules(
       fill: var(--${ink});
       ${isStruck ? "text-decoration: line-through;" : ""}
     }`,
-);
+  )}
+  ${TINTS.map((tint) => `.entry.${tint} rect { fill: var(--${tint}); }`).join("\n")}
+  .entry .hatch {
+    fill: none;
+    stroke: var(--red);
+    stroke-width: 1.5;
+    stroke-opacity: 0.22;
+  }`;
 
 /** @param {(selector: string, look: EntryLook) => string} rule */
 function rules(rule) {
   return Object.entries(LOOKS)
     .map(([state, look]) => rule(`.entry.${state}`, look))
     .join("\n");
+}
+
+/**
+ * Returns the classes that give an entry its colours.
+ * @param {EntryStatus} entry
+ */
+export function entryClasses({ state, term = "" }) {
+  const tint = state === "uncommitted" ? tintOf(term) : undefined;
+  return tint ? `entry ${state} ${tint}` : `entry ${state}`;
+}
+
+/**
+ * Returns a term's tint, if it has one. A ballot such as `1.3` also depends on its proposer, so that rivals in one
+ * round differ.
+ * @param {string} term
+ */
+function tintOf(term) {
+  const [number, proposer = 1] = term.split(".").map(Number);
+  if (!(number > 0)) return undefined;
+  return TINTS[((number - 1 + 2 * Math.max(0, proposer - 1)) % (TINTS.length + 1)) - 1];
+}
+
+/**
+ * Returns the path of the hatching in an SVG entry. It isn't a pattern, because exported shapes are self-contained.
+ * @param {import("./geometry.js").Box} box
+ */
+export function hatchPath({ x, y, w, h }) {
+  let path = "";
+  for (let reach = HATCH_PITCH; reach < w + h - HATCH_PITCH / 2; reach += HATCH_PITCH) {
+    const [across, down] = [Math.min(reach, w), Math.min(reach, h)];
+    path += `M${round(x + across)} ${round(y + reach - across)}L${round(x + reach - down)} ${round(y + down)}`;
+  }
+  return path;
 }
 
 /**
@@ -87,7 +160,7 @@ export function stateOfCopy(copy, { up }) {
 export function stateWords({ protocol: { committed, slots } }, { harm }) {
   return {
     committed,
-    unlearned: slots ? "not learned here" : "not known here",
+    unlearned: `server doesn't know it's ${committed}`,
     uncommitted: slots ? "accepted" : "uncommitted",
     // Once an invariant is violated, the committed entry may be the one that disappears.
     conflicts: harm ? "conflicting" : `can't be ${committed}`,

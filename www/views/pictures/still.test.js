@@ -50,10 +50,9 @@ test.each(["light", "dark"])("in the %s theme, entries are legible and links are
     Object.fromEntries(shapesIn(asOnStage([shape])[0]).map((one) => [one.key, one.attrs]));
   const paint = (attrs, name) => colourOf(String(attrs[name]), palette).colour;
   for (const state of ["committed", "unlearned", "uncommitted", "conflicts", "discarded"]) {
-    const entry = entryShape("entry", { state, mark: "t1", text: "x=1" }, { x: 0, y: 0, w: 60 }, 13);
-    const { cell, mark, command } = parts(entry);
-    for (const text of [mark, command])
-      expect(contrast(paint(text, "fill"), paint(cell, "fill")), state).toBeGreaterThanOrEqual(4.5);
+    const entry = entryShape("entry", { state, term: "2", text: "x=1" }, { x: 0, y: 0, w: 60 }, 13);
+    const { cell, command } = parts(entry);
+    expect(contrast(paint(command, "fill"), paint(cell, "fill")), state).toBeGreaterThanOrEqual(4.5);
   }
   const line = { key: "line", tag: "path", attrs: { class: "open" } };
   const { line: link } = parts({ key: "link", tag: "g", attrs: { class: "link" }, children: [line] });

@@ -1,13 +1,14 @@
 // Lays out the text of a static image, wrapping it to fit the width.
 
 import { SIZES } from "../../ui/colour.js";
-import { ENTRY_SVG_CSS } from "../draw/entry.js";
+import { ENTRY_SVG_CSS, entryClasses } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
+import { hatchShapes } from "../stage/entry-shape.js";
 import { group, part, words } from "../stage/scene.js";
 import { rulesOf, styled } from "./cascade.js";
 
-/** @import { EntryState } from "../draw/entry.js" */
+/** @import { EntryState, EntryStatus } from "../draw/entry.js" */
 /** @import { Part } from "../player/commands.js" */
 /** @import { Shape } from "../stage/scene.js" */
 
@@ -40,7 +41,7 @@ export const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
 
 /**
  * A chip, or the plain text between chips if it has no state.
- * @typedef {{ text: string, state?: EntryState | null }} Piece
+ * @typedef {{ text: string, state?: EntryState | null, term?: string }} Piece
  */
 
 /**
@@ -53,9 +54,9 @@ function wordsOf(sentence) {
   const found = [[]];
   const pieces = /** @type {Piece[]} */ (typeof sentence === "string" ? [{ text: sentence }] : sentence);
 
-  for (const { text, state } of pieces) {
+  for (const { text, state, term } of pieces) {
     const [first, ...others] = state ? [text] : text.split(/\s+/);
-    found.at(-1)?.push({ text: first, state });
+    found.at(-1)?.push({ text: first, state, term });
     found.push(...others.map((word) => [{ text: word }]));
   }
 
@@ -69,10 +70,10 @@ function wordsOf(sentence) {
 function joined(pieces) {
   /** @type {Piece[]} */
   const merged = [];
-  for (const { text, state } of pieces) {
+  for (const { text, state, term } of pieces) {
     const last = merged.at(-1);
     if (last && !last.state && !state) last.text += text;
-    else if (text) merged.push({ text, state });
+    else if (text) merged.push({ text, state, term });
   }
   return merged;
 }
@@ -202,10 +203,10 @@ function lineWithChips(line, x, baseline, face) {
 
   const shapes = [];
   let left = x;
-  for (const [n, { text, state }] of line.entries()) {
+  for (const [n, { text, state, term }] of line.entries()) {
     const width = state ? widthOf({ text, state }, face) : lengthOf(text);
     if (state) {
-      shapes.push(chipShape(`chip ${n}`, text, state, { left, baseline, width }, face.size));
+      shapes.push(chipShape(`chip ${n}`, text, { state, term }, { left, baseline, width }, face.size));
     } else if (text.trim()) {
       // SVG ignores the spaces at either end of a `text` element.
       const start = left + width - lengthOf(text.trimStart());
@@ -221,19 +222,21 @@ function lineWithChips(line, x, baseline, face) {
 /**
  * @param {string} key
  * @param {string} command
- * @param {EntryState} state
+ * @param {EntryStatus} status
  * @param {{ left: number, baseline: number, width: number }} position
  * @param {number} size the font size
  */
-function chipShape(key, command, state, { left, baseline, width }, size) {
-  return group(key, { class: `entry ${state}` }, [
+function chipShape(key, command, status, { left, baseline, width }, size) {
+  const box = { x: left, y: baseline - CHIP.ascent * size, w: width, h: CHIP.height * size };
+  return group(key, { class: entryClasses(status) }, [
     part("cell", "rect", {
-      x: round(left),
-      y: round(baseline - CHIP.ascent * size),
-      width: round(width),
-      height: round(CHIP.height * size),
+      x: round(box.x),
+      y: round(box.y),
+      width: round(box.w),
+      height: round(box.h),
       rx: round(CHIP.radius * size),
     }),
+    ...hatchShapes(status.state, box),
     words("command", command, left + width / 2, baseline, size, {
       "text-anchor": "middle",
       "font-weight": 700,

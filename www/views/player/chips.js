@@ -1,7 +1,7 @@
 // Renders a command inside a sentence as a chip, which looks like the command's entry in a log.
 
 import { css, html, nothing, unsafeCSS } from "../../ui/element.js";
-import { ENTRY_CSS } from "../draw/entry.js";
+import { ENTRY_CSS, entryClasses } from "../draw/entry.js";
 import { partsOf } from "./commands.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
@@ -12,22 +12,24 @@ const TOOLTIPS = {
   committed: "Committed",
   unlearned: "Committed",
   uncommitted: "Not committed",
-  conflicts: "A different entry is committed here",
+  conflicts: "Conflicts with a committed entry",
   discarded: "Discarded",
 };
 
 /**
  * Returns a chip's classes.
  * @param {EntryState | null} state
+ * @param {string} [term]
  */
-export const chipClasses = (state) => (state ? `chip entry ${state}` : "chip");
+export const chipClasses = (state, term) => (state ? `chip ${entryClasses({ state, term })}` : "chip");
 
 /**
  * @param {string} text
  * @param {EntryState | null} state null for a neutral chip
+ * @param {string} [term]
  */
-export function chip(text, state) {
-  return html`<span class=${chipClasses(state)} title=${state ? TOOLTIPS[state] : nothing}>${text}</span>`;
+export function chip(text, state, term) {
+  return html`<span class=${chipClasses(state, term)} title=${state ? TOOLTIPS[state] : nothing}>${text}</span>`;
 }
 
 /**
@@ -37,7 +39,7 @@ export function chip(text, state) {
  */
 export function withChips(sentence, stateOf) {
   return partsOf(sentence, stateOf).map((part) =>
-    part.kind === "entry" ? chip(part.text, part.state) : part.text,
+    part.kind === "entry" ? chip(part.text, part.state, part.term) : part.text,
   );
 }
 

@@ -4,17 +4,18 @@
 import { stateOfEntry } from "../draw/entry.js";
 import { openAnswers } from "./story/picture-answers.js";
 
-/** @import { EntryState } from "../draw/entry.js" */
+/** @import { EntryState, EntryStatus } from "../draw/entry.js" */
 /** @import { Cell, Frame, SentencePart } from "../../engine/types" */
 
 /**
- * Returns the state of a command such as `x=1`, or null if it has none to show.
- * @typedef {(command: string) => EntryState | null} CommandStates
+ * Returns the state and term of a command such as `x=1`, or null if it has no state to show.
+ * @typedef {(command: string) => EntryStatus | null} CommandStates
  */
 
 /**
  * A piece of a sentence. A command whose state is unknown or ambiguous is an entry without a state.
- * @typedef {Exclude<SentencePart, { kind: "entry" }> | { kind: "entry", text: string, state: EntryState | null }} Part
+ * @typedef {Exclude<SentencePart, { kind: "entry" }>
+ *   | { kind: "entry", text: string, state: EntryState | null, term?: string }} Part
  */
 
 /** Matches a write, as authors and the engine name it. */
@@ -30,7 +31,9 @@ export function partsOf(text, stateOf) {
   return text
     .split(COMMAND)
     .map((piece, n) =>
-      n % 2 === 1 ? { kind: "entry", text: piece, state: stateOf(piece) } : { kind: "plain", text: piece },
+      n % 2 === 1
+        ? { kind: "entry", text: piece, state: null, ...stateOf(piece) }
+        : { kind: "plain", text: piece },
     );
 }
 
@@ -52,7 +55,25 @@ export function plainText(sentence) {
 export function commandStates(frame, history = []) {
   if (!frame) return () => null;
   const sides = frame.sides ?? [frame];
-  return (command) => sharedState(sides.map((side) => stateIn(side, command, history)));
+  return (command) => {
+    const state = sharedState(sides.map((side) => stateIn(side, command, history)));
+    return state && { state, term: termOf(command, sides) };
+  };
+}
+
+/**
+ * Returns the term of a command's first entry. If a client has sent the command again, that is the original.
+ * @param {string} command
+ * @param {Frame[]} frames
+ * @returns {string | undefined} undefined if no log has it, or its copies at that index have different terms
+ */
+function termOf(command, frames) {
+  const cells = frames.flatMap(({ nodes }) => nodes.flatMap((node) => node.cells));
+  const copies = cells.filter(({ chip }) => chip === command).sort((a, b) => a.index - b.index);
+  const [first] = copies;
+  return copies.every(({ index, term }) => index > first.index || term === first.term)
+    ? first?.term
+    : undefined;
 }
 
 /** @param {(EntryState | null)[]} states */

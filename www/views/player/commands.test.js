@@ -46,7 +46,7 @@ test.each(["raft", "paxos", "multi-paxos", "zab"])(
           ...(lost?.cells ?? []),
         ]);
         for (let n = 0; n < WRITES; n += 1) {
-          const state = commandStates(frame)(`x=${n}`);
+          const state = commandStates(frame)(`x=${n}`)?.state ?? null;
           seen.add(state);
           // A retried command stays neutral while the picture also shows its doomed first entry.
           const isAmbiguous = state === null && doomed.some(({ chip }) => chip === `x=${n}`);
@@ -69,7 +69,11 @@ test("Figure 8's b=2 isn't gold when a majority has it, and its question gives n
   run.proceed();
   playTo(run, () => true);
   expect(run.frame().caption.text).toContain("n1 doesn't commit b=2");
-  expect(["a=1", "b=2", "d=4"].map(commandStates(run.frame()))).toEqual(["committed", "uncommitted", null]);
+  expect(["a=1", "b=2", "d=4"].map(commandStates(run.frame()))).toEqual([
+    { state: "committed", term: "1" },
+    { state: "uncommitted", term: "2" },
+    null,
+  ]);
 });
 
 test("a minority's write conflicts, and a comparison only shows a state that all its runs share", () => {
@@ -78,8 +82,11 @@ test("a minority's write conflicts, and a comparison only shows a state that all
   const earlier = run.frame();
   run.seekTime(TWO_LEADERS);
   const frame = run.frame();
-  expect(commandStates(frame)("x=2")).toBe("conflicts");
-  expect(["x=1", "x=3"].map(commandStates({ sides: [earlier, frame] }))).toEqual(["committed", null]);
+  expect(commandStates(frame)("x=2").state).toBe("conflicts");
+  expect(["x=1", "x=3"].map(commandStates({ sides: [earlier, frame] }))).toMatchObject([
+    { state: "committed" },
+    null,
+  ]);
 });
 
 test("a repeated request doesn't borrow the state of the first", () => {
@@ -88,7 +95,7 @@ test("a repeated request doesn't borrow the state of the first", () => {
   );
   const stateAt = (at) => {
     run.seekTime(at);
-    return commandStates(run.frame())("x=1");
+    return commandStates(run.frame())("x=1")?.state ?? null;
   };
   expect([1_999_000, 2_001_000, 2_999_000].map(stateAt)).toEqual(["committed", null, "committed"]);
 });
@@ -118,6 +125,6 @@ test("the feed decides for a command that no log has, unless it names entries in
     state,
   }));
 
-  expect(commandStates(frame, [discarded, discarded])("x=1")).toBe("discarded");
+  expect(commandStates(frame, [discarded, discarded])("x=1").state).toBe("discarded");
   expect(commandStates(frame, [discarded, committed])("x=1")).toBeNull();
 });

@@ -7,7 +7,7 @@ import { textWidth } from "../draw/labels.js";
 import { isOnSide } from "./border.js";
 import { answersOf, serverLists, signOf, startedOps, statesOf } from "./client-text.js";
 import { positionOf, sidesReached } from "./layout.js";
-import { group, isFull, movedTo, part, pressable, words } from "./scene.js";
+import { group, isFull, isSubject, movedTo, part, pressable, words } from "./scene.js";
 
 /** @import { ClientFrame, OpView } from "../../engine/types" */
 /** @import { Layout } from "./layout.js" */
@@ -42,7 +42,8 @@ export function clientShapes(client, scene) {
   const title = frame.clients.length > 1 || isFull(scene) ? `client ${name}` : "client";
   const titles = titlesOf(name, title, reach, lists);
 
-  const retry = scene.isFixed || pointOfView ? undefined : client.retry;
+  // A step that looks at a client is about its outcome, which the button would crowd out.
+  const retry = scene.isFixed || pointOfView || isSubject(name, scene) ? undefined : client.retry;
   const reserved = retry ? plan.sizes.small * RETRY_WIDTH : 0;
   const listsReplies = !isFull(scene) && !retry && plan.client.lines === 3;
   const summary = listsReplies
@@ -57,7 +58,8 @@ export function clientShapes(client, scene) {
           ...(listsReplies ? replyParts(ops, plan) : cardParts(op, states, reserved, plan)),
         ];
 
-  const look = `client ${ops.some(({ isWrong }) => isWrong) ? "wrong" : (op?.outcome ?? "unused")}`;
+  const outcome = ops.some(({ isWrong }) => isWrong) ? "wrong" : (op?.outcome ?? "unused");
+  const look = `client ${outcome}${distant ? " stranded" : ""}`;
   const unseen = unseenClass(!pointOfView || pointOfView.place === name);
   const description = [...summary, reach].filter(Boolean).join(", ") || "idle";
   const label = labelOf(title, description, parts);

@@ -1,6 +1,7 @@
-// Draws one log entry in SVG: next to a server, on a message, in a legend or in an exported log grid. Its
-// colours come from draw/entry.js.
+// Draws one log entry in SVG: next to a server, on a message or in a legend. Its colours
+// come from draw/entry.js.
 
+import { entryClasses, hatchPath } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { group, movedTo, part, words } from "./scene.js";
@@ -11,8 +12,8 @@ import { group, movedTo, part, words } from "./scene.js";
 /**
  * @typedef {object} DrawnEntry
  * @property {EntryState} state
- * @property {string} text the command; empty if there is no room for it
- * @property {string} [mark] the term
+ * @property {string} text the command
+ * @property {string} [term] the term that tints it
  * @property {boolean} [isPlain] true if it isn't a client's command
  * @property {boolean} [isUnsaved] true if it isn't on disk yet
  * @property {boolean} [isDamaged]
@@ -20,9 +21,8 @@ import { group, movedTo, part, words } from "./scene.js";
 
 /** The width of bold text relative to regular text. Commands are bold. */
 const BOLD = 1.08;
-/** The padding around a term and around a command, in ems. */
-const PADDING = { mark: 0.4, text: 0.52 };
-const CENTRED = { "text-anchor": "middle" };
+/** The padding on each side of a command, in ems. */
+const PADDING = 0.52;
 
 /**
  * Returns the height of an entry for a font size.
@@ -31,19 +31,11 @@ const CENTRED = { "text-anchor": "middle" };
 export const entryHeight = (size) => Math.round(size * 1.6);
 
 /**
- * @param {string} mark
- * @param {number} size
- */
-const markWidth = (mark, size) => (mark ? round(textWidth(mark, size) + 2 * PADDING.mark * size) : 0);
-
-/**
  * Returns the width that an entry needs.
- * @param {Pick<DrawnEntry, "mark" | "text">} entry
+ * @param {Pick<DrawnEntry, "text">} entry
  * @param {number} size the font size
  */
-export function entryWidth({ mark = "", text }, size) {
-  return round(markWidth(mark, size) + (text ? textWidth(text, size) * BOLD + 2 * PADDING.text * size : 0));
-}
+export const entryWidth = ({ text }, size) => round(textWidth(text, size) * BOLD + 2 * PADDING * size);
 
 /**
  * @param {string} key
@@ -53,27 +45,29 @@ export function entryWidth({ mark = "", text }, size) {
  * @returns {Shape}
  */
 export function entryShape(key, entry, { x, y, w }, size) {
-  const { state, text, mark = "", isPlain, isUnsaved, isDamaged } = entry;
+  const { state, text, isPlain, isUnsaved, isDamaged } = entry;
   const height = entryHeight(size);
-  const baseline = height / 2 + size * 0.36;
-  const tab = text ? markWidth(mark, size) : w;
+  const look = [entryClasses(entry), isPlain && "plain", isUnsaved && "unsaved"].filter(Boolean).join(" ");
 
-  /**
-   * @param {string} name
-   * @param {string} label
-   * @param {number} middle
-   */
-  const centred = (name, label, middle) =>
-    words(name, label, middle, baseline, size, { ...CENTRED, class: name });
-
-  const look = ["entry", state, isPlain && "plain", isUnsaved && "unsaved"].filter(Boolean).join(" ");
   return group(key, { ...movedTo(x, y), class: look }, [
     part("cell", "rect", { width: round(w), height, rx: round(height * 0.28) }),
+    ...hatchShapes(state, { x: 0, y: 0, w, h: height }),
     ...(isDamaged ? [part("crack", "path", { d: crackPath(w, height) })] : []),
-    ...(mark && text ? [part("tab", "path", { d: `M${tab} 1v${height - 2}` })] : []),
-    ...(mark ? [centred("mark", mark, tab / 2)] : []),
-    ...(text ? [centred("command", text, (tab + w) / 2)] : []),
+    words("command", text, w / 2, height / 2 + size * 0.36, size, {
+      "text-anchor": "middle",
+      class: "command",
+    }),
   ]);
+}
+
+/**
+ * Returns the hatching for an entry's box, if its state has any.
+ * @param {EntryState | undefined} state
+ * @param {import("../draw/geometry.js").Box} box
+ * @returns {Shape[]}
+ */
+export function hatchShapes(state, box) {
+  return state === "conflicts" ? [part("hatch", "path", { d: hatchPath(box) })] : [];
 }
 
 /**

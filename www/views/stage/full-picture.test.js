@@ -203,7 +203,9 @@ at 1600ms partition n2 c2\nat 1900ms crash n2\nat 2200ms heal\nrun 500ms\n`);
           ).toEqual([]);
           expect(new Set(shapes.map((shape) => shape.key)).size).toBe(shapes.length);
           for (const { name, term } of frame.nodes)
-            expect(textOf(find(shapes, name))).toMatch(new RegExp(`^${name} [a-z -]+${term}$`));
+            expect(textOf(find(shapes, name))).toMatch(
+              new RegExp(`^${name} ((voted|for) n\\d )?[a-z -]+${term}$`),
+            );
         }
       }
     },

@@ -84,7 +84,10 @@ export function sidesReached(client, { groups, cuts }) {
  */
 export function layout(frame, preset, width, height, { type, seats = usualSeats(frame) } = {}) {
   const [small, text, strong, title] = type ?? SIZES[Math.min(width, height) < LARGE ? "small" : "page"];
-  const counts = { servers: frame.nodes.length, clients: frame.clients.length };
+  const counts = {
+    servers: frame.nodes.length,
+    homes: frame.clients.map(({ name }) => seats.clients.indexOf(name)),
+  };
   const { points, ...ring } = fittedRing(counts, width, height, { small, text, strong, title }, preset);
 
   const positions = new Map(seats.servers.map((name, n) => [name, points[n]]));

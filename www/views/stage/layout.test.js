@@ -135,6 +135,17 @@ test("servers grow with the stage, and a ring of three fills it", () => {
   }
 });
 
+test.each(SIZES)("at %i × %i, clients keep their corners, and one may stay empty", (width, height) => {
+  const seats = { servers: named("n", 3), clients: ["c3", "", "c1", "c2"] };
+  const { positions } = layout(cluster(3, [], 3), SANDBOX, width, height, { seats });
+  const cornerOf = ({ x, y }) => `${y < height / 2 ? "top" : "bottom"} ${x < width / 2 ? "left" : "right"}`;
+  expect(named("c", 3).map((name) => cornerOf(positions.get(name)))).toEqual([
+    "bottom left",
+    "bottom right",
+    "top left",
+  ]);
+});
+
 test("four servers are placed in reading order", () => {
   const [n1, n2, n3, n4] = named("n", 4).map((name) =>
     layout(cluster(4), STORY, 700, 560).positions.get(name),

@@ -66,7 +66,7 @@ export function legendOf(preset, protocol, nodes) {
  */
 function sampleScene(preset, protocol) {
   const [small, text, strong, title] = SIZES.small;
-  const term = preset.terms ? { w: SIGN.width, h: 20, y: RADIUS - 1, size: small } : null;
+  const term = preset.terms ? { w: SIGN.width, h: 20, y: 1 - RADIUS, size: small } : null;
   const ring = { radius: RADIUS, halo: RADIUS + 6, centre: CENTRE, positions: new Map() };
   const plan = { ...ring, preset, term, log: null, sizes: { small, text, strong, title } };
   const frame = { nodes: [], clients: [], groups: [], looks: [] };
@@ -114,7 +114,7 @@ function serverSigns(scene, nodes) {
  */
 function entrySigns({ info, plan: { preset } }) {
   const names = stateWords(info, {});
-  const { committed, slots } = info.protocol;
+  const { committed, term } = info.protocol;
   /**
    * @param {string} text
    * @param {Omit<DrawnEntry, "text">} look
@@ -135,11 +135,11 @@ function entrySigns({ info, plan: { preset } }) {
       ? [sign(`${capital(committed)}, but this server doesn't know that yet.`, { state: "unlearned" })]
       : []),
     sign(`${capital(names.uncommitted)}: it may still be lost.`, { state: "uncommitted" }),
+    sign(`Until then, its tint shows which ${term} it's from.`, { state: "uncommitted", term: "2" }),
     sign("In italics, it isn't on this server's disk yet.", { state: "uncommitted", isUnsaved: true }),
-    sign(
-      `${capital(names.conflicts)}: a different entry is ${committed} at its ${slots ? "slot" : "index"}.`,
-      { state: "conflicts" },
-    ),
+    sign(`${capital(names.conflicts)}: it conflicts with an entry that is ${committed}.`, {
+      state: "conflicts",
+    }),
     sign("Lost in a crash, or overwritten.", { state: "discarded" }),
     ...(preset.logs ? [] : [commitBarSign(sign, committed)]),
   ];

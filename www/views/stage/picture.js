@@ -4,6 +4,7 @@
 // Only arrows and timers move between two events, so everything else is built once per frame.
 
 import { termsOf } from "../../engine/terms.js";
+import { openVoteOf } from "../../engine/votes.js";
 import { isEqual } from "../draw/equal.js";
 import { arrowsOn } from "./arrow-progress.js";
 import { arrowShapes } from "./arrows.js";
@@ -74,7 +75,12 @@ export function fixedParts(scene) {
  */
 function hasSameContext(last, frame, terms) {
   /** @type {(one: Scene["frame"], terms: Terms) => unknown[]} */
-  const contextOf = (one, { current, stale }) => [cutOff(one), [...current], [...stale]];
+  const contextOf = (one, { current, stale }) => [
+    cutOff(one),
+    [...current],
+    [...stale],
+    one.nodes.map((node) => openVoteOf(node, one)),
+  ];
   return isEqual(contextOf(last.scene.frame, last.terms), contextOf(frame, terms));
 }
 

@@ -13,8 +13,13 @@ import { ringPoints } from "./ring.js";
 /** @typedef {Pick<Layout, "width" | "height" | "isCompact" | "sizes" | "preset">} Room */
 /** @typedef {Omit<Layout, "positions" | "border" | "sides"> & { points: Point[] }} Ring */
 /**
- * A way to make room for the clients: `side` pixels on each side of the ring, or rows of `perRow` above it.
- * @typedef {{ client: Layout["client"], perRow: number, side: number, top: number }} Seating
+ * A way to make room for the clients: `side` pixels on each side of the ring, or `top` and `bottom` pixels above and
+ * below it. More clients than corners sit in rows of `perRow` above the ring.
+ * @typedef {{ client: Layout["client"], perRow: number, side: number, top: number, bottom: number }} Seating
+ */
+/**
+ * The number of servers, and the number of each client's seat.
+ * @typedef {{ servers: number, homes: number[] }} Counts
  */
 
 /** A server's radius as a fraction of the stage size, indexed by the number of servers. */
@@ -29,6 +34,8 @@ const ENLARGED = { compact: 1.16, alone: 1.2 };
  * log, for an abbreviated term and for anything.
  */
 export const RADIUS = { max: 88, termWithLog: 28, role: 24, log: 18, term: 11, min: 3 };
+/** The distance from a small server's centre at which its term clears its name, in pixels. */
+const ABOVE_NAME = 26;
 /** A stage that is narrower or lower than this is compact. */
 const COMPACT = { width: 450, height: 340 };
 /** The maximum ratio of the ring's width to its height: normally, on a compact stage, and as a last resort. */
@@ -45,9 +52,12 @@ const NARROWINGS = [0, 0.15, 0.3, 0.45];
 const MIN_INSET = 0.018;
 /** The space between two clients, in pixels. */
 const CLIENT_GAP = 4;
+const CORNERS = 4;
+/** A compact stage that is at least this high gives up some of its ring's height rather than reduce the clients to one line. */
+const MIN_LOWERED = 260;
 
 /**
- * @param {{ servers: number, clients: number }} counts
+ * @param {Counts} counts
  * @param {number} width
  * @param {number} height
  * @param {Sizes} sizes
@@ -58,7 +68,7 @@ export function fittedRing(counts, width, height, sizes, preset) {
   const isCompact = width < COMPACT.width || height < COMPACT.height;
   const room = { width, height, isCompact, sizes, preset };
   const withoutLogs = { ...room, preset: { ...preset, logs: false } };
-  const seatings = seatingsFor(counts.clients, room);
+  const seatings = seatingsFor(Math.max(-1, ...counts.homes) + 1, room);
 
   const ring =
     (preset.logs ? largestRing(counts, room, seatings, RADIUS.log) : null) ??
@@ -72,14 +82,14 @@ export function fittedRing(counts, width, height, sizes, preset) {
 }
 
 /**
- * @param {{ servers: number, clients: number }} counts
+ * @param {Counts} counts
  * @param {Room} room
  * @param {Seating[]} seatings
  * @param {number} minRadius
  */
-function largestRing({ servers, clients }, room, seatings, minRadius) {
+function largestRing({ servers, homes }, room, seatings, minRadius) {
   const { width, height, isCompact, preset } = room;
-  const enlarged = (isCompact ? ENLARGED.compact : 1) * (clients ? 1 : ENLARGED.alone);
+  const enlarged = (isCompact ? ENLARGED.compact : 1) * (homes.length > 0 ? 1 : ENLARGED.alone);
   const share = (SHARES[servers] ?? SHARE_OF_MANY) * enlarged;
   const wanted = Math.round(Math.min(width * WIDTH_SHARE[preset.detail], height) * share);
   const largest = Math.max(RADIUS.role + 2, Math.min(RADIUS.max, wanted));
@@ -93,7 +103,7 @@ function largestRing({ servers, clients }, room, seatings, minRadius) {
     for (const aspect of aspects)
       for (const seating of seatings) {
         const ring = ringOf(servers, radius, aspect, room, seating);
-        if (ring.isClear && hasRoomForClients(ring, clients)) return ring;
+        if (ring.isClear && hasRoomForClients(ring, homes)) return ring;
       }
   }
   return null;
@@ -101,22 +111,22 @@ function largestRing({ servers, clients }, room, seatings, minRadius) {
 
 /**
  * @param {Ring} ring
- * @param {number} clients
+ * @param {number[]} homes
  */
-function hasRoomForClients(ring, clients) {
+function hasRoomForClients(ring, homes) {
   const padded = { w: ring.client.w + (ring.isCompact ? 0 : 16), h: ring.client.h };
-  const homes = Array.from({ length: clients }, (_, n) => boxAt(padded, homeOf(n, ring)));
-  return homes.every((home, n) => ![...ring.taken, ...homes.slice(0, n)].some((box) => overlap(home, box)));
+  const boxes = homes.map((n) => boxAt(padded, homeOf(n, ring)));
+  return boxes.every((home, n) => ![...ring.taken, ...boxes.slice(0, n)].some((box) => overlap(home, box)));
 }
 
 /**
  * Returns the ways to make room for the clients, best first. Narrowing the ring is better than using smaller
  * cards, and making it lower is the last resort.
- * @param {number} clients
+ * @param {number} seats the number of seats up to the last one that is taken
  * @param {Room} room
  * @returns {Seating[]}
  */
-function seatingsFor(clients, { width, height, isCompact, sizes: { small, text }, preset }) {
+function seatingsFor(seats, { width, height, isCompact, sizes: { small, text }, preset }) {
   const cardWidth = Math.round(Math.max(small * 9.6, Math.min(text * 9.6, isCompact ? 0 : width * 0.235)));
   const card = { w: cardWidth, h: Math.round(small * 5.3), lines: 3 };
   const chip = { w: small * (isCompact ? 7.3 : 9), h: small * 3.2, lines: 2 };
@@ -124,25 +134,37 @@ function seatingsFor(clients, { width, height, isCompact, sizes: { small, text }
 
   /** @param {Layout["client"]} client */
   const inCorners = (client, narrowings = NARROWINGS) =>
-    narrowings.map((share) => ({ client, perRow: 0, side: client.w * share, top: 0 }));
+    narrowings.map((share) => ({ client, perRow: 0, side: client.w * share, top: 0, bottom: 0 }));
   /** @param {Layout["client"]} client */
-  const inRows = (client) => {
-    const perRow = Math.max(2, Math.min(clients, Math.floor(width / (client.w + CLIENT_GAP))));
-    return { client, perRow, side: 0, top: Math.ceil(clients / perRow) * (client.h + CLIENT_GAP) };
+  const aboveAndBelow = (client) => {
+    const row = client.h + CLIENT_GAP;
+    const corners = { client, perRow: 0, side: 0, bottom: seats > CORNERS / 2 ? row : 0 };
+    if (seats <= CORNERS) return [0, row].map((top) => ({ ...corners, top }));
+
+    const perRow = Math.max(2, Math.min(seats, Math.floor(width / (client.w + CLIENT_GAP))));
+    return [{ client, perRow, side: 0, top: Math.ceil(seats / perRow) * row, bottom: 0 }];
   };
 
-  if (!isCompact) return [...[card, chip, line].flatMap((one) => inCorners(one)), inRows(chip), inRows(line)];
+  if (!isCompact)
+    return [...[card, chip, line].flatMap((one) => inCorners(one)), ...[chip, line].flatMap(aboveAndBelow)];
 
   const cards = preset.detail === "plain" ? inCorners(card, [0]) : [];
   // On a tall, narrow stage, the logs need the whole width, and there is height to spare.
-  const unnarrowed = preset.logs && height > width ? [...inCorners(chip, [0]), inRows(chip)] : [];
-  return [...cards, ...unnarrowed, ...inCorners(chip), ...inCorners(line), inRows(line)];
+  const unnarrowed = preset.logs && height > width ? aboveAndBelow(chip) : [];
+  const lowered = seats <= CORNERS && height >= MIN_LOWERED ? aboveAndBelow(chip).slice(0, 1) : [];
+  return [
+    ...cards,
+    ...unnarrowed,
+    ...inCorners(chip),
+    ...lowered,
+    ...inCorners(line),
+    ...aboveAndBelow(line),
+  ];
 }
 
 /**
- * Returns the space for a server's term and log, relative to its centre. Both sit on its lower edge, so the
- * term moves to the upper edge if there is a log. The term has its space even while it is hidden, so that the
- * servers don't move when a story introduces terms.
+ * Returns the space for a server's term, on its upper edge, and for its log, on its lower edge. The term has its
+ * space even while it is hidden, so that the servers don't move when a story introduces terms.
  * @param {number} radius
  * @param {Room} room
  * @returns {Pick<Layout, "term" | "log">}
@@ -151,14 +173,14 @@ function attachmentsOf(radius, { sizes: { small, text, strong }, preset }) {
   const termSize = radius >= 54 ? text : small;
   const termHeight = Math.round(termSize * 1.55);
   // On a small server, the term moves outwards so that it doesn't cover the name.
-  const edge = Math.max(radius * 0.96 + 1, Math.min(radius + termHeight * 0.35, preset.logs ? 38 : 23));
+  const edge = Math.max(radius * 0.96 + 1, Math.min(radius + termHeight * 0.35, ABOVE_NAME));
   const term = {
     w:
       radius >= (preset.logs ? RADIUS.termWithLog : RADIUS.role)
         ? Math.max(termSize * 4.6, radius * 1.6)
         : termSize * 2.4,
     h: termHeight,
-    y: preset.logs ? -edge : edge,
+    y: -edge,
     size: termSize,
   };
 
@@ -181,7 +203,7 @@ function attachmentsOf(radius, { sizes: { small, text, strong }, preset }) {
  * @param {Seating} seating
  * @returns {Ring & { isClear: boolean }}
  */
-function ringOf(count, radius, aspect, room, { client, perRow, side, top }) {
+function ringOf(count, radius, aspect, room, { client, perRow, side, top, bottom }) {
   const { width, height, isCompact, preset } = room;
   const halo = radius + Math.max(Math.min(5, radius / 3), Math.round(radius * 0.15));
   const { term, log } = attachmentsOf(radius, room);
@@ -192,7 +214,7 @@ function ringOf(count, radius, aspect, room, { client, perRow, side, top }) {
   const above = Math.max(margin, ...attachments.map(({ y, h }) => h / 2 - y + 3));
   const below = Math.max(margin, ...attachments.map(({ y, h }) => h / 2 + y + 3));
 
-  const freeHeight = height - top - above - below;
+  const freeHeight = height - top - bottom - above - below;
   const w = Math.min(width - 2 * (margin + side + (isCompact ? 4 : 0)), freeHeight * aspect);
   const h = Math.min(freeHeight, w * MAX_TALLNESS);
   const points = ringPoints(count, { x: (width - w) / 2, y: top + above + (freeHeight - h) / 2, w, h });
@@ -259,9 +281,9 @@ function doAttachmentsTouch(points, attachments, radius) {
  */
 export function homeOf(n, { width, height, client: { w, h }, perRow, inset }) {
   const x = w / 2 + inset;
-  const y = h / 2 + CLIENT_GAP / 2 + Math.floor(n / (perRow || 4)) * (h + CLIENT_GAP);
+  const y = h / 2 + CLIENT_GAP / 2 + Math.floor(n / (perRow || CORNERS)) * (h + CLIENT_GAP);
   if (perRow) return { x: x + ((width - 2 * x) * (n % perRow)) / (perRow - 1), y };
-  return { x: n % 2 ? width - x : x, y: n % 4 < 2 ? y : height - y };
+  return { x: n % 2 ? width - x : x, y: n % CORNERS < 2 ? y : height - y };
 }
 
 /** The half-widths and half-heights of three boxes that together approximate a unit circle. */

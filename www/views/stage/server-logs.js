@@ -1,57 +1,50 @@
-// Lays out the end of each server's log on its lower edge, showing as much as fits.
+// Draws one entry of each server's log on its lower edge, next to an entry that the server has just lost.
 
 import { stateOfCopy, stateOfEntry } from "../draw/entry.js";
-import { overlap } from "../draw/geometry.js";
-import { answerOfEntry, openAnswers } from "../player/story/picture-answers.js";
-import { entryHeight } from "./entry-shape.js";
+import { overlap, round } from "../draw/geometry.js";
+import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { boxOf, positionOf } from "./layout.js";
-import { isRead, lackOf, logEnd, logEndShape, marksOf } from "./log-end.js";
-import { isFull } from "./scene.js";
+import { entryOnRing, isRead, isWrite, lastOf } from "./log-end.js";
+import { group, isFull, movedTo, part, silent, words } from "./scene.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
 /** @import { Box } from "../draw/geometry.js" */
-/** @import { Cell, Frame, NodeFrame } from "../../engine/types" */
-/** @import { Attachment, Layout } from "./layout.js" */
-/** @import { Extent, LogEnd } from "./log-end.js" */
+/** @import { Cell, NodeFrame } from "../../engine/types" */
+/** @import { DrawnEntry } from "./entry-shape.js" */
+/** @import { Layout } from "./layout.js" */
 /** @import { Scene, Shape } from "./scene.js" */
 
-/** The maximum length of a command, from the roomiest layout to the tightest. */
-const LONGEST = [24, 11, 6];
-/** A log's usual maximum width is the larger of these two, in server radii and in pixels. */
-const WIDE = { radii: 2.7, pixels: 112 };
-/** The width of two entries with their terms, in ems. A log may always be this wide if nothing is in its way. */
-const TWO_ENTRIES = 11.5;
+/** The space between two entries, in pixels. */
+const GAP = 4;
 /** The space between two logs, and twice the space between a log and the edge of the stage, in pixels. */
 const SPACE = 12;
+/** A log is never wider than this, in ems. */
+const MAX_WIDTH = 14;
 
 /**
  * @param {Scene} scene
- * @returns {{ shapes: Shape[], boxes: Box[], isComplete: boolean }} `isComplete` is true if every entry is shown
- *   with its command
+ * @returns {{ shapes: Shape[], boxes: Box[], isComplete: boolean }} `isComplete` is true if every write is shown
  */
 export function serverLogs(scene) {
-  const { frame, plan } = scene;
-  const space = plan.log;
-  if (!space)
+  const { frame, plan, pointOfView } = scene;
+  if (!plan.log)
     return { shapes: [], boxes: [], isComplete: frame.nodes.every(({ cells }) => cells.every(isRead)) };
 
-  const logs = logsOf(scene, space);
-  const placed = frame.nodes.flatMap((node) => {
-    const log = showsLack(node, plan) ? lackOf(node.fault?.text ?? "", space.size) : logs.get(node.name);
-    return log ? [{ node, log, box: boxOfLog(node.name, log, plan) }] : [];
+  const { size } = plan.log;
+  const seen = frame.nodes.filter(({ name }) => !pointOfView || pointOfView.place === name);
+  const logs = seen.flatMap((node) => {
+    const { parts, w } = showsLack(node, plan) ? lackParts(node, size) : entryParts(node, size, scene);
+    if (parts.length === 0) return [];
+
+    const box = boxOfLog(node.name, w, size, plan);
+    const attrs = { ...movedTo(box.x, box.y), ...silent(node.up ? "log" : "log down") };
+    return { box, shape: group(`${node.name} log`, attrs, [outline("moat", w, size), ...parts]) };
   });
 
-  /**
-   * Folding a single entry that all servers share doesn't hide anything of interest.
-   * @param {LogEnd} log
-   */
-  const isWhole = ({ folded, entries }) =>
-    (!folded || (folded === "+1" && commonOf(frame.nodes, [1]) === 1)) && entries.every(({ text }) => text);
-
   return {
-    shapes: placed.map(({ node, log, box }) => logEndShape(node, log, box)),
-    boxes: placed.map(({ box: { x, y, w, h } }) => ({ x: x - 3, y: y - 3, w: w + 6, h: h + 6 })),
-    isComplete: placed.every(({ log }) => isWhole(log)),
+    shapes: logs.map(({ shape }) => shape),
+    boxes: logs.map(({ box: { x, y, w, h } }) => ({ x: x - 3, y: y - 3, w: w + 6, h: h + 6 })),
+    isComplete: seen.every(({ cells }) => cells.filter(isWrite).length <= 1),
   };
 }
 
@@ -62,6 +55,74 @@ export function serverLogs(scene) {
  */
 export function showsLack({ fault, cells, lost }, plan) {
   return Boolean(plan.log && fault?.lacks) && [...cells, ...(lost?.cells ?? [])].every(isRead);
+}
+
+/**
+ * @param {string} key
+ * @param {number} width
+ * @param {number} size the font size
+ */
+function outline(key, width, size) {
+  const height = entryHeight(size);
+  return part(key, "rect", { width: round(width), height, rx: round(height * 0.28) });
+}
+
+/**
+ * Draws the data that is missing from an empty log, such as `no x=1`.
+ * @param {NodeFrame} node
+ * @param {number} size the font size
+ */
+function lackParts({ fault }, size) {
+  const text = fault?.text ?? "";
+  const w = entryWidth({ text }, size);
+  const label = words("text", text, w / 2, entryHeight(size) / 2 + size * 0.36, size, {
+    "text-anchor": "middle",
+  });
+  return { parts: [group("lack", { class: "lack" }, [outline("box", w, size), label])], w };
+}
+
+/**
+ * Draws a server's entry, and one that it has just lost if there is room for both.
+ * @param {NodeFrame} node
+ * @param {number} size the font size
+ * @param {Scene} scene
+ */
+function entryParts(node, size, scene) {
+  const room = Math.min(scene.plan.apart - SPACE, MAX_WIDTH * size);
+  const held = entryOnRing(node, scene.frame);
+  const lost = lastOf(node.lost?.cells ?? []);
+
+  /** @type {Shape[]} */
+  const parts = [];
+  let x = 0;
+  for (const cell of [held, lost].flatMap((one) => one ?? [])) {
+    const text = commandOf(cell, room, size);
+    const w = entryWidth({ text }, size);
+    if (x > 0 && x + w > room) break;
+
+    /** @type {Omit<DrawnEntry, "text">} */
+    const look =
+      cell === held
+        ? { state: stateOf(cell, node, scene), isUnsaved: !cell.durable, isDamaged: cell.damaged }
+        : { state: "discarded" };
+    const entry = { ...look, text, term: cell.term, isPlain: cell.plain };
+    parts.push(entryShape(`${cell === held ? "entry" : "lost"} ${cell.index}`, entry, { x, y: 0, w }, size));
+    x += w + GAP;
+  }
+  return { parts, w: x - GAP };
+}
+
+/**
+ * Returns an entry's command, shortened to fit a width.
+ * @param {Cell} cell
+ * @param {number} room
+ * @param {number} size the font size
+ */
+function commandOf({ chip, brief = chip, snapshotFrom, index }, room, size) {
+  const fits = (/** @type {string} */ text) => entryWidth({ text }, size) <= room;
+  let text = [snapshotFrom ? `${chip} of ${index}` : chip, brief].find(fits) ?? brief;
+  while (text.length > 2 && !fits(text)) text = `${text.slice(0, -2).trimEnd()}…`;
+  return text;
 }
 
 /**
@@ -78,46 +139,15 @@ function stateOf(cell, node, scene) {
 }
 
 /**
- * Lays out all logs with the same folding, showing as much as fits in every one.
- * @param {Scene} scene
- * @param {Attachment} space
- * @returns {Map<string, LogEnd | null>}
- */
-function logsOf(scene, space) {
-  const { frame, info, plan, pointOfView } = scene;
-  const seen = frame.nodes.filter(({ name }) => !pointOfView || pointOfView.place === name);
-  const all = seen.flatMap((node) => [...node.cells, ...(node.lost?.cells ?? [])]);
-  const cells = all.filter((cell) => !isRead(cell));
-  const hasOneTerm = cells.every(({ term }) => term === cells[0].term);
-  const marks = marksOf(frame, info, hasOneTerm);
-
-  const widest = Math.max(plan.apart - SPACE, TWO_ENTRIES * plan.sizes.small);
-  const usual = Math.min(plan.apart - SPACE, Math.max(WIDE.radii * plan.radius, WIDE.pixels));
-
-  /** @type {Map<string, LogEnd | null>} */
-  let logs = new Map();
-  for (const extent of extentsOf(seen, cells, space.size, plan, askedFor(cells, frame))) {
-    /** @param {NodeFrame} node */
-    const logOf = (node) =>
-      logEnd(extent.hidesLost ? { cells: node.cells } : node, frame.log.from - 1, extent, marks, (cell) =>
-        stateOf(cell, node, scene),
-      );
-    logs = new Map(seen.map((node) => [node.name, logOf(node)]));
-    const room = extent.isWide ? widest : usual;
-    if ([...logs.values()].every((log) => !log || log.w <= room) && areClear(logs, plan)) break;
-  }
-  return logs;
-}
-
-/**
  * Returns the box for a server's log: on the server's lower edge, but kept within the stage. It moves aside
  * for a neighbour, by up to the server's radius.
  * @param {string} name
- * @param {Pick<LogEnd, "w" | "size">} log
+ * @param {number} w its width
+ * @param {number} size the font size
  * @param {Layout} plan
  * @returns {Box}
  */
-function boxOfLog(name, { w, size }, plan) {
+function boxOfLog(name, w, size, plan) {
   const { x, y } = positionOf(plan, name);
   const h = entryHeight(size);
   const centred = { x: x - w / 2, y: y + (plan.log?.y ?? 0) - h / 2, w, h };
@@ -131,85 +161,4 @@ function boxOfLog(name, { w, size }, plan) {
   }
 
   return { ...centred, x: Math.max(SPACE / 2, Math.min(plan.width - w - SPACE / 2, left)) };
-}
-
-/**
- * Whether no log overlaps another log, another server or a client.
- * @param {Map<string, LogEnd | null>} logs
- * @param {Layout} plan
- */
-function areClear(logs, plan) {
-  const boxes = [...logs].flatMap(([name, log]) => (log ? [{ name, box: boxOfLog(name, log, plan) }] : []));
-  const places = [...plan.positions.keys()].map((name) => ({ name, box: boxOf(plan, name) }));
-  return boxes.every(({ name, box }) =>
-    [...boxes, ...places].every((other) => other.name === name || !overlap(box, other.box)),
-  );
-}
-
-/**
- * Returns the log indexes that the story highlights or offers as answers. These are the last to be merged
- * or folded away.
- * @param {Cell[]} cells
- * @param {Frame} frame
- */
-function askedFor(cells, frame) {
-  const answers = openAnswers(frame);
-  const asked = cells.filter((cell) => answerOfEntry(answers, cell) >= 0).map(({ index }) => index);
-  return [...asked, ...frame.looks.flatMap((look) => (look.kind === "entry" ? look.index : []))];
-}
-
-/**
- * Returns the last index up to which all logs are identical.
- * @param {NodeFrame[]} nodes
- * @param {number[]} indexes
- */
-function commonOf(nodes, indexes) {
-  /** @type {(node: NodeFrame, wanted: number) => string | undefined} */
-  const holds = ({ cells }, wanted) => {
-    const cell = cells.find(({ index }) => index === wanted);
-    return cell && `${cell.term} ${cell.text}`;
-  };
-  /** @param {number} index */
-  const isSame = (index) =>
-    nodes.every((node) => holds(node, index) !== undefined && holds(node, index) === holds(nodes[0], index));
-  const other = indexes.findIndex((index) => !isSame(index));
-  return (other < 0 ? indexes.at(-1) : indexes[other - 1]) ?? 0;
-}
-
-/**
- * Yields the levels of detail to try for the logs, most detailed first. Differences between logs are the last
- * thing to be hidden.
- * @param {NodeFrame[]} nodes
- * @param {Cell[]} cells the cells of all servers
- * @param {number} size the largest font size
- * @param {Layout} plan
- * @param {number[]} alone the indexes that are only folded away as a last resort
- * @returns {Generator<Extent & { isWide?: boolean, hidesLost?: boolean }>}
- */
-function* extentsOf(nodes, cells, size, plan, alone) {
-  const { small, text } = plan.sizes;
-  const indexes = [...new Set(cells.map(({ index }) => index))].sort((a, b) => a - b);
-  /** @param {number} kept */
-  const foldKeeping = (kept) => Math.min(indexes.at(-1 - kept) ?? 0, ...alone.map((index) => index - 1));
-  const common = Math.min(commonOf(nodes, indexes), foldKeeping(2));
-
-  // A scenario that presets a log of no-ops only cares about the terms.
-  const saysNothing = indexes.length > 1 && cells.every(({ kind }) => kind === "noop");
-  const [whole, ...shorter] = saysNothing ? [0] : LONGEST;
-  for (const smaller of new Set([size, Math.min(size, text), small]))
-    yield { folds: 0, longest: whole, size: smaller };
-
-  const less = { size: small, alone };
-  // Fold the shared prefix before hiding any commands.
-  const all = Math.min(commonOf(nodes, indexes), foldKeeping(1));
-  const attempts = [...[whole, ...shorter].map((longest) => [common, longest]), [all, whole], [common, 0]];
-  for (const [folds, longest] of attempts)
-    for (const isWide of [false, true]) yield { ...less, folds, longest, isWide };
-
-  for (const kept of [3, 2, 1])
-    for (const longest of [whole, ...shorter]) yield { ...less, folds: foldKeeping(kept), longest };
-  yield { ...less, folds: foldKeeping(1), longest: 0 };
-
-  // Even a highlighted or lost entry is better folded away than drawn over something else.
-  yield { size: small, alone: [], folds: indexes.at(-1) ?? 0, longest: 0, hidesLost: true };
 }

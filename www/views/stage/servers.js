@@ -5,6 +5,7 @@ import { isManual } from "../../engine/manual-mode.js";
 import { unseenClass } from "../../engine/point-of-view.js";
 import { isQuorum } from "../../engine/quorums.js";
 import { decidesOneValue } from "../../engine/terms.js";
+import { openVoteOf } from "../../engine/votes.js";
 import { arc, round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { positionOf } from "./layout.js";
@@ -41,10 +42,11 @@ const LARGE_RADIUS = 54;
 export function serverShape(node, scene, terms) {
   const { plan, pointOfView, info, won } = scene;
   const { x, y } = positionOf(plan, node.name);
-  const roles = rolesOf(node, isStale(node, scene, terms));
   const form = node.up ? node.kind : "down";
   const isOrdinary = form === "idle" && !node.paused && !node.membership && !node.isLiar;
-  const showsRole = !isOrdinary || (isFull(scene) && plan.radius >= TIGHT_RADIUS);
+  const vote = isOrdinary ? shownVote(node, scene) : undefined;
+  const roles = vote ? [`voted ${vote}`, `for ${vote}`] : rolesOf(node, isStale(node, scene, terms));
+  const showsRole = vote || !isOrdinary || (isFull(scene) && plan.radius >= TIGHT_RADIUS);
 
   const children = [
     part("halo", "circle", { r: plan.halo + 2 }),
@@ -64,6 +66,19 @@ export function serverShape(node, scene, terms) {
   const look = ["server", form, toneOf(node, scene, terms), ...kinds].filter(Boolean).join(" ");
   const attrs = pressable(node.name, look + seenClass(node, scene), serverText(node, scene, children));
   return group(node.name, { ...movedTo(x, y), ...attrs }, children);
+}
+
+/**
+ * Returns the name of the server that a voter has voted for, which replaces its role during an election. A picture
+ * without terms doesn't go into elections, and a point of view doesn't know how the others voted.
+ * @param {NodeFrame} node
+ * @param {Scene} scene
+ */
+function shownVote(node, scene) {
+  const { frame, plan, pointOfView } = scene;
+  const vote = plan.preset.terms && !pointOfView ? openVoteOf(node, frame) : undefined;
+  const candidate = frame.nodes.find(({ name }) => name === vote);
+  return candidate && nameOf(candidate, scene);
 }
 
 /**

@@ -114,7 +114,7 @@ const shapeStyles = css`
   .flight.looked .trail {
     stroke-width: 4.5;
   }
-  .client.looked rect {
+  .client.looked rect.box {
     stroke: var(--ink);
     stroke-width: 2.5;
   }
@@ -220,14 +220,6 @@ const shapeStyles = css`
   .cargo .moat {
     stroke: none;
   }
-  .fold .box {
-    fill: var(--raised);
-    stroke: var(--edge);
-    stroke-width: 1.4;
-  }
-  .fold text {
-    fill: var(--dim);
-  }
   .lack .box {
     fill: var(--ground);
     stroke: var(--red);
@@ -236,12 +228,6 @@ const shapeStyles = css`
   .lack text {
     fill: var(--red);
     font-weight: 700;
-  }
-  .hole {
-    fill: none;
-    stroke: var(--dim);
-    stroke-width: 1.2;
-    stroke-dasharray: 2 3;
   }
   .entry rect {
     stroke-width: 1.5;
@@ -260,11 +246,6 @@ const shapeStyles = css`
   }
   .log.down .entry {
     opacity: 0.6;
-  }
-  .entry .tab {
-    fill: none;
-    stroke: var(--data-edge);
-    stroke-opacity: 0.5;
   }
   .entry .crack {
     fill: none;
@@ -502,6 +483,10 @@ const shapeStyles = css`
     fill: var(--red);
     font-weight: 600;
   }
+  .client.stranded .box {
+    stroke: var(--red);
+    stroke-dasharray: 5 5;
+  }
   .client.wrong .box {
     stroke: var(--red);
     stroke-width: 2.5;
@@ -523,6 +508,9 @@ const shapeStyles = css`
   .client.unknown .box {
     stroke-dasharray: 4 3;
     stroke: var(--dim);
+  }
+  .client.unknown.stranded .box {
+    stroke: var(--red);
   }
   .client:hover .box {
     stroke: var(--edge);

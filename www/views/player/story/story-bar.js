@@ -235,10 +235,12 @@ export class StoryBar extends BaseElement {
     const marked = (words, stateOf = stateOfCommand) =>
       typeof words === "string"
         ? withTips(words).map((piece) => (typeof piece === "string" ? withChips(piece, stateOf) : piece))
-        : words.map((part) => (part.kind === "entry" ? chip(part.text, part.state) : withTips(part.text)));
+        : words.map((part) =>
+            part.kind === "entry" ? chip(part.text, part.state, part.term) : withTips(part.text),
+          );
 
     const { above, title, below, size } = captionParts({ text, headline, tone });
-    const titleStates = isCommandLost ? () => /** @type {const} */ ("discarded") : stateOfCommand;
+    const titleStates = isCommandLost ? () => /** @type {const} */ ({ state: "discarded" }) : stateOfCommand;
     // Each term only gets a tooltip at its first mention, so the title is marked before the lines around it.
     const heading = html`<b class=${size}>${marked(title, titleStates)}</b>`;
     const before = above ? html`<span>${marked(above)}</span> ` : nothing;
