@@ -326,6 +326,7 @@ export type Frame = {
   /** The servers. */ nodes: Array<NodeFrame>,
   /** The clients. */ clients: Array<ClientFrame>,
   /** The messages in flight. */ messages: Array<MessageFrame>,
+  /** The messages that `looks` names and that have already arrived or been lost. */ pastMessages?: Array<MessageFrame>,
   /** The links that are cut, one item per direction. */ cuts: Array<CutView>,
   /** The sides of the partition, if the cuts form one. */ groups: Array<Array<string>>,
   /** The active message and timer holds, as scenario lines. */ holds: Array<string>,
@@ -590,6 +591,7 @@ export type MessageFrame = {
   /** The term and fields as text, such as `term 2, success true`. */ says: string,
   /** True for keep-alive traffic such as heartbeats. */ routine: boolean,
   /** True if this response rejects the request. */ refusal?: boolean,
+  /** Whether this reply from one server to another agrees or refuses. Absent if it does neither, or if that isn't known. */ verdict?: "yes" | "no",
 };
 
 /** Whether the cluster can make progress, and whether it is making any. */

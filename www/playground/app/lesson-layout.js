@@ -12,6 +12,7 @@
  * @typedef {object} LessonLayout
  * @property {Arrangement} arrangement
  * @property {number} pitch the height of a row of the log grid, in pixels
+ * @property {boolean} [isHalved] true if logs next to the ring get half the width, because the lesson is about them
  * @property {boolean} isCompact true if the grid goes without its legend
  */
 
@@ -21,20 +22,20 @@ const MIN_RING = 200;
 const ROOMY_RING = 300;
 /** The height of the grid's column titles, and of its legend with the space below it. */
 const HEAD = 20;
-const LEGEND = 40;
-const PITCH = { tight: 22, usual: 32, beside: 38, alone: 56 };
+const LEGEND = 56;
+const PITCH = { tight: 22, usual: 32, beside: 38, half: 46, alone: 56 };
 /** A picture puts the logs next to the ring if it is at least this wide, and lower than this. */
 const BESIDE = { width: 820, height: 640 };
 /** The most entries that fit next to the ring without folding. */
 const MAX_BESIDE = 6;
 
 /**
- * @param {Pick<Survey, "needsLogs" | "needsRing" | "longest">} survey
+ * @param {Pick<Survey, "needsLogs" | "needsRing" | "isAboutLogs" | "longest">} survey
  * @param {number} servers
  * @param {{ width: number, height: number }} box the size of the picture
  * @returns {LessonLayout}
  */
-export function lessonLayout({ needsLogs, needsRing, longest }, servers, { width, height }) {
+export function lessonLayout({ needsLogs, needsRing, isAboutLogs, longest }, servers, { width, height }) {
   /** @type {LessonLayout} */
   const alone = { arrangement: "logs", pitch: PITCH.alone, isCompact: false };
   if (!needsLogs) return { ...alone, arrangement: "ring" };
@@ -42,7 +43,12 @@ export function lessonLayout({ needsLogs, needsRing, longest }, servers, { width
 
   const ringAbove = (/** @type {number} */ pitch) => height - HEAD - servers * pitch;
   if (width >= BESIDE.width && height < BESIDE.height && longest <= MAX_BESIDE)
-    return { arrangement: "beside", pitch: PITCH.beside, isCompact: false };
+    return {
+      arrangement: "beside",
+      pitch: isAboutLogs ? PITCH.half : PITCH.beside,
+      isHalved: isAboutLogs,
+      isCompact: false,
+    };
   if (ringAbove(PITCH.usual) - LEGEND >= ROOMY_RING)
     return { arrangement: "stacked", pitch: PITCH.usual, isCompact: false };
   if (ringAbove(PITCH.tight) >= MIN_RING)

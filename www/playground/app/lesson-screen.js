@@ -73,7 +73,7 @@ export class LessonScreen {
 
     const isForAudience = page.modes.isProjected && survey.hasLogs && survey.longest >= LONG_FOR_AUDIENCE;
     const needs = { ...survey, needsLogs: survey.needsLogs || isForAudience };
-    const { arrangement, pitch, isCompact } = lessonLayout(needs, frame.nodes.length, box);
+    const { arrangement, pitch, isCompact, isHalved } = lessonLayout(needs, frame.nodes.length, box);
     const hasIntervals = survey.needsIntervals && !survey.comparesLogs;
 
     // Only the course's own lessons use everyday words for messages.
@@ -89,7 +89,7 @@ export class LessonScreen {
         .style=${`--clients:${frame.clients.length}`}></playground-intervals>`;
 
     return html`
-      <div class="picture" data-arrangement=${arrangement} ${box.target}>
+      <div class="picture" data-arrangement=${arrangement} ?data-halved=${isHalved} ${box.target}>
         ${arrangement === "logs" ? nothing : stage}
         ${arrangement === "ring" || box.width === 0 ? nothing : grid}
       </div>

@@ -44,6 +44,10 @@ const anySize = css`
     grid-template-columns: minmax(0, 1fr) clamp(360px, 44%, 480px);
     gap: 16px;
   }
+  .picture[data-arrangement="beside"][data-halved] {
+    --max-cell: 34px;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+  }
   .picture[data-arrangement="logs"] playground-log-grid {
     --max-cell: 36px;
     justify-self: center;

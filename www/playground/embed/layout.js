@@ -5,7 +5,6 @@
  * @typedef {object} Needs
  * @property {boolean} servers true to show the ring of servers, if it fits
  * @property {boolean} logs true to show the log grid
- * @property {boolean} insistsOnServers true if the ring matters enough to squeeze the logs
  * @property {number} logsWidth the width at which the logs need no folds, in pixels
  * @property {number} rows the number of servers
  */
@@ -16,7 +15,6 @@
  * @property {number} logsWidth the width of logs that are beside the ring, in pixels
  * @property {number} pitch the greatest height of a row of the log grid, in pixels
  * @property {boolean} hasLegend
- * @property {boolean} hasHighRows true if a row has room for its server's role and term
  */
 
 /** The space that a ring needs next to the logs, and above them. In pixels, like all sizes here. */
@@ -26,19 +24,18 @@ const BESIDE = { width: 244, share: 0.38 };
 /** The margins of the log grid, and the heights of its column titles and of its legend. */
 const MARGINS = 20;
 const HEAD = 24;
-const LEGEND = 48;
-const PITCH = { tight: 18, usual: 22, roomy: 30, high: 34, free: 46 };
+const LEGEND = 62;
+const PITCH = { tight: 18, usual: 22, roomy: 30, free: 46 };
 
 /**
  * @param {Needs} needs
  * @param {{ width: number, height: number }} box the size of the picture
  * @returns {PictureLayout}
  */
-export function pictureLayout({ servers, logs, insistsOnServers, logsWidth, rows }, { width, height }) {
+export function pictureLayout({ servers, logs, logsWidth, rows }, { width, height }) {
   const hasLegend = height - HEAD - LEGEND >= rows * PITCH.usual;
-  const hasHighRows = height - HEAD - LEGEND >= rows * PITCH.high;
   /** @type {PictureLayout} */
-  const alone = { arrangement: "logs", logsWidth: width, pitch: PITCH.free, hasLegend, hasHighRows };
+  const alone = { arrangement: "logs", logsWidth: width, pitch: PITCH.free, hasLegend };
   if (!logs) return { ...alone, arrangement: "ring" };
   if (!servers) return alone;
 
@@ -52,11 +49,10 @@ export function pictureLayout({ servers, logs, insistsOnServers, logsWidth, rows
     ...alone,
     arrangement: /** @type {const} */ ("stacked"),
     pitch,
-    hasLegend: false,
+    hasLegend: ringAbove(pitch) - LEGEND >= 2 * RING.height,
   });
   if (ringAbove(PITCH.roomy) >= 2 * RING.height) return stacked(PITCH.roomy);
   if (ringAbove(PITCH.usual) >= RING.height) return stacked(PITCH.usual);
-  if (!insistsOnServers) return alone;
 
   if (isWide) return { ...alone, arrangement: "beside", logsWidth: spare };
   return ringAbove(PITCH.tight) >= RING.minHeight ? stacked(PITCH.tight) : alone;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { pictureLayout } from "./layout.js";
 
-const BOTH = { servers: true, logs: true, insistsOnServers: true, logsWidth: 230, rows: 5 };
+const BOTH = { servers: true, logs: true, logsWidth: 230, rows: 5 };
 const ARTICLE = { width: 638, height: 316 };
 const PHONE = { width: 358, height: 360 };
 
@@ -9,13 +9,7 @@ test.each([
   ["short logs sit beside the ring in an article", BOTH, ARTICLE, "beside"],
   ["they go below it on a phone", BOTH, PHONE, "stacked"],
   ["long logs go below it in an article too", { ...BOTH, logsWidth: 560 }, ARTICLE, "stacked"],
-  [
-    "seven long logs replace a ring that the story doesn't need",
-    { ...BOTH, logsWidth: 560, rows: 7, insistsOnServers: false },
-    ARTICLE,
-    "logs",
-  ],
-  ["but are folded next to one that it does", { ...BOTH, logsWidth: 560, rows: 7 }, ARTICLE, "beside"],
+  ["seven long logs are folded next to it", { ...BOTH, logsWidth: 560, rows: 7 }, ARTICLE, "beside"],
   ["the ring alone takes the whole picture", { ...BOTH, logs: false }, ARTICLE, "ring"],
   ["so do the logs", { ...BOTH, servers: false }, PHONE, "logs"],
 ])("%s", (_, needs, box, arrangement) => {

@@ -84,9 +84,8 @@ export class FigurePicture {
       ? survey.needsLogs || (!this.isPlain(info) && namesEntries(survey) && !decidesOneValue(info))
       : true;
     return {
-      servers: isChosen || parts.has("servers"),
+      servers: parts.has("servers") || (isChosen && (survey?.needsRing ?? true)),
       logs: parts.has("logs") || (isChosen && wantsLogs),
-      insistsOnServers: parts.has("servers") || (survey?.needsRing ?? true),
       logsWidth: this.logsWidth,
       rows: Math.max(info.servers, ...(survey?.steps ?? []).map(({ frame }) => frame.nodes.length)),
     };
@@ -112,13 +111,10 @@ export class FigurePicture {
     if (!frame || !info) return nothing;
 
     const isInert = !parts.has("actions");
-    const { arrangement, logsWidth, pitch, hasLegend, hasHighRows } = pictureLayout(
-      this.needsOf(parts, info),
-      box,
-    );
+    const { arrangement, logsWidth, pitch, hasLegend } = pictureLayout(this.needsOf(parts, info), box);
     const hasLogsOnRing = arrangement === "ring" && parts.has("stage");
     const preset = { ...(this.isPlain(info) ? STORY : SANDBOX), logs: hasLogsOnRing };
-    const showsServers = arrangement === "logs" && hasHighRows && !isInert && parts.has("stage");
+    const showsServers = arrangement === "logs" && parts.has("stage");
 
     const stage = html`
       <playground-stage .preset=${preset} ?inert=${isInert} ?quiet=${this.isQuiet}
@@ -126,7 +122,7 @@ export class FigurePicture {
     const grid = html`
       <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey}
         .caption=${survey ? caption : ""} .looks=${looks} titleless ?compact=${!hasLegend}
-        ?servers=${showsServers} .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
+        ?servers=${showsServers} ?passive=${isInert} .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
 
     return html`
       <div class="picture" data-arrangement=${arrangement} .style=${`--logs-width:${logsWidth}px`}

@@ -1,12 +1,13 @@
 // Shows a game's picture on the site's stage. The stage's own menus and cuts are switched off, because a game
 // follows a script. In a puzzle, each message is a button that holds it back or releases it.
 
+import "../../views/log-grid/grid.js";
 import "../../views/stage/stage.js";
-import { BaseElement, define, html, nothing } from "../../ui/element.js";
+import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { base, controls } from "../../ui/styles.js";
 import { STORY, WITHOUT_TERMS } from "../../views/stage/presets.js";
-import { overlayOf } from "./overlay.js";
+import { FOOT, overlayOf } from "./overlay.js";
 import { described, hasTerms, valueIn } from "./picture.js";
 import { boardStyles } from "./styles.js";
 
@@ -32,6 +33,38 @@ import { boardStyles } from "./styles.js";
 /** The duration of a message's animation, in milliseconds. */
 const FLIGHT_MS = 420;
 
+/** The most entries that a log has in any round. */
+const LONGEST = 3;
+
+/** The log grid goes next to the stage, or below it on a narrow board. */
+const logStyles = css`
+  .logs {
+    position: absolute;
+    inset: 0;
+    container-type: size;
+  }
+  playground-log-grid {
+    --pitch: 40px;
+    position: absolute;
+    inset: 0 12px 0 auto;
+    width: 280px;
+  }
+  .logs playground-stage {
+    right: 296px;
+  }
+  @container (width < 700px) {
+    playground-log-grid {
+      --pitch: 24px;
+      inset: auto 0 0;
+      width: min(100% - 24px, 340px);
+      margin: auto;
+    }
+    .logs playground-stage {
+      inset: 0 0 ${FOOT + 92}px;
+    }
+  }
+`;
+
 const ARROW = "M2 8h11M9 4l4 4-4 4";
 const PAUSE = "M5.5 3v10M10.5 3v10";
 
@@ -40,7 +73,7 @@ export class GameBoard extends BaseElement {
     view: { attribute: false },
   };
 
-  static styles = [base, controls, boardStyles];
+  static styles = [base, controls, boardStyles, logStyles];
 
   stage = /** @type {Stage} */ (document.createElement("playground-stage"));
   measured = /** @type {Element} */ (this);
@@ -63,6 +96,8 @@ export class GameBoard extends BaseElement {
    * @type {number[]}
    */
   flown = [];
+  /** True if the last render had the log grid. */
+  showsLogs = false;
 
   constructor() {
     super();
@@ -95,7 +130,7 @@ export class GameBoard extends BaseElement {
 
     const { picture, info } = this.view;
     const at = Math.min(1, (performance.now() - this.setOffAt) / FLIGHT_MS);
-    this.stage.preset = hasTerms(picture.frame) ? STORY : WITHOUT_TERMS;
+    this.stage.preset = { ...(hasTerms(picture.frame) ? STORY : WITHOUT_TERMS), logs: !picture.showsLogs };
     this.stage.show({ frame: picture.frame, info, at, still: false });
     if (at < 1 && this.arrows?.length) this.animation = requestAnimationFrame(() => this.drawStage());
   }
@@ -103,7 +138,7 @@ export class GameBoard extends BaseElement {
   render() {
     if (!this.view) return nothing;
 
-    const { picture, holds } = this.view;
+    const { picture, info, holds } = this.view;
     const { scene } = this.stage;
     const {
       labels = [],
@@ -120,7 +155,7 @@ export class GameBoard extends BaseElement {
 
     return html`
       <div class="picture" role="img" aria-label=${described(picture)} translate="no">
-        ${this.stage}
+        <div class=${picture.showsLogs ? "logs" : ""}>${this.stage}${picture.showsLogs ? renderLogs(picture, info) : nothing}</div>
         ${labels.map(({ text, box }) => html`<p class="note label" .style=${placed(box)}>${text}</p>`)}
         ${notes.map(({ text, box }) => html`<p class="note" .style=${placed(box)}>${text}</p>`)}
       </div>
@@ -148,6 +183,13 @@ export class GameBoard extends BaseElement {
 
   /** Animates the buttons of new messages from their senders. */
   updated() {
+    // The stage changes its size when the log grid comes or goes.
+    const { showsLogs = false } = this.view?.picture ?? {};
+    if (showsLogs !== this.showsLogs) {
+      this.showsLogs = showsLogs;
+      this.measure();
+    }
+
     const buttons = this.renderRoot.querySelectorAll(".token");
     for (const [n, { message, box, origin }] of this.tokens.entries()) {
       if (this.flown.includes(message.id) || prefersReducedMotion()) continue;
@@ -160,6 +202,17 @@ export class GameBoard extends BaseElement {
 
     this.flown = this.tokens.map(({ message }) => message.id);
   }
+}
+
+/**
+ * @param {Picture} picture
+ * @param {Info} info
+ */
+function renderLogs({ frame }, info) {
+  const losses = new Map(
+    frame.nodes.flatMap(({ name, lost }) => (lost ? [/** @type {const} */ ([name, lost])] : [])),
+  );
+  return html`<playground-log-grid compact inert .source=${{ frame, info, losses, longest: LONGEST }}></playground-log-grid>`;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Prepares the engine's frames for the site's stage. A game shows less than the sandbox: no timers, and only
 // the messages that the current step is about. It adds a short note next to each server, such as its vote.
 
+import { openVoteOf } from "../../engine/votes.js";
 import { answerText } from "../../ui/format.js";
 import { explainViolation } from "../../views/player/violation.js";
 
@@ -11,6 +12,7 @@ import { explainViolation } from "../../views/player/violation.js";
  * @property {Frame} frame what the stage draws
  * @property {string[]} notes each server's note, which may be empty
  * @property {Group[]} [groups] the labels of the outlines around several servers
+ * @property {boolean} [showsLogs] true if the round is about positions or terms in the logs, so it needs the log grid
  */
 /** @typedef {{ label: string, servers: string[] }} Group */
 
@@ -173,7 +175,14 @@ export function described({ frame, notes, groups = [] }) {
   const servers = frame.nodes.map(({ name, up, kind, cells, lost }, n) => {
     const has = cells.map(({ text }) => `has ${text}`);
     const had = (lost?.cells ?? []).map(({ text }) => `lost ${text}`);
-    const facts = [!up && "down", up && kind === "leading" && "leads", notes[n], ...has, ...had];
+    const vote = notes[n] ? undefined : openVoteOf(frame.nodes[n], frame);
+    const facts = [
+      !up && "down",
+      up && kind === "leading" && "leads",
+      vote ? `voted for ${vote}` : notes[n],
+      ...has,
+      ...had,
+    ];
     return `${name}: ${facts.filter(Boolean).join(", ") || "nothing stored"}.`;
   });
 

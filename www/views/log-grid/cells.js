@@ -22,6 +22,7 @@ import { slotsOf } from "./rows.js";
  * @property {string} label the description for screen readers and the tooltip
  * @property {number} [index] the first index that it covers, which identifies it when the columns shift
  * @property {EntryState} [state]
+ * @property {string} [term] the entry's term, which tints it
  * @property {string[]} [flags] further classes, such as `plain` for anything but a client's command
  * @property {string} [mark] the term, unless it is clear from the cell on the left
  * @property {"current" | "old"} [tab] the age of the term that starts at this cell
@@ -114,6 +115,7 @@ export function entryCell(cell, state, node, input) {
   return {
     kind: "entry",
     state,
+    term: cell.term,
     flags: flags.filter((flag) => typeof flag === "string"),
     mark: markOf(cell, info),
     tab: currentTerms(frame).has(cell.term) ? "current" : "old",
@@ -199,5 +201,5 @@ export const markOf = ({ mark }, { protocol }) => (/^\d+$/.test(mark) ? `${proto
  */
 function describe(state, { frame, info }) {
   const words = stateWords(info, frame);
-  return state === "unlearned" ? `${words.committed}, but ${words.unlearned}` : words[state];
+  return state === "unlearned" ? `${words.committed}, but the server doesn't know` : words[state];
 }

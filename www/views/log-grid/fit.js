@@ -3,19 +3,16 @@
 
 import { cellsOf } from "./cells.js";
 import { columnsOf, foldedAround, MIN_COLUMNS, singles } from "./folds.js";
-import { usedColumns } from "./removed.js";
 import { firstDifference } from "./rows.js";
 import { cellWidth, columnWidths, fitInto, MAX_COLUMNS, sum, usualWidth } from "./widths.js";
 
 /** @import { Context, GridCell } from "./cells.js" */
 /** @import { Column } from "./folds.js" */
-/** @import { Removal } from "./removed.js" */
 /** @import { Row } from "./rows.js" */
 
 /**
  * @typedef {object} Logs
  * @property {Row[]} rows
- * @property {(Removal | null)[]} removals each row's note on its lost entries
  * @property {number} last the highest index to show
  * @property {number} room the width for the entries and the state column, in pixels
  * @property {number} stateWidth
@@ -60,7 +57,8 @@ export function fitColumns(logs, context) {
 }
 
 /**
- * Lays out logs that fit as they are, and fills the rest of the width with empty columns. Returns null if they don't.
+ * Lays out logs that fit as they are, and returns null if they don't. Empty columns fill the rest of the width, but a
+ * story only gets those that its logs will reach.
  * @param {Logs} logs
  * @param {Context} context
  */
@@ -70,7 +68,7 @@ function unfolded(logs, context) {
 
   const layout = measured(rows, singles(1, last), context);
   const { spans, widths, cells } = layout;
-  for (const span of singles(last + 1, MAX_COLUMNS)) {
+  for (const span of singles(last + 1, Math.min(MAX_COLUMNS, context.longest ?? MAX_COLUMNS))) {
     const width = minWidth(span, context);
     if (sum(widths) + width > room - stateWidth) break;
 
@@ -79,9 +77,7 @@ function unfolded(logs, context) {
     for (const [n, row] of rows.entries()) cells[n].push(...cellsOf(row, [span], context));
   }
 
-  // A story's logs aren't folded for the sake of a note that its text doesn't name.
-  const removals = logs.removals.map((removal) => (context.reserve && !removal?.isPinned ? null : removal));
-  return fits(layout, { ...logs, removals }) ? { layout, stateWidth } : null;
+  return fits(layout, logs) ? { layout, stateWidth } : null;
 }
 
 /**
@@ -181,17 +177,11 @@ function minWidth({ from, to }, context) {
 }
 
 /**
- * Returns by how much a layout is too wide. The columns must leave room for the state column, and each row for its
- * note, which may cover that column.
+ * Returns by how much a layout is too wide, given that it must leave room for the state column.
  * @param {Layout} layout
  * @param {Logs} logs
  */
-function overflowOf({ widths, cells }, { removals, room, stateWidth }) {
-  const noteEnds = removals.map((removal, n) =>
-    removal ? sum(widths.slice(0, usedColumns(cells[n]))) + removal.short.width : 0,
-  );
-  return Math.max(sum(widths) + stateWidth, ...noteEnds) - room;
-}
+const overflowOf = ({ widths }, { room, stateWidth }) => sum(widths) + stateWidth - room;
 
 /**
  * @param {Layout} layout

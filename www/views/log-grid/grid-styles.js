@@ -18,7 +18,7 @@ const frame = css`
     --cell: 0px;
     --head: 20px;
     --title: 26px;
-    --legend: calc(1.2em + 10px);
+    --legend: calc(var(--legend-lines, 1) * (1.2 * var(--s1) + 2px) + 8px);
     --around: calc(var(--title) + var(--legend));
     display: grid;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
@@ -31,6 +31,9 @@ const frame = css`
   }
   :host([compact]) {
     --around: 0px;
+  }
+  :host([large]) {
+    font-size: var(--s2);
   }
   :host([untitled]) {
     --title: 0px;
@@ -56,11 +59,9 @@ const frame = css`
     height: var(--height);
     visibility: hidden;
   }
-  /* A narrow legend may need a second line, which is reserved so that the rows don't move. */
-  @container logs (width < 520px) and (height >= 240px) {
-    .box {
-      --legend: calc(2.4em + 12px);
-    }
+  :host([large]) .ruler {
+    --pitch: 70px;
+    --max-cell: 44px;
   }
   .box:not(.titled) {
     --title: 0px;
@@ -79,6 +80,17 @@ const frame = css`
     padding: 4px;
     overflow: auto;
     scrollbar-width: thin;
+  }
+  /* A story's grid is only as wide as its longest logs. */
+  .fitted .logs {
+    box-sizing: content-box;
+    width: min(100%, var(--table));
+  }
+  .fitted.centred .logs {
+    align-self: center;
+  }
+  .fitted.centred .legend {
+    justify-content: center;
   }
 
   header {
@@ -173,6 +185,7 @@ const frame = css`
     overflow: hidden auto;
     scrollbar-width: thin;
     color: var(--dim);
+    font-size: var(--s1);
   }
   .legend li {
     display: flex;
@@ -183,6 +196,12 @@ const frame = css`
     width: 20px;
     height: 14px;
     border-radius: 5px;
+  }
+  .legend i.uncommitted {
+    background: linear-gradient(90deg, var(--raised) 33%, var(--tint-1) 0 66%, var(--tint-2) 0);
+  }
+  .legend .commit::before {
+    margin-right: 0;
   }
 `;
 
@@ -266,22 +285,19 @@ const rows = css`
     text-overflow: ellipsis;
     font-variant-numeric: tabular-nums;
   }
-  .covered {
-    opacity: 0;
-  }
   /* The partition line is a border, which forced colours keep, and it takes no room. */
   .apart th::before {
     content: "";
     position: absolute;
     top: -0.75px;
     left: 0;
-    width: 100cqw;
+    width: var(--table, 100cqw);
     border-top: 1.5px dashed var(--red);
   }
+  tbody td.side {
+    padding: 0;
+  }
   .removed {
-    position: absolute;
-    inset: 0 auto 0 100%;
-    z-index: 1;
     display: flex;
     align-items: center;
     color: var(--red);
@@ -349,7 +365,7 @@ const cells = css`
     border-left-color: color-mix(in srgb, var(--on-data) 40%, var(--data));
   }
   .joins-left .cell.uncommitted {
-    border-left: 1px solid var(--line);
+    border-left: 1px solid color-mix(in srgb, var(--ink) 18%, transparent);
   }
   .joins-right .cell {
     border-start-end-radius: 0;

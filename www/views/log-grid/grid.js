@@ -13,21 +13,16 @@ import { targetOfAnswer } from "../player/story/picture-answers.js";
 import { CommitLine, commitLineStyles } from "./commit-line.js";
 import { startAfterOpening, tailStart } from "./folds.js";
 import { logGridStyles } from "./grid-styles.js";
+import { legendLines, renderLegend } from "./legend.js";
 import { mentionsInCard, mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "./mentions.js";
+import { bundlesOf, messageStyles, renderBundles } from "./messages.js";
 import { commitName, gridOf, haveSameLogs } from "./model.js";
-import { pointerKind, progressKeys, variableName } from "./progress.js";
+import { progressKeys, variableName } from "./progress.js";
 import { LogQueries } from "./queries.js";
-import { reserveFor } from "./reserve.js";
-import {
-  bundlesOf,
-  renderBundles,
-  renderServer,
-  serverHeads,
-  serverSpace,
-  serverStyles,
-  sharedTerm,
-} from "./servers.js";
-import { classes, renderPill, renderTable } from "./table.js";
+import { neededWidth, reserveFor } from "./reserve.js";
+import { renderBand, renderServer, serverHeads, serverSpace, serverStyles, sharedTerm } from "./servers.js";
+import { lossesInStep, variablesAround } from "./survey.js";
+import { classes, renderPill, renderTable, widthOf } from "./table.js";
 import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
 
 /** @import { Frame, Info, StepCard } from "../../engine/types" */
@@ -38,15 +33,18 @@ import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
 /** @import { Mentions } from "./mentions.js" */
 /** @import { Grid, GridRow, Input } from "./model.js" */
 /** @import { Reserve } from "./reserve.js" */
+/** @import { ServerSpace } from "./servers.js" */
 /** @import { Survey } from "./survey.js" */
 
 /**
  * A moment to show without a player, such as one side of a comparison. The grid can't ask the engine for more.
- * @typedef {Pick<Input, "frame" | "info" | "losses">} LogSource
+ * @typedef {Pick<Input, "frame" | "info" | "losses" | "longest">} LogSource
  */
 
-/** A narrower grid has no room to explain the commit bar. */
+/** A narrower grid has no room to explain the commit bar in its heading, so the legend does. */
 const NARROW = 480;
+/** Logs that stand alone are drawn larger if they stay this short, given this width and this height for each row. */
+const LARGE = { entries: 4, width: 760, row: 58 };
 /** With this many servers, the rows are too low for large names. */
 const MANY_SERVERS = 7;
 /** How far a wheel or touchpad has to scroll sideways to move by one column, in pixels. */
@@ -66,9 +64,10 @@ export class LogGrid extends BaseElement {
     titleless: { type: Boolean },
     compact: { type: Boolean },
     servers: { type: Boolean },
+    passive: { type: Boolean },
   };
 
-  static styles = [base, logGridStyles, serverStyles, commitLineStyles];
+  static styles = [base, logGridStyles, serverStyles, messageStyles, commitLineStyles];
 
   measured = /** @type {Element} */ (this);
   width = 0;
@@ -101,10 +100,10 @@ export class LogGrid extends BaseElement {
    */
   input = null;
   /**
-   * The story's column widths, and what they were chosen for.
-   * @type {{ survey: Survey | null, space: string, reserve: Reserve | null }}
+   * The widths that a story's servers and columns get, and what they were chosen for.
+   * @type {{ survey: Survey | null, key: string, space: ServerSpace | null, reserve: Reserve | null }}
    */
-  reserved = { survey: null, space: "", reserve: null };
+  reserved = { survey: null, key: "", space: null, reserve: null };
   /** What the caption and the card name. */
   named = merged();
   queries = new LogQueries(() => this.requestUpdate());
@@ -114,6 +113,8 @@ export class LogGrid extends BaseElement {
     style.setProperty("--row", `${this.ruler.height}px`);
     style.setProperty("--cell", `${this.ruler.width}px`);
     this.toggleAttribute("measured", true);
+    // The rows' height decides whether servers show their roles.
+    if (this.servers) this.requestUpdate();
   });
   commitLine = new CommitLine(this);
   /** @type {import("./table.js").Actions} */
@@ -157,6 +158,8 @@ export class LogGrid extends BaseElement {
 
     /** True to start each row with its server, because there is no ring. */
     this.servers = false;
+    /** True if those servers don't open menus. */
+    this.passive = false;
     /** True to leave out the title and the switch, but not the legend. */
     this.titleless = false;
     /**
@@ -177,7 +180,13 @@ export class LogGrid extends BaseElement {
   }
 
   measure() {
-    this.width = this.clientWidth;
+    const { servers, source, survey, clientWidth, clientHeight } = this;
+    const isShort = servers && !source && survey?.hasLogs === true && survey.longest <= LARGE.entries;
+    const rows = (this.frame?.nodes.length ?? 0) + 1;
+    this.toggleAttribute("large", isShort && clientWidth >= LARGE.width && clientHeight >= rows * LARGE.row);
+    this.style.setProperty("--legend-lines", `${legendLines(clientWidth)}`);
+
+    this.width = clientWidth;
     this.fontSize = Number.parseFloat(getComputedStyle(this).fontSize);
     this.requestUpdate();
   }
@@ -193,6 +202,7 @@ export class LogGrid extends BaseElement {
 
     this.setRows(frame.nodes.length);
     if (this.width === 0) return false;
+    if (changed.has("survey") || changed.has("servers")) this.measure();
 
     if (info !== queries.info) Object.assign(this, { start: null, peerNames: [] });
     queries.follow({ info });
@@ -206,10 +216,11 @@ export class LogGrid extends BaseElement {
       this.input = input;
       this.shown = this.describe(input);
     }
-    this.ring = this.servers && this.shown ? ringOf(input, this.shown.grid) : null;
+    const { space } = this.reserved;
+    this.ring = space && this.shown ? ringOf(input, this.shown.grid, space) : null;
 
     if (player && this.input && this.shown) this.requestMore(player, this.input, this.shown.grid);
-    const isRestyled = ["compact", "survey", "looks"].some((name) => changed.has(name));
+    const isRestyled = ["compact", "survey", "looks", "passive"].some((name) => changed.has(name));
     return isRestyled || !isEqual(this.shown, shown) || !isEqual(this.ring, ring);
   }
 
@@ -233,7 +244,8 @@ export class LogGrid extends BaseElement {
   mentionsAt(frame) {
     const { player, caption, survey } = this;
     const headline = !player || player.isFixed || caption || survey ? null : this.headlineOf(player);
-    return merged(this.named, mentionsInLooks(frame), ...(headline ? [mentionsInHeadline(headline)] : []));
+    const named = { ...this.named, variables: this.variables };
+    return merged(named, mentionsInLooks(frame), ...(headline ? [mentionsInHeadline(headline)] : []));
   }
 
   /**
@@ -256,9 +268,9 @@ export class LogGrid extends BaseElement {
    * @returns {Input}
    */
   inputOf(frame, info) {
-    const { player, width, fontSize: size, start, queries, showsProgress } = this;
+    const { player, survey, width, fontSize: size, start, queries, showsProgress } = this;
     const seenAs = player?.seenAs ?? "";
-    const names = this.servers ? serverSpace(width).names : NAMES_WIDTH;
+    const { space, reserve } = this.reserveFor(info);
     const leader = this.needsLeader ? leadersOf(frame)[0]?.name : undefined;
     /** @param {{ name: string }} server */
     const isWanted = ({ name }) => name === leader && (!seenAs || seenAs === name);
@@ -273,33 +285,58 @@ export class LogGrid extends BaseElement {
       showsProgress,
       logs: queries.logs,
       insides: queries.insides.filter(isWanted),
-      losses: this.source?.losses ?? player?.losses.recent(frame, player.window?.actions) ?? new Map(),
+      losses: this.lossesAt(frame),
       mentions: this.mentionsAt(frame),
       repeatsTerms: this.caption !== "",
-      names,
-      reserve: this.reserveIn({ info, width, size, names }),
+      names: space?.names ?? NAMES_WIDTH,
+      showsGroups: this.servers,
+      longest: reserve?.widths.length ?? survey?.longest ?? this.source?.longest,
+      reserve,
     };
   }
 
   /**
-   * Returns the story's column widths, which are only chosen again for another story or size.
-   * @param {Parameters<typeof reserveFor>[1]} grid
+   * Returns the entries to strike out: those that the story's step has removed, or else those since the last action.
+   * @param {Frame} frame
+   * @returns {Input["losses"]}
    */
-  reserveIn(grid) {
-    const { survey, reserved } = this;
-    const space = `${grid.width} ${grid.size} ${grid.names}`;
-    if (survey === reserved.survey && space === reserved.space) return reserved.reserve;
+  lossesAt(frame) {
+    const { source, player, survey } = this;
+    if (survey && frame.onStory) return lossesInStep(survey, frame, player?.losses);
+    return source?.losses ?? player?.losses.recent(frame, player.window?.actions) ?? new Map();
+  }
 
+  /**
+   * Returns the widths for the servers and a story's columns, which are only chosen again for another story or size.
+   * @param {Info} info
+   */
+  reserveFor(info) {
+    const { survey, servers, width, fontSize: size, ruler } = this;
+    const key = `${width} ${size} ${servers && ruler.height}`;
+    if (survey === this.reserved.survey && key === this.reserved.key) return this.reserved;
+
+    const steps = survey?.hasLogs ? survey.steps : null;
+    const logsWidth = steps && servers ? neededWidth(steps, { info, size }) - NAMES_WIDTH : width;
+    const space = servers ? serverSpace({ width, size, row: ruler.height }, logsWidth) : null;
+
+    const grid = { info, width, size, names: space?.names, showsGroups: servers };
     // The grids of a comparison would look unalike if only some of them had room for the state.
-    const reserve = survey?.hasLogs ? reserveFor(survey.steps, grid, this.source === null) : null;
-    this.reserved = { survey, space, reserve };
-    return reserve;
+    this.reserved = { survey, key, space, reserve: steps && reserveFor(steps, grid, this.source === null) };
+    return this.reserved;
+  }
+
+  /** The variables that the text on screen names, or that the story is playing to or from. */
+  get variables() {
+    const { named, survey, frame } = this;
+    return survey && frame?.onStory
+      ? [...named.variables, ...variablesAround(survey, frame)]
+      : named.variables;
   }
 
   /** True if any of the leader's variables are shown, because of the switch or because the text names them. */
   get needsLeader() {
-    const { showsProgress, peerNames, named } = this;
-    return showsProgress || peerNames.some((key) => named.variables.includes(variableName(key)));
+    const { showsProgress, peerNames, variables } = this;
+    return showsProgress || peerNames.some((key) => variables.includes(variableName(key)));
   }
 
   /** @param {Input} input */
@@ -317,7 +354,8 @@ export class LogGrid extends BaseElement {
       grid,
       names,
       title: isOneValue ? "Proposals" : "Logs",
-      barName: isOneValue || width < NARROW ? "" : commitName(info),
+      barName: isOneValue ? "" : commitName(info),
+      isNarrow: width < NARROW,
       scroll: this.start === null ? null : { start: Math.min(this.start, end), end },
       leader: (grid.markers.length > 0 && leadersOf(frame)[0]?.name) || "",
       peerNames,
@@ -345,33 +383,43 @@ export class LogGrid extends BaseElement {
   }
 
   render() {
-    const { shown, ring, compact } = this;
+    const { shown, ring, compact, survey } = this;
     if (!shown) return nothing;
 
-    const { grid, title, names, scroll } = shown;
-    const hasHeading = !compact && !this.survey && !this.titleless;
+    const { grid, title, names, scroll, leader } = shown;
+    const hasHeading = !compact && !survey && !this.titleless;
     const look = classes(
       hasHeading && "titled",
       !compact && "explained",
       grid.rows.length >= MANY_SERVERS && "crowded",
       ring && "with-servers",
+      survey && "fitted",
+      !this.source && "centred",
     );
     // Without a heading, the way back from scrolling has to go in the table itself.
     const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;
     const renderName = ring ? this.serverRenderer(ring) : renderPill;
 
-    const style = ring ? `--margin:${ring.margin}px;--indent:${ring.hasDetails ? names : 0}px` : "";
+    const style = [
+      ring ? `--margin:${ring.margin}px;--diameter:${ring.diameter}px` : "",
+      survey ? `--table:${widthOf(grid, names)}px` : "",
+    ];
+    const barName = hasHeading && !shown.isNarrow ? "" : shown.barName;
+    const legend = shown.isAsked
+      ? this.commitLine.renderHint()
+      : renderLegend(grid, { barName, leader, note: ring?.note });
 
     return html`
-      <div class="box ${look}" .style=${style}>
+      <div class="box ${look}" .style=${style.join(";")}>
         <i class="ruler" ${this.ruler.target}></i>
         ${hasHeading ? this.renderHeading(shown) : nothing}
         <div class="logs">
+          ${grid.bands.map(renderBand)}
           ${renderTable({ grid, title, names, renderName, lastHead }, this.actions)}
-          ${ring ? renderBundles(ring.bundles) : nothing}
+          ${ring ? renderBundles(ring.bundles, ring.margin) : nothing}
           ${this.commitLine.render()}
         </div>
-        ${compact ? nothing : this.renderLegend(shown, ring?.note)}
+        ${compact ? nothing : legend}
       </div>`;
   }
 
@@ -411,7 +459,7 @@ export class LogGrid extends BaseElement {
       const { x, top, bottom } = element.getBoundingClientRect();
       this.bubble("ask", { target, at: { x, y: bottom + 4, above: top - 4 }, element });
     };
-    return (row, n) => renderServer(row, heads[n], hasDetails, press);
+    return (row, n) => renderServer(row, heads[n], hasDetails, this.player && !this.passive ? press : null);
   }
 
   /** @param {string} label */
@@ -422,7 +470,7 @@ export class LogGrid extends BaseElement {
   }
 
   /** @param {NonNullable<LogGrid["shown"]>} shown */
-  renderHeading({ grid: { corner }, title, barName, scroll, peerNames, showsProgress }) {
+  renderHeading({ grid: { corner }, title, barName, isNarrow, scroll, peerNames, showsProgress }) {
     /** @param {Event} event */
     const onSlide = ({ target }) => this.scrollLogs(/** @type {HTMLInputElement} */ (target).valueAsNumber);
     const onSwitch = () => {
@@ -445,26 +493,8 @@ export class LogGrid extends BaseElement {
     return html`
       <header>
         <h2>${title}</h2>
-        ${slider || [barName ? key : nothing, peerNames.length > 0 ? toggle : nothing]}
+        ${slider || [barName && !isNarrow ? key : nothing, peerNames.length > 0 ? toggle : nothing]}
       </header>`;
-  }
-
-  /**
-   * @param {NonNullable<LogGrid["shown"]>} shown
-   * @param {string} [note] a remark at the end of the line
-   */
-  renderLegend({ grid, leader, isAsked }, note) {
-    if (isAsked) return this.commitLine.renderHint();
-
-    const states = grid.legend.map(
-      ({ state, words }) => html`<li><i class="entry ${state}"></i>${words}</li>`,
-    );
-    const markers = grid.markers.map(
-      (key) => html`<li><u class=${pointerKind(key) ?? ""}></u>${leader}’s ${variableName(key)}</li>`,
-    );
-    const remark = note ? html`<li class="note">${note}</li>` : nothing;
-
-    return html`<ul class="legend" aria-hidden="true">${states}${markers}${remark}</ul>`;
   }
 
   /** @param {GridCell} cell */
@@ -530,15 +560,14 @@ export class LogGrid extends BaseElement {
  * Describes the servers and messages that a grid shows in place of the ring.
  * @param {Input} input
  * @param {Grid} grid
+ * @param {ServerSpace} space
  */
-function ringOf({ frame, info, width, seenAs = "" }, { rows }) {
-  const { margin, hasDetails } = serverSpace(width);
+function ringOf({ frame, info, seenAs = "" }, { rows }, space) {
   return {
-    margin,
-    hasDetails,
+    ...space,
     heads: serverHeads(frame, info, rows, seenAs),
-    bundles: margin > 0 && !seenAs ? bundlesOf(frame) : [],
-    note: hasDetails || seenAs ? "" : sharedTerm(frame, info),
+    bundles: seenAs ? [] : bundlesOf(frame, info, space.margin),
+    note: space.hasDetails || seenAs ? "" : sharedTerm(frame, info),
   };
 }
 

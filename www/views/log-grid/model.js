@@ -4,21 +4,23 @@
 import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { stateWords } from "../draw/entry.js";
 import { isEqual } from "../draw/equal.js";
+import { bandsOf, labelWidth } from "./bands.js";
 import { isBlank } from "./cells.js";
 import { fitColumns } from "./fit.js";
 import { NO_MENTIONS, pinsOf } from "./mentions.js";
 import { progressOf, variableName } from "./progress.js";
 import { PROPOSAL_TITLES, proposalCells } from "./proposals.js";
-import { placedAfter, removalOf } from "./removed.js";
+import { removalOf, worded } from "./removed.js";
 import { rowsOf } from "./rows.js";
 import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
 /** @import { Cell, Frame, Info, Inside, NodeFrame, ServerLog } from "../../engine/types" */
+/** @import { Band } from "./bands.js" */
 /** @import { GridCell } from "./cells.js" */
 /** @import { Column } from "./folds.js" */
 /** @import { Mentions, Pins } from "./mentions.js" */
-/** @import { Removed } from "./removed.js" */
+/** @import { Removal, Removed } from "./removed.js" */
 /** @import { Reserve } from "./reserve.js" */
 /** @import { Row } from "./rows.js" */
 
@@ -37,6 +39,8 @@ import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
  * @property {boolean} [repeatsTerms] true if a named entry shows its own term where its column has room
  * @property {boolean} [showsProgress] true to show all the leader's variables, and not just the named ones
  * @property {number} [names] the width of the column of names, if it isn't the usual one
+ * @property {boolean} [showsGroups] true to draw the groups that a step names, because there is no ring
+ * @property {number} [longest] the highest index that a story's logs reach. It gets no empty columns after that
  * @property {Reserve | null} [reserve] the widths that a story needs at its longest
  */
 
@@ -49,6 +53,7 @@ import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
  * @property {string} description the server's role and log positions, for screen readers
  * @property {GridCell[]} cells
  * @property {Removed} [removed] the entries that the server has just lost
+ * @property {string} [group] the label of a band that the row is in
  * @property {string[]} values the labels in the columns after the entries
  */
 
@@ -56,12 +61,20 @@ import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
  * @typedef {object} Grid
  * @property {string} corner the heading of the column of names
  * @property {(Column & { title: string, width: number, isPinned?: boolean })[]} columns
- * @property {{ title: string, width: number }[]} values the columns after the entries: the leader's variables
+ * @property {number} sideWidth the space after the entries, for removed ones and the labels of groups
+ * @property {Band[]} bands a band only has its label if no row has room for it
+ * @property {{ title: string, width: number }[]} values the columns after that: the leader's variables
  *   that aren't log positions, and each server's state machine
  * @property {GridRow[]} rows
  * @property {string[]} markers the keys of the leader's variables that point at cells
  * @property {{ state: EntryState, words: string }[]} legend the states that the cells show
+ * @property {boolean} hasBar true if any row shows its commit bar
  */
+
+/** The largest share of the grid's width that removed entries get together with their indexes. */
+const MAX_NOTE_SHARE = 0.27;
+/** The widest that a column gets in a protocol that decides one value, in ems. */
+const MAX_PROPOSAL_WIDTH = 12;
 
 /** The fields of a frame, its servers and their entries that the grid depends on. */
 const FRAME_FIELDS = /** @type {const} */ (["log", "groups", "quorums", "looks", "onStory", "pause", "harm"]);
@@ -134,11 +147,41 @@ export function gridOf(input) {
   const rows = rowsOf(frame, logs, seenAs);
   const pins = pinsIn(rows, input);
   const grid = decidesOneValue(info) ? proposalGrid(rows, pins, input) : logGrid(rows, pins, input);
+  const bands = input.showsGroups ? bandsOf(frame).map((band) => labelled(band, grid, input)) : [];
 
   const shown = new Set(grid.rows.flatMap(({ cells }) => cells.map(({ state }) => state)));
   const words = /** @type {[EntryState, string][]} */ (Object.entries(stateWords(info, frame)));
   const legend = words.filter(([state]) => shown.has(state)).map(([state, words]) => ({ state, words }));
-  return { ...grid, legend };
+  const hasBar = grid.rows.some(({ cells }) => cells.some(({ bar }) => bar));
+  return { ...grid, bands, legend, hasBar };
+}
+
+/**
+ * Moves a band's label into its row, if there is room for it after the entries.
+ * @param {Band} band
+ * @param {Pick<Grid, "rows" | "sideWidth">} grid
+ * @param {Input} input
+ * @returns {Band}
+ */
+function labelled(band, { rows, sideWidth }, { size }) {
+  const row = rows[band.row];
+  if (!band.text || row.removed?.text || row.group || labelWidth(band, size) > sideWidth) return band;
+
+  row.group = band.text;
+  return { ...band, text: "" };
+}
+
+/**
+ * Returns the space to keep after the entries. A story's is the same at every step.
+ * @param {(Removal | null)[]} removals
+ * @param {Input} input
+ */
+function sideWidthOf(removals, { frame, width, reserve }) {
+  if (reserve && frame.onStory) return reserve.sideWidth;
+
+  const notes = removals.flatMap((removal) => removal ?? []);
+  const needed = notes.map(({ full, short }) => (full.width <= width * MAX_NOTE_SHARE ? full : short).width);
+  return Math.max(reserve?.sideWidth ?? 0, ...needed);
 }
 
 /**
@@ -154,7 +197,7 @@ export function pinsIn(rows, { frame, mentions = NO_MENTIONS }) {
  * @param {Row[]} rows
  * @param {Pins} pins
  * @param {Input} input
- * @returns {Omit<Grid, "legend">}
+ * @returns {Omit<Grid, "bands" | "legend" | "hasBar">}
  */
 function logGrid(rows, pins, input) {
   const { frame, info, width, reserve, names = NAMES_WIDTH } = input;
@@ -176,15 +219,16 @@ function logGrid(rows, pins, input) {
   const layOut = (isTerse) => {
     const context = { ...input, isTerse, pins, pointers };
     const removals = rows.map((row) => removalOf(row, context));
-    const room = width - names - sum(values.map((value) => value.width));
+    const sideWidth = sideWidthOf(removals, input);
+    const room = width - names - sideWidth - sum(values.map((value) => value.width));
     const stateWidth = reserve?.stateWidth === 0 ? 0 : Math.max(state.width, reserve?.stateWidth ?? 0);
-    return { removals, ...fitColumns({ rows, removals, last, room, stateWidth }, context) };
+    return { removals, sideWidth, ...fitColumns({ rows, last, room, stateWidth }, context) };
   };
 
   // The entries of a preset log stand for any commands, and so do those in a long log of nothing but no-ops.
   const whole = layOut(info.synthetic !== "");
   const isAllBlank = whole.columns.length < last && rows.every(({ node }) => node.cells.every(isBlank));
-  const { columns, cells, removals, stateWidth } = isAllBlank ? layOut(true) : whole;
+  const { columns, cells, removals, sideWidth, stateWidth } = isAllBlank ? layOut(true) : whole;
   if (stateWidth > 0) values.push({ ...state, width: stateWidth });
 
   const positionsOf = (/** @type {Row} */ { node, isSeen }) => [
@@ -194,14 +238,16 @@ function logGrid(rows, pins, input) {
       .map(({ key, index }) => `${variableName(key)} ${index}`),
   ];
 
-  const space = { columns, room: width - names, values: sum(values.map((value) => value.width)) };
   return {
     corner: info.protocol.slots ? info.protocol.index : "index", // the feed's word for it
     columns,
+    sideWidth,
     values: values.map(({ title, width }) => ({ title, width })),
     markers: [...new Set(pointers.map(({ key }) => key))],
     rows: rows.map((row, n) =>
-      Object.assign(headOf(row, positionsOf(row), input), placedAfter(cells[n], removals[n], space), {
+      Object.assign(headOf(row, positionsOf(row), input), {
+        cells: cells[n],
+        removed: removals[n] ? worded(removals[n], sideWidth) : undefined,
         values: values.map(({ labels }) => labels[n]),
       }),
     ),
@@ -240,11 +286,13 @@ function valueColumn(title, labels, input) {
  * @param {Row[]} rows
  * @param {Pins} pins
  * @param {Input} input
- * @returns {Omit<Grid, "legend">}
+ * @returns {Omit<Grid, "bands" | "legend" | "hasBar">}
  */
 function proposalGrid(rows, pins, input) {
   const { names = NAMES_WIDTH } = input;
-  const width = Math.floor((input.width - names) / PROPOSAL_TITLES.length);
+  const width = Math.floor(
+    Math.min(MAX_PROPOSAL_WIDTH * input.size, (input.width - names) / PROPOSAL_TITLES.length),
+  );
   /** @param {GridCell} cell */
   const marked = (cell) =>
     cell.kind === "entry" && pins.has({ index: 1, chip: cell.text }) ? { ...cell, isPinned: true } : cell;
@@ -252,6 +300,7 @@ function proposalGrid(rows, pins, input) {
   return {
     corner: "",
     columns: PROPOSAL_TITLES.map((title) => ({ from: 1, to: 1, title, width })),
+    sideWidth: 0,
     values: [],
     markers: [],
     rows: rows.map((row) => ({

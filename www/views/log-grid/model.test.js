@@ -84,7 +84,7 @@ test("Raft has at least ten columns on a desktop and six on a phone, and they ne
   }
 });
 
-test("a truncated entry is struck out after its row's last entry, and the leader's indexes point at cells", () => {
+test("a truncated entry is struck out after the numbered columns, and the leader's indexes point at cells", () => {
   const run = runAt(STALE_LEADER, TRUNCATED);
   const cells = run.frame().nodes[4].cells.slice(2);
   const shown = grid(run, { insides: [run.inside("n2")], losses: new Map([["n4", { by: "n2", cells }]]) });
@@ -94,7 +94,8 @@ test("a truncated entry is struck out after its row's last entry, and the leader
   expect(pointers(3)).toEqual(["", "match", "next", "", ""]);
   expect(shown.rows[3].description).toBe("follower, commit index 4, nextIndex 3, matchIndex 2");
   expect(shown.rows[3].removed).toMatchObject({ text: "x=2", where: "at 3", label: "truncated: x=2 at 3" });
-  expect(shown.rows[3].removed.left).toBe(sum(shown.columns.slice(0, 4).map(({ width }) => width)));
+  const widths = [...shown.columns, ...shown.values].map(({ width }) => width);
+  expect(NAMES_WIDTH + sum(widths) + shown.sideWidth).toBeLessThanOrEqual(544);
 });
 
 test("a stale leader doesn't know that its entry will be overwritten, or what the other side holds", () => {
@@ -194,9 +195,13 @@ test("named entries are folded last, then the state column goes, and then only t
 test("an entry that nothing names gives up its width for a removed entry that the text names", () => {
   const run = runAt(STALE_LEADER, TWO_LEADERS);
   const losses = new Map([["n3", { by: "n2", cells: run.frame().nodes[4].cells.slice(2) }]]);
-  const { rows } = grid(run, { width: 250, losses, mentions: mentionsInText("x=2 and entries 2 to 4") });
+  const { rows, columns, sideWidth } = grid(run, {
+    width: 250,
+    losses,
+    mentions: mentionsInText("x=2 and entries 2 to 4"),
+  });
   expect(rows[2].removed).toMatchObject({ text: "x=2", isPinned: true });
-  expect(NAMES_WIDTH + rows[2].removed.left + 40).toBeLessThanOrEqual(250);
+  expect(NAMES_WIDTH + sum(columns.map(({ width }) => width)) + sideWidth).toBeLessThanOrEqual(250);
 });
 
 test("a caption's entry shows its own term, and a named variable its markers", () => {

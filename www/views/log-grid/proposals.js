@@ -15,7 +15,7 @@ export const PROPOSAL_TITLES = ["promised", "accepted", "learned"];
  * @param {Input} input
  * @returns {GridCell[]}
  */
-export function proposalCells({ node, cells, isSeen }, input) {
+export function proposalCells({ node, cells, accepted, isSeen }, input) {
   if (!isSeen) return PROPOSAL_TITLES.map(() => ({ kind: "unknown", text: "?", label: "unknown" }));
 
   /** @param {Cell} cell */
@@ -25,7 +25,7 @@ export function proposalCells({ node, cells, isSeen }, input) {
 
   return [
     node.promised ? { kind: "promise", flags: ["plain"], text: promised, label: promised } : EMPTY,
-    node.accepted ? entry(node.accepted) : EMPTY,
+    accepted ? entry(accepted) : EMPTY,
     held?.committed && node.up ? { ...entry({ ...held, durable: true }), mark: "" } : EMPTY,
   ];
 }

@@ -1,12 +1,14 @@
 // Chooses the widths of the log grid's columns once for a whole story. If its logs fit at their longest, nothing is
 // ever folded, and no column moves from one step to the next.
 
+import { leadersOf } from "../../engine/leaders.js";
+import { BAND_INSET, bandsOf, labelWidth } from "./bands.js";
 import { cellsOf } from "./cells.js";
 import { singles } from "./folds.js";
 import { pinsIn, stateOf } from "./model.js";
-import { removalOf, usedColumns } from "./removed.js";
+import { removalOf } from "./removed.js";
 import { rowsOf } from "./rows.js";
-import { columnWidths, MAX_COLUMNS, NAMES_WIDTH, sum, valueWidth } from "./widths.js";
+import { columnWidths, evened, MAX_COLUMNS, NAMES_WIDTH, sum, valueWidth } from "./widths.js";
 
 /** @import { Input } from "./model.js" */
 
@@ -18,6 +20,7 @@ import { columnWidths, MAX_COLUMNS, NAMES_WIDTH, sum, valueWidth } from "./width
 /**
  * @typedef {object} Reserve
  * @property {number[]} widths the width of each index's column, in pixels
+ * @property {number} sideWidth the space after them, for removed entries and the labels of groups
  * @property {number} stateWidth 0 if the story goes without the state column
  */
 
@@ -27,7 +30,7 @@ const ROOMY_WIDTH = 4.6;
 /**
  * Returns the widths for a story, or null if its logs have to be folded.
  * @param {StepLogs[]} steps
- * @param {Pick<Input, "info" | "width" | "size" | "names">} grid
+ * @param {Pick<Input, "info" | "width" | "size" | "names" | "showsGroups">} grid
  * @param {boolean} [wantsState] false to go without the state column even if there is room
  * @returns {Reserve | null}
  */
@@ -38,20 +41,27 @@ export function reserveFor(steps, grid, wantsState = true) {
 
   const { withTerms, withoutTerms, notes, states, favourite } = needs;
   const withOneTerm = withoutTerms.with(favourite, withTerms[favourite]);
-  const room = width - names;
+  const labels = grid.showsGroups ? needs.labels : 0;
+  const inset = grid.showsGroups ? BAND_INSET : 0;
+  const state = wantsState ? valueWidth(["state", ...states], grid) + inset : 0;
+
+  /** @type {[needed: number[], sideWidth: number, stateWidth: number][]} */
   const choices = [
-    { needed: withTerms, stateWidth: wantsState ? valueWidth(["state", ...states], grid) : 0, notes },
-    { needed: withTerms, stateWidth: 0, notes },
-    { needed: withOneTerm, stateWidth: 0, notes },
-    { needed: withoutTerms, stateWidth: 0, notes },
-    { needed: withoutTerms, stateWidth: 0, notes: notes.filter(({ isPinned }) => isPinned) },
+    [evened(withTerms), Math.max(notes.full, labels), state],
+    [evened(withTerms), Math.max(notes.short, labels), state],
+    [evened(withTerms), Math.max(notes.full, labels), 0],
+    [evened(withTerms), Math.max(notes.short, labels), 0],
+    [evened(withTerms), notes.short, 0],
+    [evened(withOneTerm), notes.short, 0],
+    [evened(withoutTerms), notes.short, 0],
+    [evened(withoutTerms), notes.named, 0],
+    [withoutTerms, notes.named, 0],
   ];
 
-  for (const { needed, stateWidth, notes } of choices)
+  for (const [needed, sideWidth, stateWidth] of choices)
     for (let minWidth = Math.floor(ROOMY_WIDTH * size); minWidth >= 0; minWidth -= 1) {
       const widths = needed.map((one) => Math.max(one, minWidth));
-      const hasRoomForNotes = notes.every((note) => sum(widths.slice(0, note.after)) + note.width <= room);
-      if (hasRoomForNotes && sum(widths) + stateWidth <= room) return { widths, stateWidth };
+      if (names + sum(widths) + sideWidth + stateWidth <= width) return { widths, sideWidth, stateWidth };
     }
   return null;
 }
@@ -63,11 +73,16 @@ export function reserveFor(steps, grid, wantsState = true) {
  */
 export function neededWidth(steps, grid) {
   const needs = needsOf(steps, grid);
-  if (!needs) return Number.POSITIVE_INFINITY;
+  return needs ? NAMES_WIDTH + sum(evened(needs.withTerms)) + needs.notes.short : Number.POSITIVE_INFINITY;
+}
 
-  const { withTerms, notes } = needs;
-  const ends = notes.map(({ after, width }) => sum(withTerms.slice(0, after)) + width);
-  return NAMES_WIDTH + Math.max(sum(withTerms), ...ends);
+/**
+ * Returns the highest index that a step shows. A leader's markers can point just past the end of its log.
+ * @param {StepLogs} step
+ */
+function lastShown({ frame, mentions }) {
+  const leader = mentions.variables.length > 0 ? leadersOf(frame)[0] : undefined;
+  return Math.max(frame.log.last, (leader?.cells.at(-1)?.index ?? 0) + 1);
 }
 
 /**
@@ -76,7 +91,7 @@ export function neededWidth(steps, grid) {
  * @param {Pick<Input, "info" | "size">} grid
  */
 function needsOf(steps, { info, size }) {
-  const longest = Math.max(1, ...steps.map(({ frame }) => frame.log.last));
+  const longest = Math.max(...steps.map(lastShown));
   if (longest > MAX_COLUMNS) return null;
 
   const spans = singles(1, longest);
@@ -104,14 +119,21 @@ function needsOf(steps, { info, size }) {
       size,
     );
   const timesNamed = spans.map(({ from }) => pinned.filter((indexes) => indexes.includes(from)).length);
+  const removals = rows.flatMap(({ removal }) => removal ?? []);
 
   return {
     // The column that the story is most about.
     favourite: timesNamed.indexOf(Math.max(...timesNamed)),
     withTerms: widthsOf("tabbed"),
     withoutTerms: widthsOf("cells"),
-    notes: rows.flatMap(({ cells, removal }) =>
-      removal ? { after: usedColumns(cells), width: removal.short.width, isPinned: removal.isPinned } : [],
+    notes: {
+      full: Math.max(0, ...removals.map(({ full }) => full.width)),
+      short: Math.max(0, ...removals.map(({ short }) => short.width)),
+      named: Math.max(0, ...removals.map(({ short, isPinned }) => (isPinned ? short.width : 0))),
+    },
+    labels: Math.max(
+      0,
+      ...steps.flatMap(({ frame }) => bandsOf(frame).map((band) => labelWidth(band, size))),
     ),
     states: rows.map(({ state }) => state),
   };

@@ -14,6 +14,7 @@ import { asksForLine, openAnswers } from "../player/story/picture-answers.js";
  * @typedef {object} Row
  * @property {NodeFrame} node
  * @property {Map<number, Cell>} cells the entries whose content is available
+ * @property {Cell} [accepted] the proposal that it has accepted, in a protocol that decides one value
  * @property {LogSegment[]} segments the whole log, including the entries in the frame
  * @property {number} outlined the first index from which `segments` is complete
  * @property {boolean} startsSide true if a partition separates this row from the one above
@@ -60,6 +61,7 @@ export function rowsOf(frame, logs, seenAs) {
     return {
       node,
       cells: new Map(cells.filter((cell) => !cell.snapshotFrom).map((cell) => [cell.index, shown(cell)])),
+      accepted: node.accepted && shown(node.accepted),
       segments: [...before, ...node.cells.map(segmentOf)].map(shown),
       outlined: outline || log.same || snapshot ? 1 : log.from,
       startsSide: n > 0 && sideOf(node) !== sideOf(nodes[n - 1]),

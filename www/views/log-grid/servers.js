@@ -1,12 +1,17 @@
 // Starts each row of the log grid with its server, for a story that has no ring. Where there is room, the server's
-// role and term follow, and the messages between servers run in the left margin.
+// role and term follow. The groups that a step names are bands across the rows.
 
 import { termsOf } from "../../engine/terms.js";
+import { openVoteOf } from "../../engine/votes.js";
 import { css, html, nothing } from "../../ui/element.js";
 import { openAnswers } from "../player/story/picture-answers.js";
+import { BAND_INSET } from "./bands.js";
+import { MARGINS } from "./messages.js";
+import { NOTE_GAP } from "./removed.js";
 import { classes } from "./table.js";
 
-/** @import { Frame, Info, MessageFrame } from "../../engine/types" */
+/** @import { Frame, Info } from "../../engine/types" */
+/** @import { Band } from "./bands.js" */
 /** @import { GridRow } from "./model.js" */
 
 /**
@@ -18,27 +23,42 @@ import { classes } from "./table.js";
  */
 
 /**
- * The messages of one kind from one server, or the replies to it.
- * @typedef {object} Bundle
- * @property {string} kind
- * @property {string} look its classes
- * @property {{ from: number, to: number, isLost: boolean }[]} routes the rows of each sender and recipient
+ * The space before the first entry, in pixels.
+ * @typedef {object} ServerSpace
+ * @property {number} names all of it
+ * @property {number} margin the part for messages
+ * @property {number} diameter of a server, if the rows are high enough
+ * @property {boolean} hasDetails true if there is room for roles and terms
  */
 
-/** The widths of a server, of its role and term, and of one bundle of messages. In pixels. */
-const WIDTH = { small: 34, server: 48, details: 84, bundle: 24 };
-const MAX_BUNDLES = 3;
-/** The grid's width from which it shows roles and terms, and from which it shows messages. */
-const MIN_GRID = { details: 600, messages: 720 };
+/** The diameter of a server, on a narrow grid and on one that is at least `WIDE`. In pixels. */
+const DIAMETER = { small: 30, large: 42 };
+const WIDE = 600;
+/** The gap after a server, in pixels. */
+const GAP = 6;
+/** The width and height of a role above a term, in ems. */
+const DETAILS = { width: 5.3, height: 2.3 };
+/** Logs that need more than this are folded rather than crowding out the servers, in pixels. */
+const MAX_LOGS = 440;
+/** The width that removed entries, labels and the state keep before messages get a wide margin, in pixels. */
+const SIDE = 100;
 
 /**
- * Returns the width before the first entry, and the part of it that is the margin for messages.
- * @param {number} width the grid's width
+ * Shares out the width that the logs leave: first to roles and terms, and then to messages.
+ * @param {{ width: number, size: number, row: number }} grid its width, its font size and the height of a row
+ * @param {number} logsWidth what the entries need
+ * @returns {ServerSpace}
  */
-export function serverSpace(width) {
-  const margin = width >= MIN_GRID.messages ? MAX_BUNDLES * WIDTH.bundle + WIDTH.bundle / 2 : 0;
-  const hasDetails = width >= MIN_GRID.details;
-  return { margin, hasDetails, names: margin + (hasDetails ? WIDTH.server + WIDTH.details : WIDTH.small) };
+export function serverSpace({ width, size, row }, logsWidth) {
+  const spare = width - Math.min(logsWidth, MAX_LOGS);
+  const diameter = width >= WIDE ? DIAMETER.large : DIAMETER.small;
+  const detailed = diameter + GAP + Math.ceil(DETAILS.width * size);
+  const hasDetails = spare >= detailed && row >= DETAILS.height * size;
+
+  const head = hasDetails ? detailed : diameter + GAP - 2;
+  const margin =
+    spare - head >= MARGINS.wide + SIDE ? MARGINS.wide : spare - head >= MARGINS.narrow ? MARGINS.narrow : 0;
+  return { names: margin + head, margin, diameter, hasDetails };
 }
 
 /**
@@ -50,7 +70,8 @@ export function serverSpace(width) {
  */
 export function serverHeads(frame, info, rows, seenAs) {
   const { current } = termsOf(frame);
-  return frame.nodes.map(({ name, up, kind, term, paused, membership }, n) => {
+  return frame.nodes.map((node, n) => {
+    const { name, up, kind, term, paused, membership } = node;
     const isAnswer = openAnswers(frame).some(({ place }) => place === name);
     if (seenAs && seenAs !== name) return { look: "old", role: "", term: "", isAnswer };
 
@@ -63,7 +84,9 @@ export function serverHeads(frame, info, rows, seenAs) {
       frame.looks.some((one) => one.kind === "place" && one.place === name) && "looked",
     );
     const status = !up ? "down" : paused ? "paused" : kind === "leading" ? role : (membership ?? role);
-    return { look, role: status.split(" ").at(-1) ?? "", term: `${info.protocol.term} ${term}`, isAnswer };
+    const vote = membership ? undefined : openVoteOf(node, frame);
+    const word = vote ? `voted ${vote}` : (status.split(" ").at(-1) ?? "");
+    return { look, role: word, term: `${info.protocol.term} ${term}`, isAnswer };
   });
 }
 
@@ -79,84 +102,39 @@ export function sharedTerm({ nodes: [first, ...others] }, { protocol }) {
 }
 
 /**
- * Groups the messages in flight between servers. If there are too many groups, heartbeats are left out first.
- * @param {Frame} frame
- * @returns {Bundle[]}
- */
-export function bundlesOf(frame) {
-  const { current } = termsOf(frame);
-  const rowOf = (/** @type {string} */ name) => frame.nodes.findIndex((node) => node.name === name);
-  /**
-   * @param {MessageFrame} a
-   * @param {MessageFrame} b
-   */
-  const routineLast = (a, b) => Number(a.routine) - Number(b.routine);
-
-  /** @type {Map<string, Bundle>} */
-  const bundles = new Map();
-  for (const { kind, reply, routine, term, from, to, lost } of frame.messages.toSorted(routineLast)) {
-    const route = { from: rowOf(from), to: rowOf(to), isLost: lost };
-    if (route.from < 0 || route.to < 0) continue;
-
-    const key = `${kind} ${reply ? to : from}`;
-    const look = classes(current.has(term) ? "current" : "old", reply && "reply", routine && "routine");
-    const bundle = bundles.get(key) ?? { kind, look, routes: [] };
-    if (!bundle.routes.some((one) => one.from === route.from && one.to === route.to))
-      bundle.routes.push(route);
-    bundles.set(key, bundle);
-  }
-  return [...bundles.values()].slice(0, MAX_BUNDLES);
-}
-
-/**
  * @param {GridRow} row
  * @param {ServerHead} head
  * @param {boolean} hasDetails
- * @param {(name: string, event: Event) => void} press
+ * @param {((name: string, event: Event) => void) | null} press null if the user can't act on the servers
  */
 export function renderServer({ name, description }, { look, role, term, isAnswer }, hasDetails, press) {
   const about = [`${name} ${description}`, term].filter(Boolean).join(", ");
   const label = `${about}. ${isAnswer ? "An answer" : "Actions"}`;
-  const onClick = (/** @type {Event} */ event) => press(name, event);
+  const body = press
+    ? html`<button class="body" aria-label=${label} aria-haspopup=${isAnswer ? nothing : "menu"}
+        @click=${(/** @type {Event} */ event) => press(name, event)}>${name}</button>`
+    : html`<span class="body" role="img" aria-label=${about}>${name}</span>`;
   const details = html`<span class="details" aria-hidden="true"><span>${role}</span><b>${term}</b></span>`;
 
-  return html`
-    <span class="server ${look}">
-      <button aria-label=${label} aria-haspopup=${isAnswer ? nothing : "menu"}
-        @click=${onClick}>${name}</button>
-      ${hasDetails ? details : nothing}
-    </span>`;
-}
-
-/** @param {Bundle[]} bundles */
-export function renderBundles(bundles) {
-  return html`<div class="messages" aria-hidden="true">${bundles.map(renderBundle)}</div>`;
+  return html`<span class="server ${look}">${body}${hasDetails ? details : nothing}</span>`;
 }
 
 /**
- * @param {Bundle} bundle
- * @param {number} lane 0 for the lane next to the servers
+ * Renders a band. A label that has no room in a row sits on the band's lower edge.
+ * @param {Band} band
  */
-function renderBundle({ kind, look, routes }, lane) {
-  /** @param {number[]} rows */
-  const spanning = (rows) => `--top:${Math.min(...rows)};--bottom:${Math.max(...rows)}`;
-  const arrows = routes.map(({ from, to, isLost }) => {
-    const classNames = classes(to > from ? "downwards" : "upwards", isLost && "lost");
-    return html`<i class=${classNames} .style=${spanning([from, to])}></i>`;
-  });
-
+export function renderBand({ group, top, bottom, text }) {
   return html`
-    <div class="bundle ${look}" .style=${`--reach:${(lane + 1) * WIDTH.bundle}px`}>
-      ${arrows}
-      <b .style=${spanning(routes.flatMap(({ from, to }) => [from, to]))}>${kind}</b>
+    <div class=${classes("band", group % 2 === 1 && "second")} .style=${`--top:${top};--bottom:${bottom}`}>
+      ${text ? html`<b>${text}</b>` : nothing}
     </div>`;
 }
 
 export const serverStyles = css`
-  :is(.server, .bundle).current {
+  .server.current {
     --hue: var(--now);
   }
-  :is(.server, .bundle).old {
+  .server.old {
     --hue: var(--past);
   }
   .with-servers thead td {
@@ -164,17 +142,16 @@ export const serverStyles = css`
     text-align: right;
   }
   .server {
-    --size: min(var(--row) - 5px, 30px);
+    --size: min(var(--row) - 5px, var(--diameter));
     display: flex;
     align-items: center;
-    gap: 8px;
+    gap: ${GAP}px;
     margin-left: var(--margin);
   }
-  .server:has(.details) {
-    --size: min(var(--row) - 5px, 42px);
-  }
-  .server button {
+  .server .body {
     flex: none;
+    display: grid;
+    place-content: center;
     width: max(var(--size), 28px);
     height: var(--size);
     min-height: 0;
@@ -184,17 +161,17 @@ export const serverStyles = css`
     color: var(--ink);
     font-weight: 700;
   }
-  .server.leading button {
+  .server.leading .body {
     background: var(--hue);
     color: var(--on-now);
   }
-  .server.seeking button {
+  .server.seeking .body {
     border-style: dashed;
   }
-  .server:is(.syncing, .learner, .outside):not(.leading) button {
+  .server:is(.syncing, .learner, .outside):not(.leading) .body {
     border-style: dotted;
   }
-  .server.down button {
+  .server.down .body {
     border: 2px dotted var(--edge);
     background: none;
     color: var(--dim);
@@ -202,11 +179,11 @@ export const serverStyles = css`
   .server:is(.looked, .answer) {
     outline: none;
   }
-  .server.looked button {
+  .server.looked .body {
     outline: 2px dotted var(--ink);
     outline-offset: 1px;
   }
-  .server.answer button {
+  .server.answer .body {
     outline: 2px dashed var(--ink);
     outline-offset: 1px;
   }
@@ -228,82 +205,60 @@ export const serverStyles = css`
   .server.down .details b {
     color: var(--dim);
   }
-  .with-servers .legend {
-    margin-left: var(--indent);
-  }
-  .legend .note {
-    margin-left: auto;
-  }
 
-  .messages {
+  .band {
     position: absolute;
-    top: calc(var(--head) + 4px);
-    left: var(--margin);
+    inset: calc(var(--head) + 5px + var(--top) * var(--row)) 8px auto max(0px, var(--margin) - 1px);
+    height: calc((var(--bottom) - var(--top) + 1) * var(--row) - 2px);
+    border: 1.4px solid var(--dim);
+    border-radius: min(16px, var(--row) / 2.5);
+    background: color-mix(in srgb, var(--ink) 7%, transparent);
+    pointer-events: none;
   }
-  .bundle > * {
-    position: absolute;
-    top: calc((var(--top) + 0.5) * var(--row) - 1px);
-    height: calc((var(--bottom) - var(--top)) * var(--row) + 2px);
-  }
-  .bundle i {
-    right: 4px;
-    width: calc(var(--reach) - 4px);
-    border: 2px solid var(--hue);
-    border-right: 0;
-    border-radius: 12px 0 0 12px;
-  }
-  .bundle.reply i {
+  /* Where two bands share an edge, both outlines have to show. */
+  .band.second {
+    right: 0;
     border-style: dashed;
-    border-right: 0;
   }
-  .bundle.routine i {
-    opacity: 0.6;
+  .band ~ table {
+    position: relative;
   }
-  .bundle i::after {
-    content: "";
+  .band ~ table .empty {
+    visibility: hidden;
+  }
+  .band b {
     position: absolute;
-    right: -4px;
-    width: 11px;
-    height: 10px;
-    background: var(--hue);
-    clip-path: polygon(0 0, 100% 50%, 0 100%, 25% 50%);
-    forced-color-adjust: none;
-  }
-  .bundle .upwards::after {
-    top: -6px;
-  }
-  .bundle .downwards::after {
-    bottom: -6px;
-  }
-  .bundle .lost::after {
-    background: var(--red);
-    clip-path: polygon(
-      15% 0,
-      50% 35%,
-      85% 0,
-      100% 15%,
-      65% 50%,
-      100% 85%,
-      85% 100%,
-      50% 65%,
-      15% 100%,
-      0 85%,
-      35% 50%,
-      0 15%
-    );
-  }
-  .bundle b {
-    right: calc(var(--reach) + 2px);
-    display: flex;
-    justify-content: center;
-    font-weight: 650;
+    z-index: 3;
+    right: 12px;
+    bottom: -0.4em;
+    max-width: 45%;
+    padding: 0 5px;
+    overflow: hidden;
+    border: inherit;
+    border-radius: 6px;
+    background: var(--ground);
+    font-size: var(--s1);
+    line-height: 1.1;
+    text-overflow: ellipsis;
     white-space: nowrap;
-    writing-mode: vertical-rl;
-    rotate: 180deg;
+  }
+  .group {
+    display: block;
+    max-height: var(--row);
+    padding: 0 ${2 * NOTE_GAP}px 0 ${NOTE_GAP}px;
+    line-height: 1.05;
+    text-align: right;
+    white-space: normal;
+  }
+  .with-servers.fitted .value {
+    padding-right: ${BAND_INSET}px;
   }
   @media (forced-colors: active) {
-    .server.leading button {
+    .server.leading .body {
       border-width: 4px;
+    }
+    .band {
+      background: transparent;
     }
   }
 `;

@@ -4,6 +4,8 @@ import { decidesOneValue } from "../../engine/terms.js";
 import { Losses } from "../player/losses.js";
 import { asksForEntry } from "../player/story/picture-answers.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
+import { entryOnRing, isRead, isWrite } from "../stage/log-end.js";
+import { drawnMessages } from "../stage/spotlight.js";
 import { mentionsInLooks, mentionsInText, merged } from "./mentions.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
@@ -17,15 +19,11 @@ import { mentionsInLooks, mentionsInText, merged } from "./mentions.js";
  * @property {number} longest the highest index that any log reaches
  * @property {boolean} hasLogs false for a protocol that decides one value
  * @property {boolean} comparesLogs true if the logs conflict, or the story names an index or asks for an entry
- * @property {boolean} needsLogs true in that case, or if the story names an entry that the ring would fold away
- * @property {boolean} needsRing true unless the logs show all that the story is about
+ * @property {boolean} isAboutLogs true if the logs conflict, or the story asks for an entry
+ * @property {boolean} needsLogs true if it compares logs, or needs more than the ring's one entry for each server
+ * @property {boolean} needsRing true unless the story is about the logs, and the grid can draw all its steps
  * @property {boolean} needsIntervals true if the story points at the clients' operations
  */
-
-/** The longest log whose last entry the ring can show at any size. Beyond that, it may only show terms. */
-const MAX_ON_RING = 3;
-/** Matches a mention of a client, which only the ring draws. */
-const CLIENT = /\b(clients?|c\d)\b/i;
 
 /**
  * Surveys the story of a run that is opening. Returns null if it has none.
@@ -66,19 +64,19 @@ export function surveyOf(info, frames, captions) {
   const steps = frames.map((frame, n) => {
     losses.follow(frame, info.protocol.slots);
     const mentions = merged(mentionsInText(withAnswers(captions[n], frame)), mentionsInLooks(frame));
-    return { frame, mentions, losses: losses.recent(frame) };
+    return { frame, mentions, losses: losses.since(startOfStep(frames.slice(0, n), frame), frame) };
   });
 
   const hasLogs = !decidesOneValue(info);
   const namesIndex = captions.some((text) => mentionsInText(text).indexes.length > 0);
-  const comparesLogs =
-    sides.some((side) => side.comparesLogs) ||
-    (hasLogs && (namesIndex || frames.some(asksForEntry) || steps.some(hasConflict)));
-  const needsLogs = comparesLogs || (hasLogs && steps.some(namesFoldedEntry));
-  const isAboutRing =
-    frames.some(showsRing) ||
-    captions.some((text) => CLIENT.test(text)) ||
-    info.story.some(({ kind }) => kind === "goal");
+  const isAboutLogs = hasLogs && (frames.some(asksForEntry) || steps.some(hasConflict));
+  const comparesLogs = isAboutLogs || (hasLogs && namesIndex) || sides.some((side) => side.comparesLogs);
+
+  // The clients' operations take the grid's place, and show the commands that the ring has no room for.
+  const needsIntervals = frames.some(({ looks }) =>
+    looks.some((look) => look.kind === "panel" && look.panel === "clients"),
+  );
+  const exceedsRing = hasLogs ? steps.some(needsMoreEntries) : frames.some(hasRivalValues);
 
   return {
     steps,
@@ -86,12 +84,54 @@ export function surveyOf(info, frames, captions) {
     longest: Math.max(...frames.map(({ log }) => log.last)),
     hasLogs,
     comparesLogs,
-    needsLogs,
-    needsRing: !comparesLogs || isAboutRing,
-    needsIntervals: frames.some(({ looks }) =>
-      looks.some((look) => look.kind === "panel" && look.panel === "clients"),
-    ),
+    isAboutLogs,
+    needsLogs: comparesLogs || (exceedsRing && !needsIntervals),
+    needsRing: !isAboutLogs || frames.some(showsRing) || info.story.some(({ kind }) => kind === "goal"),
+    needsIntervals,
   };
+}
+
+/**
+ * True if two frames are at the same step of a story. A caption shares its pause with a question that follows it.
+ * @param {Frame} a
+ * @param {Frame} b
+ */
+const isSameStep = (a, b) => a.position === b.position && a.pause?.line === b.pause?.line;
+
+/**
+ * Returns the position from which a story has played to reach a frame.
+ * @param {Frame[]} earlier the frames of the steps before it
+ * @param {Frame} frame
+ */
+const startOfStep = (earlier, frame) => earlier.findLast((one) => !isSameStep(one, frame))?.position ?? -1;
+
+/**
+ * Returns the entries that a story's current step has removed so far.
+ * @param {Survey} survey
+ * @param {Frame} frame
+ * @param {Losses} [losses] the player's, for a frame between two steps
+ * @returns {StepLogs["losses"]}
+ */
+export function lossesInStep({ steps }, frame, losses) {
+  const step = steps.find((one) => isSameStep(one.frame, frame));
+  if (step) return step.losses;
+
+  const earlier = steps.map((one) => one.frame).filter(({ position }) => position < frame.position);
+  return losses?.since(startOfStep(earlier, frame), frame) ?? new Map();
+}
+
+/**
+ * Returns the variables that the steps on either side of a frame name, so that their markers stay while the run
+ * plays from one to the other. It's empty at a step, whose own text decides.
+ * @param {Survey} survey
+ * @param {Frame} frame
+ */
+export function variablesAround({ steps }, { position, pause }) {
+  if (pause) return [];
+  const next = steps.findIndex(({ frame }) => frame.position >= position);
+  return next < 0
+    ? []
+    : steps.slice(Math.max(0, next - 1), next + 1).flatMap(({ mentions }) => mentions.variables);
 }
 
 /**
@@ -130,25 +170,39 @@ function hasConflict({ frame, losses }) {
 }
 
 /**
- * True if a step names an entry that the ring may not have room for: any but the last one of a short log.
+ * True if a server holds several writes, or the step names an entry that the ring doesn't show.
  * @param {StepLogs} step
  */
-function namesFoldedEntry({ frame, mentions }) {
-  // The ring doesn't draw reads.
-  const entries = frame.nodes.flatMap(({ cells }) => cells).filter(({ kind }) => kind !== "get");
-  const last = Math.max(0, ...entries.map(({ index }) => index));
-  const named = entries.filter(({ chip }) => mentions.commands.includes(chip));
-  return named.some(({ index }) => index < last || index > MAX_ON_RING);
+function needsMoreEntries({ frame, mentions: { commands, indexes } }) {
+  return frame.nodes.some((node) => {
+    const shown = entryOnRing(node, frame);
+    const hidden = node.cells.filter((cell) => cell !== shown && !isRead(cell));
+    return hidden.some(
+      (cell) => isWrite(cell) || commands.includes(cell.chip) || indexes.includes(cell.index),
+    );
+  });
 }
 
 /**
- * True if a frame has a cut link, or points at something that the log grid doesn't draw.
+ * True if servers have accepted different values for the one decision. Their ballots then matter, and the ring
+ * doesn't show those.
  * @param {Frame} frame
  */
-function showsRing({ cuts, looks, clients }) {
-  const isClient = (/** @type {string} */ place) => clients.some(({ name }) => name === place);
+function hasRivalValues({ nodes }) {
+  return new Set(nodes.flatMap(({ accepted }) => accepted?.chip ?? [])).size > 1;
+}
+
+/**
+ * True if a frame has a cut link, or looks at a client or its messages. The log grid draws none of those.
+ * @param {Frame} frame
+ */
+function showsRing(frame) {
+  const { cuts, looks, clients } = frame;
+  const messages = drawnMessages(frame).filter(({ family }) => family === "client");
   /** @param {Frame["looks"][number]} look */
-  const isOnRing = (look) =>
-    look.kind === "message" || look.kind === "group" || (look.kind === "place" && isClient(look.place));
-  return cuts.length > 0 || looks.some(isOnRing);
+  const isAboutClient = (look) =>
+    look.kind === "message"
+      ? messages.some(({ id }) => id === look.id)
+      : look.kind === "place" && clients.some(({ name }) => name === look.place);
+  return cuts.length > 0 || looks.some(isAboutClient);
 }

@@ -3,12 +3,14 @@ import { Run, scenarios } from "../../../tests/unit/engines.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
 import { gridOf } from "./model.js";
 import { reserveFor } from "./reserve.js";
-import { surveyOf } from "./survey.js";
+import { lossesInStep, surveyOf, variablesAround } from "./survey.js";
 
 const LOG_REPAIR = "a-leader-makes-six-messy-logs-its-own";
 
-function surveyed(key) {
-  const run = Run.fromText(scenarios("www/lessons").find(({ path }) => path.includes(key)).text);
+const surveyed = (key) => surveyText(scenarios("www/lessons").find(({ path }) => path.includes(key)).text);
+
+function surveyText(text) {
+  const run = Run.fromText(text);
   const info = run.info();
   const steps = stepsOf(info);
   const frames = steps.map(({ line }) => {
@@ -30,8 +32,13 @@ test.each([
   ["has conflicting logs", LOG_REPAIR, { needsRing: false, needsLogs: true }],
   ["asks for an entry", "how-much-is-safe", { needsRing: false, needsLogs: true }],
   ["also cuts a link", "which-write-will-stay", { needsRing: true, needsLogs: true }],
-  ["names an index and a client", "three-servers-agree-on-one-command", { needsRing: true, needsLogs: true }],
-  ["decides one value", "which-value-will-be-chosen", { needsRing: true, needsLogs: false }],
+  [
+    "names an index, but has no conflict",
+    "three-servers-agree-on-one-command",
+    { needsRing: true, needsLogs: true },
+  ],
+  ["decides one value", "two-rounds-choose-one-value", { needsRing: true, needsLogs: false }],
+  ["compares two values' ballots", "which-value-will-be-chosen", { needsRing: true, needsLogs: true }],
 ])("the picture of a lesson that %s", (_, key, needs) => {
   expect(surveyed(key).survey).toMatchObject(needs);
 });
@@ -47,4 +54,66 @@ test.each([366, 930])("at a width of %i, Log repair has the same twelve columns 
   });
   expect(new Set(layouts).size).toBe(1);
   expect(layouts[0].replaceAll(/:\d+/g, "")).toBe("1 2 3 4 5 6 7 8 9 10 11 12");
+});
+
+test("on a phone, Log repair's columns have the same width, except for the one that gets a command", () => {
+  const { info, survey } = surveyed(LOG_REPAIR);
+  const { widths } = reserveFor(survey.steps, { info, width: 366, size: 13, names: 34 });
+  expect(new Set(widths.toSpliced(10, 1)).size).toBe(1);
+});
+
+/** A story in which n1 overwrites n3's only entry. `first` is part of its first step. */
+const repair = (first = "") => `consensus 1
+protocol raft
+option no-op off
+preset n1 term 2 vote n1 log 2
+preset n2 term 2 vote n1 log 2
+preset n3 term 1 vote n3 log 1
+hold timers
+caption "A client has written to n3."
+${first}
+stop
+fire n1 election
+deliver all
+caption "n1 has lowered its nextIndex."
+stop
+caption "Nothing else has happened."
+stop
+`;
+
+test.each([
+  ["", false],
+  ['look group "agree" n1 n2', false],
+  ["look c1", true],
+  ["cut n2 <-> n3", true],
+])("conflicting logs with the line `%s` need the ring: %s", (line, needsRing) => {
+  expect(surveyText(repair(line)).survey).toMatchObject({ needsLogs: true, needsRing });
+});
+
+test("a story gets the grid once a server holds two writes", () => {
+  const writes = (...commands) =>
+    `consensus 1\nprotocol raft\nrun 1s\n${commands.map((one) => `submit c1 ${one}\nrun 1s\n`).join("")}caption "Done."\nstop\n`;
+  expect(surveyText(writes("set x=1", "get x")).survey.needsLogs).toBe(false);
+  expect(surveyText(writes("set x=1", "set y=1")).survey.needsLogs).toBe(true);
+});
+
+test("a removed entry only appears in the step that removes it, and a story has no spare columns", () => {
+  const { info, survey } = surveyText(repair());
+  expect(survey.steps.map(({ frame }) => [...lossesInStep(survey, frame).keys()])).toEqual([[], ["n3"], []]);
+
+  const grid = { info, width: 900, size: 14 };
+  const reserve = reserveFor(survey.steps, grid);
+  const { columns, rows } = gridOf({ ...survey.steps[1], ...grid, reserve, longest: reserve.widths.length });
+  expect(rows[2].removed).toMatchObject({ text: "t1", where: "at 1" });
+  expect(
+    columns.map(({ title }) => title),
+    "nextIndex points past the log",
+  ).toEqual(["1", "2"]);
+});
+
+test("a variable that a step names stays while the run plays to that step", () => {
+  const { survey } = surveyText(repair());
+  const { frame } = survey.steps[1];
+  expect(variablesAround(survey, { position: frame.position - 1, pause: null })).toEqual(["nextIndex"]);
+  expect(variablesAround(survey, survey.steps[2].frame)).toEqual([]);
 });

@@ -3,6 +3,7 @@
 import { guard } from "lit/directives/guard.js";
 import { repeat } from "lit/directives/repeat.js";
 import { html, nothing } from "../../ui/element.js";
+import { entryClasses } from "../draw/entry.js";
 import { NOTE_GAP } from "./removed.js";
 import { CELL_GAP, sum } from "./widths.js";
 
@@ -29,12 +30,21 @@ import { CELL_GAP, sum } from "./widths.js";
  */
 
 /**
+ * Returns the width of all the columns together, in pixels.
+ * @param {Grid} grid
+ * @param {number} names the width of the column of names
+ */
+export function widthOf({ columns, sideWidth, values }, names) {
+  return names + sideWidth + sum([...columns, ...values].map(({ width }) => width));
+}
+
+/**
  * @param {TableView} view
  * @param {Actions} actions
  */
 export function renderTable({ grid, title, names, renderName, lastHead }, actions) {
-  const { corner, columns, values, rows } = grid;
-  const minWidth = names + sum([...columns, ...values].map(({ width }) => width));
+  const { corner, columns, sideWidth, values, rows } = grid;
+  const minWidth = widthOf(grid, names);
   const tableWidth = values.length ? `max(100%,${minWidth}px)` : `${minWidth}px`;
 
   // The last column takes the spare width, so that the entries stay still as the logs grow.
@@ -44,7 +54,7 @@ export function renderTable({ grid, title, names, renderName, lastHead }, action
       : html`<th scope="col" class="value">${lastHead ?? title}</th>`,
   );
   const bodyRows = rows.map((row, n) =>
-    guard([row, renderName], () => renderRow(row, renderName(row, n), actions)),
+    guard([row, renderName, sideWidth], () => renderRow(row, renderName(row, n), sideWidth > 0, actions)),
   );
 
   return html`
@@ -53,6 +63,7 @@ export function renderTable({ grid, title, names, renderName, lastHead }, action
         <tr>
           <td .style=${`width:${names}px`}>${corner}</td>
           ${columns.map((column) => renderHead(column, actions))}
+          ${sideWidth > 0 ? html`<td .style=${`width:${sideWidth}px`}></td>` : nothing}
           ${valueHeads}
         </tr>
       </thead>
@@ -88,29 +99,31 @@ function renderHead(column, { open }) {
 /**
  * @param {GridRow} row
  * @param {unknown} name
+ * @param {boolean} hasSide true if there is a column for removed entries and the labels of groups
  * @param {Actions} actions
  */
-function renderRow(row, name, actions) {
-  const { badge, startsSide, description, cells, values, removed } = row;
-  const valueLook = classes("value", removed?.coversValues && "covered");
+function renderRow(row, name, hasSide, actions) {
+  const { badge, startsSide, description, cells, values, removed, group } = row;
+  const loss = removed ? html`<span class="sr">, ${removed.label}</span>` : nothing;
+  const side = removed?.text ? renderRemoved(removed) : group ? html`<b class="group">${group}</b>` : nothing;
 
   return html`
     <tr class=${classes(badge, startsSide && "apart")}>
-      <th scope="row" title=${description}>${name}${removed ? renderRemoved(removed) : nothing}</th>
+      <th scope="row" title=${description}>${name}${loss}</th>
       ${repeat(
         cells,
         (cell, n) => cell.index ?? n,
         (cell) => guard([cell], () => renderCell(cell, actions)),
       )}
-      ${values.map((value) => html`<td class=${valueLook} title=${value}>${value}</td>`)}
+      ${hasSide ? html`<td class="side">${side}</td>` : nothing}
+      ${values.map((value) => html`<td class="value" title=${value}>${value}</td>`)}
     </tr>`;
 }
 
 /** @param {Removed} removed */
-function renderRemoved({ text, where, label, isPinned, left }) {
-  const style = `margin-left:${left + NOTE_GAP}px;gap:${CELL_GAP}px`;
+function renderRemoved({ text, where, label, isPinned }) {
+  const style = `margin-left:${NOTE_GAP}px;gap:${CELL_GAP}px`;
   return html`
-    <span class="sr">, ${label}</span>
     <span class="removed" title=${label} aria-hidden="true" .style=${style}>
       <s class="entry discarded" ?data-pinned=${isPinned}>${text}</s>${where}
     </span>`;
@@ -124,7 +137,7 @@ function renderCell(cell, { press }) {
   const { kind, state, flags = [], mark, tab, text, label, span, fold, about, bar, pointers } = cell;
   const look = classes(
     kind !== "entry" && kind,
-    state && `entry ${state}`,
+    state && entryClasses({ state, term: cell.term }),
     ...flags,
     (fold || about) && "pressable",
   );

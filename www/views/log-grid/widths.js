@@ -12,8 +12,8 @@ export const NAMES_WIDTH = 38;
 export const CELL_GAP = 4;
 /** The width of the stripe that starts a term if the entries have no text. */
 export const STRIPE = 4;
-/** The space around a cell's text, around its term, and before a value. */
-const PADDING = { text: 8, mark: 6, value: 10 };
+/** The space around a cell's text, around its term, around a term without a text, and before a value. */
+const PADDING = { text: 8, mark: 6, loneMark: 2, value: 10 };
 /** The width that a column has if there is room: a multiple of the font size, or a share of the grid's width. */
 const USUAL_WIDTH = { ems: 2.5, share: 0.069 };
 /** Longer commands are truncated rather than widening their column. In characters. */
@@ -70,9 +70,23 @@ export function columnWidths(titles, rows, size) {
  * @param {number} size
  */
 export function cellWidth({ kind, text, mark = "", tab, joinsLeft }, size) {
-  const content =
-    markWidth(mark, size) + paddedWidth(kind === "entry" ? text.slice(0, MAX_TEXT) : text, size);
-  return content + (tab && !text ? STRIPE : 0) + (joinsLeft ? 0 : CELL_GAP);
+  const gap = joinsLeft ? 0 : CELL_GAP;
+  if (mark && !text) return Math.ceil(textWidth(mark, size)) + PADDING.loneMark + (tab ? STRIPE : 0) + gap;
+  return markWidth(mark, size) + paddedWidth(kind === "entry" ? text.slice(0, MAX_TEXT) : text, size) + gap;
+}
+
+/**
+ * Gives columns with similar entries the same width. They only differ in whether a term starts in them.
+ * @param {number[]} widths
+ * @returns {number[]}
+ */
+export function evened(widths) {
+  if (widths.length === 0) return [];
+
+  const limit = Math.min(...widths) + CELL_GAP + STRIPE + 2;
+  const narrow = Math.max(...widths.filter((width) => width <= limit));
+  const wider = evened(widths.filter((width) => width > limit));
+  return widths.map((width) => (width <= limit ? narrow : (wider.shift() ?? width)));
 }
 
 /**

@@ -1,11 +1,13 @@
 // Draws the log grid as shapes, from the same model as the page's element.
 
+import { entryClasses } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "../log-grid/mentions.js";
 import { commitName, gridOf } from "../log-grid/model.js";
 import { NOTE_GAP } from "../log-grid/removed.js";
 import { CELL_GAP, markWidth, NAMES_WIDTH, paddedWidth, STRIPE, sum } from "../log-grid/widths.js";
+import { hatchShapes } from "../stage/entry-shape.js";
 import { group, movedTo, words } from "../stage/scene.js";
 import { styled } from "./cascade.js";
 import { ENTRY_RULES, note, SMALL, wrapped } from "./words.js";
@@ -32,17 +34,18 @@ const FILLS = { current: "now", old: "past", leader: "now", stale: "past" };
 const CENTRED = { "text-anchor": "middle" };
 const BOLD = { "font-weight": 700 };
 const ITALIC = { "font-style": "italic" };
+const LOOKED_AT = { fill: "none", stroke: "var(--ink)", "stroke-width": 2 };
 const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke-dasharray": "4 3" };
 
 /**
  * @param {Pick<Moment, "frame" | "info" | "losses" | "headline">} moment
  * @param {number} width
- * @param {{ pitch?: number, showsEmpty?: boolean }} [look] the distance between rows, and whether to draw logs that
- *   have no entries yet
+ * @param {{ pitch?: number, showsEmpty?: boolean, longest?: number }} [look] the distance between rows, whether to
+ *   draw logs that have no entries yet, and the highest index that a story's logs reach
  * @returns {{ shapes: Shape[], height: number }}
  */
 export function logShapes({ frame, info, losses = new Map(), headline }, width, look = {}) {
-  const { pitch = ROW, showsEmpty = false } = look;
+  const { pitch = ROW, showsEmpty = false, longest } = look;
   const isEmpty = frame.nodes.every(({ cells }) => cells.length === 0);
   if (isEmpty && !showsEmpty) return { shapes: [], height: 0 };
 
@@ -52,7 +55,7 @@ export function logShapes({ frame, info, losses = new Map(), headline }, width, 
   // A picture only has the entries in the frame.
   mentions.indexes = mentions.indexes.filter((index) => index >= frame.log.from);
 
-  const grid = gridOf({ frame, info, width, size: SMALL, losses, mentions });
+  const grid = gridOf({ frame, info, width, size: SMALL, losses, mentions, longest });
   const widths = grid.columns.map((column) => column.width);
   const edges = [...widths, 0].map((_, n) => NAMES_WIDTH + sum(widths.slice(0, n)));
   const shapes = [
@@ -70,8 +73,7 @@ export function logShapes({ frame, info, losses = new Map(), headline }, width, 
     top += pitch;
   }
 
-  const hasBar = grid.rows.some(({ cells }) => cells.some(({ bar }) => bar));
-  const legend = legendShapes(grid, hasBar ? commitName(info) : "", width);
+  const legend = legendShapes(grid, grid.hasBar ? commitName(info) : "", width);
   shapes.push(group("legend", movedTo(0, top + 2), legend.shapes));
   return { shapes: styled(shapes, ENTRY_RULES), height: top + legend.height };
 }
@@ -91,27 +93,28 @@ function rowShapes({ name, badge, cells, values, removed }, grid, edges, width) 
   const shapes = [
     ...(isLeader ? [box("badge", 0, 0, nameWidth, CELL, { rx: CELL / 2, ...filled(FILLS[badge]) })] : []),
     note("name", nameWidth / 2, baseline, name, ink, { ...CENTRED, ...BOLD }),
-    ...(removed?.coversValues ? [] : values).map((value, n) =>
+    ...values.map((value, n) =>
       note(`value ${n}`, width, baseline, shortened(value, grid.values[n].width), "ink", {
         "text-anchor": "end",
       }),
     ),
   ];
 
-  const bars = [];
+  const marks = [];
   let column = 0;
   for (const [n, cell] of cells.entries()) {
     const left = edges[column] + (cell.joinsLeft ? 0 : CELL_GAP);
     column += cell.span ?? 1;
     const right = edges[column];
-    if (cell.flags?.includes("covered")) continue;
     shapes.push(group(`cell ${n}`, movedTo(left, 0), cellShapes(cell, right - left)));
-    if (cell.bar) bars.push(commitBar(right - (cell.bar === "end" ? BAR / 2 : 2 * BAR), -1, CELL + 2));
+    if (cell.flags?.includes("looked"))
+      marks.push(box(`looked ${n}`, left, -1, right - left, CELL + 2, { rx: RADIUS, ...LOOKED_AT }));
+    if (cell.bar) marks.push(commitBar(right - (cell.bar === "end" ? BAR / 2 : 2 * BAR), -1, CELL + 2));
   }
 
-  if (removed)
-    shapes.push(group("removed", movedTo(edges[0] + removed.left + NOTE_GAP, 0), removedShapes(removed)));
-  return [...shapes, ...bars];
+  if (removed?.text)
+    shapes.push(group("removed", movedTo(edges[edges.length - 1] + NOTE_GAP, 0), removedShapes(removed)));
+  return [...shapes, ...marks];
 }
 
 /**
@@ -133,7 +136,7 @@ function removedShapes({ text, where }) {
  * @param {number} width
  * @returns {Shape[]}
  */
-function cellShapes({ kind, state, flags = [], text, mark = "", tab, joinsLeft, joinsRight }, width) {
+function cellShapes({ kind, state, term, flags = [], text, mark = "", tab, joinsLeft, joinsRight }, width) {
   const baseline = CELL / 2 + BASELINE;
   const tabWidth = text || !mark ? markWidth(mark, SMALL) : width;
   const face = { ...(!flags.includes("plain") && BOLD), ...(flags.includes("unsaved") && ITALIC) };
@@ -143,10 +146,11 @@ function cellShapes({ kind, state, flags = [], text, mark = "", tab, joinsLeft, 
 
   const body = [
     box("box", 0, 0, width, CELL, { rx, ...(state ? {} : blank) }),
+    ...hatchShapes(state, { x: 0, y: 0, w: width, h: CELL }),
     ...(label ? [note("text", (tabWidth + width) / 2, baseline, label, "ink", { ...CENTRED, ...face })] : []),
     ...(mark && !(tab && text) ? [words("mark", mark, tabWidth / 2, baseline, SMALL, CENTRED)] : []),
   ];
-  const shapes = [group("body", { class: state ? `entry ${state}` : "" }, body)];
+  const shapes = [group("body", { class: state ? entryClasses({ state, term }) : "" }, body)];
 
   if (tab && !text) shapes.push(box("tab", 0, 0, STRIPE, CELL, { rx: STRIPE / 2, ...filled(FILLS[tab]) }));
   if (mark && tab && text)
@@ -169,6 +173,8 @@ function legendShapes({ legend }, barName, width) {
     text: words,
     sample: group("sample", { class: `entry ${state}` }, [
       box("box", 0, 0, SAMPLE.width, SAMPLE.height, { rx: 4 }),
+      ...hatchShapes(state, { x: 0, y: 0, w: SAMPLE.width, h: SAMPLE.height }),
+      ...(state === "uncommitted" ? tintSamples() : []),
     ]),
   }));
   if (barName) items.push({ text: barName, sample: commitBar(SAMPLE.width - BAR, 0, SAMPLE.height) });
@@ -190,6 +196,18 @@ function legendShapes({ legend }, barName, width) {
   });
 
   return { shapes, height: top + LEGEND };
+}
+
+/**
+ * Draws two of the terms' tints inside the legend's sample of an uncommitted entry.
+ * @returns {Shape[]}
+ */
+function tintSamples() {
+  const width = (SAMPLE.width - 2) / 3;
+  return [1, 2].map((n) => {
+    const d = `M${round(1 + n * width)} 1h${round(width)}v${SAMPLE.height - 2}h${round(-width)}z`;
+    return { key: `tint ${n}`, tag: "path", attrs: { d, ...filled(`tint-${n}`) } };
+  });
 }
 
 /**

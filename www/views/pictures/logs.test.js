@@ -12,8 +12,10 @@ test("an exported grid has the page's colours, even for no-ops, and explains onl
   const partOf = (name) => shapesIn(shapes.find(({ key }) => key === name));
   const entries = partOf("n5")
     .filter(({ key, children }) => key === "body" && children.length > 1)
-    .map(({ children: [box, label] }) => `${label.text} ${box.attrs.fill}`);
-  expect(entries).toEqual(["no-op var(--data)", "x=1 var(--data)", "x=2 var(--red-pale)"]);
+    .map(({ children: [box, ...rest] }) =>
+      [...rest.map(({ key, text }) => text ?? key), box.attrs.fill].join(" "),
+    );
+  expect(entries).toEqual(["no-op var(--data)", "x=1 var(--data)", "hatch x=2 t1 var(--red-pale)"]);
   expect(partOf("legend").flatMap(({ text }) => text ?? [])).toEqual([
     "committed",
     "can't be committed",

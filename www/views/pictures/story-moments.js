@@ -34,13 +34,13 @@ export async function storyMoments(engine, approachFrames = 0) {
   const losses = new Losses();
   /** @param {Call} move */
   const frameAfter = async (move) => /** @type {Frame} */ ((await engine.all([move, ["frame"]]))[1]);
-  /** @param {Frame} frame */
-  const momentOf = (frame) => {
+  /**
+   * @param {Frame} frame
+   * @param {Frame} [before] the previous step's frame
+   */
+  const momentOf = (frame, before) => {
     losses.follow(frame, info.protocol.slots);
-    const struck = frame.nodes.flatMap(({ name, lost }) =>
-      lost ? [/** @type {const} */ ([name, lost])] : [],
-    );
-    return { frame, info, losses: new Map(struck) };
+    return { frame, info, losses: losses.since(before?.position ?? -1, frame) };
   };
 
   /** @type {StepMoments[]} */
@@ -51,9 +51,9 @@ export async function storyMoments(engine, approachFrames = 0) {
 
     const approach = [];
     for (const move of before ? movesBetween(before, frame, approachFrames) : [])
-      approach.push(momentOf(await frameAfter(move)));
+      approach.push(momentOf(await frameAfter(move), before));
 
-    steps.push({ caption: captionOf(step, frame), moment: momentOf(frame), approach });
+    steps.push({ caption: captionOf(step, frame), moment: momentOf(frame, before), approach });
   }
   return steps;
 }

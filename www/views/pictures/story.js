@@ -35,6 +35,7 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {number} stage the width of the servers' part
  * @property {number} logs the width of the logs' part
  * @property {number} pitch the distance between log rows
+ * @property {number} longest the highest index that any log reaches
  * @property {Preset | undefined} preset
  */
 
@@ -138,7 +139,8 @@ function cardOf(steps, { width = 640, servers = true, logs = true, preset }) {
   const stage = hasLogs ? besideLogs : width;
 
   const band = Math.max(...steps.map((step) => captionShapes(step, width).bottom)) + BAND_PADDING;
-  return { width, picture, height: picture + band, stage, logs: width - stage, pitch, preset };
+  const longest = Math.max(...steps.map(({ moment }) => moment.frame.log.last));
+  return { width, picture, height: picture + band, stage, logs: width - stage, pitch, longest, preset };
 }
 
 /**
@@ -158,13 +160,13 @@ function cardShapes(steps, n, card) {
  * @param {Card} card
  * @returns {Shape[]}
  */
-function pictureShapes(moment, { picture, stage, logs, pitch, preset }) {
+function pictureShapes(moment, { picture, stage, logs, pitch, longest, preset }) {
   const shapes = [];
   if (stage > 0)
     shapes.push(placed("stage", 0, 4, stageShapes({ ...moment, preset }, stage, picture - 8, true).shapes));
   if (logs > 0) {
     const left = stage > 0 ? stage + 4 : EDGE;
-    const grid = logShapes(moment, stage + logs - left - BAND_PADDING, { pitch, showsEmpty: true });
+    const grid = logShapes(moment, stage + logs - left - BAND_PADDING, { pitch, longest, showsEmpty: true });
     shapes.push(placed("logs", left, BAND_PADDING, grid.shapes));
   }
   return shapes;

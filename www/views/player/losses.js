@@ -53,6 +53,18 @@ export class Losses {
   }
 
   /**
+   * Returns the entries that each server has lost after a position, and any that are evidence of a violation.
+   * @param {number} position
+   * @param {Frame} frame
+   * @returns {Map<string, Loss["lost"]>}
+   */
+  since(position, { checks }) {
+    const violatedAt = Math.min(...checks.broken.map(({ at }) => at));
+    const shown = [...this.known].filter(([, loss]) => loss.position > position || loss.at >= violatedAt);
+    return new Map(shown.map(([name, { lost }]) => [name, lost]));
+  }
+
+  /**
    * Finds the losses before a frame that was reached without playback, by replaying the events that caused them.
    * The engine's cursor ends up where it was.
    * @param {Pick<Engine, "all">} engine

@@ -92,7 +92,8 @@ export class Network {
 
   /** The picture of the current moment, without the messages. */
   get picture() {
-    return this.subject.draw(this.turn.played.frames, this.puzzle.after - 1);
+    // A puzzle has one entry in each log, and needs the room for its buttons.
+    return { ...this.subject.draw(this.turn.played.frames, this.puzzle.after - 1), showsLogs: false };
   }
 
   /** True once a turn has been played. */

@@ -23,7 +23,7 @@ export function draw(frames, round) {
   const now = plainFrame(frames);
   const chosen = chosenIn(frames);
 
-  /** Labels a proposal with its number, which the stage would only show while the numbers differ. */
+  /** Labels a proposal with its number, which the stage doesn't show. */
   const proposal = (/** @type {Cell} */ cell) => {
     const value = writtenBy(cell);
     const text = round < NUMBERS ? value : `${cell.mark} ${value}`;

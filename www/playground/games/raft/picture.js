@@ -1,6 +1,7 @@
 // Turns a frame of a Raft run into the game's picture: who is leader, who voted for whom, what's in the logs
 // and what the clients were told.
 
+import { openVoteOf } from "../../../engine/votes.js";
 import { bandAround, broughtBy, hasTerms, plainFrame, writtenBy } from "../picture.js";
 
 /** @import { Cell, Frame, MessageFrame, NodeFrame, OpView } from "../../../engine/types" */
@@ -8,6 +9,8 @@ import { bandAround, broughtBy, hasTerms, plainFrame, writtenBy } from "../pictu
 
 /** The round that introduces votes, counting from 0. */
 export const VOTES = 1;
+/** The first round that is about more than one entry in each log. */
+const LOGS = 8;
 
 /**
  * Returns the picture for the last of the frames.
@@ -27,7 +30,8 @@ export function draw(frames, round) {
   const clients = now.clients.map((client) => ({ ...client, ops: client.ops.map(withAnswer) }));
   return {
     frame: { ...now, nodes, clients, majority: bandAround(holdersOfSaved(nodes), now) },
-    notes: nodes.map((node) => (node.up && round >= VOTES ? noteOf(node) : "")),
+    notes: nodes.map((node) => (node.up && round >= VOTES ? noteOf(node, now) : "")),
+    showsLogs: round >= LOGS,
   };
 }
 
@@ -61,10 +65,13 @@ export function termOf(term) {
 }
 
 /**
- * Returns what the stage doesn't show by itself: a follower's vote.
+ * Returns a follower's vote, unless the stage already shows it because the election is still open.
  * @param {NodeFrame} server
+ * @param {Frame} frame
  */
-function noteOf({ name, kind, votedFor }) {
+function noteOf(server, frame) {
+  const { name, kind, votedFor } = server;
+  if (hasTerms(frame) && openVoteOf(server, frame)) return "";
   return kind === "idle" && votedFor && votedFor !== name ? `voted for ${votedFor}` : "";
 }
 

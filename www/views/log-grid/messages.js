@@ -1,0 +1,234 @@
+// Draws the messages between servers in the log grid's left margin, for a story that has no ring. A reply starts
+// with its yes or no, which sits on its sender if there is no margin.
+
+import { termsOf } from "../../engine/terms.js";
+import { css, html, nothing } from "../../ui/element.js";
+import { DISC_MARKS, discOf, drawnMessages, isAside } from "../stage/spotlight.js";
+import { classes } from "./table.js";
+
+/** @import { Frame, Info, MessageFrame } from "../../engine/types" */
+
+/**
+ * A message between two rows.
+ * @typedef {{ from: number, to: number, isLost: boolean, disc: "yes" | "no" | null }} Route
+ */
+
+/**
+ * The messages of one kind from one server, or the replies to it.
+ * @typedef {object} Bundle
+ * @property {string} label
+ * @property {string} look its classes
+ * @property {Route[]} routes
+ */
+
+/** The width of one bundle with its label, in pixels. */
+const LANE = 26;
+const MAX_BUNDLES = 3;
+/** The widths of a margin for several bundles, and of one for a single bundle without its label. */
+export const MARGINS = { wide: MAX_BUNDLES * LANE + 20, narrow: LANE + 2 };
+
+/**
+ * Groups the messages between servers, starting with the ones that the step is about. If there are too many groups,
+ * heartbeats are left out first. Only a wide margin has room for the messages that the step isn't about.
+ * @param {Frame} frame
+ * @param {Pick<Info, "protocol">} info
+ * @param {number} margin
+ * @returns {Bundle[]}
+ */
+export function bundlesOf(frame, info, margin) {
+  const { current } = termsOf(frame);
+  const isWide = margin >= MARGINS.wide;
+  const rowOf = (/** @type {string} */ name) => frame.nodes.findIndex((node) => node.name === name);
+  const rankOf = (/** @type {MessageFrame} */ one) => 2 * Number(isAside(one, frame)) + Number(one.routine);
+
+  /** @type {Map<string, Bundle>} */
+  const bundles = new Map();
+  for (const message of drawnMessages(frame).toSorted((a, b) => rankOf(a) - rankOf(b))) {
+    const { kind, reply, routine, term, from, to, lost } = message;
+    const isFaded = isAside(message, frame);
+    const route = { from: rowOf(from), to: rowOf(to), isLost: lost, disc: discOf(message, frame) };
+    if (route.from < 0 || route.to < 0 || route.from === route.to || (isFaded && !isWide)) continue;
+
+    // A refusal may be another kind of message than an acceptance, but both answer the same request.
+    const key = `${reply ? `${message.family} to ${to}` : `${kind} from ${from}`} ${isFaded}`;
+    const isFaint = routine && frame.looks.length === 0;
+    const look = classes(
+      current.has(term) ? "current" : "old",
+      reply && "reply",
+      isFaint && "routine",
+      isFaded && "aside",
+    );
+    const bundle = bundles.get(key) ?? {
+      label: isWide && !isFaded ? labelOf(message, info) : "",
+      look,
+      routes: [],
+    };
+    if (!bundle.routes.some((one) => one.from === route.from && one.to === route.to))
+      bundle.routes.push(route);
+    bundles.set(key, bundle);
+  }
+  return [...bundles.values()].slice(0, margin === MARGINS.narrow ? 1 : MAX_BUNDLES);
+}
+
+/**
+ * Returns a bundle's label. The discs already say what each reply is.
+ * @param {MessageFrame} message
+ * @param {Pick<Info, "protocol">} info
+ */
+function labelOf({ kind, reply, family }, { protocol }) {
+  if (!reply) return kind;
+  return family === "support" ? `${protocol.support}s` : "replies";
+}
+
+/**
+ * @param {Bundle[]} bundles
+ * @param {number} margin
+ */
+export function renderBundles(bundles, margin) {
+  const look = classes("messages", margin === 0 && "marginless");
+  return html`<div class=${look} aria-hidden="true">${bundles.map(renderBundle)}</div>`;
+}
+
+/** @param {number[]} rows */
+const spanning = (rows) => `--top:${Math.min(...rows)};--bottom:${Math.max(...rows)}`;
+
+/**
+ * @param {Bundle} bundle
+ * @param {number} lane 0 for the lane next to the servers
+ */
+function renderBundle({ label, look, routes }, lane) {
+  const arrows = routes.map(({ from, to, isLost }) => {
+    const classNames = classes(to > from ? "downwards" : "upwards", isLost && "lost");
+    return html`<i class=${classNames} .style=${spanning([from, to])}></i>`;
+  });
+
+  return html`
+    <div class="bundle ${look}" .style=${`--reach:${(lane + 1) * LANE}px`}>
+      ${arrows}
+      ${routes.map(renderDisc)}
+      <b .style=${spanning(routes.flatMap(({ from, to }) => [from, to]))}>${label}</b>
+    </div>`;
+}
+
+/** @param {Route} route */
+function renderDisc({ from, disc }) {
+  if (!disc) return nothing;
+  return html`
+    <svg class="disc ${disc}" viewBox="-10 -10 20 20" .style=${spanning([from])}>
+      <circle r="10"></circle><path d=${DISC_MARKS[disc]}></path>
+    </svg>`;
+}
+
+export const messageStyles = css`
+  .bundle.current {
+    --hue: var(--now);
+  }
+  .bundle.old {
+    --hue: var(--past);
+  }
+  .bundle.aside {
+    opacity: 0.22;
+  }
+  .messages {
+    position: absolute;
+    top: calc(var(--head) + 4px);
+    left: var(--margin);
+  }
+  .bundle > * {
+    position: absolute;
+    top: calc((var(--top) + 0.5) * var(--row) - 1px);
+    height: calc((var(--bottom) - var(--top)) * var(--row) + 2px);
+  }
+  .bundle i {
+    right: 4px;
+    width: calc(var(--reach) - 4px);
+    border: 2px solid var(--hue);
+    border-right: 0;
+    border-radius: 12px 0 0 12px;
+  }
+  .bundle.reply i {
+    border-style: dashed;
+    border-right: 0;
+  }
+  .bundle.routine i {
+    opacity: 0.6;
+  }
+  .bundle i::after {
+    content: "";
+    position: absolute;
+    right: -4px;
+    width: 11px;
+    height: 10px;
+    background: var(--hue);
+    clip-path: polygon(0 0, 100% 50%, 0 100%, 25% 50%);
+    forced-color-adjust: none;
+  }
+  .bundle .upwards::after {
+    top: -6px;
+  }
+  .bundle .downwards::after {
+    bottom: -6px;
+  }
+  .bundle .lost::after {
+    background: var(--red);
+    clip-path: polygon(
+      15% 0,
+      50% 35%,
+      85% 0,
+      100% 15%,
+      65% 50%,
+      100% 85%,
+      85% 100%,
+      50% 65%,
+      15% 100%,
+      0 85%,
+      35% 50%,
+      0 15%
+    );
+  }
+  .bundle b {
+    right: calc(var(--reach) + 2px);
+    display: flex;
+    justify-content: center;
+    font-size: var(--s1);
+    font-weight: 650;
+    white-space: nowrap;
+    writing-mode: vertical-rl;
+    rotate: 180deg;
+  }
+  .bundle .disc {
+    z-index: 2;
+    left: calc(-2px - var(--reach));
+    width: 18px;
+    height: 18px;
+    margin-top: -8px;
+    fill: var(--hue);
+  }
+  .bundle .disc.no {
+    fill: var(--ink);
+  }
+  .disc path {
+    fill: none;
+    stroke: var(--ground);
+    stroke-width: 2;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .marginless .bundle :is(i, b) {
+    display: none;
+  }
+  .marginless .bundle .disc {
+    left: 22px;
+    width: 16px;
+    height: 16px;
+    margin-top: -19px;
+  }
+  @media (forced-colors: active) {
+    .bundle .disc:is(.yes, .no) {
+      fill: CanvasText;
+    }
+    .disc path {
+      stroke: Canvas;
+    }
+  }
+`;
