@@ -44,23 +44,37 @@ const logStyles = css`
     container-type: size;
   }
   playground-log-grid {
-    --pitch: 40px;
+    --pitch: 52px;
+    --max-cell: 38px;
     position: absolute;
-    inset: 0 12px 0 auto;
-    width: 280px;
+    inset: 0 24px 0 auto;
+    width: 370px;
+    font-size: var(--s2);
   }
   .logs playground-stage {
-    right: 296px;
+    right: 404px;
   }
-  @container (width < 700px) {
+  @container (width < 820px) and (orientation: landscape) {
     playground-log-grid {
-      --pitch: 24px;
-      inset: auto 0 0;
-      width: min(100% - 24px, 340px);
-      margin: auto;
+      --pitch: 32px;
+      right: 8px;
+      width: 250px;
+      font-size: var(--s1);
     }
     .logs playground-stage {
-      inset: 0 0 ${FOOT + 92}px;
+      right: 262px;
+    }
+  }
+  @container (width < 520px) or (orientation: portrait) {
+    playground-log-grid {
+      inset: auto 0 0;
+      width: min(100% - 32px, 340px);
+      height: 104px;
+      margin: 0 auto;
+      font-size: var(--s1);
+    }
+    .logs playground-stage {
+      inset: 0 0 ${FOOT + 100}px;
     }
   }
 `;

@@ -86,11 +86,8 @@ const frame = css`
     box-sizing: content-box;
     width: min(100%, var(--table));
   }
-  .fitted.centred .logs {
+  .fitted.centred :is(.logs, .legend) {
     align-self: center;
-  }
-  .fitted.centred .legend {
-    justify-content: center;
   }
 
   header {
@@ -478,6 +475,10 @@ const forcedColours = css`
     .stale .pill {
       outline: 2px dashed;
       outline-offset: -2px;
+    }
+    .cell.conflicts small:is(.current, .old):not(:only-child) {
+      background: none;
+      color: inherit;
     }
     .cell.empty {
       border-color: Canvas;

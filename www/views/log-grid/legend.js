@@ -5,14 +5,14 @@ import { pointerKind, variableName } from "./progress.js";
 
 /** @import { Grid } from "./model.js" */
 
-/** The widths from which the longest legend fits on one line and on two, in pixels. */
-const WIDTHS = { oneLine: 820, twoLines: 400 };
+/** The widths below which the longest legend needs another line, in pixels. */
+const BREAKS = [820, 440, 290];
 
 /**
  * Returns the number of lines to keep for the legend, so that the rows don't move as it grows.
  * @param {number} width the grid's width
  */
-export const legendLines = (width) => (width >= WIDTHS.oneLine ? 1 : width >= WIDTHS.twoLines ? 2 : 3);
+export const legendLines = (width) => 1 + BREAKS.filter((limit) => width < limit).length;
 
 /**
  * @param {Grid} grid
@@ -27,5 +27,6 @@ export function renderLegend(grid, { barName, leader, note }) {
   );
   const remark = note ? html`<li>${note}</li>` : nothing;
 
-  return html`<ul class="legend" aria-hidden="true">${states}${bar}${markers}${remark}</ul>`;
+  // The bar follows the committed entries that it marks.
+  return html`<ul class="legend" aria-hidden="true">${states[0]}${bar}${states.slice(1)}${markers}${remark}</ul>`;
 }

@@ -77,11 +77,11 @@ export function neededWidth(steps, grid) {
 }
 
 /**
- * Returns the highest index that a step shows. A leader's markers can point just past the end of its log.
+ * Returns the highest index that a step shows. The marker for the next entry to send can point just past the end of the leader's log.
  * @param {StepLogs} step
  */
 function lastShown({ frame, mentions }) {
-  const leader = mentions.variables.length > 0 ? leadersOf(frame)[0] : undefined;
+  const leader = mentions.variables.some((name) => name.startsWith("next")) ? leadersOf(frame)[0] : undefined;
   return Math.max(frame.log.last, (leader?.cells.at(-1)?.index ?? 0) + 1);
 }
 
