@@ -43,7 +43,7 @@ export function lookAtStep({ commands, indexes }) {
     for (const [row, { name, cells }] of nodes.entries())
       for (const cell of cells.filter(isNamed)) {
         found.named += 1;
-        const isShown = grid ? isInGrid(grid, row, cell) : isOnRing(stage, name, cell);
+        const isShown = grid ? isInGrid(grid, row, cell) : isOnRing(stage, name, cell) || isInIntervals(cell);
         if (!isShown) found.hidden.push(`${name}.log[${cell.index}] ${cell.chip}`);
       }
 
@@ -90,6 +90,12 @@ export function lookAtStep({ commands, indexes }) {
       one.textContent.endsWith(chip),
     );
     return entries.some((entry) => isInSight(entry, stage));
+  }
+
+  /** Whether the clients' operations, which take the grid's place, show an entry's command. */
+  function isInIntervals({ chip }) {
+    const intervals = root.querySelector("playground-intervals");
+    return intervals?.renderRoot.textContent.includes(chip) ?? false;
   }
 
   function isData({ kind }) {

@@ -278,7 +278,7 @@ export class PlaygroundFeed extends FeedElement {
       : formatSeconds(moment.at);
     return html`<button class="moment" @click=${() => this.seek(moment)}>
       ${isLater ? html`<span class="sr">Later: </span>` : nothing}<span class="time">${time}</span>
-      <span>${sentence(moment.sentence)}</span>
+      <span>${sentence(moment.sentence, this.player?.frame)}</span>
     </button>`;
   }
 

@@ -98,8 +98,8 @@ export class PlaygroundHeadline extends FeedElement {
   renderHeadline() {
     const { kind = "", title = "", titleParts = [], body = [], hint = "" } = this.feed?.headline ?? {};
     return html`
-      <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts)}</h2>
-      <p part="body">${hint || sentence(body)}</p>`;
+      <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts, this.player?.frame)}</h2>
+      <p part="body">${hint || sentence(body, this.player?.frame)}</p>`;
   }
 
   renderCaption() {

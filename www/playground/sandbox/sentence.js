@@ -2,17 +2,21 @@
 
 import { html } from "../../ui/element.js";
 import { chip } from "../../views/player/chips.js";
+import { commandStates, withTerms } from "../../views/player/commands.js";
 
 export { chipStyles as sentenceStyles } from "../../views/player/chips.js";
 export { plainText } from "../../views/player/commands.js";
 
-/** @import { SentencePart } from "../../engine/types" */
+/** @import { Frame, SentencePart } from "../../engine/types" */
 
-/** @param {SentencePart[]} parts */
-export function sentence(parts) {
-  return parts.map((part) => {
+/**
+ * @param {SentencePart[]} parts
+ * @param {Frame | null} [frame] the moment on screen, from which the entries get their tints
+ */
+export function sentence(parts, frame) {
+  return withTerms(parts, commandStates(frame)).map((part) => {
     if (part.kind === "plain") return part.text;
     if (part.kind === "emphasis") return html`<b>${part.text}</b>`;
-    return chip(part.text, part.state);
+    return chip(part.text, part.state, part.term);
   });
 }

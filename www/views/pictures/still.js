@@ -5,7 +5,7 @@
 import { FREE } from "../../content/titles.js";
 import { formatMoment } from "../../ui/format.js";
 import { changedRules } from "../player/captions.js";
-import { commandStates, partsOf } from "../player/commands.js";
+import { commandStates, partsOf, withTerms } from "../player/commands.js";
 import { explainViolation } from "../player/violation.js";
 import { group, movedTo } from "../stage/scene.js";
 import { playheadStrokes } from "../timeline/axis.js";
@@ -190,12 +190,17 @@ export function heading(title, when, width, stateOf, paragraphs) {
     const bold = colour !== "dim";
     // Without a title, the first paragraph shares its line with the time.
     const free = top < TIME.baseline && when ? room - TIME.width : room;
-    const next = paragraph(typeof text === "string" ? partsOf(text, stateOf) : text, EDGE, top, {
-      width: free,
-      size: bold ? STRONG : SMALL,
-      colour,
-      bold,
-    });
+    const next = paragraph(
+      typeof text === "string" ? partsOf(text, stateOf) : withTerms(text, stateOf),
+      EDGE,
+      top,
+      {
+        width: free,
+        size: bold ? STRONG : SMALL,
+        colour,
+        bold,
+      },
+    );
     shapes.push(...next.shapes);
     top = next.bottom + 4;
   }

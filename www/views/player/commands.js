@@ -38,6 +38,20 @@ export function partsOf(text, stateOf) {
 }
 
 /**
+ * Adds the terms that tint the uncommitted entries in one of the engine's sentences.
+ * @param {Part[]} parts
+ * @param {CommandStates} stateOf
+ * @returns {Part[]}
+ */
+export function withTerms(parts, stateOf) {
+  return parts.map((part) =>
+    part.kind === "entry" && part.state === "uncommitted"
+      ? { ...part, term: stateOf(part.text)?.term }
+      : part,
+  );
+}
+
+/**
  * Returns a sentence as text, whether or not it has parts.
  * @param {string | Part[]} sentence
  */

@@ -149,7 +149,8 @@ function textShapes(name, roles, plan) {
 
   const roleSize = radius >= LARGE_RADIUS ? sizes.text : sizes.small;
   const isTight = radius < TIGHT_RADIUS;
-  const baseline = isTight ? radius * 0.3 : radius * 0.14 + roleSize * 0.62;
+  // On a small server, both lines move down to clear the term.
+  const baseline = isTight ? radius * 0.44 : radius * 0.14 + roleSize * 0.62;
   return [
     nameShape(name, baseline - roleSize * (isTight ? 1 : 1.22), nameSize, plan),
     roleShape(roles, baseline, roleSize, radius),

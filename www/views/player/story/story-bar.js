@@ -8,7 +8,7 @@ import { chosen } from "../../../ui/lists.js";
 import { delay, noteActivity } from "../../../ui/pending.js";
 import { base, controls } from "../../../ui/styles.js";
 import { chip, chipStyles, withChips } from "../chips.js";
-import { plainText } from "../commands.js";
+import { plainText, withTerms } from "../commands.js";
 import { renderBand } from "./band.js";
 import { bandStyles } from "./band-layout.js";
 import { captionParts } from "./caption-parts.js";
@@ -235,7 +235,7 @@ export class StoryBar extends BaseElement {
     const marked = (words, stateOf = stateOfCommand) =>
       typeof words === "string"
         ? withTips(words).map((piece) => (typeof piece === "string" ? withChips(piece, stateOf) : piece))
-        : words.map((part) =>
+        : withTerms(words, stateOf).map((part) =>
             part.kind === "entry" ? chip(part.text, part.state, part.term) : withTips(part.text),
           );
 
