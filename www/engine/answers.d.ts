@@ -42,7 +42,8 @@ export type BesideStep = {
   /** The step's time in microseconds, which is the same for all protocols. */ at: number,
   /** The possible answers. */ answers: Array<Answer>,
   /** The outcome, if the step is a question. */ decided: DecidedView | null,
-  /** The targets that the step highlights. */ looks: Array<PointView>,
+  /** The servers, clients and entries that the step highlights. */ looks: Array<PointView>,
+  /** Everything that the step looks at, including groups and messages, for each protocol. Empty if the step has no `look` line. */ spotlights: Array<Spotlight>,
 };
 
 /** The story as a whole. */
@@ -123,7 +124,7 @@ export type Cell = {
   /** True if this server has applied the entry to its state machine. */ applied: boolean,
   /** True if this is the committed entry at its index, whether or not this server knows that.
  * In Raft and ZAB, a retried command in another term is a different entry. In Paxos, a proposal counts if it has the chosen value and at least the chosen ballot, or if this server has learned the decision. */ chosen?: boolean,
-  /** True if a different entry (in Paxos, a different value) is committed at this index. This server may not know that yet. */ conflicts?: boolean,
+  /** True if a different entry (in Paxos, a different value) is committed at this index, or if the entry follows such an entry and will be removed with it. This server may not know that yet. */ conflicts?: boolean,
   /** True if the copy on this server's disk is unreadable. The server may not know that yet. */ damaged?: boolean,
   /** The servers known to have the entry on disk. Empty unless this server is counting acknowledgements. */ acks: Array<NodeId>,
   /** How many of `acks` count towards the quorum, and out of how many, if the membership can change. */ count?: [number, number],
@@ -332,6 +333,7 @@ export type Frame = {
   /** The active message and timer holds, as scenario lines. */ holds: Array<string>,
   /** The majority to outline, if any. */ majority: Majority | null,
   /** The sizes of the quorums. Absent if they are majorities. */ quorums?: QuorumSizes,
+  /** True while the set of voters is changing, so that no single count decides what is a quorum. */ isChangingMembers?: boolean,
   /** The committed entries in the `log` range. Individual servers may not know about them yet. */ chosen: Array<ChosenView>,
   /** The results of the invariant checks. */ checks: Checks,
   /** The impact of the first violation, if there is one. */ harm?: Harm,
@@ -592,6 +594,7 @@ export type MessageFrame = {
   /** True for keep-alive traffic such as heartbeats. */ routine: boolean,
   /** True if this response rejects the request. */ refusal?: boolean,
   /** Whether this reply from one server to another agrees or refuses. Absent if it does neither, or if that isn't known. */ verdict?: "yes" | "no",
+  /** True if the message has already arrived or, if `lost` is set, been lost. */ isPast?: boolean,
 };
 
 /** Whether the cluster can make progress, and whether it is making any. */
@@ -639,6 +642,7 @@ export type NodeFrame = {
   /** The role's display name. */ role: string,
   /** The protocol-independent kind of role. */ kind: "idle" | "seeking" | "leading" | "syncing" | "learner",
   /** `learner` if the server receives the log but doesn't vote, or `outside` if it isn't in the cluster. Absent for a voting member. */ membership?: "learner" | "outside",
+  /** True if the server has won an election, but has to synchronize its followers before it can lead. */ isElected?: boolean,
   /** True for both copies of a server that lies. The invariants don't apply to them. */ isLiar?: boolean,
   /** For a liar's second copy, the name under which it runs, such as `n1`. */ twinOf?: string,
   /** True if an imported log shows that the server is down because it is sealed. */ sealed?: boolean,
@@ -995,6 +999,12 @@ export type SinceView = {
   /** The time of that moment. */ at: number,
 };
 
+/** What a step of a story looks at in one run. */
+export type Spotlight = {
+  /** The targets that exist at this moment. */ looks: Array<Look>,
+  /** The messages that `looks` names and that have already arrived or been lost. */ pastMessages: Array<MessageFrame>,
+};
+
 /** A period in which the cluster made no progress. */
 export type Stall = {
   /** The position at which the stall began. */ position: number,
@@ -1008,6 +1018,8 @@ export type StepCard = {
   /** The position after the event. */ position: number,
   /** The server or client that acted, if there is a single one. */ actor: string | null,
   /** The event in one sentence. */ title: string,
+  /** The message that was delivered or lost. */ message?: MessageFrame,
+  /** The IDs of the messages that the event sent. */ sentIds: Array<number>,
   /** The fields of the message that was delivered or lost, under the paper's names. */ fields: Array<MessageField>,
   /** The conditions that the server evaluated, in order. */ checks: Array<CheckView>,
   /** The variables that changed. Empty for a user's program, whose interpreter tracks them itself. */ changes: Array<VariableChange>,

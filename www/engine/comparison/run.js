@@ -26,6 +26,7 @@ const NONE = {
   cuts: [],
   holds: [],
   looks: [],
+  pastMessages: [],
   said: [],
   failures: [],
   told: null,
@@ -113,11 +114,12 @@ export class ComparisonRun {
     const asked = done.findLast(({ kind }) => kind === "ask");
     const step = pause?.kind === "ask" ? pause : done.findLast((one) => one === caption || one === asked);
 
-    const sides = this.infos.map((_, side) => {
-      const places = (step?.looks ?? []).flatMap((look) => look.places[side] ?? []);
-      const looks = places.map((place) => ({ kind: /** @type {const} */ ("place"), place }));
-      return { ...this.source.frame(side, at), looks };
-    });
+    // A spotlight fades everything else, so it goes out when the runs move on.
+    const spotlights = step && (pause || step.at === at) ? step.spotlights : [];
+    const sides = this.infos.map((_, side) => ({
+      ...this.source.frame(side, at),
+      ...spotlights[side],
+    }));
 
     const changes = sides.flatMap(({ nextAt }) => nextAt ?? []);
     const isOver = line === story.lines;

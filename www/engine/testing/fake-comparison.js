@@ -45,13 +45,14 @@ const step = (line, kind, at, more) => ({
   answers: [],
   decided: null,
   looks: [],
+  spotlights: [],
   ...more,
 });
 
 export const script = {
   steps: [
     step(0, "caption", 0),
-    step(2, "caption", 300, { looks: [{ index: null, places: ["n1", null] }] }),
+    step(2, "caption", 300, { spotlights: [{ looks: [{ kind: "place", place: "n1" }] }, { looks: [] }] }),
     step(3, "stop", 300),
     step(4, "ask", 300, { answers: ANSWERS, decided: { line: 6, right: 1 } }),
     step(6, "caption", 800),

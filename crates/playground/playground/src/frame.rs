@@ -134,8 +134,8 @@ pub struct CellView {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
     pub chosen: bool,
-    /// True if a different entry (in Paxos, a different value) is committed at this index. This server may
-    /// not know that yet.
+    /// True if a different entry (in Paxos, a different value) is committed at this index, or if the entry
+    /// follows such an entry and will be removed with it. This server may not know that yet.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
     pub conflicts: bool,
@@ -233,6 +233,10 @@ pub struct NodeFrame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "\"learner\" | \"outside\""))]
     pub membership: Option<&'static str>,
+    /// True if the server has won an election, but has to synchronize its followers before it can lead.
+    #[serde(rename = "isElected", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
+    pub is_elected: bool,
     /// True for both copies of a server that lies. The invariants don't apply to them.
     #[serde(rename = "isLiar", skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
@@ -305,7 +309,7 @@ pub struct DiskView {
     pub waiting: Vec<String>,
 }
 
-/// A message in flight.
+/// A message in flight, or one that a step looks back at.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 #[serde(rename_all = "camelCase")]
@@ -355,6 +359,15 @@ pub struct MessageFrame {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
     pub refusal: bool,
+    /// Whether this reply from one server to another agrees or refuses. Absent if it does neither, or if that
+    /// isn't known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional, type = "\"yes\" | \"no\""))]
+    pub verdict: Option<&'static str>,
+    /// True if the message has already arrived or, if `lost` is set, been lost.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
+    pub is_past: bool,
 }
 
 /// A client's operation.
@@ -584,7 +597,7 @@ pub enum LookView {
         /// The servers' names.
         places: Vec<String>,
     },
-    /// A message in flight.
+    /// One of the frame's `messages` or `pastMessages`.
     Message {
         /// The message's ID.
         id: u32,
@@ -642,6 +655,10 @@ pub struct Frame {
     pub clients: Vec<ClientFrame>,
     /// The messages in flight.
     pub messages: Vec<MessageFrame>,
+    /// The messages that `looks` names and that have already arrived or been lost.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<MessageFrame>>"))]
+    pub past_messages: Vec<MessageFrame>,
     /// The links that are cut, one item per direction.
     pub cuts: Vec<CutView>,
     /// The sides of the partition, if the cuts form one.
@@ -654,6 +671,10 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
     pub quorums: Option<QuorumSizes>,
+    /// True while the set of voters is changing, so that no single count decides what is a quorum.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
+    pub is_changing_members: bool,
     /// The committed entries in the `log` range. Individual servers may not know about them yet.
     pub chosen: Vec<ChosenView>,
     /// The results of the invariant checks.

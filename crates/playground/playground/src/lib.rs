@@ -68,6 +68,7 @@ pub use page::inside::{Inside, ProgramCall};
 pub use page::json::LastSent;
 pub use page::links::LinkView;
 pub use page::logs::{LogSegment, ServerLog};
+pub use page::looks::Spotlight;
 pub use page::step_card::{
     CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
 };

@@ -2,7 +2,7 @@
 
 use crate::Expr;
 use protocol::{Index, RuleId, RuleSet, Span, Time};
-use sim::{Action, Config, MessageRef, Place, Target};
+use sim::{Action, Config, Kind, MessageRef, Place, Target};
 
 /// Everything needed to reproduce a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -166,8 +166,17 @@ pub enum LookAt {
         /// The servers.
         members: Vec<Target>,
     },
-    /// A message in flight.
+    /// A message in flight or, if there is none, the latest one that arrived or was lost since the last stop.
     Message(MessageRef),
+    /// The latest message of a kind on each of several links. At least one end is `None`.
+    Messages {
+        /// The message kind.
+        kind: Kind,
+        /// The sender, or `None` for any.
+        from: Option<Place>,
+        /// The recipient, or `None` for any.
+        to: Option<Place>,
+    },
     /// A panel of the page.
     Panel(Panel),
 }

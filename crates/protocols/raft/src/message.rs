@@ -316,6 +316,7 @@ impl protocol::Message for Message {
             Message::RequestVoteReply(reply) => !reply.vote_granted,
             Message::PreVoteReply(reply) => !reply.vote_granted,
             Message::AppendEntriesReply(reply) => !matches!(reply.outcome, Outcome::Success { .. }),
+            Message::InstallSnapshotReply(reply) => matches!(reply.outcome, SnapshotOutcome::Stale),
             _ => false,
         }
     }

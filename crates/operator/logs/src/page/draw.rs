@@ -184,6 +184,8 @@ fn messages(recording: &Recording) -> Vec<MessageFrame> {
             says: message.term.map_or(String::new(), |term| format!("term {term}")),
             routine: arrow.is_routine,
             refusal: message.granted == Some(false),
+            verdict: message.granted.map(|is_granted| if is_granted { "yes" } else { "no" }),
+            is_past: false,
         }
     };
 

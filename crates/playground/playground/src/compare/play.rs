@@ -1,14 +1,19 @@
 //! Wraps one protocol's run, so that a comparison can advance it and query it without recording a trace.
 
 use crate::open::Protocols;
+use crate::page::looks::Spotlight;
+use crate::page::messages::MessageContext;
 use crate::play::conditions::ConditionContext;
 use crate::play::observers::Recording;
+use crate::play::past_messages::PastMessages;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::tally::Tally;
 use crate::views::Error;
 use protocol::{NodeId, Time};
-use scenario::{EvalError, Expr, Line, Scenario, fill, has_values, holds, parse_caption, report, words_of};
-use sim::{Action, Target};
+use scenario::{
+    EvalError, Expr, Line, LookAt, Scenario, fill, has_values, holds, parse_caption, report, words_of,
+};
+use sim::{Action, Kind, Target};
 
 /// A run that advances line by line or up to a given time. Each call takes the scenario, because it may have grown.
 pub(super) struct Play {
@@ -66,6 +71,21 @@ impl Play {
         }
         let pieces = parse_caption(caption, self.runner.spec(), &scenario.config).unwrap_or_default();
         fill(&pieces, &ConditionContext::of(&self.runner), &self.runner.monitor, self.runner.spec())
+    }
+
+    /// Remembers messages of these kinds after they have arrived or been lost, so that a story can look at them.
+    pub(super) fn remember(&mut self, kinds: Vec<Kind>) {
+        self.runner.past_messages = PastMessages::of(kinds);
+    }
+
+    /// Notes that the comparison's story has continued from a stop.
+    pub(super) fn pass_stop(&mut self) {
+        self.runner.past_messages.pass_stop();
+    }
+
+    /// Adds the targets of a `look` that has been translated for this protocol.
+    pub(super) fn look(&self, at: &LookAt, spotlight: &mut Spotlight) {
+        spotlight.add(at, MessageContext { runner: &self.runner, trace: None, nodes: &[] }, true);
     }
 
     /// Resolves a target such as `leader` to a server.

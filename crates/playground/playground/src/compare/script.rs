@@ -8,6 +8,7 @@ use super::play::Play;
 use super::story::{self, Story};
 use super::translate::Vocabulary;
 use crate::open::Protocols;
+use crate::play::past_messages::looked_kinds;
 use crate::views::Error;
 use protocol::{ProtocolSpec, Span, Time};
 use scenario::{Expr, Invitation, Line, Moment, Scenario};
@@ -52,7 +53,8 @@ impl Writer {
             rival: None,
         };
 
-        let play = Play::new(protocols, &whole)?;
+        let mut play = Play::new(protocols, &whole)?;
+        play.remember(looked_kinds(scenario).into_iter().flat_map(|kind| vocabulary.kinds(kind)).collect());
         let played = Scenario { lines: Vec::new(), ..whole };
         Ok(Writer { play, vocabulary, played, script: Vec::new(), lacks })
     }
@@ -141,7 +143,10 @@ pub(super) fn write<'a>(
         alone.play_to_line(scenario, i + 1);
         if is_shown {
             story.take(i, now(&writers), &sides(&writers));
-            waited |= story::waits(line);
+            if story::waits(line) {
+                waited = true;
+                writers.iter_mut().for_each(|writer| writer.play.pass_stop());
+            }
         }
 
         // While the story is paused, its next action must not be visible yet.

@@ -5,6 +5,7 @@
 
 use super::evaluate::{self, Side};
 use crate::frame::AnswerView;
+use crate::page::looks::Spotlight;
 use protocol::{ProtocolSpec, Time};
 use scenario::{Answer, Invitation, Line, LookAt, Scenario};
 use serde::Serialize;
@@ -47,8 +48,11 @@ pub struct StepView {
     pub answers: Vec<AnswerView>,
     /// The outcome, if the step is a question.
     pub decided: Option<DecidedView>,
-    /// The targets that the step highlights.
+    /// The servers, clients and entries that the step highlights.
     pub looks: Vec<PointView>,
+    /// Everything that the step looks at, including groups and messages, for each protocol. Empty if the step has
+    /// no `look` line.
+    pub spotlights: Vec<Spotlight>,
 }
 
 /// The story as a whole.
@@ -113,9 +117,8 @@ impl<'a> Story<'a> {
                 self.step(index, at, "invite", words.clone());
             }
             Line::Look(what) => {
-                let shown = self.view.steps.iter_mut().rfind(|step| step.kind != "stop");
-                if let (Some(step), Some(point)) = (shown, point(what, sides)) {
-                    step.looks.push(point);
+                if let Some(step) = self.view.steps.iter_mut().rfind(|step| step.kind != "stop") {
+                    look(step, what, sides);
                 }
             }
             Line::Expect(condition) if evaluate::holds(condition, sides) != Ok(true) => {
@@ -126,9 +129,9 @@ impl<'a> Story<'a> {
     }
 
     fn step(&mut self, line: usize, at: Time, kind: &'static str, text: String) {
-        let answers = Vec::new();
-        let looks = Vec::new();
-        self.view.steps.push(StepView { line, kind, text, at: at.0, answers, decided: None, looks });
+        let (answers, looks, spotlights) = (Vec::new(), Vec::new(), Vec::new());
+        let step = StepView { line, kind, text, at: at.0, answers, decided: None, looks, spotlights };
+        self.view.steps.push(step);
     }
 
     /// Decides the open question. An answer is correct if its condition holds now.
@@ -161,7 +164,17 @@ fn answer(answer: &Answer) -> AnswerView {
     AnswerView { text: answer.words.clone(), place: None, without: Vec::new() }
 }
 
-/// Resolves a `look` for each protocol. Returns `None` if the side-by-side view can't show its target.
+/// Adds a `look` line to a step.
+fn look(step: &mut StepView, what: &LookAt, sides: &[Side<'_>]) {
+    step.looks.extend(point(what, sides));
+
+    step.spotlights.resize_with(sides.len(), Spotlight::default);
+    for (side, spotlight) in sides.iter().zip(&mut step.spotlights) {
+        side.vocabulary.looks(what).iter().for_each(|at| side.play.look(at, spotlight));
+    }
+}
+
+/// Resolves a `look` for each protocol, if its target is a server, a client or an entry.
 fn point(what: &LookAt, sides: &[Side<'_>]) -> Option<PointView> {
     let name = |side: &Side<'_>, place: Place| match place {
         Place::Server(target) => side.play.name(target).map(|node| node.to_string()),
@@ -175,6 +188,8 @@ fn point(what: &LookAt, sides: &[Side<'_>]) -> Option<PointView> {
     Some(match what {
         LookAt::Place(place) => PointView { index: None, places: each(Some(*place)) },
         LookAt::Entry { index, at } => PointView { index: Some(*index), places: each(at.map(Place::Server)) },
-        LookAt::Group { .. } | LookAt::Message(_) | LookAt::Panel(_) => return None,
+        LookAt::Group { .. } | LookAt::Message(_) | LookAt::Messages { .. } | LookAt::Panel(_) => {
+            return None;
+        }
     })
 }

@@ -4,7 +4,7 @@
 //! mapped to whatever serves the same purpose in the other protocol.
 
 use protocol::{OptionKind, Pace, ProtocolSpec, RoleInfo, RuleSet, TimerId};
-use scenario::{Comparison, Expr, Field, Invitation, Line, Literal};
+use scenario::{Comparison, Expr, Field, Invitation, Line, Literal, LookAt};
 use sim::{Action, Config, Filter, Kind, MessageRef};
 
 /// A translation from one protocol's terms to another's.
@@ -70,7 +70,7 @@ impl Vocabulary {
     }
 
     /// Returns the target protocol's message kinds that serve the same purpose.
-    fn kinds(self, kind: Kind) -> Vec<Kind> {
+    pub(super) fn kinds(self, kind: Kind) -> Vec<Kind> {
         let Kind::Protocol(index) = kind else { return vec![kind] };
         if self.same() {
             return vec![kind];
@@ -79,6 +79,20 @@ impl Vocabulary {
         let family = self.from.kinds[usize::from(index)].family;
         let kinds = (0u8..).zip(self.to.kinds).filter(|(_, info)| info.family == family);
         kinds.map(|(index, _)| Kind::Protocol(index)).collect()
+    }
+
+    /// Translates a `look`. Other protocols may have several kinds of message for the same purpose.
+    pub(super) fn looks(self, at: &LookAt) -> Vec<LookAt> {
+        match *at {
+            LookAt::Message(message) => {
+                let look = |kind| LookAt::Message(MessageRef { kind, ..message });
+                self.kinds(message.kind).into_iter().map(look).collect()
+            }
+            LookAt::Messages { kind, from, to } => {
+                self.kinds(kind).into_iter().map(|kind| LookAt::Messages { kind, from, to }).collect()
+            }
+            _ => vec![at.clone()],
+        }
     }
 
     fn message(self, message: &MessageRef) -> Option<MessageRef> {

@@ -108,7 +108,7 @@ pub struct MessageEntry {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
     pub chosen: bool,
-    /// True if a different entry is committed at this index.
+    /// True if the entry can't be committed, as for a [cell](super::CellView::conflicts).
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
     pub conflicts: bool,

@@ -5,12 +5,14 @@
 
 use crate::frame::{
     AnswerView, AttemptView, Caption, Checks, ChosenView, ClientFrame, CutView, Frame, FrameLimits,
-    InvariantView, LeaseView, LogSpan, LookView, Majority, MessageFrame, NodeFrame, OpView, PauseView,
-    QuestionView, QuorumSizes, SaidView, SinceView, TermView, TimerView, ViolationView, WitnessView,
+    InvariantView, LeaseView, LogSpan, Majority, NodeFrame, OpView, PauseView, QuestionView, QuorumSizes,
+    SaidView, SinceView, TermView, TimerView, ViolationView, WitnessView,
 };
-use crate::page::logs::{LogTail, cells, message_entry};
-use crate::page::{disk, liveness};
-use crate::play::cluster::{Cluster, InFlight, MessageBody, Server};
+use crate::page::logs::{LogTail, cells};
+use crate::page::looks::Spotlight;
+use crate::page::messages::MessageContext;
+use crate::page::{disk, liveness, members};
+use crate::play::cluster::{Cluster, InFlight, Server};
 use crate::play::conditions::no_member;
 use crate::play::journal::Style;
 use crate::play::partition::groups;
@@ -21,8 +23,8 @@ use protocol::{
     Index, InvariantInfo, Lease, Members, NodeId, NodeSet, NodeView, ProtocolSpec, RoleKind, RuleSet, Status,
     Tally, Term, Time,
 };
-use scenario::{Answer, Invitation, Line, LookAt, print_action};
-use sim::{Action, Client, Kind, Place};
+use scenario::{Answer, Invitation, Line, print_action};
+use sim::{Action, Client};
 
 /// Returns the frame at the cursor.
 pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
@@ -42,7 +44,9 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
     let violations = violations(&session.cursor.checker);
     let nodes: Vec<NodeFrame> =
         facts.iter().filter_map(|facts| node(session, facts, &tail, limits)).collect();
-    let messages = cluster.messages().iter().map(|message| message_frame(session, &nodes, message)).collect();
+    let context = MessageContext { runner: &session.cursor, trace: Some(&session.trace), nodes: &nodes };
+    let messages = cluster.messages().iter().map(|message| context.in_flight(message, session.at)).collect();
+    let Spotlight { looks, past_messages } = Spotlight::of_story(session, context);
 
     let mut frame = Frame {
         at: session.at.0,
@@ -55,11 +59,13 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
         nodes,
         clients: cluster.clients().iter().map(|one| client(one, limits)).collect(),
         messages,
+        past_messages,
         cuts: cuts.iter().map(|(from, to)| CutView { from: from.to_string(), to: to.to_string() }).collect(),
         groups: groups(cluster, &cuts),
         holds: holds(cluster),
         majority: majority(session, &facts, narration.as_ref()).filter(|_| !is_asking(session)),
         quorums: QuorumSizes::of(cluster.quorums()),
+        is_changing_members: members::is_changing(session, &facts),
         chosen: chosen(session, log),
         checks: checks(session, &violations),
         harm: None,
@@ -71,7 +77,7 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
         story_waits: session.forks_at.is_some()
             && session.branches.iter().any(|branch| branch.forks_at.is_none()),
         said: filled_captions(session),
-        looks: session.cursor.looks.iter().filter_map(|line| look(session, *line)).collect(),
+        looks,
         attempt: attempt(session),
         meter: liveness::view(&session.cursor.meter, cluster, session.at),
         off: cited(cluster.config().off),
@@ -138,13 +144,13 @@ fn node(
     let up = server.is_up();
     let view = facts.view.as_ref()?;
     let role = cluster.spec().roles[usize::from(facts.status().role)];
-    let membership = membership(session, server);
+    let membership = members::membership(session, facts);
     let promised = Some(facts.status().term).filter(|term| cluster.spec().slots && *term != Term::default());
 
     // Where the servers agree on a leader together, one that backs another is counting the votes for that one.
     let voted_for = facts.running().voted_for();
-    let backs_another =
-        Style::of(cluster.spec()) == Style::Syncs && voted_for.is_some_and(|node| node != server.id());
+    let syncs = Style::of(cluster.spec()) == Style::Syncs;
+    let backs_another = syncs && voted_for.is_some_and(|node| node != server.id());
     let is_campaigning = up && role.kind == RoleKind::Seeking && !backs_another && !is_asking(session);
     let tally = view.tally.as_ref().filter(|_| is_campaigning);
 
@@ -157,11 +163,15 @@ fn node(
         hue: session.trace.colour(view.term),
         role: match no_member(session.cursor.checker.members(), server.id(), role.kind) {
             _ if !up => "Down".into(),
-            Some(instead) => instead.into(),
-            None => role_words(view.role),
+            Some(instead) if membership.is_some() => instead.into(),
+            _ => role_words(view.role),
         },
         kind: role_kind(role.kind),
         membership,
+        is_elected: up
+            && syncs
+            && role.kind != RoleKind::Leading
+            && facts.status().leader == Some(server.id()),
         is_liar: config.liars().has(server.id()),
         twin_of: config.liar.filter(|_| config.twin() == Some(server.id())).map(|liar| liar.to_string()),
         sealed: false,
@@ -185,19 +195,6 @@ fn node(
         disk: disk::disk(cluster, server),
         rate: server.rate(),
     })
-}
-
-/// Returns a server's membership status if it isn't a voting member. This follows the committed
-/// configuration, not the server's own view.
-fn membership(session: &Session, server: &dyn Server) -> Option<&'static str> {
-    let members = session.cursor.checker.members();
-    if members.counted().has(server.id()) {
-        None
-    } else if members.learners.has(server.id()) {
-        Some("learner")
-    } else {
-        Some("outside")
-    }
 }
 
 /// Formats a state machine's key-value pairs, up to the limit.
@@ -269,60 +266,6 @@ fn client(client: &Client, limits: FrameLimits) -> ClientFrame {
         retry: client.retryable().map(|_| format!("retry {}", client.id)),
         retries_manually: !client.auto_retry,
     }
-}
-
-/// The most entries that a frame lists for one message.
-const MAX_MESSAGE_ENTRIES: usize = 12;
-
-fn message_frame(
-    session: &Session,
-    nodes: &[NodeFrame],
-    InFlight { message, is_held }: &InFlight<'_>,
-) -> MessageFrame {
-    let spec = session.spec();
-    let (family, reply) = match message.kind {
-        Kind::Protocol(kind) => {
-            let kind = spec.kinds[usize::from(kind)];
-            (kind.family.name(), kind.reply)
-        }
-        Kind::Request => ("client", false),
-        Kind::Reply => ("client", true),
-    };
-
-    let term = message.body.term();
-    let row = session.trace.messages.get(message.id as usize);
-    let entries = message.body.entries();
-    let last_entries = &entries[entries.len().saturating_sub(MAX_MESSAGE_ENTRIES)..];
-
-    MessageFrame {
-        id: message.id,
-        kind: message.kind.name(spec),
-        family,
-        reply,
-        from: message.from.to_string(),
-        to: message.to.to_string(),
-        sent_at: message.sent_at.0,
-        due_at: message.due_at.0,
-        lost: message.is_lost,
-        waiting: message.due_at.0 <= session.at.0 && *is_held,
-        term: TermView(Some(term)),
-        hue: session.trace.colour(term),
-        label: message.body.label(),
-        detail: message.body.detail(),
-        entries: last_entries.iter().map(|entry| message_entry(session, nodes, entry)).collect(),
-        says: fields_text(spec, message.body, term),
-        routine: row.is_some_and(|row| row.routine),
-        refusal: row.is_some_and(|row| row.refusal),
-    }
-}
-
-/// Formats a message's fields, preceded by its term unless that is already one of the fields.
-fn fields_text(spec: &ProtocolSpec, body: &dyn MessageBody, term: Term) -> String {
-    let fields = body.fields();
-    let is_redundant = term == Term::default() || fields.iter().any(|(name, _)| *name == spec.term);
-    let term = (!is_redundant).then(|| format!("{} {term}", spec.term));
-    let fields = fields.iter().map(|(name, value)| format!("{} {value}", spec.notation.name(name)));
-    term.into_iter().chain(fields).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the active holds as scenario lines.
@@ -534,32 +477,6 @@ fn pause(session: &Session) -> Option<PauseView> {
         }),
         _ => None,
     }
-}
-
-/// Resolves the target of a `look` line, if it exists.
-fn look(session: &Session, line: usize) -> Option<LookView> {
-    let cluster = session.cluster();
-    let Some(Line::Look(at)) = session.scenario.lines.get(line) else { return None };
-    let name = |target| cluster.node(target).ok().map(|node| node.to_string());
-
-    Some(match at {
-        LookAt::Place(Place::Server(target)) => LookView::Place { place: name(*target)? },
-        LookAt::Place(Place::Client(client)) => LookView::Place { place: client.to_string() },
-        LookAt::Entry { index, at: None } => LookView::Entry { index: *index, place: None },
-        LookAt::Entry { index, at: Some(target) } => {
-            LookView::Entry { index: *index, place: Some(name(*target)?) }
-        }
-        LookAt::Group { name: text, members } => {
-            let servers = NodeSet::of(members.iter().filter_map(|one| cluster.node(*one).ok()));
-            let places: Vec<String> = servers.iter().map(|node| node.to_string()).collect();
-            if places.is_empty() {
-                return None;
-            }
-            LookView::Group { text: text.clone(), places }
-        }
-        LookAt::Message(message) => LookView::Message { id: cluster.referred(message)? },
-        LookAt::Panel(panel) => LookView::Panel { panel: panel.name() },
-    })
 }
 
 /// Returns the server where the latest moment happened.

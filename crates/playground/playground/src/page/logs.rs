@@ -5,9 +5,10 @@
 
 use crate::frame::{CellView, ContentKind, FrameLimits, LogSpan, MessageEntry, NodeFrame, TermView, chip};
 use crate::page::draw::ServerFacts;
-use crate::play::cluster::Server;
+use crate::play::cluster::{Cluster, Server};
+use crate::play::script::ScriptRunner;
 use crate::play::session::Session;
-use check::Chosen;
+use check::{Checker, Chosen};
 use protocol::{Cell, Content, Index, Members, NodeSet, SentEntry, Table, Term};
 use serde::Serialize;
 
@@ -52,7 +53,7 @@ fn agree(facts: &[ServerFacts<'_>], index: Index) -> bool {
 pub(super) enum Match {
     /// It is the committed entry.
     Chosen,
-    /// A different entry is committed.
+    /// A different entry is committed, at this index or at one that the entry depends on.
     Conflicts,
     /// Neither: nothing is committed yet, or it is an earlier Paxos proposal of the chosen value.
     Open,
@@ -82,6 +83,30 @@ pub(super) fn compare(
     } else {
         Match::Open
     }
+}
+
+/// Whether a server's uncommitted entry follows one that conflicts with the committed log. A log is truncated from
+/// its first conflict onwards, so the entry can't be committed either. That doesn't hold for independent slots, and
+/// isn't certain for a program or with a rule switched off.
+fn follows_conflict(cluster: &dyn Cluster, checker: &Checker, server: &dyn Server, index: Index) -> bool {
+    let spec = cluster.spec();
+    if spec.slots || spec.is_program() || !cluster.config().off.is_empty() {
+        return false;
+    }
+
+    // Two logs that differ anywhere also differ at every later index, so the last committed entry decides.
+    let Some(last) = checker.chosen().iter().next_back().filter(|last| last.index < index) else {
+        return false;
+    };
+    let own = server.cells(last.index, last.index).pop();
+    own.is_some_and(|cell| cell.index == last.index && cell.term != last.term)
+}
+
+/// Whether an uncommitted entry follows a conflicting one in the log of a running server.
+pub(super) fn is_doomed(cluster: &dyn Cluster, checker: &Checker, index: Index, term: Term) -> bool {
+    let has_entry =
+        |server: &dyn Server| server.cells(index, index).pop().is_some_and(|cell| cell.term == term);
+    cluster.servers().any(|server| follows_conflict(cluster, checker, server, index) && has_entry(server))
 }
 
 /// Returns a server's cells in the frame's index range.
@@ -115,6 +140,9 @@ fn cell_view(
         // A program's servers may commit without a leader, as they do in PBFT.
         None if cell.committed && session.spec().is_program() => Match::Chosen,
         Some(committed) => compare(cell.term, content, cell.committed, committed, session.spec().slots),
+        None if follows_conflict(session.cluster(), &session.cursor.checker, server, cell.index) => {
+            Match::Conflicts
+        }
         None => Match::Open,
     };
     let members = server.members().filter(|_| !cell.acks.is_empty());
@@ -145,19 +173,20 @@ fn cell_view(
 }
 
 /// Describes an entry inside a message, in the same state as a copy in a server's log would have.
-pub(crate) fn message_entry(session: &Session, nodes: &[NodeFrame], entry: &SentEntry) -> MessageEntry {
+pub(crate) fn message_entry(runner: &ScriptRunner, nodes: &[NodeFrame], entry: &SentEntry) -> MessageEntry {
     let SentEntry { term, content, mark, .. } = entry;
     let mut cells = nodes.iter().flat_map(|node| &node.cells);
     let index =
         entry.index.or_else(|| cells.find(|cell| Some(&cell.mark) == mark.as_ref()).map(|cell| cell.index));
 
     // The entries in flight are nearly always the latest ones.
-    let mut chosen = session.cursor.checker.chosen().iter().rev();
+    let mut chosen = runner.checker.chosen().iter().rev();
     let found = if let Some(index) = index {
-        let committed = chosen.find(|chosen| chosen.index == index);
-        committed.map_or(Match::Open, |committed| {
-            compare(*term, Some(content), false, committed, session.spec().slots)
-        })
+        match chosen.find(|chosen| chosen.index == index) {
+            Some(committed) => compare(*term, Some(content), false, committed, runner.spec().slots),
+            None if is_doomed(&*runner.cluster, &runner.checker, index, *term) => Match::Conflicts,
+            None => Match::Open,
+        }
     } else {
         // A client's command has no term yet, and may have been committed in any.
         let is_it =
@@ -204,7 +233,7 @@ pub struct LogSegment {
     pub committed: bool,
     /// True if these are the committed entries, whether or not this server knows that.
     pub chosen: bool,
-    /// True if different entries are committed at these indexes.
+    /// True if the entries can't be committed, because they conflict with those that are.
     pub conflicts: bool,
 }
 

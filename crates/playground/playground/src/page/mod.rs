@@ -8,5 +8,8 @@ pub(crate) mod json;
 pub(crate) mod links;
 pub(crate) mod liveness;
 pub(crate) mod logs;
+pub(crate) mod looks;
+pub(crate) mod members;
 pub(crate) mod menu;
+pub(crate) mod messages;
 pub(crate) mod step_card;

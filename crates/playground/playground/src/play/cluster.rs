@@ -13,6 +13,7 @@ use sim::{
     Action, Addr, Body, Client, Config, Disk, Filter, Flight, Kind, Link, Machine, MessageRef, Refusal, Sim,
     Target, Timer, Trace, Waiting,
 };
+use std::rc::Rc;
 
 /// A running cluster of any protocol. Undocumented methods forward to [`Sim`].
 pub(crate) trait Cluster {
@@ -147,7 +148,7 @@ pub(crate) struct Message<'a> {
 }
 
 impl<'a> Message<'a> {
-    pub(crate) fn of<M: protocol::Message>(flight: &'a Flight<M>) -> Message<'a> {
+    pub(crate) fn of<M: protocol::Message + 'static>(flight: &'a Flight<M>) -> Message<'a> {
         let Flight { id, from, to, sent_at, due_at, .. } = *flight;
         let kind = flight.body.kind();
         let is_lost = flight.doomed.is_some();
@@ -167,9 +168,21 @@ pub(crate) trait MessageBody {
     fn entries(&self) -> Vec<SentEntry>;
     /// Returns the fields as name-value pairs.
     fn fields(&self) -> Vec<(&'static str, String)>;
+    /// Whether this is a server's reply that rejects a request.
+    fn refuses(&self) -> bool;
+    /// Returns a copy that outlives the message's flight.
+    fn share(&self) -> Rc<dyn MessageBody>;
 }
 
-impl<M: protocol::Message> MessageBody for Body<M> {
+impl<M: protocol::Message + 'static> MessageBody for Body<M> {
+    fn refuses(&self) -> bool {
+        matches!(self, Body::Protocol(message) if message.refuses())
+    }
+
+    fn share(&self) -> Rc<dyn MessageBody> {
+        Rc::new(self.clone())
+    }
+
     fn term(&self) -> Term {
         match self {
             Body::Protocol(message) => message.term(),
@@ -359,7 +372,10 @@ impl<P: Protocol + 'static> Cluster for Sim<P> {
     }
 }
 
-fn in_flight<'a, P: Protocol>(waiting: &Waiting<'_, P>, flight: &'a Flight<P::Message>) -> InFlight<'a> {
+fn in_flight<'a, P: Protocol + 'static>(
+    waiting: &Waiting<'_, P>,
+    flight: &'a Flight<P::Message>,
+) -> InFlight<'a> {
     InFlight { message: Message::of(flight), is_held: waiting.has(flight) }
 }
 

@@ -10,6 +10,7 @@ mod heartbeats;
 pub(crate) mod journal;
 pub(crate) mod observers;
 pub(crate) mod partition;
+pub(crate) mod past_messages;
 pub(crate) mod random_faults;
 pub(crate) mod rule_switch;
 pub(crate) mod schedule;

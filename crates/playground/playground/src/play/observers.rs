@@ -4,6 +4,7 @@
 use crate::play::cluster::{Cluster, Message};
 use crate::play::counts::Counts;
 use crate::play::journal::{Arrival, Seen, server_of};
+use crate::play::past_messages::{PastMessage, PastMessages};
 use check::{Checker, Meter};
 use protocol::{Check, Command, Fact, Firing, Index, NodeId, Observer, Protocol, ProtocolSpec, Time};
 use sim::{Body, Event, Fate, Flight, Kind, Operation, Sim, Trace, Watch};
@@ -13,6 +14,7 @@ pub(crate) struct Observers<'a> {
     pub(crate) checker: &'a mut Checker,
     pub(crate) counts: &'a mut Counts,
     pub(crate) meter: &'a mut Meter,
+    pub(crate) past_messages: &'a mut PastMessages,
     /// Collects the event for the runner's journal, if it has one.
     pub(crate) seen: Option<&'a mut Seen>,
     pub(crate) recording: Recording<'a>,
@@ -111,7 +113,7 @@ impl Observer for Observers<'_> {
     }
 }
 
-fn arrival<M: protocol::Message>(flight: &Flight<M>) -> Arrival {
+fn arrival<M: protocol::Message + 'static>(flight: &Flight<M>) -> Arrival {
     let answer = match &flight.body {
         Body::Reply { seq, answer, .. } => Some((*seq, answer.clone())),
         _ => None,
@@ -152,6 +154,9 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
     fn ended(&mut self, flight: &Flight<P::Message>, fate: Fate, at: Time) {
         Watch::<P>::ended(self.checker, flight, fate, at);
         self.counts.ended(flight.body.kind(), flight.from, flight.to, fate);
+        if self.past_messages.wants(flight.body.kind()) {
+            self.past_messages.add(PastMessage::new(&Message::of(flight), fate, at));
+        }
 
         if let Some(seen) = &mut self.seen {
             seen.message = Some(flight.id);

@@ -10,6 +10,7 @@ use crate::play::conditions::ConditionContext;
 use crate::play::counts::Counts;
 use crate::play::journal::Journal;
 use crate::play::observers::{Observers, Recording};
+use crate::play::past_messages::{PastMessages, looked_kinds};
 use check::history::BUDGET;
 use check::{Checker, Meter};
 use protocol::{ProtocolSpec, Time};
@@ -125,6 +126,10 @@ pub(crate) struct ScriptRunner {
     pub(crate) question: Option<(usize, Option<Vec<usize>>)>,
     /// The `look` lines since the last step of the story.
     pub(crate) looks: Vec<usize>,
+    /// True if the story has continued from a stop since the last `look` line.
+    pub(crate) has_passed_looks: bool,
+    /// The messages that `look message` can name although they are no longer in flight.
+    pub(crate) past_messages: PastMessages,
     /// The user's attempt at a goal.
     pub(crate) attempt: Option<Attempt>,
 }
@@ -164,6 +169,8 @@ impl ScriptRunner {
             last_action: ActionText::default(),
             question: None,
             looks: Vec::new(),
+            has_passed_looks: false,
+            past_messages: PastMessages::of(looked_kinds(scenario)),
             attempt: None,
         }
     }
@@ -340,6 +347,7 @@ impl ScriptRunner {
                 // question.
                 self.caption = None;
                 self.clear_step();
+                self.past_messages.pass_stop();
                 Some(self.perform(scenario, action, false, recording))
             }
             Line::DeliverAll => {
@@ -507,6 +515,10 @@ impl ScriptRunner {
             return;
         }
 
+        if waits(line) {
+            self.has_passed_looks = true;
+            self.past_messages.pass_stop();
+        }
         if matches!(line, Line::Caption(_) | Line::Ask { .. } | Line::Goal { .. }) {
             self.decide(scenario);
         }
@@ -516,7 +528,10 @@ impl ScriptRunner {
 
         match line {
             Line::Ask { .. } => self.question = Some((self.line, None)),
-            Line::Look(_) => self.looks.push(self.line),
+            Line::Look(_) => {
+                self.looks.push(self.line);
+                self.has_passed_looks = false;
+            }
             Line::Goal { condition, moves, .. } => {
                 self.attempt = Some(Attempt::new(self.line, condition, *moves));
                 self.check_attempt();
@@ -650,14 +665,15 @@ impl ScriptRunner {
         self.attempt = Some(attempt);
     }
 
-    /// Borrows the cluster together with its observers.
+    /// Borrows the cluster together with its observers, for one event.
     fn cluster_and_observers<'a>(
         &'a mut self,
         recording: Recording<'a>,
     ) -> (&'a mut dyn Cluster, Observers<'a>) {
-        let ScriptRunner { cluster, checker, counts, meter, journal, .. } = self;
+        let ScriptRunner { cluster, checker, counts, meter, past_messages, journal, .. } = self;
+        past_messages.begin_event();
         let seen = journal.as_mut().map(|journal| &mut journal.seen);
-        (&mut **cluster, Observers { checker, counts, meter, seen, recording })
+        (&mut **cluster, Observers { checker, counts, meter, past_messages, seen, recording })
     }
 
     fn fail(&mut self, text: String) {

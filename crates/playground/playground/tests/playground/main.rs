@@ -12,6 +12,7 @@ mod futures;
 mod heard;
 mod liveness;
 mod long_link;
+mod looks;
 mod narrator;
 mod picture;
 mod quorums;

@@ -196,8 +196,13 @@ impl<P: Protocol> Lockstep<'_, P> {
     fn check_entries(&mut self, frame: &Frame) {
         // With slow disks, a proposal is chosen some time after a majority reports accepting it.
         let is_exact = !P::SPEC.slots || self.sim.config().disk == Disk::Sync;
-        for cell in frame.nodes.iter().flat_map(|node| &node.cells) {
-            let (chosen, conflicts) = self.truth.cell_status(P::SPEC, cell, frame.nodes.len());
+        for (node, cell) in
+            frame.nodes.iter().flat_map(|node| node.cells.iter().map(move |cell| (node, cell)))
+        {
+            let status = |cell| self.truth.cell_status(P::SPEC, cell, frame.nodes.len());
+            let (chosen, conflicts) = status(cell);
+            let mut earlier = node.cells.iter().filter(|other| other.index < cell.index);
+            let conflicts = conflicts || (!P::SPEC.slots && earlier.any(|other| status(other).1));
             let findings = &mut *self.findings;
             findings.check("only the committed entry is marked", chosen || !cell.chosen, cell);
             findings.check("only a conflicting entry is hatched", conflicts || !cell.conflicts, cell);

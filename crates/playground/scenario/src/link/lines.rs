@@ -8,7 +8,7 @@ use crate::{
     Answer, Invitation, Line, LookAt, Moment, Panel, Scenario, as_caption, has_values, limits, words_of,
 };
 use protocol::{ProtocolSpec, RuleSet, Time};
-use sim::{Action, Config};
+use sim::{Action, Config, Filter};
 
 /// State that the coder carries from one value to the next.
 #[derive(Default)]
@@ -379,6 +379,19 @@ impl Coder<'_> {
                 self.put_text(TextKind::Words, name);
                 self.put_targets(members);
             }
+            LookAt::Messages { kind, from, to } => {
+                self.choice(LOOK, 64, 5);
+                self.put_filter(&Filter { kind: Some(*kind), from: *from, to: *to });
+            }
+        }
+    }
+
+    fn take_looked_messages(&mut self) -> DecodeResult<LookAt> {
+        match self.take_filter()? {
+            Filter { kind: Some(kind), from, to } if from.is_none() || to.is_none() => {
+                Ok(LookAt::Messages { kind, from, to })
+            }
+            _ => Err(Invalid("invalid `look message`")),
         }
     }
 
@@ -399,6 +412,7 @@ impl Coder<'_> {
                 LookAt::Panel(panel.map(|(_, panel)| *panel).ok_or(Invalid("unknown panel"))?)
             }
             4 => self.take_group()?,
+            5 => self.take_looked_messages()?,
             _ => return Err(Invalid("unknown `look` target")),
         })
     }

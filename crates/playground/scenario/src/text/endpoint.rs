@@ -4,7 +4,7 @@ use super::cursor::echo;
 use super::error::ParseResult;
 use super::parser::Parser;
 use super::suggest::{did_you_mean, unknown};
-use crate::limits;
+use crate::{LookAt, limits};
 use protocol::{ClientId, NodeId, TimerId};
 use sim::{Filter, Kind, MessageRef, Place, Target};
 
@@ -204,6 +204,24 @@ impl Parser<'_> {
         let kind = self.kind()?;
         let (from, to) = self.link()?;
         Ok(MessageRef { kind, from, to, nth: self.ordinal()? })
+    }
+
+    /// Parses what follows `look message`: a single message, or a kind and a link with `*` at either end.
+    pub(super) fn looked_messages(&mut self) -> ParseResult<LookAt> {
+        let kind = self.kind()?;
+        let from = self.endpoint_or_wildcard()?;
+        if !self.cursor.eat("->") {
+            return Err(self.cursor.unexpected("`->` followed by the receiver or `*`"));
+        }
+
+        Ok(match from {
+            None => LookAt::Messages { kind, from, to: self.endpoint_or_wildcard()? },
+            Some(_) if self.cursor.eat("*") => LookAt::Messages { kind, from, to: None },
+            Some(from) => {
+                let to = self.other_end(from)?;
+                LookAt::Message(MessageRef { kind, from, to, nth: self.ordinal()? })
+            }
+        })
     }
 
     /// Parses a message filter such as `KIND n1->*` or `*`. Any part can be omitted or a wildcard. In

@@ -317,7 +317,7 @@ impl Parser<'_> {
             return Ok(LookAt::Group { name, members: self.targets()? });
         }
         if self.cursor.eat_word("message") {
-            return self.message().map(LookAt::Message);
+            return self.looked_messages();
         }
         if self.cursor.eat_word("panel") {
             let at = self.cursor.here();

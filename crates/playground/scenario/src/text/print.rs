@@ -5,7 +5,7 @@ use super::cursor::is_unquoted;
 use super::header::VERSION;
 use crate::{Invitation, Line, LookAt, Moment, Scenario};
 use protocol::{ProtocolSpec, RuleId, Span};
-use sim::{Config, Disk, Link};
+use sim::{Config, Disk, Filter, Link};
 use std::fmt::{Display, Write};
 
 /// Prints a scenario as text that [`crate::parse`] turns back into the same scenario.
@@ -339,6 +339,14 @@ impl<'a> Printer<'a> {
             LookAt::Message(message) => {
                 self.push("look message ");
                 self.message(message);
+            }
+            LookAt::Messages { kind, from, to } => {
+                self.push("look message ");
+                self.filter(&Filter { kind: Some(*kind), from: *from, to: *to }, " ", "");
+                // A filter leaves out a link that has two wildcards.
+                if from.is_none() && to.is_none() {
+                    self.push(" *->*");
+                }
             }
             LookAt::Panel(panel) => self.words("look panel", &[&panel.name()]),
         }

@@ -384,6 +384,9 @@ fn look() -> impl Strategy<Value = LookAt> {
         place().prop_map(LookAt::Place),
         (1..99_u64, option::of(target())).prop_map(|(index, at)| LookAt::Entry { index, at }),
         message().prop_map(LookAt::Message),
+        (message_kind(), option::of(place()), any::<bool>()).prop_map(|(kind, end, is_sender)| {
+            LookAt::Messages { kind, from: end.filter(|_| is_sender), to: end.filter(|_| !is_sender) }
+        }),
         (words(1), any::<u64>()).prop_map(|(name, seed)| {
             let members = some_servers(seed).with(NodeId(1));
             LookAt::Group {

@@ -4,7 +4,7 @@ use super::recorder::Field;
 use super::views::{CardEntry, MessageField};
 use crate::explain::feed::EntryState;
 use crate::frame::{TermView, chip};
-use crate::page::logs::{Match, compare};
+use crate::page::logs::{Match, compare, is_doomed};
 use crate::play::cluster::Cluster;
 use check::Checker;
 use protocol::{Cell, Content, Index, SentEntry, Term};
@@ -96,6 +96,7 @@ impl Aftermath<'_> {
         match committed.map(|committed| compare(term, Some(content), is_known, committed, has_slots)) {
             Some(Match::Chosen) => EntryState::Committed,
             Some(Match::Conflicts) => EntryState::Conflicts,
+            None if is_doomed(self.cluster, self.checker, index, term) => EntryState::Conflicts,
             Some(Match::Open) | None => EntryState::Uncommitted,
         }
     }

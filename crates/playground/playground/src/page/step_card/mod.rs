@@ -16,8 +16,9 @@ pub use views::{
 use crate::explain::caption;
 use crate::explain::event::EventSummary;
 use crate::page::inside::replay_to;
+use crate::page::messages::MessageContext;
 use crate::play::action_text::{ActionText, timer_name};
-use crate::play::cluster::Server;
+use crate::play::cluster::{Cluster, Server};
 use crate::play::observers::Recording;
 use crate::play::session::Session;
 use entries::Aftermath;
@@ -53,11 +54,14 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
     let (checks, rule) = checks::describe(spec, &recorder.reports, is_from_server);
     let is_lost = recorder.arrival.as_ref().is_some_and(|arrival| arrival.fate != Fate::Delivered);
     let aftermath = Aftermath { cluster: &*replay.cluster, checker: &replay.checker };
+    let context = MessageContext { runner: &replay, trace: Some(&session.trace), nodes: &[] };
 
     let mut card = StepCard {
         position,
         actor: recorder.place.filter(|_| !is_lost).map(|place| place.to_string()),
         title: title(session, event, &recorder, fired),
+        message: recorder.arrival.as_ref().map(|arrival| context.past(&arrival.message.message())),
+        sent_ids: std::mem::take(&mut recorder.sent_ids),
         fields: recorder
             .arrival
             .map(|arrival| aftermath.fields(arrival.kind, arrival.fields))
@@ -70,24 +74,7 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
         rule,
     };
 
-    for (old, new) in before.servers().zip(replay.cluster.servers()) {
-        if !old.is_up() || !new.is_up() {
-            continue;
-        }
-
-        let is_actor = recorder.place == Some(Addr::Server(new.id()));
-        if is_actor {
-            card.timers = changes::timers(spec, old, new, fired);
-            add_pending_writes(&mut card, &mut recorder.sent, spec, old, new);
-        }
-        if !spec.is_program() {
-            // Closing a channel can change the servers at both of its ends.
-            let owner = if is_actor { String::new() } else { format!("{}.", new.id()) };
-            let found = changes::variables(aftermath, old, new).into_iter();
-            card.changes
-                .extend(found.map(|one| VariableChange { name: format!("{owner}{}", one.name), ..one }));
-        }
-    }
+    add_changes(&mut card, &mut recorder.sent, &*before, aftermath, (recorder.place, fired));
 
     let describe = |Departure { kind, to, fields, is_waiting }| SentMessages {
         kind,
@@ -97,6 +84,35 @@ pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard
     };
     card.sent = recorder.sent.into_iter().map(describe).collect();
     Some(card)
+}
+
+/// Adds what changed on each running server. `actor` handled the event, and `fired` is its timer that expired.
+fn add_changes(
+    card: &mut StepCard,
+    sent: &mut Vec<Departure>,
+    before: &dyn Cluster,
+    aftermath: Aftermath<'_>,
+    (actor, fired): (Option<Addr>, Option<TimerId>),
+) {
+    let spec = before.spec();
+    for (old, new) in before.servers().zip(aftermath.cluster.servers()) {
+        if !old.is_up() || !new.is_up() {
+            continue;
+        }
+
+        let is_actor = actor == Some(Addr::Server(new.id()));
+        if is_actor {
+            card.timers = changes::timers(spec, old, new, fired);
+            add_pending_writes(card, sent, spec, old, new);
+        }
+        if !spec.is_program() {
+            // Closing a channel can change the servers at both of its ends.
+            let owner = if is_actor { String::new() } else { format!("{}.", new.id()) };
+            let found = changes::variables(aftermath, old, new).into_iter();
+            card.changes
+                .extend(found.map(|one| VariableChange { name: format!("{owner}{}", one.name), ..one }));
+        }
+    }
 }
 
 /// Returns the description of the scenario's action in an event, if the event is one.

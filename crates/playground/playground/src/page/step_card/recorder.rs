@@ -3,7 +3,8 @@
 use super::entries::holds_entries;
 use crate::play::cluster::Message;
 use crate::play::observers::Recorder;
-use protocol::{Check, Firing, NodeId, ProtocolSpec, SentEntry};
+use crate::play::past_messages::PastMessage;
+use protocol::{Check, Firing, NodeId, ProtocolSpec, SentEntry, Time};
 use sim::{Addr, Event, Fate, What};
 
 /// Something that a server reported about its reasoning.
@@ -32,6 +33,7 @@ pub(super) struct Arrival {
     pub(super) kind: &'static str,
     pub(super) from: Addr,
     pub(super) fate: Fate,
+    pub(super) message: PastMessage,
     pub(super) fields: Vec<Field>,
 }
 
@@ -41,7 +43,9 @@ pub(super) struct StepRecorder {
     pub(super) arrival: Option<Arrival>,
     pub(super) reports: Vec<Report>,
     pub(super) sent: Vec<Departure>,
+    pub(super) sent_ids: Vec<u32>,
     pub(super) has_written: bool,
+    at: Time,
     /// True in the first event, in which every server starts. It has nothing to show for any one of them.
     is_boot: bool,
 }
@@ -49,6 +53,7 @@ pub(super) struct StepRecorder {
 impl Recorder for StepRecorder {
     fn begin(&mut self, event: &Event) {
         self.place = event.place;
+        self.at = event.at;
         self.is_boot = event.what == What::Boot;
     }
 
@@ -74,12 +79,15 @@ impl Recorder for StepRecorder {
             is_waiting: false,
         };
         add_sent(&mut self.sent, sent);
+        self.sent_ids.push(message.id);
     }
 
     fn ended(&mut self, message: &Message<'_>, fate: Fate, spec: &ProtocolSpec) {
         if self.arrival.is_none() {
             let kind = message.kind.name(spec);
-            self.arrival = Some(Arrival { kind, from: message.from, fate, fields: fields(message) });
+            let (from, fields) = (message.from, fields(message));
+            let message = PastMessage::new(message, fate, self.at);
+            self.arrival = Some(Arrival { kind, from, fate, message, fields });
         }
     }
 

@@ -1,7 +1,7 @@
 //! The data of a step's card.
 
 use crate::explain::feed::EntryState;
-use crate::frame::{RuleCite, TermView};
+use crate::frame::{MessageFrame, RuleCite, TermView};
 use protocol::CheckOutcome;
 use serde::Serialize;
 
@@ -15,6 +15,13 @@ pub struct StepCard {
     pub actor: Option<String>,
     /// The event in one sentence.
     pub title: String,
+    /// The message that was delivered or lost.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub message: Option<MessageFrame>,
+    /// The IDs of the messages that the event sent.
+    #[serde(rename = "sentIds")]
+    pub sent_ids: Vec<u32>,
     /// The fields of the message that was delivered or lost, under the paper's names.
     pub fields: Vec<MessageField>,
     /// The conditions that the server evaluated, in order.
