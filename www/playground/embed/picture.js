@@ -113,7 +113,8 @@ export class FigurePicture {
     const isInert = !parts.has("actions");
     const { arrangement, logsWidth, pitch, hasLegend } = pictureLayout(this.needsOf(parts, info), box);
     const hasLogsOnRing = arrangement === "ring" && parts.has("stage");
-    const preset = { ...(this.isPlain(info) ? STORY : SANDBOX), logs: hasLogsOnRing };
+    const isAlwaysPlain = this.figure.host.getAttribute("labels") === "plain";
+    const preset = { ...(this.isPlain(info) ? STORY : SANDBOX), logs: hasLogsOnRing, isAlwaysPlain };
     const showsServers = arrangement === "logs" && parts.has("stage");
 
     const stage = html`

@@ -145,7 +145,7 @@ export class GameBoard extends BaseElement {
     const { picture, info } = this.view;
     const at = Math.min(1, (performance.now() - this.setOffAt) / FLIGHT_MS);
     this.stage.preset = { ...(hasTerms(picture.frame) ? STORY : WITHOUT_TERMS), logs: !picture.showsLogs };
-    this.stage.show({ frame: picture.frame, info, at, still: false });
+    this.stage.show({ frame: picture.frame, info, at, still: false, isMoving: at < 1 });
     if (at < 1 && this.arrows?.length) this.animation = requestAnimationFrame(() => this.drawStage());
   }
 

@@ -123,7 +123,9 @@ export function withArrows(picture, arrows) {
   const { term } = picture.frame.nodes[0];
   const current = arrows.map((arrow) => withCurrentStates(arrow, picture.frame));
   const messages = hasTerms(picture.frame) ? current : current.map((arrow) => ({ ...arrow, term }));
-  return { ...picture, frame: { ...picture.frame, messages } };
+  // A game only draws the messages that its step is about, so none of them may fade.
+  const named = messages.map(({ id }) => ({ kind: /** @type {const} */ ("message"), id }));
+  return { ...picture, frame: { ...picture.frame, messages, looks: [...picture.frame.looks, ...named] } };
 }
 
 /**

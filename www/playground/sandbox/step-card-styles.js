@@ -194,6 +194,11 @@ export const cardStyles = css`
     color: var(--dim);
   }
 
+  .skip {
+    justify-self: start;
+    align-self: start;
+  }
+
   /* The messages sent, and the rule */
   .sent h3 {
     display: inline;

@@ -2,14 +2,16 @@
 // rule decided. All of the protocol's terms come from the engine.
 
 import { renderCitation } from "../../content/citations.js";
+import { isManual } from "../../engine/manual-mode.js";
 import { termsOf } from "../../engine/terms.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
-import { base } from "../../ui/styles.js";
+import { base, controls } from "../../ui/styles.js";
 import { entryClasses } from "../../views/draw/entry.js";
 import { chipStyles, withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
 import { icon, iconStyles } from "./icons.js";
 import { cardStyles } from "./step-card-styles.js";
+import { changedNothing } from "./step-event.js";
 
 /** @import { CardEntry, CheckView, Frame, MessageField, SentMessages, StepCard, VariableChange } from "../../engine/types" */
 
@@ -38,7 +40,7 @@ const NUMBERED_RULE = /^([A-Z]\w+) (\d+)$/;
 
 export class PlaygroundStepCard extends BaseElement {
   static properties = { card: { attribute: false } };
-  static styles = [base, iconStyles, chipStyles, cardStyles];
+  static styles = [base, controls, iconStyles, chipStyles, cardStyles];
 
   constructor() {
     super();
@@ -54,10 +56,15 @@ export class PlaygroundStepCard extends BaseElement {
       ${renderFields(fields, frame)}
       ${renderChecks(checks)}
       ${renderChanges(this.card)}
+      ${changedNothing(this.card) && !isManual(frame) ? this.renderSkip() : nothing}
       ${sent.map((messages) => renderSent(messages, frame))}
       ${renderFootnote(this.card)}
       ${rule ? renderRule(rule) : nothing}
     </article>`;
+  }
+
+  renderSkip() {
+    return html`<button class="skip" @click=${() => this.emit("skip")}>Skip to the next change</button>`;
   }
 }
 

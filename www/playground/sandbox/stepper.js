@@ -2,20 +2,14 @@
 
 import { isManual } from "../../engine/manual-mode.js";
 import { goOn, move } from "../../views/player/controls.js";
+import { changedNothing, withEventMarked } from "./step-event.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { RunElement } from "../../views/run/run-element.js" */
 /** @import { FramedCard } from "./step-card.js" */
 
-/**
- * Returns a frame that points at the server or client that acted.
- * @param {Frame} frame
- * @param {string | null | undefined} actor
- * @returns {Frame}
- */
-export function withActorMarked(frame, actor) {
-  return actor ? { ...frame, looks: [...frame.looks, { kind: "place", place: actor }] } : frame;
-}
+/** The most cards that one skip passes over. */
+const MAX_SKIPPED = 200;
 
 export class Stepper {
   /** True from the user's first step until they play the run, act in it or go back to the feed. */
@@ -38,6 +32,11 @@ export class Stepper {
    * @type {Frame | null}
    */
   requested = null;
+  /**
+   * The picture of the card's event, and what it was made from.
+   * @type {{ frame: Frame, card: FramedCard, marked: Frame } | null}
+   */
+  picture = null;
 
   /**
    * @param {RunElement} owner
@@ -64,16 +63,38 @@ export class Stepper {
     return this.step(() => this.moveBy(false));
   }
 
-  /** @param {boolean} isForward */
-  async moveBy(isForward) {
+  /**
+   * Runs to the next event that changes something, or to where the story waits.
+   * @param {boolean} isProgram true for a user's program. The engine's cards don't list its changes, so any event
+   *   but a heartbeat may have one
+   */
+  skipToChange(isProgram) {
+    const { player, engine } = this.owner;
+    return this.step(async () => {
+      for (let skipped = 0; skipped < MAX_SKIPPED; skipped += 1) {
+        if (!(await this.moveBy(true, true)) || !player.frame || player.frame.pause || isProgram) return;
+
+        // The player uses the same engine, and reports its failures.
+        const card = await engine.do("stepCard", player.frame.position).catch(() => null);
+        if (!card || !changedNothing(card) || player.isPlaying) return;
+      }
+    });
+  }
+
+  /**
+   * Resolves to false if there was nowhere to move to.
+   * @param {boolean} isForward
+   */
+  async moveBy(isForward, skipsHeartbeats = this.skipsHeartbeats) {
     const { player } = this.owner;
-    const isSkipping = this.skipsHeartbeats && player.frame !== null && !isManual(player.frame);
+    const isSkipping = skipsHeartbeats && player.frame !== null && !isManual(player.frame);
     player.clock.send("stop");
     const hasMoved = await player.go(
       isSkipping ? ["skipHeartbeats", [isForward]] : [isForward ? "step" : "stepBack"],
     );
-    if (hasMoved || !isForward) return;
-    this.owner.notify(`Nothing ${isSkipping ? "but heartbeats" : "more"} will happen until you act.`, true);
+    if (!hasMoved && isForward)
+      this.owner.notify(`Nothing ${isSkipping ? "but heartbeats" : "more"} will happen until you act.`, true);
+    return hasMoved;
   }
 
   /**
@@ -111,6 +132,7 @@ export class Stepper {
     this.isStepping = false;
     this.card = null;
     this.requested = null;
+    this.picture = null;
     this.onchange(false);
     this.owner.redraw();
   }
@@ -139,6 +161,14 @@ export class Stepper {
    * @param {Frame} frame
    */
   marked(frame) {
-    return this.card?.position === frame.position ? withActorMarked(frame, this.card.actor) : frame;
+    const { card, picture } = this;
+    if (!card) return frame;
+    // The last picture stays until the next card arrives, or else every message would flash up in between.
+    if (card.frame !== this.requested && picture) return picture.marked;
+    if (card.position !== frame.position) return frame;
+
+    if (picture?.frame === frame && picture.card === card) return picture.marked;
+    this.picture = { frame, card, marked: withEventMarked(frame, card) };
+    return this.picture.marked;
   }
 }

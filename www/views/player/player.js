@@ -216,6 +216,16 @@ export class Player {
     return frame?.onStory === true && frame.scriptDone && (info?.story.length ?? 0) > 0;
   }
 
+  /** True while the story rests at one of its steps, including the last. */
+  get isAtStop() {
+    const { frame } = this;
+    if (!frame || this.moving) return false;
+    return (
+      frame.pause !== null ||
+      (this.isAtEnd && frame.caption?.authored === true && frame.caption.position === frame.position)
+    );
+  }
+
   /** True if a rule has been switched off to show what it prevents. */
   get isWithoutRule() {
     return this.frame !== null && isWithoutRule(this.frame, this.isWhatIf);

@@ -266,7 +266,7 @@ export class RunElement extends BaseElement {
     if (!view) return;
 
     const { winner: won } = this.presenter;
-    const still = prefersReducedMotion() || scale === "steps";
+    const still = prefersReducedMotion() || scale === "steps" || this.player.isAtStop;
     this.stage?.show({
       frame: this.pictureOf(frame),
       info,

@@ -1,9 +1,10 @@
 // Computes how far along its route each message is.
 
-import { distance, pointAt } from "../draw/geometry.js";
+import { distance, overlap, pointAt, squareAround } from "../draw/geometry.js";
+import { headOf } from "./layout.js";
 import { isFull } from "./scene.js";
 
-/** @import { Point } from "../draw/geometry.js" */
+/** @import { Box, Point } from "../draw/geometry.js" */
 /** @import { MessageFrame } from "../../engine/types" */
 /** @import { Route } from "./routes.js" */
 /** @import { Scene } from "./scene.js" */
@@ -16,46 +17,95 @@ import { isFull } from "./scene.js";
  * @typedef {Route & Progress} Arrow
  */
 
-/** How far along its path a message is drawn when animation is off. */
-const STILL_AT = 0.66;
-/** How far along its path a message is drawn when it has only just been sent. */
-const JUST_SENT = 0.04;
+/** How far along its path a message is drawn in a still. */
+const STILL_AT = 0.8;
+/** The length of an arrow that has only just been sent, in pixels. Its head then clears a reply's disc. */
+const JUST_SENT = 26;
 /** The gap between two waiting messages, as a fraction of the path. */
 const WAITING_BEHIND = 0.09;
-/** The gap between two messages when animation is off, in pixels, so that their heads don't overlap. */
+/** The gap between two messages in a still, in pixels, so that their heads don't overlap. */
 const STILL_BEHIND = 18;
+/** The distance by which a stopped arrowhead is moved at a time until it is clear of the labels, in pixels. */
+const NUDGE = 4;
+
+/**
+ * False for a heartbeat that the plain picture draws as a fading line.
+ * @param {Route} route
+ * @param {Scene} scene
+ */
+export function hasHead({ message, emphasis }, scene) {
+  return !message.routine || message.waiting || scene.still || emphasis === "looked" || isFull(scene);
+}
 
 /**
  * Places each message on its route. Stationary messages on one link line up, with the first in front.
  * @param {Route[]} routes
  * @param {Scene} scene
+ * @param {Box[]} [labels] the messages' labels. An arrowhead passes under them, but doesn't stop there
  * @returns {Arrow[]}
  */
-export function arrowsOn(routes, scene) {
+export function arrowsOn(routes, scene, labels = []) {
   const { at, still } = scene;
   /** @type {Map<Route["path"], number>} */
   const queues = new Map();
 
-  return routes.map(({ message, path, end, tone }) => {
-    const isStationary = message.waiting || still;
+  return routes.map((route) => {
+    const { message, path, end, tone, emphasis, disc } = route;
+    const isStationary = message.waiting || (still && !message.isPast);
     const ahead = isStationary ? (queues.get(path) ?? 0) : 0;
     if (isStationary) queues.set(path, ahead + 1);
 
-    const gap = still ? STILL_BEHIND / Math.max(1, distance(path.a, path.b)) : WAITING_BEHIND;
-    const t = Math.max(JUST_SENT, progress(message, at, still) * end - ahead * gap);
-    const hasHead = !message.routine || isStationary || isFull(scene);
-    return { message, path, end, tone, t, head: pointAt(path, t), hasHead };
+    const length = Math.max(1, distance(path.a, path.b));
+    const first = Math.min(end / 2, JUST_SENT / length);
+    const last = message.isPast ? end - Math.min(end / 4, gapAtEnd(route, routes) / length) : end;
+    const gap = still ? STILL_BEHIND / length : WAITING_BEHIND;
+    const reached = Math.max(first, first + progress(message, at, still) * (last - first) - ahead * gap);
+
+    const t = scene.isMoving ? reached : clearOf(labels, path, reached, [first, last], headOf(scene.plan));
+    const head = pointAt(path, t);
+    return { message, path, end, tone, emphasis, disc, t, head, hasHead: hasHead(route, scene) };
   });
 }
 
 /**
+ * Returns the room that a past message's arrowhead leaves for its cross, or for the disc of its reply, in pixels.
+ * @param {Route} route
+ * @param {Route[]} routes
+ */
+function gapAtEnd({ message: { from, to, lost } }, routes) {
+  const isAnswered = routes.some(({ message, disc }) => disc && message.from === to && message.to === from);
+  return lost || isAnswered ? STILL_BEHIND : NUDGE;
+}
+
+/**
+ * Returns the nearest position from `t` onwards, or else before it, at which no label covers an arrowhead.
+ * @param {Box[]} labels
+ * @param {Route["path"]} path
+ * @param {number} t
+ * @param {[number, number]} range the first and the last position that the arrowhead may have
+ * @param {number} size the arrowhead's size, in pixels
+ */
+function clearOf(labels, path, t, [first, last], size) {
+  /** @param {number} position */
+  const isClear = (position) => {
+    const head = squareAround(pointAt(path, position), size);
+    return labels.every((label) => !overlap(label, head));
+  };
+
+  const step = NUDGE / Math.max(1, distance(path.a, path.b));
+  for (let position = t; position <= last; position += step) if (isClear(position)) return position;
+  for (let position = t; position >= first; position -= step) if (isClear(position)) return position;
+  return t;
+}
+
+/**
  * Returns a message's progress, from 0 to 1.
- * @param {Pick<MessageFrame, "sentAt" | "dueAt" | "waiting">} message
+ * @param {Pick<MessageFrame, "sentAt" | "dueAt" | "waiting" | "isPast">} message
  * @param {number} at
  * @param {boolean} still
  */
-export function progress({ sentAt, dueAt, waiting }, at, still) {
-  if (waiting) return 1;
+export function progress({ sentAt, dueAt, waiting, isPast }, at, still) {
+  if (waiting || isPast) return 1;
   if (still) return STILL_AT;
   if (dueAt <= sentAt) return 1;
   return Math.max(0, Math.min(1, (at - sentAt) / (dueAt - sentAt)));

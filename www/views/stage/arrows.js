@@ -43,7 +43,7 @@ export function arrowShapes(arrows, scene) {
     ...falseAnswerShapes(scene),
     ...sharedPaths(shared, scene),
     ...buttons,
-    ...others.map((arrow) => separate(arrow, SHORT_REACH)),
+    ...others.map((arrow) => separate(arrow, arrow.emphasis === "looked" ? 1 : SHORT_REACH)),
   ];
 }
 
@@ -72,8 +72,8 @@ function falseAnswerShapes(scene) {
  * @param {Arrow} arrow
  * @param {Scene} scene
  */
-function sharesPath({ message: { id, lost, waiting }, hasHead }, { frame, held }) {
-  const isMarked = lost || waiting || frame.looks.some((look) => look.kind === "message" && look.id === id);
+function sharesPath({ message: { id, lost, waiting }, emphasis, hasHead }, { held }) {
+  const isMarked = lost || waiting || emphasis === "looked";
   return hasHead && !isMarked && (!held || held !== `m${id}`);
 }
 
@@ -107,9 +107,11 @@ function sharedPaths(arrows, scene) {
  * @param {Arrow} arrow
  * @param {Scene} scene
  */
-function classesOf({ message, tone }, { pointOfView = null }) {
+function classesOf({ message, tone, emphasis }, { pointOfView = null }) {
   const forms = [message.reply && "reply", message.routine && "routine", message.waiting && "waiting"];
-  return [tone, ...forms].filter(Boolean).join(" ") + unseenClass(knowsMessage(pointOfView, message));
+  return (
+    [tone, ...forms, emphasis].filter(Boolean).join(" ") + unseenClass(knowsMessage(pointOfView, message))
+  );
 }
 
 /**
@@ -137,7 +139,7 @@ const ROUTINE_HEAD = [
 function arrowShape(arrow, scene, trail) {
   const { message, path, end, t, hasHead, head } = arrow;
   const points = cornersAt(
-    message.routine && !isFull(scene) ? ROUTINE_HEAD : PLAIN_HEAD,
+    message.routine && !isFull(scene) && arrow.emphasis !== "looked" ? ROUTINE_HEAD : PLAIN_HEAD,
     path,
     t,
     head,
@@ -178,8 +180,8 @@ function cornersAt(corners, path, t, head, { plan }) {
 }
 
 /**
- * Caches each message's time-independent attributes, with the point of view and tone they were computed for.
- * @type {WeakMap<MessageFrame, { pointOfView: Scene["pointOfView"], tone: string, attrs: Shape["attrs"] }>}
+ * Caches each message's time-independent attributes, with the classes that they were computed for.
+ * @type {WeakMap<MessageFrame, { pointOfView: Scene["pointOfView"], tone: string, emphasis: string, attrs: Shape["attrs"] }>}
  */
 const flights = new WeakMap();
 
@@ -188,14 +190,18 @@ const flights = new WeakMap();
  * @param {Scene} scene
  */
 function flightAttrs(arrow, scene) {
-  const { message, tone } = arrow;
+  const { message, tone, emphasis } = arrow;
   const { pointOfView } = scene;
   const known = flights.get(message);
-  if (known && known.pointOfView === pointOfView && known.tone === tone) return known.attrs;
+  if (known && known.pointOfView === pointOfView && known.tone === tone && known.emphasis === emphasis)
+    return known.attrs;
 
   const look = `flight ${classesOf(arrow, scene)}`;
-  const attrs = pressable(`m${message.id}`, look, `${messageText(message)}. Actions`);
-  flights.set(message, { pointOfView, tone, attrs });
+  // Nothing can be done to a message that is no longer in flight.
+  const attrs = message.isPast
+    ? { class: `${look} past`, role: "img", "aria-label": messageText(message) }
+    : pressable(`m${message.id}`, look, `${messageText(message)}. Actions`);
+  flights.set(message, { pointOfView, tone, emphasis, attrs });
   return attrs;
 }
 

@@ -6,7 +6,7 @@ import { overlap, pointAt, round, squareAround } from "../draw/geometry.js";
 import { boxAt, isFree } from "../draw/labels.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { headOf } from "./layout.js";
-import { cargoOf } from "./message-text.js";
+import { cargoOf, showsCargo } from "./message-text.js";
 import { group, isFull, movedTo, part, silent } from "./scene.js";
 
 /** @import { Box } from "../draw/geometry.js" */
@@ -18,6 +18,21 @@ const MAX_COMMANDS = 2;
 /** The maximum length of a command, in characters. */
 const MAX_LENGTH = 14;
 const GAP = 3;
+
+/**
+ * Returns how an entry on a message is drawn.
+ * @param {Arrow["message"]["entries"][number]} entry
+ * @param {Scene} scene
+ */
+export function chipOf(entry, { pointOfView }) {
+  const { chip, term } = entry;
+  return {
+    // From one server's point of view, nothing is committed until that server learns it.
+    state: pointOfView ? /** @type {const} */ ("uncommitted") : stateOfEntry(entry),
+    text: chip.length > MAX_LENGTH ? `${chip.slice(0, MAX_LENGTH - 1)}…` : chip,
+    term,
+  };
+}
 
 /**
  * Places the commands at the middle of the line drawn so far, once that line is long enough. This way they never
@@ -39,15 +54,11 @@ export function cargoShapes(arrows, scene, fixed) {
 
   return arrows.flatMap((arrow) => {
     const { message } = arrow;
+    if (arrow.emphasis === "aside" || !showsCargo(message, scene)) return [];
+
     const entries = cargoOf(message)
       .slice(-MAX_COMMANDS)
-      .map((entry) => ({
-        // From one server's point of view, nothing is committed until that server learns it.
-        state: pointOfView ? /** @type {const} */ ("uncommitted") : stateOfEntry(entry),
-        text: entry.chip.length > MAX_LENGTH ? `${entry.chip.slice(0, MAX_LENGTH - 1)}…` : entry.chip,
-      }));
-    if (entries.length === 0) return [];
-
+      .map((entry) => chipOf(entry, scene));
     const widths = entries.map((entry) => entryWidth(entry, small));
     const size = { w: widths.reduce((a, b) => a + GAP + b), h: entryHeight(small) };
     const box = boxAt(size, pointAt(arrow.path, arrow.t / 2));

@@ -71,7 +71,7 @@ describe("with a leader on each side of a partition", () => {
     const { id } = scene.frame.messages.find(({ routine, reply, lost }) => routine && !reply && !lost);
     expect(labelsOf(shapes)).toEqual([]);
     for (const picked of [{ focus: `m${id}` }, { held: `m${id}` }])
-      expect(labelsOf(picture({ ...scene, ...picked }))).toContain("AppendEntries heartbeat");
+      expect(labelsOf(picture({ ...scene, ...picked }))).toContain("heartbeat");
   });
 
   test("a server's accessible name says everything once", () => {
@@ -100,6 +100,16 @@ describe("with a leader on each side of a partition", () => {
     expect(distanceToBorder(scene.plan.border, pointAt(path, end))).toBeLessThan(1);
   });
 
+  test("the sides aren't labelled during a question or a membership change", () => {
+    for (const change of [{ pause: { kind: "ask", answers: [] } }, { isChangingMembers: true }]) {
+      const drawn = picture({ ...scene, frame: { ...scene.frame, ...change } });
+      expect(find(drawn, "side 0")).toBeUndefined();
+      expect(find(drawn, "partition").children.map(({ attrs }) => attrs.class)).not.toContain(
+        "island quorum",
+      );
+    }
+  });
+
   test("a crashed server doesn't count towards a quorum", () => {
     const nodes = scene.frame.nodes.map((node) => ({ ...node, up: node.name !== "n1" }));
     const frame = { ...scene.frame, nodes, meter: { connected: false } };
@@ -125,7 +135,7 @@ test("a step names the heartbeats that it sends, and counts down a timer that is
   const sent = stepUntil(({ at, messages }) =>
     messages.some((one) => one.routine && !one.reply && one.sentAt === at),
   );
-  expect(labelsOf(sent)).toContain("AppendEntries heartbeat");
+  expect(labelsOf(sent)).toContain("heartbeat");
   expect(find(sent, "timeout")).toBeUndefined();
 
   const due = stepUntil((frame) => nextTimer(frame)?.timer.dueAt === frame.nextAt);
@@ -145,7 +155,7 @@ test("a broadcast to eight peers has one label", () => {
   const text = "consensus 1\nprotocol raft\nservers 9\nfire n9 election\nrun 100ms\n";
   const run = Run.fromText(text);
   while (run.frame().messages.length < 8) run.step();
-  expect(labelsOf(picture(sceneAt(text, run.frame().at)))).toEqual(["RequestVote term 1 · n9 to all"]);
+  expect(labelsOf(picture(sceneAt(text, run.frame().at)))).toEqual(["RequestVote"]);
 });
 
 test("a candidate has a mark for each vote", () => {

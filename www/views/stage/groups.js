@@ -13,6 +13,7 @@ import {
   squareAround,
 } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
+import { crosses } from "./border.js";
 import { labelShape } from "./labels.js";
 import { headOf, positionOf } from "./layout.js";
 import { group, isFull, part, silent } from "./scene.js";
@@ -106,7 +107,7 @@ const namesOf = ({ nodes }) => nodes.map((id) => `n${id}`);
  * @param {number} [pad] extra padding, in pixels
  */
 function bandShape(key, look, members, scene, pad = 0) {
-  const d = outlineOf(members, scene, scene.plan.radius * BAND + pad);
+  const d = outlineOf(members, scene, Math.min(scene.plan.shore, scene.plan.radius * BAND) + pad);
   return group(key, silent(look), [part("body", "path", { d })]);
 }
 
@@ -165,7 +166,8 @@ function hullOf(members, { frame, plan }) {
 const lastSpots = new WeakMap();
 
 /**
- * Places the groups' labels where they don't cover anything and, if possible, away from the paths of messages.
+ * Places the groups' labels where they cover nothing, not even a partition's line, and if possible away from
+ * the paths of messages.
  * @param {Scene} scene
  * @param {Route[]} routes
  * @param {Box[]} taken the labels' boxes are added to it
@@ -180,14 +182,16 @@ export function groupLabels(scene, routes, taken) {
   const labels = labelsOf(scene);
   const avoided = labels.length > 0 && routes.length <= MAX_AVOIDED ? routes : [];
   const busy = avoided
-    .filter(({ message }) => !message.routine)
+    .filter(({ message, emphasis }) => emphasis === "looked" || (!emphasis && !message.routine))
     .flatMap(({ path }) => pointsAlong(path).map((point) => squareAround(point, headOf(plan))));
 
   return labels.flatMap((label) => {
     // The first candidate changes when the label belongs to different servers.
     const key = `${label.key} ${label.candidates[0]?.x} ${label.candidates[0]?.y}`;
     const candidates = [last?.get(key) ?? [], label.candidates].flat();
-    const free = candidates.filter((spot) => isFree(boxAt(label, spot), taken, plan));
+    const free = candidates.filter(
+      (spot) => isFree(boxAt(label, spot), taken, plan) && !crosses(plan.border, boxAt(label, spot)),
+    );
     const spot = free.find((one) => isFree(boxAt(label, one), busy, plan)) ?? free[0];
     if (!spot) return [];
 

@@ -24,7 +24,7 @@ export function highlighted(shapes, frame) {
 }
 
 /**
- * Marks a server, a client or a message.
+ * Marks a server or a client.
  * @param {Shape} shape
  * @param {Answer[]} answers
  * @param {Frame} frame
@@ -34,9 +34,7 @@ function markTarget(shape, answers, { looks }) {
   const asAnswer = { "aria-label": String(label).replace(/\. Actions$/, ". An answer") };
   const marked = answers.some(({ place }) => place === target) ? withClass(shape, "answer", asAnswer) : shape;
 
-  const isLookedAt = looks.some((look) =>
-    look.kind === "place" ? look.place === target : look.kind === "message" && `m${look.id}` === target,
-  );
+  const isLookedAt = looks.some((look) => look.kind === "place" && look.place === target);
   return isLookedAt ? withClass(marked, "looked") : marked;
 }
 

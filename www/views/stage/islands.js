@@ -40,6 +40,13 @@ export function quorumOf(side, { nodes, groups, meter, quorums }) {
   return { count, status: isEnough(side) ? "quorum" : groups.some(isEnough) ? "no quorum" : "" };
 }
 
+/**
+ * Whether the sides say which of them has a quorum. While the voters are changing, no single count decides that, and
+ * during a question it could give the answer away.
+ * @param {Frame} frame
+ */
+const showsQuorums = ({ isChangingMembers, pause }) => !isChangingMembers && pause?.kind !== "ask";
+
 /** @param {Point[]} points */
 const through = (points) => `M${points.map(({ x, y }) => `${round(x)} ${round(y)}`).join("L")}`;
 
@@ -53,7 +60,8 @@ export function islandShapes({ frame, plan, pointOfView }) {
 
   const isEnclosed = plan.sides.some(({ enclosure }) => enclosure);
   const islands = plan.sides.map(({ servers, enclosure }, n) => {
-    const look = { class: quorumOf(servers, frame).status === "quorum" ? "island quorum" : "island" };
+    const hasQuorum = showsQuorums(frame) && quorumOf(servers, frame).status === "quorum";
+    const look = { class: hasQuorum ? "island quorum" : "island" };
     if (enclosure) return part(`island ${n}`, "path", { ...look, d: `${through(enclosure)}Z` });
 
     const points = servers.map((name) => positionOf(plan, name));
@@ -81,6 +89,8 @@ export function islandShapes({ frame, plan, pointOfView }) {
  */
 export function islandLabels(scene, taken) {
   const { frame, plan, pointOfView } = scene;
+  if (!showsQuorums(frame)) return [];
+
   const boxes = labelBoxes.get(plan) ?? placeLabels(plan);
   labelBoxes.set(plan, boxes);
 

@@ -10,8 +10,10 @@ import { arrowsOn } from "./arrow-progress.js";
 import { arrowShapes } from "./arrows.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { bandClass } from "./groups.js";
+import { discShapes, routesShape } from "./route-shapes.js";
 import { group, part, words } from "./scene.js";
 import { serverShape, timerRing } from "./servers.js";
+import { discOf } from "./spotlight.js";
 
 /** @import { DrawnEntry } from "./entry-shape.js" */
 /** @import { Info, MessageFrame, NodeFrame } from "../../engine/types" */
@@ -172,14 +174,17 @@ function messageSigns(scene) {
    */
   const sign = (text, tone, fields = {}) => {
     const message = /** @type {MessageFrame} */ ({ id: 1, sentAt: -9, dueAt: 1, ...fields });
-    const route = { message, path, tone, end: message.lost ? 0.9 : 1 };
-    const at = message.lost ? -3 : 0;
-    return { text, shapes: arrowShapes(arrowsOn([route], { ...scene, at }), scene) };
+    const end = message.lost ? 0.9 : 1;
+    /** @type {import("./routes.js").Route[]} */
+    const routes = [{ message, path, tone, end, emphasis: "", disc: discOf(message, scene.frame) }];
+    const arrows = arrowShapes(arrowsOn(routes, { ...scene, at: message.lost ? -5 : -2 }), scene);
+    return { text, shapes: [routesShape(routes, scene), ...arrows, ...discShapes(routes, scene)] };
   };
 
   return [
     sign("A message from one server to another.", "current"),
-    sign("A reply.", "current", { reply: true }),
+    sign("A reply that says yes.", "current", { reply: true, verdict: "yes" }),
+    sign("A reply that refuses.", "current", { reply: true, verdict: "no" }),
     sign("A heartbeat.", "current", { routine: true }),
     sign("A client's request.", "request"),
     sign("A message that will be lost.", "current", { lost: true }),

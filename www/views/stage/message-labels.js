@@ -1,145 +1,95 @@
-// Labels the messages in flight. A label stays in one place next to its link, so that it can be
-// read while the arrow moves. If the stage is crowded, a broadcast or the replies to one share a label.
+// Labels the messages. A label stands on its own route, just short of the middle, and the arrow runs through it. It
+// has no other place: if that one is taken, the label is left out.
 
 import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
-import { directionAt, pointAt, pointsAlong, squareAround } from "../draw/geometry.js";
+import { distance, overlap, pointAt, round, squareAround } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
-import { arrowsOn, progress } from "./arrow-progress.js";
-import { crosses } from "./border.js";
-import { labelShape } from "./labels.js";
-import { cargoOf, detailOf, plainTextOf } from "./message-text.js";
-import { isFull, isSubject } from "./scene.js";
+import { chipOf } from "./cargo.js";
+import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
+import { showsCargo, wordingsOf } from "./message-text.js";
+import { discRadius } from "./route-shapes.js";
+import { group, movedTo, part, silent, words } from "./scene.js";
+import { hasSpotlight } from "./spotlight.js";
 
-/** @import { Box, Point } from "../draw/geometry.js" */
-/** @import { Scene, Shape } from "./scene.js" */
-/** @import { Layout } from "./layout.js" */
+/** @import { Box } from "../draw/geometry.js" */
+/** @import { DrawnEntry } from "./entry-shape.js" */
 /** @import { Route } from "./routes.js" */
+/** @import { Scene, Shape } from "./scene.js" */
 
-/** With more servers or more links in use than this, labels are shared. */
-const CROWD = { servers: { plain: 3, full: 5 }, links: 8 };
-/** The maximum number of labels. More would hide the arrows. */
-const MAX_LABELS = 8;
-/** With more arrows than this, labels don't try to avoid them. */
-const MAX_AVOIDED = 24;
-/** The maximum number of arrows to try a shared label on. */
-const MAX_TRIED = 4;
-/** The maximum length of a label's second line, in characters. */
-const MAX_LENGTH = 26;
-/** The positions along an arrow to try for its label. */
-const ALONG = [0.04, 0.12, 0.2, 0.3, 0.4, 0.5, 0.65, 0.8];
-/** The plain picture has few labels, so they go where the arrow will be at this point of its flight. */
-const MIDWAY = 0.66;
-/** What it costs for a label to be ahead of its arrow or far behind, or to cover a head or part of a line. */
-const COST = { ahead: 22, behind: 2, head: 5, line: 1, ownLine: 0.35, border: 2 };
+/** @typedef {{ route: Route, text: string, chip?: DrawnEntry, box: Box }} MessageLabel */
+
+/** How far along its route a label stands. At the middle, it would often be where two routes cross. */
+const ALONG = 0.44;
+/** The space at each end of a label's text, and around its entry, in pixels. */
+const PADDING = { text: 6, entry: 2 };
+/** The width of bold text relative to regular text. */
+const BOLD = 1.04;
 
 /**
- * The previous position of each label, which it keeps for as long as that is free.
- * @type {WeakMap<Layout, Map<string, { id: number, spot: Point }>>}
- */
-const lastSpots = new WeakMap();
-
-/**
- * Places the labels. Their boxes are added to `taken`.
+ * Places the labels, and adds their boxes to `taken`.
  * @param {Route[]} routes
  * @param {Scene} scene
  * @param {Box[]} taken
- * @returns {Shape[]}
+ * @returns {MessageLabel[]}
  */
-export function messageLabelShapes(routes, scene, taken) {
-  const { plan, pointOfView = null } = scene;
-  const last = lastSpots.get(plan);
-  const spots = new Map();
-  lastSpots.set(plan, spots);
+export function messageLabels(routes, scene, taken) {
+  const { plan } = scene;
+  /** @type {MessageLabel[]} */
+  const labels = [];
 
-  const crossMarks = routes.filter(({ message }) => message.lost).map(({ path, end }) => pointAt(path, end));
-  const heads = scene.still ? arrowsOn(routes, scene).map(({ head }) => head) : [];
-  const blocked = [
-    ...taken,
-    ...crossMarks.map((point) => squareAround(point, 10)),
-    ...heads.map((point) => squareAround(point, 5)),
-  ];
-  const avoided = routes.length > MAX_AVOIDED ? [] : routes;
+  // The user has asked for these, so they are drawn even if they cover something.
+  for (const route of routes.filter((one) => isPicked(one, scene))) {
+    const forms = formsOf(route, scene);
+    labels.push(forms.find((label) => fits(label, plan.taken, scene)) ?? forms[forms.length - 1]);
+  }
+  taken.push(...labels.map(({ box }) => box));
 
-  return bundlesOf(routes, scene).flatMap(([key, bundle]) => {
-    const { message } = bundle[0];
-    for (const [text, more] of textsOf(bundle, scene)) {
-      const { small } = plan.sizes;
-      const w = Math.max(textWidth(text, small) * 1.04, textWidth(more, small)) + small * 0.9;
-      const size = { w, h: small * (more ? 2.8 : 1.5) };
+  for (const broadcast of broadcastsOf(routes, scene)) {
+    if (broadcast.some((route) => isPicked(route, scene))) continue;
 
-      const before = last?.get(key);
-      const isKept = bundle.some((one) => one.message.id === before?.id);
-      const place =
-        before && isKept && isFree(boxAt(size, before.spot), blocked, plan)
-          ? before
-          : bestPlace(bundle, size, blocked, avoided, scene);
-      if (!place) continue;
-
-      const box = boxAt(size, place.spot);
-      spots.set(key, place);
-      for (const list of [taken, blocked]) list.push(box);
-      const unseen = unseenClass(knowsMessage(pointOfView, message));
-      const look = `message${message.routine ? " routine" : ""}${unseen}`;
-      return [labelShape({ key: `label ${key}`, class: look, text, more, size: small, ...size }, box)];
-    }
-    return [];
-  });
+    // Only the layout decides the arrow and the wording, so other traffic can hide a label but never move it. The
+    // messages that a step names don't come and go, so their labels can make way for each other.
+    const label = labelFor(broadcast, broadcast[0].emphasis === "looked" ? taken : plan.taken, scene);
+    if (!label || taken.some((box) => overlap(box, label.box))) continue;
+    labels.push(label);
+    taken.push(label.box);
+  }
+  return labels;
 }
 
 /**
- * Groups the messages that share a label, most important first.
+ * Groups the messages that share a label: those that one server sent at one moment and that say the same. The
+ * oldest group is first, and within a group the last message to arrive.
  * @param {Route[]} routes
  * @param {Scene} scene
  */
-function bundlesOf(routes, scene) {
-  const { frame, plan, info } = scene;
-  const links = new Set(routes.map(({ path }) => path)).size;
-  const isCrowded =
-    frame.nodes.length > CROWD.servers[plan.preset.detail] ||
-    links > CROWD.links ||
-    (plan.isCompact && isFull(scene));
-
+function broadcastsOf(routes, scene) {
   /** @type {Map<string, Route[]>} */
-  const bundles = new Map();
+  const broadcasts = new Map();
   for (const route of routes) {
-    const { message } = route;
-    const { id, kind, from, to, reply, lost, routine } = message;
     if (!isLabelled(route, scene)) continue;
-
-    const fullDetail = () => (plan.isCompact ? "" : detailOf(message, info));
-    const detail = isFull(scene) ? fullDetail() : plainTextOf(message, info);
-
-    const ends = isCrowded ? `${reply ? to : from} ${detail}` : `${from} ${to} ${lost}`;
-    const key = isCrowded && isPicked(route, scene) ? `m${id}` : `${kind} ${ends} ${routine}`;
-    const bundle = bundles.get(key);
-    if (bundle) bundle.push(route);
-    else bundles.set(key, [route]);
+    const { from, sentAt, kind, label } = route.message;
+    const key = `${from} ${sentAt} ${kind} ${label}`;
+    const broadcast = broadcasts.get(key);
+    if (broadcast) broadcast.push(route);
+    else broadcasts.set(key, [route]);
   }
 
-  /** @param {Route[]} bundle */
-  const rank = (bundle) => {
-    if (bundle.some((route) => isPicked(route, scene))) return 0;
-    const { routine, lost } = bundle[0].message;
-    return 1 + 2 * Number(routine) + Number(lost);
-  };
-  return [...bundles].sort(([, a], [, b]) => rank(a) - rank(b)).slice(0, MAX_LABELS);
+  const lengthOf = (/** @type {Route} */ { path, end }) => distance(path.a, path.b) * end;
+  return [...broadcasts.values()].map((broadcast) =>
+    broadcast.sort((a, b) => b.message.dueAt - a.message.dueAt || lengthOf(b) - lengthOf(a)),
+  );
 }
 
 /**
- * Whether a message gets a label. Unless the user points at it, a heartbeat only does in the step that sends or
- * highlights it. In the plain picture it never does, and commands speak for themselves.
+ * Whether a message gets a label. A heartbeat only does if the step is about it, and commands that travel with
+ * their arrow speak for themselves.
  * @param {Route} route
  * @param {Scene} scene
  */
-function isLabelled(route, scene) {
-  const { message } = route;
-  if (isPicked(route, scene)) return true;
-  if (!isFull(scene)) return !message.routine && cargoOf(message).length === 0;
-  if (!message.routine) return true;
-
-  const { at, looks } = scene.frame;
-  const isJustSent = message.sentAt === at && isSubject(message.from, scene);
-  return isJustSent || looks.some((look) => look.kind === "message" && look.id === message.id);
+function isLabelled({ message, emphasis }, scene) {
+  if (emphasis === "aside" || (message.routine && !hasSpotlight(scene.frame))) return false;
+  return !showsCargo(message, scene);
 }
 
 /**
@@ -148,90 +98,74 @@ function isLabelled(route, scene) {
  * @param {Scene} scene
  */
 function isPicked({ message }, { focus, held }) {
-  return focus === `m${message.id}` || held === `m${message.id}`;
+  return Boolean(focus || held) && (focus === `m${message.id}` || held === `m${message.id}`);
 }
 
 /**
- * Joins the different texts of several messages.
- * @param {string[]} texts
- */
-function joined(texts) {
-  const all = [...new Set(texts)].join(", ");
-  return texts.length > 1 && all.length > MAX_LENGTH ? `${all.slice(0, MAX_LENGTH - 1)}…` : all;
-}
-
-/**
- * Returns the two lines of a label, followed by shorter forms for when there is no room.
- * @param {Route[]} bundle
+ * Returns the fullest label that fits on the first of a broadcast's routes that has room for one.
+ * @param {Route[]} broadcast
+ * @param {Box[]} obstacles
  * @param {Scene} scene
  */
-function textsOf(bundle, scene) {
-  const { frame, plan, info } = scene;
-  const { message } = bundle[0];
-  if (!isFull(scene)) {
-    const picked = bundle.find((route) => isPicked(route, scene))?.message;
-    const plain = [joined(bundle.map((route) => plainTextOf(route.message, info))), ""];
-    return picked ? [[picked.kind, picked.says], [picked.kind, detailOf(picked, info)], plain] : [plain];
+function labelFor(broadcast, obstacles, scene) {
+  for (const route of broadcast) {
+    const label = formsOf(route, scene).find((form) => fits(form, obstacles, scene));
+    if (label) return label;
   }
-
-  const { kind, reply } = message;
-  const short = [[kind, ""], ...(reply ? [["Reply", ""]] : [])];
-  if (plan.isCompact) return short;
-
-  const detail = detailOf(message, info);
-  const peers = new Set(bundle.map((one) => (reply ? one.message.from : one.message.to))).size;
-  // A shared label can't be next to all of its arrows, so it names the server that they have in common.
-  const others = peers === frame.nodes.length - 1 ? "all" : `${peers} peers`;
-  const who = reply ? `${others} to ${message.to}` : `${message.from} to ${others}`;
-  if (peers === 1) return [[kind, joined(bundle.map((route) => detailOf(route.message, info)))], ...short];
-  const both = `${detail} · ${who}`;
-  return [[kind, detail && both.length <= MAX_LENGTH + 2 ? both : who], ...short];
+  return undefined;
 }
 
 /**
- * Returns the best free position for a label: next to the part of an arrow that has been drawn so far, and
- * covering as little of any arrow as possible.
- * @param {Route[]} bundle
- * @param {{ w: number, h: number }} size
- * @param {Box[]} blocked
- * @param {Route[]} avoided
+ * Whether a label is clear of some obstacles, and leaves both ends of its arrow visible.
+ * @param {MessageLabel} label
+ * @param {Box[]} obstacles
  * @param {Scene} scene
  */
-function bestPlace(bundle, size, blocked, avoided, scene) {
-  const { plan, at, still } = scene;
-  /** @param {Route} route */
-  const reached = ({ message, end }) =>
-    Math.max(isFull(scene) ? 0 : MIDWAY, progress(message, at, still)) * end;
+function fits({ route: { path, end }, box }, obstacles, { plan }) {
+  const coversEnd = [0, end].some((t) => overlap(box, squareAround(pointAt(path, t), discRadius(plan))));
+  return !coversEnd && isFree(box, obstacles, plan);
+}
 
-  const points = avoided.flatMap((route) => {
-    const cost = bundle.includes(route) ? COST.ownLine : COST.line;
-    const line = pointsAlong(route.path).filter((_, n, all) => n <= route.end * all.length);
-    return [
-      { ...pointAt(route.path, reached(route)), cost: COST.head },
-      ...line.map((point) => ({ ...point, cost })),
-    ];
+/**
+ * Returns the forms that a route's label can take, the fullest first.
+ * @param {Route} route
+ * @param {Scene} scene
+ * @returns {MessageLabel[]}
+ */
+function formsOf(route, scene) {
+  const { small } = scene.plan.sizes;
+  // A message can be lost in mid-flight. Its label mustn't jump then, so only a stopped picture moves it up.
+  const along = route.emphasis === "looked" || isPicked(route, scene) ? ALONG * route.end : ALONG;
+  if (along >= route.end) return [];
+
+  const centre = pointAt(route.path, along);
+  return wordingsOf(route.message, scene).map(({ text, entry }) => {
+    const chip = entry && chipOf(entry, scene);
+    // Of the values that promises report, the one with the highest ballot counts.
+    if (chip && route.message.family === "support") chip.text = `${chip.term}: ${chip.text}`;
+
+    const textRoom = text ? textWidth(text, small) * BOLD + 2 * PADDING.text : PADDING.entry;
+    const w = textRoom + (chip ? entryWidth(chip, small) + PADDING.entry : 0);
+    const h = entryHeight(small) + (chip ? 2 * PADDING.entry : -1);
+    return { route, text, chip, box: boxAt({ w, h }, centre) };
   });
+}
 
-  let best = null;
-  // The messages that arrive last are tried, so that the label doesn't have to move as the others arrive.
-  const latest = [...bundle].sort((a, b) => b.message.dueAt - a.message.dueAt).slice(0, MAX_TRIED);
-  for (const route of latest)
-    for (const t of ALONG.map((along) => along * route.end)) {
-      const { x, y } = pointAt(route.path, t);
-      const direction = directionAt(route.path, t);
-      const offset = (Math.abs(direction.y) * size.w + Math.abs(direction.x) * size.h) / 2 + 9;
-      const lead = t - reached(route) * 0.7;
-      for (const side of [1, -1, 0]) {
-        const spot = { x: x - direction.y * offset * side, y: y + direction.x * offset * side };
-        let cost = lead > 0 ? lead * COST.ahead : -lead * COST.behind;
-        if ((best && cost >= best.cost) || !isFree(boxAt(size, spot), blocked, plan)) continue;
-        if (crosses(plan.border, boxAt(size, spot))) cost += COST.border;
-        for (const point of points)
-          if (Math.abs(point.x - spot.x) < size.w / 2 + 5 && Math.abs(point.y - spot.y) < size.h / 2 + 5)
-            cost += point.cost;
-        if (!best || cost < best.cost) best = { id: route.message.id, spot, cost };
-      }
-    }
+/**
+ * @param {MessageLabel} label
+ * @param {Scene} scene
+ * @returns {Shape}
+ */
+export function messageLabelShape({ route, text, chip, box: { x, y, w, h } }, { plan, pointOfView = null }) {
+  const { message, tone } = route;
+  const { small } = plan.sizes;
+  const look = `label message ${tone}${unseenClass(knowsMessage(pointOfView, message))}`;
+  const chipWidth = chip ? entryWidth(chip, small) : 0;
+  const chipPlace = { x: w - chipWidth - PADDING.entry, y: PADDING.entry, w: chipWidth };
 
-  return best;
+  return group(`label m${message.id}`, { ...silent(look), ...movedTo(x, y) }, [
+    part(text ? "back" : "moat", "rect", { width: round(w), height: h, rx: chip ? 8 : h / 2 }),
+    ...(text ? [words("text", text, (w - chipWidth) / 2, h / 2 + small * 0.36, small)] : []),
+    ...(chip ? [entryShape("entry", chip, chipPlace, small)] : []),
+  ]);
 }

@@ -1,9 +1,12 @@
 // The words for a message: in everyday language for the plain picture, and in the protocol's own terms for the
 // full one.
 
-import { decidesOneValue } from "../../engine/terms.js";
+import { isFull } from "./scene.js";
 
 /** @import { Info, MessageFrame } from "../../engine/types" */
+/** @import { Scene } from "./scene.js" */
+
+/** @typedef {{ text: string, entry?: MessageFrame["entries"][number] }} Wording a label's text, and the entry after it */
 
 /** The kinds of entries that change a client's data. */
 const WRITES = new Set(["set", "append", "cas", "incr"]);
@@ -36,18 +39,61 @@ export function plainTextOf(message, { kinds, protocol }) {
   return answer?.reply && answer.family === "support" ? `may I ${protocol.leads.replace(/s$/, "")}?` : label;
 }
 
+/** @type {WeakMap<Pick<Info, "kinds" | "story">, boolean>} */
+const storiesWithNames = new WeakMap();
+
 /**
- * Returns the line below a message's name, which leaves out what the picture already shows.
- * @param {MessageFrame} message
- * @param {Pick<Info, "protocol">} info
+ * Whether messages go by the protocol's names. They do in the full picture, and throughout a story that uses one of
+ * those names itself.
+ * @param {Pick<Scene, "plan" | "info">} scene
  */
-export function detailOf(message, info) {
-  const { detail, term, lost, family } = message;
-  if (lost) return "dropped";
-  if (!detail) return term === "0" ? "" : `${info.protocol.term} ${term}`;
-  // A client's request and a message of single-decree Paxos already have the command as their detail.
-  const cargo = family === "client" || decidesOneValue(info) ? [] : cargoOf(message);
-  return cargo.length === 1 && message.entries.length === 1 ? `${detail}: ${cargo[0].chip}` : detail;
+export function usesProtocolNames(scene) {
+  const { plan, info } = scene;
+  if (isFull(scene) || plan.preset.isAlwaysPlain) return isFull(scene);
+
+  if (!storiesWithNames.has(info)) {
+    const words = new Set(info.story.flatMap(({ text }) => text.split(/\W+/)));
+    storiesWithNames.set(
+      info,
+      info.kinds.some(({ name }) => words.has(name)),
+    );
+  }
+  return storiesWithNames.get(info) === true;
+}
+
+/**
+ * Whether a message's commands travel with its arrow, in place of a label.
+ * @param {MessageFrame} message
+ * @param {Pick<Scene, "plan" | "info">} scene
+ */
+export function showsCargo(message, scene) {
+  if (isFull(scene) || cargoOf(message).length === 0) return false;
+  return message.family === "client" || message.summary !== undefined || !usesProtocolNames(scene);
+}
+
+/**
+ * Returns what a message's label says, followed by shorter forms for when that doesn't fit. The entry goes last.
+ * @param {MessageFrame} message
+ * @param {Pick<Scene, "plan" | "info">} scene
+ * @returns {Wording[]}
+ */
+export function wordingsOf(message, scene) {
+  const { kind, label, family, reply, entries, summary } = message;
+  if (summary || family === "client") return [{ text: plainTextOf(message, scene.info) }];
+
+  const isNamed = usesProtocolNames(scene);
+  const entry = entries.findLast((one) => WRITES.has(one.kind));
+  if (entry) {
+    const name = isNamed ? kind : plainTextOf({ ...message, detail: "" }, scene.info);
+    // The engine's label gives the range of several entries, of which only the last is drawn.
+    const names = isNamed && entries.length > 1 ? [label, name] : [name];
+    return [...names, ""].map((text) => ({ text, entry }));
+  }
+
+  if (!isNamed) return [{ text: plainTextOf(message, scene.info) }];
+  if (label.includes(kind)) return [{ text: label }, { text: kind }];
+  // The dashes already mark a reply, so its name gives way to what it says.
+  return reply ? [{ text: label }] : [{ text: `${kind}: ${label}` }, { text: label }];
 }
 
 /**
@@ -56,6 +102,7 @@ export function detailOf(message, info) {
  */
 export function messageText(message) {
   const says = message.says ? `, ${message.says}` : "";
-  const fate = message.lost ? ", will be lost" : message.waiting ? ", held at its recipient" : "";
+  const future = message.lost ? ", will be lost" : message.waiting ? ", held at its recipient" : "";
+  const fate = message.isPast ? (message.lost ? ", lost" : ", delivered") : future;
   return `${message.kind} from ${message.from} to ${message.to}${says}${fate}`;
 }

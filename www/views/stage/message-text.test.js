@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { Run } from "../../../tests/unit/engines.js";
-import { cargoOf, detailOf, plainTextOf } from "./message-text.js";
+import { cargoOf, plainTextOf, usesProtocolNames, wordingsOf } from "./message-text.js";
+import { SANDBOX, STORY } from "./presets.js";
 
 const MAX_EVENTS = 150;
 
@@ -40,7 +41,28 @@ test("only messages that take a write to a server carry it", () => {
   expect(saidIn("paxos", chips)).toMatchObject({ ClientRequest: ["x=1"], Accept: ["x=1"], Accepted: [] });
 });
 
-test("a label's second line doesn't repeat the message's name", () => {
-  expect(saidIn("raft", detailOf)).toMatchObject({ RequestVote: "term 1", AppendEntries: "entry 2: x=1" });
-  expect(saidIn("paxos", detailOf)).toMatchObject({ Prepare: "ballot 1.1", Accept: "set x=1" });
+const FULL = { preset: SANDBOX };
+const wordings = (plan) => (message, info) =>
+  wordingsOf(message, { plan, info }).map(({ text, entry }) => `${text} ${entry?.chip ?? ""}`.trim());
+
+test("a label shows the entry that is carried, and loses its name first", () => {
+  expect(saidIn("raft", wordings(FULL)).AppendEntries).toEqual(["AppendEntries x=1", "x=1"]);
+  expect(saidIn("paxos", wordings(FULL)).Accept).toEqual(["Accept x=1", "x=1"]);
+});
+
+test("a reply's label says what it answers", () => {
+  expect(saidIn("raft", wordings(FULL))).toMatchObject({
+    RequestVoteReply: ["vote"],
+    AppendEntriesReply: ["stored 2"],
+  });
+});
+
+test("a story that names one kind of message uses the protocol's names throughout", () => {
+  const isNamed = (caption, preset = STORY) => {
+    const info = Run.fromText(`consensus 1\nprotocol raft\ncaption "${caption}"\n`).info();
+    return usesProtocolNames({ plan: { preset }, info });
+  };
+  expect(isNamed("n1 asks for votes.")).toBe(false);
+  expect(isNamed("n1 sends RequestVote.")).toBe(true);
+  expect(isNamed("n1 sends RequestVote.", { ...STORY, isAlwaysPlain: true })).toBe(false);
 });

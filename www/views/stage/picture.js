@@ -14,8 +14,9 @@ import { groupLabels, groupShapes } from "./groups.js";
 import { highlighted } from "./highlights.js";
 import { islandLabels, islandShapes } from "./islands.js";
 import { linksShape } from "./links.js";
-import { messageLabelShapes } from "./message-labels.js";
+import { messageLabelShape, messageLabels } from "./message-labels.js";
 import { noteShapes, timerLabel } from "./notes.js";
+import { discShapes, routesShape } from "./route-shapes.js";
 import { routesOf } from "./routes.js";
 import { sameButClock, sameButFrame } from "./scene.js";
 import { strokeShapes } from "./scissors.js";
@@ -37,8 +38,8 @@ const lastParts = new WeakMap();
  * @returns {Shape[]}
  */
 export function picture(scene) {
-  const { below, timers, servers, routes, above, taken, timeout } = fixedParts(scene);
-  const arrows = arrowsOn(routes, scene);
+  const { below, timers, servers, routes, above, labelBoxes, taken, timeout } = fixedParts(scene);
+  const arrows = arrowsOn(routes, scene, labelBoxes);
 
   const shapes = [
     ...below,
@@ -104,8 +105,9 @@ function buildFixedParts(scene, last) {
     ...islandLabels(scene, taken),
     ...noteShapes(scene, taken),
     ...groupLabels(scene, routes, taken),
-    ...messageLabelShapes(routes, scene, taken),
   ];
+  const labels = messageLabels(routes, scene, taken);
+  above.push(...labels.map((label) => messageLabelShape(label, scene)), ...discShapes(routes, scene));
 
   return {
     scene,
@@ -115,6 +117,7 @@ function buildFixedParts(scene, last) {
       ...islandShapes(scene),
       ...groupShapes(scene),
       linksShape(scene),
+      routesShape(routes, scene),
       ...frame.clients.flatMap((client) => clientShapes(client, scene)),
     ],
     timers: frame.nodes.flatMap((node) => timerRing(node, scene, terms) ?? []),
@@ -122,6 +125,7 @@ function buildFixedParts(scene, last) {
       kept?.scene.frame.nodes[n] === node ? kept.servers[n] : serverShape(node, scene, terms),
     ),
     above,
+    labelBoxes: labels.map(({ box }) => box),
     timeout: timerLabel(scene, taken),
     taken,
     showsAllLogs: logs.isComplete,

@@ -8,6 +8,7 @@
  *   majority that is being counted
  * @property {boolean} terms true to show each server's term
  * @property {boolean} logs true to show the end of each server's log, because there is no log grid
+ * @property {boolean} [isAlwaysPlain] true to keep everyday words even if the story names a kind of message
  */
 
 /** @type {Preset} */

@@ -13,6 +13,7 @@ import {
 import { boxAt, isFree } from "../draw/labels.js";
 import { crossingAt } from "./border.js";
 import { boxOf, headOf, isServer, positionOf } from "./layout.js";
+import { discOf, drawnMessages, isAside, isLookedAt } from "./spotlight.js";
 
 /** @import { MessageFrame } from "../../engine/types" */
 /** @import { Terms } from "../../engine/terms.js" */
@@ -26,6 +27,8 @@ import { boxOf, headOf, isServer, positionOf } from "./layout.js";
  * @property {Curve} path
  * @property {number} end the fraction of the path that the message will cover
  * @property {string} tone the class for its colour
+ * @property {"looked" | "aside" | ""} emphasis whether the step names the message, or is about something else
+ * @property {"yes" | "no" | null} disc what the message answers, if it is a reply
  */
 
 /** The number of straight pieces that approximate a path. */
@@ -55,13 +58,20 @@ const linksByLayout = new WeakMap();
  */
 export function routesOf({ frame, plan }, terms) {
   const cut = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
-  return frame.messages.map((message) => {
-    const { from, to, lost, family, term } = message;
-    const { path, border } = linkOf(from, to, plan);
-    const lostAt = lost && cut.has(`${from}-${to}`) ? (border ?? LOST_AT.cut) : LOST_AT.loss;
-    const tone = family === "client" ? "request" : terms.current.has(term) ? "current" : "old";
-    return { message, path, end: lost ? lostAt : 1, tone };
-  });
+  // A picture without clients has no place for the past messages that they sent or received.
+  const isPlaced = (/** @type {MessageFrame} */ { isPast, from, to }) =>
+    !isPast || (plan.positions.has(from) && plan.positions.has(to));
+
+  return drawnMessages(frame)
+    .filter(isPlaced)
+    .map((message) => {
+      const { from, to, lost, family, term } = message;
+      const { path, border } = linkOf(from, to, plan);
+      const lostAt = lost && cut.has(`${from}-${to}`) ? (border ?? LOST_AT.cut) : LOST_AT.loss;
+      const tone = family === "client" ? "request" : terms.current.has(term) ? "current" : "old";
+      const emphasis = isLookedAt(message, frame) ? "looked" : isAside(message, frame) ? "aside" : "";
+      return { message, path, end: lost ? lostAt : 1, tone, emphasis, disc: discOf(message, frame) };
+    });
 }
 
 /**

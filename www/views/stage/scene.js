@@ -21,7 +21,8 @@ import { round } from "../draw/geometry.js";
  * @property {Info} info
  * @property {number} at
  * @property {Layout} plan
- * @property {boolean} still true if messages aren't animated, because of reduced motion or a stopped clock
+ * @property {boolean} still true if messages aren't animated: at a story's stop, with reduced motion or
+ *   without a clock
  * @property {import("../../engine/point-of-view.js").PointOfView | null} [pointOfView] limits the picture to
  *   what one server or client knows
  * @property {string | null} focus the server, client or message under the pointer

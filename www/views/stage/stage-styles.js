@@ -112,7 +112,11 @@ const shapeStyles = css`
     fill: color-mix(in srgb, var(--ink) 16%, transparent);
   }
   .flight.looked .trail {
-    stroke-width: 4.5;
+    stroke-width: 3.5;
+    stroke-opacity: 1;
+  }
+  .flight.looked .head {
+    fill-opacity: 1;
   }
   .client.looked rect.box {
     stroke: var(--ink);
@@ -149,6 +153,12 @@ const shapeStyles = css`
   }
   .server.down .term text.number {
     fill: var(--dim);
+  }
+  .vote {
+    pointer-events: none;
+  }
+  .vote.no {
+    --hue: var(--ink);
   }
   .vote .disc {
     fill: var(--hue);
@@ -217,7 +227,7 @@ const shapeStyles = css`
     stroke: var(--ground);
     stroke-width: 6;
   }
-  .cargo .moat {
+  .label .moat {
     stroke: none;
   }
   .lack .box {
@@ -371,6 +381,16 @@ const shapeStyles = css`
     stroke-dasharray: 7 4;
   }
 
+  .route {
+    fill: none;
+    stroke: var(--hue);
+    stroke-width: 3;
+    stroke-opacity: 0.28;
+    pointer-events: none;
+  }
+  .route.routine {
+    stroke-width: 1.6;
+  }
   .trail {
     fill: none;
     stroke: var(--hue);
@@ -428,6 +448,16 @@ const shapeStyles = css`
     stroke-width: 2.5;
   }
 
+  .flight.past {
+    pointer-events: none;
+  }
+  .aside {
+    opacity: 0.22;
+  }
+  .aside:is(:hover, :focus-visible) {
+    opacity: 1;
+  }
+
   .flight.wrong {
     --hue: var(--red);
     pointer-events: none;
@@ -446,8 +476,9 @@ const shapeStyles = css`
     fill: var(--raised);
     stroke: var(--line);
   }
-  .label.routine .text {
-    font-weight: 500;
+  .label.message .back {
+    stroke: var(--hue);
+    stroke-width: 1.5;
   }
   .label.remark text {
     fill: var(--dim);

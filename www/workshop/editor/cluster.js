@@ -2,7 +2,6 @@
 // program changes, and reports what the program did in the event on screen.
 
 import { adoptStyles, renderChecks } from "../../playground/sandbox/screen.js";
-import { withActorMarked } from "../../playground/sandbox/stepper.js";
 import { css, define, html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
@@ -17,11 +16,10 @@ import { freshProgramCluster } from "../program/stages.js";
 import { EditorSandbox } from "./editor-sandbox.js";
 import { placeholderStyles, renderPlaceholder } from "./placeholder.js";
 import { flagsOf, reviewRun, withoutExpectations } from "./review.js";
-import { describeEvent, withOwnMessages } from "./shown-event.js";
+import { describeEvent, withEventShown } from "./shown-event.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Program } from "../program/types" */
-/** @import { Question } from "../../views/run/action-menus.js" */
 /** @import { Flag } from "../../views/timeline/track-model.js" */
 /** @import { Moment, Review } from "./review.js" */
 /** @import { ShownEvent } from "./shown-event.js" */
@@ -278,8 +276,7 @@ export class ProgramCluster extends RunElement {
     if (frame.position !== this.replayedAt) this.replayedAt = -1;
 
     // The player reports the engine's failures.
-    const event =
-      wanted && player.info && (await describeEvent(engine, wanted, player.info).catch(() => null));
+    const event = wanted && (await describeEvent(engine, wanted).catch(() => null));
     if (wanted !== this.described) return;
 
     this.event = event && { ...event, isReplayed: event.position === this.replayedAt };
@@ -318,16 +315,7 @@ export class ProgramCluster extends RunElement {
     const picture = this.pictureOf(frame);
     if (event?.position !== frame.position || this.hasStoryBar) return { frame: picture };
 
-    const marked = withActorMarked(picture, event.notes.length === 1 ? event.notes[0].server : null);
-    return { frame: this.isFailure ? withOwnMessages(marked, event, this.showsAllMessages) : marked };
-  }
-
-  /**
-   * The stage may still show a message that has arrived, which has no actions.
-   * @param {Question} question
-   */
-  async ask(question) {
-    if (!this.event?.received.some(({ id }) => `m${id}` === question.target)) await super.ask(question);
+    return { frame: withEventShown(picture, event, !this.isFailure || this.showsAllMessages) };
   }
 
   /**

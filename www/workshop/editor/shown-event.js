@@ -2,11 +2,10 @@
 // that have nothing to do with the failure, so the stage can narrow its picture to the ones that this event
 // handled.
 
-import { MESSAGE, WIDTHS } from "../../engine/window-format.js";
-import { rows } from "../../views/timeline/window.js";
+import { withEventMarked } from "../../playground/sandbox/step-event.js";
 
 /** @import { Engine } from "../../engine/engine.js" */
-/** @import { Explanation, Frame, Info, MessageFrame, TimelineWindow } from "../../engine/types" */
+/** @import { Explanation, Frame, StepCard } from "../../engine/types" */
 /** @import { StepNotes } from "../program/types" */
 
 /**
@@ -15,89 +14,33 @@ import { rows } from "../../views/timeline/window.js";
  * @property {number} at
  * @property {string} text the engine's description
  * @property {StepNotes[]} notes what the program did on each server that it ran on
- * @property {MessageFrame[]} received the message that the program handled, if any
- * @property {number[]} sent the IDs of the messages that the event sent
+ * @property {StepCard} card
  * @property {boolean} [isReplayed] true if it's on screen because of an edit, and not because the user moved
  */
-
-/** A timeline this wide lists every message instead of aggregating them. */
-const PIXELS = 10_000;
 
 /**
  * Describes the event before the engine's cursor. Returns null if there is none.
  * @param {Engine} engine
  * @param {Frame} frame
- * @param {Info} info
  * @returns {Promise<ShownEvent | null>}
  */
-export async function describeEvent(engine, frame, info) {
-  const { position } = frame;
+export async function describeEvent(engine, { position }) {
   if (position === 0) return null;
 
-  const [notes, { event: text, at }, window] = /** @type {[StepNotes[], Explanation, TimelineWindow]} */ (
-    await engine.all([["notes"], ["explain", [position]], ["window", [position, position, PIXELS, "steps"]]])
+  const [notes, { event: text, at }, card] = /** @type {[StepNotes[], Explanation, StepCard]} */ (
+    await engine.all([["notes"], ["explain", [position]], ["stepCard", [position]]])
   );
-
-  const messages = rows(window.messages, WIDTHS.messages).map(messageRow);
-  const arrival = messages.find(
-    ({ endedAt, flags }) => endedAt === position && !(flags & (MESSAGE.lost | MESSAGE.inFlight)),
-  );
-  const received = arrival && notes.length === 1 ? [arrivedMessage(arrival, notes[0], frame, info)] : [];
-  const sent = messages.filter(({ sentAt }) => sentAt === position).map(({ id }) => id);
-
-  return { position, at, text, notes, received, sent };
+  return { position, at, text, notes, card };
 }
 
 /**
- * Names the columns of a message's row in the timeline.
- * @param {number[]} row
- */
-function messageRow([id, lane, , sentAt, endedAt, flags, hue]) {
-  return { id, lane, sentAt, endedAt, flags, hue };
-}
-
-/**
- * Rebuilds a message that has just arrived, and is therefore no longer in the frame.
- * @param {ReturnType<typeof messageRow>} row
- * @param {StepNotes} notes
- * @param {Frame} frame
- * @param {Info} info
- * @returns {MessageFrame}
- */
-function arrivedMessage({ id, lane, flags, hue }, { server, event }, { at, nodes, clients }, { kinds }) {
-  const kind = event.type === "message" ? event.kind : "ClientRequest";
-  const says = event.type === "message" ? event.fields : event.type === "request" ? event.command : "";
-
-  return {
-    id,
-    kind,
-    says,
-    hue,
-    label: `${kind} ${says}`,
-    from: [...nodes, ...clients][lane].name,
-    to: server,
-    detail: says,
-    entries: [],
-    sentAt: at,
-    dueAt: at,
-    waiting: true,
-    lost: false,
-    routine: false,
-    family: kinds.find(({ name }) => name === kind)?.family ?? "client",
-    reply: Boolean(flags & MESSAGE.reply),
-    term: nodes.find((node) => node.hue === hue)?.term ?? "", // it only decides the arrow's colour
-  };
-}
-
-/**
- * Returns a frame that also shows the message that the event received.
+ * Returns a frame that points at the event.
  * @param {Frame} frame
  * @param {ShownEvent} event
  * @param {boolean} keepsOthers false to leave out the messages that the event neither received nor sent
  * @returns {Frame}
  */
-export function withOwnMessages(frame, { received, sent }, keepsOthers) {
-  const looks = received.map(({ id }) => ({ kind: /** @type {const} */ ("message"), id }));
-  const inFlight = frame.messages.filter(({ id }) => keepsOthers || sent.includes(id));
-  return { ...frame, messages: [...received, ...inFlight], looks: [...frame.looks, ...looks] };
+export function withEventShown(frame, { card }, keepsOthers) {
+  const messages = frame.messages.filter(({ id }) => keepsOthers || card.sentIds.includes(id));
+  return withEventMarked({ ...frame, messages }, card);
 }

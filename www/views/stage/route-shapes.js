@@ -1,0 +1,76 @@
+// Draws the parts of messages that don't move: the pale route that an arrow fills, and the disc with which a reply
+// says yes or no.
+
+import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
+import { curvePart, distance, pointAt, round } from "../draw/geometry.js";
+import { hasHead } from "./arrow-progress.js";
+import { group, part, silent } from "./scene.js";
+import { DISC_MARKS } from "./spotlight.js";
+
+/** @import { Curve } from "../draw/geometry.js" */
+/** @import { Layout } from "./layout.js" */
+/** @import { Route } from "./routes.js" */
+/** @import { Scene, Shape } from "./scene.js" */
+
+/** The radius of a disc before it is scaled to suit the servers, in pixels. */
+const DISC = 10;
+
+/**
+ * Returns the radius of a reply's disc, in pixels.
+ * @param {Pick<Layout, "radius">} plan
+ */
+export const discRadius = ({ radius }) => DISC * Math.min(1.15, Math.max(0.7, radius / 36));
+
+/**
+ * Draws the routes, as one SVG path per style. A message that will be lost has a dotted line to its cross instead.
+ * @param {Route[]} routes
+ * @param {Scene} scene
+ * @returns {Shape}
+ */
+export function routesShape(routes, scene) {
+  const { pointOfView = null } = scene;
+  /** @type {Map<string, Set<Curve>>} */
+  const styles = new Map();
+  for (const route of routes) {
+    const { message, path, tone, emphasis } = route;
+    if (message.lost || message.isPast || emphasis === "aside" || !hasHead(route, scene)) continue;
+
+    const weight = message.routine && emphasis !== "looked" ? " routine" : "";
+    const look = `route ${tone}${weight}${unseenClass(knowsMessage(pointOfView, message))}`;
+    styles.set(look, (styles.get(look) ?? new Set()).add(path));
+  }
+
+  const paths = [...styles].map(([look, curves]) =>
+    part(look, "path", { d: [...curves].map((curve) => curvePart(curve, 0, 1)).join("") }),
+  );
+  return group("routes", silent("routes"), paths);
+}
+
+/**
+ * Draws a disc where each reply starts. Unlike a label, it is never left out. Replies on one link that say the same
+ * share a disc, and those that differ stand side by side, the latest next to the sender.
+ * @param {Route[]} routes
+ * @param {Scene} scene
+ * @returns {Shape[]}
+ */
+export function discShapes(routes, { plan, pointOfView = null }) {
+  const radius = discRadius(plan);
+  const latestFirst = routes.filter(({ disc }) => disc).reverse();
+  const replies = latestFirst.sort((a, b) => Number(a.emphasis === "aside") - Number(b.emphasis === "aside"));
+
+  /** @type {Map<Curve, string[]>} */
+  const drawn = new Map();
+  return replies.flatMap(({ message, path, tone, emphasis, disc }) => {
+    const before = drawn.get(path) ?? [];
+    if (!disc || before.includes(disc)) return [];
+    drawn.set(path, [...before, disc]);
+
+    const { x, y } = pointAt(path, (before.length * 2 * radius) / Math.max(1, distance(path.a, path.b)));
+    const transform = `translate(${round(x)} ${round(y)}) scale(${round(radius) / DISC})`;
+    const look = `vote ${disc} ${tone} ${emphasis}${unseenClass(knowsMessage(pointOfView, message))}`;
+    return group(`disc ${message.from} ${message.to} ${disc}`, { ...silent(look), transform }, [
+      part("disc", "circle", { r: DISC }),
+      part("tick", "path", { d: DISC_MARKS[disc] }),
+    ]);
+  });
+}
