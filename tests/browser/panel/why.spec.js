@@ -61,7 +61,7 @@ test("the page explains why there is no leader and why an entry isn't committed"
   await expect(box(page)).toContainText(`${leader} is down.`);
 });
 
-const FIGURE_8 = "#a-majority-is-not-enough-for-an-entry-of-an-older-term/11";
+const FIGURE_8 = "#a-majority-is-not-enough-for-an-entry-of-an-older-term/10";
 
 test("at a violation, Why? gives the whole chain, and the picture stays in its failed state", {
   tag: "@everyday",
@@ -69,22 +69,21 @@ test("at a violation, Why? gives the whole chain, and the picture stays in its f
   await open(page, FIGURE_8);
   await proceed(page);
   await expect(goOn(page)).toHaveText("Skip to the damage");
-  await playUntil(page, caption(page), "b=2 is lost.");
+  await playUntil(page, caption(page), "n5 is leading without b=2.");
   await page.getByRole("button", { name: "Why?" }).click();
   const sentences = box(page).getByRole("listitem");
   await expect(sentences).toHaveText([
     /^\s*With the rule off, n1 commits entry 2 by counting copies.*The rule: /s,
     /b=2 is committed/,
     /n5 becomes the leader for term 5 without b=2/,
-    /deletes b=2 .* c1 is told that there is no b/,
   ]);
   const app = page.locator("consensus-app");
   await expect(app).toHaveAttribute("violated");
 
-  await sentences.nth(2).getByRole("button").click();
-  await expect(caption(page)).toContainText("n5 is leading without b=2.");
+  await sentences.nth(1).getByRole("button").click();
+  await expect(caption(page)).not.toContainText("n5 is leading without b=2.");
   await box(page).getByRole("button", { name: "Back to the failure" }).click();
-  await expect(caption(page)).toContainText("b=2 is lost.");
+  await expect(caption(page)).toContainText("n5 is leading without b=2.");
   await box(page).getByRole("button", { name: "Close" }).click();
   await expect(app).toHaveAttribute("violated");
 });

@@ -13,10 +13,10 @@ async function middleOf(mark) {
 test("the curve shares the timeline's axis, the headline has the answer, and two futures open where they differ", async ({
   page,
 }) => {
-  await open(page, "#a-majority-is-not-enough-for-an-entry-of-an-older-term/11");
+  await open(page, "#a-majority-is-not-enough-for-an-entry-of-an-older-term/10");
   await proceed(page);
   await expect(goOn(page)).toHaveText("Skip to the damage");
-  await playUntil(page, caption(page), "b=2 is lost.");
+  await playUntil(page, caption(page), "n5 is leading without b=2.");
   await page.getByRole("button", { name: "When was it too late?" }).click();
   await playUntil(page, caption(page), ANSWER);
 

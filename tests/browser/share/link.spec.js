@@ -81,7 +81,7 @@ test("a link opens the same moment in another browser profile", { tag: "@everyda
 });
 
 test("after leaving a story, the shared run is named after what happens in it", async ({ page }) => {
-  await open(page, "#a-split-vote-elects-nobody/8");
+  await open(page, "#a-split-vote-elects-nobody/7");
   await pick(page, server(page, "n1"), /^Crash/);
   await expect(server(page, "n1")).toHaveAccessibleName(/down|crashed/);
   const dialog = await share(page, "This moment", "More");
@@ -193,7 +193,7 @@ test("a lesson's URL contains its name and step", { tag: "@everyday" }, async ({
 test("a URL with an invalid step opens the lesson and shows a notice", async ({ page }) => {
   const notice = page
     .getByRole("status")
-    .filter({ hasText: "There is no such step: this story only has 8." });
+    .filter({ hasText: "There is no such step: this story only has 7." });
   await open(page, "#a-split-vote-elects-nobody/abc");
   await expect(step(page)).toHaveText(/^Step 1 /);
   await expect(notice).toBeVisible();

@@ -21,7 +21,7 @@ test("the course resumes an unfinished lesson and marks finished ones", { tag: "
   await expect(lesson).toHaveAccessibleDescription(/^step 3 of /);
   await page.getByRole("link", { name: "Continue: A split vote" }).click();
   await expect(step(page)).toHaveText(/^Step 3 /);
-  await page.getByLabel("Story step").selectOption({ index: 7 });
+  await page.getByLabel("Story step").selectOption({ index: 6 });
   await expect(goOn(page)).toHaveText("Next lesson");
   await expect(page).toHaveURL(/\/8$/);
   await page.goBack();
@@ -38,7 +38,7 @@ test("a lecturer can select lessons and play them in sequence", async ({ page })
   expect(await violations(page)).toEqual([]);
   await page.getByRole("link", { name: "Start", exact: true }).click();
   await expect(step(page)).toHaveText(/^Step 1 /);
-  await page.getByLabel("Story step").selectOption({ index: 7 });
+  await page.getByLabel("Story step").selectOption({ index: 6 });
   await expect(goOn(page)).toHaveText("Go to the question");
   await proceed(page);
   await expect(page).toHaveURL(/\?lessons=a-split-vote-elects-nobody,who-will-lead#who-will-lead/);

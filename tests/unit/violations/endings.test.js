@@ -7,13 +7,15 @@ import { Screen } from "../player/screen.js";
 
 afterEach(() => vi.useRealTimers());
 
-const FIGURE_8 = scenarios("www/lessons").find(({ text }) =>
-  text.includes("See b=2 committed, and then lost"),
-);
+const INVITATION = 'invite "See b=2 committed too early" without commit-own-term-only\n';
+const READ_OF_B = "submit c4 -> n5 set d=4\ndeliver all\nsubmit c1 -> n5 get b\ndeliver all\n";
+const LESSON = scenarios("www/lessons").find(({ text }) => text.includes(INVITATION)).text;
+/** The lesson up to its invitation, with a read that lets a client see the damage. */
+const FIGURE_8 = LESSON.split(INVITATION)[0] + READ_OF_B + INVITATION;
 
 /** Opens Figure 8 at the first line of its story that matches. */
 async function figure8(isThere) {
-  const screen = await Screen.open(FIGURE_8.text);
+  const screen = await Screen.open(FIGURE_8);
   await screen.wait(screen.player.jump(["seekLine", [screen.player.info.story.find(isThere).line]]));
   screen.draw();
   return screen;

@@ -114,11 +114,17 @@ fn there_is_no_chain_while_all_invariants_hold() {
     assert_eq!(run.why("violation"), Err("no invariant has been violated so far".to_owned()));
 }
 
-/// Returns the ending of the lesson on Figure 8 without its rule, after changing its text.
+/// Lines that commit Figure 8's overwrite, and then let a client read the key that was lost.
+const READ_OF_B: &str = "submit c4 -> n5 set d=4\ndeliver all\nfire n5 heartbeat\ndeliver all\nrestart n1\n\
+    fire n5 heartbeat\ndeliver all\nsubmit c1 -> n5 get b\ndeliver all\n";
+
+/// Returns the ending of Figure 8 without its rule, after adding a read of b and changing the lesson's text.
 fn figure_8_ending(change: impl Fn(String) -> String) -> String {
     let mut texts = scenarios(&root().join("www/lessons")).into_iter().flat_map(std::fs::read_to_string);
-    let lesson = texts.find(|text| text.contains("See b=2 committed, and then lost"));
-    let runs = invited(&change(lesson.expect("the lesson exists")));
+    let invitation = "invite \"See b=2 committed too early\" without commit-own-term-only\n";
+    let lesson = texts.find(|text| text.contains(invitation)).expect("the lesson exists");
+    let (start, _) = lesson.split_once(invitation).expect("the lesson has this line");
+    let runs = invited(&change(format!("{start}{READ_OF_B}{invitation}")));
     ending(&played(&runs[0]).frame_in(FrameLimits::PAGE))
 }
 
