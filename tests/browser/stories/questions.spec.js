@@ -32,7 +32,7 @@ test("clicking a server answers the question, and later clicks open its menu aga
 test("an entry can be chosen on its server or in the log grid", async ({ page }) => {
   await ask(page, "which-entry-will-be-lost");
   const entries = page.locator("playground-stage .entry.answer");
-  await expect(entries).toHaveCount(6);
+  await expect(entries).toHaveText(["x=2", "x=3", "x=3"]);
   await entries.filter({ hasText: "x=3" }).first().click();
   await playUntil(page, verdict(page), "You said:");
   await playUntil(page, page.getByRole("button", { name: "See what would happen" }));

@@ -3,7 +3,7 @@
 
 import { termsOf } from "../../engine/terms.js";
 import { css, html, nothing } from "../../ui/element.js";
-import { DISC_MARKS, discOf, drawnMessages, isAside } from "../stage/spotlight.js";
+import { DISC_MARKS, discOf, drawnMessages, hasSpotlight, isAside } from "../stage/spotlight.js";
 import { classes } from "./table.js";
 
 /** @import { Frame, Info, MessageFrame } from "../../engine/types" */
@@ -28,8 +28,8 @@ const MAX_BUNDLES = 3;
 export const MARGINS = { wide: MAX_BUNDLES * LANE + 20, narrow: LANE + 2 };
 
 /**
- * Groups the messages between servers, starting with the ones that the step is about. If there are too many groups,
- * heartbeats are left out first. Only a wide margin has room for the messages that the step isn't about.
+ * Groups the messages between servers that the step is about. If there are too many groups, heartbeats are left
+ * out first.
  * @param {Frame} frame
  * @param {Pick<Info, "protocol">} info
  * @param {number} margin
@@ -37,32 +37,23 @@ export const MARGINS = { wide: MAX_BUNDLES * LANE + 20, narrow: LANE + 2 };
  */
 export function bundlesOf(frame, info, margin) {
   const { current } = termsOf(frame);
-  const isWide = margin >= MARGINS.wide;
   const rowOf = (/** @type {string} */ name) => frame.nodes.findIndex((node) => node.name === name);
-  const rankOf = (/** @type {MessageFrame} */ one) => 2 * Number(isAside(one, frame)) + Number(one.routine);
+  // All arrows end next to the same servers, so faded ones would still get in the way.
+  const messages = drawnMessages(frame).filter((message) => !isAside(message, frame));
 
   /** @type {Map<string, Bundle>} */
   const bundles = new Map();
-  for (const message of drawnMessages(frame).toSorted((a, b) => rankOf(a) - rankOf(b))) {
-    const { kind, reply, routine, term, from, to, lost } = message;
-    const isFaded = isAside(message, frame);
+  for (const message of messages.sort((a, b) => Number(a.routine) - Number(b.routine))) {
+    const { kind, family, reply, routine, term, from, to, lost } = message;
     const route = { from: rowOf(from), to: rowOf(to), isLost: lost, disc: discOf(message, frame) };
-    if (route.from < 0 || route.to < 0 || route.from === route.to || (isFaded && !isWide)) continue;
+    if (route.from < 0 || route.to < 0 || route.from === route.to) continue;
 
     // A refusal may be another kind of message than an acceptance, but both answer the same request.
-    const key = `${reply ? `${message.family} to ${to}` : `${kind} from ${from}`} ${isFaded}`;
-    const isFaint = routine && frame.looks.length === 0;
-    const look = classes(
-      current.has(term) ? "current" : "old",
-      reply && "reply",
-      isFaint && "routine",
-      isFaded && "aside",
-    );
-    const bundle = bundles.get(key) ?? {
-      label: isWide && !isFaded ? labelOf(message, info) : "",
-      look,
-      routes: [],
-    };
+    const key = reply ? `${family} to ${to}` : `${kind} from ${from}`;
+    const isFaint = routine && !hasSpotlight(frame);
+    const look = classes(current.has(term) ? "current" : "old", reply && "reply", isFaint && "routine");
+    const label = margin === MARGINS.wide ? labelOf(message, info) : "";
+    const bundle = bundles.get(key) ?? { label, look, routes: [] };
     if (!bundle.routes.some((one) => one.from === route.from && one.to === route.to))
       bundle.routes.push(route);
     bundles.set(key, bundle);
@@ -98,7 +89,8 @@ const spanning = (rows) => `--top:${Math.min(...rows)};--bottom:${Math.max(...ro
  */
 function renderBundle({ label, look, routes }, lane) {
   const arrows = routes.map(({ from, to, isLost }) => {
-    const classNames = classes(to > from ? "downwards" : "upwards", isLost && "lost");
+    const isInner = routes.some((other) => (to > from ? other.from < from : other.from > from));
+    const classNames = classes(to > from ? "downwards" : "upwards", isInner && "inner", isLost && "lost");
     return html`<i class=${classNames} .style=${spanning([from, to])}></i>`;
   });
 
@@ -126,9 +118,6 @@ export const messageStyles = css`
   .bundle.old {
     --hue: var(--past);
   }
-  .bundle.aside {
-    opacity: 0.22;
-  }
   .messages {
     position: absolute;
     top: calc(var(--head) + 4px);
@@ -149,6 +138,16 @@ export const messageStyles = css`
   .bundle.reply i {
     border-style: dashed;
     border-right: 0;
+  }
+  /* Dashed lines on top of each other would look solid, so a nearer sender's reply only joins the outer one. */
+  .bundle.reply i.inner {
+    border-color: transparent;
+  }
+  .bundle.reply i.inner.downwards {
+    border-top-color: var(--hue);
+  }
+  .bundle.reply i.inner.upwards {
+    border-bottom-color: var(--hue);
   }
   .bundle.routine i {
     opacity: 0.6;
@@ -198,7 +197,7 @@ export const messageStyles = css`
   }
   .bundle .disc {
     z-index: 2;
-    left: calc(-2px - var(--reach));
+    left: calc(2px - var(--reach));
     width: 18px;
     height: 18px;
     margin-top: -8px;
@@ -226,6 +225,9 @@ export const messageStyles = css`
   @media (forced-colors: active) {
     .bundle .disc:is(.yes, .no) {
       fill: CanvasText;
+    }
+    .bundle i::after {
+      background: CanvasText;
     }
     .disc path {
       stroke: Canvas;

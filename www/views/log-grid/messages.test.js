@@ -22,20 +22,21 @@ const frame = {
   looks: [1, 2].map((id) => ({ kind: "message", id })),
 };
 
-test("the replies that a step looks at come first with their discs, and other messages fade", () => {
-  const [votes, other] = bundlesOf(frame, info, MARGINS.wide);
-  expect(votes).toMatchObject({
-    label: "votes",
-    routes: [
+test.each([
+  [MARGINS.wide, "votes"],
+  [MARGINS.narrow, ""],
+  [0, ""],
+])(
+  "a margin of %i has the replies that the step looks at, with their discs, and nothing else",
+  (margin, label) => {
+    const routes = [
       { from: 1, disc: "yes" },
       { from: 2, disc: "no" },
-    ],
-  });
-  expect(other).toMatchObject({ label: "", look: expect.stringContaining("aside") });
-});
+    ];
+    expect(bundlesOf(frame, info, margin)).toMatchObject([{ label, routes }]);
+  },
+);
 
-test.each([MARGINS.narrow, 0])("a margin of %i only keeps what the step is about", (margin) => {
-  expect(bundlesOf(frame, info, margin).map(({ routes }) => routes.map(({ disc }) => disc))).toEqual([
-    ["yes", "no"],
-  ]);
+test("a step that looks at nothing has the messages in flight", () => {
+  expect(bundlesOf({ ...frame, looks: [] }, info, MARGINS.wide)).toMatchObject([{ label: "Append" }]);
 });

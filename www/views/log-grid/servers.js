@@ -206,6 +206,11 @@ export const serverStyles = css`
     color: var(--dim);
   }
 
+  /* A band's label may hang below the last row. */
+  .logs:has(.band b) {
+    margin-bottom: -10px;
+    padding-bottom: 10px;
+  }
   .band {
     position: absolute;
     inset: calc(var(--head) + 5px + var(--top) * var(--row)) 8px auto max(0px, var(--margin) - 1px);
@@ -230,7 +235,7 @@ export const serverStyles = css`
     position: absolute;
     z-index: 3;
     right: 12px;
-    bottom: -0.4em;
+    bottom: -9px;
     max-width: 45%;
     padding: 0 5px;
     overflow: hidden;

@@ -45,7 +45,8 @@ const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke
  * @returns {{ shapes: Shape[], height: number }}
  */
 export function logShapes({ frame, info, losses = new Map(), headline }, width, look = {}) {
-  const { pitch = ROW, showsEmpty = false, longest } = look;
+  const { pitch = ROW, showsEmpty = false } = look;
+  const longest = look.longest ?? (info.story.length > 0 ? frame.log.last : undefined);
   const isEmpty = frame.nodes.every(({ cells }) => cells.length === 0);
   if (isEmpty && !showsEmpty) return { shapes: [], height: 0 };
 

@@ -21,13 +21,16 @@ export const isWrite = (cell) => !cell.plain && !isRead(cell);
 export const lastOf = (cells) => cells.findLast(isWrite) ?? cells.findLast((cell) => !isRead(cell));
 
 /**
- * Returns the entry to show next to a server. If a violation has made the logs conflict, every server shows its
- * entry at that index, so that they can be compared.
+ * Returns the entry to show next to a server. If a violation has made the logs conflict over a write, every server
+ * shows its entry at that index, so that they can be compared.
  * @param {Pick<NodeFrame, "cells">} node
  * @param {Pick<Frame, "nodes" | "harm">} frame
  */
 export function entryOnRing({ cells }, { nodes, harm }) {
-  const conflicts = harm ? nodes.flatMap((node) => node.cells.filter((cell) => cell.conflicts)) : [];
-  const disputed = Math.min(...conflicts.map(({ index }) => index));
+  const all = harm ? nodes.flatMap((node) => node.cells) : [];
+  const hasWrite = (/** @type {number} */ index) => all.some((cell) => cell.index === index && isWrite(cell));
+  const disputed = Math.min(
+    ...all.flatMap(({ conflicts, index }) => (conflicts && hasWrite(index) ? index : [])),
+  );
   return cells.find((cell) => cell.index === disputed && !isRead(cell)) ?? lastOf(cells);
 }

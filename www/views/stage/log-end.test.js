@@ -16,7 +16,7 @@ test("a server shows its last write, or else its last entry, but never a read", 
   expect(shown(logs)).toEqual(["x=2", "no-op", undefined, undefined]);
 });
 
-test("after a violation, the servers show their entries at the first index where they conflict", () => {
+test("after a violation, the servers show their entries at the first index where they conflict over a write", () => {
   const logs = [
     [write("x=1"), write("x=2"), write("x=4")],
     [write("x=1"), write("x=3", { conflicts: true }), write("x=5", { conflicts: true })],
@@ -24,4 +24,5 @@ test("after a violation, the servers show their entries at the first index where
   ];
   expect(shown(logs, {})).toEqual(["x=2", "x=3", "x=1"]);
   expect(shown(logs), "conflicts alone are normal").toEqual(["x=4", "x=5", "x=1"]);
+  expect(shown([[NO_OP], [{ ...NO_OP, conflicts: true }, write("x=7")]], {})).toEqual(["no-op", "x=7"]);
 });
