@@ -107,7 +107,7 @@ const namesOf = ({ nodes }) => nodes.map((id) => `n${id}`);
  * @param {number} [pad] extra padding, in pixels
  */
 function bandShape(key, look, members, scene, pad = 0) {
-  const d = outlineOf(members, scene, Math.min(scene.plan.shore, scene.plan.radius * BAND) + pad);
+  const d = outlineOf(members, scene, Math.min(scene.plan.shore, scene.plan.radius * BAND + pad));
   return group(key, silent(look), [part("body", "path", { d })]);
 }
 
@@ -216,14 +216,14 @@ function labelsOf(scene) {
     const own = one.places.filter((place) => !isShared(place));
     return labelAt(own.length ? own : one.places, scene, {
       key: `group ${n}`,
-      class: "plain named",
+      class: n % 2 ? "named second" : "named",
       text: one.text,
       size: small,
     });
   });
 
   const majority = bandOf(scene);
-  if (names.length > 0 || !majority) return names;
+  if (names.length > 0 || !majority) return names.filter(({ text }) => text);
 
   const { nodes, need, of, groups, what, data } = majority;
   const more = !isEnough(majority) ? `${need} needed` : data ? "is enough" : what;
@@ -243,7 +243,7 @@ function labelsOf(scene) {
 function labelAt(members, { plan }, label) {
   const { small } = plan.sizes;
   const w = Math.max(textWidth(label.text, label.size), textWidth(label.more ?? "", small)) * 1.08 + 6;
-  const h = label.size * 1.25 + (label.more ? small * 1.25 : 0);
+  const h = label.size * 1.25 + (label.more ? small * 1.25 : 4);
 
   const spots = members.map((name) => positionOf(plan, name));
   const away = headOf(plan) + 8;

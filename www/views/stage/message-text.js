@@ -78,7 +78,7 @@ export function showsCargo(message, scene) {
  * @returns {Wording[]}
  */
 export function wordingsOf(message, scene) {
-  const { kind, label, family, reply, entries, summary } = message;
+  const { kind, label, family, reply, routine, entries, summary } = message;
   if (summary || family === "client") return [{ text: plainTextOf(message, scene.info) }];
 
   const isNamed = usesProtocolNames(scene);
@@ -93,7 +93,8 @@ export function wordingsOf(message, scene) {
   if (!isNamed) return [{ text: plainTextOf(message, scene.info) }];
   if (label.includes(kind)) return [{ text: label }, { text: kind }];
   // The dashes already mark a reply, so its name gives way to what it says.
-  return reply ? [{ text: label }] : [{ text: `${kind}: ${label}` }, { text: label }];
+  if (reply) return [{ text: label }];
+  return [{ text: routine ? kind : `${kind}: ${label}` }, { text: label }];
 }
 
 /**

@@ -476,6 +476,12 @@ const shapeStyles = css`
     fill: var(--raised);
     stroke: var(--line);
   }
+  .label.named .back {
+    stroke: var(--dim);
+  }
+  .label.second .back {
+    stroke-dasharray: 4 3;
+  }
   .label.message .back {
     stroke: var(--hue);
     stroke-width: 1.5;
