@@ -133,6 +133,9 @@ export const laneStyles = css`
   .logs.rows header p {
     height: 2lh;
   }
+  .logs.rows header p span {
+    display: none;
+  }
   .logs.rows header b {
     display: block;
   }

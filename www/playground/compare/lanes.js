@@ -166,7 +166,7 @@ export class Lanes extends BaseElement {
     const step = survey?.steps.findLast((one) => one.frame.at <= frame.at);
     /** @type {LogSource} */
     const source = { frame, info, losses: step?.losses ?? new Map() };
-    return html`<playground-log-grid compact outlined .source=${source} .survey=${survey}
+    return html`<playground-log-grid compact outlined servers .source=${source} .survey=${survey}
       .caption=${this.caption}></playground-log-grid>`;
   }
 
@@ -200,6 +200,8 @@ export class Lanes extends BaseElement {
  */
 function renderLeader(frame, { protocol }) {
   const [leader] = leadersOf(frame);
+  const elected = frame.nodes.find(({ isElected }) => isElected);
+  if (!leader && elected) return html`<p>${elected.name} is elected<span> and synchronizing</span></p>`;
   if (!leader) return html`<p>${decidesOneValue({ protocol }) ? "" : "no leader"}</p>`;
   return html`<p>${leader.name} ${protocol.leads} <b>${protocol.term} ${leader.term}</b></p>`;
 }
