@@ -158,9 +158,9 @@ export function draw(picture, room, step) {
           ${rowLines}
           ${bars.map((bar) => (bar.to === null ? drawRest(bar, width) : nothing))}
           ${stretches.map((stretch) => (isOver || stretch.x <= now ? drawStretch(stretch) : nothing))}
+          <polyline points=${done.map(({ x, bar }) => `${x},${foot(bar.row)}`).join(" ")} />
           ${bars.map((bar) => drawBar(bar, waits(bar)))}
           ${drawDeadline(bars)}
-          <polyline points=${done.map(({ x, bar }) => `${x},${foot(bar.row)}`).join(" ")} />
           ${done.map(({ x, bar }) => svg`<circle cx=${x} cy=${foot(bar.row)} r="4.5" />`)}
         </svg>
       </div>

@@ -51,8 +51,11 @@ class Intervals extends BaseElement {
     if (!picture) return nothing;
 
     const hasDots = picture.bars.some(({ effect }) => effect !== null);
+    const key = hasDots
+      ? "Each operation could take effect at its dot."
+      : "Each bar runs from a request to its response.";
     return html`
-      <p>Each bar runs from a request to its response.${hasDots ? " It could take effect at its dot." : ""}</p>
+      <p>${key}</p>
       ${draw(picture, this.room, null)}`;
   }
 }
