@@ -111,9 +111,9 @@ export function entryClasses({ state, term = "" }) {
  * @param {string} term
  */
 function tintOf(term) {
-  const [number, proposer = 1] = term.split(".").map(Number);
+  const [number, server = 1] = term.split(".").map(Number);
   if (!(number > 0)) return undefined;
-  return TINTS[((number - 1 + 2 * Math.max(0, proposer - 1)) % (TINTS.length + 1)) - 1];
+  return TINTS[((number - 1 + 2 * Math.max(0, server - 1)) % (TINTS.length + 1)) - 1];
 }
 
 /**

@@ -16,7 +16,7 @@ export const legendLines = (width) => 1 + BREAKS.filter((limit) => width < limit
 
 /**
  * @param {Grid} grid
- * @param {{ barName: string, leader: string, note?: string }} texts the name of the commit bar if it needs explaining,
+ * @param {{ barName: string, leader: string, note?: string }} labels the name of the commit bar if it needs explaining,
  *   the leader whose markers are shown, and a remark for the end
  */
 export function renderLegend(grid, { barName, leader, note }) {

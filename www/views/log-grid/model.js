@@ -40,7 +40,7 @@ import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
  * @property {boolean} [showsProgress] true to show all the leader's variables, and not just the named ones
  * @property {number} [names] the width of the column of names, if it isn't the usual one
  * @property {boolean} [showsGroups] true to draw the groups that a step names, because there is no ring
- * @property {number} [longest] the highest index that a story's logs reach. It gets no empty columns after that
+ * @property {number} [longest] the highest index that a story's logs reach. Empty columns stop there
  * @property {Reserve | null} [reserve] the widths that a story needs at its longest
  */
 

@@ -12,7 +12,7 @@ export const NAMES_WIDTH = 38;
 export const CELL_GAP = 4;
 /** The width of the stripe that starts a term if the entries have no text. */
 export const STRIPE = 4;
-/** The space around a cell's text, around its term, around a term without a text, and before a value. */
+/** The space around a cell's text, around its term, around a term on its own, and before a value. */
 const PADDING = { text: 8, mark: 6, loneMark: 2, value: 10 };
 /** The width that a column has if there is room: a multiple of the font size, or a share of the grid's width. */
 const USUAL_WIDTH = { ems: 2.5, share: 0.069 };

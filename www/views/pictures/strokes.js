@@ -78,9 +78,10 @@ function dashes(dash) {
 }
 
 /**
+ * Plain `opacity` needs a layer, and resvg crashes on one that lies near the edge of a nested `svg`.
  * @param {number} alpha
  * @returns {Record<string, number>}
  */
 function faint(alpha) {
-  return alpha < 1 ? { opacity: alpha } : {};
+  return alpha < 1 ? { "fill-opacity": alpha, "stroke-opacity": alpha } : {};
 }
