@@ -89,6 +89,11 @@ const frame = css`
   .fitted.centred :is(.logs, .legend) {
     align-self: center;
   }
+  @container logs (width >= 380px) {
+    .fitted.centred .legend {
+      justify-content: center;
+    }
+  }
 
   header {
     flex: none;

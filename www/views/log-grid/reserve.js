@@ -6,7 +6,7 @@ import { BAND_INSET, bandsOf, labelWidth } from "./bands.js";
 import { cellsOf } from "./cells.js";
 import { singles } from "./folds.js";
 import { pinsIn, stateOf } from "./model.js";
-import { removalOf } from "./removed.js";
+import { NOTE_GAP, removalOf } from "./removed.js";
 import { rowsOf } from "./rows.js";
 import { columnWidths, evened, MAX_COLUMNS, NAMES_WIDTH, sum, valueWidth } from "./widths.js";
 
@@ -44,6 +44,8 @@ export function reserveFor(steps, grid, wantsState = true) {
   const labels = grid.showsGroups ? needs.labels : 0;
   const inset = grid.showsGroups ? BAND_INSET : 0;
   const state = wantsState ? valueWidth(["state", ...states], grid) + inset : 0;
+  const wholeState =
+    valueWidth(["state", ...states], { width: Number.POSITIVE_INFINITY, size }) + inset + NOTE_GAP;
 
   /** @type {[needed: number[], sideWidth: number, stateWidth: number][]} */
   const choices = [
@@ -61,7 +63,10 @@ export function reserveFor(steps, grid, wantsState = true) {
   for (const [needed, sideWidth, stateWidth] of choices)
     for (let minWidth = Math.floor(ROOMY_WIDTH * size); minWidth >= 0; minWidth -= 1) {
       const widths = needed.map((one) => Math.max(one, minWidth));
-      if (names + sum(widths) + sideWidth + stateWidth <= width) return { widths, sideWidth, stateWidth };
+      const spare = width - names - sum(widths) - sideWidth - stateWidth;
+      // A long state is only truncated if the rest leaves no room for it.
+      if (spare >= 0)
+        return { widths, sideWidth, stateWidth: stateWidth && Math.min(wholeState, stateWidth + spare) };
     }
   return null;
 }

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { Run, scenarios } from "../../../tests/unit/engines.js";
+import { textWidth } from "../draw/labels.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
 import { gridOf } from "./model.js";
 import { reserveFor } from "./reserve.js";
@@ -109,6 +110,12 @@ test("a removed entry only appears in the step that removes it, and a story has 
     columns.map(({ title }) => title),
     "nextIndex points past the log",
   ).toEqual(["1", "2"]);
+});
+
+test("a story's state column takes spare width rather than truncate its values", () => {
+  const { info, survey } = surveyed("the-five-safety-properties");
+  const { stateWidth } = reserveFor(survey.steps, { info, width: 400, size: 14 });
+  expect(stateWidth).toBeGreaterThan(textWidth("x=1 y=2 z=3", 14) + 10);
 });
 
 test("a variable that a step names stays while the run plays to that step", () => {
