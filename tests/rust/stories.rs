@@ -262,6 +262,17 @@ fn highlights_last_until_the_next_step() {
     assert_eq!(run.frame().looks.len(), 0);
 }
 
+#[test]
+fn a_question_keeps_the_previous_highlights_unless_it_has_its_own() {
+    for (own, expected) in [("", 3), ("look n3\n", 1)] {
+        let question = "ask \"Who leads?\"\nanswer \"n1\" if leader == n1\nanswer \"n2\" if leader == n2\n";
+        let mut run = open(&format!("{GOAL}{own}{question}"));
+        let last = run.scenario().lines.len() - 1;
+        run.seek_line(last);
+        assert_eq!(run.frame().looks.len(), expected, "{own}");
+    }
+}
+
 /// A story that pauses twice at the same moment and then needs time to pass.
 const TWICE: &str = "consensus 1\nprotocol raft\noption no-op off\n\nfire n1 election\ndeliver all\n\
     caption \"{leader} leads.\"\nstop\ncaption \"It has {n1.term} behind it.\"\nstop\n\

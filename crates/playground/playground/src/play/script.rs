@@ -529,8 +529,11 @@ impl ScriptRunner {
         match line {
             Line::Ask { .. } => self.question = Some((self.line, None)),
             Line::Look(_) => {
+                // A question keeps the previous step's spotlight, unless it has one of its own.
+                if std::mem::take(&mut self.has_passed_looks) {
+                    self.looks.clear();
+                }
                 self.looks.push(self.line);
-                self.has_passed_looks = false;
             }
             Line::Goal { condition, moves, .. } => {
                 self.attempt = Some(Attempt::new(self.line, condition, *moves));
