@@ -7,7 +7,7 @@ import { Screen } from "../player/screen.js";
 
 afterEach(() => vi.useRealTimers());
 
-const INVITATION = 'invite "See b=2 committed too early" without commit-own-term-only\n';
+const INVITATION = 'invite "See b=2 committed anyway" without commit-own-term-only\n';
 const READ_OF_B = "submit c4 -> n5 set d=4\ndeliver all\nsubmit c1 -> n5 get b\ndeliver all\n";
 const LESSON = scenarios("www/lessons").find(({ text }) => text.includes(INVITATION)).text;
 /** The lesson up to its invitation, with a read that lets a client see the damage. */

@@ -121,7 +121,7 @@ const READ_OF_B: &str = "submit c4 -> n5 set d=4\ndeliver all\nfire n5 heartbeat
 /// Returns the ending of Figure 8 without its rule, after adding a read of b and changing the lesson's text.
 fn figure_8_ending(change: impl Fn(String) -> String) -> String {
     let mut texts = scenarios(&root().join("www/lessons")).into_iter().flat_map(std::fs::read_to_string);
-    let invitation = "invite \"See b=2 committed too early\" without commit-own-term-only\n";
+    let invitation = "invite \"See b=2 committed anyway\" without commit-own-term-only\n";
     let lesson = texts.find(|text| text.contains(invitation)).expect("the lesson exists");
     let (start, _) = lesson.split_once(invitation).expect("the lesson has this line");
     let runs = invited(&change(format!("{start}{READ_OF_B}{invitation}")));
