@@ -148,6 +148,11 @@ test("a client that sits on the wrong side of the border says whom it reaches", 
     ["c1", "c2"].map((name) => textOf(find(picture(sceneAt(text, 1000, size)), name)));
   expect(clientsAt(SIZES[0])).toEqual(["c1 reaches n1, n3 no requests yet", "client c2 no requests yet"]);
   expect(clientsAt(SIZES[2])).toEqual(["c1 → n1, n3", "c2 idle"]);
+  const shapes = picture(sceneAt(text, 1000));
+  expect(["c1", "c2"].map((name) => find(shapes, name).attrs.class.includes("stranded"))).toEqual([
+    true,
+    false,
+  ]);
   expect(serverLists(["n1", "n2", "n3", "n5"])).toEqual(["n1, n2, n3, n5", "n1–n3, n5", "n1–3,5", "n1 +3"]);
 });
 
@@ -167,11 +172,24 @@ test("a candidate has a mark for each vote", () => {
   expect(children.filter(({ attrs }) => attrs.class === "vote")).toHaveLength(2);
 });
 
-test("a client whose request has timed out has a Retry button, unless the run is read-only", () => {
+test("a voter says whom it voted for until the election is won, although its own state stays the same", () => {
+  const run = Run.fromText("consensus 1\nprotocol raft\nservers 5\nfire n1 election\nrun 100ms\n");
+  while (run.frame().nodes[1].votedFor !== "n1") run.step();
+  const frame = run.frame();
+  const scene = { frame, info: run.info(), at: frame.at, plan: layout(frame, SANDBOX, ...SIZES[0]) };
+  expect(textOf(find(picture(scene), "n2"))).toBe("n2 voted n1 term 1");
+
+  const nodes = frame.nodes.with(0, { ...frame.nodes[0], kind: "leading" });
+  expect(textOf(find(picture({ ...scene, frame: { ...frame, nodes } }), "n2"))).toBe("n2 follower term 1");
+});
+
+test("a client whose request has timed out has a Retry button, unless the run is read-only or a step looks at it", () => {
   const scene = sceneAt(STALE_LEADER, TWO_LEADERS);
   scene.frame.clients[0].retry = "retry c1";
   expect(find(picture(scene), "c1 retry").attrs["data-action"]).toBe("retry c1");
   expect(find(picture({ ...scene, isFixed: true }), "c1 retry")).toBeUndefined();
+  const frame = { ...scene.frame, looks: [{ kind: "place", place: "c1" }] };
+  expect(find(picture({ ...scene, frame }), "c1 retry")).toBeUndefined();
 });
 
 test("a client's card only says committed if the reply proves it", () => {
