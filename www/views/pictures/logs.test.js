@@ -18,7 +18,7 @@ test("an exported grid has the page's colours, even for no-ops, and explains onl
   expect(entries).toEqual(["no-op var(--data)", "x=1 var(--data)", "hatch x=2 t1 var(--red-pale)"]);
   expect(partOf("legend").flatMap(({ text }) => text ?? [])).toEqual([
     "committed",
-    "can't be committed",
     "commit index",
+    "can't be committed",
   ]);
 });

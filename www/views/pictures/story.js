@@ -6,7 +6,7 @@ import { readingTime } from "../player/captions.js";
 import { commandStates, partsOf } from "../player/commands.js";
 import { explainViolation } from "../player/violation.js";
 import { group } from "../stage/scene.js";
-import { logShapes } from "./logs.js";
+import { columnsFor, logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
 import { EDGE, placed, sheet } from "./still.js";
 import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
@@ -35,7 +35,7 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {number} stage the width of the servers' part
  * @property {number} logs the width of the logs' part
  * @property {number} pitch the distance between log rows
- * @property {number} longest the highest index that any log reaches
+ * @property {import("./logs.js").Columns} columns
  * @property {Preset | undefined} preset
  */
 
@@ -44,7 +44,7 @@ const STAGE_SHARE = 0.57;
 const MIN_PICTURE = 310;
 /** The limits on the distance between log rows, and the room for their heading and legend. In pixels. */
 const PITCH = { min: 26, max: 42 };
-const AROUND_ROWS = 100;
+const AROUND_ROWS = 118;
 /** The room for a step's number, and the padding above and below a caption. In pixels. */
 const NUMBER = 56;
 const BAND_PADDING = 12;
@@ -139,8 +139,11 @@ function cardOf(steps, { width = 640, servers = true, logs = true, preset }) {
   const stage = hasLogs ? besideLogs : width;
 
   const band = Math.max(...steps.map((step) => captionShapes(step, width).bottom)) + BAND_PADDING;
-  const longest = Math.max(...steps.map(({ moment }) => moment.frame.log.last));
-  return { width, picture, height: picture + band, stage, logs: width - stage, pitch, longest, preset };
+  const columns = columnsFor(
+    steps.map(({ moment }) => moment),
+    gridBox(stage, width - stage).width,
+  );
+  return { width, picture, height: picture + band, stage, logs: width - stage, pitch, columns, preset };
 }
 
 /**
@@ -156,17 +159,27 @@ function cardShapes(steps, n, card) {
 }
 
 /**
+ * Returns where the log grid goes, given the widths of a card's two parts.
+ * @param {number} stage
+ * @param {number} logs
+ */
+function gridBox(stage, logs) {
+  const left = stage > 0 ? stage + 4 : EDGE;
+  return { left, width: stage + logs - left - BAND_PADDING };
+}
+
+/**
  * @param {Moment} moment
  * @param {Card} card
  * @returns {Shape[]}
  */
-function pictureShapes(moment, { picture, stage, logs, pitch, longest, preset }) {
+function pictureShapes(moment, { picture, stage, logs, pitch, columns, preset }) {
   const shapes = [];
   if (stage > 0)
     shapes.push(placed("stage", 0, 4, stageShapes({ ...moment, preset }, stage, picture - 8, true).shapes));
   if (logs > 0) {
-    const left = stage > 0 ? stage + 4 : EDGE;
-    const grid = logShapes(moment, stage + logs - left - BAND_PADDING, { pitch, longest, showsEmpty: true });
+    const { left, width } = gridBox(stage, logs);
+    const grid = logShapes(moment, width, { pitch, columns, showsEmpty: true });
     shapes.push(placed("logs", left, BAND_PADDING, grid.shapes));
   }
   return shapes;
