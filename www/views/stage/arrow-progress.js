@@ -3,6 +3,7 @@
 import { distance, overlap, pointAt, squareAround } from "../draw/geometry.js";
 import { headOf } from "./layout.js";
 import { isFull } from "./scene.js";
+import { hasSpotlight } from "./spotlight.js";
 
 /** @import { Box, Point } from "../draw/geometry.js" */
 /** @import { MessageFrame } from "../../engine/types" */
@@ -29,12 +30,13 @@ const STILL_BEHIND = 18;
 const NUDGE = 4;
 
 /**
- * False for a heartbeat that the plain picture draws as a fading line.
+ * False for a heartbeat that the plain picture draws as a fading line, because the step isn't about it.
  * @param {Route} route
  * @param {Scene} scene
  */
 export function hasHead({ message, emphasis }, scene) {
-  return !message.routine || message.waiting || scene.still || emphasis === "looked" || isFull(scene);
+  const isInSpotlight = emphasis !== "aside" && hasSpotlight(scene.frame);
+  return !message.routine || message.waiting || isInSpotlight || isFull(scene);
 }
 
 /**

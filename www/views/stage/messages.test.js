@@ -36,7 +36,8 @@ const isAside = ({ attrs }) => attrs.class.split(" ").includes("aside");
 
 /** Returns a point's distance from the nearest of many points on a route. */
 function distanceFrom({ path, end }, point) {
-  return Math.min(...Array.from({ length: 101 }, (_, n) => distance(point, pointAt(path, (n / 100) * end))));
+  const points = Array.from({ length: Math.floor(end * 100) + 1 }, (_, n) => pointAt(path, n / 100));
+  return Math.min(...points.map((other) => distance(point, other)));
 }
 
 describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
@@ -93,7 +94,7 @@ describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
 });
 
 test("a heartbeat changes nothing, but a vote and a crash do", () => {
-  const run = Run.fromText("consensus 1\nprotocol raft\nrun 600ms\ncrash n3\n");
+  const run = Run.fromText("consensus 1\nprotocol raft\nrun 1500ms\ncrash n3\n");
   run.seekLine(1);
   const cards = Array.from({ length: run.frame().position }, (_, n) => run.stepCard(n + 1));
   const vote = cards.find(({ message }) => message?.kind === "RequestVote");
