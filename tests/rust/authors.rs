@@ -201,6 +201,13 @@ fn a_scenario_without_clicks_is_left_unchanged() {
 }
 
 #[test]
+fn no_lesson_is_pinned_to_an_engine() {
+    for case in cases("www/lessons") {
+        assert!(!case.text.contains("\nengine "), "{}: remove the `engine` line", case.name);
+    }
+}
+
+#[test]
 fn a_rewritten_script_produces_the_same_run() {
     for case in cases("www/lessons").into_iter().step_by(3) {
         let mut run = case.open().run;

@@ -3,7 +3,7 @@
 use crate::numbers::{failover, grouped};
 use crate::plan::Plan;
 use crate::trial::{Trials, WRITE_TIMEOUT, election_deadline, links, settling_time, successor};
-use protocol::{OptionKind, Span};
+use protocol::{ENGINE, OptionKind, Span};
 
 /// Returns true if the plan's timers are within the range that a scenario can set.
 pub(crate) fn can_express(trials: &Trials, plan: &Plan) -> bool {
@@ -61,8 +61,8 @@ pub(crate) fn write(trials: &Trials, plan: &Plan, seed: u64, time: Option<Span>,
 
 fn header(trials: &Trials, plan: &Plan, seed: u64, crashes: u32) -> Vec<String> {
     let mut lines = vec![format!(
-        "consensus 1\ntitle \"The slowest of {} crashes\"\nprotocol {}\nservers {}\nseed {seed}\n\
-         client-timeout 60s\ndisk 1ms..3ms",
+        "consensus 1\ntitle \"The slowest of {} crashes\"\nprotocol {}\nengine {ENGINE}\nservers {}\n\
+         seed {seed}\nclient-timeout 60s\ndisk 1ms..3ms",
         grouped(crashes),
         trials.spec.key,
         plan.servers()

@@ -581,7 +581,7 @@ impl Run for Session {
         let end = Session::ahead_to_script_end(self);
         let Ok(code) = link::encode(&scenario, self.spec(), self.trace.fingerprint(end)) else {
             // The text form has no size limit of its own, so a run that exists only as a link is never lost.
-            return Ok(link::text_fragment(&print(&scenario, self.spec())));
+            return Ok(link::text_fragment(&scenario::print_unpinned(&scenario, self.spec())));
         };
 
         // A readable prefix tells the recipient what the link contains.

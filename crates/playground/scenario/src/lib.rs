@@ -32,8 +32,8 @@
 //! rather than an error (see [`Reading`]). Warnings are reported when a scenario is edited or checked, but
 //! not when it's opened.
 //!
-//! [`print()`] is canonical: it writes non-default settings in a fixed order and has exactly one spelling for
-//! each construct. Parsing its output gives back the same scenario.
+//! [`print()`] is canonical: it writes the engine version and non-default settings in a fixed order, and has
+//! exactly one spelling for each construct. Parsing its output gives back the same scenario.
 //!
 //! # Left out
 //!
@@ -61,7 +61,7 @@ pub use report::report;
 pub use scenario::{Answer, Invitation, Line, LookAt, Moment, Panel, Scenario};
 pub use text::{
     Offer, ProtocolSpecs, Reading, Source, TextError, TextPlace, did_you_mean, is_refused, offers, parse,
-    parse_action, parse_caption, parse_condition, parse_source, print, print_action, print_condition, read,
-    with_line_feeds,
+    parse_action, parse_caption, parse_condition, parse_source, print, print_action, print_condition,
+    print_unpinned, read, with_line_feeds,
 };
 pub use value::{NO_MEMBER, Value};

@@ -5,7 +5,7 @@
 
 use super::Puzzle;
 use protocol::{Digest, Op, ProtocolSpec};
-use scenario::{Invitation, Line, Scenario, parse, print};
+use scenario::{Invitation, Line, Scenario, parse, print_unpinned};
 use sim::Action;
 
 /// The keys that variants use. Letters that resemble a digit, a word or an endpoint's name are left out, and
@@ -74,7 +74,7 @@ impl Renaming {
 
     /// Returns the renamed puzzle, or `None` if the result isn't a valid scenario.
     pub(super) fn puzzle(&self, puzzle: &Puzzle, spec: &'static ProtocolSpec) -> Option<Puzzle> {
-        let text = self.text(&print(&puzzle.scenario, spec));
+        let text = self.text(&print_unpinned(&puzzle.scenario, spec));
         Puzzle::of(&parse(&text, &|_: &str| Some(spec)).ok()?)
     }
 

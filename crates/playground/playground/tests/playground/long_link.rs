@@ -44,4 +44,5 @@ fn a_maximum_size_text_has_a_link_even_though_printing_makes_it_longer() {
     assert!(run.text().len() > most, "{}", run.text().len());
     let link = run.link(false).unwrap_or_else(|error| panic!("{error}"));
     assert!(PROTOCOLS.open_link(&link).is_ok_and(|again| again.run.text() == run.text()));
+    assert!(link.starts_with("text") && !link.contains("%0Aengine"), "only its prefix names the engine");
 }

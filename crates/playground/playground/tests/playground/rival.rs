@@ -6,6 +6,7 @@ use protocols::PROTOCOLS;
 const BOTH: &str = "consensus 1
 title \"By hand\"
 protocol raft
+engine 7
 without up-to-date-log
 
 hold timers
@@ -18,6 +19,7 @@ rival
 consensus 1
 title \"By a search\"
 protocol raft
+engine 7
 servers 5
 without up-to-date-log
 

@@ -28,7 +28,7 @@ pub use characters::{is_refused, with_line_feeds};
 pub use error::TextError;
 pub use offers::{Offer, offers};
 pub use parser::{Reading, Source, TextPlace, parse, parse_source, read};
-pub use print::print;
+pub use print::{print, print_unpinned};
 pub use specs::ProtocolSpecs;
 pub use suggest::did_you_mean;
 

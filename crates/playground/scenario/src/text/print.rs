@@ -1,14 +1,15 @@
-//! Prints a scenario in canonical form. Settings appear in a fixed order and only if they differ from the
-//! defaults, and each construct has exactly one spelling.
+//! Prints a scenario in canonical form. Settings appear in a fixed order and, apart from the engine version,
+//! only if they differ from the defaults. Each construct has exactly one spelling.
 
 use super::cursor::is_unquoted;
 use super::header::VERSION;
 use crate::{Invitation, Line, LookAt, Moment, Scenario};
-use protocol::{ProtocolSpec, RuleId, Span};
+use protocol::{ENGINE, ProtocolSpec, RuleId, Span};
 use sim::{Config, Disk, Filter, Link};
 use std::fmt::{Display, Write};
 
-/// Prints a scenario as text that [`crate::parse`] turns back into the same scenario.
+/// Prints a scenario as text that [`crate::parse`] turns back into the same scenario. The text always has an
+/// `engine` line, so that a saved file plays the same in later versions.
 pub fn print(scenario: &Scenario, spec: &ProtocolSpec) -> String {
     let mut printer = Printer::new(spec);
     printer.scenario(scenario);
@@ -17,6 +18,13 @@ pub fn print(scenario: &Scenario, spec: &ProtocolSpec) -> String {
         printer.scenario(rival);
     }
     printer.out
+}
+
+/// Like [`print()`], but leaves out an `engine` line that names the newest version. This is for text that is
+/// never saved, or whose version is recorded elsewhere, as it is in a link.
+pub fn print_unpinned(scenario: &Scenario, spec: &ProtocolSpec) -> String {
+    // A string can't contain a line break, so only the setting matches.
+    print(scenario, spec).replace(&format!("\nengine {ENGINE}\n"), "\n")
 }
 
 /// Formats a duration, using seconds if it's a whole number of them.
@@ -150,9 +158,7 @@ impl<'a> Printer<'a> {
 
     fn config(&mut self, config: &Config) {
         let frozen = Config::of(self.spec);
-        if config.engine != frozen.engine {
-            self.words("\nengine", &[&config.engine]);
-        }
+        self.words("\nengine", &[&config.engine]);
         if config.cluster_size() != frozen.servers {
             self.words("\nservers", &[&config.cluster_size()]);
         }
