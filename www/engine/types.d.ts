@@ -119,7 +119,8 @@ export interface TimelineWindow {
   known: number;
   /**
    * Rows of [lane, from, to, term number, role kind (0 idle, 1 seeking, 2 leading, 3 syncing, 4 learner),
-   * flags (1 down, 2 paused), the term's owner (a server's number, 0 if it has none), colour].
+   * flags (1 down, 2 paused; in logs also 4 down from an unknown later time, 8 the log ends), the term's owner
+   * (a server's number, 0 if it has none), colour].
    */
   lanes: Float64Array;
   /**

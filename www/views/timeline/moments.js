@@ -2,7 +2,7 @@
 // labels don't overlap.
 
 import { answerText } from "../../ui/format.js";
-import { lanesOf } from "./window.js";
+import { LOG_ENDS, lanesOf, UNDATED } from "./window.js";
 
 /** @import { Player } from "../player/player.js" */
 
@@ -43,8 +43,9 @@ export function momentsOf({ window, frame, info, cursor = 0 }) {
   const last = new Map();
   // Logs from a real cluster have no seed, and their servers are often shut down on purpose.
   const stops = info.seed === "" ? "stops" : "crashes";
-  const turns = lanesOf(window).flatMap(({ lane, from, leads, isDown }) => {
-    const text = isDown ? stops : leads ? info.protocol.leads : "";
+  const turns = lanesOf(window).flatMap(({ lane, from, flags, leads, isDown }) => {
+    const loss = flags & UNDATED ? `${stops} after` : stops;
+    const text = flags & LOG_ENDS ? "log ends" : isDown ? loss : leads ? info.protocol.leads : "";
     const isNew = text !== last.get(lane);
     last.set(lane, text);
     const name = info.labels?.[lane] ?? `n${lane + 1}`;

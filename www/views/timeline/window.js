@@ -12,6 +12,9 @@ export const LEADING = 2;
 /** The flags of a crashed server and of a paused one. */
 export const DOWN = 1;
 export const PAUSED = 2;
+/** In a real cluster's logs, the flags of a crash without a timestamp, and of the end of a server's log. */
+export const UNDATED = 4;
+export const LOG_ENDS = 8;
 
 /**
  * Caches the rows of recent arrays, since many frames draw the same ones.

@@ -57,6 +57,9 @@ const MILLISECOND: u64 = 1_000;
 const SECOND: u64 = 1_000 * MILLISECOND;
 const MINUTE: u64 = 60 * SECOND;
 
+/// The cluster size to assume if no line lists the voters. A smaller cluster can't survive a failure.
+const MIN_VOTERS: usize = 3;
+
 /// A log file in memory.
 #[derive(Clone, Copy, Debug)]
 pub struct File<'a> {
@@ -83,8 +86,6 @@ pub struct Observed {
     pub files: Vec<String>,
     /// What was added to each server's times to correct its clock, in microseconds.
     pub clock_shifts: Vec<i64>,
-    /// Whether each file listed its newest line first.
-    pub reversed: Vec<bool>,
     /// The first invalid lines.
     pub skipped: Vec<SkippedLine>,
     /// The total number of invalid lines.
@@ -146,7 +147,6 @@ impl Observed {
         logs.skipped_count += skipped.len();
         logs.skipped.extend(skipped);
         files.resize_with(logs.files.len(), Vec::new);
-        let reversed = files.iter_mut().map(order::put_oldest_first).collect();
 
         let first_line = |server| files.iter().flatten().position(|line| line.server == server);
         let (identities, numbers) = names.into_numbered(first_line);
@@ -197,7 +197,6 @@ impl Observed {
             start,
             servers,
             clock_shifts: clocks.shifts,
-            reversed,
             group,
             mentioned,
         })

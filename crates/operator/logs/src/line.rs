@@ -326,7 +326,8 @@ pub type Members = Vec<Vec<NodeId>>;
 pub struct Location {
     /// The index of the file, from 0. The rotated files of one log count as one.
     pub file: usize,
-    /// The line number, from 1. It runs on through a log's rotated files.
+    /// The line number, from 1. It runs on through a log's rotated files, and counts from the oldest line of a
+    /// file that is newest first. [`Observed::location`](crate::Observed::location) gives the number in the file.
     pub line: usize,
 }
 

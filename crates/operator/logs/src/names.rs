@@ -4,6 +4,7 @@
 //! wrote them at all. While parsing, every distinct string gets a provisional [`NodeId`], and so does every
 //! anonymous writer. [`Names::resolved`] then merges those that turned out to be the same server.
 
+use crate::MIN_VOTERS;
 use protocol::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -302,10 +303,19 @@ impl Names {
         resolved
     }
 
-    /// Identifies a writer as the only server that the others refer to as a peer and it doesn't.
+    /// Identifies a writer as the only server that the others refer to as a peer and it doesn't. That proves
+    /// nothing unless the logs name enough servers to make up a cluster.
     fn resolve_by_elimination(&self, resolved: &mut [Option<NodeId>]) {
         let all_peers = resolve_all(self.peers.values().flatten(), resolved);
         let mut taken = resolve_all(self.identified.values().flatten(), resolved);
+
+        // One server may be mentioned both by name and by address, so the two are counted separately.
+        let known = &all_peers | &taken;
+        let is_address = |server: &NodeId| self.id(*server).contains(':');
+        let is_in_whole_cluster = |server: &NodeId| {
+            known.iter().filter(|other| is_address(other) == is_address(server)).count() >= MIN_VOTERS
+        };
+
         loop {
             let mut unidentified = self.placeholders.iter().filter(|(writer, placeholder)| {
                 !self.identified.contains_key(writer) && resolved[placeholder.slot()] == Some(**placeholder)
@@ -315,7 +325,8 @@ impl Names {
                 let mut candidates =
                     all_peers.iter().filter(|peer| !own_peers.contains(peer) && !taken.contains(peer));
                 let only = candidates.next().filter(|_| candidates.next().is_none())?;
-                Some((*placeholder, *only))
+                let is_writer = self.unidentified_writer(*only).is_some();
+                (is_in_whole_cluster(only) && !is_writer).then_some((*placeholder, *only))
             });
 
             let Some((placeholder, server)) = found else { return };

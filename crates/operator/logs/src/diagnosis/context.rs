@@ -3,6 +3,7 @@
 use super::events::{self, Event};
 use super::leadership::{self, Leadership};
 use super::{MINUTE, Onset, Position, SECOND, Servers, strays};
+use crate::MIN_VOTERS;
 use crate::cluster::Server;
 use crate::line::{Lifecycle, Line};
 use crate::order::Clocks;
@@ -15,8 +16,6 @@ use std::collections::BTreeMap;
 const RECENT: u64 = 2 * MINUTE;
 /// A log that ends this long before the others belongs to a server that may be dead.
 const SILENT: u64 = 10 * SECOND;
-/// The cluster size to assume if no line lists the voters. A smaller cluster can't survive a failure.
-const MIN_VOTERS: usize = 3;
 
 /// The merged logs that a diagnosis is made from.
 #[derive(Clone, Copy)]
@@ -204,7 +203,7 @@ impl<'a> Context<'a> {
         }
 
         let last_line = self.lines.iter().rposition(|line| line.server == server)?;
-        // A file with the newest line first "ends" before its other lines.
+        // The last line of a file that is out of order may not be its latest.
         end.filter(|end| *end >= self.times[last_line])
     }
 

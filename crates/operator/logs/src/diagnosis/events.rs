@@ -212,11 +212,10 @@ impl<'a> Extractor<'a> {
     fn implied_candidacy(&mut self) {
         let request = self.line.sent().filter(|sent| matches!(sent.kind, Kind::RequestVote | Kind::PreVote));
         let reply = self.line.received().filter(|reply| self.line.is_sparse && reply.granted.is_some());
-        match request.or(reply).map(|message| message.term) {
-            Some(Some(term)) => self.emit(EventKind::StartedElection(Some(term))),
-            Some(None) => self.emit(EventKind::StartedPreVote),
-            None => {}
-        }
+        let Some(message) = request.or(reply) else { return };
+
+        let is_real = matches!(message.kind, Kind::RequestVote | Kind::RequestVoteReply);
+        self.emit(if is_real { EventKind::StartedElection(message.term) } else { EventKind::StartedPreVote });
     }
 
     fn note_reason_to_step_down(&mut self) {

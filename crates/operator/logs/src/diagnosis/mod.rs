@@ -96,9 +96,11 @@ pub(crate) fn diagnose(input: Input, error_lines: &[ErrorLine]) -> Diagnosis {
     let unjoined = leaderships.last().filter(|_| is_unjoined).map(|last| last.from);
     let findings = collector.collect();
     let symptoms = open.map(|open| &open.symptoms).into_iter().chain([&current]);
+    let vanished = coverage::vanished(context, &state, leader_loss.as_ref(), &findings, symptoms);
 
     let mut diagnosis = Diagnosis {
-        vanished: coverage::vanished(context, &state, leader_loss.as_ref(), &findings, symptoms),
+        log_ends: vanished.keys().filter_map(|server| Some((*server, context.log_end(*server)?))).collect(),
+        vanished,
         down: coverage::left_down(context),
         findings,
         evidence: Vec::new(),

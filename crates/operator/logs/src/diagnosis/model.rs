@@ -41,6 +41,8 @@ pub(crate) struct Diagnosis {
     pub(crate) silent_leaders: BTreeMap<Position, NodeId>,
     /// The servers whose logs just stop, each with the line from which it seems to be gone.
     pub(crate) vanished: BTreeMap<NodeId, Position>,
+    /// The time at which each of their logs ends, where that is known.
+    pub(crate) log_ends: BTreeMap<NodeId, u64>,
     /// The servers whose logs end with a shutdown, a crash or a sealed start.
     pub(crate) down: Servers,
     /// The line at which a ZooKeeper server won the last election, if no quorum is known to have joined it.
@@ -551,6 +553,9 @@ pub(crate) enum Step {
 /// A server's attempts to get elected during one outage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Campaign {
+    /// True if its log begins with a reply, which shows neither when the round began nor, in some programs,
+    /// whether it's a pre-vote.
+    pub(crate) is_in_progress: bool,
     /// True if it never got past the pre-vote.
     pub(crate) is_pre_vote: bool,
     pub(crate) is_repeated: bool,

@@ -14,7 +14,8 @@ pub(super) fn build(
     outages: &[&Outage],
     unjoined: Option<Position>,
 ) -> Vec<(Position, Step)> {
-    let mut steps: Vec<(Position, Step)> = outages.iter().flat_map(|outage| symptoms(outage)).collect();
+    let mut steps: Vec<(Position, Step)> =
+        outages.iter().flat_map(|outage| symptoms(context, outage)).collect();
 
     let first = outages.first().map(|outage| outage.previous.map_or(0, |previous| previous.from));
     let skipped = match first {
@@ -54,11 +55,11 @@ pub(super) fn build(
     distinct
 }
 
-fn symptoms(Outage { symptoms, .. }: &Outage) -> Vec<(Position, Step)> {
+fn symptoms(context: &Context, Outage { symptoms, .. }: &Outage) -> Vec<(Position, Step)> {
     let mut steps = Vec::new();
     for (&server, search) in &symptoms.searches {
         if symptoms.lost_data.get(&server) != Some(&search.first) {
-            steps.push((search.first, search_step(server, search)));
+            steps.push((search.first, search_step(context, server, search)));
         }
     }
 
@@ -81,12 +82,14 @@ fn symptoms(Outage { symptoms, .. }: &Outage) -> Vec<(Position, Step)> {
     steps
 }
 
-fn search_step(server: NodeId, search: &Search) -> Step {
+fn search_step(context: &Context, server: NodeId, search: &Search) -> Step {
     if let Some(reason) = search.ineligible.filter(|_| !search.has_campaigned() && search.lost.is_none()) {
         return Step::Ineligible { server, reason };
     }
 
+    let first = &context.lines[search.first];
     let campaign = search.has_campaigned().then(|| Campaign {
+        is_in_progress: first.role.is_none() && first.received().is_some_and(|reply| reply.granted.is_some()),
         is_pre_vote: search.elections == 0 || search.is_stuck_in_pre_vote(),
         is_repeated: search.elections.max(search.pre_votes) > 1,
         terms: search.terms.first().copied().zip(search.terms.last().copied()),

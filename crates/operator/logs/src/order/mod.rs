@@ -27,8 +27,6 @@ pub(crate) struct Ordered {
 
 /// The spacing of lines without timestamps, in microseconds.
 const UNTIMED_STEP: u64 = 1000;
-/// Lines that several servers write to one file may be out of order by this many microseconds.
-const MAX_REORDERING: i64 = 1_000_000;
 
 /// Returns true if a text log names a leader before the line in which that leader starts its election.
 fn names_leader_early(lines: &[Line]) -> bool {
@@ -117,19 +115,4 @@ pub(crate) fn merge(files: Vec<Vec<Line>>, servers: usize) -> Ordered {
         ordered.lines.push(line);
     }
     Ordered { clocks, ..ordered }
-}
-
-/// Reverses a file that lists its newest line first, as log services and `journalctl -r` do. Returns true if
-/// it did.
-pub(crate) fn put_oldest_first(lines: &mut Vec<Line>) -> bool {
-    let steps = || lines.array_windows().filter_map(|[one, next]| Some(next.at?.saturating_sub(one.at?)));
-    // One small step back may just be two programs writing at the same time.
-    let is_reversed = steps().all(|step| step <= 0)
-        && (steps().filter(|step| *step < 0).count() > 1 || steps().any(|step| step <= -MAX_REORDERING));
-
-    if is_reversed {
-        // The events of a single line keep their order.
-        *lines = lines.chunk_by(|one, next| one.location == next.location).rev().flatten().cloned().collect();
-    }
-    is_reversed
 }

@@ -7,6 +7,13 @@ use crate::line::{Lifecycle, Role};
 use playground::{MarkKind, PastActionView, Scale, Timeline, Window};
 use std::mem::replace;
 
+// A lane's flags. `www/views/timeline/window.js` has the same values.
+const DOWN: u64 = 1;
+/// The server went down at an unknown time after the segment begins.
+const UNDATED: u64 = 4;
+/// The segment has no length, and marks the end of the server's log.
+const LOG_ENDS: u64 = 8;
+
 pub(super) fn window(recording: &Recording, from: u64, to: u64, pixels: u32, scale: Scale) -> Timeline {
     let axis = Axis { recording, scale, from, to };
     let mut window = Window::default();
@@ -66,7 +73,7 @@ impl Axis<'_> {
             for (lane, now) in cluster.iter().map(lane_state).enumerate() {
                 let (_, before) = open[lane];
                 if now != before {
-                    add_lane(window, lane, replace(&mut open[lane], (at, now)), at);
+                    self.add_segment(window, lane, replace(&mut open[lane], (at, now)), at);
                 }
             }
 
@@ -83,7 +90,30 @@ impl Axis<'_> {
             }
         }
 
-        open.into_iter().enumerate().for_each(|(lane, last)| add_lane(window, lane, last, self.to));
+        for (lane, last) in open.into_iter().enumerate() {
+            self.add_segment(window, lane, last, self.to);
+            if let Some(end) = self.log_end(lane).filter(|end| (self.from..=self.to).contains(end)) {
+                window.lanes.extend([lane as u64, end, end, 0, 0, LOG_ENDS, 0, 0]);
+            }
+        }
+    }
+
+    /// Adds a period in which a server's state didn't change, as far as its log covers that period.
+    fn add_segment(&self, window: &mut Window, lane: usize, (from, state): (u64, LaneState), to: u64) {
+        let to = self.log_end(lane).map_or(to, |end| end.min(to));
+        let Some((term, role, flags)) = state.filter(|_| from <= to) else { return };
+        let colour = u64::from(hue(Some(term)));
+        window.lanes.extend([lane as u64, from, to, term, role, flags, 0, colour]);
+    }
+
+    /// Returns the coordinate at which a vanished server's log ends. The others may only miss it much later.
+    fn log_end(&self, lane: usize) -> Option<u64> {
+        let observed = &self.recording.observed;
+        let (_, &time) = observed.diagnosis.log_ends.iter().find(|(server, _)| server.slot() == lane)?;
+        Some(match self.scale {
+            Scale::Time => time,
+            Scale::Steps => observed.times.partition_point(|own| *own <= time) as u64,
+        })
     }
 
     /// Adds the messages in flight. If there are too many to tell apart, it adds an even sample.
@@ -129,20 +159,19 @@ impl Axis<'_> {
     }
 }
 
-/// A server's term, kind of role, and whether it's down or has vanished. It's `None` before the server's first
-/// line and during a silence that ends, because its state is unknown then.
-type LaneState = Option<(u64, u64, bool)>;
+/// A server's term, kind of role and flags. It's `None` before the server's first line and while it's silent,
+/// because its state is unknown then.
+type LaneState = Option<(u64, u64, u64)>;
 
 fn lane_state(server: &Server) -> LaneState {
     let (_, role) = role_kind(server.role);
-    let is_known = server.is_observed && (server.has_vanished || !server.is_silent);
-    is_known.then(|| (server.term.unwrap_or(0), role, server.is_down || server.has_vanished))
-}
-
-fn add_lane(window: &mut Window, lane: usize, (from, state): (u64, LaneState), to: u64) {
-    let Some((term, role, is_down)) = state.filter(|_| from <= to) else { return };
-    let colour = u64::from(hue(Some(term)));
-    window.lanes.extend([lane as u64, from, to, term, role, u64::from(is_down), 0, colour]);
+    let flags = match server {
+        Server { is_down: false, .. } => 0,
+        Server { is_stop_undated: true, .. } => DOWN | UNDATED,
+        _ => DOWN,
+    };
+    let is_known = server.is_observed && !server.has_vanished && !server.is_silent;
+    is_known.then(|| (server.term.unwrap_or(0), role, flags))
 }
 
 /// Adds an interval of activity, merging it with the previous one if they overlap.

@@ -1,10 +1,11 @@
 //! Streams log files and translates their lines into [`Line`]s. Each line is parsed on its own, so a file
 //! may mix formats.
 //!
-//! Most lines of most logs are irrelevant, and files may be larger than memory. So `scan` first rejects lines
-//! in a single cheap pass. The rest are unwrapped from their log collector's format, routed to their Raft
-//! group and parsed by `formats`. Finally `retain` drops the repeats.
+//! `direction` ensures that the oldest line comes first. Most lines of most logs are irrelevant, and files may
+//! be larger than memory, so `scan` rejects lines in a single cheap pass. The rest are unwrapped from their log
+//! collector's format, routed to their Raft group and parsed by `formats`. Finally `retain` drops the repeats.
 
+mod direction;
 mod error_log;
 mod etcd_events;
 mod etcd_raft;
@@ -26,6 +27,7 @@ mod simulator;
 mod survivors;
 mod tables;
 
+pub(crate) use direction::MAX_HELD_BYTES;
 pub(crate) use error_log::ErrorLine;
 pub(crate) use finder::Finder;
 pub(crate) use retain::GroupLines;
@@ -36,6 +38,7 @@ pub(crate) use survivors::MAX_SHUTDOWN;
 
 use crate::line::{Line, Location, Symptom};
 use crate::program::Recogniser;
+use direction::Backlog;
 use error_log::RecentErrors;
 use files::time::{DAY, Time};
 use files::{Notes, Reader, Refused, Unwrapped, Wrapping};
@@ -148,7 +151,7 @@ pub struct Logs {
 /// The parser's state within one log, which carries over from one rotated file to the next.
 #[derive(Debug, Default)]
 struct CurrentFile {
-    reader: Option<Reader>,
+    reader: Option<(Reader, Backlog)>,
     /// The number of lines so far.
     lines: usize,
     stops: survivors::Stops,
@@ -198,7 +201,9 @@ impl Logs {
     /// Starts a new file.
     pub fn begin(&mut self, name: &str) {
         let end = rotation::outer_time(&self.file.last_line).or(self.file.at.map(|at| at.micros));
-        let log = self.parts.last().and_then(|previous| self.previews.common_log(&previous.name, end, name));
+        // The preview of a file that is newest first doesn't show when it begins.
+        let previous = self.parts.last().filter(|previous| previous.reversal.is_none());
+        let log = previous.and_then(|previous| self.previews.common_log(&previous.name, end, name));
         if let Some((log, known)) = log.zip(self.files.last_mut()) {
             log.clone_into(known);
         } else {
@@ -208,8 +213,8 @@ impl Logs {
         }
 
         let after = Location { file: self.files.len() - 1, line: self.file.lines };
-        self.parts.push(Part { name: name.to_owned(), after, notes: Notes::default() });
-        self.file.reader = Some(Reader::default());
+        self.parts.push(Part { name: name.to_owned(), after, notes: Notes::default(), reversal: None });
+        self.file.reader = Some((Reader::default(), Backlog::default()));
     }
 
     /// Parses the next chunk of the file. Chunks may have any size.
@@ -217,11 +222,12 @@ impl Logs {
     /// # Errors
     /// If the file isn't text, or more than [`MAX_LINES`] lines have been recognised.
     pub fn push(&mut self, bytes: &[u8]) -> Result<(), String> {
-        let Some(mut reader) = self.file.reader.take() else { return Ok(()) };
+        let Some((mut reader, mut backlog)) = self.file.reader.take() else { return Ok(()) };
+        let mut parse = |number, text: &str| self.line(number, text);
         reader
-            .push(bytes, &mut |number, text| self.line(number, text))
+            .push(bytes, &mut |number, text| backlog.push(number, text, &mut parse))
             .map_err(|why| self.unreadable(&why))?;
-        self.file.reader = Some(reader);
+        self.file.reader = Some((reader, backlog));
         self.enforce_limit()
     }
 
@@ -230,11 +236,14 @@ impl Logs {
     /// # Errors
     /// The same as for [`Logs::push`].
     pub fn end(&mut self) -> Result<(), String> {
-        let Some(reader) = self.file.reader.take() else { return Ok(()) };
-        let notes =
-            reader.end(&mut |number, text| self.line(number, text)).map_err(|why| self.unreadable(&why))?;
+        let Some((reader, mut backlog)) = self.file.reader.take() else { return Ok(()) };
+        let mut parse = |number, text: &str| self.line(number, text);
+        let notes = reader.end(&mut |number, text| backlog.push(number, text, &mut parse));
+        let reversal = backlog.end(&mut parse);
+        let notes = notes.map_err(|why| self.unreadable(&why))?;
         if let Some(part) = self.parts.last_mut() {
             part.notes.add(&notes);
+            part.reversal = reversal;
         }
 
         let last = self.file.at.and(formats::unwrap(&self.file.last_line, &mut drop).at);

@@ -3,6 +3,7 @@
 //! Names alone can't decide that. Loggers count in both directions, and `raft.log.1` to `raft.log.3` may be
 //! three servers. So the names only suggest which files belong together, and their timestamps decide.
 
+use super::direction::Reversal;
 use super::formats;
 use crate::line::Location;
 use files::{Notes, Reader};
@@ -20,12 +21,18 @@ pub(crate) struct Part {
     pub(crate) after: Location,
     /// What had to be decoded or stripped.
     pub(crate) notes: Notes,
+    /// Set if it lists its newest line first.
+    pub(crate) reversal: Option<Reversal>,
 }
 
 /// Returns the name of the file that holds a line of a log, and the line's number in that file.
 pub(crate) fn locate(parts: &[Part], location: Location) -> (&str, usize) {
     let part = parts.iter().rfind(|part| part.after.file == location.file && part.after.line < location.line);
-    part.map_or(("", location.line), |part| (&part.name, location.line - part.after.line))
+    let Some(part) = part else { return ("", location.line) };
+
+    let number = location.line - part.after.line;
+    let original = part.reversal.as_ref().and_then(|reversal| reversal.numbers.get(number - 1));
+    (&part.name, original.copied().unwrap_or(number))
 }
 
 #[derive(Debug)]
@@ -65,7 +72,6 @@ impl Previews {
         let previous = self.rotated(previous)?;
         let next = self.rotated(next)?;
         let follows = match (previous.start, end, next.start) {
-            // A file with its newest line first ends before it starts, and is reversed on its own.
             (Some(start), Some(end), Some(next)) => (start..=next.saturating_add(MAX_OVERLAP)).contains(&end),
             _ => true,
         };

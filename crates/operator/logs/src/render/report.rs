@@ -139,7 +139,7 @@ impl Observed {
     /// Returns what was done to the files and to their timestamps.
     fn file_notes(&self) -> Vec<String> {
         let mut notes = Vec::new();
-        for (index, file) in self.files.iter().enumerate() {
+        for index in 0..self.files.len() {
             let parts = || self.parts.iter().filter(move |part| part.after.file == index);
             notes
                 .extend(parts().filter_map(|part| Some(format!("{}: {}", part.name, part.notes.summary()?))));
@@ -147,8 +147,12 @@ impl Observed {
                 let names = list(parts().map(|part| part.name.as_str()), "and");
                 notes.push(format!("{names} were read as one log, in that order."));
             }
-            if self.reversed[index] {
+            for (file, reversal) in parts().filter_map(|part| Some((&part.name, part.reversal.as_ref()?))) {
                 notes.push(format!("{file} lists the newest line first, so it was read in reverse."));
+                if reversal.is_truncated {
+                    let limit = crate::parse::MAX_HELD_BYTES / 1_000_000;
+                    notes.push(format!("Only the newest {limit} MB of relevant lines in {file} were read."));
+                }
             }
         }
 

@@ -71,8 +71,9 @@ impl Writer<'_> {
     }
 }
 
-fn campaigns(Campaign { is_pre_vote, is_repeated, terms }: Campaign) -> String {
+fn campaigns(Campaign { is_in_progress, is_pre_vote, is_repeated, terms }: Campaign) -> String {
     let action = match (is_pre_vote, is_repeated) {
+        _ if is_in_progress => "is asking for votes",
         (true, false) => "starts a pre-vote",
         (true, true) => "starts the first of several pre-votes",
         (false, false) => "starts an election",

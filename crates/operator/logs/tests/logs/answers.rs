@@ -5,6 +5,7 @@
 
 use crate::{analyse, brief, try_analyse};
 use logs::Observed;
+use logs::summary::Statement;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
@@ -128,6 +129,27 @@ fn the_tail_of_a_log_never_denies_the_leader_that_the_whole_log_shows() {
                     tail.answer().text()
                 );
             }
+        }
+    }
+}
+
+/// Returns the headline if it says since when there has been no leader.
+fn dated_outage(observed: &Observed) -> Option<Statement> {
+    let state = observed.summary().state;
+    (observed.start.is_some() && matches!(state.kind, "no-leader" | "no-leader-on")).then_some(state)
+}
+
+#[test]
+fn the_tail_of_a_log_never_dates_an_outage_later_without_saying_that_it_may_be_older() {
+    let onset = |state: &Statement| state.evidence.as_ref().map(|line| line.time.clone());
+    for case in cases().filter(|case| !case.log.contains(SEPARATOR)) {
+        let Some(whole) = dated_outage(&case.analyse()) else { continue };
+
+        let lines: Vec<&str> = case.log.lines().collect();
+        let tails = (1..lines.len()).filter_map(|start| try_analyse(&[&lines[start..].join("\n")]).ok());
+        for tail in tails.filter_map(|tail| dated_outage(&tail)).filter(|tail| tail.kind == whole.kind) {
+            let is_true = onset(&tail) <= onset(&whole) || tail.text.contains("or earlier");
+            assert!(is_true, "{}: {}", case.name, tail.text);
         }
     }
 }

@@ -83,7 +83,7 @@ fn the_newest_line_may_come_first() {
     let observed = one(&format!(
         "10:01:02 {A} became leader at term 3\n10:01:01 {A} became candidate at term 3\n10:00:02 {A} became follower at term 2"
     ));
-    assert_eq!((violations(&observed), observed.reversed.as_slice()), (vec![], &[true][..]));
+    assert_eq!(violations(&observed), [""; 0]);
     assert!(observed.report().contains("log lists the newest line first, so it was read in reverse."));
 }
 

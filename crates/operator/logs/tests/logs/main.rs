@@ -2,12 +2,14 @@
 
 mod answers;
 mod diagnosis;
+mod direction;
 mod formats;
 mod identity;
 mod incidents;
 mod inputs;
 mod invariants;
 mod properties;
+mod timeline;
 
 use logs::summary::Statement;
 use logs::{File, Observed, Summary};

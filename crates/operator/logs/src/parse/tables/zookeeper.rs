@@ -22,6 +22,8 @@ const ELECTED: Meaning = Joining(Pending, &BecameLeader);
 const AWAITS_QUORUM: Meaning = Joining(Pending, &ActsAsLeader);
 const JOINS: Meaning = Joining(Pending, &ActsAsFollower);
 const NAMES_WINNER: Meaning = Joining(Pending, &FollowsLeader);
+/// It's still looking for a leader, and a peer claims to be one.
+const HEARS_CLAIM: Meaning = Joining(Pending, &Both(&NoLeader, &FollowsLeader));
 /// It was elected, but no quorum joined it, so it never took office.
 const NEVER_JOINED: Meaning = Joining(Failed, &Both(&Meaning::LostElection, &Error));
 /// It gives up connecting to the winner.
@@ -75,9 +77,9 @@ pub(super) const VOCABULARY: Vocabulary = Vocabulary {
     voters: &[],
     rows: &[
         // A paused leader still claims to lead when it wakes, and a server that has a leader ignores that.
-        ("n.sid:$, n.state:LEADING&my state:LOOKING", NAMES_WINNER),
-        ("LEADING (n.state), $ (n.sid)&LOOKING (my state)", NAMES_WINNER),
-        ("Notification: *LOOKING, LEADING, $", NAMES_WINNER),
+        ("n.sid:$, n.state:LEADING&my state:LOOKING", HEARS_CLAIM),
+        ("LEADING (n.state), $ (n.sid)&LOOKING (my state)", HEARS_CLAIM),
+        ("Notification: *LOOKING, LEADING, $", HEARS_CLAIM),
         // A peer's leader only counts if the writer is following too. The peer may not have noticed a dead
         // leader yet.
         ("my state:FOLLOWING&n.state:FOLLOWING, n.leader:$,", NAMES_WINNER),

@@ -1,0 +1,43 @@
+//! The timelines of the report and the page, which mustn't claim more than the lines show.
+
+use crate::{analyse, assert_mentions};
+use logs::page::Recording;
+use playground::{Playback, Scale};
+use protocol::ProtocolSpec;
+
+/// Returns the first server's segments on the page as (from, to, role, flags).
+fn segments(logs: &[&str], scale: Scale) -> Vec<[u64; 4]> {
+    static SPEC: ProtocolSpec = ProtocolSpec::BLANK;
+    let lanes = Recording::new(analyse(logs), &SPEC).window(0, 100_000_000, 800, scale).window.lanes;
+    let own = lanes.chunks(8).filter(|row| row[0] == 0 && (row[1] < row[2] || row[5] > 0));
+    own.map(|row| [row[1], row[2], row[4], row[5]]).collect()
+}
+
+#[test]
+fn a_vanished_leaders_lane_ends_with_its_log_and_not_when_it_is_missed() {
+    let logs = [
+        "08:00:00 ab01 became leader at term 2\n08:00:02 compacted",
+        "08:01:10 cd02 became candidate at term 5\n08:01:20 cd02 became leader at term 5",
+    ];
+    assert_eq!(segments(&logs, Scale::Time), [[0, 2_000_000, 2, 0], [2_000_000, 2_000_000, 0, 8]]);
+    assert_eq!(segments(&logs, Scale::Steps), [[1, 1, 0, 8]]);
+}
+
+#[test]
+fn a_crash_without_a_timestamp_is_marked_as_undated() {
+    let log = "08:00:00 ab01 became leader at term 2\npanic: index out of range";
+    let flags: Vec<u64> = segments(&[log], Scale::Time).iter().map(|[.., flags]| *flags).collect();
+    assert_eq!(flags.last(), Some(&5));
+}
+
+#[test]
+fn a_reply_alone_shows_neither_the_start_of_an_election_nor_a_pre_vote() {
+    for reply in
+        ["yes vote from db-2:27017; response", "no vote from db-2:27017 with reason \"already voted\""]
+    {
+        let log = format!(
+            "2026-04-02T08:00:05.120+0000 I REPL     [replexec-1] VoteRequester(term 4) received a {reply}"
+        );
+        assert_mentions(&analyse(&[&log]).report(), &["is asking for votes"], &["starts a"]);
+    }
+}
