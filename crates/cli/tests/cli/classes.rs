@@ -175,6 +175,44 @@ fn a_gradebooks_own_rows_are_skipped_and_reported() {
 }
 
 #[test]
+fn spaces_after_the_commas_are_ignored() {
+    let canvas = "Student, ID, SIS Login ID, Quiz (101)\n, , , Manual Posting\n    Points Possible, , , 10\n\
+                  \"Lee, Ann\", 11, alee, \n\"Student, Test\", 13, abc, \n";
+    for list in [canvas, "ID, Student, Section\n11, \"Lee, Ann\", A\n"] {
+        let (code, out, err) = assign(list);
+        assert_eq!((code, name_cells(&out)), (0, vec!["\"Lee, Ann\""]), "{list}\n{err}");
+    }
+}
+
+#[test]
+fn a_quizs_averages_are_not_graded() {
+    let list = format!(
+        "Last name,First name,Grade/10.00,Response 1\nNg,Di,Not yet graded,{GAME}\n\
+         -,Group average,,\nOverall average,,-,\n"
+    );
+    let (code, out, err) = run_on(&["grade", "build-paxos", "-"], list);
+    assert_eq!((code, rows(&out).len()), (0, 1), "{out}");
+    assert!(err.contains("standard input:4: skipped “Overall average”"), "{err}");
+}
+
+#[test]
+fn a_student_who_handed_in_nothing_is_not_blamed_for_a_damaged_link() {
+    for (username, notes) in [
+        ("#dng4", ""),
+        ("#di-ng", ""),
+        ("#di.ng.exchange.2027", ""),
+        ("", "#owls"),
+        ("", "https://raft.example/"),
+    ] {
+        let list = format!(
+            "OrgDefinedId,Username,Last Name,First Name,Notes,Puzzle <Text>,End-of-Line Indicator\n\
+             #17,{username},Ng,Di,{notes},,#\n"
+        );
+        assert_eq!(grade(&list).1, ["✗ Di Ng no link"], "{list}");
+    }
+}
+
+#[test]
 fn an_unfamiliar_header_is_listed_instead_of_becoming_a_student() {
     for (list, headings) in [
         ("Imię,Nazwisko\nAnn,Lee\nBob,Ray", "“Imię”, “Nazwisko”."),

@@ -7,7 +7,7 @@ use crate::shape;
 use crate::table::Table;
 
 /// The characters that may separate a table's cells.
-const DELIMITERS: [u8; 4] = *b"|,;\t";
+pub(crate) const DELIMITERS: [u8; 4] = *b"|,;\t";
 /// The maximum number of title lines above a header row.
 const MAX_TITLE_LINES: usize = 10;
 

@@ -70,11 +70,12 @@ pub struct List {
 pub fn parse(file: &str, text: &str, column: Option<&str>, recognise: Recogniser) -> Result<List, String> {
     // A lone carriage return ends a line in files from older spreadsheets.
     let text = composed(text).replace("\r\n", "\n").replace('\r', "\n");
+    let unpadded = spreadsheet::without_padding(&text);
     let (table, identities) = if let Some(column) = column {
-        let (table, columns) =
-            header::with_column(&text, &composed(column)).ok_or_else(|| no_column(file, &text, column))?;
+        let (table, columns) = header::with_column(&unpadded, &composed(column))
+            .ok_or_else(|| no_column(file, &text, column))?;
         (table, vec![columns])
-    } else if let Some(table) = header::find(&text) {
+    } else if let Some(table) = header::find(&unpadded) {
         let identities = table.headings.identities();
         (table, identities)
     } else {

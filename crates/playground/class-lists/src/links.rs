@@ -25,6 +25,13 @@ pub(crate) struct Link<'a> {
     is_attempt: bool,
 }
 
+impl Link<'_> {
+    /// Returns true for a hashtag or for the address of another site.
+    pub(crate) fn is_unrelated(&self) -> bool {
+        !self.is_attempt && matches!(Address::parse(self.text), Ok(Address::Unknown(_)))
+    }
+}
+
 /// Returns the links in a cell, or in a line of a list without columns.
 pub(crate) fn in_cell<'a>(cell: &'a str, column: usize, recognise: Recogniser) -> Vec<Link<'a>> {
     let starts = starts(cell);

@@ -1,6 +1,8 @@
 //! Writes CSV for spreadsheets, and recognises their special cells. Students often type their own names, so a
 //! cell must never be evaluated as a formula.
 
+use crate::header::DELIMITERS;
+
 /// The characters that start a formula, including the full-width forms of East Asian keyboards.
 const FORMULA_STARTS: [char; 8] = ['=', '+', '-', '@', '＝', '＋', '－', '＠'];
 /// The prefix that makes a spreadsheet treat a cell as text.
@@ -37,4 +39,19 @@ pub(crate) fn unprotected(cell: &str) -> &str {
 pub(crate) fn is_error(cell: &str) -> bool {
     cell == "#N/A"
         || (cell.starts_with('#') && cell.ends_with(['!', '?']) && !cell.contains(char::is_lowercase))
+}
+
+/// Removes the spaces between a delimiter and a quoted cell, as in `17, "Lee, Ann"`. A CSV parser only
+/// recognises a quote that comes first in its cell.
+pub(crate) fn without_padding(text: &str) -> String {
+    let is_delimiter = |c: char| u8::try_from(c).is_ok_and(|byte| DELIMITERS.contains(&byte));
+    let pieces: Vec<&str> = text.split('"').collect();
+
+    // The pieces with an even index are outside quotes.
+    let unpadded = pieces.iter().enumerate().map(|(index, piece)| {
+        let trimmed = piece.trim_end_matches(' ');
+        let is_closed = index + 2 < pieces.len();
+        if index % 2 == 0 && is_closed && trimmed.ends_with(is_delimiter) { trimmed } else { piece }
+    });
+    unpadded.collect::<Vec<_>>().join("\"")
 }

@@ -6,7 +6,8 @@ use crate::links::{self, Link, Recogniser, find_link};
 use crate::spreadsheet::{is_error, unprotected};
 
 /// The labels that start the rows below the students in a spreadsheet, in the form of a [`key`].
-const SUMMARIES: &[&str] = &["total", "totals", "grandtotal", "average", "classaverage"];
+const SUMMARIES: &[&str] =
+    &["total", "totals", "grandtotal", "average", "classaverage", "groupaverage", "overallaverage"];
 /// The label of a gradebook's row of maximum scores.
 const POINTS: &str = "pointspossible";
 /// The names of the account that Canvas adds for a teacher's preview.
@@ -128,8 +129,9 @@ impl<'a> Table<'a> {
 
     /// Returns the label of a row that a gradebook or a spreadsheet has added to the students.
     pub(crate) fn bookkeeping(&self, record: &Record) -> Option<String> {
-        if SUMMARIES.contains(&key(&record.label()).as_str()) {
-            return Some(record.label());
+        let label = record.filled().find(|cell| !key(cell).is_empty())?;
+        if SUMMARIES.contains(&key(&label).as_str()) {
+            return Some(label);
         }
         record.filled().find(|cell| key(cell) == POINTS).or_else(|| self.added_by_canvas(record))
     }
@@ -143,7 +145,7 @@ impl<'a> Table<'a> {
         }
         // The rows above the students have a translated label that is indented or empty, and no ID.
         let is_indented = name.chars().next().is_none_or(char::is_whitespace);
-        (is_indented && record.cell(self.headings.column("ID")?).is_empty()).then(|| record.label())
+        (is_indented && record.cell(self.headings.column("ID")?).trim().is_empty()).then(|| record.label())
     }
 
     /// Reads a student's row. The first of the `identities` gives the name, and the others give aliases.
@@ -155,9 +157,7 @@ impl<'a> Table<'a> {
         recognise: Recogniser,
     ) -> Row {
         let width = record.cells.len();
-        let cells = record.cells.iter().enumerate().filter(|(_, cell)| !is_error(cell));
-        let links: Vec<Link> =
-            cells.flat_map(|(column, cell)| links::in_cell(cell, column, recognise)).collect();
+        let links = self.links(record, recognise);
         let link = links::choose(&links, self.headings.link());
         let link_column = link.map(|link| link.column).or(self.headings.link()).unwrap_or(width);
 
@@ -177,6 +177,20 @@ impl<'a> Table<'a> {
             link: link.map(|link| link.text.to_owned()),
             remark: link.and_then(|link| links::remark(&links, &self.describe(link))),
         }
+    }
+
+    /// Returns the links in a row that the student may have meant to hand in.
+    fn links<'r>(&self, record: &'r Record, recognise: Recogniser) -> Vec<Link<'r>> {
+        // Brightspace writes `#` before each username, which then looks like a link's fragment.
+        let identities = self.headings.identities().concat();
+        let is_username = |column: usize, cell: &str| {
+            identities.contains(&column) && cell.trim_start().starts_with('#') && recognise(cell).is_none()
+        };
+
+        let cells = record.cells.iter().enumerate();
+        let cells = cells.filter(|(column, cell)| !is_error(cell) && !is_username(*column, cell));
+        let links = cells.flat_map(|(column, cell)| links::in_cell(cell, column, recognise));
+        links.filter(|link| !link.is_unrelated() || Some(link.column) == self.headings.link()).collect()
     }
 
     /// Says where in its row a link is.
