@@ -377,7 +377,7 @@ fn a_link_preserves_the_comparison_and_the_position() {
 fn a_missing_or_unknown_second_protocol_is_an_error() {
     let refused =
         |text: &str| ComparisonSession::of_text(&PROTOCOLS, text).err().expect("the scenario is rejected");
-    assert!(refused("consensus 1\nprotocol raft\nrun 1s\n").contains("no `beside` line"));
+    assert!(refused("consensus 1\nprotocol raft\nrun 1s\n").contains("no `compare` line"));
     assert_eq!(
         refused("consensus 1\nprotocol raft\nbeside chess\n"),
         "line 3, column 8: unknown protocol `chess`; known protocols: raft, paxos, multi-paxos, zab"

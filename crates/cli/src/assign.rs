@@ -4,6 +4,7 @@ use crate::course::{address, open_puzzle};
 use crate::examples;
 use crate::input::{is_list, name_of, read_text, run_in};
 use crate::output::{print, print_stderr};
+use crate::unused;
 use clap::builder::NonEmptyStringValueParser;
 use class_lists::{List, Row};
 use playground::{Address, Assignment, student_key};
@@ -76,6 +77,10 @@ fn print_csv(records: &[Vec<String>]) {
 
 /// Returns the students, each with the location to name in an error.
 fn students(Arguments { students, column, .. }: &Arguments) -> Result<Vec<(String, String)>, String> {
+    if column.is_some() && !students.iter().any(|argument| is_list(argument)) {
+        unused::warn("--column", "without a class list");
+    }
+
     let mut all = Vec::new();
     for (number, argument) in (1..).zip(students) {
         if is_list(argument) {

@@ -1,7 +1,7 @@
 //! `consensus compare`: runs one scenario with several protocols and prints the results side by side.
 
 use crate::examples;
-use crate::input::{is_file, not_a_lesson, not_a_link, read};
+use crate::input::{is_file, not_a_link, read};
 use crate::output::{print_json, print_prose};
 use playground::{Comparison, ComparisonSession, GapView};
 use protocols::PROTOCOLS;
@@ -27,8 +27,7 @@ pub(crate) fn compare(arguments: &Arguments) -> Result<bool, String> {
     let session = if is_file(what)? {
         ComparisonSession::of_text(&PROTOCOLS, &read(what)?).map_err(|error| format!("{what}: {error}"))?
     } else {
-        ComparisonSession::of_link(&PROTOCOLS, not_a_lesson(what)?)
-            .map_err(|error| not_a_link(what, error))?
+        ComparisonSession::of_link(&PROTOCOLS, what).map_err(|error| not_a_link(what, error))?
     };
 
     let comparison = session.comparison();

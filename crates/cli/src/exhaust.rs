@@ -9,9 +9,12 @@ use playground::SearchRequest;
 use protocols::EXHAUSTIBLE;
 use std::ops::RangeInclusive;
 
+/// The heading of these flags in the help text.
+pub(crate) const EXHAUSTIVE: &str = "Exhaustive search";
+
 /// The bounds of an exhaustive search.
 #[derive(clap::Args)]
-#[command(next_help_heading = "Exhaustive search")]
+#[command(next_help_heading = EXHAUSTIVE)]
 #[group(requires = "exhaustive")]
 pub(crate) struct ExhaustiveArguments {
     /// Try every schedule within these bounds, including message delays, losses and duplicates

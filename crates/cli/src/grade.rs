@@ -5,6 +5,7 @@ use crate::examples;
 use crate::input::{is_list, name_of, open, read, read_text, run_in};
 use crate::output::{print, print_stderr};
 use crate::spelling::{first_name_first, is_similar};
+use crate::unused;
 use clap::builder::NonEmptyStringValueParser;
 use class_lists::{List, Row};
 use files::Kind;
@@ -225,6 +226,7 @@ fn grade_variant(task: &(Assignment, Puzzle), row: &Row, run: &mut dyn Run, clas
 fn read_list(Arguments { links, column, .. }: &Arguments, task: &Task) -> Result<List, String> {
     let recognise = |text: &str| task.solution_in(text);
     let mut all = List::default();
+    let mut has_list = false;
     for argument in links {
         match is_list(argument).then(|| read_text(argument)).transpose()? {
             Some((kind, text)) if kind != Kind::Scenario || argument == "-" => {
@@ -233,11 +235,15 @@ fn read_list(Arguments { links, column, .. }: &Arguments, task: &Task) -> Result
                 skipped.iter().for_each(|note| print_stderr(note));
                 all.rows.extend(rows);
                 all.doubt = all.doubt.or(doubt);
+                has_list = true;
             }
             _ => all.rows.extend(class_lists::of_argument(argument, &recognise)),
         }
     }
 
+    if column.is_some() && !has_list {
+        unused::warn("--column", "without a class list");
+    }
     if all.rows.is_empty() { Err("there are no links to grade".to_owned()) } else { Ok(all) }
 }
 

@@ -33,7 +33,7 @@ pub(crate) fn open(what: &str) -> Result<Opened, String> {
         return PROTOCOLS.open_source(source.clone()).map_err(|error| format!("{what}: {error}"));
     }
 
-    let mut opened = PROTOCOLS.open_link(not_a_lesson(what)?).map_err(|error| not_a_link(what, error))?;
+    let mut opened = PROTOCOLS.open_link(what).map_err(|error| not_a_link(what, error))?;
     // Report failures by their line numbers in the output of `consensus text`.
     opened.places = PROTOCOLS.open_text(&opened.run.text()).map(|same| same.places).unwrap_or_default();
     Ok(opened)
@@ -41,10 +41,32 @@ pub(crate) fn open(what: &str) -> Result<Opened, String> {
 
 /// Returns the error for an argument that isn't a file and failed to open as a link.
 pub(crate) fn not_a_link(what: &str, error: String) -> String {
-    if is_url(what) {
-        return error;
+    const SHARE: &str = "open the lesson on the page and share it to get a full link";
+    let missing = no_such_file(what);
+
+    match Address::parse(what) {
+        Ok(Address::Lesson { name, .. }) if is_url(what) => {
+            format!("“{name}” is a lesson name, which the command line can't look up; {SHARE}")
+        }
+        _ if is_url(what) => error,
+        _ if PROTOCOLS.keys.contains(&what) => {
+            format!("{missing}; this command needs a scenario, and `consensus help run` shows one")
+        }
+        Ok(Address::Lesson { .. }) => format!("{missing}; if it's the name of a lesson, {SHARE}"),
+        Ok(Address::Unknown(code)) if !resembles_link(&code) => missing,
+        _ => format!("{missing}, and it isn't a valid link either: {error}"),
     }
-    format!("{}, and it isn't a valid link either: {error}", no_such_file(what))
+}
+
+/// Returns true if a word without a `#` looks more like a damaged link than a mistyped file name.
+fn resembles_link(word: &str) -> bool {
+    /// A code that is cut shorter than this can't be told from a file's extension.
+    const MIN_CODE: usize = 8;
+    const MAX_FILE_NAME: usize = 64;
+
+    // A link's code follows its optional slug, and starts with the number of its format.
+    let code = word.rsplit('.').next().unwrap_or(word);
+    word.len() > MAX_FILE_NAME || (code.len() >= MIN_CODE && code.starts_with(|c: char| c.is_ascii_digit()))
 }
 
 /// Reads a scenario.
@@ -178,17 +200,4 @@ fn no_such_file(name: &str) -> String {
 /// a directory doesn't, so it must be written as `./paxos`.
 pub(crate) fn is_name(word: &str, known: &[&str]) -> bool {
     known.contains(&word) && !Path::new(word).is_file()
-}
-
-/// Returns the link unless it's a lesson's address.
-///
-/// # Errors
-/// Fails for a lesson, which only the page can resolve.
-pub(crate) fn not_a_lesson(link: &str) -> Result<&str, String> {
-    match Address::parse(link) {
-        Ok(Address::Lesson { name, .. }) => Err(format!(
-            "“{name}” is a lesson name, which only works on the page; open the lesson there and share it to get a full link"
-        )),
-        _ => Ok(link),
-    }
 }

@@ -33,20 +33,36 @@ mod run;
 mod shards;
 mod spelling;
 mod trace;
+mod unused;
 mod verify;
 
-use clap::{Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use output::{print_stderr, visible};
 use std::process::ExitCode;
 use std::sync::LazyLock;
 
 /// Builds the end of a command's help text from an optional paragraph and a list of examples.
 macro_rules! examples {
-    ($([$more:literal])? $($line:literal)+) => {
+    ($([$more:expr])? $($line:literal)+) => {
         concat!($($more, "\n\n",)? "\x1b[1;4mExamples:\x1b[0m", $("\n  ", $line),+)
     };
 }
 pub(crate) use examples;
+
+/// The paragraph of the help text that shows the scenario which the examples use.
+macro_rules! example_scenario {
+    () => {
+        "A scenario is a text file (see docs/scenario.md). For example, crash.scenario might be:
+
+  consensus 1
+  protocol raft
+  until leader within 2s
+  crash leader
+  until leader within 2s
+  expect leader.term >= 2"
+    };
+}
+pub(crate) use example_scenario;
 
 static VERSION: LazyLock<String> =
     LazyLock::new(|| format!("{} (engine {})", env!("CARGO_PKG_VERSION"), playground::ENGINE));
@@ -54,6 +70,8 @@ static VERSION: LazyLock<String> =
 /// Run, check and explore Raft, Paxos, Multi-Paxos and ZAB on simulated clusters
 #[derive(Parser)]
 #[command(name = "consensus", version = VERSION.as_str(), args_override_self = true, after_help = examples!(
+    [example_scenario!()]
+    "consensus run crash.scenario"
     "consensus verify *.scenario"
     "consensus explore raft --without up-to-date-log"
     "consensus help explore"
@@ -96,9 +114,11 @@ fn main() -> ExitCode {
     }
 
     // Usage errors echo the arguments, so escape any control characters and parse them again.
-    let program = Program::try_parse().unwrap_or_else(|_| {
-        Program::parse_from(std::env::args_os().map(|word| visible(&word.to_string_lossy())))
+    let matches = Program::command().try_get_matches().unwrap_or_else(|_| {
+        Program::command().get_matches_from(std::env::args_os().map(|word| visible(&word.to_string_lossy())))
     });
+    let program = Program::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
+    unused::warn_about_arguments(&Program::command(), &matches);
 
     let result = match &program.command {
         Command::Run(arguments) => run::run(arguments),

@@ -2,13 +2,14 @@
 
 use crate::input::open;
 use crate::output::{print, print_stderr, print_styled};
-use crate::{code, examples, report};
+use crate::{code, example_scenario, examples, report};
 use histories::history_of;
 use std::process::ExitCode;
 
 /// Run a scenario or link and print the outcome
 #[derive(clap::Args)]
 #[command(after_help = examples!(
+    [example_scenario!()]
     "consensus run crash.scenario"
     "consensus run crash.scenario --trace | less"
     "consensus run 'https://example.org/play/#134…'"

@@ -262,3 +262,11 @@ test("a closed pipe, as after `head`, prints no stack trace and keeps the exit c
   const [errors, [code]] = await Promise.all([textOf(child.stderr), once(child, "exit")]);
   expect([errors, code]).toEqual(["", 1]);
 });
+
+test("a flag that has no effect gets a warning, and doesn't change the exit code", async () => {
+  const warnings = vi.spyOn(console, "error").mockImplementation(() => {});
+  const file = write("alone.js", "let = ;");
+
+  expect((await run(file, "--column", "Name")).code).toBe(2);
+  expect(warnings.mock.calls).toEqual([["warning: --column has no effect without a class list"]]);
+});

@@ -47,6 +47,8 @@ export function readPicture(args) {
   const [min, max] = WIDTHS;
   if (!(Number(width) >= min && Number(width) <= max))
     throw new UserError(`--width ${width}: expected a number from ${min} to ${max}`);
+  if (values.colours === "auto" && /\.(png|gif)$/.test(file))
+    console.error("warning: --colours auto has no effect on a PNG or GIF, which gets the light colours");
 
   return { run, file, where: values.at, look: { colours, width: Math.round(Number(width)) } };
 }

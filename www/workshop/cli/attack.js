@@ -48,6 +48,7 @@ export async function attack(args, version) {
   // A link has thousands of characters, which would bury a class's verdicts.
   const showsLink = !isClass || !(addRow || process.stdout.isTTY);
   warnAboutStages(options, submissions);
+  warnAboutUnusedFlags(options, submissions, showsLink);
 
   /** @type {Report[]} */
   const reports = [];
@@ -133,6 +134,19 @@ function warnAboutStages({ stages, settings: { stage, findsHighest } }, submissi
     printError(
       `Attacking at stage ${stage}, although ${other.name} was made at ${other.stage}. Use --stage to choose.`,
     );
+}
+
+/**
+ * @param {Options} options
+ * @param {Submission[]} submissions
+ * @param {boolean} showsLink
+ */
+function warnAboutUnusedFlags({ column, page, csv, json }, submissions, showsLink) {
+  // A file that couldn't be read may have been a list.
+  if (column !== undefined && !submissions.some(({ isListed, mistake }) => isListed || mistake))
+    printError("warning: --column has no effect without a class list");
+  if (page && !showsLink && !json && csv === undefined)
+    printError("warning: --page has no effect, because a class's links are only shown with --csv or --json");
 }
 
 /**

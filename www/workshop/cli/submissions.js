@@ -17,6 +17,7 @@ import { fileToGrade, isScript } from "./paths.js";
  * @property {string} file the argument that it came from, or the file that was found in a folder
  * @property {string} name a short name: the path, or the student's name in a list
  * @property {boolean} isLink
+ * @property {boolean} [isListed] true for a link in a class list
  * @property {string} [source]
  * @property {StageKey} [stage] the stage that its link names
  * @property {Mistake} [mistake] why it has no source
@@ -151,7 +152,7 @@ function fromList(file, { rows, doubt, skipped }) {
   return rows.map(({ line, name, link, remark }) => {
     const label = shortened(name) || (rows.length === 1 ? file : `${file}, line ${line}`);
     if (!link) return unreadable(file, label, "no link");
-    return { ...fromLink(file, label, link), ...(remark && { remark }) };
+    return { ...fromLink(file, label, link), isListed: true, ...(remark && { remark }) };
   });
 }
 

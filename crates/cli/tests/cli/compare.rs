@@ -64,9 +64,9 @@ fn invalid_usage_exits_with_2_and_an_explanation() {
     let alone = "consensus 1\nprotocol raft\nrun 1s\n";
     let calls: [(&[&str], &str); 4] = [
         (&["compare"], "FILE"),
-        (&["compare", "-"], "nothing to compare"),
+        (&["compare", "-"], "no `compare` line"),
         (&["compare", "-", "--fast"], "--fast"),
-        (&["compare", "nowhere"], "nowhere: no such file, and it isn't a valid link either"),
+        (&["compare", "nowhere"], "nowhere: no such file"),
     ];
     for (call, word) in calls {
         let (code, out, err) = run(call, alone);

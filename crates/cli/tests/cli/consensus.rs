@@ -590,6 +590,70 @@ fn missing_files_and_lesson_names_get_specific_errors() {
     assert!(err.starts_with("“a-split-vote-elects-nobody” is a lesson name"), "{err}");
 }
 
+#[test]
+fn only_what_resembles_a_link_is_called_a_damaged_one() {
+    let link = run(&["link", FIXTURE]).1;
+    let truncated = &link.trim_start_matches('#')[..link.len() - 20];
+    for command in ["run", "text", "link", "compare"] {
+        for (word, rest) in [
+            ("crash", "\n"),
+            ("crash.scenaro", "\n"),
+            ("raft", "; this command needs a scenario"),
+            ("leader-crash", "; if it's the name of a lesson"),
+            (truncated, ", and it isn't a valid link either: this link was truncated"),
+        ] {
+            let (code, _, err) = run(&[command, word]);
+            assert!(code == 2 && err.starts_with(&format!("{word}: no such file{rest}")), "{command}: {err}");
+        }
+    }
+}
+
+#[test]
+fn the_help_shows_a_scenario_that_passes() {
+    for arguments in [&["help"][..], &["help", "run"]] {
+        let (_, help, _) = run(arguments);
+        let scenario = help.split("\n\n").find(|paragraph| paragraph.trim().starts_with("consensus 1"));
+        let (code, out, err) = run_on(&["verify", "-"], scenario.expect("the help has a scenario"));
+        assert_eq!(code, 0, "{out}{err}");
+    }
+}
+
+#[test]
+fn a_printed_scenario_names_its_engine() {
+    let pinned = format!("\nprotocol raft\nengine {}\n", playground::ENGINE);
+    let link = run_on(&["link", "-"], "consensus 1\nprotocol raft\nrun 1s\n").1;
+    for arguments in [&["text", link.trim_end()][..], &["explore", "raft", "--without", "more-than-half"]] {
+        let (_, out, _) = run(arguments);
+        assert!(out.contains(&pinned), "{out}");
+    }
+}
+
+#[test]
+fn an_argument_without_effect_gets_a_warning_and_keeps_the_exit_code() {
+    let shard = run(&["explore", "raft", "--runs", "1", "--shard", "1/1"]).1;
+    let game = "#build-paxos-3=2.";
+    for (plain, extra, expected) in [
+        ("explore raft --runs 1", "--servers 7", "--servers has no effect without --exhaustive"),
+        ("explore raft --runs 1", "--once", "--once has no effect without --exhaustive"),
+        ("explore --merge -", "--seed 2", "--seed has no effect with --merge"),
+        ("explore --merge -", "--exhaustive", "--exhaustive has no effect with --merge"),
+        ("plan --list", "--json", "--json has no effect with --list"),
+        ("plan --list", "etcd", "the plan has no effect with --list"),
+        ("rules raft up-to-date-log", "--all", "--all has no effect when a rule is named"),
+        (
+            "assign make-n3-lead Ann --secret owl",
+            "--column ID",
+            "--column has no effect without a class list",
+        ),
+        (&format!("grade build-paxos {game}"), "--column ID", "--column has no effect without a class list"),
+    ] {
+        let run_line = |line: &str| run_on(&line.split(' ').collect::<Vec<_>>(), &shard);
+        let (code, out, err) = run_line(plain);
+        assert!(code < 2 && !err.contains("warning"), "{plain}: {err}");
+        assert_eq!(run_line(&format!("{plain} {extra}")), (code, out, format!("warning: {expected}\n{err}")));
+    }
+}
+
 #[cfg(target_os = "linux")]
 #[test]
 fn a_full_disk_is_an_error() {

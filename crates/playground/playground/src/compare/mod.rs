@@ -50,7 +50,7 @@ impl ComparisonSession {
     /// Builds a comparison from scenario text.
     ///
     /// # Errors
-    /// Fails if the text is invalid or has no `beside` line.
+    /// Fails if the text is invalid or has no `compare` line.
     pub fn of_text(protocols: &Protocols, text: &str) -> Result<ComparisonSession, Error> {
         ComparisonSession::of(protocols, parse(text, protocols).map_err(|error| error.to_string())?)
     }
@@ -58,7 +58,7 @@ impl ComparisonSession {
     /// Builds a comparison from a link's fragment (the part after `#`), in either text or compressed form.
     ///
     /// # Errors
-    /// Fails if the link is invalid or its scenario has no `beside` line.
+    /// Fails if the link is invalid or its scenario has no `compare` line.
     pub fn of_link(protocols: &Protocols, fragment: &str) -> Result<ComparisonSession, Error> {
         match from_fragment(fragment, protocols).map_err(|error| error.to_string())? {
             Fragment::Text(scenario) => ComparisonSession::of(protocols, scenario),
@@ -69,10 +69,10 @@ impl ComparisonSession {
     /// Builds a comparison from a parsed scenario.
     ///
     /// # Errors
-    /// Fails if the scenario has no `beside` line or is too long.
+    /// Fails if the scenario has no `compare` line or is too long.
     pub fn of(protocols: &Protocols, scenario: Scenario) -> Result<ComparisonSession, Error> {
         if scenario.beside.is_empty() {
-            return Err("this scenario has no `beside` line, so there's nothing to compare".to_owned());
+            return Err("this scenario has no `compare` line, so there's nothing to compare".to_owned());
         }
 
         let keys = [&scenario.protocol].into_iter().chain(&scenario.beside);
