@@ -200,8 +200,10 @@ pub trait Durable: Clone + Debug + Default + PartialEq + Hash {
     }
 }
 
-/// A consensus protocol as a pure state machine. `Hash` must cover all of a node's state, because searches
-/// assume that nodes with equal hashes behave identically.
+/// A consensus protocol as a pure state machine. [`Protocol::start`] and [`Protocol::step`] run it, and the other
+/// members describe it.
+///
+/// `Hash` must cover all of a node's state, because searches assume that nodes with equal hashes behave identically.
 pub trait Protocol: Clone + Debug + Hash {
     /// Messages between servers.
     type Message: Message;
@@ -209,53 +211,33 @@ pub trait Protocol: Clone + Debug + Hash {
     type Durable: Durable;
     /// The protocol's terminology, rules, options and invariants.
     const SPEC: &'static ProtocolSpec;
-    /// How to renumber the servers in a node, disk or message, for symmetry reduction. `None` if the
-    /// protocol's behaviour depends on server ids, for example because ballots contain them or they break
-    /// ties between votes.
-    const RENAMING: Option<Renaming<Self>> = None;
-    /// True if the protocol is a program that a user wrote. Such a protocol may throw exceptions and has to
-    /// make progress, and its writes always reach the disk within the event that makes them.
-    const IS_PROGRAM: bool = false;
 
-    /// Returns [`Protocol::SPEC`]. A program overrides this, because its messages and timers are only known
-    /// once it has been loaded.
-    #[inline(always)]
-    fn spec() -> &'static ProtocolSpec {
-        Self::SPEC
+    /// Boots a node from its disk. The node starts with fresh volatile state and sets its first timers.
+    fn start(id: NodeId, setup: &Setup, durable: &Self::Durable, now: Time, fx: &mut Effects<Self>) -> Self;
+
+    /// Handles one input, issuing any resulting outputs through `fx` in order.
+    fn step(&mut self, now: Time, input: Input<Self::Message>, fx: &mut Effects<Self>);
+
+    // Disks and crashes.
+
+    /// Returns what the disk will contain once all pending writes complete. Used for restarts and in tests.
+    fn durable(&self) -> Self::Durable;
+
+    /// Handles a torn write, which had only partly reached the disk when the node crashed. Called just before
+    /// the node boots. Returns true if the node mistook the write for a complete one and added it to `disk`.
+    fn recover(
+        _disk: &mut Self::Durable,
+        _torn: <Self::Durable as Durable>::Delta,
+        _fx: &mut Effects<Self>,
+    ) -> bool {
+        false
     }
 
-    /// The invariants that a program probably relies on. Violating one guides a search and explains a
-    /// failure, but isn't a failure itself.
-    fn hints() -> &'static [InvariantInfo] {
-        &[]
-    }
+    /// Called when the node crashes. It may cache state in `disk` that it would otherwise recompute after a
+    /// restart. This must only affect speed, never behaviour.
+    fn leave(&self, _disk: &mut Self::Durable) {}
 
-    /// Whether the role and term in [`Protocol::status`] can be trusted. A program may keep them in variables
-    /// that can't be identified.
-    fn shows_leadership() -> bool {
-        true
-    }
-
-    /// The status that goes into a run's fingerprint, if it isn't [`Protocol::status`]. This keeps the
-    /// fingerprints in links valid when a program's variables are recognised better.
-    fn fingerprinted_status(&self) -> Option<Status> {
-        None
-    }
-
-    /// The first `console.assert` that failed in this node's last step. Unlike an exception, it doesn't undo the step.
-    fn failed_assertion(&self) -> Option<&Exception> {
-        None
-    }
-
-    /// The exception that a program threw in this node's last step, if any.
-    fn exception(&self) -> Option<&Exception> {
-        None
-    }
-
-    /// The number of times that this node has called a program since it booted, and the last request.
-    fn last_call(&self) -> Option<(u32, String)> {
-        None
-    }
+    // What the simulator and the searches need to know.
 
     /// Whether each node sees its own clock, which may run fast or slow. Otherwise all nodes see the true
     /// time, and clock drift only affects the duration of their timers.
@@ -268,28 +250,12 @@ pub trait Protocol: Clone + Debug + Hash {
         false
     }
 
-    /// Handles a torn write, which had only partly reached the disk when the node crashed. Called just before
-    /// the node boots. Returns true if the node mistook the write for a complete one and added it to `disk`.
-    fn recover(
-        _disk: &mut Self::Durable,
-        _torn: <Self::Durable as Durable>::Delta,
-        _fx: &mut Effects<Self>,
-    ) -> bool {
-        false
-    }
+    /// How to renumber the servers in a node, disk or message, for symmetry reduction. `None` if the
+    /// protocol's behaviour depends on server ids, for example because ballots contain them or they break
+    /// ties between votes.
+    const RENAMING: Option<Renaming<Self>> = None;
 
-    /// Boots a node from its disk. The node starts with fresh volatile state and sets its first timers.
-    fn start(id: NodeId, setup: &Setup, durable: &Self::Durable, now: Time, fx: &mut Effects<Self>) -> Self;
-
-    /// Called when the node crashes. It may cache state in `disk` that it would otherwise recompute after a
-    /// restart. This must only affect speed, never behaviour.
-    fn leave(&self, _disk: &mut Self::Durable) {}
-
-    /// Handles one input, issuing any resulting outputs through `fx` in order.
-    fn step(&mut self, now: Time, input: Input<Self::Message>, fx: &mut Effects<Self>);
-
-    /// Returns what the disk will contain once all pending writes complete. Used for restarts and in tests.
-    fn durable(&self) -> Self::Durable;
+    // Read-only views for the checker and the user interface.
 
     /// Returns a summary of the node for the timeline. Must be O(1), because it is called after every event.
     fn status(&self) -> Status;
@@ -336,6 +302,52 @@ pub trait Protocol: Clone + Debug + Hash {
     /// tests.
     fn sample_firings() -> Vec<Firing> {
         Vec::new()
+    }
+
+    // The rest is only for protocols that users write in JavaScript. A protocol in Rust keeps these defaults.
+
+    /// True if the protocol is a program that a user wrote. Such a protocol may throw exceptions and has to
+    /// make progress, and its writes always reach the disk within the event that makes them.
+    const IS_PROGRAM: bool = false;
+
+    /// Returns [`Protocol::SPEC`]. A program overrides this, because its messages and timers are only known
+    /// once it has been loaded.
+    #[inline(always)]
+    fn spec() -> &'static ProtocolSpec {
+        Self::SPEC
+    }
+
+    /// The invariants that a program probably relies on. Violating one guides a search and explains a
+    /// failure, but isn't a failure itself.
+    fn hints() -> &'static [InvariantInfo] {
+        &[]
+    }
+
+    /// Whether the role and term in [`Protocol::status`] can be trusted. A program may keep them in variables
+    /// that can't be identified.
+    fn shows_leadership() -> bool {
+        true
+    }
+
+    /// The status that goes into a run's fingerprint, if it isn't [`Protocol::status`]. This keeps the
+    /// fingerprints in links valid when a program's variables are recognised better.
+    fn fingerprinted_status(&self) -> Option<Status> {
+        None
+    }
+
+    /// The first `console.assert` that failed in this node's last step. Unlike an exception, it doesn't undo the step.
+    fn failed_assertion(&self) -> Option<&Exception> {
+        None
+    }
+
+    /// The exception that a program threw in this node's last step, if any.
+    fn exception(&self) -> Option<&Exception> {
+        None
+    }
+
+    /// The number of times that this node has called a program since it booted, and the last request.
+    fn last_call(&self) -> Option<(u32, String)> {
+        None
     }
 }
 
