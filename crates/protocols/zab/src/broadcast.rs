@@ -8,10 +8,10 @@ use crate::leader::{Leading, Stage};
 use crate::message::Packet;
 use crate::node::{Fx, Role, Zab};
 use crate::rules::{
-    self, CommitOnAQuorum, DeliverAfterCommit, LogBeforeAck, NextZxidOnly, ProposeToAllThatSynchronize,
+    DeliverAfterCommit, DeliverInOrder, LogBeforeAck, NextZxidOnly, ProposeToAllThatSynchronize,
 };
-use crate::{checks, without};
-use protocol::{Content, Fact, Index, NodeId, NodeSet, Term, Trust, is_majority};
+use crate::{narrate, without};
+use protocol::{Content, Fact, Index, NodeId, NodeSet, Term};
 
 impl Zab {
     /// Assigns a write the next zxid, logs it and sends it to the followers.
@@ -47,7 +47,7 @@ impl Zab {
     pub(crate) fn on_proposal(&mut self, leader: NodeId, epoch: Term, txn: Txn, fx: &mut Fx) {
         let zxid = txn.zxid;
         let last = self.history.last_zxid();
-        fx.check(|| checks::proposal(zxid, last));
+        narrate::proposal(zxid, last, fx);
 
         // Don't log a transaction twice.
         let is_here = |position| self.history.txn(position).as_ref() == Some(&txn);
@@ -82,9 +82,7 @@ impl Zab {
         let Some(learner) = leading.learner(from) else { return };
 
         learner.acked = learner.acked.max(index);
-        if index <= self.last_committed {
-            fx.check(|| checks::already_committed(zxid, self.history.zxid_at(self.last_committed)));
-        }
+        narrate::late_ack(self, zxid, index, fx);
         self.advance_commit(fx);
     }
 
@@ -94,31 +92,28 @@ impl Zab {
         let Role::Leading(leading) = &self.role else { return };
         let (Some(epoch), true) = (leading.epoch, leading.serves()) else { return };
 
-        // The leader's own copy only counts once it is on disk.
-        let own = without::leader_counts_itself_when_logged(self, fx).unwrap_or(self.flushing.durable_index);
-        let index = self.acked_by(self.majority(), leading, own);
-        let index = without::commit_on_a_quorum(self, leading, own, index, fx).unwrap_or(index);
-
-        // The step's card shows the count for what is being committed, or else for the next proposal in line.
-        let counted = index.max(self.last_committed + 1);
-        if counted <= self.history.last_index() {
-            fx.check(|| checks::acks(self.history.zxid_at(counted), self.acks(counted), self.servers.len()));
-        }
-
+        let index = self.count_acks(leading, fx);
         if index > self.last_committed {
             self.commit(epoch, index, fx);
         }
     }
 
+    /// Returns the highest index that a quorum has logged.
+    fn count_acks(&self, leading: &Leading, fx: &mut Fx) -> Index {
+        if fx.is_any_switched(without::COMMIT_RULES) {
+            return without::count_acks(self, leading, fx);
+        }
+
+        // The leader's own copy only counts once it is on disk.
+        let index = self.acked_by(self.majority(), leading, self.flushing.durable_index);
+        narrate::acks(self, leading, index, fx);
+        index
+    }
+
     /// Commits everything up to `index` and notifies the followers.
     fn commit(&mut self, epoch: Term, index: Index, fx: &mut Fx) {
         let acks = self.acks(index);
-        // Committing without a majority means that a rule is off, which has already been reported.
-        if is_majority(acks.len(), self.servers.len()) {
-            let zxid = self.history.zxid_at(index);
-            let trust = fx.trust(&rules::DURABLE_ACK_RULES);
-            fx.note(CommitOnAQuorum { zxid, have: acks.len(), servers: self.servers.len(), index, trust });
-        }
+        narrate::commit(self, index, acks, fx);
 
         let Role::Leading(leading) = &self.role else { return };
         let ready = leading.at_least(Stage::Synchronized);
@@ -158,14 +153,8 @@ impl Zab {
 
     /// Handles COMMIT on a follower.
     pub(crate) fn on_commit(&mut self, leader: NodeId, zxid: Zxid, fx: &mut Fx) {
-        fx.check(|| checks::commit(zxid, self.history.zxid_at(self.last_committed)));
         let index = self.history.floor(zxid);
-
-        // The transaction has the same index on the leader, unless a rule is off.
-        let position = if fx.trust(&[]) == Trust::Done { index } else { 0 };
-        if fx.is_on::<DeliverAfterCommit>() {
-            fx.note(DeliverAfterCommit { leader, zxid, index: position });
-        }
+        narrate::commit_received(self, leader, zxid, index, fx);
         self.commit_to(index, fx);
     }
 
@@ -185,8 +174,11 @@ impl Zab {
         }
 
         while self.last_delivered < self.last_committed {
-            let next = self.last_delivered + 1;
-            let index = without::deliver_in_order(self, next, fx).unwrap_or(next);
+            let mut index = self.last_delivered + 1;
+            if !self.delivers_in_order(index, fx) {
+                index = without::deliver_in_order(self);
+            }
+
             let Some(content) = self.history.content(index).cloned() else { return };
             self.last_delivered = index;
             fx.fact(|| Fact::Applied { index, content: content.hash() });
@@ -203,13 +195,20 @@ impl Zab {
         }
     }
 
+    /// Checks the rule that the transaction at `next` is delivered before any later ones that are committed.
+    fn delivers_in_order(&self, next: Index, fx: &mut Fx) -> bool {
+        let zxid_at = |index| self.history.zxid_at(index);
+        next >= self.last_committed
+            || fx.obeys(DeliverInOrder { zxid: zxid_at(next), last: zxid_at(self.last_committed) })
+    }
+
     /// Skips the replay after a restart by reusing the state cached at the crash. The rules still fire as if
     /// each transaction were delivered.
     fn replay_from_cache(&mut self, fx: &mut Fx) {
         let Some((last, state_machine)) = self.history.led_to(self.last_committed) else { return };
         if fx.is_known(last) {
             for next in 1..=last {
-                without::deliver_in_order(self, next, fx);
+                self.delivers_in_order(next, fx);
             }
             self.state_machine = state_machine.clone();
             self.last_delivered = last;

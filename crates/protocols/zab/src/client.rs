@@ -8,7 +8,7 @@ use crate::follower::Following;
 use crate::history::Zxid;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
-use crate::rules::{RefuseClientsAhead, SyncAsksTheLeader, SyncBeforeRead};
+use crate::rules::{RefuseClientsAhead, ServeAfterUptodate, SyncAsksTheLeader, SyncBeforeRead};
 use crate::without;
 use protocol::{Answer, ClientId, Command, Content, NodeId, Op};
 
@@ -72,7 +72,10 @@ impl Zab {
     /// behind a client that stays connected, so checking every request refuses the same clients.
     fn admits(&self, command: &Command, fx: &mut Fx) -> bool {
         let seen = Zxid::from_bits(command.last_seen());
-        if seen == Zxid::default() || without::admits_before_uptodate(self, seen) {
+        if seen == Zxid::default() {
+            return true;
+        }
+        if fx.is_off::<ServeAfterUptodate>() && without::admits_before_uptodate(self, seen) {
             return true;
         }
 

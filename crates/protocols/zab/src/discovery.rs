@@ -9,9 +9,11 @@ use crate::history::{Txn, Zxid};
 use crate::leader::{Introduction, Learner, Stage};
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
-use crate::rules::{AcceptNoEarlierEpoch, AckAnEpochOnce, EpochAboveAll, LeaderKnowsMost};
+use crate::rules::{
+    AcceptNoEarlierEpoch, AckAnEpochOnce, EpochAboveAll, LeaderKnowsMost, NewleaderQuorumFirst,
+};
 use crate::snapshot::Snapshot;
-use crate::{checks, without};
+use crate::{narrate, without};
 use protocol::{Fact, NodeId, Term, Time};
 use std::sync::Arc;
 
@@ -41,7 +43,7 @@ impl Zab {
 
                 match epoch {
                     Some(epoch) => {
-                        fx.check(|| checks::late_follower(epoch));
+                        narrate::late_follower(epoch, fx);
                         fx.send_when_durable(from, self.to(from, Packet::LeaderInfo { epoch }));
                     }
                     None => self.propose_epoch(fx),
@@ -59,7 +61,7 @@ impl Zab {
             return;
         }
 
-        fx.check(|| checks::follower_infos(connected.with(self.id), self.servers.len()));
+        narrate::follower_infos(self, connected, fx);
         if !self.is_quorum(connected.len() + 1, fx) {
             return;
         }
@@ -144,7 +146,7 @@ impl Zab {
         if let Some(current_epoch) = current_epoch {
             let own = StateSummary { current_epoch: self.current_epoch, last_zxid: self.history.last_zxid() };
             let theirs = StateSummary { current_epoch, last_zxid };
-            fx.check(|| checks::follower_history(theirs, own));
+            narrate::follower_history(theirs, own, fx);
 
             let knows_more = theirs.is_more_recent_than(from, own, self.id, fx);
             let takes_over = self.options.leader_takes_over;
@@ -173,9 +175,7 @@ impl Zab {
             acked = acked.with(self.id);
         }
 
-        if !acked.is_empty() {
-            fx.check(|| checks::epoch_acks(acked, self.servers.len()));
-        }
+        narrate::epoch_acks(self, acked, fx);
         if !acked.has(self.id) || !self.is_quorum(acked.len(), fx) {
             return;
         }
@@ -193,6 +193,10 @@ impl Zab {
         let followers = leading.at_least(Stage::Repeated);
         self.start_pinging(fx);
         followers.iter().for_each(|node| self.sync_follower(node, fx));
-        without::newleader_quorum_first(self, fx);
+
+        narrate::new_leader_sent(self, fx);
+        if fx.is_off::<NewleaderQuorumFirst>() {
+            without::newleader_quorum_first(self, fx);
+        }
     }
 }

@@ -15,7 +15,7 @@ use crate::rules::{
     AdoptABetterVote, AdoptALargerId, AdoptALargerZxid, AnswerEarlierRounds, Cause, EpochBeforeZxid,
     JoinWhomAQuorumFollows, LargerIdBreaksTies, VotesOfThisRoundOnly, WaitForBetterVotes,
 };
-use crate::{checks, without};
+use crate::{narrate, without};
 use protocol::{NodeId, NodeSet, Term, Time, is_majority};
 use std::cmp::Ordering;
 
@@ -57,7 +57,15 @@ impl StateSummary {
         than: NodeId,
         fx: &mut Fx,
     ) -> bool {
-        without::epoch_before_zxid(whose, self, other, than, fx).unwrap_or(self > other)
+        let is_more_recent = self > other;
+
+        // The order of the two comparisons only matters if the later epoch has the smaller zxid.
+        let (epoch, other_epoch) = (self.current_epoch, other.current_epoch);
+        let epoch_decides = epoch != other_epoch && is_more_recent != (self.last_zxid > other.last_zxid);
+        if epoch_decides && !fx.obeys(EpochBeforeZxid { one: whose, epoch, other_epoch, other: than }) {
+            return without::epoch_before_zxid(self, other);
+        }
+        is_more_recent
     }
 }
 
@@ -122,9 +130,12 @@ impl Zab {
     /// Returns the zxid of the last transaction that this server has *logged*, whether or not it is
     /// committed.
     pub(crate) fn last_logged_zxid(&self, fx: &mut Fx) -> Zxid {
-        let last = self.history.last_zxid();
-        let zxid = without::report_what_is_logged(self, fx).unwrap_or(last);
-        without::snapshot_counts_as_history(self, fx).unwrap_or(zxid)
+        if fx.is_any_switched(without::LAST_ZXID_RULES) {
+            return without::last_logged_zxid(self, fx);
+        }
+
+        narrate::last_logged_zxid(self, fx);
+        self.history.last_zxid()
     }
 
     /// Broadcasts this server's current vote and recounts the votes.
@@ -220,7 +231,7 @@ impl Zab {
     /// Handles a vote from another LOOKING server.
     fn on_vote(&mut self, from: NodeId, vote: Vote, round: u32, fx: &mut Fx) {
         let own_round = self.logical_clock;
-        fx.check(|| checks::round(round, own_round));
+        narrate::round(round, own_round, fx);
 
         match round.cmp(&own_round) {
             Ordering::Greater => {
@@ -256,7 +267,7 @@ impl Zab {
     }
 
     fn adopt_if_better(&mut self, vote: Vote, fx: &mut Fx) -> bool {
-        fx.check(|| checks::vote(vote, self.vote));
+        narrate::vote(vote, self.vote, fx);
         let adopts = self.is_better(vote, fx) && self.obeys_better_vote(vote, fx);
         if adopts {
             self.vote = vote;
@@ -292,16 +303,17 @@ impl Zab {
     /// Counts the votes that match this server's. With a quorum, it waits briefly for a better vote and then
     /// ends the election.
     fn count_votes(&mut self, fx: &mut Fx) {
-        let servers = self.servers.len();
         let vote = self.vote;
-        let Role::Looking(looking) = &mut self.role else { return };
+        let Role::Looking(looking) = &self.role else { return };
         if self.options.oracle {
             return;
         }
 
-        fx.check(|| checks::votes(vote, looking.supporters(vote), servers));
-        let have = looking.supporters(vote).len();
-        if !is_majority(have, servers) && !without::quorum_is_a_majority(have, servers, fx) {
+        narrate::votes(self, looking, fx);
+        let has_quorum = self.is_quorum(looking.supporters(vote).len(), fx);
+
+        let Role::Looking(looking) = &mut self.role else { return };
+        if !has_quorum {
             if looking.finalizing.take().is_some() {
                 fx.cancel_timer(FINALIZE);
             }
@@ -329,7 +341,7 @@ impl Zab {
         } else if looking.finalizing.is_none() {
             return;
         } else {
-            fx.check(|| checks::final_vote(self.vote));
+            narrate::final_vote(self.vote, fx);
         }
         self.end_election(now, fx);
     }

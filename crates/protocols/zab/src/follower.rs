@@ -3,10 +3,10 @@
 //! A follower connects to the leader it elected and goes through discovery, synchronization and broadcast
 //! with it. If the connection closes or the leader goes quiet, it starts a new election.
 
-use crate::checks;
 use crate::display::spec::LIMIT;
 use crate::history::{History, Txn, Zxid};
 use crate::message::Packet;
+use crate::narrate;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::rules::{Cause, NoLeaderNoFollower};
 use crate::snapshot::Snapshot;
@@ -99,9 +99,7 @@ impl Zab {
         }
 
         self.restart_limit_timer(fx);
-        if matches!(packet, Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. }) {
-            fx.check(checks::planned);
-        }
+        narrate::plan(&packet, fx);
 
         match packet {
             Packet::Diff { txns, .. } => {

@@ -115,15 +115,16 @@
 //! | `durable.rs` | persistent state and pending writes |
 //! | `message.rs` | the messages |
 //! | `rules` | each rule's name, source and sentences |
+//! | `narrate.rs` | reports that no rule's condition provides, such as counts |
 //! | `without.rs` | the faulty behaviour when a rule is switched off |
 //! | `options.rs` | the options that a run can set |
 //! | `display` | terminology and state descriptions, for display only |
 //!
 //! A server is a pure state machine ([`protocol::Protocol`]) that turns one input into effects. The code
 //! checks each rule by name at the point where it applies, as in `fx.allows(…, LeaderKnowsMost { … })`, so
-//! the rule can be explained, counted and switched off. Calls to `without::` only matter when a rule is off.
-//! Skip them and what remains is ZAB. The scenarios in `tests/counterexamples` show the failure that each
-//! rule prevents.
+//! the rule can be explained, counted and switched off. With every rule on, nothing in `without` is called, and
+//! `narrate` only reports to the page and the checker. The scenarios in `tests/counterexamples` show the failure
+//! that each rule prevents.
 //!
 //! # Design choices
 //!
@@ -141,7 +142,7 @@
 //!   connection, but clients here have no connections. The server that last answered a client can't be behind
 //!   it, because a restarted server only serves clients after UPTODATE.
 //!
-//! # Left out
+//! # Not implemented
 //!
 //! * Observers, reconfiguration, watches and session expiry.
 //! * *Fuzzy* snapshots. ZooKeeper keeps changing its state while saving it and replays those transactions
@@ -153,7 +154,6 @@
 //! * Disk errors other than torn writes.
 
 mod broadcast;
-mod checks;
 mod client;
 mod discovery;
 mod display;
@@ -163,6 +163,7 @@ mod follower;
 mod history;
 mod leader;
 mod message;
+mod narrate;
 mod node;
 mod options;
 pub mod rules;

@@ -11,7 +11,7 @@ use crate::history::{History, Zxid};
 use crate::leader::{Introduction, Leading};
 use crate::message::{Message, Packet, ServerState, Vote};
 use crate::options::Options;
-use crate::rules::{self, AcceptedEpochSurvivesCrash, Cause, CurrentEpochSurvivesCrash};
+use crate::rules::{self, AcceptedEpochSurvivesCrash, Cause, CurrentEpochSurvivesCrash, QuorumIsAMajority};
 use crate::snapshot::Snapshot;
 use crate::without;
 use protocol::{
@@ -288,7 +288,9 @@ impl Zab {
     /// Whether `have` servers form a quorum.
     pub(crate) fn is_quorum(&self, have: usize, fx: &mut Fx) -> bool {
         let servers = self.servers.len();
-        is_majority(have, servers) || without::quorum_is_a_majority(have, servers, fx)
+
+        // Fewer than half are too few even with the rule off.
+        2 * have >= servers && fx.allows(is_majority(have, servers), QuorumIsAMajority { have, servers })
     }
 
     pub(crate) fn state(&self) -> ServerState {

@@ -16,7 +16,7 @@ mod synchronization;
 
 pub(crate) use self::{broadcast::*, discovery::*, election::*, snapshot::*, synchronization::*};
 use crate::history::Zxid;
-use protocol::{Claim, Field, Index, PastAction, RuleId, RuleInfo, Trust};
+use protocol::{Claim, Clause, Field, Index, PastAction, RuleId, RuleInfo, Trust};
 
 protocol::rules! {
     [pub] crate::Zab;
@@ -115,6 +115,15 @@ protocol::rules! {
 const SAFETY: RuleInfo = RuleInfo::SAFETY;
 const LIVENESS: RuleInfo = RuleInfo::LIVENESS;
 const OPTION: RuleInfo = RuleInfo::OPTION;
+
+// The headings in *Zab 1.0* that a step's card cites.
+pub(crate) const DISCOVERY: &str = "phase 1";
+pub(crate) const SYNCHRONIZATION: &str = "phase 2";
+pub(crate) const BROADCAST: &str = "phase 3";
+
+pub(crate) const fn zab(heading: &'static str, rule: RuleId) -> Clause {
+    Clause { paper: "Zab 1.0", heading, rule }
+}
 
 /// Why a follower leaves its leader, or a leader steps down.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -9,10 +9,10 @@ use crate::leader::Stage;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::rules::{
-    self, AckNewleaderWhenDurable, HistoryBeforeEpoch, NewleaderQuorumFirst, ServeAfterUptodate,
-    SnapWhatIsGone, TruncateWhatTheLeaderLacks, UptodateTellsAllCommitted,
+    AckNewleaderWhenDurable, HistoryBeforeEpoch, ServeAfterUptodate, SnapWhatIsGone,
+    TruncateWhatTheLeaderLacks, UptodateTellsAllCommitted,
 };
-use crate::{checks, without};
+use crate::{narrate, without};
 use protocol::{Fact, Index, NodeId, Term};
 
 impl Zab {
@@ -62,7 +62,7 @@ impl Zab {
         }
 
         let txns = self.history.between(shared, last);
-        fx.check(|| checks::last_zxid(theirs, self.history.zxid_at(shared)));
+        narrate::last_zxid(self, theirs, shared, fx);
         if self.history.zxid_at(shared) == theirs {
             return Packet::Diff { epoch, txns };
         }
@@ -133,21 +133,12 @@ impl Zab {
             acked = acked.with(self.id);
         }
 
-        if !acked.is_empty() {
-            fx.check(|| checks::new_leader_acks(acked, self.servers.len()));
-        }
+        narrate::new_leader_acks(self, acked, fx);
         if !acked.has(self.id) || !self.is_quorum(acked.len(), fx) {
             return;
         }
 
-        let trust = fx.trust(&rules::DURABLE_ACK_RULES);
-        fx.note(NewleaderQuorumFirst {
-            have: acked.len(),
-            servers: self.servers.len(),
-            epoch: self.accepted_epoch,
-            initial: leading.initial,
-            trust,
-        });
+        narrate::established(self, acked, leading.initial, fx);
         self.start_broadcast(fx);
     }
 

@@ -1,10 +1,7 @@
 //! The faulty behaviour of a server when one of its rules is switched off.
 //!
-//! Keeping it here leaves the other files as a complete, correct ZAB if you ignore every call to `without::`.
-//! Each function is named after the missing rule.
-//!
-//! Some functions are only called when their rule is off. The rest are always called and report the rule
-//! where it makes a difference. While the rule is on, they return `None` or `false`, or do nothing.
+//! None of this is correct ZAB. Each function is named after its rule and is only called when that rule is off, so
+//! you can skip every call to `without` when reading the code as plain ZAB.
 
 use crate::display::spec::FINALIZE;
 use crate::durable::Durable;
@@ -12,19 +9,12 @@ use crate::election::StateSummary;
 use crate::follower::Plan;
 use crate::history::{Txn, Zxid};
 use crate::leader::Leading;
+use crate::narrate;
 use crate::node::{Fx, Role, Zab};
-use crate::rules::{
-    CommitOnAQuorum, DeliverAfterCommit, DeliverInOrder, EpochBeforeZxid, LeaderCountsItselfWhenLogged,
-    NewleaderQuorumFirst, QuorumIsAMajority, ReportWhatIsLogged, ServeAfterUptodate, SnapshotCountsAsHistory,
-};
-use protocol::{Fact, Index, NodeId, Span, Term};
+use crate::rules::{self, DeliverAfterCommit, ServeAfterUptodate};
+use protocol::{Fact, Index, NodeId, RuleSet, Span, Term};
 
 // All phases.
-
-/// Treats exactly half of the servers as a quorum.
-pub(crate) fn quorum_is_a_majority(have: usize, servers: usize, fx: &mut Fx) -> bool {
-    2 * have == servers && fx.allows(false, QuorumIsAMajority { have, servers })
-}
 
 /// Uses `currentEpoch` as the accepted epoch after a restart.
 pub(crate) fn accepted_epoch_survives_crash(memory: &mut Durable) {
@@ -49,35 +39,26 @@ pub(crate) fn drop_torn_transactions(disk: &mut Durable, torn: &Txn, fx: &mut Fx
 // Phase 0: election.
 
 /// Compares histories by zxid alone, ignoring their epochs.
-pub(crate) fn epoch_before_zxid(
-    whose: NodeId,
-    one: StateSummary,
-    other: StateSummary,
-    than: NodeId,
-    fx: &mut Fx,
-) -> Option<bool> {
-    let has_greater_zxid = one.last_zxid > other.last_zxid;
-    let differs = one.current_epoch != other.current_epoch && (one > other) != has_greater_zxid;
-    if !differs {
-        return None;
-    }
-
-    let rule = EpochBeforeZxid {
-        one: whose,
-        epoch: one.current_epoch,
-        other_epoch: other.current_epoch,
-        other: than,
-    };
-    (!fx.obeys(rule)).then_some(has_greater_zxid)
+pub(crate) fn epoch_before_zxid(one: StateSummary, other: StateSummary) -> bool {
+    one.last_zxid > other.last_zxid
 }
 
-/// Reports the last *processed* transaction, which is the last one known to be committed or on disk at boot.
-pub(crate) fn report_what_is_logged(zab: &Zab, fx: &mut Fx) -> Option<Zxid> {
-    let last = zab.history.last_index();
-    let processed = zab.last_committed.max(zab.loaded).min(last);
-    let logged = zab.history.last_zxid();
-    let known = zab.history.zxid_at(processed);
-    (processed < last && !fx.obeys(ReportWhatIsLogged { logged, processed: known })).then_some(known)
+/// The rules that [`last_logged_zxid`] may break.
+pub(crate) const LAST_ZXID_RULES: RuleSet =
+    RuleSet::of(&[rules::REPORT_WHAT_IS_LOGGED, rules::SNAPSHOT_COUNTS_AS_HISTORY]);
+
+/// Reports only the last transaction that the server has processed, or an empty history if it only has a snapshot.
+pub(crate) fn last_logged_zxid(zab: &Zab, fx: &mut Fx) -> Zxid {
+    let mut zxid = zab.history.last_zxid();
+    if let Some(rule) = narrate::unprocessed_tail(zab)
+        && !fx.obeys(rule)
+    {
+        zxid = rule.processed;
+    }
+    if narrate::only_a_snapshot(zab).is_some_and(|rule| !fx.obeys(rule)) {
+        zxid = Zxid::default();
+    }
+    zxid
 }
 
 /// Ends the election immediately.
@@ -96,17 +77,7 @@ pub(crate) fn epoch_above_all(own: Term) -> Term {
 
 /// Starts serving clients as soon as discovery is over.
 pub(crate) fn newleader_quorum_first(zab: &mut Zab, fx: &mut Fx) {
-    // NEWLEADER has only just been sent, so no follower has acknowledged it.
-    let rule = NewleaderQuorumFirst {
-        have: 0,
-        servers: zab.servers.len(),
-        epoch: zab.accepted_epoch,
-        initial: 0,
-        trust: fx.trust(&[]),
-    };
-    if fx.allows(false, rule) {
-        zab.start_broadcast(fx);
-    }
+    zab.start_broadcast(fx);
 }
 
 /// Writes the new epoch before the synchronized history.
@@ -135,43 +106,32 @@ pub(crate) fn admits_before_uptodate(zab: &Zab, seen: Zxid) -> bool {
 
 // Phase 3: broadcast.
 
-/// Counts the leader's own copy of transactions that aren't on its disk yet.
-pub(crate) fn leader_counts_itself_when_logged(zab: &Zab, fx: &mut Fx) -> Option<Index> {
-    let last = zab.history.last_index();
-    let zxid = zab.history.last_zxid();
-    let is_pending = zab.flushing.durable_index < last;
-    (is_pending && fx.allows(false, LeaderCountsItselfWhenLogged { zxid })).then_some(last)
-}
+/// The rules that [`count_acks`] may break.
+pub(crate) const COMMIT_RULES: RuleSet = RuleSet::of(&[
+    rules::LEADER_COUNTS_ITSELF_WHEN_LOGGED,
+    rules::QUORUM_IS_A_MAJORITY,
+    rules::COMMIT_ON_A_QUORUM,
+]);
 
-/// Commits everything that the leader has proposed. Without `quorum-is-a-majority`, commits what half of the
-/// servers have logged.
-pub(crate) fn commit_on_a_quorum(
-    zab: &Zab,
-    leading: &Leading,
-    own: Index,
-    on_a_quorum: Index,
-    fx: &mut Fx,
-) -> Option<Index> {
-    let servers = zab.servers.len();
-    let mut index = on_a_quorum;
-    if servers.is_multiple_of(2) {
-        let half = zab.acked_by(servers / 2, leading, own);
-        if half > index.max(zab.last_committed) && quorum_is_a_majority(servers / 2, servers, fx) {
-            index = half;
-        }
+/// Returns what a leader that miscounts thinks it may commit. It may count its own copy before that is on disk,
+/// settle for half of the servers, or commit everything that it has proposed.
+pub(crate) fn count_acks(zab: &Zab, leading: &Leading, fx: &mut Fx) -> Index {
+    let last = zab.history.last_index();
+    let counts_early = narrate::unlogged_own_copy(zab).is_some_and(|rule| fx.allows(false, rule));
+    let own = if counts_early { last } else { zab.flushing.durable_index };
+
+    let mut index = zab.acked_by(zab.majority(), leading, own);
+    if let Some((half, rule)) = narrate::logged_by_half(zab, leading, own, index)
+        && fx.allows(false, rule)
+    {
+        index = half;
+    }
+    if narrate::next_in_line(zab, index, fx).is_some_and(|rule| fx.allows(false, rule)) {
+        index = last;
     }
 
-    let last = zab.history.last_index();
-    let next = index.max(zab.last_committed) + 1;
-    if next <= last {
-        let zxid = zab.history.zxid_at(next);
-        let have = zab.acks(next).len();
-        if fx.allows(false, CommitOnAQuorum { zxid, have, servers, index: next, trust: fx.trust(&[]) }) {
-            index = last;
-        }
-    }
-
-    (index > on_a_quorum).then_some(index)
+    narrate::copies(zab, index, fx);
+    index
 }
 
 /// Delivers a proposal on a follower as soon as it is logged.
@@ -180,11 +140,9 @@ pub(crate) fn deliver_after_commit(zab: &mut Zab, leader: NodeId, index: Index, 
     zab.commit_to(index, fx);
 }
 
-/// Skips to the last committed transaction. This makes no difference if there is only one to deliver.
-pub(crate) fn deliver_in_order(zab: &Zab, next: Index, fx: &mut Fx) -> Option<Index> {
-    let zxid = zab.history.zxid_at(next);
-    let last = zab.history.zxid_at(zab.last_committed);
-    (next < zab.last_committed && !fx.obeys(DeliverInOrder { zxid, last })).then_some(zab.last_committed)
+/// Skips to the last committed transaction.
+pub(crate) fn deliver_in_order(zab: &Zab) -> Index {
+    zab.last_committed
 }
 
 // Snapshots.
@@ -192,12 +150,4 @@ pub(crate) fn deliver_in_order(zab: &Zab, next: Index, fx: &mut Fx) -> Option<In
 /// Commits and delivers the whole log so that the snapshot covers it.
 pub(crate) fn snapshot_only_delivered(zab: &mut Zab, fx: &mut Fx) {
     zab.commit_to(zab.history.last_index(), fx);
-}
-
-/// Reports an empty history if the server has a snapshot but an empty log.
-pub(crate) fn snapshot_counts_as_history(zab: &Zab, fx: &mut Fx) -> Option<Zxid> {
-    let last = zab.history.last_index();
-    let zxid = zab.history.last_zxid();
-    let matters = last > 0 && last == zab.snapshot_index();
-    (matters && !fx.obeys(SnapshotCountsAsHistory { zxid })).then(Zxid::default)
 }

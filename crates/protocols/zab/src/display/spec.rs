@@ -5,8 +5,8 @@ use super::topics::TOPICS;
 use crate::options::OPTIONS;
 use crate::rules::RULES;
 use protocol::{
-    Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, Pace, ProtocolSpec, RoleInfo,
-    RoleKind, TimerId, TimerInfo,
+    Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, Notation, Pace, ProtocolSpec,
+    RoleInfo, RoleKind, TimerId, TimerInfo,
 };
 
 /// Fires when a LOOKING server should resend its vote.
@@ -37,7 +37,7 @@ pub(crate) static ZAB: ProtocolSpec = ProtocolSpec {
     no_damage: "ZAB's servers do not look for damage here. `wipe` takes the whole disk",
     channel: Channel::Fifo,
     slots: false,
-    notation: crate::checks::NOTATION,
+    notation: NOTATION,
     roles: ROLES,
     timers: &[
         TimerInfo { key: "notification", name: "notification timer", ring: false },
@@ -245,3 +245,12 @@ const INVARIANTS: &[InvariantInfo] = &[
         source: "ZooKeeper Programmer's Guide, Consistency Guarantees; ZooKeeper paper, §4.4",
     },
 ];
+
+/// The names in *Zab 1.0*.
+const NOTATION: Notation = Notation {
+    is_camel_case: true,
+    log: Some("history"),
+    omitted: &["phase"],
+    per_peer: &["acked"],
+    ..Notation::PLAIN
+};

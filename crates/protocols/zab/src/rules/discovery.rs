@@ -1,7 +1,6 @@
 //! The rules for phase 1, which establishes a new epoch and checks that the leader is fit to lead it.
 
-use super::{LIVENESS, SAFETY};
-use crate::checks::{DISCOVERY, zab};
+use super::{DISCOVERY, LIVENESS, SAFETY, zab};
 use crate::history::Zxid;
 use protocol::{Check, Grade, NodeId, Rule, RuleId, RuleInfo, Shape, Term, Verdict, Wording, compared, rule};
 

@@ -1,7 +1,6 @@
 //! The rules for phase 2, in which the followers adopt the leader's history.
 
-use super::{LIVENESS, SAFETY, logged};
-use crate::checks::{SYNCHRONIZATION, zab};
+use super::{LIVENESS, SAFETY, SYNCHRONIZATION, logged, zab};
 use crate::history::Zxid;
 use protocol::{
     Check, Claim, Grade, Index, NodeId, PastAction, Rule, RuleId, RuleInfo, Shape, Term, Trust, Verdict,
