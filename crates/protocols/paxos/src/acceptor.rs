@@ -25,7 +25,7 @@ impl Paxos {
         if fx.refuses(ballot < promised, PromiseHigherOnly { ballot, promised, proposer: from }) {
             return self.refuse(from, ballot, fx);
         }
-        if with::refuses_promise(self, from, ballot, fx) {
+        if fx.is_any_switched(with::PROMISING_RULES) && with::refuses_promise(self, from, ballot, fx) {
             return self.refuse(from, ballot, fx);
         }
 
@@ -53,7 +53,7 @@ impl Paxos {
         }
 
         let proposal = Proposal { ballot, value: value.clone() };
-        if with::refuses_proposal(self, from, &proposal, fx) {
+        if fx.is_any_switched(with::ACCEPTING_RULES) && with::refuses_proposal(self, from, &proposal, fx) {
             return self.refuse(from, ballot, fx);
         }
 

@@ -2,7 +2,7 @@
 //! ballots are for different proposals and can't be added together.
 
 use crate::proposal::{Ballot, Proposal};
-use crate::rules::{CountAcceptorsOnce, Shared};
+use crate::rules::{CountAcceptorsOnce, CountPerBallot, Shared};
 use crate::without;
 use protocol::{Effects, NodeId};
 
@@ -32,7 +32,13 @@ pub(crate) fn add<P: Shared>(
         return None;
     }
     acceptors.push(from);
-    Some(without::count_per_ballot(counts, ballot, fx).unwrap_or_else(|| counts[position].clone()))
+
+    if let Some(other) = counts.iter().map(|count| count.proposal.ballot).find(|other| *other != ballot)
+        && !fx.obeys(CountPerBallot { ballot, other })
+    {
+        return Some(without::count_per_ballot(counts));
+    }
+    Some(counts[position].clone())
 }
 
 /// Returns the acceptors known to have accepted `ballot`.

@@ -11,8 +11,8 @@ use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value};
 use crate::proposer::Role;
 use crate::quorum::{Quorum, bits};
-use crate::rules::{self, DecideOnMajority};
-use crate::{checks, with};
+use crate::rules::{self, AllMustAccept, DecideOnMajority};
+use crate::{narrate, with};
 use protocol::{Answer, Command, Fact, NodeId};
 
 /// What a server knows about the outcome. This is lost in a crash, and the server relearns it by running a
@@ -39,26 +39,22 @@ impl Paxos {
     /// proposer has given up.
     pub(crate) fn on_accepted(&mut self, from: NodeId, ballot: Ballot, value: Value, fx: &mut Fx) {
         if self.learner.decided.is_some() {
-            return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
+            return narrate::already_chosen(fx);
         }
 
-        let counted = count::add(&mut self.learner.counts, from, Proposal { ballot, value }, fx);
-        let Some(Count { proposal, acceptors }) = counted else { return };
-        let have = acceptors.len();
+        let counts = &mut self.learner.counts;
+        let Some(count) = count::add(counts, from, Proposal { ballot, value }, fx) else { return };
         let servers = self.servers.len();
-        let quorum = Quorum::phase_2(self.options.quorums, servers);
-        fx.check(|| {
-            checks::acceptances(rules::DECIDE_ON_MAJORITY, proposal.ballot, &acceptors, quorum.size())
-        });
+        let quorum = Quorum::phase_2(self.options.quorums, servers, fx);
+        narrate::acceptances(&count, quorum, fx);
 
-        let is_enough = quorum.is_reached(have, fx);
-        let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
-        if with::all_must_accept(have, servers, proposal.ballot, fx) {
+        let Count { proposal, acceptors } = count;
+        let (have, needed) = (acceptors.len(), quorum.needed);
+        if fx.is_on::<AllMustAccept>() && with::all_must_accept(have, servers, proposal.ballot, fx) {
             return;
         }
-
-        let rule = DecideOnMajority { have, needed: quorum.needed(fx), ballot: proposal.ballot, trust };
-        if !fx.allows(is_enough, rule) {
+        let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
+        if !fx.allows(have >= needed, DecideOnMajority { have, needed, ballot: proposal.ballot, trust }) {
             return;
         }
 
@@ -76,9 +72,9 @@ impl Paxos {
     /// Handles a `Decide` from a server that has counted a majority.
     pub(crate) fn on_decide(&mut self, ballot: Ballot, value: Value, fx: &mut Fx) {
         if self.learner.decided.is_some() {
-            return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
+            return narrate::already_chosen(fx);
         }
-        fx.check(|| checks::decision_received(rules::DECIDE_ON_MAJORITY, ballot));
+        narrate::decision_received(ballot, fx);
         self.decide(Proposal { ballot, value }, false, fx);
     }
 

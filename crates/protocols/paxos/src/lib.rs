@@ -6,8 +6,8 @@
 //!
 //! # The problem (§2.1)
 //!
-//! Servers propose values, and exactly one of them should be chosen. No server may believe that a value has
-//! been chosen unless it really has. Messages can be lost, duplicated or delayed indefinitely. Servers can
+//! Servers propose values and have to settle on exactly one, without any server ever being mistaken about the
+//! outcome. Messages can be lost, duplicated or delayed indefinitely. Servers can
 //! crash and restart with only what is on their disks, but they never lie.
 //!
 //! There are three roles. *Proposers* suggest values, *acceptors* choose between them, and *learners* find
@@ -22,12 +22,12 @@
 //! Unfortunately, acceptors must be allowed to accept more than once. If three proposers start at the same
 //! time and each acceptor keeps the first value it receives, no value may ever reach a majority. So proposals
 //! are numbered with **ballots**, and an acceptor may accept several. This is safe as long as one condition
-//! holds: *if a value is chosen in one ballot, every higher ballot proposes the same value* (P2b).
+//! holds: *once a ballot has chosen a value, no higher ballot proposes a different one* (P2b).
 //!
 //! To meet that condition, a proposer needs to know what lower ballots have chosen or might still choose. It
 //! can't predict the future, so it rules the future out: it asks a majority of acceptors to report what they
 //! last accepted, and to promise not to accept any lower ballot from now on. The reports determine what it
-//! may propose (P2c): the value of the highest-numbered proposal reported, or any value if there are none.
+//! may propose (P2c): the report with the highest ballot decides, and without reports any value will do.
 //!
 //! # The protocol (§2.2, §2.3)
 //!
@@ -71,6 +71,7 @@
 //! | `quorum.rs` | quorum sizes: majorities, or the flexible quorums that options set |
 //! | `count.rs`, `outbox.rs` | acceptor counts and a server's messages to itself (shared with Multi-Paxos) |
 //! | `rules` | the named rules, with their sources and explanations |
+//! | `narrate.rs` | reports that no rule's condition provides, such as counts |
 //! | `without.rs` | what a server does when a rule is switched off |
 //! | `with.rs` | what it does under extra rules that aren't part of Paxos |
 //! | `options.rs` | the options that a run can set |
@@ -79,8 +80,8 @@
 //!
 //! The code checks each rule by name at the point where it matters, so that the rule can be explained, counted
 //! and switched off. With every rule on, `fx.allows(condition, …)` and `fx.refuses(condition, …)` return their
-//! condition, and `fx.obeys(…)` returns true. Calls to `without::` and `with::` only matter when the rules have
-//! been changed. Skip them, and what remains is plain Paxos.
+//! condition, and `fx.obeys(…)` returns true. Nothing in `without` or `with` is called, and `narrate` only
+//! reports to the page and the checker.
 //!
 //! The decree is stored at index 1 of a log that never grows. A server becomes a proposer when it receives a
 //! client's command. Once the decree is decided, the client whose command was chosen gets the state machine's
@@ -106,13 +107,13 @@
 //!   or weights.
 
 mod acceptor;
-mod checks;
 mod count;
 mod display;
 mod durable;
 mod learner;
 mod message;
 pub mod multi;
+mod narrate;
 mod node;
 mod options;
 mod outbox;

@@ -72,17 +72,17 @@
 //! | `replay.rs` | a cache that speeds up replaying decisions after a restart |
 //! | `slots.rs` | a sparse array of slots |
 //!
-//! `node.rs`, `durable.rs`, `message.rs`, `options.rs`, `display`, `rules` and `without.rs` have the same
-//! jobs as in single-decree Paxos.
+//! `node.rs`, `durable.rs`, `message.rs`, `options.rs`, `display`, `rules`, `narrate.rs` and `without.rs` have
+//! the same jobs as in single-decree Paxos.
 
 mod acceptor;
-mod checks;
 mod commander;
 mod display;
 mod durable;
 mod leader;
 mod learner;
 mod message;
+mod narrate;
 mod node;
 mod options;
 mod replay;

@@ -11,7 +11,7 @@ use crate::options::Options;
 use crate::outbox::Outbox;
 use crate::proposal::{self, Ballot, Proposal};
 use crate::proposer::Role;
-use crate::rules::{self, AcceptedSurvivesCrash, PromiseSurvivesCrash};
+use crate::rules::{self, AcceptedSurvivesCrash, NeverReturn, PromiseSurvivesCrash};
 use crate::{with, without};
 use protocol::{
     Cell, Command, Content, Effects, FactView, Firing, Index, Input, NodeId, NodeSet, NodeView, Protocol,
@@ -80,12 +80,14 @@ impl Protocol for Paxos {
             executed: false,
             outbox: Outbox::of(id),
         };
-        with::boot(&mut paxos, fx);
+        if fx.is_on::<NeverReturn>() {
+            with::boot(&mut paxos, fx);
+        }
         paxos
     }
 
     fn step(&mut self, _: Time, input: Input<Message>, fx: &mut Fx) {
-        if with::never_return(self, fx) {
+        if fx.is_on::<NeverReturn>() && with::never_return(self, fx) {
             return;
         }
 

@@ -10,9 +10,10 @@ use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value, next_ballot};
 use crate::quorum::{Quorum, bits};
 use crate::rules::{
-    self, AdoptReportedValue, BackOff, CountAcceptorsOnce, PromiseForThisBallot, PromisesBeforeAccept,
+    AdoptReportedValue, AllMustPromise, AnswerAfterDecision, BackOff, CountAcceptorsOnce, OneAttempt,
+    OneProposalABallot, PromiseForThisBallot, PromisesBeforeAccept, ProposeOnce,
 };
-use crate::{checks, with, without};
+use crate::{narrate, with, without};
 use protocol::{Command, Fact, NodeId, Span};
 
 /// The phase that the proposer is in.
@@ -53,7 +54,11 @@ impl Paxos {
         match self.role {
             Role::Acceptor if self.waiting.len() == 1 => self.start_ballot(fx),
             Role::Acceptor | Role::Preparing { .. } => {}
-            Role::Proposing { ballot, .. } => without::one_proposal_a_ballot(self, ballot, command, fx),
+            Role::Proposing { ballot, .. } => {
+                if !fx.obeys(OneProposalABallot { ballot, client: command.client() }) {
+                    without::one_proposal_a_ballot(self, ballot, command, fx);
+                }
+            }
         }
     }
 
@@ -72,13 +77,13 @@ impl Paxos {
     fn start_ballot(&mut self, fx: &mut Fx) {
         let Some(command) = self.waiting.first() else { return };
         let own = Value::Command(command.clone());
-        if with::one_attempt(self, fx) {
+        if fx.is_on::<OneAttempt>() && with::one_attempt(self, fx) {
             return;
         }
 
         let highest = self.highest_seen.max(self.acceptor.highest_ballot());
         let ballot = next_ballot(self.id, highest, fx);
-        fx.check(|| checks::new_ballot(rules::FRESH_BALLOT, ballot, highest));
+        narrate::new_ballot(ballot, highest, fx);
 
         self.role = Role::Preparing { ballot, own, promises: Vec::new() };
         self.set_retry_timer(fx);
@@ -101,7 +106,7 @@ impl Paxos {
     ) {
         let servers = self.servers.len();
         let Role::Preparing { ballot, own, promises } = &mut self.role else {
-            return fx.check(|| checks::late_promise(rules::PROMISES_BEFORE_ACCEPT));
+            return narrate::late_promise(fx);
         };
 
         let ballot = *ballot;
@@ -115,23 +120,17 @@ impl Paxos {
 
         promises.push((from, accepted));
         let have = promises.len();
-        let quorum = Quorum::phase_1(self.options.quorums, servers);
-        fx.check(|| checks::promises(rules::PROMISES_BEFORE_ACCEPT, ballot, promises, quorum.size()));
-
-        let is_enough = quorum.is_reached(have, fx);
-        let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
-        if with::all_must_promise(have, servers, ballot, fx) {
+        let quorum = Quorum::phase_1(self.options.quorums, servers, fx);
+        narrate::promises(ballot, promises, quorum, fx);
+        if fx.is_on::<AllMustPromise>() && with::all_must_promise(have, servers, ballot, fx) {
             return;
         }
-
-        let needed = quorum.needed(fx);
-        let is_flexible = quorum.is_flexible(fx);
-        if !fx.allows(is_enough, PromisesBeforeAccept { have, needed, ballot, trust, is_flexible }) {
+        if !fx.allows(have >= quorum.needed, PromisesBeforeAccept::of(have, quorum, ballot, fx)) {
             return;
         }
 
         let reports: Vec<&Proposal> = promises.iter().filter_map(|(_, report)| report.as_ref()).collect();
-        if with::give_up(ballot, &reports, fx) {
+        if fx.is_any_switched(with::GIVE_UP_RULES) && with::give_up(ballot, &reports, fx) {
             self.role = Role::Acceptor;
             return;
         }
@@ -144,14 +143,20 @@ impl Paxos {
 
     /// Phase 2a: sends the proposal to every acceptor, not just those that promised.
     fn propose(&mut self, ballot: Ballot, value: Value, fx: &mut Fx) {
-        if with::propose_once(self, ballot, fx) {
+        if fx.is_on::<ProposeOnce>() && with::propose_once(self, ballot, fx) {
             return;
         }
 
         self.role = Role::Proposing { ballot, value: value.clone() };
         self.set_retry_timer(fx);
         self.send_accepts(ballot, &value, fx);
-        without::answer_after_decision(self, &value, fx);
+
+        // Another ballot may still get a different value chosen, so the client has to wait.
+        if let Some(command) = value.command().filter(|command| self.waiting.contains(command))
+            && !fx.obeys(AnswerAfterDecision { client: command.client() })
+        {
+            without::answer_after_decision(self, command, fx);
+        }
     }
 
     pub(crate) fn send_accepts(&mut self, ballot: Ballot, value: &Value, fx: &mut Fx) {
@@ -190,29 +195,22 @@ impl Paxos {
     }
 }
 
-/// Returns the value that a ballot may propose (*P2c*): the value of the highest-numbered proposal reported,
-/// or the proposer's own if there are none.
+/// Returns the value that a ballot may propose (*P2c*). The report with the highest ballot decides it. Only if
+/// there are no reports is the proposer free to use its own.
 ///
 /// Why the highest? If a lower ballot chose a value, a majority accepted it, and at least one of them is
 /// among these promises. By this same rule, every ballot since then has proposed that value, so the highest
 /// report must contain it.
 fn safe_value(ballot: Ballot, own: &Value, reports: &[&Proposal], servers: usize, fx: &mut Fx) -> Value {
-    let highest = reports.iter().copied().max_by_key(|proposal| proposal.ballot);
-    fx.check(|| checks::reported(rules::ADOPT_REPORTED_VALUE, "", highest));
-    let Some(highest) = highest else {
-        return own.clone();
-    };
-    if with::own_on_conflict(reports, fx) {
-        return own.clone();
+    let mut highest = reports.iter().copied().max_by_key(|report| report.ballot);
+    narrate::reports(highest, reports, own, servers, fx);
+    if fx.is_any_switched(without::REPORT_RULES) {
+        highest = without::pick_report(highest, reports, own, servers, fx);
     }
 
-    let reported = without::highest_ballot_wins(highest, reports.iter().copied(), fx).unwrap_or(highest);
-    if reported.value == *own || without::minority_report_counts(reported, reports, servers, fx) {
-        return own.clone();
+    let Some(highest) = highest else { return own.clone() };
+    if highest.value != *own && fx.obeys(AdoptReportedValue { reported: highest.ballot, ballot }) {
+        return highest.value.clone();
     }
-    if fx.obeys(AdoptReportedValue { reported: reported.ballot, ballot }) {
-        reported.value.clone()
-    } else {
-        own.clone()
-    }
+    own.clone()
 }

@@ -6,7 +6,8 @@
 //! a run can show what goes wrong.
 
 use crate::rules::{Majority, Shared, WholePromiseQuorum};
-use protocol::{Effects, NodeId, OptionInfo, OptionKind, Quorums, is_majority, majority};
+use crate::without;
+use protocol::{Effects, NodeId, OptionInfo, OptionKind, Quorums, majority};
 
 /// The option that sets the size of a phase 1 quorum.
 pub(crate) const PHASE_1_QUORUM: OptionInfo = OptionInfo {
@@ -26,82 +27,50 @@ pub(crate) const PHASE_2_QUORUM: OptionInfo = OptionInfo {
     ..PHASE_1_QUORUM
 };
 
-/// The number of acceptors that one phase needs.
+/// The number of acceptors that one phase needs. The quorums of the two phases share an acceptor, which stops them
+/// from contradicting each other (Paxos Made Simple §2.2).
 #[derive(Clone, Copy)]
 pub(crate) struct Quorum {
-    size: usize,
-    servers: usize,
-    is_flexible: bool,
+    /// The number of acceptors that the server waits for. This is `size` unless a rule is off.
+    pub(crate) needed: usize,
+    /// The size that the options set.
+    pub(crate) size: usize,
+    pub(crate) servers: usize,
+    /// True if either phase has a size other than a majority.
+    pub(crate) is_flexible: bool,
     /// True for a phase 1 quorum that is larger than a majority.
-    exceeds_majority: bool,
+    pub(crate) exceeds_majority: bool,
 }
 
 impl Quorum {
     /// The quorum of promises.
-    pub(crate) fn phase_1(quorums: Quorums, servers: usize) -> Quorum {
-        let size = quorums.to_lead(servers);
-        Quorum {
-            size,
-            servers,
-            is_flexible: quorums.is_flexible(),
-            exceeds_majority: size > majority(servers),
+    pub(crate) fn phase_1<P: Shared>(quorums: Quorums, servers: usize, fx: &Effects<P>) -> Quorum {
+        let mut quorum = Quorum::of(quorums.to_lead(servers), quorums, servers, fx);
+        quorum.exceeds_majority = quorum.size > majority(servers);
+        if quorum.exceeds_majority && fx.is_off::<WholePromiseQuorum>() {
+            without::whole_promise_quorum(&mut quorum);
         }
+        quorum
     }
 
     /// The quorum of acceptances.
-    pub(crate) fn phase_2(quorums: Quorums, servers: usize) -> Quorum {
-        let size = quorums.to_commit(servers);
-        Quorum { size, servers, is_flexible: quorums.is_flexible(), exceeds_majority: false }
+    pub(crate) fn phase_2<P: Shared>(quorums: Quorums, servers: usize, fx: &Effects<P>) -> Quorum {
+        Quorum::of(quorums.to_commit(servers), quorums, servers, fx)
     }
 
-    /// Returns the number of acceptors that the phase needs when every rule is on.
-    pub(crate) fn size(self) -> usize {
-        self.size
+    /// Whether sentences should speak of a quorum rather than a majority.
+    pub(crate) fn waits_for_flexible_size(self) -> bool {
+        self.is_flexible && self.needed == self.size
     }
 
-    /// Returns true if `have` acceptors are enough. The quorums of the two phases share an acceptor, which
-    /// stops them from contradicting each other (Paxos Made Simple §2.2).
-    ///
-    /// A rule is only checked once the count reaches the threshold that applies with the rule off.
-    pub(crate) fn is_reached<P: Shared>(self, have: usize, fx: &mut Effects<P>) -> bool {
-        let Quorum { servers, size: needed, .. } = self;
-        let is_enough = have >= needed;
-
-        if self.exceeds_majority {
-            is_majority(have, self.servers)
-                && fx.allows(is_enough, WholePromiseQuorum { have, servers, needed })
-        } else if self.is_flexible {
-            is_enough
-        } else {
-            have >= half(self.servers) && fx.allows(is_enough, Majority { have, servers, needed })
+    fn of<P: Shared>(size: usize, quorums: Quorums, servers: usize, fx: &Effects<P>) -> Quorum {
+        let is_flexible = quorums.is_flexible();
+        let mut quorum = Quorum { needed: size, size, servers, is_flexible, exceeds_majority: false };
+        if !is_flexible && fx.is_off::<Majority>() {
+            without::majority(&mut quorum);
         }
+        quorum
     }
-
-    /// Returns the number of acceptors that [`Quorum::is_reached`] requires.
-    pub(crate) fn needed<P: Shared>(self, fx: &Effects<P>) -> usize {
-        if self.settles_for_majority(fx) {
-            majority(self.servers)
-        } else if self.is_flexible || fx.is_on::<Majority>() {
-            self.size
-        } else {
-            half(self.servers)
-        }
-    }
-
-    /// Returns true if sentences should speak of a quorum rather than a majority.
-    pub(crate) fn is_flexible<P: Shared>(self, fx: &Effects<P>) -> bool {
-        self.is_flexible && !self.settles_for_majority(fx)
-    }
-
-    fn settles_for_majority<P: Shared>(self, fx: &Effects<P>) -> bool {
-        self.exceeds_majority && fx.is_off::<WholePromiseQuorum>()
-    }
-}
-
-/// Returns half of the servers, rounded up. That is a majority of an odd number, but one short for an even
-/// number.
-fn half(servers: usize) -> usize {
-    servers.div_ceil(2)
 }
 
 /// Encodes a set of servers for a fact: bit 0 for n1, bit 1 for n2, and so on.

@@ -4,6 +4,8 @@
 //! where it comes from and what goes wrong without it. A struct holds the values that the rule applies to: a
 //! handler passes it to `fx`, and it provides the rule's sentence and its row on the step's card.
 //!
+//! Multi-Paxos reuses most of these rules, and `multi/rules/shared.rs` lists what it changes about them.
+//!
 //! Links identify rules by position, so new rules must go at the end.
 //!
 //! *PMS* is Lamport, *Paxos Made Simple*, 2001.
@@ -14,7 +16,8 @@ pub(crate) mod learner;
 pub(crate) mod proposer;
 
 pub(crate) use self::{acceptor::*, extra::*, learner::*, proposer::*};
-use protocol::{HasRule, Protocol, RuleInfo};
+use crate::proposal::Ballot;
+use protocol::{Check, Clause, HasRule, Protocol, RuleId, RuleInfo, compared};
 
 protocol::rules! {
     [pub(crate)] crate::Paxos;
@@ -75,11 +78,54 @@ pub(crate) trait Shared:
     + HasRule<Majority>
     + HasRule<WholePromiseQuorum>
 {
+    // Each protocol reports these rules with a type of its own, because their sentences differ.
+    const PROMISES_BEFORE_ACCEPT: RuleId;
+    const ADOPT_REPORTED_VALUE: RuleId;
+    const DECIDE_ON_MAJORITY: RuleId;
 }
 
-impl Shared for crate::Paxos {}
+impl Shared for crate::Paxos {
+    const PROMISES_BEFORE_ACCEPT: RuleId = PROMISES_BEFORE_ACCEPT;
+    const ADOPT_REPORTED_VALUE: RuleId = ADOPT_REPORTED_VALUE;
+    const DECIDE_ON_MAJORITY: RuleId = DECIDE_ON_MAJORITY;
+}
 
 /// The defaults for most rules: a safety rule that can matter in any run and is routine when it holds.
 const SAFETY: RuleInfo = RuleInfo { promise: "agreement", ..RuleInfo::SAFETY };
 
 const LIVENESS: RuleInfo = RuleInfo::LIVENESS;
+
+// The headings in *Paxos Made Simple* that a step's card cites.
+pub(crate) const PHASE_1A: &str = "§2.2, phase 1 (a)";
+pub(crate) const PHASE_1B: &str = "§2.2, phase 1 (b)";
+pub(crate) const PHASE_2A: &str = "§2.2, phase 2 (a)";
+pub(crate) const PHASE_2B: &str = "§2.2, phase 2 (b)";
+pub(crate) const LEARNING: &str = "§2.3";
+/// The section that turns the algorithm into Multi-Paxos.
+pub(crate) const STATE_MACHINE: &str = "§3";
+
+pub(crate) const fn clause(heading: &'static str, rule: RuleId) -> Clause {
+    Clause { paper: "Paxos Made Simple", heading, rule }
+}
+
+/// Compares a request's ballot with the acceptor's promise. `finding` applies if the ballot isn't lower.
+pub(crate) fn against_promise(
+    clause: Clause,
+    ballot: Ballot,
+    promised: Ballot,
+    finding: &'static str,
+) -> Check {
+    if promised == Ballot::default() {
+        return clause.passed(format!("ballot {ballot}, and nothing promised yet"), finding);
+    }
+    clause.passed_if(
+        ballot >= promised,
+        compared("ballot", ballot, "promised", promised),
+        [finding, "too low"],
+    )
+}
+
+/// Compares the server's own ballot with a higher one that it has heard of.
+pub(crate) fn preempted(rule: RuleId, own: Ballot, higher: Ballot) -> Check {
+    clause("§2.2, end", rule).failed(compared("own ballot", own, "ballot", higher), "preempted")
+}

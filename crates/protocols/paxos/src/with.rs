@@ -1,16 +1,16 @@
 //! What a server does under the extra rules, which sound plausible but aren't part of Paxos.
 //!
-//! This is the counterpart of `without.rs`. Each function does nothing unless its rule is switched on, so you
-//! can skip every call to `with::` when reading the code as plain Paxos.
+//! This is the counterpart of `without.rs`. A handler only calls a function here when one of its rules is switched
+//! on, so you can skip every call to `with` when reading the code as plain Paxos.
 
 use crate::durable::Delta;
 use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, Proposal};
 use crate::rules::{
-    AcceptOnce, AllMustAccept, AllMustPromise, GiveUpOnConflict, GiveUpOnReport, ListenToOne, NeverReturn,
-    OneAttempt, OwnOnConflict, PromiseOnce, ProposeOnce,
+    self, AcceptOnce, AllMustAccept, AllMustPromise, GiveUpOnConflict, GiveUpOnReport, ListenToOne,
+    NeverReturn, OneAttempt, OwnOnConflict, PromiseOnce, ProposeOnce,
 };
-use protocol::NodeId;
+use protocol::{NodeId, RuleSet};
 
 /// The persistent state that the extra rules need.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -29,7 +29,7 @@ fn remember(paxos: &mut Paxos, history: ServerHistory, fx: &mut Fx) {
 /// Records a boot. Any boot after the first means that the server has crashed.
 pub(crate) fn boot(paxos: &mut Paxos, fx: &mut Fx) {
     let history = paxos.acceptor.history;
-    if fx.is_on::<NeverReturn>() && !history.has_crashed {
+    if !history.has_crashed {
         remember(paxos, ServerHistory { has_booted: true, has_crashed: history.has_booted, ..history }, fx);
     }
 }
@@ -45,7 +45,7 @@ pub(crate) fn never_return(paxos: &Paxos, fx: &mut Fx) -> bool {
 pub(crate) fn one_attempt(paxos: &mut Paxos, fx: &mut Fx) -> bool {
     let history = paxos.acceptor.history;
     let forbids = fx.refuses(history.has_tried, OneAttempt);
-    if fx.is_on::<OneAttempt>() && !forbids {
+    if !forbids {
         remember(paxos, ServerHistory { has_tried: true, ..history }, fx);
     }
     forbids
@@ -65,6 +65,10 @@ pub(crate) fn propose_once(paxos: &mut Paxos, ballot: Ballot, fx: &mut Fx) -> bo
 pub(crate) fn all_must_promise(have: usize, servers: usize, ballot: Ballot, fx: &mut Fx) -> bool {
     fx.refuses(have < servers, AllMustPromise { have, servers, ballot })
 }
+
+/// The rules that [`give_up`] checks.
+pub(crate) const GIVE_UP_RULES: RuleSet =
+    RuleSet::of(&[rules::GIVE_UP_ON_REPORT, rules::GIVE_UP_ON_CONFLICT]);
 
 /// Returns true if the reports force the proposer to give up.
 pub(crate) fn give_up(ballot: Ballot, reports: &[&Proposal], fx: &mut Fx) -> bool {
@@ -86,6 +90,12 @@ fn conflict(reports: &[&Proposal]) -> Option<(Ballot, Ballot)> {
 }
 
 // The acceptor.
+
+/// The rules that [`refuses_promise`] checks.
+pub(crate) const PROMISING_RULES: RuleSet = RuleSet::of(&[rules::LISTEN_TO_ONE, rules::PROMISE_ONCE]);
+
+/// The rules that [`refuses_proposal`] checks.
+pub(crate) const ACCEPTING_RULES: RuleSet = RuleSet::of(&[rules::LISTEN_TO_ONE, rules::ACCEPT_ONCE]);
 
 /// Returns true if the acceptor must refuse to promise this ballot.
 pub(crate) fn refuses_promise(paxos: &Paxos, from: NodeId, ballot: Ballot, fx: &mut Fx) -> bool {

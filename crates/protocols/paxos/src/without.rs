@@ -1,21 +1,29 @@
 //! What a server does when one of its rules is switched off.
 //!
-//! Each function is named after its rule. Skip every call to `without::` in the other files, and what remains
-//! is plain Paxos.
-//!
-//! Some functions are only called when their rule is off. The others are always called. They report the rule
-//! when it makes a difference, and return `None` or `false` (or do nothing) while it is on.
+//! None of this is correct Paxos. Each function is named after its rule and is only called when that rule is off,
+//! so you can skip every call to `without` when reading the code as plain Paxos.
 
 use crate::count::Count;
 use crate::display::spec::RETRY;
 use crate::durable::{Delta, Durable};
 use crate::node::{Fx, Paxos};
 use crate::proposal::{Ballot, DECREE, Proposal, Value};
-use crate::rules::{
-    AnswerAfterDecision, CountPerBallot, HighestBallotWins, MinorityReportCounts, OneProposalABallot, Shared,
-};
-use crate::with;
-use protocol::{Command, Durable as _, Effects, Fact, NodeId, Span, is_majority};
+use crate::quorum::Quorum;
+use crate::rules::{self, HighestBallotWins, Shared};
+use crate::{narrate, with};
+use protocol::{Command, Durable as _, Effects, Fact, NodeId, RuleSet, Span};
+
+// Quorums.
+
+/// Half of the servers are enough. That is a majority of an odd number, but one short for an even number.
+pub(crate) fn majority(quorum: &mut Quorum) {
+    quorum.needed = quorum.servers.div_ceil(2);
+}
+
+/// A majority of promises is enough, although the options ask for more.
+pub(crate) fn whole_promise_quorum(quorum: &mut Quorum) {
+    quorum.needed = protocol::majority(quorum.servers);
+}
 
 // The proposer.
 
@@ -29,49 +37,56 @@ pub(crate) fn ballots_are_owned(round: u32) -> Ballot {
     Ballot::new(round)
 }
 
-/// The reported proposal with the lowest ballot wins.
-pub(crate) fn highest_ballot_wins<'a, P: Shared>(
-    highest: &Proposal,
-    reports: impl Iterator<Item = &'a Proposal>,
-    fx: &mut Effects<P>,
-) -> Option<&'a Proposal> {
-    let lowest = reports.min_by_key(|proposal| proposal.ballot)?;
-    (!fx.obeys(HighestBallotWins { highest: highest.ballot, lowest: lowest.ballot })).then_some(lowest)
-}
+/// The rules that [`pick_report`] may break, and an extra rule that it may add.
+pub(crate) const REPORT_RULES: RuleSet =
+    RuleSet::of(&[rules::HIGHEST_BALLOT_WINS, rules::MINORITY_REPORT_COUNTS, rules::OWN_ON_CONFLICT]);
 
-/// A proposal reported by only a minority is assumed not to have been chosen.
-pub(crate) fn minority_report_counts(
-    reported: &Proposal,
-    reports: &[&Proposal],
+/// Returns the report that a proposer picks instead of `highest`, or `None` if it ignores them all. It may assume
+/// that a proposal reported by only a minority wasn't chosen.
+pub(crate) fn pick_report<'a>(
+    highest: Option<&'a Proposal>,
+    reports: &[&'a Proposal],
+    own: &Value,
     servers: usize,
     fx: &mut Fx,
-) -> bool {
-    let ballot = reported.ballot;
-    let reporters = reports.iter().filter(|report| report.ballot == ballot).count();
-    !is_majority(reporters, servers) && !fx.obeys(MinorityReportCounts { reporters, ballot })
+) -> Option<&'a Proposal> {
+    if with::own_on_conflict(reports, fx) {
+        return None;
+    }
+
+    let picked = highest_ballot_wins(highest?, reports.iter().copied(), fx);
+    let is_ignored =
+        narrate::minority_report(picked, reports, own, servers).is_some_and(|rule| !fx.obeys(rule));
+    (!is_ignored).then_some(picked)
+}
+
+/// The reported proposal with the lowest ballot wins, if that rule is the one that is off.
+pub(crate) fn highest_ballot_wins<'a, P: Shared>(
+    highest: &'a Proposal,
+    reports: impl Iterator<Item = &'a Proposal>,
+    fx: &mut Effects<P>,
+) -> &'a Proposal {
+    let lowest = reports.min_by_key(|proposal| proposal.ballot).unwrap_or(highest);
+    if fx.obeys(HighestBallotWins { highest: highest.ballot, lowest: lowest.ballot }) {
+        highest
+    } else {
+        lowest
+    }
 }
 
 /// A proposer proposes the next client's command in the same ballot.
 pub(crate) fn one_proposal_a_ballot(paxos: &mut Paxos, ballot: Ballot, command: Command, fx: &mut Fx) {
-    if !fx.obeys(OneProposalABallot { ballot, client: command.client() })
-        && !with::propose_once(paxos, ballot, fx)
-    {
+    if !with::propose_once(paxos, ballot, fx) {
         paxos.send_accepts(ballot, &Value::Command(command), fx);
     }
 }
 
 /// A proposer executes its command and answers the client as soon as it proposes it.
-pub(crate) fn answer_after_decision(paxos: &mut Paxos, value: &Value, fx: &mut Fx) {
-    let Some(command) = value.command().filter(|command| paxos.waiting.contains(command)) else { return };
-    let client = command.client();
-    if fx.obeys(AnswerAfterDecision { client }) {
-        return;
-    }
-
-    paxos.execute(value, fx);
+pub(crate) fn answer_after_decision(paxos: &mut Paxos, command: &Command, fx: &mut Fx) {
+    paxos.execute(&Value::Command(command.clone()), fx);
     if let Some(answer) = paxos.machine.answer(command) {
         paxos.waiting.retain(|waiting| waiting != command);
-        fx.answer(client, command.seq(), answer);
+        fx.answer(command.client(), command.seq(), answer);
     }
 }
 
@@ -104,18 +119,9 @@ pub(crate) fn drop_torn_proposals(disk: &mut Durable, promised: Ballot, torn: &P
 // The learner.
 
 /// Acceptances from all ballots count towards the first proposal seen.
-pub(crate) fn count_per_ballot<P: Shared>(
-    counts: &[Count],
-    ballot: Ballot,
-    fx: &mut Effects<P>,
-) -> Option<Count> {
-    let other = counts.iter().find(|count| count.proposal.ballot != ballot)?;
-    if fx.obeys(CountPerBallot { ballot, other: other.proposal.ballot }) {
-        return None;
-    }
-
+pub(crate) fn count_per_ballot(counts: &[Count]) -> Count {
     let mut acceptors: Vec<NodeId> = counts.iter().flat_map(|count| count.acceptors.clone()).collect();
     acceptors.sort_unstable();
     acceptors.dedup();
-    Some(Count { proposal: counts[0].proposal.clone(), acceptors })
+    Count { proposal: counts[0].proposal.clone(), acceptors }
 }

@@ -5,8 +5,8 @@ use crate::options::OPTIONS;
 use crate::quorum::{PHASE_1_QUORUM, PHASE_2_QUORUM};
 use crate::rules::RULES;
 use protocol::{
-    Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, ProtocolSpec, RoleInfo, RoleKind,
-    TimerId, TimerInfo,
+    Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, Notation, ProtocolSpec, RoleInfo,
+    RoleKind, TimerId, TimerInfo,
 };
 
 /// Indexes into the roles of [`SPEC`].
@@ -35,7 +35,7 @@ pub(crate) static SPEC: ProtocolSpec = ProtocolSpec {
     no_damage: "",
     channel: Channel::Reorderable,
     slots: true,
-    notation: crate::checks::NOTATION,
+    notation: NOTATION,
     roles: ROLES,
     timers: &[TimerInfo { key: "retry", name: "retry timer", ring: true }],
     kinds: KINDS,
@@ -71,6 +71,9 @@ const ROLES: &[RoleInfo] = &[
     RoleInfo { name: "Proposing", kind: RoleKind::Leading },
 ];
 
+/// The acceptor's variables already show its only slot.
+const NOTATION: Notation = Notation { log: None, omitted: &["waiting"], ..Notation::PLAIN };
+
 const KINDS: &[KindInfo] = &[
     KindInfo { name: "Prepare", family: Family::Solicit, reply: false },
     KindInfo { name: "Promise", family: Family::Support, reply: true },
@@ -90,7 +93,7 @@ const INVARIANTS: &[InvariantInfo] = &[
     InvariantInfo {
         key: "validity",
         name: "Validity",
-        words: "Only a value that a client submitted can be chosen.",
+        words: "The chosen value always comes from a client.",
         source: "Paxos Made Simple §2.1",
     },
     InvariantInfo {

@@ -4,9 +4,9 @@
 //! counts them.
 
 use crate::count::{self, Count};
-use crate::multi::checks;
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
+use crate::multi::narrate;
 use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::rules::{self, DecideOnMajority, RepeatUntilAccepted};
 use crate::multi::slots::Slot;
@@ -64,20 +64,18 @@ impl MultiPaxos {
     pub(crate) fn on_accepted(&mut self, from: NodeId, pvalue: PValue, fx: &mut Fx) {
         let PValue { slot, proposal } = pvalue;
         if self.is_decided(slot) {
-            return fx.check(|| checks::already_chosen(rules::DECIDE_ON_MAJORITY));
+            return narrate::already_chosen(fx);
         }
 
         let Some(counts) = self.counts.at(slot) else { return };
-        let Some(Count { proposal, acceptors }) = count::add(counts, from, proposal, fx) else { return };
-        let quorum = Quorum::phase_2(self.options.quorums, self.servers.len());
-        fx.check(|| {
-            checks::acceptances(rules::DECIDE_ON_MAJORITY, proposal.ballot, &acceptors, quorum.size())
-        });
+        let Some(count) = count::add(counts, from, proposal, fx) else { return };
+        let quorum = Quorum::phase_2(self.options.quorums, self.servers.len(), fx);
+        narrate::acceptances(&count, quorum, fx);
 
-        let is_enough = quorum.is_reached(acceptors.len(), fx);
+        let Count { proposal, acceptors } = count;
+        let have = acceptors.len();
         let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
-        let rule = DecideOnMajority { have: acceptors.len(), slot, ballot: proposal.ballot, trust };
-        if fx.allows(is_enough, rule) {
+        if fx.allows(have >= quorum.needed, DecideOnMajority { have, slot, ballot: proposal.ballot, trust }) {
             self.decide_counted(slot, proposal, &acceptors, fx);
         }
     }

@@ -10,12 +10,12 @@ use crate::multi::message::{Message, PValue};
 use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::replica::Pending;
 use crate::multi::rules::{
-    AdoptReportedValue, AnswerAfterExecution, BackOff, FillHoles, LeaderRestartsTimer, Window,
-    YieldToHigherBallot,
+    AdoptReportedValue, AnswerAfterExecution, BackOff, FillHoles, LeaderRestartsTimer, MinorityReportCounts,
+    OneValueASlot, Window, YieldToHigherBallot,
 };
 use crate::multi::scout::Scout;
 use crate::multi::slots::Slot;
-use crate::multi::{checks, without};
+use crate::multi::{narrate, without};
 use crate::proposal::{Ballot, Proposal, Value};
 use crate::quorum::bits;
 use protocol::{Command, Fact, NodeId};
@@ -75,8 +75,11 @@ impl MultiPaxos {
                 continue;
             };
 
-            if without::minority_report_counts(slot, *theirs, scout.reports(slot), self.servers.len(), fx) {
-                proposals.push((slot, Value::Noop));
+            // Even a single report may be of a chosen value, because we haven't heard from every acceptor.
+            if scout.is_minority_report(slot, *theirs, self.servers.len())
+                && !fx.obeys(MinorityReportCounts { slot, ballot: *theirs })
+            {
+                proposals.push((slot, without::minority_report_counts()));
             } else if fx.obeys(AdoptReportedValue { slot, reported: *theirs }) {
                 proposals.push((slot, value.clone()));
             } else {
@@ -131,13 +134,19 @@ impl MultiPaxos {
             leader.slot_in += 1;
         }
 
-        let slot = without::one_value_a_slot(leader, fx).unwrap_or(leader.slot_in);
+        let mut slot = leader.slot_in;
+        if let Some(previous) = leader.commanders.last()
+            && !fx.obeys(OneValueASlot { last: previous.slot, ballot: leader.ballot, next: slot })
+        {
+            slot = without::one_value_a_slot(previous);
+        }
+
         let is_in_window = slot < slot_out.saturating_add(window);
         if !fx.allows(is_in_window, Window { slot, slot_out }) {
             return None;
         }
 
-        fx.check(|| checks::free_slot(slot, leader.ballot));
+        narrate::free_slot(slot, leader.ballot, fx);
         leader.queue.pop_front().map(|command| (slot, command))
     }
 

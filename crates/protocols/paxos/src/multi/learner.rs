@@ -4,9 +4,9 @@
 //! that covers a slot in which it accepted that leader's proposal. If it has missed any decisions, it asks
 //! for them.
 
-use crate::multi::checks;
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
+use crate::multi::narrate;
 use crate::multi::node::{Fx, MultiPaxos};
 use crate::multi::rules::{CatchUp, DecidedInLeadersBallot};
 use crate::multi::slots::{self, Slot};
@@ -23,13 +23,13 @@ impl MultiPaxos {
     /// if it came from this leader's ballot, because a leader proposes one value per slot and steps down if
     /// it learns of a decision from a higher ballot.
     pub(crate) fn on_heartbeat(&mut self, from: NodeId, ballot: Ballot, decided: Slot, fx: &mut Fx) {
-        fx.check(|| checks::heartbeat(ballot, self.acceptor.promised));
+        narrate::heartbeat(ballot, self.acceptor.promised, fx);
         if ballot < self.acceptor.promised {
             return self.refuse(from, ballot, fx);
         }
 
         self.heard_leader(from, ballot, fx);
-        fx.check(|| checks::leader_decided(decided, self.decided_up_to));
+        narrate::leader_decided(decided, self.decided_up_to, fx);
         if self.decided_up_to == 0 {
             self.replay_from_cache(from, ballot, decided, fx);
         }

@@ -11,7 +11,7 @@ use crate::multi::message::{Message, PValue};
 use crate::multi::options::Options;
 use crate::multi::rules::{self, AcceptedSurvivesCrash, PromiseSurvivesCrash};
 use crate::multi::slots::{Slot, Slots};
-use crate::multi::{checks, without};
+use crate::multi::{narrate, without};
 use crate::outbox::Outbox;
 use crate::proposal::{Ballot, Proposal};
 use protocol::{
@@ -173,7 +173,7 @@ impl MultiPaxos {
             Message::Accept(pvalue) => self.on_accept(from, pvalue, fx),
             Message::Accepted(pvalue) => self.on_accepted(from, pvalue, fx),
             Message::Decide(PValue { slot, proposal }) => {
-                fx.check(|| checks::decision_received(rules::DECIDE_ON_MAJORITY, proposal.ballot));
+                narrate::decision_received(proposal.ballot, fx);
                 self.decide(slot, proposal, false, fx);
             }
             Message::Heartbeat { ballot, decided } => self.on_heartbeat(from, ballot, decided, fx),

@@ -4,17 +4,19 @@
 //! single-decree Paxos. Once a majority has promised, the ballot is *adopted* and the server becomes the
 //! leader.
 
-use crate::multi::checks;
 use crate::multi::leader::Role;
 use crate::multi::message::{Message, PValue};
+use crate::multi::narrate;
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules::{self, CountAcceptorsOnce, PromiseForThisBallot, PromisesBeforeAccept};
+use crate::multi::rules::{
+    CountAcceptorsOnce, HighestBallotWins, PromiseForThisBallot, PromisesBeforeAccept,
+};
 use crate::multi::slots::Slot;
 use crate::multi::snapshot::Snapshot;
 use crate::proposal::{Ballot, Proposal, next_ballot};
 use crate::quorum::Quorum;
 use crate::without;
-use protocol::NodeId;
+use protocol::{NodeId, is_majority};
 use std::sync::Arc;
 
 /// The state of phase 1.
@@ -49,10 +51,19 @@ impl Scout {
     /// among these promises. By this same rule, every ballot since then has proposed that value, so the
     /// highest report must contain it.
     pub(crate) fn pmax(&self, slot: Slot, fx: &mut Fx) -> Option<&Proposal> {
-        let highest = self.reports(slot).max_by_key(|proposal| proposal.ballot);
-        fx.check(|| checks::reported(rules::ADOPT_REPORTED_VALUE, &format!(" for slot {slot}"), highest));
-        let highest = highest?;
-        Some(without::highest_ballot_wins(highest, self.reports(slot), fx).unwrap_or(highest))
+        let highest = self.reports(slot).max_by_key(|report| report.ballot);
+        narrate::highest_report(Some(slot), highest, fx);
+        if fx.is_off::<HighestBallotWins>() {
+            return Some(without::highest_ballot_wins(highest?, self.reports(slot), fx));
+        }
+
+        narrate::rival_reports(highest?, self.reports(slot), fx);
+        highest
+    }
+
+    /// Whether only a minority of the servers report this ballot for a slot.
+    pub(crate) fn is_minority_report(&self, slot: Slot, ballot: Ballot, servers: usize) -> bool {
+        !is_majority(self.reports(slot).filter(|report| report.ballot == ballot).count(), servers)
     }
 }
 
@@ -65,7 +76,7 @@ impl MultiPaxos {
     pub(crate) fn start_ballot(&mut self, fx: &mut Fx) {
         let highest = self.highest_seen.max(self.acceptor.highest_ballot());
         let ballot = next_ballot(self.id, highest, fx);
-        fx.check(|| checks::new_ballot(rules::FRESH_BALLOT, ballot, highest));
+        narrate::new_ballot(ballot, highest, fx);
 
         let from_slot = self.decided_up_to + 1;
         self.leader = None;
@@ -85,9 +96,8 @@ impl MultiPaxos {
         snapshot: Option<Arc<Snapshot>>,
         fx: &mut Fx,
     ) {
-        let servers = self.servers.len();
         let Role::Preparing(scout) = &mut self.role else {
-            return fx.check(|| checks::late_promise(rules::PROMISES_BEFORE_ACCEPT));
+            return narrate::late_promise(fx);
         };
 
         let ballot = scout.ballot;
@@ -100,22 +110,21 @@ impl MultiPaxos {
         }
 
         scout.promises.push((from, accepted));
-        let have = scout.promises.len();
-        let quorum = Quorum::phase_1(self.options.quorums, servers);
-        fx.check(|| checks::promises(rules::PROMISES_BEFORE_ACCEPT, ballot, &scout.promises, quorum.size()));
 
         // The snapshot stands in for decided slots that the acceptor can no longer report.
         if let Some(snapshot) = snapshot {
             self.on_snapshot(from, snapshot, fx);
         }
+        self.count_promises(fx);
+    }
 
-        let is_enough = quorum.is_reached(have, fx);
-        let trust = fx.trust(&[rules::WRITE_BEFORE_ANSWER]);
-        let needed = quorum.needed(fx);
-        let is_flexible = quorum.is_flexible(fx);
-        if fx.allows(is_enough, PromisesBeforeAccept { have, needed, ballot, trust, is_flexible })
-            && let Role::Preparing(scout) = &self.role
-        {
+    fn count_promises(&mut self, fx: &mut Fx) {
+        let Role::Preparing(scout) = &self.role else { return };
+        let have = scout.promises.len();
+        let quorum = Quorum::phase_1(self.options.quorums, self.servers.len(), fx);
+        narrate::promises(scout.ballot, &scout.promises, quorum, fx);
+
+        if fx.allows(have >= quorum.needed, PromisesBeforeAccept::of(have, quorum, scout.ballot, fx)) {
             let scout = scout.clone();
             self.adopted(&scout, fx);
         }

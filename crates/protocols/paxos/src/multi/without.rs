@@ -1,39 +1,30 @@
 //! What a server does when one of its rules is switched off.
 //!
-//! Skip every call to `without::` in the other files, and what remains is plain Multi-Paxos. Rules shared
-//! with single-decree Paxos are handled in its own `without.rs`.
+//! Each function is only called when its rule is off, so you can skip every call to `without` when reading the code
+//! as plain Multi-Paxos. Rules shared with single-decree Paxos are handled in its own `without.rs`.
 
+use crate::multi::commander::Commander;
 use crate::multi::display::spec::ELECTION;
 use crate::multi::durable::{Delta, Durable};
-use crate::multi::leader::{Leader, Role};
+use crate::multi::leader::Role;
 use crate::multi::node::{Fx, MultiPaxos};
-use crate::multi::rules::{
-    AlreadyProposed, MinorityReportCounts, OneValueASlot, Overtaken, RunEachCommandOnce,
-};
+use crate::multi::rules::{AlreadyProposed, Overtaken, RunEachCommandOnce};
 use crate::multi::slots::Slot;
 use crate::proposal::{Ballot, Proposal, Value};
-use protocol::{Answer, Command, Durable as _, Fact, Span, StateMachine, is_majority};
+use protocol::{Answer, Command, Durable as _, Fact, Span, StateMachine};
 
 // Phase 1: becoming the leader.
 
-/// A proposal reported by only a minority is assumed not to have been chosen.
-pub(crate) fn minority_report_counts<'a>(
-    slot: Slot,
-    ballot: Ballot,
-    reports: impl Iterator<Item = &'a Proposal>,
-    servers: usize,
-    fx: &mut Fx,
-) -> bool {
-    let reporters = reports.filter(|report| report.ballot == ballot).count();
-    !is_majority(reporters, servers) && !fx.obeys(MinorityReportCounts { slot, ballot })
+/// A proposal reported by only a minority is assumed not to have been chosen, so its slot is filled like a hole.
+pub(crate) fn minority_report_counts() -> Value {
+    Value::Noop
 }
 
 // Phase 2: leading.
 
 /// A leader proposes the next command in the same slot as the previous one.
-pub(crate) fn one_value_a_slot(leader: &Leader, fx: &mut Fx) -> Option<Slot> {
-    let last = leader.commanders.last()?.slot;
-    (!fx.obeys(OneValueASlot { last, ballot: leader.ballot, next: leader.slot_in })).then_some(last)
+pub(crate) fn one_value_a_slot(previous: &Commander) -> Slot {
+    previous.slot
 }
 
 /// A preempted server retries after a fixed, very short delay.

@@ -1,7 +1,6 @@
 //! The acceptor's rules: phases 1b and 2b, and what must survive a crash.
 
-use super::{LIVENESS, SAFETY};
-use crate::checks;
+use super::{LIVENESS, PHASE_1B, PHASE_2B, SAFETY, against_promise, clause};
 use crate::proposal::Ballot;
 use protocol::{Check, Grade, NodeId, Rule, RuleId, RuleInfo, Shape, Wording, rule};
 
@@ -33,8 +32,8 @@ rule!(
         if self.proposer == me { PROMISE_TO_ITSELF } else { Self::WORDING }
     }
 
-    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
-        Some(checks::prepare(rule, self.ballot, self.promised, holds))
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        Some(against_promise(clause(PHASE_1B, rule), self.ballot, self.promised, "may promise"))
     }
 );
 
@@ -66,8 +65,8 @@ rule!(
         overridden: "{me} accepts proposal {ballot}, even though it has promised ballot {promised}",
     };
 
-    fn check(self, rule: RuleId, holds: bool) -> Option<Check> {
-        Some(checks::accept(rule, self.ballot, self.promised, holds))
+    fn check(self, rule: RuleId, _: bool) -> Option<Check> {
+        Some(against_promise(clause(PHASE_2B, rule), self.ballot, self.promised, "may accept"))
     }
 );
 

@@ -1,9 +1,9 @@
 //! The proposer's rules: phases 1a and 2a.
 
-use super::{LIVENESS, SAFETY};
-use crate::checks;
+use super::{LIVENESS, SAFETY, preempted};
+use crate::node::Fx;
 use crate::proposal::{self, Ballot};
-use crate::quorum::{PHASE_1_QUORUM, PHASE_2_QUORUM};
+use crate::quorum::{PHASE_1_QUORUM, PHASE_2_QUORUM, Quorum};
 use protocol::{
     Check, Claim, ClientId, Grade, NodeId, Rule, RuleId, RuleInfo, Shape, Trust, Verdict, Wording, rule,
 };
@@ -115,6 +115,13 @@ rule!(
         proposal::promised(self.have, self.ballot, self.trust)
     }
 );
+
+impl PromisesBeforeAccept {
+    pub(crate) fn of(have: usize, quorum: Quorum, ballot: Ballot, fx: &Fx) -> Self {
+        let trust = fx.trust(&[super::WRITE_BEFORE_ANSWER]);
+        Self { have, needed: quorum.needed, ballot, trust, is_flexible: quorum.waits_for_flexible_size() }
+    }
+}
 
 /// The wording for flexible quorums.
 const PROMISES_FROM_A_QUORUM: Wording = Wording {
@@ -245,7 +252,7 @@ rule!(
     };
 
     fn check(self, rule: RuleId, _: bool) -> Option<Check> {
-        Some(checks::preempted(rule, self.ballot, self.higher))
+        Some(preempted(rule, self.ballot, self.higher))
     }
 );
 

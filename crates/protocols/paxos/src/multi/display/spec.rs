@@ -5,8 +5,8 @@ use crate::multi::options::OPTIONS;
 use crate::multi::rules::RULES;
 use crate::quorum::{PHASE_1_QUORUM, PHASE_2_QUORUM};
 use protocol::{
-    Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, Pace, ProtocolSpec, RoleInfo,
-    RoleKind, TimerId, TimerInfo,
+    Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, Notation, Pace, ProtocolSpec,
+    RoleInfo, RoleKind, TimerId, TimerInfo,
 };
 
 /// Indexes into the roles of [`SPEC`].
@@ -37,7 +37,7 @@ pub(crate) static SPEC: ProtocolSpec = ProtocolSpec {
     no_damage: "",
     channel: Channel::Reorderable,
     slots: true,
-    notation: crate::multi::checks::NOTATION,
+    notation: NOTATION,
     roles: ROLES,
     timers: &[
         TimerInfo { key: "election", name: "election timer", ring: true },
@@ -76,6 +76,10 @@ const ROLES: &[RoleInfo] = &[
     RoleInfo { name: "Preparing", kind: RoleKind::Seeking },
     RoleInfo { name: "Leader", kind: RoleKind::Leading },
 ];
+
+/// The names in *Paxos Made Moderately Complex*.
+const NOTATION: Notation =
+    Notation { log: Some("slot"), omitted: &["last_accepted", "waiting"], ..Notation::PLAIN };
 
 const KINDS: &[KindInfo] = &[
     KindInfo { name: "Prepare", family: Family::Solicit, reply: false },

@@ -1,73 +1,9 @@
-//! The learner's rules: when a slot counts as decided.
+//! The rules for learning decisions from a leader's heartbeats.
 
 use super::{LIVENESS, SAFETY};
 use crate::multi::slots::Slot;
-use crate::proposal::{self, Ballot};
-use crate::rules::learner;
-use protocol::{Claim, Grade, NodeId, PastAction, Rule, RuleInfo, Shape, Trust, Verdict, Wording, rule};
-
-pub(super) const MAJORITY: RuleInfo = learner::MAJORITY;
-
-pub(super) const DECIDE_ON_MAJORITY: RuleInfo = RuleInfo {
-    words: "A slot is only decided once a quorum, normally a majority, has accepted a value for it in the \
-            same ballot.",
-    source: "Paxos Made Moderately Complex, commander; Paxos Made Simple §2.2 and §2.3",
-    ..learner::DECIDE_ON_MAJORITY
-};
-
-rule!(
-    struct DecideOnMajority {
-        have: usize,
-        slot: Slot,
-        ballot: Ballot,
-        trust: Trust,
-    }
-
-    const WORDING: Wording = Wording {
-        held: "{me} knows that slot {slot} is decided because {have} servers have accepted proposal {ballot}",
-        refused: "{me} doesn't have a quorum for proposal {ballot} in slot {slot} yet, because it counts \
-                  only {have} so far",
-        overridden: "{me} treats slot {slot} as decided, even though its count for proposal {ballot} is only \
-                     {have}",
-    };
-
-    fn wording(self, _: NodeId) -> Wording {
-        match self.trust {
-            Trust::Done => Self::WORDING,
-            Trust::Said => DECIDE_ON_WHAT_IS_SAID,
-            Trust::Counted => DECIDE_ON_A_COUNT,
-        }
-    }
-
-    fn claims(self, _: NodeId, _: Verdict) -> Vec<Claim> {
-        proposal::accepted(self.have, self.slot, self.ballot, self.trust)
-    }
-);
-
-/// The wording for acceptances that may not be on disk yet, because a rule is off.
-const DECIDE_ON_WHAT_IS_SAID: Wording = Wording {
-    held: "{me} treats slot {slot} as decided because {have} servers say they have accepted proposal \
-           {ballot}",
-    ..DecideOnMajority::WORDING
-};
-
-/// The wording for a count that may be wrong, because a rule is off.
-const DECIDE_ON_A_COUNT: Wording = Wording {
-    held: "{me} treats slot {slot} as decided because it counts {have} acceptances of proposal {ballot}",
-    ..DecideOnMajority::WORDING
-};
-
-pub(super) const COUNT_PER_BALLOT: RuleInfo = RuleInfo {
-    words: "Acceptances in a slot are counted separately for each ballot.",
-    source: "Paxos Made Moderately Complex, commander; Paxos Made Simple §2.2 and §2.3",
-    shape: Shape { options: &[("accepted-to-all", 1)], late: &["Accepted"], ..Shape::ANY },
-    ..learner::COUNT_PER_BALLOT
-};
-
-pub(super) const COUNT_ACCEPTORS_ONCE: RuleInfo = RuleInfo {
-    source: "Paxos Made Moderately Complex, scout and commander (waitfor); Paxos Made Simple §2.2",
-    ..learner::COUNT_ACCEPTORS_ONCE
-};
+use crate::proposal::Ballot;
+use protocol::{Claim, Grade, NodeId, PastAction, RuleInfo, Shape, Verdict, Wording, rule};
 
 pub(super) const DECIDED_IN_LEADERS_BALLOT: RuleInfo = RuleInfo {
     key: "decided-in-leaders-ballot",
