@@ -84,7 +84,7 @@ rules! {
         "messages with all their entries, and the contents of the receivers' logs";
     /// Logs that share an entry share its history.
     LogMatching = "log-matching", "Log Matching",
-        "If two logs have an entry with the same index and term, they are identical up to that entry.",
+        "Two logs that agree on the term at one index agree on every entry up to there.",
         "Raft Fig. 3; §5.3",
         "the entries in the servers' logs, with their terms";
     /// The commit index never decreases.

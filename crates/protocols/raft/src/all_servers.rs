@@ -1,6 +1,6 @@
 //! *Rules for all servers* (Raft Fig. 2), which apply whatever a server's role.
 //!
-//! Terms act as a logical clock: a server that sees a newer term is out of date, so it adopts the term and
+//! A server that sees a newer term has missed an election, so it adopts the term and
 //! becomes a follower (§5.1). Every server also applies committed entries to its state machine in log order
 //! (§5.3), which is what keeps the replicas identical.
 
@@ -19,8 +19,8 @@ impl Raft {
             return;
         }
 
-        // If RPC request or response contains term T > currentTerm: set currentTerm = T, convert to follower
-        // (§5.1). A pre-vote is exempt, because it names a term that nobody has entered yet.
+        // Adopt any newer term, whether it comes in a request or a reply, and become a follower (§5.1). A pre-vote
+        // is exempt, because it names a term that nobody has entered yet.
         let term = message.term();
         let mut is_term_unsaved = false;
         if term > self.current_term && message.is_in_its_term() {
@@ -53,7 +53,7 @@ impl Raft {
         fx.fact(|| Fact::TermAdopted { term });
     }
 
-    /// *Convert to follower*, after entering the newer term that `sender` is in.
+    /// Stops leading or campaigning, after entering the newer term that `sender` is in.
     fn step_down(&mut self, term: Term, sender: NodeId, fx: &mut Fx) {
         if matches!(self.role, Role::Follower) {
             return;
@@ -86,8 +86,7 @@ impl Raft {
         self.take_snapshot_if_due(fx);
     }
 
-    /// *If commitIndex > lastApplied: increment lastApplied, apply log\[lastApplied\] to state machine*
-    /// (§5.3).
+    /// Applies committed entries in order, until `last_applied` has caught up with `commit_index` (§5.3).
     pub(crate) fn apply_up_to_commit_index(&mut self, fx: &mut Fx) {
         narrate::unapplied(self, fx);
         self.replay_from_cache(fx);

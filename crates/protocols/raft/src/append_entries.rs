@@ -9,8 +9,8 @@ use crate::message::{AppendEntries, AppendEntriesReply, Message, Outcome};
 use crate::node::Fx;
 use crate::options::with;
 use crate::rules::{
-    CommitOnlyWhatWasChecked, DeleteAllThatFollows, KeepHigherCommit, KeepWhatMatches, MatchInsideSnapshot,
-    NeverDelete, PrevEntryExists, PrevTermMatches, RefuseStaleLeaders,
+    DeleteAllThatFollows, KeepHigherCommit, KeepWhatMatches, MatchInsideSnapshot, NeverDelete,
+    PrevEntryExists, PrevTermMatches, RefuseStaleLeaders,
 };
 use crate::state::Raft;
 use crate::{narrate, without};
@@ -23,7 +23,7 @@ impl Raft {
         let current_term = self.current_term;
         let last_new = request.last_new();
 
-        // 1. Reply false if term < currentTerm (§5.1).
+        // 1. The leader's term must not be older than ours (§5.1).
         if fx.refuses(term < current_term, RefuseStaleLeaders { leader, term, current_term }) {
             return self.reply_to(request, Outcome::Stale, fx);
         }
@@ -33,7 +33,7 @@ impl Raft {
             return;
         }
 
-        // 2. Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm (§5.3).
+        // 2. Our log must reach prevLogIndex, and have prevLogTerm there (§5.3).
         if !self.has_prev_entry(request, fx) {
             return self.reply_to(request, self.mismatch(request), fx);
         }
@@ -45,7 +45,7 @@ impl Raft {
         // 3. and 4. Delete conflicting entries, and append the new ones.
         self.store_entries(request, fx);
 
-        // 5. If leaderCommit > commitIndex, set commitIndex = min(leaderCommit, index of last new entry).
+        // 5. Commit what the leader has committed, but only as far as this request has checked our log.
         self.learn_commit_index(leader, leader_commit, last_new, fx);
 
         // We only vouch for the entries that the request covered, although our log may be longer.
@@ -88,8 +88,7 @@ impl Raft {
             return;
         };
 
-        // 3. If an existing entry conflicts with a new one (same index but different terms), delete the
-        //    existing entry and all that follow it (§5.3).
+        // 3. If we have an entry from another term at that index, our log is wrong from there on (§5.3).
         if let Some(ours) = self.log.term_at(index) {
             let is_longer = self.log.last_index() > last_new;
             if !fx.obeys(DeleteAllThatFollows { index, ours, theirs, is_longer }) {
@@ -98,7 +97,7 @@ impl Raft {
             self.delete_before_append(index, fx);
         }
 
-        // 4. Append any new entries not already in the log.
+        // 4. Store the entries that are new to us.
         narrate::new_entries(self, index, last_new, fx);
         self.append(request.take_entries_from(index), fx);
     }
@@ -110,19 +109,16 @@ impl Raft {
 
     /// Step 5.
     fn learn_commit_index(&mut self, leader: NodeId, leader_commit: Index, last_new: Index, fx: &mut Fx) {
-        let commit_index = self.commit_index;
-        let last_index = self.log.last_index();
-
         // The request only proves that our log matches up to its last entry. Anything after that may be left
         // over from a deposed leader, so we can't commit it yet.
         let mut index = leader_commit.min(last_new);
-        if !fx.obeys(CommitOnlyWhatWasChecked { leader, leader_commit, last_new, last_index, commit_index }) {
-            index = without::commit_only_what_was_checked(self, leader_commit);
-        } else if fx.is_off::<PrevEntryExists>() {
-            index = without::prev_entry_exists(self, index);
+        narrate::commit_limit(self, leader, leader_commit, last_new, fx);
+        if fx.is_any_switched(without::COMMIT_LIMIT_RULES) {
+            index = without::commit_limit(self, leader_commit, last_new, fx);
         }
 
         // A delayed request, or one from a newly elected leader, may know less than we do.
+        let commit_index = self.commit_index;
         if index == commit_index
             || fx.refuses(index < commit_index, KeepHigherCommit { leader, index, commit_index })
         {

@@ -26,8 +26,7 @@ pub(crate) struct Pending {
 }
 
 impl Raft {
-    /// *Rules for leaders*: if command received from client, append entry to local log, respond after entry
-    /// applied to state machine.
+    /// Handles a client's command. The leader appends it to its log, and only answers after applying it (Fig. 2).
     pub(crate) fn on_request(&mut self, now: Time, command: &Command, fx: &mut Fx) {
         let client = command.client();
         let seq = command.seq();

@@ -78,8 +78,8 @@ impl Configurations {
 }
 
 impl Raft {
-    /// *Servers process incoming RPC requests without consulting their current configurations* (dissertation
-    /// §4.1), because the receiver may be the last to learn of a membership change.
+    /// A server also answers servers that aren't on its list of members (dissertation §4.1), because it may be the
+    /// last to learn of a membership change.
     pub(crate) fn listens_to(&self, sender: NodeId, message: &Message, fx: &mut Fx) -> bool {
         let is_stranger = !self.members.counted().has(sender) && message.is_request();
         self.servers.has(sender) && (!is_stranger || fx.obeys(AnswerStrangers { sender }))
@@ -92,8 +92,7 @@ impl Raft {
         fx.allows(is_served, SendToMembersOnly { follower })
     }
 
-    /// *A server always uses the latest configuration in its log, regardless of whether the entry is
-    /// committed* (Raft §6).
+    /// Switches to the newest list of members in the log, without waiting for it to be committed (Raft §6).
     pub(crate) fn use_latest_configuration(&mut self, fx: &mut Fx) {
         let (index, mut members) = self.configurations.latest();
         if members == self.members {

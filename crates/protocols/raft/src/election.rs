@@ -18,8 +18,8 @@ use protocol::{NodeId, NodeSet, Term, Time, WriteId};
 
 /// *Followers*.
 impl Raft {
-    /// *If election timeout elapses without receiving AppendEntries RPC from current leader or granting vote to
-    /// candidate: convert to candidate.* A candidate that times out starts a new election in the same way.
+    /// Starts an election, because we have gone a whole timeout without hearing from a leader or granting a vote.
+    /// A candidate whose election has no winner tries again in the same way.
     pub(crate) fn on_election_timeout(&mut self, now: Time, fx: &mut Fx) {
         // A leader only runs this timer when the `check-quorum` option is on.
         if self.is_leader() {
@@ -102,25 +102,25 @@ impl Raft {
 
 /// *Candidates*.
 impl Raft {
-    /// *On conversion to candidate, start election.*
+    /// Becomes a candidate and asks for votes.
     pub(crate) fn start_election(&mut self, campaign: Campaign, fx: &mut Fx) {
-        // Increment currentTerm.
+        // Each election has a new term.
         let old_term = self.current_term;
         let predecessor = self.leader.take().filter(|_| campaign == Campaign::Transfer);
         if fx.obeys(NewTermPerElection { term: old_term.next(), old_term, predecessor }) {
             self.enter_term(old_term.next(), fx);
         }
 
-        // Vote for self. Like anyone else's vote, ours only counts once it is on disk.
+        // We vote for ourselves. Like anyone else's vote, ours only counts once it is on disk.
         let own_vote = self.vote_for_self(fx);
         self.role = Role::Candidate { votes_granted: NodeSet::default(), own_vote };
         self.repeated_votes = 0;
 
-        // Reset election timer. Its new random length makes a second split vote unlikely.
+        // The election gets a timeout of its own, whose random length makes a second split vote unlikely.
         narrate::new_timeout(fx);
         self.restart_election_timer(fx);
 
-        // Send RequestVote RPCs to all other servers.
+        // Ask the other voters.
         let request = RequestVote {
             term: self.current_term,
             candidate_id: self.id,
@@ -156,8 +156,8 @@ impl Raft {
         }
     }
 
-    /// *If votes received from majority of servers: become leader.* A pre-candidate that reaches a majority
-    /// starts the real election instead.
+    /// Counts a vote, and takes over as leader once a majority has voted for us. A pre-candidate that reaches a
+    /// majority starts the real election instead.
     pub(crate) fn count_vote(&mut self, voter: NodeId, fx: &mut Fx) {
         let (Role::PreCandidate { votes_granted } | Role::Candidate { votes_granted, .. }) = &mut self.role
         else {
@@ -185,7 +185,7 @@ impl Raft {
         }
     }
 
-    /// *If AppendEntries RPC received from new leader: convert to follower.* Returns true if we did.
+    /// Gives up our election, because another server has won this term. Returns true if we did.
     fn concede(&mut self, leader: NodeId, term: Term, fx: &mut Fx) -> bool {
         if !fx.obeys(YieldToLeader { leader, term }) {
             return false;

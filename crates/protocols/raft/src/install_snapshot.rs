@@ -48,7 +48,7 @@ impl Raft {
         let term = request.term;
         let Raft { current_term, commit_index, .. } = *self;
 
-        // 1. Reply immediately if term < currentTerm.
+        // 1. The leader's term must not be older than ours.
         if fx.refuses(term < current_term, RefuseStaleSnapshots { leader, term, current_term }) {
             return self.reply_to_install_snapshot(leader, index, SnapshotOutcome::Stale, fx);
         }
@@ -73,8 +73,7 @@ impl Raft {
         self.confirm_snapshot(leader, index, fx);
     }
 
-    /// Steps 2 to 4: *create new snapshot file if first chunk (offset is 0); write data into snapshot file at
-    /// given offset; reply and wait for more data chunks if done is false.*
+    /// Steps 2 to 4: adds a chunk to the snapshot that is arriving, or starts collecting a new one.
     ///
     /// Returns the snapshot once it is complete. A chunk at any other offset than the next is delayed or
     /// duplicated, and is ignored.
@@ -114,8 +113,7 @@ impl Raft {
         let Prefix { index, term, .. } = snapshot.last_included;
         let last = self.log.last_index();
 
-        // 6. If existing log entry has same index and term as snapshot's last included entry, retain log
-        //    entries following it and reply.
+        // 6. If we have the entry that the snapshot ends with, the rest of our log is still good.
         let has_last_included = self.log.term_at(index) == Some(term);
         let mut rest = Entries::new();
         if has_last_included {
@@ -124,16 +122,16 @@ impl Raft {
             rest = without::discard_conflicting_log(self, index);
         }
 
-        // 7. Discard the entire log. The entries we know to be committed are in the snapshot too.
+        // 7. Otherwise none of our log can be trusted, apart from committed entries, which the snapshot has too.
         let known = index.min(self.commit_index);
         if !has_last_included && last > known {
             self.forget_from(known + 1, fx);
         }
 
-        // 5. Save snapshot file, discard any existing or partial snapshot with a smaller index.
+        // 5. The new snapshot replaces our older one on disk.
         self.save_snapshot(snapshot, fx);
 
-        // 8. Reset state machine using snapshot contents.
+        // 8. Our data and our list of members now come from the snapshot.
         self.restore_snapshot(fx);
         self.use_latest_configuration(fx);
         if !rest.is_empty() {
@@ -163,9 +161,8 @@ impl Raft {
 
 /// The leader's side.
 impl Raft {
-    /// Starts or resumes sending a snapshot to a follower that needs a compacted entry: *the leader must
-    /// occasionally send snapshots to followers that lag behind* (§7). Each rejected heartbeat leads here,
-    /// which is how lost chunks get resent.
+    /// Starts or resumes sending a snapshot to a follower that needs a compacted entry (§7). Each rejected
+    /// heartbeat leads here, which is how lost chunks get resent.
     pub(crate) fn send_snapshot(&mut self, to: NodeId, needed: Index, fx: &mut Fx) {
         let (Role::Leader(leader), Some(snapshot)) = (&mut self.role, &self.snapshot) else { return };
         match leader.outgoing.iter().find(|outgoing| outgoing.to == to) {

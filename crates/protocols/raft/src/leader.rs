@@ -17,7 +17,7 @@ use protocol::{Content, Entries, Entry, Fact, Index, NodeId, NodeSet, Term, Time
 
 /// Heartbeats.
 impl Raft {
-    /// *Upon election: send initial empty AppendEntries RPCs (heartbeat) to each server* (§5.2).
+    /// Takes over as leader, and announces it with a first round of heartbeats (§5.2).
     pub(crate) fn become_leader(&mut self, voters: NodeSet, fx: &mut Fx) {
         let term = self.current_term;
         let last_index = self.log.last_index();
@@ -42,7 +42,7 @@ impl Raft {
         }
     }
 
-    /// *Repeat during idle periods to prevent election timeouts* (§5.2).
+    /// Sends heartbeats even when there is nothing to replicate, so that no follower starts an election (§5.2).
     pub(crate) fn on_heartbeat_timeout(&mut self, now: Time, fx: &mut Fx) {
         if !self.is_leader() {
             return;
@@ -78,10 +78,9 @@ impl Raft {
 
 /// Replication.
 impl Raft {
-    /// *If command received from client: append entry to local log* (§5.3), then replicate it. Returns its
-    /// index.
+    /// Adds an entry to the end of our log and starts replicating it (§5.3). Returns its index.
     ///
-    /// This is the only way a leader changes its log. It never overwrites or deletes an entry, which is the
+    /// This is the only way a leader changes its log. The log therefore only grows, which is the
     /// *Leader Append-Only* property (Fig. 3).
     pub(crate) fn propose(&mut self, content: Content, fx: &mut Fx) -> Index {
         let index = self.log.last_index() + 1;
@@ -102,8 +101,7 @@ impl Raft {
         if self.options.leader_writes_first { self.flushing.durable_index } else { self.log.last_index() }
     }
 
-    /// *If last log index ≥ nextIndex for a follower: send AppendEntries RPC with log entries starting at
-    /// nextIndex* (§5.3).
+    /// Sends each follower the entries that it may be missing, from its `next_index` onwards (§5.3).
     fn replicate(&mut self, fx: &mut Fx) {
         for to in self.others() {
             let Some(peer) = self.peer(to).filter(|_| !self.waits_for_snapshot(to)) else { continue };
@@ -199,7 +197,7 @@ impl Raft {
             && self.replicates_to(follower, fx)
     }
 
-    /// *If successful: update nextIndex and matchIndex for follower* (§5.3).
+    /// Handles an acknowledgement, which raises the follower's `match_index` and `next_index` (§5.3).
     #[inline(always)] // measured: runs for most messages
     pub(crate) fn on_success(&mut self, follower: NodeId, mut match_index: Index, fx: &mut Fx) {
         let last_index = self.log.last_index();
@@ -231,7 +229,7 @@ impl Raft {
         }
     }
 
-    /// *If AppendEntries fails because of log inconsistency: decrement nextIndex and retry* (§5.3).
+    /// Handles a follower whose log doesn't match ours, by trying again from an earlier entry (§5.3).
     fn on_mismatch(
         &mut self,
         follower: NodeId,
@@ -271,8 +269,7 @@ impl Raft {
 
 /// Commitment.
 impl Raft {
-    /// *If there exists an N such that N > commitIndex, a majority of matchIndex\[i\] ≥ N, and log\[N\].term
-    /// == currentTerm: set commitIndex = N* (§5.3, §5.4).
+    /// Commits up to entry N once a majority has it, but only if N is from our own term (§5.3, §5.4).
     pub(crate) fn advance_commit_index(&mut self, fx: &mut Fx) {
         // Terms never decrease along the log, so only the highest N on a majority needs to be tried.
         let replicas = self.count_replicas(fx);
@@ -297,7 +294,7 @@ impl Raft {
         self.leave_if_removed(previous, fx);
     }
 
-    /// Finds the highest N such that a majority of `matchIndex[i]` ≥ N.
+    /// Finds the highest N that a majority has stored, going by each server's `match_index`.
     fn count_replicas(&self, fx: &mut Fx) -> Replicas {
         if fx.is_any_switched(without::COMMIT_RULES) {
             return without::count_replicas(self, fx);

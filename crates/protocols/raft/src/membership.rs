@@ -163,7 +163,7 @@ impl Raft {
         let (index, latest) = self.configurations.latest();
         let Members { voters, learners, .. } = latest;
         if latest.is_joint() {
-            // *Once C_old,new has been committed*, the leader moves on to C_new (Raft §6).
+            // A committed joint configuration is followed by the new members alone (Raft §6).
             if index <= self.commit_index {
                 self.propose_members(Members { learners, ..Members::of(voters) }, fx);
             }
@@ -275,7 +275,7 @@ impl Raft {
         status
     }
 
-    /// *When C_new is committed, a leader that is not in it steps down* (dissertation §4.2.2). `before` is
+    /// Steps down if the change that removes this leader has just been committed (dissertation §4.2.2). `before` is
     /// the previous commit index.
     pub(crate) fn leave_if_removed(&mut self, before: Index, fx: &mut Fx) {
         let (index, members) = self.configurations.latest();

@@ -25,7 +25,7 @@ pub enum Campaign {
 pub struct RequestVote {
     /// The candidate's term.
     pub term: Term,
-    /// The candidate requesting the vote.
+    /// The server that wants the vote.
     pub candidate_id: NodeId,
     /// The index of the candidate's last entry (§5.4).
     pub last_log_index: Index,
@@ -38,11 +38,11 @@ pub struct RequestVote {
 /// The reply to a [`RequestVote`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RequestVoteReply {
-    /// The voter's term, for the candidate to update itself.
+    /// The voter's term, which tells a stale candidate to step down.
     pub term: Term,
     /// The candidate being replied to.
     pub candidate_id: NodeId,
-    /// True if the candidate received the vote.
+    /// True if the server votes for the candidate.
     pub vote_granted: bool,
 }
 
@@ -51,13 +51,13 @@ pub struct RequestVoteReply {
 pub struct AppendEntries {
     /// The leader's term.
     pub term: Term,
-    /// The leader, so that followers can redirect clients.
+    /// The sender. A follower passes this on to clients that are looking for the leader.
     pub leader_id: NodeId,
-    /// The index of the entry immediately before the new ones.
+    /// The index that the new entries follow.
     pub prev_log_index: Index,
     /// The term of that entry.
     pub prev_log_term: Term,
-    /// The entries to store. Empty in a heartbeat.
+    /// The new entries. A heartbeat has none.
     pub entries: Entries,
     /// The leader's `commit_index`.
     pub leader_commit: Index,
@@ -66,7 +66,7 @@ pub struct AppendEntries {
 }
 
 impl AppendEntries {
-    /// Returns the last index that this request covers: the paper's "index of last new entry".
+    /// Returns the last index that this request covers, which limits what step 5 may commit.
     pub(crate) fn last_new(&self) -> Index {
         self.prev_log_index + self.entries.len() as Index
     }
@@ -96,7 +96,7 @@ impl Outcome {
 /// The reply to an [`AppendEntries`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct AppendEntriesReply {
-    /// The follower's term, for the leader to update itself.
+    /// The follower's term, which tells a stale leader to step down.
     pub term: Term,
     /// Echoes the request's `prev_log_index`, since messages can be reordered.
     pub prev_log_index: Index,
@@ -480,17 +480,17 @@ fn digest_round(round: u32, digest: &mut Digest) {
 pub struct InstallSnapshot {
     /// The leader's term.
     pub term: Term,
-    /// The leader, so that followers can redirect clients.
+    /// The sender. A follower passes this on to clients that are looking for the leader.
     pub leader_id: NodeId,
-    /// The paper's `lastIncludedIndex` and `lastIncludedTerm`: the snapshot replaces all entries up to and
-    /// including this one. Only the checker reads the hash, to compare it with the disk.
+    /// The paper's `lastIncludedIndex` and `lastIncludedTerm`: the last entry that the snapshot
+    /// covers. Only the checker reads the hash, to compare it with the disk.
     pub last_included: Prefix,
     /// The position of this chunk in the snapshot. The paper counts bytes; we count key-value pairs and
     /// sessions.
     pub offset: usize,
     /// The contents of this chunk.
     pub data: StateMachine,
-    /// True if this is the last chunk.
+    /// Whether this chunk completes the snapshot.
     pub done: bool,
     /// The configuration as of the snapshot's last entry, or `None` if the membership had never changed.
     pub members: Option<Members>,
@@ -499,7 +499,7 @@ pub struct InstallSnapshot {
 /// The reply to an [`InstallSnapshot`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct InstallSnapshotReply {
-    /// The follower's term, for the leader to update itself.
+    /// The follower's term, which tells a stale leader to step down.
     pub term: Term,
     /// Identifies the snapshot being replied to, since messages can be reordered.
     pub last_included_index: Index,

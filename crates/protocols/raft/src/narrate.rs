@@ -10,9 +10,9 @@ use crate::miscounts;
 use crate::node::Fx;
 use crate::request_vote::Poll;
 use crate::rules::{
-    self, ALL_SERVERS, AlreadyInTheLog, CANDIDATES, CopyCounted, Count, DiskBeforeSend, FOLLOWERS, LEADERS,
-    LookPastOldTerms, Overtaken, OwnCopyCounts, OwnEntryCommitted, RandomTimeout, RunEachCommandOnce,
-    figure_2,
+    self, ALL_SERVERS, AlreadyInTheLog, CANDIDATES, CommitOnlyWhatWasChecked, CopyCounted, Count,
+    DiskBeforeSend, FOLLOWERS, LEADERS, LookPastOldTerms, Overtaken, OwnCopyCounts, OwnEntryCommitted,
+    RandomTimeout, RunEachCommandOnce, figure_2,
 };
 use crate::state::{Raft, Role};
 use protocol::{Check, Clause, Command, Content, Fact, Index, NodeId, NodeSet, Repeated, compared};
@@ -175,6 +175,19 @@ pub(crate) fn no_new_entries(server: &Raft, request: &AppendEntries, fx: &mut Fx
             figure_2("AppendEntries 4", rules::KEEP_WHAT_MATCHES).idle(test.into(), "nothing to append")
         });
     }
+}
+
+/// Reports how much of the leader's commit index a follower can adopt from a request that ends at `last_new`.
+#[inline]
+pub(crate) fn commit_limit(
+    server: &Raft,
+    leader: NodeId,
+    leader_commit: Index,
+    last_new: Index,
+    fx: &mut Fx,
+) {
+    let (last_index, commit_index) = (server.log.last_index(), server.commit_index);
+    fx.obeys(CommitOnlyWhatWasChecked { leader, leader_commit, last_new, last_index, commit_index });
 }
 
 /// Reports that a successful reply has to wait, if the request's entries aren't on disk yet.

@@ -20,9 +20,9 @@ use std::sync::Arc;
 /// *Persistent state on all servers* (Raft Fig. 2).
 #[derive(Clone, Debug, Default, PartialEq, Hash)]
 pub struct Durable {
-    /// The latest term that the server has seen.
+    /// The server's term, which only ever rises.
     pub current_term: Term,
-    /// The candidate that this server voted for in the current term.
+    /// The server's vote in that term, if it has cast one.
     pub voted_for: Option<NodeId>,
     /// The log entries.
     pub log: Log,
@@ -229,8 +229,7 @@ impl Flushing {
 }
 
 impl Raft {
-    /// Saves the term and the vote, which must be "updated on stable storage before responding to RPCs" (Fig.
-    /// 2).
+    /// Saves the term and the vote. No reply may depend on them until they are on disk (Fig. 2).
     pub(crate) fn save_term_and_vote(&mut self, fx: &mut Fx) -> WriteId {
         let mut term = self.current_term;
         if !fx.obeys(TermSurvivesCrash { term, booted_term: self.booted_term }) {

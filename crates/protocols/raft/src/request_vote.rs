@@ -51,7 +51,7 @@ impl Raft {
         let RequestVote { term, candidate_id: candidate, .. } = *request;
         let current_term = self.current_term;
 
-        // 1. Reply false if term < currentTerm (§5.1).
+        // 1. The candidate's term must not be older than ours (§5.1).
         if fx.refuses(term < current_term, RefuseStaleCandidates { candidate, term, current_term }) {
             return false;
         }
@@ -60,8 +60,7 @@ impl Raft {
             return false;
         }
 
-        // 2. If votedFor is null or candidateId, and candidate's log is at least as up-to-date as receiver's
-        //    log, grant vote (§5.2, §5.4).
+        // 2. We vote for only one candidate per term, and its log must not be behind ours (§5.2, §5.4).
         let theirs = LogEnd { term: request.last_log_term, index: request.last_log_index };
         self.may_vote_for(candidate, fx) && self.is_up_to_date(candidate, theirs, Poll::Vote, fx)
     }

@@ -31,8 +31,7 @@ impl Raft {
         }
     }
 
-    /// *Each server takes snapshots independently, covering just the committed entries in its log* (§7). The
-    /// snapshot covers the applied entries, which are then discarded.
+    /// Replaces the applied entries with a snapshot (§7). They are committed, so we don't need the leader's consent.
     pub(crate) fn take_snapshot(&mut self, fx: &mut Fx) {
         let applied = self.last_applied;
         let last = self.log.last_index();

@@ -71,7 +71,7 @@ pub struct Raft {
 /// A server's role, with the state that only that role needs. Changing role discards the state.
 #[derive(Clone, Debug, Hash)]
 pub(crate) enum Role {
-    /// Passive: only responds to leaders and candidates.
+    /// Answers leaders and candidates, and sends no requests.
     Follower,
     /// Checks whether it could win before starting an election (dissertation §9.6).
     PreCandidate {
@@ -89,7 +89,7 @@ pub(crate) enum Role {
     Leader(Box<Leader>),
 }
 
-/// *Volatile state on leaders*, reinitialized after each election.
+/// *Volatile state on leaders*. Every new leader starts with a fresh copy.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Leader {
     /// The paper's `nextIndex[]` and `matchIndex[]`, indexed by server slot.
@@ -115,7 +115,7 @@ pub(crate) struct Peer {
     /// The next entry to send. This is a guess, corrected when the follower rejects a request. It is always
     /// an entry that the leader still has, or the next one it will append.
     pub(crate) next_index: Index,
-    /// The highest index known to be stored on that server. Unlike `next_index`, this is never a guess.
+    /// How far that server has acknowledged the log. Unlike `next_index`, this is never a guess.
     pub(crate) match_index: Index,
     /// The last entry sent since the previous heartbeat. This isn't in the paper; it stops the leader from
     /// sending the same full batch twice.
@@ -162,7 +162,7 @@ impl Leader {
     /// Returns the state of the newly elected leader `id`, whose log ends at `last_index`.
     pub(crate) fn new(id: NodeId, servers: NodeSet, last_index: Index) -> Leader {
         Leader {
-            // nextIndex is initialized to leader last log index + 1, and matchIndex to 0.
+            // The leader guesses that every follower has its whole log, but knows of no copy yet.
             peers: vec![Peer::at(last_index + 1); servers.highest()],
             pending: VecDeque::new(),
             answered: NodeSet::default().with(id),

@@ -14,8 +14,8 @@ use crate::options::with;
 use crate::persistent_state::{Delta, Durable};
 use crate::request_vote::LogEnd;
 use crate::rules::{
-    self, AllMustConfirm, CommitOwnTermOnly, LookPastOldTerms, NeverDelete, RespondAfterApplying,
-    RunEachCommandOnce,
+    self, AllMustConfirm, CommitOnlyWhatWasChecked, CommitOwnTermOnly, LookPastOldTerms, NeverDelete,
+    PrevEntryExists, RespondAfterApplying, RunEachCommandOnce,
 };
 use crate::state::{Peer, Raft};
 use crate::{miscounts, narrate};
@@ -138,12 +138,6 @@ pub(crate) fn refuse_stale_leaders(server: &Raft) -> bool {
     !server.options.earlier.leaders_refuse_stale
 }
 
-/// [`rules::PREV_ENTRY_EXISTS`]: entries that would leave a gap are appended at the end of the log instead, so
-/// the log may end before the `index` that the leader's request says to commit.
-pub(crate) fn prev_entry_exists(server: &Raft, index: Index) -> Index {
-    index.min(server.log.last_index())
-}
-
 /// [`rules::KEEP_WHAT_MATCHES`]: the log is truncated after the last entry in the request.
 pub(crate) fn keep_what_matches(server: &mut Raft, last_new: Index, fx: &mut Fx) {
     if fx.allows(false, NeverDelete { index: last_new + 1, leader: server.leader.unwrap_or(server.id) }) {
@@ -156,10 +150,20 @@ pub(crate) fn delete_all_that_follows(server: &Raft, request: &mut AppendEntries
     request.entries.extend(server.log.slice(request.last_new() + 1, usize::MAX));
 }
 
-/// [`rules::COMMIT_ONLY_WHAT_WAS_CHECKED`]: a follower commits up to the end of its own log, including
-/// entries that the request didn't check.
-pub(crate) fn commit_only_what_was_checked(server: &Raft, leader_commit: Index) -> Index {
-    leader_commit.min(server.log.last_index())
+/// The rules that [`commit_limit`] may break.
+pub(crate) const COMMIT_LIMIT_RULES: RuleSet =
+    RuleSet::of(&[rules::COMMIT_ONLY_WHAT_WAS_CHECKED, rules::PREV_ENTRY_EXISTS]);
+
+/// Returns the index that a careless follower commits up to.
+pub(crate) fn commit_limit(server: &Raft, leader_commit: Index, last_new: Index, fx: &Fx) -> Index {
+    // It may commit up to the end of its own log, including entries that the request didn't check.
+    let stored = leader_commit.min(server.log.last_index());
+    if fx.is_off::<CommitOnlyWhatWasChecked>() && stored > last_new.max(server.commit_index) {
+        return stored;
+    }
+
+    // Entries that would leave a gap are appended at the end of the log, which may then end before `last_new`.
+    if fx.is_off::<PrevEntryExists>() { stored.min(last_new) } else { leader_commit.min(last_new) }
 }
 
 /// [`rules::COUNT_WHAT_WAS_SENT`]: any acknowledgement counts for the leader's whole log.

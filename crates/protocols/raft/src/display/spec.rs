@@ -82,19 +82,19 @@ static INVARIANTS: &[InvariantInfo] = &[
     InvariantInfo {
         key: "election-safety",
         name: "Election Safety",
-        words: "At most one leader can be elected in a given term.",
+        words: "No term ever has two leaders.",
         source: "Raft Fig. 3, §5.2",
     },
     InvariantInfo {
         key: "leader-append-only",
         name: "Leader Append-Only",
-        words: "A leader never overwrites or deletes entries in its log; it only appends new ones.",
+        words: "While a server leads, its log only grows: every entry in it stays as it is.",
         source: "Raft Fig. 3, §5.3",
     },
     InvariantInfo {
         key: "log-matching",
         name: "Log Matching",
-        words: "If two logs have an entry with the same index and term, they are identical up to that entry.",
+        words: "Two logs that agree on the term at one index agree on every entry up to there.",
         source: "Raft Fig. 3, §5.3",
     },
     InvariantInfo {

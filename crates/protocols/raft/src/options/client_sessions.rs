@@ -16,7 +16,7 @@ use crate::without;
 use protocol::{Answer, ClientId, Content, Entry, Fact, Index, StateMachine};
 
 impl Raft {
-    /// *RegisterClient RPC* at the leader: append register command to log, replicate and commit it.
+    /// Handles *RegisterClient*. The registration goes through the log, so that every server knows the session.
     pub(crate) fn on_register(&mut self, client: ClientId, fx: &mut Fx) {
         if !self.redirects(client, 0, fx) && !self.rejects_during_transfer(client, 0, fx) {
             self.wait_for(Pending { index: self.log.last_index() + 1, client, seq: 0 });
@@ -24,8 +24,7 @@ impl Raft {
         }
     }
 
-    /// *Apply command in log order, allocating session for new client. Reply with unique client identifier*:
-    /// the log index.
+    /// Opens a session when its registration is applied. The entry's index is unique, so it serves as the id.
     pub(crate) fn begin_session(&mut self, index: Index, client: ClientId, fx: &mut Fx) -> Answer {
         let limit = self.options.client_sessions.max(1);
         while self.state_machine.registered().count() >= limit {
@@ -44,8 +43,8 @@ impl Raft {
     }
 }
 
-/// *Reply SESSION_EXPIRED if no record of clientId.* Returns true if `entry` is a command from an expired
-/// session. Otherwise marks its session as used.
+/// Returns true if `entry` is a command from a session that no longer exists (`SESSION_EXPIRED` in Fig. 6.1).
+/// Otherwise marks its session as used.
 pub(crate) fn is_expired(state_machine: &mut StateMachine, index: Index, entry: &Entry, fx: &mut Fx) -> bool {
     let Some(command) = entry.content.command().filter(|command| command.session() > 0) else {
         return false;

@@ -42,7 +42,7 @@ impl Raft {
             return false;
         }
 
-        // "I have permission to disrupt the leader, it told me to" (dissertation §4.2.3).
+        // The leader itself asked for this election, so it doesn't need protecting from it (dissertation §4.2.3).
         let RequestVote { candidate_id: candidate, term, campaign, .. } = *request;
         if campaign == Campaign::Transfer && fx.obeys(HearTheSuccessor { candidate }) {
             return false;

@@ -13,7 +13,7 @@ pub(crate) fn led(servers: u8, members: &[u8], off: &[RuleId]) -> Cluster {
     cluster
 }
 
-// Fig. 4.1, AddServer, step 2: "reply TIMEOUT if new server does not make progress for an election timeout".
+// Fig. 4.1, AddServer, step 2: the leader gives up on a learner that is stuck for a whole election timeout.
 #[test]
 fn a_stalled_learner_is_abandoned_and_the_next_change_proceeds() {
     let mut cluster = led(4, &[1, 2, 3], &[]);
@@ -32,7 +32,7 @@ fn a_stalled_learner_is_abandoned_and_the_next_change_proceeds() {
     );
     assert_eq!(cluster.members(1), "n1 n2, learner n4");
     cluster.deliver_all();
-    // "The caller may always try again."
+    // A second attempt starts afresh.
     cluster.restart(4);
     cluster.add(1, 4);
     cluster.heartbeat(1);
@@ -41,7 +41,7 @@ fn a_stalled_learner_is_abandoned_and_the_next_change_proceeds() {
     cluster.assert_invariants_hold();
 }
 
-// Fig. 4.1, AddServer, step 2: "or if the last round takes longer than the election timeout".
+// Fig. 4.1, AddServer, step 2: the leader also gives up on a learner that is still too slow in its last round.
 #[test]
 fn a_learner_that_is_slow_in_every_round_is_abandoned() {
     let mut cluster = led(4, &[1, 2, 3], &[]);

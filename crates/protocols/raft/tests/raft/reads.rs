@@ -35,8 +35,7 @@ fn value(text: &str) -> Vec<Answer> {
     vec![Answer::Done(Reply::Value(Some(text.into())))]
 }
 
-// "If the leader has not yet marked an entry from its current term committed, it waits until it has done so"
-// (dissertation §6.4).
+// A new leader holds reads back until one of its own entries is committed (dissertation §6.4).
 #[test]
 fn a_new_leader_commits_an_entry_of_its_term_first() {
     let mut cluster = led(3, READ_INDEX);
@@ -64,8 +63,8 @@ fn a_leader_that_steps_down_rejects_waiting_reads() {
     assert_eq!(answers(&cluster, 50), [Answer::NotLeader { hint: None }]);
 }
 
-// "The leader would use the normal heartbeat mechanism to maintain a lease"; it would "extend its lease to
-// start + election timeout / clock drift bound" (dissertation §6.4.1).
+// Each acknowledged round of heartbeats renews the lease. It lasts for an election timeout from when the round was
+// sent, less an allowance for clock drift (dissertation §6.4.1).
 #[test]
 fn a_lease_ends_before_anybody_may_vote_again() {
     let mut cluster = led(3, LEASE);
