@@ -2,7 +2,9 @@
 //! `tests/unit/cross-platform.test.js` replays them in Node, and `tests/browser/cross-platform.spec.js` replays them
 //! in each browser using the built page's engine.
 //!
-//! Regenerate the recording with `UPDATE_GOLDEN=1 cargo test --test rust cross_platform`.
+//! The recording keeps its generated scenarios as links, so a line only changes if that run plays differently. A new
+//! rule adds a line in which it is off. Update the recording with
+//! `UPDATE_GOLDEN=1 cargo test --test rust cross_platform`.
 
 use proptest::strategy::{Strategy, ValueTree};
 use proptest::test_runner::{Config, RngAlgorithm, RngSeed, TestRng, TestRunner};
@@ -16,31 +18,55 @@ use tests::{hold_to_record, root, summary};
 
 const GENERATED: &str = "tests/fixtures/cross-platform.txt";
 
-/// How many scenarios are generated.
-const SCENARIOS: u8 = 240;
-
 /// Generates a scenario from a seed.
-fn generated(seed: u8) -> String {
+fn generated(seed: u8) -> Scenario {
     let config = Config { rng_seed: RngSeed::Fixed(u64::from(seed)), ..Config::default() };
     let random = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32]);
     let mut runner = TestRunner::new_with_rng(config, random);
-    wild_stories(20..60).new_tree(&mut runner).expect("a story").current().text
+    let text = wild_stories(20..60).new_tree(&mut runner).expect("a story").current().text;
+    parse(&text, &PROTOCOLS).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/// Returns the recorded scenarios, decoded from their links.
+/// Returns the recorded scenarios, decoded from their links and moved to the newest engine.
 fn recorded() -> Vec<Scenario> {
     let record = std::fs::read_to_string(root().join(GENERATED)).expect("the recording should exist");
     let links = record.lines().map(|line| line.rsplit(' ').next().unwrap_or_default());
-    links
-        .map(|link| decode(link, &PROTOCOLS).unwrap_or_else(|error| panic!("{link}: {error}")).scenario)
-        .collect()
+    let scenario_of = |link| {
+        let mut scenario =
+            decode(link, &PROTOCOLS).unwrap_or_else(|error| panic!("{link}: {error}")).scenario;
+        scenario.config.engine = protocol::ENGINE;
+        scenario
+    };
+    links.map(scenario_of).collect()
+}
+
+/// Returns the recorded scenarios, followed by new ones for any action, setting or rule that they don't cover.
+fn scenarios() -> Vec<Scenario> {
+    let mut scenarios = recorded();
+    let covered: BTreeSet<String> = scenarios.iter().flat_map(covered_by).collect();
+    let mut missing = &wanted() - &covered;
+
+    let mut candidates = (0..=u8::MAX).map(generated);
+    while !missing.is_empty() {
+        let found = candidates.find(|scenario| !covered_by(scenario).is_disjoint(&missing));
+        let scenario = found.unwrap_or_else(|| panic!("tests/src/stories.rs never generates {missing:?}"));
+        missing = &missing - &covered_by(&scenario);
+        scenarios.push(scenario);
+    }
+    scenarios
+}
+
+fn text_of(scenario: &Scenario) -> String {
+    print(scenario, PROTOCOLS.spec(&scenario.protocol).expect("a parsed protocol is registered"))
 }
 
 #[test]
-fn generated_scenarios_match_their_recording() {
+fn generated_scenarios_cover_every_action_and_rule_and_match_their_recording() {
+    let scenarios = scenarios();
+    assert!(scenarios.len() >= 240, "scenarios are never removed from the recording");
+
     let mut found = String::new();
-    for seed in 0..SCENARIOS {
-        let text = generated(seed);
+    for text in scenarios.iter().map(text_of) {
         let mut here = PROTOCOLS.open_text(&text).unwrap_or_else(|error| panic!("{error}\n{text}")).run;
         let link = here.link(false).unwrap_or_else(|error| panic!("{error}\n{text}"));
         let mut there = PROTOCOLS.open_link(&link).unwrap_or_else(|error| panic!("{error}\n{text}"));
@@ -68,20 +94,17 @@ fn words(text: &str) -> BTreeSet<String> {
     text.lines().map(of_line).collect()
 }
 
-#[test]
-fn the_generated_scenarios_cover_every_action_and_setting() {
-    let scenarios = recorded();
-    assert!(scenarios.len() >= 100);
-    let mut done = BTreeSet::new();
-    for scenario in &scenarios {
-        let spec = PROTOCOLS.spec(&scenario.protocol).expect("a parsed protocol is registered");
-        done.extend(words(&print(scenario, spec)));
-        done.insert(format!("servers {}", scenario.config.servers)); // the default of three isn't printed
-        done.extend(scenario.config.off.iter().map(|rule| format!("without {}", spec.rule(rule).key)));
-        for (option, value) in spec.options.iter().zip(&scenario.config.options) {
-            done.extend((*value != option.default).then(|| format!("option {}", option.key)));
-        }
-    }
+/// Returns the actions, settings and switched rules in a scenario.
+fn covered_by(scenario: &Scenario) -> BTreeSet<String> {
+    let spec = PROTOCOLS.spec(&scenario.protocol).expect("a parsed protocol is registered");
+    let mut covered = words(&print(scenario, spec));
+    covered.insert(format!("servers {}", scenario.config.servers)); // the default of three isn't printed
+    covered.extend(scenario.config.off.iter().map(|rule| format!("without {}", spec.rule(rule).key)));
+    covered
+}
+
+/// Returns everything that some scenario has to cover.
+fn wanted() -> BTreeSet<String> {
     let actions = "submit crash restart pause resume sync wipe clock cut mend partition heal network fire deliver drop \
                    duplicate delay transfer snapshot damage run until link client-timeout client-retries";
     let mut wanted: BTreeSet<String> = actions.split_whitespace().map(str::to_owned).collect();
@@ -94,14 +117,12 @@ fn the_generated_scenarios_cover_every_action_and_setting() {
         let own = spec.rules.iter().filter(|rule| !rule.is_extra());
         wanted.extend(own.map(|rule| format!("without {}", rule.key)));
     }
-    let missing: Vec<_> = wanted.difference(&done).collect();
-    assert!(missing.is_empty(), "not covered by any generated scenario: {missing:?}");
+    wanted
 }
 
 #[test]
 fn the_generated_scenarios_round_trip_through_text() {
     for scenario in recorded() {
-        let spec = PROTOCOLS.spec(&scenario.protocol).expect("the parser knows it");
-        assert_eq!(parse(&print(&scenario, spec), &PROTOCOLS), Ok(scenario));
+        assert_eq!(parse(&text_of(&scenario), &PROTOCOLS), Ok(scenario));
     }
 }

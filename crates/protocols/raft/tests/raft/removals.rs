@@ -15,7 +15,8 @@ fn every_non_safety_rule_has_a_test_here() {
     let others = |rule: &&protocol::RuleInfo| rule.kind != RuleKind::Safety && !rule.is_extra();
     for rule in Raft::SPEC.rules.iter().filter(others) {
         let constant = rule.key.to_uppercase().replace('-', "_");
-        assert!(here.contains(&format!("(rules::{constant},")), "{}", rule.key);
+        let advice = format!("add a test to removals.rs that passes rules::{constant} to `with_and_without`");
+        assert!(here.contains(&format!("(rules::{constant},")), "{advice}");
     }
 }
 
