@@ -4,7 +4,7 @@ import { local, locked } from "../tools.mjs";
 
 export const CARGO_TEST = ["cargo", "test", ...locked, "--no-fail-fast"];
 
-/** The Rust tests that replay every recording, search for long or run into a limit, by parts of their names. */
+/** The Rust tests that replay every recording, search for long, run into a limit or use real timers, by parts of their names. */
 const SLOW_RUST_TESTS = [
   "bad_input::a_run_stops_at_a_million_events",
   "bad_input::expensive_conditions",
@@ -26,6 +26,7 @@ const SLOW_RUST_TESTS = [
   "search::multi_paxos_counterexamples",
   "search::only_local_reads",
   "search::zab_counterexamples",
+  "three_servers_on_threads",
   "validation::",
   "variants::each_variant_is_solved",
 ];

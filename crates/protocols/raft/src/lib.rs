@@ -5,6 +5,10 @@
 //! Algorithm* (extended version, 2014), cited here as Raft §1 to §11, and Ongaro's dissertation, *Consensus:
 //! Bridging Theory and Practice* (2014).
 //!
+//! To run it, start with [`Server`], which takes one input and returns its outputs. The crate's README lists what
+//! a driver has to do, and `examples/three_servers.rs` is a complete one. The rest of this page explains the
+//! algorithm.
+//!
 //! # The problem (§2)
 //!
 //! We want a service to keep working when some of its servers crash. If every server applies the same
@@ -20,7 +24,7 @@
 //! # Terms and leaders (§5.1, §5.2)
 //!
 //! Raft elects one server as leader, lets it decide the order of commands, and replaces it if it goes quiet.
-//! Time is divided into numbered **terms**, each of which begins with an election. A term has at most one
+//! Every election starts a new, numbered **term**, which its winner leads. A term has at most one
 //! leader, because each server votes only once per term, a winner needs a majority, and any two majorities
 //! overlap.
 //!
@@ -157,6 +161,7 @@
 //! | `lost_entries.rs` | recovery from a damaged or wiped disk |
 //! | `options` | optional features, one per file: pre-vote, CheckQuorum, leases, pipelining and others |
 //! | `node.rs` | the [`protocol::Protocol`] implementation: booting and dispatching inputs |
+//! | `server.rs` | the entry point for running Raft without the simulator |
 //!
 //! The rest isn't Raft, but lets a run be explained and broken:
 //!
@@ -232,6 +237,7 @@ mod persistent_state;
 mod reads;
 mod request_vote;
 pub mod rules;
+mod server;
 mod simulation;
 mod snapshot;
 mod state;
@@ -244,5 +250,7 @@ pub use message::{
 };
 pub use options::with::ServerHistory;
 pub use persistent_state::{Delta, Durable};
+pub use protocol::{Answer, ClientId, Command, Index, NodeId, Op, Reply};
+pub use server::{Input, Output, Role, Server, Timer};
 pub use snapshot::Snapshot;
 pub use state::Raft;

@@ -14,5 +14,6 @@ mod leaders;
 mod membership;
 mod reads;
 mod removals;
+mod server;
 mod snapshots;
 mod text;
