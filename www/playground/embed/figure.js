@@ -23,7 +23,7 @@ import { hasPicture, partsOf, runOf, sourceOf, unknownText } from "./attributes.
 import { figureMarks, figureOrigin } from "./caption.js";
 import { bandContent, figureBar, figureContent, showsHeadline } from "./controls.js";
 import { EventReporter } from "./events.js";
-import { looksOf } from "./highlight.js";
+import { looksOf, withServerNames } from "./highlight.js";
 import { fragmentOf, inlineSource } from "./inline.js";
 import { FigurePicture } from "./picture.js";
 import { PlaygroundLink } from "./playground-link.js";
@@ -91,6 +91,7 @@ export class Figure extends RunElement {
   steps = new FigureSteps(this);
   picture = new FigurePicture(this);
   playgroundLink = new PlaygroundLink(this);
+  highlightCalls = 0;
 
   /** @param {ConsensusPlayground} host the element that contains the figure */
   constructor(host) {
@@ -501,7 +502,12 @@ export class Figure extends RunElement {
     const { frame } = this.player;
     if (frame?.sides) throw new Error("A side-by-side comparison can't be highlighted.");
 
-    this.picture.looks = frame && looksOf(target, frame);
+    // A role takes a moment to look up, and a later call may overtake this one.
+    const turn = ++this.highlightCalls;
+    const named = await withServerNames(target, (role) => this.engine.do("inside", role));
+    if (turn !== this.highlightCalls) return;
+
+    this.picture.looks = frame && looksOf(named, frame);
     this.redraw();
   }
 

@@ -5,6 +5,21 @@
 /** Matches `n5`, `c1`, `n5.log[2]` and `log[2]`. */
 const TARGET = /^(?:([nc]\d+)|(?:(n\d+)\.)?log\[([1-9]\d*)\])$/;
 
+/** Matches a role at the start of a target, as in `leader` or `follower.1.log[2]`. */
+const ROLE = /(?<=^|[\s,])(?:leader|follower\.\d+|last-crashed)(?=$|[\s,.])/g;
+
+/**
+ * Replaces each role with the name of the server that has it.
+ * @param {unknown} targets
+ * @param {(role: string) => Promise<{ name: string }>} serverOf
+ */
+export async function withServerNames(targets, serverOf) {
+  if (typeof targets !== "string") return targets;
+
+  const servers = await Promise.all((targets.match(ROLE) ?? []).map((role) => serverOf(role)));
+  return targets.replace(ROLE, () => servers.shift()?.name ?? "");
+}
+
 /**
  * @param {unknown} targets one or more targets, separated by spaces or commas
  * @param {Pick<Frame, "nodes" | "clients">} frame

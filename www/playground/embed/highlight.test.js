@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { looksOf } from "./highlight.js";
+import { looksOf, withServerNames } from "./highlight.js";
 
 const FRAME = { nodes: [{ name: "n1" }, { name: "n2" }], clients: [{ name: "c1" }] };
 
@@ -10,6 +10,15 @@ test("a target is a server, a client, one server's entry or an index in every lo
     { kind: "entry", index: 3, place: "n2" },
     { kind: "entry", index: 1, place: null },
   ]);
+});
+
+test("a role stands for the server that has it", async () => {
+  const serverOf = async (role) => ({
+    name: { leader: "n2", "follower.1": "n1", "last-crashed": "n3" }[role],
+  });
+  expect(await withServerNames("leader,follower.1.log[2] last-crashed c1 leaders", serverOf)).toBe(
+    "n2,n1.log[2] n3 c1 leaders",
+  );
 });
 
 test.each([null, undefined, " "])("%j clears the highlight", (target) => {

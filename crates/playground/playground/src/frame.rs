@@ -218,6 +218,9 @@ pub struct NodeFrame {
     /// The server's current term.
     #[cfg_attr(feature = "types", ts(type = "string"))]
     pub term: TermView,
+    /// The term as a number, or 0 if it is unknown. A ballot such as `3.1` has the number 3.
+    #[serde(rename = "termNumber")]
+    pub term_number: u32,
     /// The term's colour: 1 to 8, or 0 before the first term.
     pub hue: u8,
     /// The role's display name.
@@ -281,6 +284,14 @@ pub struct NodeFrame {
     pub applied: u64,
     /// The state machine's key-value pairs, such as `x=1 y=2`.
     pub state: String,
+    /// The same pairs as data.
+    #[serde(serialize_with = "as_map")]
+    #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
+    pub store: Vec<(String, String)>,
+    /// True if the state machine has more keys than `state` and `store` have room for.
+    #[serde(rename = "hasMoreKeys", skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<bool>"))]
+    pub has_more_keys: bool,
     /// The timers that are running.
     pub timers: Vec<TimerView>,
     /// The leader's lease, if it has one that hasn't expired.
@@ -295,6 +306,10 @@ pub struct NodeFrame {
     pub disk: Option<DiskView>,
     /// The clock rate in parts per million; 1,000,000 is normal speed.
     pub rate: u32,
+}
+
+fn as_map<S: serde::Serializer>(pairs: &[(String, String)], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_map(pairs.iter().map(|(key, value)| (key, value)))
 }
 
 /// A server's disk.

@@ -83,7 +83,7 @@ pub trait Run: Playback {
     fn scenario(&self) -> &Scenario;
     /// Starts a run of another scenario of the same protocol.
     fn with_scenario(&self, scenario: Scenario) -> Box<dyn Run>;
-    /// Returns the internal state of a server, such as `n1`.
+    /// Returns the internal state of a server, such as `n1` or `leader`.
     fn inside(&self, node: &str) -> Result<Inside, Error>;
     /// Returns the clients with their operations, up to [`FrameLimits::LIST`].
     fn clients(&self) -> Vec<ClientFrame>;
@@ -334,7 +334,7 @@ impl Playback for Session {
     }
 
     fn heard(&self, place: &str) -> Vec<LastMessageView> {
-        crate::explain::heard::heard(self, place)
+        crate::explain::heard::heard(self, &self.plain_name(place))
     }
 
     fn explain(&mut self, position: u32) -> Result<Explanation, Error> {
@@ -390,7 +390,7 @@ impl Run for Session {
     }
 
     fn inside(&self, node: &str) -> Result<Inside, Error> {
-        crate::page::inside::inside(self, node)
+        crate::page::inside::inside(self, self.server_named(node)?)
             .ok_or_else(|| format!("there is no server {node} in this run"))
     }
 

@@ -117,6 +117,7 @@ fn node(observed: &Observed, id: NodeId, server: &Server, log: LogSpan) -> NodeF
         name: id.to_string(),
         up,
         term: TermView(server.term.map(term)),
+        term_number: server.term.map_or(0, |number| term(number).number),
         hue: hue(server.term),
         role: if up { role_words(role.map_or("Unknown", Role::name)) } else { down.into() },
         kind,

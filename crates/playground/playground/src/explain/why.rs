@@ -144,10 +144,7 @@ fn parse_subject(session: &Session, about: &str) -> Result<About, Error> {
     if let Some((name, timer)) = about.split_once(' ')
         && let Some(timer) = session.spec().timer_named(timer)
     {
-        let node = session.cluster().servers().map(Server::id).find(|node| node.to_string() == name);
-        return node
-            .map(|node| About::Timer(node, timer))
-            .ok_or_else(|| format!("there is no server {name} in this run"));
+        return session.server_named(name).map(|node| About::Timer(node, timer));
     }
 
     let pieces = parse_caption(&format!("{{{about}}}"), session.spec(), &session.scenario.config);

@@ -160,6 +160,7 @@ fn node(
         up,
         paused: server.is_paused(),
         term: TermView(Some(view.term)),
+        term_number: view.term.number,
         hue: session.trace.colour(view.term),
         role: match no_member(session.cursor.checker.members(), server.id(), role.kind) {
             _ if !up => "Down".into(),
@@ -189,6 +190,8 @@ fn node(
         commit: view.commit,
         applied: view.applied,
         state: pairs(&view.state, limits),
+        store: view.state.iter().take(limits.pairs).cloned().collect(),
+        has_more_keys: view.state.len() > limits.pairs,
         timers: if up { timers(cluster, server) } else { Vec::new() },
         lease: view.lease.filter(|_| up).and_then(|lease| lease_view(lease, server, cluster.now())),
         unsynced: server.unsynced(),

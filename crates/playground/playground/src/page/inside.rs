@@ -6,7 +6,7 @@ use crate::play::cluster::Cluster;
 use crate::play::observers::Recording;
 use crate::play::script::ScriptRunner;
 use crate::play::session::Session;
-use protocol::{FactView, NodeView, PeerView, Tally, Time};
+use protocol::{FactView, NodeId, NodeView, PeerView, Tally, Time};
 use serde::Serialize;
 
 /// A server's internal state.
@@ -43,15 +43,15 @@ pub struct FactInside {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct PeerInside {
     /// The peer.
-    pub node: protocol::NodeId,
+    pub node: NodeId,
     /// Each variable's name, its value, and its previous value if the current moment changed it.
     pub facts: Vec<(&'static str, String, Option<String>)>,
 }
 
 /// Returns a server's internal state at the cursor, compared with its state before the current moment.
-pub(crate) fn inside(session: &Session, name: &str) -> Option<Inside> {
-    let now = inspect(session.cluster(), name)?;
-    let before = inspect(&*replay_to(session, shown_from(session)).cluster, name)?;
+pub(crate) fn inside(session: &Session, node: NodeId) -> Option<Inside> {
+    let now = inspect(session.cluster(), node)?;
+    let before = inspect(&*replay_to(session, shown_from(session)).cluster, node)?;
 
     let facts = now.view.facts.into_iter().filter(|fact| now.up || fact.durable);
     let facts = facts.map(|fact| {
@@ -65,7 +65,7 @@ pub(crate) fn inside(session: &Session, name: &str) -> Option<Inside> {
 
     let peers = now.view.peers.into_iter().filter(|_| now.up);
     Some(Inside {
-        name: name.to_owned(),
+        name: node.to_string(),
         facts: facts.collect(),
         tally: now.view.tally.filter(|_| now.up),
         peers: peers.map(|peer| compared(peer, &before.view.peers)).collect(),
@@ -80,8 +80,8 @@ struct Inspection {
     ahead: i64,
 }
 
-fn inspect(cluster: &dyn Cluster, name: &str) -> Option<Inspection> {
-    let server = cluster.servers().find(|server| server.id().to_string() == name)?;
+fn inspect(cluster: &dyn Cluster, node: NodeId) -> Option<Inspection> {
+    let server = cluster.server(node)?;
     let view = ServerFacts::new(cluster, server).view?;
     Some(Inspection { view, up: server.is_up(), ahead: server.ahead_at(cluster.now()) })
 }

@@ -10,18 +10,25 @@ use crate::views::ActionView;
 use scenario::{Line, parse_action};
 use sim::{Addr, Disk, Place, Target};
 
-/// Returns the actions for a target such as `n1`, `c1`, `m17` or `n1-n2`. An empty target means the network.
+/// Returns the actions for a target such as `n1`, `leader`, `c1`, `m17` or `n1-n2`. An empty target means the
+/// network.
 pub(crate) fn actions(session: &Session, target: &str) -> Vec<ActionView> {
     let menu = Menu { session };
-    match target.split_once('-') {
-        Some((from, to)) => menu.link(from, to),
+    if let Ok(node) = session.server_named(target) {
+        return menu.server(&node.to_string());
+    }
+
+    // The hyphen in `last-crashed` doesn't separate the ends of a link.
+    let hyphen = target.match_indices('-').find(|(at, _)| !target[..*at].ends_with("last"));
+    match hyphen.map(|(at, _)| (&target[..at], &target[at + 1..])) {
+        Some((from, to)) => menu.link(&session.plain_name(from), &session.plain_name(to)),
         None if target.is_empty() => menu.network(),
         None => match target.strip_prefix('m').map(str::parse) {
             Some(Ok(id)) => menu.message(id),
             _ if session.cluster().clients().iter().any(|client| client.id.to_string() == target) => {
                 menu.client(target)
             }
-            _ => menu.server(target),
+            _ => Vec::new(),
         },
     }
 }

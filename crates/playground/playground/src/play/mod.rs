@@ -8,6 +8,7 @@ pub(crate) mod conditions;
 pub(crate) mod counts;
 mod heartbeats;
 pub(crate) mod journal;
+mod names;
 pub(crate) mod observers;
 pub(crate) mod partition;
 pub(crate) mod past_messages;

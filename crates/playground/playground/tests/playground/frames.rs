@@ -1,6 +1,6 @@
 //! Tests for the frames and timeline that the page receives.
 
-use playground::{Scale, Time};
+use playground::{FrameLimits, Scale, Time};
 use protocols::PROTOCOLS;
 
 #[test]
@@ -16,6 +16,25 @@ fn frame_json_is_latin_1_and_round_trips_any_caption() {
     assert!(json.chars().all(|c| c <= '\u{ff}'), "{json}");
     let read: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!(read, serde_json::to_value(&frame).unwrap());
+}
+
+#[test]
+fn a_server_has_its_term_and_its_store_as_data() {
+    let text = "consensus 1\nprotocol raft\nservers 1\nfire n1 election\n\
+                submit c1 set a=\"b c=d\"\nrun 200ms\nsubmit c1 set x=1\nrun 200ms\n";
+    let mut run = PROTOCOLS.open_text(text).unwrap_or_else(|error| panic!("{error}")).run;
+    let end = run.ahead_to_script_end();
+    run.seek(end);
+    let node = |pairs| {
+        serde_json::to_value(&run.frame_in(FrameLimits { pairs, ..FrameLimits::PAGE }).nodes[0]).unwrap()
+    };
+
+    assert_eq!(node(2)["termNumber"], 1);
+    assert_eq!(node(2)["store"], serde_json::json!({ "a": "b c=d", "x": "1" }));
+    assert_eq!(node(2).get("hasMoreKeys"), None);
+
+    assert_eq!(node(1)["store"], serde_json::json!({ "a": "b c=d" }));
+    assert_eq!(node(1)["hasMoreKeys"], true);
 }
 
 #[test]

@@ -13,6 +13,7 @@ mod heard;
 mod liveness;
 mod long_link;
 mod looks;
+mod names;
 mod narrator;
 mod picture;
 mod quorums;

@@ -63,6 +63,15 @@ pub fn parse_condition(text: &str, spec: &ProtocolSpec, config: &Config) -> Resu
     one_line(text, spec, config, |parser| parser.condition())
 }
 
+/// Parses the name of a server or a client, such as `n1`, `leader` or `c1`.
+///
+/// # Errors
+///
+/// Fails if the text is invalid. The error is reported on line 1.
+pub fn parse_endpoint(text: &str, spec: &ProtocolSpec, config: &Config) -> Result<sim::Place, TextError> {
+    one_line(text, spec, config, |parser| parser.endpoint())
+}
+
 fn one_line<T>(
     text: &str,
     spec: &ProtocolSpec,
