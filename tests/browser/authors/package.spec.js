@@ -283,6 +283,28 @@ document.querySelector("output").textContent = Run.fromText("consensus 1\\nproto
   await expect(page.getByRole("status").filter({ hasText: "Paxos" })).toBeVisible();
 });
 
+test("smallest.html runs against the package once its import is changed", async ({ page, site }) => {
+  const guide = readFileSync(path.join(root, "docs", "library.md"), "utf8");
+  const [, line] = /Change its import to `(.+?)`/.exec(guide);
+  const html = readFileSync(path.join(root, "www", "smallest.html"), "utf8");
+  write({ "smallest/index.html": html.replace(/import \{ loadEngine \}.+/, line) });
+
+  const built = run(process.execPath, [
+    local("vite", "bin", "vite.js"),
+    "build",
+    "smallest",
+    "--logLevel",
+    "error",
+  ]);
+  expect(built).toEqual({ code: 0, printed: "" });
+
+  serve(site, filesIn(path.join(project, "smallest", "dist")));
+  await page.goto(`${site.origin}/`);
+  await expect(page.getByText("Follower", { exact: true })).toHaveCount(3);
+  await page.getByRole("button", { name: "Step" }).click();
+  await expect(page.getByText("Candidate", { exact: true })).toBeVisible();
+});
+
 /**
  * Returns the files of a two-page Next.js site that uses strict TypeScript and React's strict mode.
  * @param {string} figure the component

@@ -38,8 +38,7 @@ fn the_page_has_no_unseeded_randomness() {
 }
 
 /// These modules run in Node, or inside a request that is already tracked, or don't use the page's modules.
-const UNTRACKED: [&str; 5] =
-    ["www/engine/", "www/package/", "www/workshop/cli/", "www/workshop/program/", SMALLEST];
+const UNTRACKED: [&str; 4] = ["www/engine/", "www/package/", "www/workshop/cli/", "www/workshop/program/"];
 
 #[test]
 fn the_page_is_unsettled_while_a_module_loads() {
