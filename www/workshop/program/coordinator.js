@@ -71,7 +71,7 @@ class Coordinator {
     this.earlier = options.earlier ?? [];
     this.onProgress = options.onProgress;
     this.onFirstResult = options.onFirstResult;
-    /** How many of the first schedules have finished with neither a failure nor a violated hint. */
+    /** How many of the first schedules have finished without a failure. */
     this.clean = 0;
     /** @type {Mistake[]} */
     this.warnings = [];
@@ -159,7 +159,7 @@ class Coordinator {
         const { failure } = view;
         this.follow(worker, view);
         if (failure) this.fail(number, () => this.broken(worker, failure, before + view.schedules));
-        else if (before < FIRST_SCHEDULES && !view.hasViolatedHint) this.countClean(schedules);
+        else if (before < FIRST_SCHEDULES) this.countClean(schedules);
       } catch (error) {
         // A hang or a crash only counts if no earlier batch fails, like any other failure.
         if (this.workers.has(worker)) this.fail(number, () => Promise.reject(error));

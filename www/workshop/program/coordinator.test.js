@@ -9,7 +9,7 @@ afterEach(() => vi.useRealTimers());
 
 /**
  * Returns a pool of fake workers, with the batches that they started and the workers that are still alive.
- * `outcomes` maps a batch to "fails", "hangs" or "hints", and `duration` returns the time that its search takes.
+ * `outcomes` maps a batch to "fails" or "hangs", and `duration` returns the time that its search takes.
  */
 function fakePool(size, outcomes = {}, duration = () => 10) {
   const pool = { size, batches: [], alive: new Set() };
@@ -27,8 +27,7 @@ function fakePool(size, outcomes = {}, duration = () => 10) {
         post({ progress: null });
         await sleep(duration(number));
         if (outcomes[number] === "hangs") await new Promise(() => {});
-        const hasViolatedHint = outcomes[number] === "hints";
-        if (outcomes[number] !== "fails") return { phase: "done", schedules, hasViolatedHint, failure: null };
+        if (outcomes[number] !== "fails") return { phase: "done", schedules, failure: null };
         post({ progress: { phase: "shrinking", schedules: 7, failure: null } });
         await sleep(50);
         return { phase: "done", schedules: 7, failure: { text: `batch ${number}` } };
@@ -89,9 +88,7 @@ test("later batches are abandoned as soon as one starts shrinking", async () => 
 
 test.each([
   ["nothing is found", {}, 2000, [[1000]]],
-  ["a hint is violated later", { 10: "hints" }, 2000, [[1000]]],
   ["the failure comes later", { 15: "fails" }, 2000, [[1000]]],
-  ["a hint is violated early", { 9: "hints" }, 2000, []],
   ["the failure comes early", { 9: "fails" }, 2000, []],
   ["the final result is ready", {}, 1000, []],
 ])(

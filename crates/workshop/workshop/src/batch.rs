@@ -27,8 +27,6 @@ pub struct BatchView {
     pub schedules: u64,
     /// The number of events in all schedules.
     pub events: u64,
-    /// True if a schedule has violated one of the program's hints.
-    pub has_violated_hint: bool,
     /// The shrunk failure, once the batch is done.
     pub failure: Option<Failure>,
 }
@@ -100,7 +98,6 @@ impl Batch {
             phase,
             schedules: tried.schedules,
             events: tried.events,
-            has_violated_hint: self.0.has_violated_hint(),
             failure: self.0.failure().map(failure),
         }
     }

@@ -94,7 +94,6 @@ pub struct Attack<P: Protocol> {
     /// The number of schedules that it took to find the first failure.
     found_after: Option<u64>,
     failures: u32,
-    has_violated_hint: bool,
     shrink: Option<(Shrink<P>, &'static str)>,
     best: Option<Schedule>,
 }
@@ -125,7 +124,6 @@ impl<P: Protocol> Attack<P> {
             tried: Tried::default(),
             found_after: None,
             failures: 0,
-            has_violated_hint: false,
             shrink: None,
             best: None,
         }
@@ -157,11 +155,6 @@ impl<P: Protocol> Attack<P> {
     /// Whether a failure has been found. It may still be being shrunk.
     pub fn has_failed(&self) -> bool {
         self.found_after.is_some()
-    }
-
-    /// Whether any schedule has violated a hint, which often comes long before a failure.
-    pub fn has_violated_hint(&self) -> bool {
-        self.has_violated_hint
     }
 
     /// Returns the work done so far. Schedules are only counted up to the first failure.
@@ -203,7 +196,6 @@ impl<P: Protocol> Attack<P> {
         let walk = path.walk;
         self.tried.schedules += 1;
         self.tried.events += u64::from(walk.stage.sim.position() - began);
-        self.has_violated_hint |= !walk.stage.observer.checker.hints().is_empty();
         if let Some(violation) = walk.stage.broken(None) {
             self.note_failure(&walk, violation);
         }
