@@ -78,18 +78,20 @@ function behavesLikeTerm(field, samples) {
 }
 
 /**
- * Returns the field in which a candidate names itself before it leads, and in which its voters then name it too.
+ * Returns the field that a candidate sets to itself before it leads, and in which its voters then name it too.
  * @param {Field[]} fields
  * @param {Sample[]} samples
  * @param {(sample: number) => boolean} leads
  */
 export function findVote(fields, samples, leads) {
   const hasLeader = samples.some((_, n) => leads(n));
-  const behaves = (/** @type {Field} */ { values, changes }) => {
+  const behaves = (/** @type {Field} */ field) => {
+    const { values, changes } = field;
     if (!hasLeader || !changes) return false;
 
+    // A deposed leader may still name itself as the last known leader, so only a change counts as a candidacy.
     const namesItself = (/** @type {number} */ n) => values[n] === `"${samples[n].server}"`;
-    const isCandidate = samples.some((_, n) => namesItself(n) && !leads(n));
+    const isCandidate = changesOf(field, samples).some(({ n }) => namesItself(n) && !leads(n));
     return isCandidate && values.some((value, n) => SERVER.test(value ?? "") && !namesItself(n));
   };
   const isNamed = (/** @type {Field} */ { word }) => VOTE_NAME.test(word);
