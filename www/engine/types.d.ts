@@ -429,8 +429,11 @@ export interface AuthorConstructor {
   check(text: Scenario): Checked;
   /** Returns completions for the partial word at the end of `text`. */
   offers(text: string): OfferView[];
-  /** Runs a scenario to the end. It passes if all remarks are hints. `stuck` reports a long stall. */
-  verify(text: Scenario): { remarks: Remark[]; stuck: string | null };
+  /**
+   * Runs a scenario to the end. It passes if all remarks are hints. `stuck` reports a long stall, and `alsoViolated`
+   * has the keys of the violated invariants that the scenario doesn't name.
+   */
+  verify(text: Scenario): { remarks: Remark[]; stuck: string | null; alsoViolated: string[] };
   /** Formats a run the way a person would write it. `source` is the text that the run started from. */
   written(source: Scenario, text: Scenario): string;
 }

@@ -29,7 +29,7 @@ pub(crate) fn verify(arguments: &Arguments) -> ExitCode {
 }
 
 fn verify_file(file: &str) -> u8 {
-    let Verified { remarks, played } = match read(file) {
+    let verified = match read(file) {
         Ok(text) => PROTOCOLS.verify(&text),
         Err(error) => {
             print_stderr(&error);
@@ -37,6 +37,8 @@ fn verify_file(file: &str) -> u8 {
         }
     };
 
+    let others = verified.also_violated().join(", ");
+    let Verified { remarks, played } = verified;
     let passed = remarks.iter().all(|remark| remark.kind == "hint");
     let messages: Vec<String> = remarks.iter().map(|remark| format_remark(file, remark)).collect();
     remarks.iter().for_each(|remark| annotate(file, remark));
@@ -48,7 +50,8 @@ fn verify_file(file: &str) -> u8 {
 
     if passed {
         let stuck = opened.run.stuck().map_or(String::new(), |stuck| format!(" ({stuck})"));
-        print_styled(&[(GOOD, "ok"), (PLAIN, &format!("    {file}")), (WARNING, &stuck)]);
+        let others = if others.is_empty() { others } else { format!(" (also violated: {others})") };
+        print_styled(&[(GOOD, "ok"), (PLAIN, &format!("    {file}")), (WARNING, &(others + &stuck))]);
         messages.iter().for_each(|hint| print(hint));
     } else {
         let end = opened.run.position();

@@ -37,10 +37,13 @@ export async function verify(files, takeOver) {
 async function verifyOne(file, takeOver) {
   const text = read(file);
   const other = takeOver(file, text);
-  const { remarks, stuck } = other ? await other.verify() : (await loadEngine()).Author.verify(text);
+  const { remarks, stuck, alsoViolated } = other
+    ? await other.verify()
+    : (await loadEngine()).Author.verify(text);
 
   const passed = remarks.every(({ kind }) => kind === "hint");
-  print(`${passed ? "ok   " : "FAIL "} ${file}${passed && stuck ? ` (${stuck})` : ""}`);
+  const others = alsoViolated.length > 0 ? ` (also violated: ${alsoViolated.join(", ")})` : "";
+  print(passed ? `ok    ${file}${others}${stuck ? ` (${stuck})` : ""}` : `FAIL  ${file}`);
   for (const remark of remarks) {
     const { line, column, kind, text } = remark;
     print(`${file}:${line}:${column}: ${kind === "hint" ? "hint: " : ""}${text}`);

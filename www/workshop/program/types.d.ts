@@ -135,8 +135,6 @@ export interface BatchView {
   /** The number of schedules played. It stops growing at the first failure. */
   schedules: number;
   events: number;
-  /** True if a schedule has violated one of Raft's internal invariants. */
-  hasViolatedHint: boolean;
   /** The shrunk failure, once the phase is `done`. */
   failure: Failure | null;
 }
@@ -171,7 +169,7 @@ export interface ProgramEngine {
     /** Replaces the program. A run or batch may only be used while the program that it began with is loaded. */
     load(kinds: string[], timers: string[], stage: string, step: Interpreter["step"], layout: string): void;
     /** Runs a scenario and checks its expectations, like `Author.verify`. */
-    verify(text: string): { remarks: Remark[]; stuck: string | null };
+    verify(text: string): { remarks: Remark[]; stuck: string | null; alsoViolated: string[] };
     /** The number of events since the program was loaded, and how many of those weren't found in the cache. */
     statistics(): { events: number; interpreted: number };
   };
@@ -196,7 +194,7 @@ export interface AttackOptions {
   earlier?: string[];
   signal?: AbortSignal;
   onProgress?: (progress: { phase: "searching" | "shrinking"; schedules: number; of: number }) => void;
-  /** Called if the first schedules show neither a failure nor a violated hint. The search then continues. */
+  /** Called if the first schedules show no failure. The search then continues. */
   onFirstResult?: (schedules: number) => void;
 }
 

@@ -429,6 +429,18 @@ fn a_stall_is_reported_but_is_not_a_failure() {
 }
 
 #[test]
+fn verify_names_the_violations_that_an_expected_one_allows() {
+    let text = "consensus 1\nprotocol raft\nhold timers\nfire n1 election\ndeliver all\ncut n1 <-> n3\n\
+                submit c1 -> n1 set x=1\ndeliver all\nwipe n2\nexpect violation quorum-durability\nrestart n2\n\
+                crash n1\nfire n3 election\ndeliver all\nsubmit c1 -> n3 get x\ndeliver all\n";
+    let others = "leader-completeness, state-machine-safety, no-stale-reads, linearizability";
+    assert_eq!(
+        run_on(&["verify", "-"], text),
+        (0, format!("ok    - (also violated: {others})\n"), String::new())
+    );
+}
+
+#[test]
 fn a_history_with_too_much_concurrency_is_inconclusive() {
     let mut tangled = String::new();
     for process in 0..60 {

@@ -60,13 +60,20 @@ fn options_lists_values_and_defaults() {
     }
 }
 
+/// Checks that `verify` passes a counterexample without any remark. It may name further violated invariants.
+fn assert_verifies(scenario: &str) {
+    let (code, out, err) = run(&["verify", "-"], scenario);
+    assert_eq!((code, out.lines().count(), &*err), (0, 1, ""), "{out}{scenario}");
+    assert!(out == "ok    -\n" || out.starts_with("ok    - (also violated: "), "{out}");
+}
+
 #[test]
 fn a_violation_exits_with_1_and_prints_a_scenario_that_verifies() {
     let (code, out, err) = run(&["explore", "raft", "--without", "more-than-half", "--seed", "2"], "");
     assert_eq!(code, 1, "{err}");
     assert!(out.starts_with("consensus 1\n") && out.contains("\nwithout more-than-half\n"), "{out}");
     assert!(err.contains("election-safety") && err.contains("seed 2"), "{err}");
-    assert_eq!(run(&["verify", "-"], &out), (0, "ok    -\n".to_owned(), String::new()));
+    assert_verifies(&out);
 }
 
 /// These counterexamples advance the clock and hold messages, rather than delivering them one by one.
@@ -76,7 +83,7 @@ fn counterexamples_on_fifo_channels_also_verify() {
         let (code, out, err) = run(&["explore", "zab", "--without", rule], "");
         assert_eq!(code, 1, "{err}");
         assert!(out.contains("\nrun "), "{out}");
-        assert_eq!(run(&["verify", "-"], &out), (0, "ok    -\n".to_owned(), String::new()), "{out}");
+        assert_verifies(&out);
     }
 }
 
@@ -148,7 +155,7 @@ fn an_exhaustive_search_prints_its_counterexample_as_text_or_json() {
     let (code, out, err) = run(&call, "");
     assert_eq!(code, 1, "{err}");
     assert!(out.contains("\nwithout up-to-date-log\n") && err.contains("leader-completeness"), "{out}{err}");
-    assert_eq!(run(&["verify", "-"], &out), (0, "ok    -\n".to_owned(), String::new()));
+    assert_verifies(&out);
     let (code, lines, _) = run(&[&call[..], &["--json"]].concat(), "");
     assert_eq!(code, 1);
     let last = json(lines.lines().last().expect("at least one line"));

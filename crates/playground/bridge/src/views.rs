@@ -38,9 +38,12 @@ pub fn verdict(verified: Verified) -> Fallible<JsValue> {
     struct Verdict {
         remarks: Vec<Remark>,
         stuck: Option<String>,
+        #[serde(rename = "alsoViolated")]
+        also_violated: Vec<&'static str>,
     }
+    let also_violated = verified.also_violated();
     let stuck = verified.played.and_then(|opened| opened.run.stuck());
-    to_js(&Verdict { remarks: verified.remarks, stuck })
+    to_js(&Verdict { remarks: verified.remarks, stuck, also_violated })
 }
 
 /// Converts an action, adding the sides of the partition that followed it, if there was one.

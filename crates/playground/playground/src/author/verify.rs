@@ -15,6 +15,23 @@ pub struct Verified {
     pub played: Option<Opened>,
 }
 
+impl Verified {
+    /// Returns the keys of the violated invariants that the scenario doesn't name. They don't fail a scenario that
+    /// expects any violation, because one fault usually violates several invariants.
+    pub fn also_violated(&self) -> Vec<&'static str> {
+        let Some(Opened { run, .. }) = &self.played else { return Vec::new() };
+        let expected = run.expects_violations();
+
+        let mut others = Vec::new();
+        for (key, ..) in run.violations() {
+            if expected.iter().all(|name| name != key) && !others.contains(&key) {
+                others.push(key);
+            }
+        }
+        others
+    }
+}
+
 impl Protocols {
     /// Runs a scenario to its end and checks its expectations, under every protocol that it names.
     pub fn verify(&self, text: &str) -> Verified {
