@@ -2,6 +2,7 @@
 
 import papers from "../lessons/papers.txt?raw";
 import { html } from "../ui/element.js";
+import { TRACKERS } from "./reports.js";
 
 /** @typedef {{ text: string, address?: string, title?: string }} Part */
 
@@ -16,11 +17,11 @@ const PAPERS = new Map(
     }),
 );
 
-/** Each bug tracker's URL, to which a report's number is appended. */
-const TRACKERS = new Map([
-  ["ZOOKEEPER-", "https://issues.apache.org/jira/browse/ZOOKEEPER-"],
-  ["etcd issue ", "https://github.com/etcd-io/etcd/issues/"],
-  ["hashicorp/raft issue ", "https://github.com/hashicorp/raft/issues/"],
+/** What precedes a report's number in a citation, and in the report's URL. */
+const PREFIXES = new Map([
+  ["ZOOKEEPER-", TRACKERS.ZooKeeper],
+  ["etcd issue ", TRACKERS.etcd],
+  ["hashicorp/raft issue ", TRACKERS["HashiCorp Raft"]],
   ["nats-server pull request ", "https://github.com/nats-io/nats-server/pull/"],
 ]);
 
@@ -33,7 +34,7 @@ function anyOf(names) {
   return longestFirst.map((name) => name.replace(/[.()]/g, "\\$&")).join("|");
 }
 
-const REFERENCE = new RegExp(`(${anyOf(PAPERS.keys())})|(${anyOf(TRACKERS.keys())})(\\d+)`, "g");
+const REFERENCE = new RegExp(`(${anyOf(PAPERS.keys())})|(${anyOf(PREFIXES.keys())})(\\d+)`, "g");
 
 /**
  * Splits a citation into its references and the text between them.
@@ -45,7 +46,7 @@ export function partsOf(source) {
   const parts = [];
   let end = 0;
   for (const { 0: text, 1: paper, 2: tracker, 3: number, index } of source.matchAll(REFERENCE)) {
-    const link = paper ? PAPERS.get(paper) : { address: TRACKERS.get(tracker) + number };
+    const link = paper ? PAPERS.get(paper) : { address: PREFIXES.get(tracker) + number };
     parts.push({ text: source.slice(end, index) }, { text, ...link });
     end = index + text.length;
   }

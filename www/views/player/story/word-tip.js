@@ -2,6 +2,7 @@
 // term.
 
 import { explained, loadGlossary } from "../../../content/glossary.js";
+import { reportsIn, splitAtReports } from "../../../content/reports.js";
 import { html, nothing } from "../../../ui/element.js";
 
 /** @import { Entry, Glossary } from "../../../content/glossary.js" */
@@ -57,12 +58,25 @@ export class WordTip {
   }
 
   /**
-   * Marks up the glossary terms in a caption.
+   * Marks up the glossary terms in a part of the caption, and links the bug reports that it mentions.
    * @param {string} text
    * @param {Set<Entry>} known the entries that have already been marked
    * @param {Entry[]} names extra entries with multi-word names
    */
   mark(text, known, names) {
+    return splitAtReports(text, reportsIn(this.words)).flatMap(({ text: part, address }) =>
+      address
+        ? html`<a class="cited" href=${address} target="_blank" rel="noopener">${part}</a>`
+        : this.markTerms(part, known, names),
+    );
+  }
+
+  /**
+   * @param {string} text
+   * @param {Set<Entry>} known
+   * @param {Entry[]} names
+   */
+  markTerms(text, known, names) {
     return explained(text, this.glossary, known, names).map(({ text: part, entry }) => {
       if (!entry) return part;
       const show = (/** @type {Event} */ event) => this.show(entry, event);
