@@ -155,7 +155,7 @@ export type Checks = {
   /** The number of invariants that hold. */ holds: number,
   /** The number of inconclusive checks. Omitted from the JSON if zero. */ unjudged?: number,
   /** The total number of invariants. */ of: number,
-  /** The violations, starting with those that a client would notice most. */ broken: Array<Violation>,
+  /** The violations, starting with those that a client would notice most or, for a program, with the earliest. */ broken: Array<Violation>,
   /** All invariants. */ promises: Array<PromiseView>,
 };
 

@@ -1,8 +1,9 @@
-// What a failure's report says about a beginner's mistake, and where its link opens.
+// What the page says about a correct program and about a beginner's mistake, and where a failure's link opens.
 
 import { expect, test } from "vitest";
 import { reviewFailure } from "../../../www/workshop/program/failure.js";
 import { load, Program, play, Run, shipped } from "./harness.js";
+import { MULTI_PAXOS } from "./multi-paxos.js";
 import { plant } from "./planted-bugs.js";
 
 const ELECT = shipped("stages/elect");
@@ -99,4 +100,54 @@ test("a skipped index is reported as skipped, and an empty entry as a no-op", as
   };
   expect(await wordsOf("apply(2, null)")).toMatch(/^n\d skipped index 1, but n1 applied set x=1 there/);
   expect(await wordsOf("apply(1, null)")).toMatch(/^n\d applied no-op at index 1/);
+});
+
+/** Returns the rows of a run's feed, newest first. */
+const rowsOf = (run) =>
+  run.feed(0, 100).events.map(({ sentence }) => sentence.map(({ text }) => text).join(""));
+
+const WRITE = "until leader within 3s\nrun 100ms\nsubmit c1 -> leader set x=1\nrun 300ms";
+
+test.each(["replicate", "crashes"])(
+  "a commit counts the logs that hold the entry at stage %s",
+  async (stage) => {
+    await load(shipped(`stages/${stage}`), stage);
+    expect(rowsOf(play(WRITE))[0]).toBe("n2 committed x=1 at index 1, with copies in 3 of 3 logs.");
+
+    const afterCrash = play(WRITE.replace("submit", "crash n3\nsubmit"));
+    expect(rowsOf(afterCrash)[0]).toBe("n2 committed x=1 at index 1, with copies in 2 of 3 logs.");
+  },
+);
+
+test("a correct Multi-Paxos isn't said to vote, or to drop a value that it proposes again", async () => {
+  expect((await load(MULTI_PAXOS)).variables()).toMatchObject({ vote: null, missing: [] });
+
+  const run = play(`${WRITE}\npartition leader\nrun 1s\nheal\nrun 500ms`);
+  const rows = rowsOf(run);
+  expect(rows.filter((row) => row.includes("became the leader"))).toHaveLength(2);
+  expect([run.hints(), rows.filter((row) => row.includes("dropping"))]).toEqual([[], []]);
+});
+
+test.each([
+  [
+    "a reply that nobody wrote",
+    'let n = 0; onRequest((c) => { apply(++n, c); reply(c, "ok"); });',
+    "submit c1 -> n1 set x=1\nrun 100ms\nsubmit c1 -> n1 get x",
+    "linearizability",
+  ],
+  [
+    "a disagreement that comes before a more serious violation",
+    "let n = 0; onRequest((c) => reply(c, apply(++n, c)));",
+    "submit c1 -> n1 set x=1\nrun 100ms\nsubmit c1 -> n2 set x=2\nrun 100ms\nsubmit c1 -> n1 get x",
+    "state-machine-safety",
+  ],
+])("%s is explained by the checker's sentence about the first violation", async (_, source, script, key) => {
+  await load(source);
+  const run = play(`${script}\nrun 100ms`);
+  const { checks, harm } = run.frame();
+
+  const [first] = checks.broken;
+  expect(first.key).toBe(key);
+  expect(harm).toMatchObject({ harm: `${first.text}.`, promise: first.name, how: "", clients: "" });
+  expect(run.why("violation").steps.at(-1).text).toBe(harm.harm);
 });

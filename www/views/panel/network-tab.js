@@ -13,7 +13,8 @@ import { linkForm } from "./link-form.js";
  */
 export function networkTab(view, send) {
   const { frame } = view;
-  const heal = html`<button @click=${send("do", ["heal", []])}>Heal the partition</button>`;
+  const label = frame.groups.length > 0 ? "Heal the partition" : "Restore all links";
+  const heal = html`<button @click=${send("do", ["heal", []])}>${label}</button>`;
 
   return html`
     <h2>Who can reach whom</h2>

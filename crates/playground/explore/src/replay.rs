@@ -93,6 +93,8 @@ pub(crate) fn write_down<P: Protocol>(
         }
     }
 
-    let violation = stage.broken(Some(invariant))?.clone();
+    // Shrinking can bring another violation forward, and a program's run is explained by its first.
+    let wanted = stage.broken(Some(invariant))?;
+    let violation = if P::spec().is_program() { stage.broken(None)? } else { wanted }.clone();
     Some(Schedule { config: setting.config.clone(), steps, fork, violation })
 }

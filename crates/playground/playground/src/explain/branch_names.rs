@@ -84,7 +84,7 @@ fn describe(action: &Action, spec: &ProtocolSpec) -> String {
         },
         Action::Cut { from, to, both: true } => format!("link between {from} and {to} cut"),
         Action::Cut { from, to, both: false } => format!("{to} cut off from {from}"),
-        Action::Heal => "partition healed".to_owned(),
+        Action::Heal => "all links restored".to_owned(),
         Action::Submit { client, op, .. } => format!("{client} asked to {op}"),
         Action::Drop(_) => format!("{what} lost"),
         Action::Deliver(_) => format!("{what} delivered"),

@@ -18,9 +18,9 @@ use crate::explain::words::{
 };
 use crate::frame::{Fault, Frame, ImpactView, NodeFrame};
 use crate::play::cluster::{Cluster, Server};
-use crate::text::listed;
+use crate::text::{listed, stopped};
 use check::{Checker, Evidence, Subject, Violation, Witness};
-use protocol::{NodeId, Op};
+use protocol::{NodeId, Op, ProtocolSpec};
 use sim::Outcome;
 use std::cmp::Reverse;
 
@@ -48,8 +48,18 @@ pub(crate) struct Scene<'a> {
     pub(crate) cluster: &'a dyn Cluster,
     pub(crate) checker: &'a Checker,
     pub(crate) frame: &'a Frame,
-    /// The violations, with those most noticeable to a client first.
+    /// The violations, in the order of [`in_order`].
     pub(crate) violations: &'a [&'a Violation],
+}
+
+/// Returns the violations so far, starting with those that a client would notice most. A program's come in the order
+/// in which they were found, because an attack reports the first.
+pub(crate) fn in_order<'a>(checker: &'a Checker, spec: &ProtocolSpec) -> Vec<&'a Violation> {
+    let mut violations: Vec<&Violation> = checker.violations().iter().collect();
+    if !spec.is_program() {
+        violations.sort_by_key(|violation| violation.harm);
+    }
+    violations
 }
 
 /// Explains the violations in a frame. Returns `None` if all invariants hold.
@@ -61,11 +71,13 @@ pub(crate) fn impact(
 ) -> Option<ImpactView> {
     let first = *violations.first()?;
     let scene = Scene { cluster, checker, frame, violations };
-    let is_seen = SEEN_BY_CLIENTS.contains(&first.promise);
+    let is_seen = violations.iter().any(|violation| SEEN_BY_CLIENTS.contains(&violation.promise));
 
-    // A program may keep its data outside the log that the frame shows, so its writes can't be declared lost.
-    let lost = if cluster.spec().is_program() { None } else { scene.lost_write() };
-    let (broken, account) = lost.unwrap_or_else(|| (first, scene.account(first, is_seen)));
+    let (broken, account) = if cluster.spec().is_program() {
+        (first, scene.checkers_account(first))
+    } else {
+        scene.lost_write().unwrap_or_else(|| (first, scene.account(first)))
+    };
     let Account { impact, how, clients, faults, writes } = account;
 
     let writes = writes.unwrap_or_else(|| {
@@ -75,10 +87,10 @@ pub(crate) fn impact(
     let invariant = frame.checks.promises.iter().find(|invariant| invariant.key == broken.promise)?;
 
     Some(ImpactView {
-        harm: checker.lie_before(broken).map(|lie| format!("{lie}. {impact}")).unwrap_or(impact),
+        harm: impact,
         reaches_client: is_seen || !acknowledged.is_empty() && !faults.is_empty(),
         clients: clients.unwrap_or_else(|| {
-            if !acknowledged.is_empty() || frame.clients.is_empty() && cluster.spec().is_program() {
+            if !acknowledged.is_empty() {
                 acknowledged
             } else if scene.has_been_read_since(broken) {
                 "A client has read from the cluster since then.".to_owned()
@@ -95,23 +107,39 @@ pub(crate) fn impact(
 }
 
 impl<'a> Scene<'a> {
-    fn account(&self, first: &Violation, is_seen: bool) -> Account {
+    /// Explains a violation by a user's program in the checker's own words. The other accounts assert mechanisms of
+    /// the built-in protocols, which a program needn't have.
+    fn checkers_account(&self, violation: &Violation) -> Account {
+        // For these invariants, the second witness continues the checker's sentence.
+        let has_details =
+            matches!(violation.promise, "progress" | "acknowledged-writes" | "elected-by-majority");
+        let how = if has_details { stopped(violation.witnesses[1].text.clone()) } else { String::new() };
+
+        // These labels only repeat the roles and values that the frame shows.
+        let faults = match (violation.promise, violation.evidence) {
+            ("election-safety", _) => self.two_leaders(violation).faults,
+            ("state-machine-safety", Evidence::Witnesses) => self.disagreement(violation).faults,
+            _ => Vec::new(),
+        };
+
+        Account {
+            impact: stopped(violation.text.clone()),
+            how,
+            clients: Some(String::new()),
+            faults,
+            writes: None,
+        }
+    }
+
+    fn account(&self, first: &Violation) -> Account {
         match first.promise {
-            _ if is_seen => self.false_answer(first),
+            promise if SEEN_BY_CLIENTS.contains(&promise) => self.false_answer(first),
             "exactly-once" => self.ran_twice(first),
-            _ if self.cluster.spec().is_program() && matches!(first.evidence, Evidence::LeftOut(_)) => {
-                let how = "A server may only skip a write if every server skips it.".to_owned();
-                Account { impact: format!("{}.", first.text), how, ..Account::default() }
-            }
             "agreement" | "state-machine-safety" | "total-order" | "ordered-execution" => {
                 self.disagreement(first)
             }
             "leader-completeness" => self.led_without(first),
             "election-safety" => self.two_leaders(first),
-            "no-errors" | "progress" | "acknowledged-writes" | "elected-by-majority" => {
-                let [impact, how] = first.witnesses.each_ref().map(|witness| format!("{}.", witness.text));
-                Account { impact, how, clients: Some(String::new()), ..Account::default() }
-            }
             _ => inner::account(first, self.cluster.spec(), self.cluster.quorums()),
         }
     }
@@ -292,12 +320,7 @@ impl<'a> Scene<'a> {
         let leaders = self.leaders();
         let both = names.each_ref().map(|name| leaders.iter().find(|node| node.name == *name));
 
-        let mut votes = self
-            .violations
-            .iter()
-            .copied()
-            .chain(self.checker.hints())
-            .filter(|vote| vote.promise.starts_with("vote-once-a-"));
+        let mut votes = self.violations.iter().filter(|vote| vote.promise.starts_with("vote-once-a-"));
         let voter = votes.find(|vote| vote.witnesses[0].era == term).map(|vote| name_of(&vote.witnesses[0]));
         let term_text = term.map(|term| format!("{} {term}", self.cluster.spec().term)).unwrap_or_default();
         let how = |otherwise: &str| {
@@ -353,10 +376,12 @@ impl<'a> Scene<'a> {
 
         // A leader's own no-op looks just like the missing one, so the log can't show whether it is there.
         let is_no_op = missed.command == Some(Subject::NoOp);
-        let pair = match &missed.command {
-            Some(subject) if !is_no_op => stored(subject),
-            _ => "a committed entry".to_owned(),
+        let write = missed.command.as_ref().filter(|_| !is_no_op).map(stored);
+        let label = match &write {
+            Some(pair) => lack(&name, pair),
+            None => Fault { lacks: true, ..fault(&name, "lacks an entry") },
         };
+        let pair = write.unwrap_or_else(|| "a committed entry".to_owned());
         let lacks = node.is_some_and(|node| is_no_op || !self.may_have(node, &pair));
         let committer = name_of(missed);
 
@@ -367,7 +392,7 @@ impl<'a> Scene<'a> {
             } else {
                 format!("{committer} had already committed it.")
             },
-            faults: if lacks { vec![lack(&name, &pair)] } else { Vec::new() },
+            faults: if lacks { vec![label] } else { Vec::new() },
             ..Account::default()
         }
     }

@@ -8,7 +8,7 @@ mod next;
 
 use crate::explain::feed::{HeadlineKind, HeadlineView, SentencePart, current_headline, event_text};
 use crate::frame::{Consequence, Frame, NodeFrame, OutcomeView};
-use crate::play::journal::{Happening, KeyEvent};
+use crate::play::journal::{Happening, KeyEvent, UserAction};
 use crate::play::session::Session;
 use health::ClusterHealth;
 use scenario::Line;
@@ -79,10 +79,18 @@ impl Outcome<'_> {
                 _ => "you partitioned the network".to_owned(),
             },
             Some(Action::Cut { .. }) => "you cut a link".to_owned(),
-            Some(Action::Heal) => "you healed the partition".to_owned(),
+            Some(Action::Heal) if self.has_healed_partition() => "you healed the partition".to_owned(),
+            Some(Action::Heal) => "you restored all links".to_owned(),
             Some(Action::Submit { op, .. }) => format!("a client sent {op}"),
             _ => String::new(),
         }
+    }
+
+    /// Whether the latest heal ended a partition.
+    fn has_healed_partition(&self) -> bool {
+        let mut events = self.health.journal.events.iter().rev();
+        let heal = events.find(|event| event.what == Happening::Acted(UserAction::Heal));
+        heal.is_some_and(|heal| self.session.was_partitioned_before(heal.moment.position))
     }
 
     /// Returns the rule that the user has just switched, or else the headline.

@@ -1,7 +1,8 @@
 //! Formats commands, entries, clients and times, so that all generated sentences refer to them in the same way.
 
 use crate::frame::Frame;
-use check::{Subject, Witness};
+use crate::text::listed;
+use check::{Group, Subject, Witness};
 use protocol::{Content, Op, Reply, Time};
 use sim::Outcome;
 
@@ -99,5 +100,19 @@ pub(crate) fn answer_text(op: &Op, outcome: &Outcome) -> String {
         (Op::Set { .. }, Outcome::Done(Reply::Stored)) => format!("{what} is saved"),
         (_, Outcome::Done(Reply::Stored | Reply::Synced)) => format!("{what} is done"),
         (_, Outcome::Done(reply)) => format!("{what} → {reply}"),
+    }
+}
+
+/// Returns the names of a connected group's servers, without its hub.
+pub(crate) fn names_except_hub(group: Group) -> Vec<String> {
+    group.servers.iter().filter(|node| Some(*node) != group.hub).map(|node| node.to_string()).collect()
+}
+
+/// Says which servers are connected, as a clause to follow "although".
+pub(crate) fn connected_clause(group: Group) -> String {
+    match (group.hub, names_except_hub(group).as_slice()) {
+        (Some(hub), others) => format!("{hub} is connected to {}", listed(others)),
+        (None, [one]) => format!("{one} is up"),
+        (None, all) => format!("{} are connected", listed(all)),
     }
 }

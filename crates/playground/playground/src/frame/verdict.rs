@@ -129,7 +129,7 @@ pub struct Checks {
     pub unjudged: usize,
     /// The total number of invariants.
     pub of: usize,
-    /// The violations, starting with those that a client would notice most.
+    /// The violations, starting with those that a client would notice most or, for a program, with the earliest.
     pub broken: Vec<ViolationView>,
     /// All invariants.
     pub promises: Vec<InvariantView>,

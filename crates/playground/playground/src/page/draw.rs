@@ -18,7 +18,7 @@ use crate::play::journal::Style;
 use crate::play::partition::groups;
 use crate::play::session::Session;
 use crate::text::role_words;
-use check::{Checker, Violation, Witness};
+use check::{Violation, Witness};
 use protocol::{
     Index, InvariantInfo, Lease, Members, NodeId, NodeSet, NodeView, ProtocolSpec, RoleKind, RuleSet, Status,
     Tally, Term, Time,
@@ -41,7 +41,7 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
         rules.iter().map(|rule| crate::explain::caption::cite(cluster.spec().rule(rule))).collect()
     };
 
-    let violations = violations(&session.cursor.checker);
+    let violations = crate::explain::impact::in_order(&session.cursor.checker, cluster.spec());
     let nodes: Vec<NodeFrame> =
         facts.iter().filter_map(|facts| node(session, facts, &tail, limits)).collect();
     let context = MessageContext { runner: &session.cursor, trace: Some(&session.trace), nodes: &nodes };
@@ -399,13 +399,6 @@ fn counting(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<((Term, bo
 fn chosen(session: &Session, log: LogSpan) -> Vec<ChosenView> {
     let chosen = session.cursor.checker.chosen().iter().filter(|chosen| chosen.index >= log.from);
     chosen.map(|chosen| ChosenView { index: chosen.index, at: chosen.at.0, by: numbers(chosen.by) }).collect()
-}
-
-/// Returns the violations so far, starting with those that a client would notice most.
-fn violations(checker: &Checker) -> Vec<&Violation> {
-    let mut violations: Vec<_> = checker.violations().iter().enumerate().collect();
-    violations.sort_by_key(|(number, violation)| (violation.harm, *number));
-    violations.into_iter().map(|(_, violation)| violation).collect()
 }
 
 pub(crate) fn violation_view(

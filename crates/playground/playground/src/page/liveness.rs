@@ -1,10 +1,11 @@
 //! Describes the liveness meter, which detects a cluster that could make progress but doesn't.
 
+use crate::explain::words::{connected_clause, names_except_hub};
 use crate::frame::{MeterView, SinceView, StallView, StuckView};
 use crate::play::cluster::Cluster;
 use crate::text::listed;
 use check::{Group, LONG, Meter, Stall};
-use protocol::{NodeId, Time};
+use protocol::Time;
 
 /// Returns the meter's reading at `now`.
 pub(crate) fn view(meter: &Meter, cluster: &dyn Cluster, now: Time) -> MeterView {
@@ -37,22 +38,9 @@ fn stuck(meter: &Meter, now: Time) -> Option<Time> {
     meter.stuck_since().filter(|since| now - *since >= LONG)
 }
 
-fn names(group: Group, but: Option<NodeId>) -> Vec<String> {
-    group.servers.iter().filter(|node| Some(*node) != but).map(|node| node.to_string()).collect()
-}
-
-/// Says which servers are connected, as a clause to follow "although".
-fn connected_clause(group: Group) -> String {
-    match (group.hub, names(group, group.hub).as_slice()) {
-        (Some(hub), others) => format!("{hub} is connected to {}", listed(others)),
-        (None, [one]) => format!("{one} is up"),
-        (None, all) => format!("{} are connected", listed(all)),
-    }
-}
-
 /// Says whether enough servers are connected, and which. `quorum` is the word for a large enough group.
 fn connectivity(group: Group, quorum: &str) -> String {
-    match (group.hub, names(group, group.hub).as_slice()) {
+    match (group.hub, names_except_hub(group).as_slice()) {
         (Some(hub), others) => {
             format!(
                 "{hub} can exchange messages with a {quorum}: {}. The others can't all reach each other.",

@@ -5,6 +5,7 @@
 
 use crate::page::draw::holds;
 use crate::play::cluster::Server;
+use crate::play::partition::is_partitioned;
 use crate::play::session::Session;
 use crate::views::ActionView;
 use scenario::{Line, parse_action};
@@ -240,7 +241,8 @@ impl Menu<'_> {
             menu.push(self.entry(label, format!("partition {}", Place::Server(Target::Node(leader)))));
         }
 
-        menu.extend(self.if_possible("Heal the partition", "heal".to_owned()));
+        let heal = if is_partitioned(cluster) { "Heal the partition" } else { "Restore all links" };
+        menu.extend(self.if_possible(heal, "heal".to_owned()));
         menu
     }
 }

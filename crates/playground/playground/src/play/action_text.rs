@@ -4,6 +4,7 @@
 //! time: which server the client contacts, which links are already cut, or whether a disk has pending writes.
 
 use crate::play::cluster::{Cluster, Server};
+use crate::play::partition::is_partitioned;
 use crate::text::listed;
 use protocol::{NodeId, Op, ProtocolSpec, TimerId};
 use sim::{Action, Addr, Change, Disk, Filter, Link, MessageRef, Place, Target};
@@ -115,7 +116,10 @@ impl Describer<'_> {
             Action::Cut { from, to, both } => self.cut(*from, *to, *both),
             Action::Mend { a, b } => self.both(*a, *b) + " are no longer cut off from each other.",
             Action::Partition(groups) => self.partition(groups),
-            Action::Heal => "The partition is healed: all links work again.".to_owned(),
+            Action::Heal if is_partitioned(self.cluster) => {
+                "The partition is healed: all links work again.".to_owned()
+            }
+            Action::Heal => "All links work again.".to_owned(),
             Action::Network { ends, link } => self.network(*ends, *link),
             Action::HoldMessages(filter) => {
                 format!("From now on, the network holds back {}.", self.matching(filter))

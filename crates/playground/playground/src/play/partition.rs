@@ -3,6 +3,11 @@
 use crate::play::cluster::Cluster;
 use sim::Addr;
 
+/// Whether the links that are cut form a partition.
+pub(crate) fn is_partitioned(cluster: &dyn Cluster) -> bool {
+    !groups(cluster, &cluster.cuts()).is_empty()
+}
+
 /// Returns the sides of the partition, if the cuts form a clean one: every cut link runs between two groups,
 /// and every link between two groups is cut.
 pub(crate) fn groups(cluster: &dyn Cluster, cuts: &[(Addr, Addr)]) -> Vec<Vec<String>> {

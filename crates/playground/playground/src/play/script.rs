@@ -639,7 +639,7 @@ impl ScriptRunner {
     /// Updates everything that follows the run. `action` is the script's action, if the event was one.
     fn after_event(&mut self, action: Option<&Action>) {
         if let Some(journal) = &mut self.journal {
-            journal.record(&*self.cluster, &self.checker, action);
+            journal.record(&*self.cluster, &self.checker, &self.meter, action);
         }
         self.drifted = true;
         self.effort.add_event(&*self.cluster, self.watch_cost.and(self.progress.cost));

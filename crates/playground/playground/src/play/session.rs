@@ -176,6 +176,13 @@ impl Session {
         }
     }
 
+    /// Whether the network was partitioned before the action that leads to `position`. Cut links alone needn't
+    /// form a partition.
+    pub(crate) fn was_partitioned_before(&self, position: u32) -> bool {
+        let earlier = self.past_actions.partition_point(|past| past.position + 1 < position);
+        self.past_actions[..earlier].last().is_some_and(|past| !past.groups.is_empty())
+    }
+
     /// Returns the reason why the run ends at the cursor, if it does.
     pub(crate) fn ends_here(&self) -> Option<&'static str> {
         let is_over = self.at >= limits::MOMENT;

@@ -5,6 +5,8 @@
 
 mod claims;
 mod decisions;
+mod headlines;
+mod recovery;
 
 use crate::random::Random;
 use playground::frame::{CellView, Frame, NodeFrame};

@@ -156,3 +156,13 @@ fn a_wrong_answer_is_still_wrong_when_it_is_repeated() {
         impact.false_answers.iter().map(|op| (op.client.as_str(), op.seq)).collect();
     assert_eq!(wrong, [("c3", 1), ("c3", 2)]);
 }
+
+#[test]
+fn a_leader_without_a_committed_no_op_gets_a_label_that_reads_well() {
+    let run = played(
+        "consensus 1\nprotocol raft\nwithout up-to-date-log\n\nhold timers\ncut n1 <-> n3\nfire n1 election\n\
+         deliver all\ncrash n1\nfire n3 election\nfire n3 election\ndeliver all\n",
+    );
+    let ImpactView { harm, faults, .. } = run.frame().harm.expect("there is a violation");
+    assert_eq!((&*harm, &*faults[0].text), ("n3 is leading without a committed entry.", "lacks an entry"));
+}

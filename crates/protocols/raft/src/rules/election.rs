@@ -66,7 +66,7 @@ rule!(
     }
 
     const WORDING: Wording = Wording {
-        held: "{me}'s election timer has run out, so it starts an election for term {term}.",
+        held: "{me} has given up waiting for a leader, so it starts an election for term {term}.",
         overridden: "{me} starts an election without leaving term {old_term}, ignoring any vote it has \
                      already cast.",
         ..Wording::NONE

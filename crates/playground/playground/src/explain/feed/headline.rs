@@ -47,15 +47,16 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
         reported: Vec::new(),
     };
 
-    match impact {
-        Some(impact) => draft.violation(impact),
-        None if narrator.style == Style::Decree => draft.decree(),
-        None if narrator.style == Style::Program => draft.program(),
-        None => {
-            draft.cluster();
-            draft.add_lagging();
-            draft.add_outsider();
+    let limit = narrator.session.ends_here();
+    match (impact, limit) {
+        (Some(impact), _) => draft.violation(impact, limit),
+        (None, Some(limit)) => {
+            draft.title(HeadlineKind::Steady, "This run ends here.", &[]);
+            draft.state("It has reached a limit: {0}.", &[&limit]);
+            return draft.finish();
         }
+        _ if narrator.style == Style::Program => draft.program(),
+        _ => draft.built_in(),
     }
 
     draft.add_news();
@@ -142,6 +143,23 @@ impl<'a> Draft<'a> {
         self.news.len() == self.narrator.journal.events.len()
     }
 
+    /// Describes a cluster that runs one of the built-in protocols.
+    fn built_in(&mut self) {
+        let journal = self.narrator.journal;
+        if self.narrator.style == Style::Decree {
+            self.decree();
+        } else {
+            self.cluster();
+        }
+
+        if let Some(group) = journal.stuck.filter(|_| !journal.is_stalled) {
+            self.stuck(group);
+        } else if self.narrator.style != Style::Decree {
+            self.add_lagging();
+            self.add_outsider();
+        }
+    }
+
     fn cluster(&mut self) {
         let leaders = self.with_role(RoleKind::Leading);
 
@@ -152,6 +170,9 @@ impl<'a> Draft<'a> {
             self.reported.push(event.id);
             if !self.discarded_write(discard) {
                 self.discard(discard);
+            }
+            if self.narrator.journal.is_stalled {
+                self.add_stall();
             }
             return;
         }
@@ -207,7 +228,9 @@ impl<'a> Draft<'a> {
         }
 
         let is_retry = |what: &Happening| matches!(what, Happening::Retried { .. });
-        let Some(event) = self.newest(is_retry) else { return };
+        let Some(event) = self.newest(is_retry).filter(|event| !self.reported.contains(&event.id)) else {
+            return;
+        };
         let Happening::Retried { command, to, reason, .. } = &event.what else { return };
 
         // Once the retry is committed, any further attempts only delay the client's reply.

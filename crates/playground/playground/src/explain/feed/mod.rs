@@ -113,10 +113,14 @@ pub(crate) fn feed(session: &mut Session, until: u32, limit: usize, impact: Opti
     let later = newest_of_each_series(later.into_iter().rev()).map(|event| head.at(event).row(event));
 
     let next_change = head.journal.changes.get(now.journal.changes.len()).copied();
+    // The headline also changes at the event with which a run reaches a limit.
+    let unchanged_until = if session.head.exhausted().is_some() { known } else { known + 1 };
     let (valid_from, valid_until) = match impact {
-        // The impact is worked out from the whole frame, so any event may change it.
-        Some(_) => (here, here + 1),
-        None => (now.journal.changes.last().copied().unwrap_or(here), next_change.unwrap_or(known + 1)),
+        None if session.ends_here().is_none() => {
+            (now.journal.changes.last().copied().unwrap_or(here), next_change.unwrap_or(unchanged_until))
+        }
+        // An impact is worked out from the whole frame, so any event may change it.
+        _ => (here, here + 1),
     };
 
     FeedView {

@@ -69,7 +69,7 @@ impl Narrator<'_> {
             Happening::Departed { node, firing } => self.departed(*node, firing),
             Happening::Campaigned { node, term, start } => self.campaigned(*node, *term, *start),
             Happening::LostLeader { nodes, leader: Some(leader) } => {
-                say("{0} *lost contact* with {1} and started an election.", &[&names(*nodes), leader])
+                say("{0} *stopped following* {1} and started an election.", &[&names(*nodes), leader])
             }
             Happening::LostLeader { nodes, .. } => say("{0} *started an election*.", &[&names(*nodes)]),
             Happening::CannotWin { node, term, is_new_term, reach } => {
@@ -99,6 +99,11 @@ impl Narrator<'_> {
                 self.committed(*node, entry, *quorum, *on_disk, *is_retry)
             }
             Happening::Discarded(discard) => self.discarded(discard),
+            Happening::Retried { command, from, to, reason: Retry::Redirect, .. }
+                if self.style == Style::Program =>
+            {
+                say("{0} *redirected* {1} to {2}.", &[from, &command.client(), to])
+            }
             Happening::Retried { command, from, to, attempt, reason, .. } => {
                 retried(command, [*from, *to], *attempt, *reason)
             }
@@ -138,7 +143,10 @@ impl Narrator<'_> {
             UserAction::Partition(Some(side)) => {
                 say("{0} were partitioned from the rest.", &[&side.listed()])
             }
-            UserAction::Heal => say("The partition healed.", &[]),
+            UserAction::Heal if self.session.was_partitioned_before(event.moment.position) => {
+                say("The partition healed.", &[])
+            }
+            UserAction::Heal => say("All links were restored.", &[]),
             UserAction::Cut { from, to, both: true } => {
                 say("The link between {0} and {1} was cut.", &[from, to])
             }
@@ -282,8 +290,9 @@ impl Narrator<'_> {
             (Style::Promises, _) if entry.content == Content::Noop => "A {1} was *chosen* for {2} in {5}.",
             (Style::Promises, _) => "{1} was *chosen* for {2} in {5}, accepted by {3}.",
             (_, true) => "{0} *committed* {4}'s retry of {1} at {2}.",
-            _ if entry.content == Content::Noop => "{0} *committed* a {1} at {2}.",
-            (Style::Program, _) => "{0} *committed* {1} at {2}, stored on {3}.",
+            _ if entry.content == Content::Noop => "{0} *committed* a {1} (an empty entry) at {2}.",
+            (Style::Program, _) if quorum.have == 0 => "{0} *committed* {1} at {2}.",
+            (Style::Program, _) => "{0} *committed* {1} at {2}, with copies in {3} logs.",
             _ if !quorum.servers.less(on_disk).is_empty() => "{0} *committed* {1} at {2} after counting {3}.",
             _ => "{0} *committed* {1} at {2}, acknowledged by {3}.",
         };

@@ -123,7 +123,7 @@ pub enum HeadlineKind {
     SteppedDown,
     /// Several servers think they're the leader.
     TwoLeaders,
-    /// The leader, or every server, can't reach a majority.
+    /// The leader, or every server, can't reach a majority, or a connected majority is stuck.
     NoQuorum,
     /// There's no leader, or a server is trying to become one.
     Election,

@@ -11,7 +11,7 @@ use super::{WhyStep, WhyView, arrived, step};
 use crate::explain::caption::cite;
 use crate::explain::event::{EventSummary, lane_name};
 use crate::explain::futures::{departure, departures, is_saved_from};
-use crate::explain::impact::{SEEN_BY_CLIENTS, fill};
+use crate::explain::impact::{SEEN_BY_CLIENTS, fill, in_order};
 use crate::explain::words::capitalise;
 use crate::play::session::Session;
 use crate::text::stopped;
@@ -142,9 +142,8 @@ pub(super) struct Chain<'a> {
 ///
 /// Fails if all invariants hold.
 pub(super) fn explain(session: &Session, about: &str) -> Result<WhyView, Error> {
-    let violations = session.cursor.checker.violations().iter();
-    let worst =
-        violations.min_by_key(|violation| violation.harm).ok_or("no invariant has been violated so far")?;
+    let violations = in_order(&session.cursor.checker, session.spec());
+    let worst = *violations.first().ok_or("no invariant has been violated so far")?;
 
     let history = History::of(session);
     let mut chain = Chain {

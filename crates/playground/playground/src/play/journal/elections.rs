@@ -127,7 +127,7 @@ impl Journal {
 
     /// Returns the servers that are trying to get elected because they don't know that they have been removed.
     pub(crate) fn outsiders(&self, checker: &Checker) -> impl Iterator<Item = &ServerState> + use<'_> {
-        let removed = self.ever_members.less(checker.members().all());
+        let removed = self.removed(checker);
         self.servers.iter().filter(move |server| {
             let is_campaigning = server.is_running && server.role == Some(RoleKind::Seeking);
             is_campaigning && server.members.counted().has(server.id) && removed.has(server.id)

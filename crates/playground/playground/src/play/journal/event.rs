@@ -84,7 +84,7 @@ pub(crate) enum Happening {
     Departed { node: NodeId, firing: Firing },
     /// A server started trying to become the leader.
     Campaigned { node: NodeId, term: Term, start: Start },
-    /// Followers noticed that their leader is gone, in a protocol where they then look for one together.
+    /// Followers left their leader, in a protocol where they then look for one together.
     LostLeader { nodes: NodeSet, leader: Option<NodeId> },
     /// A server that can't reach a majority tried to become the leader again.
     CannotWin { node: NodeId, term: Term, is_new_term: bool, reach: Reach },
@@ -105,8 +105,8 @@ pub(crate) enum Happening {
     /// A majority has an entry, but the leader may not commit it because it's from an earlier term.
     FromEarlierTerm { node: NodeId, term: Term, entry: Entry },
     /// An entry was committed by `node`, or chosen when `node` accepted it. `quorum` is what the decision
-    /// rested on: the servers that the leader had counted, or those that had accepted the value. `on_disk` are
-    /// the servers that really had the entry.
+    /// rested on: the servers that the leader had counted, or those that had accepted the value. What a program
+    /// counts is unknown, so there it is the servers whose logs had the entry. `on_disk` are the servers that had it on disk.
     Committed { node: NodeId, entry: Entry, quorum: Count, on_disk: NodeSet, is_retry: bool },
     /// A server removed or replaced entries.
     Discarded(Discard),
@@ -115,9 +115,9 @@ pub(crate) enum Happening {
     /// A client got the result of a read, or an operation ended without success. `is_timeout` is set if the
     /// client stopped waiting for a reply to the request that it `sent`.
     Answered { command: Command, server: NodeId, outcome: Outcome, sent: Moment, is_timeout: bool },
-    /// No server can reach a majority any more.
+    /// No member can reach a majority any more.
     Stalled { running: Count },
-    /// A server that was down or cut off has learned everything that was committed before it returned.
+    /// A server that was down or cut off has learned everything that has been committed.
     CaughtUp { node: NodeId, index: Index, returned: Moment, restarted: bool },
     /// An invariant was violated. The number is an index into the checker's violations.
     Violated(usize),

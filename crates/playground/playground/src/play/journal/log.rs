@@ -4,7 +4,7 @@
 //! and compares it with the real one.
 
 use super::event::{Count, Discard, Happening, Moment};
-use super::{Context, Journal, LOOK_BACK, ServerState};
+use super::{Context, Journal, LOOK_BACK, ServerState, Style};
 use crate::play::cluster::Server;
 use check::{Checker, Chosen};
 use protocol::{Cell, Command, Content, Fact, Index, NodeId, NodeSet, RoleKind, Status, Term, Verdict};
@@ -110,6 +110,16 @@ impl Journal {
         NodeSet::of(self.servers.iter().filter(|server| holds(&server.log)).map(|server| server.id))
     }
 
+    /// Returns the servers that are up and have an entry's content at its index. A program needn't keep its log on
+    /// disk, and may give its copies different terms.
+    fn logs_with(&self, entry: &Entry) -> NodeSet {
+        let holds = |server: &&ServerState| {
+            let copy = entry_at(&server.log, entry.index);
+            server.status.is_some() && copy.is_some_and(|copy| copy.is_same(entry, true))
+        };
+        NodeSet::of(self.servers.iter().filter(holds).map(|server| server.id))
+    }
+
     /// Whether no server has an entry any more. An entry below a log's tail is assumed to be there.
     pub(crate) fn is_gone(&self, entry: &Entry) -> bool {
         let may_hide_it = |server: &ServerState| {
@@ -161,6 +171,8 @@ impl Journal {
     pub(super) fn follow_log(&mut self, cx: &Context<'_>, server: &dyn Server, before: Option<Status>) {
         let node = server.id();
         let has_slots = self.spec.slots;
+        // A program may propose a value again in its own term, as Multi-Paxos does, which discards nothing.
+        let may_repropose = has_slots || self.style() == Style::Program;
         let Some(after) = server.status() else { return };
         let Some(range) = self.changed_range(cx, node, before, after) else { return };
         self.has_changed = true;
@@ -175,7 +187,7 @@ impl Journal {
         let is_committed =
             |entry: &Entry| entry.commit_status(cx.checker, has_slots, u32::MAX) == CommitStatus::Committed;
         gone.retain(|old| match entry_at(&current, old.index) {
-            Some(entry) => !entry.is_same(old, has_slots),
+            Some(entry) => !entry.is_same(old, may_repropose),
             None if old.index > after.snapshot => true,
             None => old.commit_status(cx.checker, has_slots, u32::MAX) == CommitStatus::Conflicts,
         });
@@ -285,7 +297,11 @@ impl Journal {
                 }
                 _ => None,
             });
-            let quorum = self.server(node).acknowledgements(counted.unwrap_or(chosen.by));
+            let servers = match self.style() {
+                Style::Program => self.logs_with(&entry).and(chosen.by),
+                _ => counted.unwrap_or(chosen.by),
+            };
+            let quorum = self.server(node).acknowledgements(servers);
             let is_retry = self.is_from_retry(&entry);
             self.push(Happening::Committed { node, entry, quorum, on_disk: chosen.by, is_retry });
         }

@@ -25,7 +25,7 @@ use crate::play::cluster::{Cluster, Server};
 use crate::play::observers::Recording;
 use crate::play::script::{Progress, ScriptRunner};
 use crate::play::session::Session;
-use check::Checker;
+use check::{Checker, Group, LONG, Meter};
 use clients::Attempt;
 use elections::{Before, Election};
 use lag::Lag;
@@ -166,8 +166,6 @@ pub(crate) struct ServerState {
 
 #[derive(Clone, Copy, Debug)]
 struct Behind {
-    /// The highest index that was committed when the server returned.
-    index: Index,
     returned: Moment,
     restarted: bool,
 }
@@ -214,8 +212,10 @@ pub(crate) struct Journal {
     pub(crate) changes: AppendOnlyList<u32>,
     pub(crate) servers: Vec<ServerState>,
     pub(crate) seen: Seen,
-    /// True if no server reaches enough others to make progress.
+    /// True if no member reaches enough others to make progress.
     pub(crate) is_stalled: bool,
+    /// The connected servers, once the liveness meter has seen them make no progress for [`LONG`].
+    pub(crate) stuck: Option<Group>,
     /// The switched rules that haven't made a difference yet.
     pub(crate) dormant: RuleSet,
     /// How long a server may stay behind the leader without progress before it counts as stuck.
@@ -252,6 +252,7 @@ impl Journal {
             servers: cluster.servers().map(state).collect(),
             seen: Seen::default(),
             is_stalled: false,
+            stuck: None,
             dormant: cluster.config().switched(),
             patience: lag::patience(spec, cluster.config()),
             mandates: AppendOnlyList::default(),
@@ -301,8 +302,19 @@ impl Journal {
         Count::new(NodeSet::of(running.map(|server| server.id)), members, |of| self.quorums.to_recover(of))
     }
 
+    /// Returns the servers whose removal has been committed.
+    pub(crate) fn removed(&self, checker: &Checker) -> NodeSet {
+        self.ever_members.less(checker.members().all())
+    }
+
     /// Records the event that has just ended. `action` is the action that it performed or refused, if any.
-    pub(crate) fn record(&mut self, cluster: &dyn Cluster, checker: &Checker, action: Option<&Action>) {
+    pub(crate) fn record(
+        &mut self,
+        cluster: &dyn Cluster,
+        checker: &Checker,
+        meter: &Meter,
+        action: Option<&Action>,
+    ) {
         let seen = std::mem::take(&mut self.seen);
         let action = action.filter(|_| matches!(seen.what, Some(What::Action(_))));
         let is_timeout =
@@ -343,6 +355,7 @@ impl Journal {
             self.note_stall(&cx);
             self.note_stuck_entries(&cx);
         }
+        self.follow_meter(meter);
         self.note_violations(checker);
 
         if std::mem::take(&mut self.has_changed) {
@@ -369,8 +382,8 @@ impl Journal {
         state.earlier_members = std::mem::replace(&mut state.members, members);
 
         if old_status.is_none() {
-            let behind = Behind { index: self.highest_commit, returned: self.now, restarted: true };
-            state.behind = Some(behind).filter(|behind| behind.index > 0);
+            state.behind =
+                (self.highest_commit > 0).then_some(Behind { returned: self.now, restarted: true });
         }
 
         self.follow_votes(cx, server);
@@ -384,9 +397,9 @@ impl Journal {
     fn note_catch_up(&mut self, cx: &Context<'_>, node: NodeId) {
         let state = &mut self.servers[node.slot()];
         let (Some(status), Some(Addr::Server(_))) = (state.status, cx.sender()) else { return };
-        let Some(behind) = state.behind.take_if(|behind| status.commit >= behind.index) else { return };
+        let Some(behind) = state.behind.take_if(|_| status.commit >= self.highest_commit) else { return };
         if state.role != Some(RoleKind::Leading) {
-            let Behind { returned, restarted, .. } = behind;
+            let Behind { returned, restarted } = behind;
             self.push(Happening::CaughtUp { node, index: status.commit, returned, restarted });
         }
     }
@@ -414,22 +427,35 @@ impl Journal {
 
             let is_behind = state.status.is_some_and(|status| status.commit < self.highest_commit);
             if was_cut_off && is_behind && state.reached().is_quorum() {
-                let behind = Behind { index: self.highest_commit, returned: self.now, restarted: false };
-                state.behind.get_or_insert(behind);
+                state.behind.get_or_insert(Behind { returned: self.now, restarted: false });
             }
         }
     }
 
     fn note_stall(&mut self, cx: &Context<'_>) {
         // With flexible quorums, a server may be able to win an election and still be unable to commit.
-        let is_stuck = |server: &ServerState| {
-            self.lacks_quorum(server) || self.needs_majority && !server.copies(server.reach).is_quorum()
+        let is_stuck =
+            |server: &ServerState| self.lacks_quorum(server) || !server.copies(server.reach).is_quorum();
+
+        // A removed server may reach a majority of the members that it remembers, but they won't elect it.
+        let removed = self.removed(cx.checker);
+        let is_member = |server: &&ServerState| {
+            let voters = server.members.counted().and(cx.checker.members().counted());
+            voters.less(removed).has(server.id)
         };
-        let is_stalled = self.servers.iter().all(is_stuck);
+
+        let is_stalled = self.needs_majority && self.servers.iter().filter(is_member).all(is_stuck);
         if is_stalled && !self.is_stalled {
             self.push(Happening::Stalled { running: self.running(cx.checker.members()) });
         }
         self.is_stalled = is_stalled;
+    }
+
+    fn follow_meter(&mut self, meter: &Meter) {
+        let is_stuck = meter.stuck_since().is_some_and(|since| self.now.at - since >= LONG);
+        let stuck = is_stuck.then(|| meter.group());
+        self.has_changed |= stuck != self.stuck;
+        self.stuck = stuck;
     }
 
     /// Reports the first violation of each invariant.

@@ -39,7 +39,7 @@ const ELECTIONS: &[(&str, Check)] = &[
     ("{} timed out and asked for votes in term {}.", |c| c.is_in_term(0, 1)),
     ("{} asked for votes in term {}.", |c| c.is_in_term(0, 1)),
     ("{} won the vote and proposed term {}.", |c| c.is_in_term(0, 1)),
-    ("{} lost contact with {} and started an election.", |c| {
+    ("{} stopped following {} and started an election.", |c| {
         c.names(0).iter().all(|name| c.ever(name, |node| node.note == format!("follows {}", c.values[1])))
     }),
     ("{} started an election, but no other server voted for it.", |c| c.voters_of(0).len() == 1),
@@ -136,7 +136,7 @@ const ENTRIES: &[(&str, Check)] = &[
     ("{} accepted {} first.", |c| c.cell(0, 1).is_some()),
     ("{} committed {} at index {}, acknowledged by {}.", |c| c.has_committed(0, 1, 2) && c.is_counted(3)),
     ("{} committed {}'s retry of {} at index {}.", |c| c.has_committed(0, 2, 3) && c.was_retried(1, 2)),
-    ("{} committed a {} at index {}.", |c| c.has_committed(0, 1, 2)),
+    ("{} committed a {} (an empty entry) at index {}.", |c| c.has_committed(0, 1, 2)),
     ("{} knew that {} had it, and {} is a majority. It's also from {}'s current term, {}.", |c| {
         let has_committed = c.node(0).commit > c.earlier(0).commit;
         c.names(1) == c.counted() && c.is_counted(2) && has_committed && c.has_term(c.earlier(3), 4)
@@ -243,7 +243,7 @@ pub(super) fn is_true(sentence: &str, position: u32, frames: &[Frame]) -> Option
 }
 
 /// Returns the text in the gaps of a pattern, or `None` if the sentence doesn't match it.
-fn values<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
+pub(super) fn values<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
     let Some((start, rest)) = pattern.split_once("{}") else { return (pattern == sentence).then(Vec::new) };
     let sentence = sentence.strip_prefix(start)?;
     let (end, mut later) =
@@ -252,7 +252,7 @@ fn values<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
     Some(later)
 }
 
-fn is_running(node: &NodeFrame) -> bool {
+pub(super) fn is_running(node: &NodeFrame) -> bool {
     node.up && !node.paused
 }
 
@@ -268,7 +268,7 @@ fn is_side(side: &[String], servers: &[&str]) -> bool {
     side.iter().filter(|name| name.starts_with('n')).eq(servers)
 }
 
-fn node<'a>(frame: &'a Frame, name: &str) -> &'a NodeFrame {
+pub(super) fn node<'a>(frame: &'a Frame, name: &str) -> &'a NodeFrame {
     frame.nodes.iter().find(|node| node.name == name).unwrap_or_else(|| panic!("there is no server “{name}”"))
 }
 

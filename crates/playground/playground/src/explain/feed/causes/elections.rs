@@ -191,10 +191,9 @@ impl<'a> Why<'a> {
         });
         if let Some(outcast) = outcast.filter(|_| self.narrator.spec.has_leader) {
             self.add_event(outcast);
-            if self.narrator.spec.rule_about(Topic::Poll).is_some() {
-                self.note =
-                    "The pre-vote option prevents this: a server only starts a new term if it could win.";
-                self.remedy = self.narrator.option_for(Topic::Poll);
+            self.remedy = self.narrator.option_for(Topic::Poll);
+            if self.remedy.is_some() {
+                self.note = "The pre-vote option would prevent this: a server only starts a new term if it could win.";
             }
             self.earlier(&is_heal);
             return self.causes.retain(|cause| cause.position >= outcast.moment.position);

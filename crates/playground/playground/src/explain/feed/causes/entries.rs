@@ -3,7 +3,7 @@
 use super::Why;
 use crate::explain::feed::sentence::{Sentence, Value, append, say};
 use crate::play::journal::{CommitStatus, Count, Discard, Entry, Happening, Style};
-use protocol::{Firing, NodeId, NodeSet, Topic, Verdict};
+use protocol::{Content, Firing, NodeId, NodeSet, Topic, Verdict};
 
 impl<'a> Why<'a> {
     pub(super) fn created(&mut self, entry: &Entry) {
@@ -48,7 +48,14 @@ impl<'a> Why<'a> {
         }
         self.add(self.event.moment, sentence);
 
-        if !narrator.spec.slots && quorum.is_quorum() && quorum.have < quorum.of {
+        if entry.content == Content::Noop {
+            self.note = if narrator.spec.slots {
+                "A no-op is a command that does nothing. It fills an empty slot, so that later slots can be applied."
+            } else {
+                "A no-op changes no data. A new leader writes one because it can only commit older entries by \
+                 committing one from its own term."
+            };
+        } else if !narrator.spec.slots && quorum.is_quorum() && quorum.have < quorum.of {
             self.note = "The leader doesn't wait for the other servers.";
         }
     }

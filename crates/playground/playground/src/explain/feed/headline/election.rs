@@ -127,11 +127,15 @@ impl<'a> Draft<'a> {
     /// Explains the elections of a removed server, which otherwise look like a bug.
     pub(super) fn add_outsider(&mut self) {
         let narrator = self.narrator;
+        // If the members can't make progress anyway, the removed server isn't the cause.
+        if narrator.journal.is_stalled {
+            return;
+        }
         let Some(outsider) = narrator.journal.outsiders(&narrator.runner.checker).next() else { return };
 
         self.state("{0} never learned of its removal, so it keeps starting elections.", &[&outsider.id]);
         if let Some(setting) = narrator.option_for(Topic::RemovedServer) {
-            self.state("With “{0}” on, the others ignore it.", &[&setting.option]);
+            self.state("With “{0}” on, a leader would ignore it.", &[&setting.option]);
         }
     }
 }

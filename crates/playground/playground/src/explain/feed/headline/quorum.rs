@@ -1,10 +1,12 @@
-//! The headline's sentences about servers that are missing, and about a leader or cluster without a quorum.
+//! The headline's sentences about servers that are missing, and about a leader or cluster that can't make progress.
 
 use super::Draft;
 use crate::explain::feed::rows::{names, stalled};
 use crate::explain::feed::sentence::unemphasised;
 use crate::explain::feed::views::HeadlineKind;
+use crate::explain::words::connected_clause;
 use crate::play::journal::ServerState;
+use check::{Group, LONG};
 use protocol::{NodeSet, Quorums};
 
 impl Draft<'_> {
@@ -65,7 +67,31 @@ impl Draft<'_> {
             _ => "Only {0} are running, and a majority is {1}.",
         };
         self.state(template, &[&running.share(), &running.need, &running.needed()]);
-        self.detail("It refuses to make progress rather than risk a conflict.", &[]);
+
+        let removed = self.narrator.journal.removed(&self.narrator.runner.checker).common(running.servers);
+        match removed.len() {
+            0 => self.detail("It refuses to make progress rather than risk a conflict.", &[]),
+            1 => self.state("{0} was removed, so it doesn't count.", &[&names(removed)]),
+            _ => self.state("{0} were removed, so they don't count.", &[&names(removed)]),
+        }
+    }
+
+    /// Replaces the draft, because a connected quorum has made no progress for a long time. The old title stays as
+    /// a detail if it says what the servers are failing to do.
+    pub(super) fn stuck(&mut self, group: Group) {
+        let is_symptom =
+            matches!(self.kind, HeadlineKind::TwoLeaders | HeadlineKind::NoQuorum | HeadlineKind::Election);
+        let symptom = is_symptom.then(|| std::mem::take(&mut self.title));
+        self.body.clear();
+        self.reported.clear();
+        self.hint = "";
+
+        self.title(HeadlineKind::NoQuorum, "The cluster is stuck.", &[]);
+        self.state(
+            "It has made no progress for at least {0} s, although {1}.",
+            &[&(LONG.0 / 1_000_000), &connected_clause(group)],
+        );
+        self.body.extend(symptom.map(|sentence| (sentence, true)));
     }
 
     pub(super) fn add_stall(&mut self) {

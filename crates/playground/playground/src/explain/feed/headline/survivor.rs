@@ -120,11 +120,11 @@ impl<'a> Draft<'a> {
 
         match retry {
             Some(retry) => self.retried(HeadlineKind::Request, Some(winner), retry),
-            None => self.title(
-                HeadlineKind::Request,
-                "{0} survived the partition.",
-                &[&narrator.chip(winner.entry)],
-            ),
+            None => {
+                let was_partition = narrator.session.was_partitioned_before(heal.moment.position);
+                let template = if was_partition { "{0} survived the partition." } else { "{0} survived." };
+                self.title(HeadlineKind::Request, template, &[&narrator.chip(winner.entry)]);
+            }
         }
         self.add_winner(winner);
 

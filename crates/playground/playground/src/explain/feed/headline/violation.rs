@@ -7,11 +7,15 @@ use crate::frame::ImpactView;
 use crate::play::journal::{Discard, Happening};
 
 impl Draft<'_> {
-    pub(super) fn violation(&mut self, impact: &ImpactView) {
+    /// `limit` is the limit that ends the run here, if any.
+    pub(super) fn violation(&mut self, impact: &ImpactView, limit: Option<&str>) {
         self.kind = HeadlineKind::Violation;
         self.title = self.with_chips(&impact.harm);
         for text in [&impact.how, &impact.clients].into_iter().filter(|text| !text.is_empty()) {
             self.body.push((self.with_chips(text), false));
+        }
+        if let Some(limit) = limit {
+            self.state("This run ends here: {0}.", &[&limit]);
         }
     }
 

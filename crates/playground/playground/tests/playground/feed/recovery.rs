@@ -1,0 +1,100 @@
+//! Checks what the headline and the feed say about clusters that don't recover, and about runs that reach a limit.
+
+use super::{headline, open, played, text_of};
+use playground::{Run, Time};
+
+/// Returns the rows of the feed, newest first.
+fn rows(run: &mut dyn Run) -> Vec<String> {
+    run.feed(0, usize::MAX).events.iter().map(|event| text_of(&event.sentence)).collect()
+}
+
+/// From hashicorp/raft issue 535.
+#[test]
+fn a_removed_server_does_not_make_up_for_a_lost_majority() {
+    let script = "fire n1 election\nrun 300ms\ncrash n2\nremove n2\nrun 500ms\ncrash n1\nrestart n2\n\
+                  submit c1 -> n3 set x=1\nrun 3s";
+    let said = headline(played("raft", script).as_mut());
+    assert_eq!(
+        said,
+        "The cluster has stalled. Only 1 of 2 servers is running, and a majority is 2. n2 was removed, so it doesn't \
+         count. c1 retried with n1."
+    );
+}
+
+#[test]
+fn a_connected_majority_that_makes_no_progress_is_called_stuck() {
+    let script = "until leader and n1.phase == broadcast within 2s\ncrash n1\nsubmit c1 -> n3 set x=1\nrun 500ms\n\
+                  disk n1 600ms\ncrash n3\nrestart n1\nsubmit c1 -> n2 set x=2\nrun 10s";
+    let mut run = played("zab", script);
+    assert_eq!(
+        headline(run.as_mut()),
+        "The cluster is stuck. It has made no progress for at least 5 s, although n1 and n2 are connected. n2 is \
+         establishing epoch 18. c1 retried with n3."
+    );
+}
+
+#[test]
+fn a_stuck_cluster_keeps_its_known_reason() {
+    let script = "fire n1 election\nrun 300ms\ncut n2 -> n1\ncut n3 -> n1\nsubmit c1 -> n1 set x=1\nrun 6s";
+    assert_eq!(
+        headline(played("raft", script).as_mut()),
+        "The cluster is stuck. It has made no progress for at least 5 s, although n2 and n3 are connected. n1 can \
+         send, but can't hear a majority. c1 was redirected to n1."
+    );
+}
+
+/// From hashicorp/consul issue 9609.
+#[test]
+fn a_follower_has_not_caught_up_while_it_needs_another_snapshot() {
+    let writes = |key: fn(u32) -> u32, count| -> String {
+        (0..count).map(|n| format!("submit c1 -> n1 set k{}={n}\nrun 150ms\n", key(n))).collect()
+    };
+    let (before, after) = (writes(|n| n, 12), writes(|_| 0, 30));
+    let script = format!(
+        "fire n1 election\nrun 100ms\ncrash n3\n{before}restart n3\n{after}expect n3.last < n1.snapshot"
+    );
+    let mut run = played("raft\noption snapshot-after 3\noption snapshot-chunk 1", &script);
+    assert!(rows(run.as_mut()).iter().all(|row| !row.contains("caught up")));
+
+    let later = Time(run.at().0 + 5_000_000);
+    run.run(later);
+    assert_eq!(rows(run.as_mut())[0], "n3 caught up to index 43 after its restart.");
+}
+
+#[test]
+fn a_follower_that_refuses_an_earlier_epoch_has_not_lost_contact() {
+    let script = "crash n1\nhold messages LEADERINFO\nuntil n3.accepted_epoch == 1 within 1s\ncrash n2\nrestart n2\n\
+                  until n3.accepted_epoch == 2 within 3s\ncrash n3\nrelease messages LEADERINFO\ncrash n2\n\
+                  restart n2\nrestart n1\nuntil leader and n1.phase == broadcast within 3s\nrestart n3\nrun 1s";
+    let rows = rows(played("zab\nnetwork latency 10ms", script).as_mut());
+    assert!(rows.contains(&"n3 stopped following n2 and started an election.".to_owned()), "{rows:#?}");
+}
+
+#[test]
+fn a_heal_only_mentions_a_partition_if_there_was_one() {
+    let said = ["cut n1 <-> n2", "partition n1"].map(|fault| {
+        let mut run = played("raft", &format!("{fault}\nheal"));
+        [rows(run.as_mut()).remove(0), run.frame().caption.expect("an action has a caption").text]
+    });
+    assert_eq!(
+        said,
+        [
+            ["All links were restored.", "All links work again."],
+            ["The partition healed.", "The partition is healed: all links work again."]
+        ]
+    );
+}
+
+#[test]
+fn the_headline_says_when_a_run_has_reached_a_limit() {
+    let mut run = open("consensus 1\nprotocol raft\nservers 12\ndisk 1s\noption heartbeat-interval 1ms\n");
+    run.run(Time(600_000_000));
+    let end = run.position();
+    assert_eq!(
+        headline(run.as_mut()),
+        "This run ends here. It has reached a limit: more than 20,000 writes and messages are waiting for disks."
+    );
+
+    run.seek(end - 1);
+    assert_eq!(run.feed(0, 0).valid_until, end, "the page has to fetch that headline");
+}
