@@ -1,8 +1,9 @@
 // Runs chaos mode against the real engine. It must be deterministic, serve clients and violate no invariant.
 
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Chaos } from "../../www/playground/modes/chaos/chaos.js";
+import { ChaosMode } from "../../www/playground/modes/chaos/mode.js";
 import { open, root } from "./engines.js";
 
 const MINUTE = 60_000_000;
@@ -61,4 +62,20 @@ test("ending chaos mode while a fault is being injected clears the player's dead
   chaos.end();
   await fault;
   expect(player.deadline).toBe(Number.POSITIVE_INFINITY);
+});
+
+test.each([
+  ["the run has ended", true, []],
+  ["the engine refuses an action", false, [["Random faults stopped", "too many actions"]]],
+])("random faults switch themselves off when %s", async (_, ended, failures) => {
+  const frame = { nodes: [{ name: "n1", up: true }], clients: [], cuts: [], ended };
+  const player = { setSpeed() {}, moving: true, at: 0, frame, act: () => Promise.reject("too many actions") };
+  const page = { player, fail: vi.fn(), redraw() {} };
+  const mode = new ChaosMode(page);
+  mode.open();
+
+  player.at = player.deadline;
+  mode.onFrame(frame);
+  await vi.waitFor(() => expect(mode.isOpen).toBe(false));
+  expect([page.fail.mock.calls, player.deadline]).toEqual([failures, Number.POSITIVE_INFINITY]);
 });

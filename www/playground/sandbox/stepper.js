@@ -92,9 +92,11 @@ export class Stepper {
     const hasMoved = await player.go(
       isSkipping ? ["skipHeartbeats", [isForward]] : [isForward ? "step" : "stepBack"],
     );
-    if (!hasMoved && isForward)
-      this.owner.notify(`Nothing ${isSkipping ? "but heartbeats" : "more"} will happen until you act.`, true);
-    return hasMoved;
+    if (hasMoved || !isForward) return hasMoved;
+
+    const idle = `Nothing ${isSkipping ? "but heartbeats" : "more"} will happen until you act.`;
+    this.owner.notify(player.frame?.ended ? (player.frame.caption?.text ?? "") : idle, true);
+    return false;
   }
 
   /**

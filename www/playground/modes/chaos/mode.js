@@ -1,8 +1,9 @@
 // The “Random faults” mode. It injects faults into the current run until the user stops it or opens another
-// run.
+// run, or the run reaches a limit.
 
 import { Chaos } from "./chaos.js";
 
+/** @import { Frame } from "../../../engine/types" */
 /** @import { Page } from "../types" */
 
 export class ChaosMode {
@@ -32,7 +33,14 @@ export class ChaosMode {
     this.page.redraw();
   }
 
-  onFrame() {
-    this.chaos?.follow().catch((error) => this.page.fail("", error));
+  /** @param {Frame} frame */
+  onFrame(frame) {
+    if (frame.ended) return this.leave();
+
+    // The faults fit the frame, so the engine only refuses one at a limit, and it would refuse the rest too.
+    this.chaos?.follow().catch((error) => {
+      this.leave();
+      this.page.fail("Random faults stopped", error);
+    });
   }
 }
