@@ -23,7 +23,9 @@ export function renderCodePane(page) {
   const { position = -1, at = 0 } = event ?? {};
 
   const failure = cluster.isFailure ? workbench.failure : null;
-  const isTrouble = Boolean(failure && cluster.flags?.some((flag) => flag.position === position));
+  // A stall is something that doesn't happen, so the lines that ran in an event aren't to blame for it.
+  const isFlagged = cluster.flags?.some((flag) => flag.position === position);
+  const isTrouble = Boolean(failure && isFlagged && failure.violation?.key !== "progress");
   const label =
     failure && position <= failure.end.position
       ? `Event ${position} of ${grouped(failure.end.position)}`
