@@ -448,6 +448,7 @@ export type Info = {
   /** A note for a run that starts from preset disks; otherwise empty. */ synthetic: string,
   /** The protocol's name and terminology. */ protocol: ProtocolInfo,
   /** The keys of the protocols that the scenario runs side by side with this one. */ beside: Array<string>,
+  /** What to call the servers on screen, starting with n1. Absent if they have their usual names. */ labels?: Array<string>,
   /** The protocol's message kinds. */ kinds: Array<KindInfo>,
   /** The protocol's timers. */ timers: Array<TimerInfo>,
   /** The number of servers. */ servers: number,

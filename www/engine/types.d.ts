@@ -106,8 +106,6 @@ export interface Info extends Answers.Info {
   sides?: Info[];
   /** @internal */
   windows?: TimelineWindow[];
-  /** @internal For the logs of a real cluster: the name to draw for each server, instead of its number. */
-  labels?: string[];
   /** @internal Where the servers and clients sit, if not in their usual seats. Set by whoever opens the run. */
   seats?: { servers: string[]; clients: string[] };
 }

@@ -108,6 +108,10 @@ pub struct Info {
     pub protocol: ProtocolInfo,
     /// The keys of the protocols that the scenario runs side by side with this one.
     pub beside: Vec<String>,
+    /// What to call the servers on screen, starting with n1. Absent if they have their usual names.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub labels: Option<Vec<String>>,
     /// The protocol's message kinds.
     pub kinds: &'static [KindInfo],
     /// The protocol's timers.
@@ -143,6 +147,7 @@ pub fn info(run: &dyn Run, open_at: Option<OpenAt>) -> Info {
         rival: rival(scenario, spec),
         synthetic: synthetic(config),
         beside: scenario.beside.clone(),
+        labels: (!scenario.names.is_empty()).then(|| scenario.names.clone()),
         clients: config.clients,
         seed: config.seed.to_string(),
         network: crate::page::links::view(&config.network),
@@ -200,6 +205,7 @@ pub fn recorded_info(spec: &'static ProtocolSpec, title: String, servers: u8) ->
         synthetic: String::new(),
         protocol: protocol_info(spec),
         beside: Vec::new(),
+        labels: None,
         kinds: spec.kinds,
         timers: spec.timers,
         servers,

@@ -398,6 +398,7 @@ fn to_scenario(spec: &ProtocolSpec, schedule: &Schedule) -> Scenario {
         ),
         protocol: spec.key.to_owned(),
         beside: Vec::new(),
+        names: Vec::new(),
         config: schedule.config.clone(),
         lines,
         open_at: None,

@@ -14,6 +14,8 @@ pub struct Scenario {
     /// The keys of up to two protocols to compare with, in display order. They don't affect this protocol's
     /// run.
     pub beside: Vec<String>,
+    /// What to call the servers on screen, starting with n1. They don't affect the run.
+    pub names: Vec<String>,
     /// The settings of the run.
     pub config: Config,
     /// The script's lines, in order.

@@ -115,6 +115,7 @@ fn failure(Schedule { config, steps, violation, .. }: &Schedule) -> Failure {
         title: String::new(),
         protocol: spec.key.to_owned(),
         beside: Vec::new(),
+        names: Vec::new(),
         config: config.clone(),
         lines: steps.iter().map(line).chain([Line::ExpectViolation(violation.promise.to_owned())]).collect(),
         open_at: None,

@@ -44,6 +44,7 @@ impl Writer {
         let whole = Scenario {
             protocol: vocabulary.to.key.to_owned(),
             beside: Vec::new(),
+            names: scenario.names.clone(),
             config,
             lines,
             open_at: None,

@@ -41,6 +41,7 @@ const PRESET: u8 = 19;
 const RIVAL: u8 = 20;
 const FIRST_MEMBERS: u8 = 21;
 const TWIN: u8 = 22;
+const NAME: u8 = 23;
 
 impl Coder<'_> {
     /// Encodes all lines. A click is saved as an `at` line followed by an action, so that pair shares one
@@ -61,24 +62,13 @@ impl Coder<'_> {
             + usize::from(passed > 0)
             + usize::from(!beside.is_empty())
             + presets.len()
+            + scenario.names.len()
             + usize::from(!members.is_empty())
             + usize::from(liar.is_some())
             + usize::from(scenario.rival.is_some());
         self.number(LINES, (lines.len() - clicks + pseudo_lines) as u64);
 
-        // Presets are settings, but the settings block was frozen before they existed.
-        for preset in presets {
-            self.line_tag(PRESET);
-            self.put_preset(preset);
-        }
-        if !members.is_empty() {
-            self.line_tag(FIRST_MEMBERS);
-            self.number(MEMBERS, members.bits());
-        }
-        if let Some(liar) = liar {
-            self.line_tag(TWIN);
-            self.put_server(*liar);
-        }
+        self.put_later_settings(scenario);
 
         for (i, line) in lines.iter().enumerate() {
             if *left == Some(i) {
@@ -121,6 +111,26 @@ impl Coder<'_> {
         }
     }
 
+    /// Encodes the settings that were added after the settings block had been frozen.
+    fn put_later_settings(&mut self, Scenario { config, names, .. }: &Scenario) {
+        for preset in &config.presets {
+            self.line_tag(PRESET);
+            self.put_preset(preset);
+        }
+        if !config.members.is_empty() {
+            self.line_tag(FIRST_MEMBERS);
+            self.number(MEMBERS, config.members.bits());
+        }
+        if let Some(liar) = config.liar {
+            self.line_tag(TWIN);
+            self.put_server(liar);
+        }
+        for name in names {
+            self.line_tag(NAME);
+            self.put_text(TextKind::Name, name);
+        }
+    }
+
     pub(super) fn take_lines(&mut self, scenario: &mut Scenario, spec: &ProtocolSpec) -> DecodeResult<()> {
         let count = self.number(LINES, 0);
         for _ in 0..count {
@@ -150,6 +160,7 @@ impl Coder<'_> {
                 FIRST_MEMBERS => scenario.config.members = self.take_members()?,
                 TWIN if scenario.config.servers == 0 => return Err(Invalid("a twin without any servers")),
                 TWIN => scenario.config.liar = Some(self.take_server()),
+                NAME => scenario.names.push(self.take_text(TextKind::Name)?),
                 READ => {
                     let passed = u16::try_from(self.number(PASSED, 0));
                     scenario.passed = passed.map_err(|_| Invalid("story position out of range"))?;

@@ -210,6 +210,7 @@ impl Coder<'_> {
             title,
             protocol,
             beside: Vec::new(),
+            names: Vec::new(),
             config,
             lines: Vec::new(),
             open_at: None,

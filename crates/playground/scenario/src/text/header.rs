@@ -74,6 +74,7 @@ pub(super) fn read(
         seen,
         title,
         compared: Vec::new(),
+        names: Vec::new(),
         open_at: None,
         passed: 0,
         presets: Presets::default(),
@@ -90,7 +91,7 @@ pub(super) fn read(
         lines.diagnostics.error(error)?;
     }
 
-    let Header { mut config, title, compared, open_at, passed, presets, .. } = header;
+    let Header { mut config, title, compared, names, open_at, passed, presets, .. } = header;
     match presets.validated(config.servers, config.members, spec) {
         Ok(validated) => config.presets = validated,
         Err(error) => lines.diagnostics.error(error)?,
@@ -100,6 +101,7 @@ pub(super) fn read(
         title,
         protocol: key,
         beside: compared,
+        names,
         config,
         lines: Vec::new(),
         open_at,
@@ -172,6 +174,7 @@ pub(super) struct Header<'a> {
     seen: Vec<String>,
     title: String,
     compared: Vec<String>,
+    names: Vec<String>,
     open_at: Option<crate::Moment>,
     passed: u16,
     presets: Presets<'a>,
@@ -249,6 +252,7 @@ impl<'a> Header<'a> {
             }
             "auto-retry" => self.config.auto_retry = parser.on_or_off()?,
             "title" => self.title = parser.quoted("the title", limits::CAPTION)?,
+            "names" => self.names = super::names::read(&mut parser.cursor)?,
             "open" => self.open(&mut parser)?,
             "option" => {
                 let (index, value) = parser.option()?;

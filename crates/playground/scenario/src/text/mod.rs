@@ -11,6 +11,7 @@ mod endpoint;
 mod error;
 mod header;
 mod lines;
+mod names;
 mod offers;
 mod parser;
 mod preset;

@@ -145,6 +145,9 @@ impl<'a> Printer<'a> {
             self.words(if i == 0 { "\nbeside" } else { "" }, &[key]);
         }
         self.config(&scenario.config);
+        for (i, name) in scenario.names.iter().enumerate() {
+            self.words(if i == 0 { "\nnames" } else { "" }, &[name]);
+        }
 
         if let Some(moment) = scenario.open_at {
             self.push("\nopen at ");

@@ -4,7 +4,7 @@
 pub(super) type Word = (&'static str, &'static str);
 
 /// The keywords that start a setting.
-pub(super) const SETTINGS: [Word; 21] = [
+pub(super) const SETTINGS: [Word; 22] = [
     ("title", "the title of the run, in quotes"),
     ("protocol", "the protocol that the servers run"),
     ("servers", "the number of servers"),
@@ -26,6 +26,7 @@ pub(super) const SETTINGS: [Word; 21] = [
     ("engine", "the engine version to run with"),
     ("members", "the initial members of the cluster"),
     ("twin", "makes a program's server lie, by running a second copy of it"),
+    ("names", "what to call the servers on screen"),
 ];
 
 /// The keywords that start a script line other than an action.

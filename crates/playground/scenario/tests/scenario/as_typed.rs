@@ -25,6 +25,7 @@ fn alternative_notations_parse_to_the_same_scenario() {
         ("partition n1, n2 | n3, n4,n5", "partition n1 n2 | n3 n4 n5"),
         ("reconfigure n1, n2", "reconfigure n1 n2"),
         ("members n1, n2,n3", "members n1 n2 n3"),
+        ("names A, B,C", "names A B C"),
         ("beside zab, other", "beside zab other"),
         ("network latency 10-20ms", "network latency 10ms..20ms"),
         ("network latency 10..20ms", "network latency 10ms..20ms"),

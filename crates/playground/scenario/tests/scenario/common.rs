@@ -568,11 +568,13 @@ fn runs() -> impl Strategy<Value = Scenario> {
         let most = if beside.is_empty() { 0 } else { 2 };
         (Just(beside), vec(compared(sides).prop_map(Line::Expect), 0..=most))
     });
-    (words(0), sides, config(), vec(line(), 0..12), open, left).prop_map(
-        |(title, (beside, compared), config, mut lines, open, left)| Scenario {
+    let names = proptest::collection::btree_set("[A-Z节][a-z0-9_-]{0,5}", 0..4);
+    (words(0), sides, names, config(), vec(line(), 0..12), open, left).prop_map(
+        |(title, (beside, compared), names, config, mut lines, open, left)| Scenario {
             title,
             protocol: TOY.key.to_owned(),
             beside,
+            names: names.into_iter().collect(),
             left: left.map(|left| left.index(lines.len() + 1)),
             lines: {
                 lines.extend(compared);
