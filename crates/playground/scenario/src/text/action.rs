@@ -168,7 +168,8 @@ impl Parser<'_> {
         let at = self.cursor.here();
         self.cursor.offer(OPERATIONS);
         let Some(word) = self.cursor.word() else { return Err(self.cursor.unexpected(EXPECTED)) };
-        Ok(match word {
+        // Articles write commands in capitals, as in `SET key=value`.
+        Ok(match word.to_ascii_lowercase().as_str() {
             "set" => {
                 let key = self.key()?;
                 if !self.cursor.eat("=") {

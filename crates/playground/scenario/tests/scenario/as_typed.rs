@@ -20,6 +20,7 @@ fn alternative_notations_parse_to_the_same_scenario() {
             "expect n1.term ≥ 2 and n1.term ≤ 3 and leader ≠ n2",
             "expect n1.term >= 2 and n1.term <= 3 and leader != n2",
         ),
+        ("submit c1 SET Key=Value", "submit c1 set Key=Value"),
         ("cut n1 → n2", "cut n1 -> n2"),
         ("cut n1↔n2", "cut n1 <-> n2"),
         ("partition n1, n2 | n3, n4,n5", "partition n1 n2 | n3 n4 n5"),

@@ -139,7 +139,11 @@ impl Cluster<'_> {
             let why = if entered < quorum {
                 format!("only {entered} of {} servers have reached it", self.servers)
             } else {
-                format!("at most {best} of {} servers could have voted for the same candidate", self.servers)
+                format!(
+                    "at most {best} of {} servers could have voted for the same candidate. A server that is \
+                     still in term {term} needs a `vote`, as in `term {term} vote {}`",
+                    self.servers, preset.node
+                )
             };
             let message = format!("term {term} can't have had a leader: {why}");
             return misfit(preset, PresetPart::Entry(position), message);
@@ -213,5 +217,6 @@ mod tests {
         );
         let split = [preset(1, 2, 1, &[1, 2]), preset(2, 2, 2, &[1]), preset(3, 2, 3, &[1])];
         assert!(refused(&split).2.contains("at most 1 of 3 servers could have voted for the same candidate"));
+        assert!(refused(&split).2.ends_with("needs a `vote`, as in `term 2 vote n1`"));
     }
 }
