@@ -34,11 +34,16 @@ fn take_name(line: &mut Cursor<'_>) -> String {
 /// Returns the reason why a name can't follow the earlier ones, if there is one.
 fn problem_with(name: &str, earlier: &[String]) -> Option<String> {
     let is_client = name.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
+    // Captions keep saying `n1`, so a reader of the scenario couldn't tell which server was meant.
+    let number = name.strip_prefix('n').and_then(|number| number.parse::<usize>().ok());
+    let is_other_server = number.is_some_and(|number| number != earlier.len() + 1);
 
     if name.chars().count() > limits::SERVER_NAME {
         Some(format!("this name is too long; the limit is {} characters", limits::SERVER_NAME))
     } else if is_client {
         Some(format!("`{name}` is the name of a client"))
+    } else if is_other_server {
+        Some(format!("`{name}` would be mistaken for another server"))
     } else if earlier.iter().any(|other| other == name) {
         Some(format!("two servers are called `{name}`"))
     } else if earlier.len() == usize::from(limits::SERVERS) {
