@@ -1,6 +1,6 @@
 // Every server runs its own copy of this program. `me` is its name.
 
-// The picture and the checks recognise these variables by what they do, so you can rename them.
+// The picture and the checks recognise these by what they do.
 let role = "follower"; // or "candidate" or "leader"
 let term = 0;
 let votedFor = null;

@@ -106,7 +106,8 @@ pub(crate) enum Happening {
     FromEarlierTerm { node: NodeId, term: Term, entry: Entry },
     /// An entry was committed by `node`, or chosen when `node` accepted it. `quorum` is what the decision
     /// rested on: the servers that the leader had counted, or those that had accepted the value. What a program
-    /// counts is unknown, so there it is the servers whose logs had the entry. `on_disk` are the servers that had it on disk.
+    /// counts is unknown, so there it is the servers whose logs had the entry. `on_disk` are the servers that
+    /// had it on disk.
     Committed { node: NodeId, entry: Entry, quorum: Count, on_disk: NodeSet, is_retry: bool },
     /// A server removed or replaced entries.
     Discarded(Discard),

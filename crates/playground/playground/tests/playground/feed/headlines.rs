@@ -117,11 +117,14 @@ fn check_run(settings: &str, seed: u64) -> BTreeSet<&'static str> {
 
     for value in 0..ACTIONS_PER_RUN {
         for _ in 0..40 + random.below(80) {
-            // The page keeps a feed for as long as it's valid, so that is the one to check.
-            if run.step() && run.position() >= feed.valid_until {
+            let is_stale = run.step() && run.position() >= feed.valid_until;
+            if is_stale {
                 feed = run.feed(0, ROWS);
             }
-            matched.extend(check(run.as_mut(), &feed, &name));
+            // The page keeps a feed for as long as it's valid, so it has to stay true until its last event.
+            if is_stale || run.position() + 1 == feed.valid_until {
+                matched.extend(check(run.as_mut(), &feed, &name));
+            }
         }
         for line in random_actions(&mut random, value) {
             if run.act(&line).is_ok() {
