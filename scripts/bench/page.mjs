@@ -80,7 +80,7 @@ async function openCrowd({ text, at }) {
   const app = document.querySelector("consensus-app");
   await app.openText(text, false);
   await app.page.sandbox.reveal("events");
-  await app.player.go(["seekTime", [at]]);
+  await app.player.seek(["seekTime", [at]]);
   // Disable the tabs and URL updates, which only happen occasionally and aren't part of a frame.
   app.page.sandbox.data.update = () => false;
   app.address.writeSoon = () => {};
@@ -102,11 +102,11 @@ async function playEvents({ count, at, crowd }) {
   player.tick = async () => {};
   const times = [];
   while (times.length < count) {
-    if (player.frame.messages.length < crowd) await player.go(["seekTime", [at]]);
+    if (player.frame.messages.length < crowd) await player.seek(["seekTime", [at]]);
     await painted();
     const goal = player.frame.nextAt;
     const start = performance.now();
-    const [, frame, window] = await engine.all([["run", [goal]], ["frame"], player.windowFor(goal)]);
+    const [, frame, window] = await engine.all([["run", [goal]], ["frame"], ...player.historyCalls(goal)]);
     const asked = performance.now();
     player.setFrame(frame);
     player.window = window;

@@ -4,8 +4,10 @@ import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { Chaos } from "../../www/playground/modes/chaos/chaos.js";
 import { ChaosMode } from "../../www/playground/modes/chaos/mode.js";
+import { Player } from "../../www/views/player/player.js";
 import { open, root } from "./engines.js";
 
+const { setDeadline } = Player.prototype;
 const MINUTE = 60_000_000;
 
 /** Runs a cluster with random faults for one simulated minute, the way the page's player does. */
@@ -17,6 +19,7 @@ async function playWith(protocol, seed) {
   const run = await open(text);
   const player = {
     setSpeed() {},
+    setDeadline,
     moving: true,
     at: 0,
     frame: run.frame(),
@@ -55,7 +58,7 @@ test("ending chaos mode while a fault is being injected clears the player's dead
     clients: [],
     cuts: [],
   };
-  const player = { setSpeed() {}, moving: true, at: 0, frame, act: async () => {} };
+  const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, act: async () => {} };
   const chaos = new Chaos(player, 1);
   player.at = player.deadline;
   const fault = chaos.follow();

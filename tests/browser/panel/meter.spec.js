@@ -11,7 +11,7 @@ const progress = (page) => page.getByRole("tabpanel").getByRole("region", { name
 const gauge = (page) => progress(page).getByRole("meter");
 const seek = (page, seconds) =>
   page.evaluate(
-    (at) => document.querySelector("consensus-app").player.go(["seekTime", [at]]),
+    (at) => document.querySelector("consensus-app").player.seek(["seekTime", [at]]),
     seconds * 1_000_000,
   );
 

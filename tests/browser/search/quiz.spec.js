@@ -54,7 +54,7 @@ test("the quiz switches off a random rule and doesn't reveal it before the answe
   const impact = () =>
     page.evaluate(async () => {
       const { page, player, presenter } = document.querySelector("consensus-app");
-      await player.go(["seek", [page.modes.loaded.get("quiz").end]]);
+      await player.seek(["seek", [page.modes.loaded.get("quiz").end]]);
       return presenter.impact?.harm;
     });
   await expect.poll(impact).toBe(described);

@@ -10,7 +10,7 @@ function waiting() {
   const player = {
     info: { story: [invitation] },
     frame: { pause: {} },
-    go: vi.fn(async () => {}),
+    seek: vi.fn(async () => {}),
     playTo: async () => true,
   };
   const story = { onStory: true, line: 9, steps: [{ line: 3 }] };
@@ -25,11 +25,11 @@ test("the first screen loops after a pause until the user acts", async () => {
   const { firstScreen, player } = waiting();
   await firstScreen.begin();
   await vi.advanceTimersByTimeAsync(2_500);
-  expect(player.go.mock.calls).toEqual([[["seekLine", [3]]], [["seekLine", [3]]]]);
+  expect(player.seek.mock.calls).toEqual([[["seekLine", [3]]], [["seekLine", [3]]]]);
   firstScreen.end();
   await vi.runAllTimersAsync();
-  expect(player.go).toHaveBeenCalledTimes(3);
-  expect(player.go).toHaveBeenLastCalledWith(["run", [5_000_000]]);
+  expect(player.seek).toHaveBeenCalledTimes(3);
+  expect(player.seek).toHaveBeenLastCalledWith(["run", [5_000_000]]);
 });
 
 test("the first screen doesn't loop once another run has been opened", async () => {
@@ -37,5 +37,5 @@ test("the first screen doesn't loop once another run has been opened", async () 
   await firstScreen.begin();
   firstScreen.stop();
   await vi.runAllTimersAsync();
-  expect(player.go).toHaveBeenCalledTimes(1);
+  expect(player.seek).toHaveBeenCalledTimes(1);
 });

@@ -2,6 +2,8 @@ import { expect, test, vi } from "vitest";
 import { Presenter } from "../../../www/views/player/presenter.js";
 import { Story } from "../../../www/views/player/story/story.js";
 
+import { StoryPace } from "../../../www/views/player/time/story-pace.js";
+
 const CLOCK = { state: "paused", holds: [], send: () => {} };
 const frame = /** @type {any} */ ({ position: 3, holds: [], checks: { broken: [{}] } });
 
@@ -31,6 +33,7 @@ test("the previous action isn't reported as having no effect while a new one is 
     frame: { ...frame, checks: { broken: [] } },
     info: {},
     clock: CLOCK,
+    storyPace: new StoryPace(),
   });
   const presenter = new Presenter(player, new Story(), () => {});
   const follow = vi.fn();

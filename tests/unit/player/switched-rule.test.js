@@ -34,7 +34,7 @@ async function withoutRule(text, toBegin) {
 }
 
 test("switching off a rule after the story shows the failure, and stepping back switches it on again", async () => {
-  const toEnd = (player) => player.jump(["seekLine", [player.info.story.at(-1).line]]);
+  const toEnd = (player) => player.resetTo(["seekLine", [player.info.story.at(-1).line]]);
   const { screen, position } = await withoutRule(start(), toEnd);
   const { presenter, player } = screen;
   expect(player.frame.checks.broken.length).toBeGreaterThan(0);

@@ -4,7 +4,7 @@ import { Engine } from "../../../www/engine/engine.js";
 import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
 import { challenge, turningPoints } from "../../../www/playground/search/turning-points.js";
 import { Player } from "../../../www/views/player/player.js";
-import { markOf } from "../../../www/views/player/time/stretch.js";
+import { markOf } from "../../../www/views/player/time/story-pace.js";
 import { scenarios } from "../engines.js";
 
 const { Search, Run } = await loadEngine();
@@ -42,8 +42,8 @@ test("playback reaches the violation within the time limit, however long the run
     await player.begin();
     const { first } = await turningPoints(engine, []);
     const end = markOf(-1, await engine.do("frame"));
-    await player.go(["seek", [first]]);
-    player.goal = { ...end, within: 3_000 };
+    await player.seek(["seek", [first]]);
+    player.storyPace.headFor({ ...end, within: 3_000 });
     player.clock.send("play");
     let ms = 0;
     for (; ms < 10_000 && player.frame.checks.broken.length === 0; ms += 20) {

@@ -179,7 +179,8 @@ class LogDetails extends BaseElement {
     if (!mode || !observed || mode.isAsking) return html`<p class="dim">${SUPPORTED}</p>`;
 
     const { page, line, showsAll } = mode;
-    const seek = (/** @type {number} */ position) => page.reportErrors(page.player.go(["seek", [position]]));
+    const seek = (/** @type {number} */ position) =>
+      page.reportErrors(page.player.seek(["seek", [position]]));
     const showMoreLeaders = () => {
       this.leaders += LEADERS;
     };
@@ -199,7 +200,7 @@ class LogDetails extends BaseElement {
    * @param {LogsMode} mode
    * @param {(position: number) => void} seek
    */
-  renderEvents({ page, moments, clock }, seek) {
+  renderEvents({ page, moments, formatTime }, seek) {
     const { position = 0 } = page.player.frame ?? {};
     const now = moments.findLast((moment) => moment.position <= position);
     const items = moments.map(
@@ -207,7 +208,7 @@ class LogDetails extends BaseElement {
         <li>
           <button class=${moment.grade} aria-current=${moment === now ? "step" : nothing}
             @click=${() => seek(moment.position)}>
-            <span class="when">${clock(moment.at)}</span><span>${moment.text}</span>
+            <span class="when">${formatTime(moment.at)}</span><span>${moment.text}</span>
           </button>
         </li>`,
     );

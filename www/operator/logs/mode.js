@@ -6,7 +6,6 @@ import { VisitingMode } from "../../playground/modes/visiting-mode.js";
 import { css, html, media } from "../../ui/element.js";
 import { formatPosition } from "../../ui/format.js";
 import { hasMouse, PORTRAIT } from "../../ui/media-queries.js";
-import { Viewport } from "../../views/player/viewport.js";
 import { chooseFiles, dropStyles, renderDrop } from "../drop-zone.js";
 import { readSample } from "./sample.js";
 import { answer, event, question } from "./words.js";
@@ -63,8 +62,6 @@ export class LogsMode extends VisitingMode {
   line = "";
   /** True while the details are shown. */
   showsAll = false;
-  /** The timeline's normal viewports, which are restored when this mode closes. */
-  views = this.page.player.views;
   acts = {
     choose: () => chooseFiles((files) => this.page.reportErrors(this.read(files)), true),
     example: async () => this.read(await readSample()),
@@ -118,10 +115,7 @@ export class LogsMode extends VisitingMode {
     const [, last] = await engine.all([["seek", [lines]], ["frame"]]);
     const { at: end } = /** @type {Frame} */ (last);
 
-    player.views = { time: viewOf(end, 20_000), steps: viewOf(lines, 10) };
-    player.visited = { time: end, steps: lines }; // the whole run is in the past
-    player.companion = this;
-    if (player.info) player.info.labels = observed.labels;
+    player.showRecording(this, { time: end, steps: lines }, observed.labels);
     this.decided = observed.broken[0]?.position ?? observed.decided;
 
     await this.showAnswer();
@@ -135,7 +129,7 @@ export class LogsMode extends VisitingMode {
   }
 
   showAnswer() {
-    return this.page.player.go(["seek", [this.decided]]);
+    return this.page.player.seek(["seek", [this.decided]]);
   }
 
   /** Moves to the next event in the timeline. */
@@ -145,7 +139,7 @@ export class LogsMode extends VisitingMode {
     // Start with the leader that was lost. Earlier leaders are only listed in the details.
     const lost = leaders.findLast(({ position }) => position < (proof[0]?.position ?? 0));
     const at = this.hasMoved ? (player.frame?.position ?? 0) : (lost?.position ?? 1) - 1;
-    await player.go(["seek", [steps.find(({ position }) => position > at)?.position ?? lines]]);
+    await player.seek(["seek", [steps.find(({ position }) => position > at)?.position ?? lines]]);
   }
 
   /**
@@ -175,7 +169,7 @@ export class LogsMode extends VisitingMode {
    * Formats an event's time by the logs' own clock.
    * @param {number} at microseconds since the first line
    */
-  clock = (at) => {
+  formatTime = (at) => {
     const begins = this.observed?.begins ?? null;
     if (begins === null) return formatPosition("time", at);
 
@@ -193,7 +187,7 @@ export class LogsMode extends VisitingMode {
     const { told, position, at } = frame;
     // A timeline event needn't change any server, so the frame's caption may belong to an earlier line.
     const step = told?.position === position ? null : observed.steps.find((it) => it.position === position);
-    return event(step ?? told, step?.when ?? this.clock(told?.at ?? at), position >= observed.lines);
+    return event(step ?? told, step?.when ?? this.formatTime(told?.at ?? at), position >= observed.lines);
   }
 
   get picture() {
@@ -219,9 +213,7 @@ export class LogsMode extends VisitingMode {
   }
 
   close() {
-    const { player, sandbox } = this.page;
     Object.assign(this, { observed: null, isAsking: false });
-    Object.assign(player, { views: this.views, companion: sandbox.data });
   }
 }
 
@@ -242,15 +234,3 @@ const dayOf = (at) => new Date(at).toISOString().slice(0, 10);
  * @param {number} at
  */
 const dayAndTime = (at) => `${dayOf(at).slice(5)} ${timeOfDay(at)}`;
-
-/**
- * Returns a viewport that fits all the logs.
- * @param {number} length
- * @param {number} minLength
- */
-function viewOf(length, minLength) {
-  const all = Math.max(minLength, length * 1.08);
-  const view = new Viewport(all, minLength / 10, all);
-  view.whole = null; // the logs don't grow, so neither does the viewport
-  return view;
-}

@@ -58,7 +58,7 @@ export class FirstScreen {
 
     const [first] = story.steps;
     if (!first) return; // another run was opened in the meantime
-    await player.go(["seekLine", [first.line]]);
+    await player.seek(["seekLine", [first.line]]);
     if (!this.round) return; // the user interacted in the meantime
 
     player
@@ -75,7 +75,7 @@ export class FirstScreen {
     if (!this.round) return;
     const { player, reportErrors } = this.page;
     this.stop();
-    if (this.invitation) this.ended = reportErrors(player.go(["run", [LATER]]));
+    if (this.invitation) this.ended = reportErrors(player.seek(["run", [LATER]]));
   }
 
   /** Cancels the replay, because another run is being opened or the page is closing. */

@@ -41,12 +41,6 @@ export class PageSandbox extends Sandbox {
     storeText(EDITING, this.tab === "text" ? "yes" : "", "sessionStorage");
   }
 
-  render() {
-    // Only the message diagram zooms in on a part of the run.
-    this.app.player.showsAll = !this.app.details.areOpen;
-    return super.render();
-  }
-
   /**
    * True if a mode has its own text for this run. A mode that outlives runs only does while it has a result.
    */

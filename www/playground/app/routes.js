@@ -62,7 +62,7 @@ export async function openRoute(page, name, addsHistory = true) {
 async function openManual(page, protocol, addsHistory) {
   if (!(await page.openText(freshCluster(protocol, MANUAL_SERVERS) + MANUAL_MODE, false, addsHistory)))
     return;
-  await page.player.go(["run", [0]]); // manual mode starts with the scenario's two actions
+  await page.player.seek(["run", [0]]); // manual mode starts with the scenario's two actions
   page.sandbox.select({ tab: "hand" });
 }
 

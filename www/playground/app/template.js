@@ -100,8 +100,7 @@ function renderPicture({ page }) {
 function renderRun(app) {
   const { player, page, details } = app;
   const { areOpen } = details;
-  const overview = html`<playground-overview compact labelled .player=${player} .stamp=${app.stamp}
-    .clock=${page.modes.clock}></playground-overview>`;
+  const overview = html`<playground-overview compact labelled .player=${player} .stamp=${app.stamp}></playground-overview>`;
 
   return html`
     <section class="run" aria-label="History">

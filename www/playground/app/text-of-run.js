@@ -35,7 +35,7 @@ export class TextOfRun {
     const { page } = this;
     page.notify("");
     const isOpen = await page.openText(text, line === null);
-    if (isOpen && line !== null) await page.player.jumpAndPlay(() => [["seekLine", [line]]]);
+    if (isOpen && line !== null) await page.player.playFrom(() => [["seekLine", [line]]]);
   }
 
   /** Lets the user drop files anywhere on the page. */

@@ -521,7 +521,7 @@ export class Figure extends RunElement {
 
   /** True during playback, or while autoplay is about to continue the story. */
   get isPlaying() {
-    return this.player.clock.state === "passes" || this.story.waiting !== "";
+    return this.player.clock.state === "playing" || this.story.waiting !== "";
   }
 
   /** Waits until a run is open. If a new run fails to open, the previous one is used. */
@@ -543,9 +543,9 @@ export class Figure extends RunElement {
 
     /** @type {Call} */
     const call = [method, checked];
-    if (kind === "go") return this.player.go(call);
+    if (kind === "go") return this.player.seek(call);
     if (method === "proceed") return this.proceed(args);
-    if (kind === "jump") return this.player.jump(call);
+    if (kind === "jump") return this.player.resetTo(call);
     if (kind === "act") return this.player.act(call);
 
     const [result] = await this.engine.all([call]);
@@ -561,7 +561,7 @@ export class Figure extends RunElement {
   async proceed(args) {
     const { pause } = this.player.frame ?? {};
     const answer = Number(args[0] ?? -1);
-    await this.player.jump(["proceed", args]);
+    await this.player.resetTo(["proceed", args]);
     if (pause?.answers[answer]) this.story.answers.set(pause.line, answer);
   }
 
@@ -662,7 +662,7 @@ export class Figure extends RunElement {
   /** @param {Move} name */
   move(name) {
     const { story } = this;
-    const takesSpace = !this.isPlaying && (this.player.isAtItsEnd || story.takesSpace);
+    const takesSpace = !this.isPlaying && (this.player.isReplayOver || story.takesSpace);
     if (name === "go" || (name === "toggle" && takesSpace)) return this.bar?.press();
     if (name === "toggle" || name === "play") return this.toggle();
 
@@ -708,7 +708,7 @@ export class Figure extends RunElement {
   /** Returns to the point where the user left the story. */
   backToStory() {
     const { cameFrom } = this;
-    if (!cameFrom) return this.reportErrors(this.player.jump(["toStory"]));
+    if (!cameFrom) return this.reportErrors(this.player.resetTo(["toStory"]));
     return this.reportErrors(this.openNext(cameFrom.source).then(() => this.toStep(cameFrom.line)));
   }
 
@@ -723,7 +723,7 @@ export class Figure extends RunElement {
     return this.reportErrors(
       shown.then(() => {
         this.cameFrom = { source, line };
-        this.player.isWhatIf = true;
+        this.player.markAsWhatIf();
         this.player.clock.send("play");
       }),
     );

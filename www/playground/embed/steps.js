@@ -5,7 +5,7 @@ import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { proceed, toStep } from "../../views/player/controls.js";
 import { keySteps } from "../../views/player/story/key-steps.js";
 import { isPersonal, stepAt } from "../../views/player/story/story.js";
-import { markOf } from "../../views/player/time/stretch.js";
+import { markOf } from "../../views/player/time/story-pace.js";
 
 /** @import { Feed, Frame, KeyEvent, TimelineWindow } from "../../engine/types" */
 /** @import { Figure } from "./figure.js" */
@@ -115,7 +115,7 @@ export class FigureSteps {
   async goTo(index) {
     const { player, story } = this.figure;
     if (this.hasStory) await toStep(player, story.steps[index].line);
-    else await player.goTo(this.events[index]);
+    else await player.seekMoment(this.events[index]);
     if (player.frame) story.update(player.frame); // the caller may ask for the next step before this one is drawn
   }
 
@@ -176,9 +176,11 @@ export class FigureSteps {
       return false;
     }
 
-    if (!jumps) player.goal = { ...markOf(-1, player.frame), at: event.at, position: event.position };
+    if (!jumps)
+      player.storyPace.headFor({ ...markOf(-1, player.frame), at: event.at, position: event.position });
     // Playback may overshoot by the events that share the key event's time.
-    if (jumps || (await player.playTo((frame) => frame.position >= event.position))) await player.goTo(event);
+    if (jumps || (await player.playTo((frame) => frame.position >= event.position)))
+      await player.seekMoment(event);
     return true;
   }
 
@@ -187,7 +189,7 @@ export class FigureSteps {
     const { player } = this.figure;
     const position = player.frame?.position ?? 0;
     const event = this.events.findLast((one) => one.position < position);
-    await (event ? player.goTo(event) : player.first());
+    await (event ? player.seekMoment(event) : player.first());
   }
 
   /** Returns the run's actions and its key events, oldest first, including those that are still to come. */

@@ -141,11 +141,6 @@ export class Modes {
     return this.on.find(({ curve }) => curve?.isDone)?.curve ?? null;
   }
 
-  /** A mode's formatter for timestamps, or null to use the run's own clock. */
-  get clock() {
-    return this.on.find(({ clock }) => clock)?.clock ?? null;
-  }
-
   /**
    * Returns the story bar's content after every open mode has adjusted it.
    * @param {Content | null} content the run's own content, if any

@@ -79,9 +79,6 @@ export interface Mode {
   /** True while a mode that replaces the run is showing a failure. */
   readonly isHarmed?: boolean;
 
-  /** Formats a timestamp so that it can be matched with other records, such as log files. */
-  clock?(at: number): string;
-
   /** Returns the mode's template for one location on the page. */
   render?(location: "history" | "under" | "page" | "cluster"): unknown;
   /** The mode's name in the breadcrumb and the document title. */

@@ -166,12 +166,12 @@ export class PlaygroundFeed extends FeedElement {
    */
   async toKeyEvent(direction) {
     if (!this.player?.frame || this.player.isFixed) return false;
-    return (await this.player.go(["toKeyEvent", [direction > 0]])) === true;
+    return (await this.player.seek(["toKeyEvent", [direction > 0]])) === true;
   }
 
   /** @param {{ position: number }} moment */
   seek({ position }) {
-    return this.player?.go(["seek", [position]]);
+    return this.player?.seek(["seek", [position]]);
   }
 
   /**
@@ -188,7 +188,7 @@ export class PlaygroundFeed extends FeedElement {
     }
 
     const run = player.engine.source;
-    const why = /** @type {Causes} */ (await player.go(["causes", [id]]));
+    const why = /** @type {Causes} */ (await player.seek(["causes", [id]]));
     this.explained = { id, run, why };
     await this.updateComplete;
     this.renderRoot.querySelector(".why")?.parentElement?.scrollIntoView({ block: "nearest" });
@@ -205,7 +205,7 @@ export class PlaygroundFeed extends FeedElement {
    */
   async undo({ position }) {
     this.bubble("rewrite");
-    await this.player?.jump(["seek", [position - 1]], ["leave"]);
+    await this.player?.resetTo(["seek", [position - 1]], ["leave"]);
     this.focusList();
   }
 

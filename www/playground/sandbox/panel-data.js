@@ -72,7 +72,7 @@ export class PanelData {
   constructor(owner, sandbox) {
     this.owner = owner;
     this.sandbox = sandbox;
-    owner.player.companion = this;
+    owner.player.setCompanion(this);
   }
 
   /** Requests the data again with the next frame. */

@@ -8,6 +8,7 @@ import { BoxWatcher } from "../../ui/box-watcher.js";
 import { nothing } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { track } from "../../ui/pending.js";
+import { scoutPauses } from "../../views/player/story/preview.js";
 import { isExperiment, stopsOf } from "./experiment-story.js";
 import { PanelData } from "./panel-data.js";
 import { withClients } from "./partitions.js";
@@ -192,8 +193,8 @@ export class Sandbox {
     if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : firstTab });
     this.select({ server: "n1", ends: "" });
 
-    if (this.hasExperiment) await player.scoutPauses();
-    this.experimentStops = info && this.hasExperiment ? stopsOf(info.story, player.marks) : [];
+    if (this.hasExperiment) await scoutPauses(player);
+    this.experimentStops = info && this.hasExperiment ? stopsOf(info.story, player.storyPace.marks) : [];
 
     if (this.host.isWanted()) await this.load();
   }

@@ -63,7 +63,7 @@ export function renderSandbox(sandbox) {
   if (!frame || !info) return nothing;
 
   // A menu only holds playback, so the button keeps its label while one is open.
-  const isPlaying = clock.isPlaying || clock.state === "passes";
+  const isPlaying = clock.isPlaying || clock.state === "playing";
 
   return html`
     <div class="sandbox-room" ${sandbox.room.target}>

@@ -89,7 +89,7 @@ export class Stepper {
     const { player } = this.owner;
     const isSkipping = skipsHeartbeats && player.frame !== null && !isManual(player.frame);
     player.clock.send("stop");
-    const hasMoved = await player.go(
+    const hasMoved = await player.seek(
       isSkipping ? ["skipHeartbeats", [isForward]] : [isForward ? "step" : "stepBack"],
     );
     if (hasMoved || !isForward) return hasMoved;

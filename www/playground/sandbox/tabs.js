@@ -31,12 +31,12 @@ export function renderTabs(sandbox) {
         @step=${handle((call) => sandbox.stepper.perform(call))}
         @do=${handle((calls) => act(Array.isArray(calls[0]) ? calls : [calls]))}
         @manual=${handle(setManual)}
-        @firing=${handle((detail) => player.go(["toFiring", detail]))}
+        @firing=${handle((detail) => player.seek(["toFiring", detail]))}
         @rule=${handle((detail) => act([["switchRule", detail]]))}
         @command=${handle(({ client, target, command }) => act([["submit", [client, target, command]]]))}
         @ends=${handle((ends) => sandbox.select({ ends }))}
         @server=${handle((server) => sandbox.select({ server, asked: null }))}
-        @jump=${handle((position) => player.go(["seek", [position]]))}>
+        @jump=${handle((position) => player.seek(["seek", [position]]))}>
         ${host.renderTask ? html`<div slot="task">${host.renderTask()}</div>` : nothing}
         <playground-feed slot="events" .player=${player} .stamp=${stamp}></playground-feed>
         ${renderCard(sandbox)} ${owner.renderWhy()}

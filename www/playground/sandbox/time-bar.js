@@ -107,7 +107,7 @@ function playbackItems(sandbox) {
   });
   const replay = async () => {
     const end = player.visited.time;
-    await player.go(["seek", [Math.max(0, (firstAction?.position ?? 0) - 1)]]);
+    await player.seek(["seek", [Math.max(0, (firstAction?.position ?? 0) - 1)]]);
     player.playTo(({ at }) => at >= end);
   };
   const whyNoReplay = firstAction ? "" : "You haven't acted yet";

@@ -3,6 +3,7 @@
 import { decidesOneValue } from "../../engine/terms.js";
 import { Losses } from "../player/losses.js";
 import { asksForEntry } from "../player/story/picture-answers.js";
+import { previewLines } from "../player/story/preview.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
 import { entryOnRing, isRead, isWrite } from "../stage/log-end.js";
 import { drawnMessages } from "../stage/spotlight.js";
@@ -37,7 +38,10 @@ export async function surveyStory(player) {
   // A link to the user's own branch can't visit the story without leaving that branch.
   if (!frame.onStory) return surveyOf(info, [frame], [""]);
 
-  const frames = await player.preview(steps.map(({ line }) => lineOfStep(info.story, line)));
+  const frames = await previewLines(
+    player,
+    steps.map(({ line }) => lineOfStep(info.story, line)),
+  );
   // A question appears together with the caption that leads up to it.
   const captions = steps.map(({ text }, n) =>
     steps[n - 1]?.waits === false ? `${steps[n - 1].text} ${text}` : text,

@@ -63,7 +63,7 @@ export class Captions {
 
   /** @param {Player} player */
   follow(player) {
-    const { frame, isPlaying, target } = player;
+    const { frame, isPlaying, target, storyPace } = player;
     if (!frame) return;
 
     const said = frame.caption?.authored ? frame.caption : null;
@@ -74,9 +74,9 @@ export class Captions {
     this.hasForked = player.isWithoutRule;
 
     // There is no need to wait if playback is stopped or heading for a target.
-    if (!isPlaying || target) player.toRead = 0;
-    else if (forks) player.toRead = Math.max(readingTime(WITHOUT), readingTime(AHEAD));
-    else if (isNew && !player.isWithoutRule) player.toRead = said ? readingTime(said.text) : 0;
+    if (!isPlaying || target) storyPace.waitFor(0);
+    else if (forks) storyPace.waitFor(Math.max(readingTime(WITHOUT), readingTime(AHEAD)));
+    else if (isNew && !player.isWithoutRule) storyPace.waitFor(said ? readingTime(said.text) : 0);
   }
 }
 

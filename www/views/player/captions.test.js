@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { AHEAD, Captions, readingTime, WITHOUT } from "./captions.js";
+import { StoryPace } from "./time/story-pace.js";
 
 const caption = (
   /** @type {string} */ text,
@@ -8,9 +9,15 @@ const caption = (
 ) => /** @type {any} */ ({ text, position, grade: "notable", authored: false, ...more });
 /** Passes a frame to the captions and returns how long playback waits. */
 const hear = (/** @type {Captions} */ captions, /** @type {any} */ frame, isPlaying = true, toRead = 0) => {
-  const player = /** @type {any} */ ({ frame: { caption: null, told: null, ...frame }, isPlaying, toRead });
+  const storyPace = new StoryPace();
+  storyPace.waitFor(toRead);
+  const player = /** @type {any} */ ({
+    frame: { caption: null, told: null, ...frame },
+    isPlaying,
+    storyPace,
+  });
   captions.follow(player);
-  return player.toRead;
+  return storyPace.toRead;
 };
 
 test("playback waits for story captions to be read, but not for events", () => {
@@ -30,10 +37,10 @@ test("with a rule off, playback only waits for the opening caption", () => {
       frame: { caption: null },
       isPlaying: true,
       isWithoutRule: true,
-      toRead: 0,
+      storyPace: new StoryPace(),
     });
     captions.follow(player);
-    return player.toRead;
+    return player.storyPace.toRead;
   };
   const ms = wait();
   for (const opening of [WITHOUT, AHEAD]) expect(ms).toBeGreaterThanOrEqual(readingTime(opening));

@@ -3,6 +3,7 @@
 import { isManual } from "../../engine/manual-mode.js";
 import { track } from "../../ui/pending.js";
 import { lineOfStep, stepsOf } from "./story/story.js";
+import { nextStoryStep } from "./time/story-pace.js";
 
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Move } from "./keys.js" */
@@ -16,8 +17,8 @@ const MOVES = {
   previous: (player) => player.previous(),
   nextTurn: (player) => player.next(true),
   backTurn: (player) => player.previous(true),
-  step: (player) => player.go(["step"]),
-  stepBack: (player) => player.go(["stepBack"]),
+  step: (player) => player.seek(["step"]),
+  stepBack: (player) => player.seek(["stepBack"]),
   first: (player) => player.first(),
   last: (player) => player.last(),
   play,
@@ -51,7 +52,7 @@ async function play(player) {
 export async function goOn(player, kind) {
   if (kind === "proceed") await proceed(player);
   else if (kind === "skip") await skip(player);
-  else if (kind === "return") await player.jump(["toStory"]);
+  else if (kind === "return") await player.resetTo(["toStory"]);
   else if (kind === "halt") player.clock.send("stop");
   else if (kind === "moment") await next(player);
   else if (kind === "play" && player.frame?.pause?.kind === "goal") await leave(player);
@@ -66,7 +67,7 @@ export async function goOn(player, kind) {
  * @param {Player} player
  */
 async function leave(player) {
-  await player.jump(["leave"], ["proceed"]);
+  await player.resetTo(["leave"], ["proceed"]);
   player.clock.send("play");
 }
 
@@ -86,7 +87,7 @@ export function proceed(player) {
    */
   const act = staysHere ? [["run", [player.at]]] : [];
 
-  return player.jumpAndPlay(() => (isHere() ? [["proceed"], ...act] : []));
+  return player.playFrom(() => (isHere() ? [["proceed"], ...act] : []));
 }
 
 /**
@@ -109,8 +110,8 @@ async function next(player) {
  * @param {Player} player
  */
 function skip(player) {
-  return player.jumpAndPlay(() => {
-    const next = player.frame?.pause ? null : player.nextStoryStep;
+  return player.playFrom(() => {
+    const next = player.frame?.pause ? null : nextStoryStep(player);
     return next ? [["seekLine", [next.line]]] : [];
   });
 }
@@ -125,7 +126,7 @@ export async function toFirstStep(player, isPlaying = false) {
   const [first] = info ? stepsOf(info) : [];
   if (!first || info?.openAt || !frame?.onStory || frame.pause || frame.position > 1) return;
 
-  await (isPlaying ? player.jumpAndPlay(() => [["seekLine", [first.line]]]) : toStep(player, first.line));
+  await (isPlaying ? player.playFrom(() => [["seekLine", [first.line]]]) : toStep(player, first.line));
 }
 
 /**
@@ -134,7 +135,7 @@ export async function toFirstStep(player, isPlaying = false) {
  * @param {number} line
  */
 export function toStep(player, line) {
-  return player.jump(["seekLine", [lineOfStep(player.info?.story ?? [], line)]]);
+  return player.resetTo(["seekLine", [lineOfStep(player.info?.story ?? [], line)]]);
 }
 
 /**

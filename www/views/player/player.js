@@ -1,14 +1,16 @@
 // The player controls playback of a run: playing, pausing, seeking and stepping between moments. It holds the
 // engine's latest results and notifies its owner when they change. It doesn't draw anything itself.
+// Other modules read its fields, but only change them through its methods.
 
 import { isManualText } from "../../engine/manual-mode.js";
 import { pointOfView } from "../../engine/point-of-view.js";
 import { seatsFor } from "../../engine/seats.js";
 import { Losses } from "./losses.js";
+import { scoutAhead } from "./story/preview.js";
 import { stepsOf } from "./story/story.js";
 import { Clock } from "./time/clock.js";
 import { Pacing } from "./time/pacing.js";
-import { linesAfter, markOf, Stretch } from "./time/stretch.js";
+import { StoryPace } from "./time/story-pace.js";
 import { Viewport } from "./viewport.js";
 
 /** @import { Engine } from "../../engine/engine.js" */
@@ -18,11 +20,8 @@ import { Viewport } from "./viewport.js";
 /** @typedef {"time" | "steps"} Scale */
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8];
-/**
- * How long each moment is shown on the step scale, in milliseconds. `GROUP_MS` applies to grouped moments.
- */
-const STEP_MS = 900;
-const GROUP_MS = 450;
+/** The width at which the whole run is requested, in pixels. It limits how much detail the engine sends. */
+const TRACK_PIXELS = 800;
 /** The methods that switch to another branch. Log differences across such a switch aren't lost entries. */
 const BRANCH_SWITCHES = ["switchRule", "setOption", "switchBranch", "toStory"];
 /** The cap on one animation frame's duration, in milliseconds. A longer frame means the page was hidden. */
@@ -35,6 +34,11 @@ export const MAX_FRAME_MS = 100;
  * @property {(calls: Call[], answers: unknown[]) => void} take
  */
 
+/**
+ * A run that was read from a real cluster's logs. `formatTime` formats a time by the logs' own clock.
+ * @typedef {Companion & { formatTime: (at: number) => string }} Recording
+ */
+
 export class Player {
   /**
    * @param {Engine} engine an engine with an open run
@@ -45,11 +49,8 @@ export class Player {
     this.onchange = onchange;
 
     this.pacing = new Pacing();
-    this.views = { time: new Viewport(1_500_000, 20_000, 600_000_000), steps: new Viewport(30, 10, 100_000) };
-    /** The timeline's width in pixels, which limits how much detail the engine sends. */
-    this.pixels = 800;
-    /** True if the timeline shows the whole run. */
-    this.showsAll = true;
+    this.storyPace = new StoryPace();
+    this.views = newViews();
 
     this.speed = 1;
     this.clock = new Clock(() => this.changed());
@@ -68,8 +69,17 @@ export class Player {
     this.frame = null;
     /** @type {Info | null} */
     this.info = null;
-    /** @type {TimelineWindow | null} */
+    /**
+     * The history of the whole run, as far as it has been visited.
+     * @type {TimelineWindow | null}
+     */
     this.window = null;
+    /**
+     * The part of it that the message diagram shows, and that diagram's width in pixels, or 0 if there is none.
+     * @type {TimelineWindow | null}
+     */
+    this.diagram = null;
+    this.diagramPixels = 0;
     /** @type {Scale} */
     this.scale = "time";
 
@@ -84,31 +94,11 @@ export class Player {
     this.busy = false;
     /** Screen time that hasn't been played yet, in milliseconds. */
     this.pendingMs = 0;
-    /** How long the current moment has been shown on the step scale, in milliseconds. */
-    this.stepElapsedMs = 0;
-    /** How much longer playback waits for the user to read a caption, in milliseconds. */
-    this.toRead = 0;
 
     /** True if the run is read-only, because it is a side-by-side comparison or was imported from logs. */
     this.isFixed = false;
     /** True if this run was opened to show the consequences of a wrong answer. */
     this.isWhatIf = false;
-
-    /**
-     * The known positions of story steps, by script line.
-     * @type {Map<number, import("./time/stretch.js").Mark>}
-     */
-    this.marks = new Map();
-    /**
-     * The position that playback is heading for, regardless of any story steps before it.
-     * @type {import("./time/stretch.js").Mark | null}
-     */
-    this.goal = null;
-    /**
-     * The stretch leading to `goal` or to the next story step.
-     * @type {Stretch | null}
-     */
-    this.stretch = null;
 
     /** Incremented whenever anything other than the clock changes. */
     this.edition = 0;
@@ -120,6 +110,8 @@ export class Player {
 
     /** @type {Companion | null} */
     this.companion = null;
+    /** @type {Recording | null} */
+    this.recording = null;
     this.losses = new Losses();
   }
 
@@ -133,18 +125,16 @@ export class Player {
   reset() {
     this.frame = null;
     this.window = null;
+    this.diagram = null;
+    this.recording = null;
     this.visited = { time: 0, steps: 0 };
     this.storyPausedAt = -1;
-    this.stepElapsedMs = 0;
     this.seenAs = "";
     this.pointOfView = null;
     this.isWhatIf = false;
-    this.toRead = 0;
-    this.marks.clear();
-    this.goal = null;
-    this.stretch = null;
 
-    for (const view of Object.values(this.views)) view.reset();
+    this.storyPace = new StoryPace();
+    this.views = newViews();
     this.losses.forget();
     this.pacing.forget();
   }
@@ -161,7 +151,7 @@ export class Player {
     this.isFixed = this.pacing.isShared || "files" in (this.engine.source ?? {});
     this.scale = this.info.byHand ? "steps" : "time";
 
-    await this.go(); // the engine has already moved to the moment stored in a link
+    await this.seek(); // the engine has already moved to the moment stored in a link
     if (this.frame) this.info.seats = seatsFor(this.frame, this.info, String(text));
     await this.restoreLosses();
 
@@ -169,9 +159,56 @@ export class Player {
     // a time axis would show nothing.
     const { openAt, byHand, synthetic } = this.info;
     if (byHand || synthetic || this.isFixed || openAt?.at !== 0 || !this.frame?.chosen.length) return;
+    await this.countInEvents();
+  }
 
-    this.info.byHand = true;
-    await this.setScale("steps");
+  /** Lays the run out by event, because its steps take no time. */
+  countInEvents() {
+    if (this.info) this.info.byHand = true;
+    return this.setScale("steps");
+  }
+
+  /**
+   * Treats the run as a recording, all of which is in the past.
+   * @param {Recording} recording
+   * @param {{ time: number, steps: number }} end
+   * @param {string[]} labels the servers' own names
+   */
+  showRecording(recording, end, labels) {
+    this.recording = recording;
+    this.visited = end;
+    this.views = { time: Viewport.fitting(end.time, 20_000), steps: Viewport.fitting(end.steps, 10) };
+    if (this.info) this.info.labels = labels;
+  }
+
+  /**
+   * Shows as much of the run as the user had seen before they left it.
+   * @param {Player["visited"]} visited
+   */
+  restoreVisited(visited) {
+    this.visited = visited;
+    return this.refresh();
+  }
+
+  markAsWhatIf() {
+    this.isWhatIf = true;
+  }
+
+  /** @param {Companion} companion */
+  setCompanion(companion) {
+    this.companion = companion;
+  }
+
+  /** @param {number} at */
+  setDeadline(at) {
+    this.deadline = at;
+  }
+
+  /** @param {number} pixels 0 once the message diagram has been closed */
+  async setDiagramWidth(pixels) {
+    if (pixels === this.diagramPixels) return;
+    this.diagramPixels = pixels;
+    if (pixels > 0) await this.refresh();
   }
 
   /** Strikes out the entries that were lost before the moment at which a link opens. */
@@ -187,9 +224,9 @@ export class Player {
    * Seeks to a time, then steps back to `position` if later events share that time.
    * @param {{ at: number, position: number }} place
    */
-  async goTo({ at, position }) {
-    await this.go(["seekTime", [at]]);
-    if (this.frame && this.frame.position > position) await this.go(["seek", [position]]);
+  async seekMoment({ at, position }) {
+    await this.seek(["seekTime", [at]]);
+    if (this.frame && this.frame.position > position) await this.seek(["seek", [position]]);
   }
 
   get at() {
@@ -207,11 +244,11 @@ export class Player {
 
   /** True while simulated time is advancing on screen. */
   get moving() {
-    return this.clock.passes;
+    return this.clock.isRunning;
   }
 
   /** True once the story has finished. Playback only continues from here if the user starts it. */
-  get isAtEnd() {
+  get isStoryOver() {
     const { frame, info } = this;
     return frame?.onStory === true && frame.scriptDone && (info?.story.length ?? 0) > 0;
   }
@@ -222,18 +259,22 @@ export class Player {
     if (!frame || this.moving) return false;
     return (
       frame.pause !== null ||
-      (this.isAtEnd && frame.caption?.authored === true && frame.caption.position === frame.position)
+      (this.isStoryOver && frame.caption?.authored === true && frame.caption.position === frame.position)
     );
   }
 
-  /** True if a rule has been switched off to show what it prevents. */
+  /**
+   * True if a rule is off to show what it prevents, either in a branch of the story or in a separate run. Puzzle
+   * attempts don't count.
+   */
   get isWithoutRule() {
-    return this.frame !== null && isWithoutRule(this.frame, this.isWhatIf);
+    const { storyWaits, off = [], attempt } = this.frame ?? {};
+    return (storyWaits || this.isWhatIf) && off.length > 0 && !attempt;
   }
 
   /** True once a run with a rule off has finished. The user can only go back from here. */
-  get isAtItsEnd() {
-    return this.isWithoutRule && this.clock.state === "rests" && this.frame?.scriptDone === true;
+  get isReplayOver() {
+    return this.isWithoutRule && this.clock.state === "idle" && this.frame?.scriptDone === true;
   }
 
   /** True if playback is running or about to start. */
@@ -284,19 +325,19 @@ export class Player {
    * Stops playback, makes calls that move the cursor and shows the result.
    * @param {Call[]} calls
    */
-  go(...calls) {
+  seek(...calls) {
     this.clock.send("jump");
     this.endTarget(false);
-    return this.show(...calls);
+    return this.#request(...calls);
   }
 
   /**
    * Makes calls that may move the cursor or change the run, and shows the result.
    * @param {Call[]} calls
    */
-  async show(...calls) {
+  async #request(...calls) {
     if (calls.some(([method]) => BRANCH_SWITCHES.includes(method))) this.losses.forget();
-    this.goal = null;
+    this.storyPace.headFor(null);
 
     const view = this.viewCalls();
     const results = await this.engine.all([...calls, ["frame"], ...view]);
@@ -321,7 +362,7 @@ export class Player {
 
     this.clock.hold("answer");
     try {
-      await this.show(...calls);
+      await this.#request(...calls);
       this.pacing.forget();
       // Switching a rule rewinds the run to an earlier moment.
       if ((this.frame?.position ?? 0) < position) await this.hideFuture();
@@ -334,12 +375,12 @@ export class Player {
   }
 
   /**
-   * Makes calls that may switch branches, and discards what was cached about the run.
+   * Like `seek`, but forgets what lay ahead, because the calls may switch branches or rewind a story.
    * @param {Call[]} calls
    */
-  async jump(...calls) {
+  async resetTo(...calls) {
     const { position = 0 } = this.frame ?? {};
-    await this.go(...calls);
+    await this.seek(...calls);
     this.pacing.forget();
     if ((this.frame?.position ?? 0) < position) await this.hideFuture();
   }
@@ -355,7 +396,7 @@ export class Player {
    * previous one ended, and only the last decides whether playback resumes.
    * @param {() => Promise<boolean>} navigate performs the navigation and resolves to true if playback may continue
    */
-  async navigateAndPlay(navigate) {
+  async playAfter(navigate) {
     const { info } = this;
     this.clock.send("go");
 
@@ -373,90 +414,15 @@ export class Player {
   }
 
   /**
-   * Makes calls that may switch branches, then resumes playback unless the story is paused there.
+   * Like `resetTo`, but then resumes playback unless the story is paused there.
    * @param {() => Call[]} calls
    */
-  jumpAndPlay(calls) {
-    return this.navigateAndPlay(async () => {
+  playFrom(calls) {
+    return this.playAfter(async () => {
       // Sent together, so that a press only waits for one round trip.
-      await Promise.all([this.scout(), this.jump(...calls())]);
-      return this.frame?.pause === null && !this.isAtEnd;
+      await Promise.all([scoutAhead(this), this.resetTo(...calls())]);
+      return this.frame?.pause === null && !this.isStoryOver;
     });
-  }
-
-  /**
-   * Finds the positions of the story steps up to the next pause, then returns the cursor to the current
-   * pause.
-   */
-  async scout() {
-    const { frame, info, marks } = this;
-    if (!frame?.pause || !frame.onStory || !info) return;
-    const { line } = frame.pause;
-    const lines = linesAfter(info.story, line).filter((one) => !marks.has(one));
-    if (lines.length === 0) return;
-
-    const frames = await this.framesAt(lines, [["seekLine", [line]]]);
-    for (const [n, one] of lines.entries()) marks.set(one, markOf(one, frames[n]));
-  }
-
-  /** Finds the positions of all the story's pauses. Only call this while a run is opening. */
-  async scoutPauses() {
-    const { frame, info } = this;
-    if (!frame?.onStory || !info) return;
-
-    const lines = info.story.filter(({ kind }) => kind !== "caption").map(({ line }) => line);
-    const frames = await this.preview(lines);
-    for (const [n, line] of lines.entries()) this.marks.set(line, markOf(line, frames[n]));
-  }
-
-  /**
-   * Returns the frames at some story lines without showing them. Only call this while a run is opening.
-   * @param {number[]} lines
-   */
-  async preview(lines) {
-    const { frame } = this;
-    if (!frame) return [];
-    if (frame.pause) return this.framesAt(lines, [["seekLine", [frame.pause.line]]]);
-
-    const frames = await this.framesAt(lines, []);
-    await this.goTo(frame);
-    // Seeking to a time stops at its first pause, which a link may already have passed.
-    while (this.frame?.pause && this.frame.pause.line < frame.line) await this.go(["proceed"]);
-    return frames;
-  }
-
-  /**
-   * Visits some story lines, and returns their frames.
-   * @param {number[]} lines
-   * @param {Call[]} wayBack the calls that return the cursor to where it is now
-   */
-  async framesAt(lines, wayBack) {
-    const visits = lines.flatMap((line) => /** @type {Call[]} */ ([["seekLine", [line]], ["frame"]]));
-    const results = await this.engine.all([...visits, ...wayBack]);
-    return lines.map((_, n) => /** @type {Frame} */ (results[2 * n + 1]));
-  }
-
-  /** The story's next step. An accepted invitation counts as passed even if its action hasn't run yet. */
-  get nextStoryStep() {
-    const { frame, info } = this;
-    /** @param {Info["story"][number]} step */
-    const isAhead = ({ line, kind }) =>
-      line > (frame?.line ?? 0) || (line === frame?.line && (kind !== "invite" || frame.pause !== null));
-    return frame?.onStory ? info?.story.find(isAhead) : undefined;
-  }
-
-  /**
-   * Returns the stretch leading to the goal or the next story step, or null if its end isn't known.
-   * @returns {Stretch | null}
-   */
-  findStretch() {
-    const { frame, marks, nextStoryStep: next } = this;
-    if (frame && this.goal && frame.position >= this.goal.position) this.goal = null;
-
-    const mark = this.goal ?? (next ? marks.get(next.line) : undefined);
-    if (!frame || !mark) this.stretch = null;
-    else if (this.stretch?.end !== mark) this.stretch = new Stretch(mark, markOf(-1, frame));
-    return this.stretch;
   }
 
   /**
@@ -483,22 +449,22 @@ export class Player {
 
   /** @param {boolean} turning */
   next(turning = false) {
-    return this.go(["nextMoment", [turning]]);
+    return this.seek(["nextMoment", [turning]]);
   }
 
   /** @param {boolean} turning */
   previous(turning = false) {
-    return this.go(["previousMoment", [turning]]);
+    return this.seek(["previousMoment", [turning]]);
   }
 
   /** Seeks to the furthest position visited. In manual mode, it seeks to the end of the script. */
   async last() {
-    await this.goTo({ at: this.visited.time, position: this.visited.steps });
-    if (this.info?.byHand) await this.go(["run", [this.at]]);
+    await this.seekMoment({ at: this.visited.time, position: this.visited.steps });
+    if (this.info?.byHand) await this.seek(["run", [this.at]]);
   }
 
   first() {
-    return this.go(["seek", [0]]);
+    return this.seek(["seek", [0]]);
   }
 
   /** Redraws after a change of scale, zoom or width. */
@@ -513,8 +479,28 @@ export class Player {
    * @returns {Call[]}
    */
   viewCalls() {
-    const more = this.companion?.calls(this.visited.steps) ?? [];
-    return [this.windowCall(), ...this.heardCall(), ...more];
+    const more = (this.recording ?? this.companion)?.calls(this.visited.steps) ?? [];
+    return [...this.historyCalls(), ...more];
+  }
+
+  /**
+   * Returns the calls for the run's history: all of it, the diagram's part, and what the selected server or client
+   * has received.
+   * @param {number} [seen] how far the run will have been shown, on the current scale
+   * @returns {Call[]}
+   */
+  historyCalls(seen = this.visited[this.scale] - this.hiddenMicros) {
+    const { view, scale, diagramPixels, seenAs } = this;
+    /** @type {(from: number, to: number, pixels: number) => Call} */
+    const window = (from, to, pixels) => ["window", [from, Math.ceil(Math.max(from, to)), pixels, scale]];
+
+    const calls = [window(0, seen, TRACK_PIXELS)];
+    if (this.info?.comparison) return calls;
+
+    const from = Math.max(0, Math.floor(view.from - view.span * 0.05));
+    if (diagramPixels > 0) calls.push(window(from, Math.min(view.to, seen), diagramPixels));
+    if (seenAs) calls.push(["heard", [seenAs]]);
+    return calls;
   }
 
   /**
@@ -525,18 +511,29 @@ export class Player {
    */
   async showView(calls, answers) {
     const wanted = this.viewCalls();
+    const companion = this.recording ?? this.companion;
+    const { length } = this.historyCalls();
     const isCurrent = JSON.stringify(wanted) === JSON.stringify(calls);
     const results = isCurrent ? answers : await this.engine.all(wanted);
 
-    // The results are in the order of `viewCalls`: the window, what was heard if it was asked for, and the rest.
-    const window = /** @type {TimelineWindow} */ (results[0]);
-    const hasHeard = wanted[1]?.[0] === "heard";
-    const companionStart = hasHeard ? 2 : 1;
-
-    this.window = this.hiddenMicros ? this.withoutNext(window) : window;
-    this.setHeard(hasHeard ? results[1] : null);
-    this.companion?.take(wanted.slice(companionStart), results.slice(companionStart));
+    this.#setHistory(wanted, results);
+    companion?.take(wanted.slice(length), results.slice(length));
     this.changed();
+  }
+
+  /**
+   * Stores the results of `historyCalls`.
+   * @param {Call[]} calls
+   * @param {unknown[]} results
+   */
+  #setHistory(calls, results) {
+    /** @type {(method: string) => any[]} */
+    const resultsOf = (method) => results.filter((_, n) => calls[n][0] === method);
+    const windows = resultsOf("window").map((one) => (this.hiddenMicros ? this.withoutNext(one) : one));
+    const [heard] = resultsOf("heard");
+
+    [this.window, this.diagram = null] = windows;
+    this.pointOfView = pointOfView(heard ? this.seenAs : "", heard ?? []);
   }
 
   /**
@@ -582,31 +579,6 @@ export class Player {
   }
 
   /**
-   * Returns the call that fetches what the selected server or client has received.
-   * @returns {Call[]}
-   */
-  heardCall() {
-    return this.seenAs && !this.info?.comparison ? [["heard", [this.seenAs]]] : [];
-  }
-
-  /** @param {unknown} heard */
-  setHeard(heard) {
-    this.pointOfView = pointOfView(
-      heard ? this.seenAs : "",
-      /** @type {import("../../engine/types").Heard[]} */ (heard ?? []),
-    );
-  }
-
-  /** @returns {Call} */
-  windowCall() {
-    const { view, showsAll } = this;
-    const from = showsAll ? 0 : Math.max(0, Math.floor(view.from - view.span * 0.05));
-    const limit = showsAll ? Number.POSITIVE_INFINITY : view.to;
-    const to = Math.ceil(Math.max(from, Math.min(limit, this.visited[this.scale] - this.hiddenMicros)));
-    return ["window", [from, to, Math.round(this.pixels), this.scale]];
-  }
-
-  /**
    * Advances playback by some screen time. Only one request is in flight at a time; the next tick makes up
    * for the wait.
    * @param {number} ms
@@ -617,12 +589,10 @@ export class Player {
 
     const elapsedMs = this.pendingMs * this.speed;
     this.pendingMs = 0;
-    this.toRead -= elapsedMs;
-    if (this.toRead > 0) return;
+    if (!this.storyPace.pass(elapsedMs, this.frame, this.info)) return;
 
     this.busy = true;
     try {
-      this.findStretch()?.pass(elapsedMs);
       await (this.scale === "time" ? this.tickTime(elapsedMs) : this.tickSteps(elapsedMs));
     } catch (error) {
       this.clock.send("rest");
@@ -642,18 +612,13 @@ export class Player {
 
     this.view.follow(goal);
     const before = this.frame;
-    const [reached, frame, window, heard] = await this.engine.all([
-      ["run", [goal]],
-      ["frame"],
-      this.windowFor(goal),
-      ...this.heardCall(),
-    ]);
+    const history = this.historyCalls(Math.max(this.visited.time, goal));
+    const [reached, frame, ...answers] = await this.engine.all([["run", [goal]], ["frame"], ...history]);
     const shown = /** @type {Frame} */ (frame);
     if (this.frame !== before) return; // the user navigated elsewhere in the meantime
 
     this.setFrame(shown);
-    this.window = /** @type {TimelineWindow} */ (window);
-    this.setHeard(heard);
+    this.#setHistory(history, answers);
 
     this.stopIfArrived(shown, before, Number(reached) === goal);
     if (shown.pause) await this.refresh();
@@ -665,7 +630,8 @@ export class Player {
    * @param {number} ms
    */
   goalIn(ms) {
-    const { pacing, at, stretch } = this;
+    const { pacing, at } = this;
+    const { stretch } = this.storyPace;
     const end = stretch?.end.at ?? Number.POSITIVE_INFINITY;
     const hurry = stretch ? stretch.hurry(pacing.between(at, end)) : 1;
     const goal = Math.round(pacing.advance(at, ms * hurry));
@@ -687,27 +653,13 @@ export class Player {
     return true;
   }
 
-  /**
-   * @param {number} goal
-   * @returns {Call}
-   */
-  windowFor(goal) {
-    const seen = this.visited.time;
-    this.visited.time = Math.max(seen, goal);
-    const call = this.windowCall();
-    this.visited.time = seen; // the time only counts as visited once it is displayed
-    return call;
-  }
-
   /** @param {number} ms */
   async tickSteps(ms) {
-    const call = this.nextStep();
-    const [method] = call;
-    this.stepElapsedMs += ms;
-    if (this.stepElapsedMs < (method === "nextMoment" ? STEP_MS : GROUP_MS)) return;
-    this.stepElapsedMs = 0;
-
     const before = this.frame;
+    // With a rule off, only the turning points that lead to the violation are shown.
+    const call = before && this.storyPace.nextMove(ms, before, this.isWithoutRule);
+    if (!call) return;
+
     const view = this.viewCalls();
     const [answer, frame, ...answers] = await this.engine.all([call, ["frame"], ...view]);
     const hasMoved = answer !== false;
@@ -733,28 +685,9 @@ export class Player {
     if (isThere) this.endTarget(true);
   }
 
-  /**
-   * Returns the call for the next moment. If too many moments remain before the next story step, it groups
-   * several together.
-   * @returns {Call}
-   */
-  nextStep() {
-    const { frame, stretch } = this;
-    // Only show the turning points that lead to the violation.
-    if (this.isWithoutRule) return ["nextMoment", [true]];
-
-    const moments = (stretch?.end.moment ?? 0) - (frame?.told?.moment ?? 0);
-    if (!frame || !stretch || moments * STEP_MS <= stretch.left) return ["nextMoment", [false]];
-
-    const { line, position } = stretch.end;
-    const events = Math.ceil((position - frame.position) / Math.max(1, Math.floor(stretch.left / GROUP_MS)));
-    const to = frame.position + Math.max(1, events);
-    return to < position || line < 0 ? ["seek", [Math.min(to, position)]] : ["seekLine", [line]];
-  }
-
   /** Fetches the beats (periods of activity) around the cursor. */
   async lookAhead() {
-    const wanted = this.pacing.wants(this.at, this.stretch?.end.at);
+    const wanted = this.pacing.wants(this.at, this.storyPace.stretch?.end.at);
     if (!wanted) return;
 
     const { from, to } = wanted;
@@ -766,12 +699,6 @@ export class Player {
   }
 }
 
-/**
- * True if a rule is off to show what it prevents, either in a branch of the story or in a separate run.
- * Puzzle attempts don't count.
- * @param {Frame} frame
- * @param {boolean} isWhatIf
- */
-function isWithoutRule({ storyWaits, off, attempt }, isWhatIf) {
-  return (storyWaits || isWhatIf) && off.length > 0 && !attempt;
+function newViews() {
+  return { time: new Viewport(1_500_000, 20_000, 600_000_000), steps: new Viewport(30, 10, 100_000) };
 }

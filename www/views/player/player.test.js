@@ -37,7 +37,7 @@ test("the speed setting scales playback", async () => {
   const fast = await player();
   fast.setSpeed(4);
   for (const one of [slow, fast]) {
-    await one.go(["seekTime", [140_000]]);
+    await one.seek(["seekTime", [140_000]]);
     one.clock.send("play");
     await ticks(one, 10);
   }
@@ -73,8 +73,8 @@ test("playback stops where the run stops", async () => {
 
 test("an action keeps playback running and discards the visited future", async () => {
   const one = await player();
-  await one.go(["seekTime", [900_000]]);
-  await one.go(["seekTime", [300_000]]);
+  await one.seek(["seekTime", [900_000]]);
+  await one.seek(["seekTime", [300_000]]);
   expect(one.visited.time).toBe(900_000);
   one.clock.send("play");
   await one.act(["crash", ["n1"]]);
@@ -86,7 +86,7 @@ test("pausing during a navigation leaves the run paused at the destination", asy
   for (const halts of [false, true]) {
     const one = await player();
     if (one.info) one.info.story = []; // otherwise this run would already be at its end
-    const led = one.jumpAndPlay(() => [["seekTime", [300_000]]]);
+    const led = one.playFrom(() => [["seekTime", [300_000]]]);
     if (halts) one.clock.send("stop");
     await led;
     expect(one.isPlaying).toBe(!halts);
@@ -120,7 +120,7 @@ test("a link opens at the moment it specifies", async () => {
 
 test("the story's pending action stays hidden on the timeline", () => {
   const player = new Player(/** @type {any} */ ({}), () => {});
-  const until = () => /** @type {number[]} */ (player.windowCall()[1])[1];
+  const until = () => /** @type {number[]} */ (player.historyCalls()[0][1])[1];
   const frame = (at, position, waits) =>
     /** @type {any} */ ({
       at,
@@ -152,7 +152,7 @@ test("End goes to the end of a manual-mode run, and otherwise to the last visite
   await byHand.last();
   expect(byHand.frame?.position).toBe(12);
   const timed = await player();
-  await timed.go(["seekTime", [300_000]]);
+  await timed.seek(["seekTime", [300_000]]);
   await timed.first();
   await timed.last();
   expect(timed.at).toBe(300_000);
@@ -176,9 +176,24 @@ test("leaving a branch of a run without a story offers no story to return to", a
 test("the cursor stays visible after a scale change while paused", async () => {
   const one = await player();
   one.views.steps.span = 3;
-  await one.go(["seekTime", [300_000]]);
+  await one.seek(["seekTime", [300_000]]);
   await one.setScale("steps");
   expect(one.cursor).toBeGreaterThan(3);
   expect(one.view.from).toBeLessThanOrEqual(one.cursor);
   expect(one.view.to).toBeGreaterThanOrEqual(one.cursor);
+});
+
+test("the message diagram's range doesn't shorten the run's history", async () => {
+  const one = await player();
+  await one.seek(["seekTime", [1_900_000]]);
+  await one.setDiagramWidth(400);
+  const ranges = () => one.historyCalls().map(([, args = []]) => args.slice(0, 2));
+
+  expect(ranges()).toEqual([
+    [0, 1_900_000],
+    [430_000, 1_900_000],
+  ]);
+  expect(one.diagram).not.toBeNull();
+  await one.setDiagramWidth(0);
+  expect(ranges()).toEqual([[0, 1_900_000]]);
 });

@@ -91,7 +91,7 @@ export class Presenter {
     const isPlaying = player.isWithoutRule && !this.isReviewing && reaction.phase !== "tells";
 
     const { state, holds } = player.clock;
-    if (isPlaying && frame.pause && state !== "leads") this.reportErrors(proceed(player));
+    if (isPlaying && frame.pause && state !== "seeking") this.reportErrors(proceed(player));
     story.watch(player.moving || holds.length > 0, () => this.reportErrors(proceed(player)));
   }
 
@@ -249,7 +249,7 @@ export class Presenter {
     if (kind === "act" && act)
       await this.act(act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]]);
     else if (kind === "rewatch") {
-      await player.go(["seek", [this.without ?? 0]]);
+      await player.seek(["seek", [this.without ?? 0]]);
       player.clock.send("play");
     } else if (kind === "ahead") await reaction.skip();
     else await goOn(player, kind);

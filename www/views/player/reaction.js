@@ -155,7 +155,7 @@ export class Reaction {
     // The engine may not have had this caption ready earlier.
     if (this.phase === "awaits") this.text ||= frame.outcome?.watch ?? "";
     // There is no next event.
-    const isStuck = player.clock.state === "rests" && !isManual(frame) && !awaitsPuzzleMove(frame);
+    const isStuck = player.clock.state === "idle" && !isManual(frame) && !awaitsPuzzleMove(frame);
     if (this.phase === "awaits" && isStuck) this.reportResult(frame, true);
 
     if (!player.moving) {
@@ -166,7 +166,7 @@ export class Reaction {
 
     this.elapsedMs += ms * player.speed;
     const isQuiet = this.phase === "awaits" && this.elapsedMs > this.resultTimeout(frame);
-    if (this.phase === "tells" && player.toRead <= 0) this.enterPhase(this, "runs");
+    if (this.phase === "tells" && player.storyPace.toRead <= 0) this.enterPhase(this, "runs");
     else if (this.phase === "awaits" || this.phase === "runs") this.reportResult(frame, isQuiet);
     if (this.phase === "runs" && this.elapsedMs > IDLE_MS * player.speed) this.rest();
   }
@@ -196,7 +196,7 @@ export class Reaction {
 
     this.from = frame;
     this.enterPhase(result, "tells");
-    this.player.toRead = readingTime(result.text);
+    this.player.storyPace.waitFor(readingTime(result.text));
     if (frame.attempt || isBroken) this.player.clock.send("rest"); // give the user time to think
     this.player.changed();
     return true;
@@ -208,7 +208,7 @@ export class Reaction {
    */
   skip() {
     const { player } = this;
-    return player.navigateAndPlay(async () => {
+    return player.playAfter(async () => {
       if (this.phase === "awaits") await this.toResult();
       else if (!this.phase) await this.skipToFailure();
       await player.refresh();
@@ -232,7 +232,7 @@ export class Reaction {
 
       const [hasMoved, frame] = await player.engine.all([["nextMoment", [false]], ["frame"]]);
       player.setFrame(/** @type {Frame} */ (frame));
-      if (player.clock.state !== "leads" || this.from !== from) return;
+      if (player.clock.state !== "seeking" || this.from !== from) return;
       if (!hasMoved) break;
     }
 
@@ -267,13 +267,13 @@ export class Reaction {
     if (!last) return false;
 
     const remaining = acts.slice(0, acts.indexOf(last));
-    if (remaining.length === 0 && player.frame?.storyWaits) await player.jump(["toStory"]);
+    if (remaining.length === 0 && player.frame?.storyWaits) await player.resetTo(["toStory"]);
     else {
       const [firstCall] = last.calls;
       const [, [key, on] = []] = firstCall;
       /** @type {Call[]} */
       const back = isSwitch(last) ? [["switchRule", [key, !on]]] : [];
-      await player.jump(...back, ["seek", [last.position]], ["leave"], ["run", [last.at]]);
+      await player.resetTo(...back, ["seek", [last.position]], ["leave"], ["run", [last.at]]);
     }
     if (player.info !== info) return true; // another run was opened in the meantime
 

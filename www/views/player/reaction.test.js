@@ -1,5 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { Reaction } from "./reaction.js";
+import { StoryPace } from "./time/story-pace.js";
 
 test("the hint on what to watch is drawn while paused, even if it arrives after the action is drawn", () => {
   const before = /** @type {any} */ ({ at: 0, position: 3, holds: [] });
@@ -39,7 +40,8 @@ test.each([
   const outcome = { watch: "", rest: { text: "Nothing more can happen.", about: "" } };
   const player = /** @type {any} */ ({
     frame: { ...before, position: 4, nextAt: 9, attempt, outcome, checks: { broken: [] } },
-    clock: { send, state: "rests" },
+    clock: { send, state: "idle" },
+    storyPace: new StoryPace(),
     changed: () => {},
   });
   const reaction = new Reaction(player);

@@ -16,7 +16,7 @@ export class Viewport {
    */
   constructor(span, minSpan, maxSpan) {
     this.from = 0;
-    this.span = span;
+    this.span = Math.max(minSpan, span / INITIAL_ZOOM);
     this.minSpan = minSpan;
     this.maxSpan = maxSpan;
     /**
@@ -26,10 +26,14 @@ export class Viewport {
     this.whole = span;
   }
 
-  /** Shows the start of a run. */
-  reset() {
-    this.from = 0;
-    if (this.whole) this.span = Math.max(this.minSpan, this.whole / INITIAL_ZOOM);
+  /**
+   * Returns a viewport that shows all of a run that won't grow.
+   * @param {number} length
+   * @param {number} minLength
+   */
+  static fitting(length, minLength) {
+    const span = Math.max(minLength, length * 1.08);
+    return Object.assign(new Viewport(span, minLength / 10, span), { span, whole: null });
   }
 
   get to() {

@@ -15,14 +15,14 @@ test("the timeline scrolls only as far as needed to follow the cursor", () => {
 
 test("a new run starts zoomed in and zooms out as it grows, until the user zooms", () => {
   const view = new Viewport(1000, 10, 100_000);
-  view.reset();
   const spans = [200, 240, 500, 930, 1500].map((at) => {
     view.follow(at);
     return view.span;
   });
   expect(spans).toEqual([250, 375, 562.5, 1000, 1000]);
-  view.reset();
-  view.zoom(2, 0);
-  view.follow(600);
-  expect([view.from > 0, view.span]).toEqual([true, 500]);
+
+  const zoomed = new Viewport(1000, 10, 100_000);
+  zoomed.zoom(2, 0);
+  zoomed.follow(600);
+  expect([zoomed.from > 0, zoomed.span]).toEqual([true, 500]);
 });

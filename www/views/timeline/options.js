@@ -196,7 +196,7 @@ export class HistoryOptions extends BaseElement {
   pace({ frame, moving, scale, pacing, at, clock }) {
     const moment = frame?.caption?.moment;
     const where = moment === undefined ? "At the beginning" : `Moment ${moment}`;
-    if (!moving || scale !== "time") return clock.state === "passes" && !moving ? "Held" : where;
+    if (!moving || scale !== "time") return clock.state === "playing" && !moving ? "Held" : where;
     if (pacing.even) return "Constant rate";
     const hurry = pacing.hurry(at);
     return hurry >= 1.5 ? `${where}, sped up ×${Math.round(hurry)}` : where;

@@ -212,7 +212,6 @@ export class Overview extends BaseElement {
     stamp: { attribute: false },
     width: { attribute: false },
     height: { attribute: false },
-    clock: { attribute: false },
     compact: { type: Boolean },
   };
 
@@ -231,11 +230,6 @@ export class Overview extends BaseElement {
     /** The height that the styles give to the element, or to the lanes of a compact timeline. */
     this.height = 0;
     this.compact = false;
-    /**
-     * Formats a moment's wall-clock time, for runs that can be compared with other records.
-     * @type {((at: number) => string) | null}
-     */
-    this.clock = null;
   }
 
   /** @returns {HTMLElement | null} */
@@ -315,7 +309,7 @@ export class Overview extends BaseElement {
     const geometry = this.geometryOf(player);
     const { count } = geometry;
     // Clock times add a second row of labels, which uses the space that taller lanes would need.
-    const height = count >= LARGE_CLUSTER && !this.clock ? COMPACT_HEIGHT.large : COMPACT_HEIGHT.small;
+    const height = count >= LARGE_CLUSTER && !player.recording ? COMPACT_HEIGHT.large : COMPACT_HEIGHT.small;
     const parts = () => [
       compact
         ? this.renderCompact(geometry, player, window, info)
@@ -358,10 +352,10 @@ export class Overview extends BaseElement {
    * @param {TimelineWindow} window
    * @param {Info} info
    */
-  renderCompact(geometry, { visited, scale, cursor }, window, info) {
+  renderCompact(geometry, { visited, scale, cursor, recording }, window, info) {
     const end = visited[scale];
     return [
-      renderMoments(geometry, cursor, this.clock),
+      renderMoments(geometry, cursor, recording?.formatTime),
       renderLanes(geometry, end),
       renderRoles(geometry, window, info, end, null),
     ];
@@ -386,7 +380,7 @@ export class Overview extends BaseElement {
  * Renders a line and a label for each moment of a compact timeline.
  * @param {Geometry} geometry
  * @param {number} cursor
- * @param {Overview["clock"]} clock
+ * @param {(at: number) => string} [clock] formats a wall-clock time, for a run that can be compared with other records
  */
 function renderMoments({ moments, bottom, left, right }, cursor, clock) {
   return moments.map(({ at, text, isFailure }, n) => {

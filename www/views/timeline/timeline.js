@@ -192,6 +192,7 @@ export class Timeline extends BaseElement {
   disconnectedCallback() {
     super.disconnectedCallback();
     this.stopTheme?.();
+    this.player?.setDiagramWidth(0);
   }
 
   /** @returns {import("./futures-curve.js").Axis} */
@@ -216,11 +217,7 @@ export class Timeline extends BaseElement {
     this.size = { width, height };
     this.font = getComputedStyle(this).fontFamily;
 
-    const { player } = this;
-    if (player && width > 0 && width !== player.pixels) {
-      player.pixels = width;
-      player.refresh();
-    }
+    if (width > 0) this.player?.setDiagramWidth(width);
     this.redraw();
   }
 

@@ -46,8 +46,8 @@ export function yOf({ top, row }, lane) {
  * @param {Pick<Chart, "width" | "top" | "row">} size
  */
 export function chartOf(player, size) {
-  if (!player?.window || !player.info || size.width < 20) return null;
-  const { window, info, view, cursor, scale } = player;
+  if (!player?.diagram || !player.info || size.width < 20) return null;
+  const { diagram: window, info, view, cursor, scale } = player;
   const at = playheadAt(scale, cursor);
   const pixel = view.span / size.width / (globalThis.devicePixelRatio || 1);
   const from = Math.round(view.from / pixel) * pixel;

@@ -121,8 +121,8 @@ export class ProgramCluster extends RunElement {
       if (review) await engine.do("seek", 0);
 
       await this.show(program, review?.violation ? review : null, async () => {
-        if (info.openAt) await player.goTo({ at, position });
-        else if (review?.violation) await player.goTo(review.lastWorking ?? review.sign ?? review.end);
+        if (info.openAt) await player.seekMoment({ at, position });
+        else if (review?.violation) await player.seekMoment(review.lastWorking ?? review.sign ?? review.end);
         else await toFirstStep(player);
         await sandbox.arrive();
       });
@@ -144,7 +144,7 @@ export class ProgramCluster extends RunElement {
     // The new code may send more or fewer messages, so positions only matter where time doesn't pass.
     const moment = { at, position: at === 0 || player.scale === "steps" ? position : Infinity };
     const stepNumber = pause ? story.now : -1;
-    const wasPlaying = player.clock.state === "passes" || position === this.interruptedAt;
+    const wasPlaying = player.clock.state === "playing" || position === this.interruptedAt;
 
     try {
       const review = await this.whileHeld(async () => {
@@ -153,7 +153,7 @@ export class ProgramCluster extends RunElement {
 
         await this.show(program, isWhole ? review : null, async () => {
           const step = story.steps[stepNumber];
-          await (step ? toStep(player, step.line) : player.goTo(moment));
+          await (step ? toStep(player, step.line) : player.seekMoment(moment));
           this.sandbox.violations = player.frame?.checks.broken.length ?? 0;
           this.replayedAt = player.frame?.position ?? -1;
         });
@@ -201,11 +201,8 @@ export class ProgramCluster extends RunElement {
     this.script = await engine.do("text");
 
     await this.beginRun(async () => {
-      if (failure && player.info && failure.end.position <= MAX_BY_EVENT) {
-        player.info.byHand = true;
-        await player.setScale("steps");
-      }
-      if (failure) await player.goTo(failure.end);
+      if (failure && failure.end.position <= MAX_BY_EVENT) await player.countInEvents();
+      if (failure) await player.seekMoment(failure.end);
       await seek();
     });
   }
@@ -237,7 +234,7 @@ export class ProgramCluster extends RunElement {
 
   /** @param {Moment} moment */
   visit({ position }) {
-    return this.reportErrors(this.player.go(["seek", [position]]));
+    return this.reportErrors(this.player.seek(["seek", [position]]));
   }
 
   /** @param {number} now */
@@ -269,7 +266,7 @@ export class ProgramCluster extends RunElement {
    */
   async followEvent(frame) {
     const { player, engine } = this;
-    const wanted = player.clock.state === "passes" && player.scale === "time" ? null : frame;
+    const wanted = player.clock.state === "playing" && player.scale === "time" ? null : frame;
     if (wanted === this.described) return;
 
     Object.assign(this, { described: wanted, isDescribing: wanted !== null });

@@ -28,8 +28,7 @@ export class Details {
     const isOpen = player.frame !== null && isWanted && !modes.isProjected;
     if (isOpen && !this.render) this.page.reportErrors(this.load());
 
-    player.showsAll = !(isOpen && this.render);
-    return !player.showsAll;
+    return isOpen && this.render !== null;
   }
 
   async load() {

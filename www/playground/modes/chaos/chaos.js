@@ -44,13 +44,13 @@ export class Chaos {
 
   /** Schedules the next fault. Playback won't skip past that deadline. */
   wait() {
-    this.player.deadline = this.player.at + MIN_DELAY + this.draw(MAX_EXTRA_DELAY);
+    this.player.setDeadline(this.player.at + MIN_DELAY + this.draw(MAX_EXTRA_DELAY));
   }
 
   end() {
     this.hasEnded = true;
     this.player.setSpeed(this.speedBefore);
-    this.player.deadline = Number.POSITIVE_INFINITY;
+    this.player.setDeadline(Number.POSITIVE_INFINITY);
   }
 
   /** Injects the next fault if it's due. */

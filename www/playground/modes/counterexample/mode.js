@@ -204,7 +204,7 @@ export class Counterexample extends VisitingMode {
 
     this.show({ shows: "watch" });
     await this.visit({ text: beats?.run ?? found.text });
-    await player.go(["seek", [from ?? beats?.first ?? 0]]);
+    await player.seek(["seek", [from ?? beats?.first ?? 0]]);
     const end = beats?.all.at(-1)?.frame.position ?? Number.POSITIVE_INFINITY;
     player.playTo((frame) => frame.position >= end || frame.harm?.reachesClient === true);
   }
@@ -217,8 +217,8 @@ export class Counterexample extends VisitingMode {
 
     this.show({ shows: "ruled" });
     await this.visit({ text: beats.run });
-    for (const { key } of rules) await player.jump(["switchRule", [key, true]]);
-    await player.go(["seek", [beats.first]]);
+    for (const { key } of rules) await player.resetTo(["switchRule", [key, true]]);
+    await player.seek(["seek", [beats.first]]);
     const end = beats.all.at(-1)?.frame.at ?? 0;
     player.playTo(({ at }) => at >= end);
   }
@@ -232,7 +232,7 @@ export class Counterexample extends VisitingMode {
     this.task = challenge(await page.engine.do("text"), view.rules, name);
     this.show({ shows: "own", mine: null });
     await this.visit({ text: this.task });
-    await page.player.go(["run", [0]]);
+    await page.player.seek(["run", [0]]);
     if (!view.found) this.more();
   }
 
@@ -242,7 +242,7 @@ export class Counterexample extends VisitingMode {
     this.show({ shows: "mine" });
     await this.visit({ text: this.pair() });
     // The run pauses at the `goal` line, so skip past it: the user has already reached the goal.
-    await player.go(["run", [0]], ["proceed"]);
+    await player.seek(["run", [0]], ["proceed"]);
     player.playTo((frame) => violationOf(frame) !== null);
   }
 
@@ -256,7 +256,7 @@ export class Counterexample extends VisitingMode {
   async both() {
     const { page } = this;
     await this.visit({ text: this.pair() });
-    await page.player.go(["seek", [this.mine.end]]);
+    await page.player.seek(["seek", [this.mine.end]]);
     const { share } = await track(import("../../app/share.js"));
     await share(page);
   }

@@ -8,7 +8,7 @@ import { startHost } from "../../../engine/worker-host.js";
 import { html } from "../../../ui/element.js";
 import { Losses } from "../../../views/player/losses.js";
 import { ALONE } from "../../../views/player/story/content.js";
-import { markOf } from "../../../views/player/time/stretch.js";
+import { markOf } from "../../../views/player/time/story-pace.js";
 import { copyChallenge } from "../run/copy-links.js";
 import { VisitingMode } from "../visiting-mode.js";
 
@@ -241,7 +241,7 @@ async function frameAt(engine, line) {
  * @param {Frame} end
  */
 export async function playToLoss(player, end) {
-  await player.go(["seekLine", [player.info?.story[0].line]]);
-  player.goal = { ...markOf(-1, end), within: WITHIN_MS };
+  await player.seek(["seekLine", [player.info?.story[0].line]]);
+  player.storyPace.headFor({ ...markOf(-1, end), within: WITHIN_MS });
   player.playTo(({ scriptDone }) => scriptDone);
 }

@@ -97,7 +97,7 @@ export class TooLate {
 
   /** @param {number} position */
   goTo(position) {
-    return this.page.reportErrors(this.page.player.go(["seek", [position]]));
+    return this.page.reportErrors(this.page.player.seek(["seek", [position]]));
   }
 
   /**

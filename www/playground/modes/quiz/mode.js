@@ -209,7 +209,7 @@ export class RuleQuiz extends VisitingMode {
   async showAll() {
     const { page } = this;
     page.engine.hideAnswer = null;
-    await page.player.go();
+    await page.player.seek();
     page.sandbox.data.refreshSoon(); // the tabs can show everything now
     page.drawSoon();
   }

@@ -231,11 +231,11 @@ export class RunMode {
   /** @param {Move} name */
   move(name) {
     const { player, story, modes, reportErrors } = this.page;
-    const { isPlaying: playing, isAtItsEnd } = player;
+    const { isPlaying: playing, isReplayOver } = player;
 
     if (name === "back" && (modes.actOf(name) || !modes.picture)) return reportErrors(this.do(name));
     if (modes.picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
-    const takesSpace = !playing && (isAtItsEnd || story.takesSpace);
+    const takesSpace = !playing && (isReplayOver || story.takesSpace);
     if (name === "go" || (name === "toggle" && takesSpace)) return this.bar?.press();
     return reportErrors(move(player, name === "toggle" ? "play" : name));
   }
@@ -294,8 +294,7 @@ export class RunMode {
     page.notify("");
     if (!(await page.open(source, false))) return;
 
-    page.player.visited = visited;
-    await page.player.refresh();
+    await page.player.restoreVisited(visited);
     page.sandbox.select({ tab });
     this.bar?.focusButton();
   }
@@ -307,6 +306,6 @@ export class RunMode {
   async showWhatIf({ line, answer }) {
     const { engine, player } = this.page;
     const isOpen = await this.visit({ text: await engine.do("asTold", line, answer) }, true);
-    if (isOpen) player.isWhatIf = true;
+    if (isOpen) player.markAsWhatIf();
   }
 }

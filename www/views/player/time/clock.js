@@ -1,9 +1,9 @@
 // The state machine that decides whether playback is running. The rest of the page only sends it events.
 
 /**
- * `rests`: idle until something happens. `passes`: playing. `leads`: navigating to a position from which
- * playback may resume. `paused`: stopped by the user.
- * @typedef {"rests" | "passes" | "leads" | "paused"} State
+ * An `idle` clock starts when the user acts, but one that they have `paused` doesn't. While it is `seeking`, the
+ * cursor is moving to a position from which playback may resume.
+ * @typedef {"idle" | "playing" | "seeking" | "paused"} State
  */
 
 /**
@@ -11,14 +11,14 @@
  * @type {Record<string, { to: State, from?: State[] }>}
  */
 const EVENTS = {
-  play: { to: "passes" },
-  go: { to: "leads" },
+  play: { to: "playing" },
+  go: { to: "seeking" },
   stop: { to: "paused" },
-  leave: { to: "rests" },
-  act: { to: "passes", from: ["rests", "passes"] }, // acting while paused doesn't resume playback
-  arrive: { to: "passes", from: ["leads"] },
-  jump: { to: "rests", from: ["rests", "passes"] },
-  rest: { to: "rests", from: ["rests", "passes", "leads"] },
+  leave: { to: "idle" },
+  act: { to: "playing", from: ["idle", "playing"] }, // acting while paused doesn't resume playback
+  arrive: { to: "playing", from: ["seeking"] },
+  jump: { to: "idle", from: ["idle", "playing"] },
+  rest: { to: "idle", from: ["idle", "playing", "seeking"] },
 };
 
 export class Clock {
@@ -26,7 +26,7 @@ export class Clock {
   constructor(onchange) {
     this.onchange = onchange;
     /** @type {State} */
-    this.state = "rests";
+    this.state = "idle";
     /**
      * The reasons why playback is temporarily held, such as an open menu or a pending engine response.
      * @type {string[]}
@@ -59,12 +59,12 @@ export class Clock {
   }
 
   /** True while simulated time is advancing on screen. */
-  get passes() {
-    return this.state === "passes" && this.holds.length === 0;
+  get isRunning() {
+    return this.state === "playing" && this.holds.length === 0;
   }
 
   /** True if playback is running or about to start. */
   get isPlaying() {
-    return this.passes || this.state === "leads";
+    return this.isRunning || this.state === "seeking";
   }
 }

@@ -5,20 +5,20 @@ import { Clock } from "./clock.js";
  * The events that bring a clock into each state.
  * @type {Record<string, Parameters<Clock["send"]>[0][]>}
  */
-const WAYS = { rests: [], passes: ["play"], leads: ["go"], paused: ["play", "stop"] };
+const WAYS = { idle: [], playing: ["play"], seeking: ["go"], paused: ["play", "stop"] };
 
 /** Each transition: the initial state, the event and the resulting state. */
 const STEPS = [
-  "rests act passes",
-  "passes jump rests",
-  "passes rest rests",
+  "idle act playing",
+  "playing jump idle",
+  "playing rest idle",
   "paused act paused", // a user who paused playback has to resume it
   "paused rest paused",
-  "paused play passes",
-  "paused leave rests",
-  "leads jump leads",
-  "leads arrive passes",
-  "rests arrive rests", // a navigation that was stopped doesn't resume playback on arrival
+  "paused play playing",
+  "paused leave idle",
+  "seeking jump seeking",
+  "seeking arrive playing",
+  "idle arrive idle", // a navigation that was stopped doesn't resume playback on arrival
   "paused arrive paused",
 ].map((step) => step.split(" "));
 
@@ -33,7 +33,7 @@ test("playback is held until the last hold is released", () => {
   clock.send("play");
   for (const hold of ["menu", "answer", "answer"]) clock.hold(hold);
   for (const hold of ["menu", "answer"]) clock.release(hold);
-  expect(clock.passes).toBe(false);
+  expect(clock.isRunning).toBe(false);
   clock.release("answer");
-  expect(clock.passes).toBe(true);
+  expect(clock.isRunning).toBe(true);
 });

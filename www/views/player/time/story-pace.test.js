@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { linesAfter, markOf, Stretch } from "./stretch.js";
+import { linesAfter, markOf, Stretch } from "./story-pace.js";
 
 const mark = (/** @type {string} */ leader) => ({ line: 7, at: 9_000, position: 40, moment: 12, leader });
 
