@@ -1,6 +1,7 @@
 import { violations, violationsIn, violationsInAnyLight } from "./support/axe.js";
 import {
   chooseInHeader,
+  chooseOption,
   clock,
   follow,
   goOn,
@@ -10,10 +11,9 @@ import {
   lead,
   open,
   openHeld,
-  openHistory,
+  playhead,
   SMALL_CLUSTER,
   server,
-  showLogs,
   step,
 } from "./support/cluster.js";
 import { playFor, settled } from "./support/playback.js";
@@ -55,8 +55,8 @@ test("every control can be reached with Tab", async ({ page }) => {
   await open(page);
   await lead(page);
   let missing = [
-    /^n1, /,
-    /^n3, /,
+    /^n1 /,
+    /^n3 /,
     /^client/,
     /Break it/,
     /Write x=/,
@@ -139,9 +139,9 @@ test("nothing is clipped, overlapping or off screen at any screen size", async (
     expect(await clippedInTopBar(page), size).toEqual([]);
     const parts = [
       "header",
-      "playground-stage",
+      "main .picture",
       "playground-story",
-      ...(height > 520 ? ["playground-rows"] : []), // hidden on short screens
+      ...(height > 520 ? ["section.steps"] : []), // hidden on short screens
     ];
     const boxes = await Promise.all(
       parts.map(async (part) => ({ part, ...(await page.locator(part).boundingBox()) })),
@@ -160,23 +160,24 @@ test("nothing is clipped, overlapping or off screen at any screen size", async (
   }
 });
 
-test("on a phone, the logs open on request and don't cover anything", async ({ page }) => {
+test("on a phone, the message diagram leaves a lesson's logs and answers uncovered", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await open(page, "#a-leader-makes-six-messy-logs-its-own/3");
-  await showLogs(page);
+  await chooseOption(page, "Message diagram");
   for (const name of [/^n1/, /^n7/]) await page.getByRole("row", { name }).click({ trial: true });
   await goOn(page).click({ trial: true });
+  expect(await violations(page)).toEqual([]);
 });
 
-test("choosing a server's point of view by key or from the list dims the others", async ({ page }) => {
-  await open(page);
+test("choosing a server's point of view by key or from the menu dims the others", async ({ page }) => {
+  const seen = page.locator("playground-stage .server:not(.unseen)");
+  await open(page, SMALL_CLUSTER);
   await lead(page);
-  const eye = page.getByLabel("See as");
   await page.keyboard.press("2");
-  await expect(eye).toHaveValue("n2");
-  await openHistory(page);
-  await eye.selectOption("n1");
-  await expect(page.locator("playground-stage .server.unseen")).toHaveCount(2);
+  await expect(seen).toHaveText([/n2/]);
+
+  for (const names of [["Message diagram"], ["See as…", "n1"], ["Ring"]]) await chooseOption(page, ...names);
+  await expect(seen).toHaveText([/n1/]);
   expect(await violations(page)).toEqual([]);
 });
 
@@ -191,6 +192,6 @@ test("motion and colours follow the system settings, and the user can override t
   await chooseInHeader(page, "Switch theme");
   expect(await ground()).not.toBe(dark);
   await page.reload();
-  await expect(clock(page)).toBeVisible();
+  await expect(playhead(page)).toBeVisible();
   expect(await ground()).not.toBe(dark);
 });

@@ -1,4 +1,4 @@
-import { caption, choose, clock, goOnTo, lead, openHeld, server } from "./support/cluster.js";
+import { caption, choose, goOnTo, lead, openHeld, playhead, server } from "./support/cluster.js";
 import { expect, test } from "./support/playground.js";
 
 test("the page's built-in security policy blocks inline scripts", { tag: "@everyday" }, async ({
@@ -33,6 +33,6 @@ test("a user crashes the leader, sees another server take over and restarts the 
   await choose(page, server(page, leader), /^Restart/);
   await expect(server(page, leader)).not.toHaveAccessibleName(/down/);
   await page.keyboard.press("Home");
-  await expect(clock(page)).toHaveText("0 ms");
+  await expect(playhead(page)).toHaveAttribute("aria-valuenow", "0");
   await expect(server(page, leader)).not.toHaveAccessibleName(/down/);
 });

@@ -7,6 +7,7 @@
 export const PORTRAIT = "(max-width: 519px), (max-width: 899px) and (orientation: portrait)";
 /** A short window, such as a phone in landscape or a small iframe. */
 export const LOW = "(max-height: 520px) and (orientation: landscape)";
+const portrait = globalThis.matchMedia?.(PORTRAIT);
 const low = globalThis.matchMedia?.(LOW);
 const reducedMotion = globalThis.matchMedia?.("(prefers-reduced-motion: reduce)");
 
@@ -20,6 +21,6 @@ export function hasMouse() {
   return globalThis.matchMedia?.("(any-hover: hover)").matches ?? false;
 }
 
-export function isLow() {
-  return low?.matches ?? false;
+export function windowSize() {
+  return low?.matches ? "low" : portrait?.matches ? "portrait" : "wide";
 }

@@ -15,7 +15,7 @@ const onSite = freshTest.extend({
     const site = await countingServer();
     await page.goto(`${site.address}${LESSON}`);
     await expect(step(page)).toHaveText(/^Step 3 /);
-    await expect(page.locator("playground-transport")).toBeVisible();
+    await expect(page.getByRole("group", { name: "Playback" })).toBeVisible();
     await settled(page);
     await use(site);
     await page.close();

@@ -97,7 +97,6 @@ test("a server whose log has ended is drawn as silent, and the timeline uses the
   await expect(server("etcd-2")).not.toContainText(/silent|down/);
   await expect(server("etcd-3")).toContainText("down");
 
-  await page.getByRole("button", { name: "Hide the diagram" }).click();
   await expect(page.locator("playground-overview .name")).toHaveText(["etcd-1", "etcd-2", "etcd-3"]);
 });
 

@@ -10,7 +10,7 @@ import {
   open,
   proceed,
   server,
-  showLogs,
+  toSandbox,
 } from "../support/cluster.js";
 import { playUntil } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
@@ -51,7 +51,7 @@ test("the page explains why there is no leader and why an entry isn't committed"
     page.evaluate((calls) => document.querySelector("consensus-app").act(...calls), calls);
   await act(...others.map((name) => ["crash", [name]]), ["submit", ["c1", leader, "set y=2"]]);
   const entry = page.locator("playground-log-grid .cell", { hasText: "y=2" }).first();
-  await showLogs(page);
+  await toSandbox(page);
   await goOnTo(page, entry);
   await entry.click();
   await expect(box(page)).toContainText(`${others[0]} is down.`);

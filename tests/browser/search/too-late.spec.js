@@ -26,7 +26,6 @@ test("the curve shares the timeline's axis, the headline has the answer, and two
   await expect(futures).toContainText(/See two futures.* random runs? /s);
   await expect(futures.getByRole("button", { name: "Go to the dot" })).toHaveCount(0);
   await expect(futures.locator(".tick")).toHaveText(["100%", "50%", "0%"]);
-  await page.getByRole("button", { name: "Hide the diagram" }).click();
   const playhead = page.locator("playground-overview .playhead circle");
   const gap = async () => (await middleOf(futures.locator("circle"))) - (await middleOf(playhead));
   await expect.poll(gap).toBeCloseTo(0, 0);

@@ -1,6 +1,6 @@
 // The lanes are only repainted when they change. This test checks that they never go stale.
 
-import { chooseOption, halt, lead, openFree, openHistory, play } from "../support/cluster.js";
+import { chooseOption, halt, lead, openFree, play } from "../support/cluster.js";
 import { playFor, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -41,14 +41,12 @@ test("the lanes stay up to date after every kind of change", async ({ page }) =>
   await expectCurrent(page, "in dark mode");
   await page.locator("playground-rows .lanes").hover({ position: { x: 160, y: 60 } });
   await expectCurrent(page, "under the pointer");
-  await openHistory(page);
-  await page.getByRole("button", { name: "Show less time" }).click();
+  await chooseOption(page, "Zoom in");
   await expectCurrent(page, "zoomed in");
-  await page.evaluate(() => document.querySelector("consensus-app").player.setScale("steps"));
+  await chooseOption(page, "Count in events");
   await expectCurrent(page, "in steps");
   await page.setViewportSize({ width: 390, height: 800 });
   await expectCurrent(page, "on a phone");
-  await page.keyboard.press("Escape");
   await page.keyboard.press(",");
   await expectCurrent(page, "an event earlier");
 });

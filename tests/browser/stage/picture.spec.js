@@ -16,8 +16,6 @@ async function show(page, text, at) {
   await settled(page);
 }
 
-// A returning visitor has the message diagram open, which has its own table of logs.
-test.use({ isFirstVisit: true });
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: "reduce" }));
 
 test("the picture names a stale leader, and its menus work from the keyboard", async ({ page }) => {

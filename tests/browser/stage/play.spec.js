@@ -2,7 +2,6 @@ import { violations } from "../support/axe.js";
 import {
   ask,
   choose,
-  chooseOption,
   client,
   clock,
   goOnTo,
@@ -10,9 +9,9 @@ import {
   key,
   lead,
   openFree,
-  openHistory,
   server,
   setServers,
+  useTool,
 } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
@@ -72,10 +71,9 @@ test("two branches can be compared and are named after their actions", async ({ 
   await key(page, "Back").click();
   await key(page, "Back").click();
   await choose(page, server(page, leader), /^Pause n\d$/);
-  await chooseOption(page, "Message diagram");
-  await expect(page.getByLabel("Branch").locator("option")).toHaveText([/^n\d crashed/, /^n\d paused at /]);
-  await openHistory(page);
-  await page.getByRole("button", { name: "Compare" }).click();
+  await useTool(page, "Branches…");
+  await expect(item(page, /^n\d /)).toHaveText([/^\s*n\d crashed/, /^\s*n\d paused at /]);
+  await item(page, "Compare side by side").click();
   const both = page.locator("playground-lanes");
   await expect(page.locator("playground-story .text")).toHaveText(
     / in A, (and|but) .* in B\.$|^Both runs look the same/,
@@ -84,7 +82,8 @@ test("two branches can be compared and are named after their actions", async ({ 
   expect(await violations(page)).toEqual([]);
   await both.getByRole("button", { name: "Continue with this branch" }).click();
   await expect(both).toBeHidden();
-  await expect(page.getByLabel("Branch").locator("option:checked")).toHaveText(/^n\d crashed/);
+  await useTool(page, "Branches…");
+  await expect(item(page, /^n\d crashed/)).toBeDisabled();
 });
 
 test("a message in flight can be dropped", async ({ page }) => {

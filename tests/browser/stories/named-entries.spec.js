@@ -32,9 +32,6 @@ const SIZES = [
   { width: 844, height: 390, sample: [FIGURE_8] },
 ];
 
-// A returning visitor has the message diagram open, which replaces the lesson's own picture.
-test.use({ isFirstVisit: true });
-
 /** Shows a step, as the step list does. */
 async function showStep(page, step) {
   await page.evaluate((step) => {

@@ -29,10 +29,10 @@ test("clicking a server answers the question, and later clicks open its menu aga
   await playToOffer(page, "Back to the story");
 });
 
-test("an entry can be chosen on its server or in the log grid", async ({ page }) => {
+test("an entry can be chosen in the log grid", async ({ page }) => {
   await ask(page, "which-entry-will-be-lost");
-  const entries = page.locator("playground-stage .entry.answer");
-  await expect(entries).toHaveText(["x=2", "x=3", "x=3"]);
+  const entries = page.locator("playground-log-grid .cell.answer");
+  await expect(entries).toHaveCount(6);
   await entries.filter({ hasText: "x=3" }).first().click();
   await playUntil(page, verdict(page), "You said:");
   await playUntil(page, page.getByRole("button", { name: "See what would happen" }));

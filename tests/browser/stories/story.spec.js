@@ -7,7 +7,6 @@ import {
   choose,
   chooseInMenu,
   client,
-  clock,
   goOn,
   instant,
   open,
@@ -105,9 +104,9 @@ test("Space pauses playback, and the left arrow returns to the previous step", a
   await page.keyboard.press("Space");
   await expect(goOn(page)).toHaveText("Next");
   await settled(page);
-  const pausedAt = await clock(page).textContent();
+  const pausedAt = await instant(page);
   await playFor(page, 1_000);
-  expect(await clock(page).textContent()).toBe(pausedAt);
+  expect(await instant(page)).toBe(pausedAt);
   for (let presses = 0; presses < 2 && (await goOn(page).textContent()) !== "Crash n1"; presses += 1) {
     await page.keyboard.press("ArrowLeft"); // the first press may only rewind to the start of this step
     await settled(page);

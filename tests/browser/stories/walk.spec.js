@@ -25,8 +25,6 @@ const SIZES = [
   { name: "640 × 420, embedded", width: 640, height: 420, path: "embed.html" },
   { name: "390 × 800", width: 390, height: 800, path: "" },
 ];
-// A returning visitor has the message diagram open, which replaces the lesson screen.
-test.use({ isFirstVisit: true });
 
 const dealtTo = (size) => LESSONS.filter((_, n) => (n + SEED) % SIZES.length === size);
 const WALKS = SIZES.map((size, n) => ({ ...size, lessons: isFull ? dealtTo(n) : [SAMPLE[n]] }));

@@ -33,7 +33,8 @@ const MAX_MOMENTS = 200;
 
 /** The breadcrumb in the top bar. */
 export const path = (page) => page.getByRole("navigation", { name: "Breadcrumb" });
-export const clock = (page) => page.locator("playground-rows .clock, playground-track .clock").first();
+export const clock = (page) => page.locator("playground-track .clock");
+export const playhead = (page) => page.getByRole("slider", { name: /^Playhead/ }).first();
 export const bar = (page) => page.locator("playground-story");
 export const caption = (page) => bar(page).locator(".text");
 /** The button that advances the story. */
@@ -134,9 +135,9 @@ export async function useTool(page, name) {
   await item(page, name).click();
 }
 
-/** Chooses an item from the menu at the end of the sandbox's time bar, after any submenus that lead to it. */
+/** Chooses an item from the menu at the end of the time bar, after any submenus that lead to it. */
 export async function chooseOption(page, ...names) {
-  await page.locator(".sandbox").getByRole("button", { name: "Options" }).click();
+  await page.getByTitle("Options", { exact: true }).click();
   for (const name of names) await item(page, name).click();
   await settled(page);
 }
@@ -243,18 +244,6 @@ export async function halt(page) {
 
 /** Returns the run's current time in microseconds. */
 export const instant = (page) => page.evaluate(() => document.querySelector("consensus-app").player.at);
-
-/** Opens the History menu, which controls speed, point of view, branches and logs. */
-export function openHistory(page) {
-  return page.getByRole("button", { name: "History", exact: true }).click();
-}
-
-/** Shows the table of logs. */
-export async function showLogs(page) {
-  await openHistory(page);
-  await page.getByRole("switch", { name: "Logs" }).check();
-  await page.keyboard.press("Escape");
-}
 
 /** Chooses an item from a server's or client's menu, looking under "More…" if necessary. */
 export async function choose(page, target, name) {

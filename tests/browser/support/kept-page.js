@@ -81,14 +81,9 @@ async function clear({ page, storage }) {
   await page.setViewportSize(SIZE);
 }
 
-/**
- * Marks the user as a returning visitor who has opened the history details, so that all controls are shown.
- */
+/** Marks the user as a returning visitor, so that all controls are shown. */
 export function knowThePage({ storage }) {
-  return storage.evaluate(() => {
-    for (const key of ["knows-the-page", "details"])
-      localStorage.setItem(`consensus-playground.${key}`, "yes");
-  });
+  return storage.evaluate(() => localStorage.setItem("consensus-playground.knows-the-page", "yes"));
 }
 
 /**

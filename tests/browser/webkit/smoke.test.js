@@ -27,8 +27,7 @@ before(async () => {
   const [address] = server.resolvedUrls.local;
   await webkit.open(address);
   await webkit.run(() => {
-    for (const key of ["knows-the-page", "details"])
-      localStorage.setItem(`consensus-playground.${key}`, "yes"); // show all controls immediately
+    localStorage.setItem("consensus-playground.knows-the-page", "yes"); // show all controls immediately
   });
   await webkit.open(`${address}?`);
 });
@@ -39,19 +38,14 @@ after(async () => {
   await site?.close();
 });
 
-/** Returns the play/pause button's label and the clock's text. Runs in the page. */
+/** Returns the play/pause button's label and the run's time. Runs in the page. */
 function transport() {
-  const { shadowRoot } = document.querySelector("consensus-app");
-  const part = (name) => shadowRoot.querySelector(name).shadowRoot;
-  return {
-    name: part("playground-transport").querySelector("button").getAttribute("aria-label"),
-    clock: part("playground-rows").querySelector(".clock").textContent,
-  };
+  const { shadowRoot, player } = document.querySelector("consensus-app");
+  return { name: shadowRoot.querySelector(".playback button").getAttribute("aria-label"), clock: player.at };
 }
 
 function mainKey() {
-  const { shadowRoot } = document.querySelector("consensus-app");
-  return shadowRoot.querySelector("playground-transport").shadowRoot.querySelector("button");
+  return document.querySelector("consensus-app").shadowRoot.querySelector(".playback button");
 }
 
 test("the page opens and the cluster starts automatically", async () => {

@@ -177,7 +177,12 @@ export class HistoryMode {
     };
   }
 
-  get picture() {
+  /** @returns {import("../../playground/modes/types").Wants} */
+  get wants() {
+    return { screen: "page", picture: () => this.renderPicture() };
+  }
+
+  renderPicture() {
     if (!this.history || !this.shown) return renderDrop("Drop a file here");
     return html`<playground-history .mode=${this} .history=${this.history} .shown=${this.shown}
       .step=${this.step}></playground-history>`;

@@ -3,9 +3,9 @@
 
 import "./lines.js";
 import { VisitingMode } from "../../playground/modes/visiting-mode.js";
-import { css, html, media } from "../../ui/element.js";
+import { html } from "../../ui/element.js";
 import { formatPosition } from "../../ui/format.js";
-import { hasMouse, PORTRAIT } from "../../ui/media-queries.js";
+import { hasMouse } from "../../ui/media-queries.js";
 import { chooseFiles, dropStyles, renderDrop } from "../drop-zone.js";
 import { readSample } from "./sample.js";
 import { answer, event, question } from "./words.js";
@@ -19,30 +19,9 @@ const AROUND = 300;
 /** Placeholder servers, shown until there are logs. */
 const WAITING = html`<span class="waiting" aria-hidden="true"><i>n1</i><i>n2</i><i>n3</i></span>`;
 
-/**
- * The servers' names leave the timeline no room between the buttons on a phone, so it gets a row of its own.
- */
-const portraitStyles = css`
-  playground-story:has(playground-observed) ~ .run:has(> playground-overview) {
-    & > playground-overview {
-      grid-area: 1 / 1 / auto / -1;
-      margin: 0 0 8px;
-    }
-    & > playground-transport {
-      grid-area: 2 / 1;
-    }
-    & > .more {
-      grid-area: 2 / 3;
-      align-self: center;
-    }
-  }
-`;
-const styles = css`${dropStyles} ${media(PORTRAIT, portraitStyles)}`;
-
 export class LogsMode extends VisitingMode {
   title = "A recorded cluster";
-  backLabel = "";
-  styles = styles;
+  styles = dropStyles;
 
   /** True while the page is asking for logs. */
   isAsking = false;
@@ -190,9 +169,15 @@ export class LogsMode extends VisitingMode {
     return event(step ?? told, step?.when ?? this.formatTime(told?.at ?? at), position >= observed.lines);
   }
 
-  get picture() {
-    if (!this.isAsking) return null;
+  /** @returns {import("../../playground/modes/types").Wants} */
+  get wants() {
+    const belowButton = () => this.renderDetails();
+    return this.isAsking
+      ? { screen: "page", picture: () => this.renderDrop(), belowButton }
+      : { belowButton };
+  }
 
+  renderDrop() {
     const read = () => {
       const text = this.page.root.querySelector("textarea")?.value ?? "";
       if (text.trim()) this.page.reportErrors(this.read([new File([text], "pasted lines")]));
@@ -205,9 +190,7 @@ export class LogsMode extends VisitingMode {
     );
   }
 
-  /** @param {string} slot */
-  render(slot) {
-    if (slot !== "under") return null;
+  renderDetails() {
     const stamp = `${this.page.player.edition} ${this.showsAll} ${this.isAsking}`;
     return html`<playground-observed slot="under" .mode=${this} .stamp=${stamp}></playground-observed>`;
   }

@@ -167,18 +167,23 @@ export class PlanMode extends LinkedMode {
     return html`<p class="recommendation">${verdict || pending} ${button ?? nothing}</p>`;
   }
 
-  get picture() {
+  /** @returns {import("../../playground/modes/types").Wants} */
+  get wants() {
+    return {
+      screen: "report",
+      picture: () => this.renderPlan(),
+      belowButton: () => this.renderConfiguration(),
+    };
+  }
+
+  renderPlan() {
     return html`<playground-plan .mode=${this} .answer=${this.answer}
       .rejection=${this.rejection}></playground-plan>`;
   }
 
-  /**
-   * Renders the recommended configuration below the story bar's button.
-   * @param {string} slot
-   */
-  render(slot) {
+  renderConfiguration() {
     const configuration = this.answer?.configuration;
-    if (slot !== "under" || !configuration?.text) return null;
+    if (!configuration?.text) return null;
 
     const { alternatives, caution } = configuration;
     const others = alternatives.map(

@@ -3,7 +3,8 @@
 import { css, media } from "../../ui/element.js";
 import { PORTRAIT } from "../../ui/media-queries.js";
 
-const barAnySize = css`
+/** Styles for what the planner adds to the story bar. */
+export const barStyles = css`
   select.system {
     appearance: auto;
     max-width: 100%;
@@ -40,26 +41,6 @@ const barAnySize = css`
     color: var(--red);
   }
 `;
-
-/**
- * On a phone the answer and its configuration come first, and the map and the table scroll into view below.
- */
-const barPortrait = css`
-  playground-story:has(~ main > playground-plan) {
-    grid-area: stage;
-    height: max-content;
-    min-height: max-content;
-  }
-  :host([pictured]) main:has(> playground-plan) {
-    grid-area: words;
-    margin-top: 16px;
-    padding: 16px 0;
-    border-top: 1px solid var(--line);
-  }
-`;
-
-/** Styles for what the planner adds to the story bar. */
-export const barStyles = css`${barAnySize} ${media(PORTRAIT, barPortrait)}`;
 
 /** Lays the map out as a list of regions followed by the round trips, for screens too narrow for it. */
 const mapAsList = css`

@@ -1,6 +1,6 @@
-// The page's grid: captions on the left, the stage on the right and the timeline below the stage. On a phone
-// the captions move to the bottom. Every area keeps its space even when it's empty, so the layout never
-// shifts.
+// The first story's grid, which the poster shares and the other screens start from: captions on the left, the stage
+// on the right and the timeline below the stage. On a phone the captions move to the bottom. Every area keeps its
+// space even when it's empty, so the layout never shifts.
 
 import { css, media } from "../../ui/element.js";
 import { LOW, PORTRAIT } from "../../ui/media-queries.js";
@@ -30,10 +30,6 @@ const anySize = css`
   playground-stage {
     min-height: 0;
   }
-  main > playground-intervals {
-    justify-self: center;
-    width: min(100% - 32px, 720px);
-  }
   playground-story {
     grid-area: words;
     width: clamp(320px, 30cqw, 520px);
@@ -56,44 +52,47 @@ const anySize = css`
     min-height: 116px;
     padding: 12px 34px 0 8px;
   }
-  .run > .more {
-    display: flex;
-    gap: 16px;
-    margin-left: 16px;
-    font-size: var(--s1);
-  }
-  .run > .more button {
-    min-height: 24px;
-  }
-  :host([sandboxed]) {
-    grid-template: "bar" auto "stage" minmax(0, 1fr) / minmax(0, 1fr);
-  }
-  :host main.sandboxed {
-    display: block;
-    min-height: 0;
-  }
-  playground-transport {
-    grid-area: 1 / 1;
+  .run > .playback {
     margin-top: 12px;
-  }
-  .run:has(> playground-rows) {
-    grid-template-columns: 84px minmax(0, 1fr);
-    padding: 0 16px 8px 8px;
   }
   .run > playground-overview {
     grid-column: 2;
     margin-left: 8px;
   }
-  .run > playground-rows {
-    grid-column: 1 / -1;
+  .run > .more {
+    margin-left: 16px;
   }
-  playground-rows + .more {
-    grid-area: 1 / 2;
-    justify-self: end;
+  .more {
+    display: flex;
+    align-items: center;
+    gap: 16px;
+    font-size: var(--s1);
   }
-
-  :host([quiet]) :is(.why, .tools, playground-transport) {
-    display: none;
+  .more button {
+    min-height: 24px;
+  }
+  .playback {
+    display: flex;
+  }
+  .playback > button,
+  .more > .options {
+    display: grid;
+    place-items: center;
+    width: 28px;
+    min-height: 34px;
+    padding: 0;
+    border: 0;
+    background: none;
+  }
+  .playback > button:disabled {
+    color: var(--line);
+  }
+  .more > .options {
+    width: 36px;
+    color: var(--dim);
+  }
+  .run > .more > .options {
+    min-height: 24px;
   }
   :host([quiet]) .more {
     visibility: hidden;
@@ -101,7 +100,7 @@ const anySize = css`
 `;
 
 const portrait = css`
-  /* Long captions and content below the button scroll, so the stage and diagram keep a minimum size. */
+  /* Long captions and content below the button scroll, so the stage keeps a minimum size. */
   :host {
     overflow-y: auto;
     grid-template: "bar" auto "stage" 1fr "run" minmax(auto, max-content) "words" max-content / minmax(0, 1fr);
@@ -113,11 +112,11 @@ const portrait = css`
     width: auto;
     min-height: 292px;
   }
-  /* Answers replace the timeline so the stage keeps its size, unless the question is about the logs. */
+  /* Answers replace the timeline so the stage keeps its size. */
   playground-story[asks] {
     min-height: 348px;
   }
-  playground-story[asks] ~ .run:not(:has(> playground-rows[tabled])) {
+  playground-story[asks] ~ .run {
     display: none;
   }
   .run {
@@ -125,13 +124,7 @@ const portrait = css`
     padding: 8px 16px 0;
     grid-template: minmax(48px, max-content) / auto minmax(0, 1fr) auto;
   }
-  .run:has(> playground-rows) {
-    min-height: 160px;
-    overflow-y: auto;
-    grid-template-rows: none;
-    grid-auto-rows: max-content;
-  }
-  playground-transport {
+  .run > .playback {
     margin-top: 4px;
   }
   .lead-in {
@@ -145,6 +138,7 @@ const low = css`
     --text-height: 56%;
     width: 41vw;
   }
+  /* The live page has no bar here, and the poster must match it. */
   .run {
     display: none;
   }

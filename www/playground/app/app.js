@@ -9,6 +9,7 @@ import { Superseded } from "../../engine/errors.js";
 import { startHost } from "../../engine/worker-host.js";
 import { define } from "../../ui/element.js";
 import { errorMessage, isLost, watchParts } from "../../ui/failure.js";
+import { windowSize } from "../../ui/media-queries.js";
 import { delay, track } from "../../ui/pending.js";
 import { base, controls, printed } from "../../ui/styles.js";
 import { printAsPicture } from "../../views/pictures/print.js";
@@ -20,15 +21,15 @@ import { iconStyles } from "../sandbox/icons.js";
 import { Address } from "./address.js";
 import { appStyles } from "./app-styles.js";
 import { isReplay, mayReplay } from "./authored-story.js";
+import { DiagramChoice, loadDiagram } from "./diagram-choice.js";
 import { FirstVisit } from "./first-visit.js";
-import { lessonStyles } from "./lesson-styles.js";
 import { openLink } from "./open-link.js";
 import { pageOf } from "./page.js";
 import { pathStyles } from "./path-styles.js";
 import { findPoster, replacePoster } from "./poster.js";
+import { screenStyles } from "./screen-styles.js";
+import { screenOf } from "./screens.js";
 import { renderPage } from "./template.js";
-import { Branches } from "./timeline/branches.js";
-import { Details } from "./timeline/details.js";
 import { openStyles } from "./tools/open-styles.js";
 import { Working, workingStyles } from "./tools/working.js";
 import { openMenu } from "./top-bar.js";
@@ -58,7 +59,7 @@ export class App extends RunElement {
     printed,
     openStyles,
     iconStyles,
-    lessonStyles,
+    screenStyles,
   ];
 
   constructor() {
@@ -80,8 +81,7 @@ export class App extends RunElement {
     this.page = pageOf(this);
     this.sandbox = this.page.sandbox;
     this.firstVisit = new FirstVisit(this.page);
-    this.branches = new Branches(this.page);
-    this.details = new Details(this.page);
+    this.diagram = new DiagramChoice();
 
     /** The latest document title. */
     this.documentTitle = "";
@@ -116,7 +116,38 @@ export class App extends RunElement {
 
   /** The steps of the current story, for printing. */
   get survey() {
-    return this.page.lessonScreen.survey;
+    return this.page.lessonPicture.survey;
+  }
+
+  get screen() {
+    return screenOf(this.situation);
+  }
+
+  /** @returns {import("./screens.js").Situation} */
+  get situation() {
+    const { player, story, page, diagram, firstVisit } = this;
+    const { modes, sandbox } = page;
+    const hasSteps = story.steps.length > 0 && !sandbox.hasExperiment;
+
+    return {
+      run: {
+        kind: this.kindOfRun(hasSteps),
+        isOnStory: hasSteps && story.onStory && !story.isContinued,
+        isNarrated: (hasSteps && !story.isFree) || Boolean(player.frame?.attempt),
+      },
+      mode: { screens: modes.screens, isProjected: modes.isProjected },
+      choices: { sandbox: sandbox.isChosen, diagram: diagram.isChosen, isNew: !firstVisit.isOver },
+      size: windowSize(),
+    };
+  }
+
+  /** @param {boolean} hasSteps */
+  kindOfRun(hasSteps) {
+    const { info, isFixed } = this.player;
+    if (!info) return "none";
+    if (isFixed) return info.comparison ? "comparison" : "recording";
+    if (!hasSteps) return "free";
+    return this.page.lesson.isFirst ? "first" : "story";
   }
 
   /** Opens the run or route in the URL, or the first scenario if there is none. */
@@ -200,7 +231,7 @@ export class App extends RunElement {
    */
   async openNow(source, addsHistory, plays) {
     const { player, address } = this;
-    const { modes, lesson, lessonScreen, sandbox, run, written, firstScreen } = this.page;
+    const { modes, lesson, lessonPicture, sandbox, run, written, firstScreen } = this.page;
     player.clock.send("leave");
     firstScreen.stop();
     const waiting = setTimeout(() => player.frame && this.notify(SLOW_OPEN, true), SLOW_OPEN_MS);
@@ -215,9 +246,10 @@ export class App extends RunElement {
       modes.leave();
       await this.beginRun(async () => {
         for (const part of [run, lesson, written]) part.arrive(source);
+        if (this.diagram.isChosen && !lesson.isFirst) await loadDiagram();
         await sandbox.enter(addsHistory);
         this.story.endsFree = lesson.isFirst;
-        await lessonScreen.arrive();
+        await lessonPicture.arrive();
         if (lesson.isFirst && !this.activity.acted) await firstScreen.begin();
         else if (!isBack) await this.startStory(plays);
         if (!isBack) await lesson.toFirstStep(source);
@@ -257,7 +289,7 @@ export class App extends RunElement {
     if (!plays || isBundled) await toFirstStep(player, plays && !this.page.lesson.key);
 
     if ((!plays && !this.startsEmpty) || player.frame?.pause || player.isFixed) return;
-    if (this.page.sandbox.isWanted) this.page.sandbox.autoplay();
+    if (this.screen.name === "sandbox") this.page.sandbox.autoplay();
     else player.clock.send("play");
   }
 
@@ -297,13 +329,8 @@ export class App extends RunElement {
     return this.act(["submit", [client, target, command]]);
   }
 
-  get showsStage() {
-    return super.showsStage && !this.page.modes.picture;
-  }
-
   get hasStoryBar() {
-    const { sandbox } = this.page;
-    return !sandbox.isOpen || sandbox.isNarrated;
+    return this.screen.text !== "headline";
   }
 
   /** @param {number} now */
@@ -327,10 +354,6 @@ export class App extends RunElement {
    */
   drawAround(frame, info) {
     const { modes, firstScreen } = this.page;
-    // Draw the timeline first, because drawing text on a canvas forces the browser to recalculate any styles
-    // that have changed.
-    this.rows?.draw();
-
     const { text = "", headline = "" } = this.hasStoryBar
       ? (this.page.run.content ?? {})
       : { text: "Sandbox" };
@@ -345,7 +368,7 @@ export class App extends RunElement {
       this.titleTimer ??= delay(() => this.setDocumentTitle(), TITLE_DELAY_MS);
     this.documentTitle = documentTitle;
 
-    const isViolated = this.pictureOf(frame).isHarmed === true && !modes.picture;
+    const isViolated = this.pictureOf(frame).isHarmed === true && this.screen.picture !== "mode";
     if (!modes.cover) this.toggleAttribute("violated", isViolated);
 
     const { edition, pointOfView } = this.player;
@@ -366,18 +389,13 @@ export class App extends RunElement {
     document.title = this.documentTitle;
   }
 
-  /** @returns {import("../../views/timeline/timeline.js").Timeline | null} */
-  get rows() {
-    return this.renderRoot.querySelector("playground-rows");
-  }
-
   /**
    * The elements that show the clock.
    * @returns {Iterable<import("../../ui/element.js").BaseElement>}
    */
   get clocks() {
     return this.renderRoot.querySelectorAll(
-      "playground-track, playground-rows, playground-overview, playground-lanes, playground-lane-track",
+      ":is(playground-track, playground-rows, playground-overview, playground-lanes, playground-lane-track):defined",
     );
   }
 
@@ -393,7 +411,7 @@ export class App extends RunElement {
     const { modes, sandbox } = this.page;
     if (this.notice) this.notify("");
     else if (this.why?.why) this.why.close();
-    else if (sandbox.isOpen && !sandbox.isDefault) sandbox.close();
+    else if (sandbox.canClose) sandbox.close();
     else modes.dismiss();
   }
 
@@ -432,10 +450,13 @@ export class App extends RunElement {
   }
 
   willUpdate() {
-    this.toggleAttribute("sandboxed", this.page.sandbox.isOpen);
-    this.toggleAttribute("lesson", this.page.lessonScreen.isOpen);
-    this.toggleAttribute("pictured", this.page.modes.picture !== null);
-    if (this.cover) this.toggleAttribute("violated", this.cover.isHarmed === true);
+    const { name, text } = this.screen;
+    const { projector, isFailure = false } = this.page.modes.wants;
+    this.setAttribute("screen", name);
+    this.toggleAttribute("steady", text === "steady");
+    this.toggleAttribute("projected", projector !== undefined);
+    this.toggleAttribute("still", projector === "still");
+    if (this.cover) this.toggleAttribute("violated", isFailure);
     super.willUpdate();
   }
 

@@ -30,16 +30,24 @@ const BESIDE = { width: 820, height: 640 };
 const MAX_BESIDE = 6;
 
 /**
- * @param {Pick<Survey, "needsLogs" | "needsRing" | "isAboutLogs" | "longest">} survey
+ * @param {Pick<Survey, "hasLogs" | "needsLogs" | "needsRing" | "isAboutLogs" | "longest">} survey
  * @param {number} servers
  * @param {{ width: number, height: number }} box the size of the picture
+ * @param {boolean} [hasDiagram] true if the message diagram takes the ring's place
  * @returns {LessonLayout}
  */
-export function lessonLayout({ needsLogs, needsRing, isAboutLogs, longest }, servers, { width, height }) {
+export function lessonLayout(survey, servers, box, hasDiagram = false) {
+  const { needsLogs, needsRing, isAboutLogs, longest } = survey;
+  const { width, height } = box;
+  /** @type {LessonLayout} */
+  const tight = { arrangement: "stacked", pitch: PITCH.tight, isCompact: true };
   /** @type {LessonLayout} */
   const alone = { arrangement: "logs", pitch: PITCH.alone, isCompact: false };
-  if (!needsLogs) return { ...alone, arrangement: "ring" };
-  if (!needsRing) return alone;
+
+  // The diagram doesn't draw logs as the ring does, and needs room even where the ring has none.
+  if (!needsLogs)
+    return hasDiagram && survey.hasLogs && longest > 0 ? tight : { ...alone, arrangement: "ring" };
+  if (!needsRing) return hasDiagram ? tight : alone;
 
   const ringAbove = (/** @type {number} */ pitch) => height - HEAD - servers * pitch;
   if (width >= BESIDE.width && height < BESIDE.height && longest <= MAX_BESIDE)
@@ -51,7 +59,5 @@ export function lessonLayout({ needsLogs, needsRing, isAboutLogs, longest }, ser
     };
   if (ringAbove(PITCH.usual) - LEGEND >= ROOMY_RING)
     return { arrangement: "stacked", pitch: PITCH.usual, isCompact: false };
-  if (ringAbove(PITCH.tight) >= MIN_RING)
-    return { arrangement: "stacked", pitch: PITCH.tight, isCompact: true };
-  return alone;
+  return hasDiagram || ringAbove(PITCH.tight) >= MIN_RING ? tight : alone;
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { lessonLayout } from "./lesson-layout.js";
 
-const BOTH = { needsLogs: true, needsRing: true, longest: 4 };
+const BOTH = { hasLogs: true, needsLogs: true, needsRing: true, longest: 4 };
 
 test.each([
   ["a desktop", 5, { width: 970, height: 760 }, "stacked"],
@@ -10,4 +10,15 @@ test.each([
   ["a phone that has no room for the ring", 9, { width: 366, height: 370 }, "logs"],
 ])("a lesson that needs the ring and the logs, on %s", (_, servers, box, arrangement) => {
   expect(lessonLayout(BOTH, servers, box).arrangement).toBe(arrangement);
+});
+
+test.each([
+  ["the ring", { needsLogs: false }, "stacked"],
+  ["the ring, and has no entries", { needsLogs: false, longest: 0 }, "ring"],
+  ["the logs", { needsRing: false }, "stacked"],
+  ["both", {}, "beside"],
+])("the message diagram leaves the logs on screen in a lesson that needs %s", (_, needs, arrangement) => {
+  expect(lessonLayout({ ...BOTH, ...needs }, 5, { width: 920, height: 510 }, true).arrangement).toBe(
+    arrangement,
+  );
 });

@@ -1,4 +1,4 @@
-// The elements of the lesson screen, which the front page doesn't need.
+// The elements of a lesson, which the front page doesn't need.
 
 import "../../views/log-grid/grid.js";
 import "../../views/player/story/step-track.js";

@@ -4,6 +4,8 @@
 import { track } from "../../ui/pending.js";
 import { storedText, storeText } from "../../ui/storage.js";
 import { Sandbox } from "../sandbox/sandbox.js";
+import { loadDiagram } from "./diagram-choice.js";
+import { screenOf } from "./screens.js";
 import { renderStory } from "./template.js";
 
 /** @import { App } from "./app.js" */
@@ -18,11 +20,11 @@ export class PageSandbox extends Sandbox {
   constructor(app) {
     super(app, {
       start: (text) => app.openText(text, false),
-      isWanted: () => this.isWanted,
+      isWanted: () => app.screen.name === "sandbox",
       renderStory: () => (app.hasStoryBar ? renderStory(app) : null),
-      renderDiagram: (height) => (app.details.areOpen ? app.details.render?.(app, height) : null),
-      open: () => this.isWanted || this.setChosen(true),
-      exit: () => (this.isChosen && !this.isDefault ? () => this.close() : null),
+      loadDiagram,
+      open: () => this.host.isWanted() || this.setChosen(true),
+      exit: () => (this.canClose ? () => this.close() : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
       written: () => app.page.written,
@@ -31,7 +33,6 @@ export class PageSandbox extends Sandbox {
     this.app = app;
     /** True if the user has taken a story or a mode into the sandbox. */
     this.isChosen = app.address.has(OPTION);
-    this.isHidden = false;
     if (storedText(EDITING, "sessionStorage")) this.tab = "text";
   }
 
@@ -41,29 +42,11 @@ export class PageSandbox extends Sandbox {
     storeText(EDITING, this.tab === "text" ? "yes" : "", "sessionStorage");
   }
 
-  /**
-   * True if a mode has its own text for this run. A mode that outlives runs only does while it has a result.
-   */
-  get hasSpeakingMode() {
-    return this.app.page.modes.on.some(({ words, stays, curve }) => words && (!stays || curve));
-  }
-
-  /** True if the run opens in the sandbox without being asked. */
-  get isDefault() {
-    return (this.app.story.steps.length === 0 || this.hasExperiment) && !this.hasSpeakingMode;
-  }
-
-  get isWanted() {
-    const { player, page } = this.app;
-    const isInteractive = player.info !== null && !player.isFixed && !page.modes.cover && !page.modes.picture;
-    return isInteractive && (this.isChosen || (this.isDefault && !this.isHidden));
-  }
-
-  /** True if a story, a puzzle or a mode has something to say that the sandbox's headline doesn't. */
-  get isNarrated() {
-    const { story, player } = this.app;
-    const isInStory = story.steps.length > 0 && !story.isFree && !this.hasExperiment;
-    return isInStory || Boolean(player.frame?.attempt) || this.hasSpeakingMode;
+  /** True if the user has taken a story or a mode into the sandbox, and can go back to it. */
+  get canClose() {
+    const { situation } = this.app;
+    const unchosen = { ...situation, choices: { ...situation.choices, sandbox: false } };
+    return this.isOpen && screenOf(unchosen).name !== "sandbox";
   }
 
   /** @param {boolean} isChosen */
@@ -72,21 +55,6 @@ export class PageSandbox extends Sandbox {
     this.isChosen = isChosen;
     this.app.address.setOption(OPTION, isChosen);
     this.app.redraw();
-  }
-
-  /**
-   * Keeps the sandbox from flashing up between a plain cluster and the mode that is about to open on top of
-   * it.
-   * @param {() => Promise<unknown>} opening
-   */
-  async hideWhile(opening) {
-    this.isHidden = true;
-    try {
-      await opening();
-    } finally {
-      this.isHidden = false;
-      this.app.redraw();
-    }
   }
 
   /** Returns to the story or mode, if there is one. */

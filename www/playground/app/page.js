@@ -3,7 +3,7 @@
 import { Modes } from "../modes/modes.js";
 import { RunMode } from "../modes/run/mode.js";
 import { FirstScreen } from "./first-screen.js";
-import { LessonScreen } from "./lesson-screen.js";
+import { LessonPicture } from "./lesson-picture.js";
 import { PageSandbox } from "./page-sandbox.js";
 import { ShownLesson } from "./shown-lesson.js";
 import { TextOfRun } from "./text-of-run.js";
@@ -41,7 +41,7 @@ export function pageOf(app) {
 
   page.modes = new Modes(page);
   page.lesson = new ShownLesson(page);
-  page.lessonScreen = new LessonScreen(app);
+  page.lessonPicture = new LessonPicture(app);
   page.firstScreen = new FirstScreen(page);
   page.sandbox = new PageSandbox(app);
   page.written = new TextOfRun(page);

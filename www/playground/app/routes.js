@@ -45,10 +45,10 @@ export async function openRoute(page, name, addsHistory = true) {
   if (name === "hand") return openManual(page, current, addsHistory);
 
   const [, protocol, rule] = RULE_ROUTE.exec(name) ?? [];
-  if (rule) return page.sandbox.hideWhile(() => openRule(page, protocol, rule, addsHistory));
+  if (rule) return page.modes.expect(() => openRule(page, protocol, rule, addsHistory));
 
   if (!Object.hasOwn(ROUTES, name)) return;
-  await page.sandbox.hideWhile(async () => {
+  await page.modes.expect(async () => {
     if (await page.openText(await freePlay(current), false, addsHistory)) await ROUTES[name](page);
   });
 }

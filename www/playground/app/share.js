@@ -136,7 +136,7 @@ async function storyOf(page, info, { at, position }) {
 function viewAddress({ modes, address, engine: { source }, player }) {
   const { activity } = modes;
   if (!activity) return player.frame ? "" : location.href;
-  if (!modes.picture && !(source && "files" in source)) return "";
+  if (!modes.wants.picture && !(source && "files" in source)) return "";
   if (modes.linked(address.fragment) === activity) return address.withLink(address.fragment);
   return new URL(playgroundAt(`?play=${activity}`), address.withLink("")).href;
 }
@@ -188,7 +188,7 @@ async function comparedRuns(page, address, whole) {
  * @param {string} [sentence]
  */
 async function singleRun(page, address, whole, title, sentence = "") {
-  const { question, told, rarity } = page.modes.futures ?? {};
+  const { question, told, rarity } = page.modes.wants.futures ?? {};
   const more = [question, told, rarity].filter(Boolean).join(" ");
 
   const headline = sentence.trim() ? null : await headlineOnScreen(page);
@@ -225,7 +225,7 @@ async function pictureOf({ player, engine, modes, stage }, title, sentence, head
 
   const window = await engine.do("window", ...stretchBefore(frame, info));
   const caption = sentence ? /** @type {Caption} */ ({ ...frame.caption, text: sentence }) : frame.caption;
-  const { futures } = modes;
+  const { futures } = modes.wants;
   const losses = player.losses.recent(frame, player.window?.actions);
   const moment = { frame: { ...frame, caption }, info: { ...info, title }, window, futures, losses };
 

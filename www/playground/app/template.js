@@ -1,15 +1,15 @@
-// The page's template: the top bar, and below it the sandbox, a lesson, or another story with its stage and
-// timeline. Events are handled by the app's methods.
+// The page's template. It renders the header and the parts that the current screen asks for (see screens.js).
 
-import "../../views/timeline/overview.js";
 import { SHARED } from "../../content/glossary.js";
 import { html, nothing } from "../../ui/element.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { STORY } from "../../views/stage/presets.js";
-import { renderPlayback, renderTools } from "./tools/tools.js";
-import { renderBar } from "./top-bar.js";
+import { renderBar } from "./bar.js";
+import { renderTools } from "./tools/tools.js";
+import { renderHeader } from "./top-bar.js";
 
 /** @import { App } from "./app.js" */
+/** @import { Screen } from "./screens.js" */
 
 /**
  * The labels of the links to the tabs that a story can point at.
@@ -23,12 +23,10 @@ const TAB_LINKS = {
 
 /** @param {App} app */
 export function renderPage(app) {
-  const { page } = app;
-  const { modes, sandbox } = page;
+  const { page, screen } = app;
   return html`
-    ${renderBar(page, sandbox.renderSetup())}
-    ${sandbox.isOpen ? renderSandbox(app) : renderStoryScreen(app)}
-    ${modes.render("page")}
+    ${renderHeader(page, page.sandbox.renderSetup())}
+    ${screen.picture === "sandbox" ? renderSandbox(app) : renderColumns(app, screen)}
     <div @dismiss=${app.onDismiss}>${app.dialog}</div>`;
 }
 
@@ -36,7 +34,8 @@ export function renderPage(app) {
  * Renders the sandbox, and handles the events from its tabs that only the page can.
  * @param {App} app
  */
-function renderSandbox({ page }) {
+function renderSandbox(app) {
+  const { page } = app;
   /** @type {(handler: (detail: any) => unknown) => (event: CustomEvent) => unknown} */
   const handle = (handler) => (event) => page.reportErrors(Promise.resolve(handler(event.detail)));
 
@@ -45,89 +44,45 @@ function renderSandbox({ page }) {
       @rewrite=${() => page.address.onAct()}
       @write=${handle((text) => page.written.play(text))}
       @breaks=${handle((request) => page.modes.open("counterexample", request))}>
-      ${page.sandbox.render()}
+      ${page.sandbox.isOpen ? page.sandbox.render() : app.renderNotice()}
     </main>`;
 }
 
-/** @param {App} app */
-function renderStoryScreen(app) {
-  const { player, page } = app;
-  const { modes } = page;
-  const lesson = page.lessonScreen.isOpen ? page.lessonScreen : null;
-  const status = player.frame || modes.cover || !app.busy ? nothing : "Starting the engine…";
+/**
+ * Renders the text next to the picture, and the bar below them.
+ * @param {App} app
+ * @param {Screen} screen
+ */
+function renderColumns(app, screen) {
+  const { modes } = app.page;
+  const status = app.player.frame || modes.cover || !app.busy ? nothing : "Starting the engine…";
 
   return html`
     ${renderStory(app)}
     <main aria-label=${modes.on.find(({ title }) => title)?.title ?? nothing}>
       <div class="marks">${renderMarks(app)} ${app.renderNotice()}</div>
-      ${lesson && !modes.picture ? lesson.renderPicture() : renderStage(app)}
-      ${renderPicture(app)}
+      ${renderPicture(app, screen)}
       <playground-loading class="wait" role="status">${status}</playground-loading>
       ${app.menus?.render() ?? nothing}
     </main>
-    ${lesson?.renderBar() ?? (modes.picture ? nothing : renderRun(app))}
+    ${renderBar(app, screen)}
     ${app.renderWhy()}`;
 }
 
 /**
- * Renders the stage of a run that isn't a lesson. The first story doesn't mention terms, so it leaves them
- * out until the user goes their own way or asks why something happened.
  * @param {App} app
+ * @param {Screen} screen
  */
-function renderStage({ page, player, why }) {
+function renderPicture(app, { picture, hasDiagram }) {
+  const { page, player, why } = app;
+  const diagram = hasDiagram ? app.renderDiagram() : null;
+  if (picture === "mode") return page.modes.wants.picture?.() ?? nothing;
+  if (picture === "lesson") return page.lessonPicture.render(diagram);
+
+  // The first story doesn't mention terms, so it leaves them out until the user goes their own way or asks why.
   const isIntroduction = page.lesson.isFirst && (player.frame?.onStory ?? true) && !why?.why;
   const preset = { ...STORY, terms: !isIntroduction };
-  return html`<playground-stage .fixed=${player.isFixed} .preset=${preset}></playground-stage>`;
-}
-
-/**
- * Renders a mode's picture, which replaces the stage.
- * @param {App} app
- */
-function renderPicture({ page }) {
-  const { picture } = page.modes;
-  const pick = (/** @type {CustomEvent<number>} */ { detail }) =>
-    page.reportErrors(page.run.do("pick", detail));
-  return picture && "lay" in picture
-    ? html`<playground-pictures .view=${picture} @pick=${pick}></playground-pictures>`
-    : (picture ?? nothing);
-}
-
-/**
- * Renders the timeline and the playback controls.
- * @param {App} app
- */
-function renderRun(app) {
-  const { player, page, details } = app;
-  const { areOpen } = details;
-  const overview = html`<playground-overview compact labelled .player=${player} .stamp=${app.stamp}></playground-overview>`;
-
-  return html`
-    <section class="run" aria-label="History">
-      ${renderPlayback(page)}
-      ${areOpen ? details.render?.(app) : overview}
-      ${renderMore(app)}
-      ${page.modes.render("history")}
-    </section>`;
-}
-
-/**
- * Renders the links next to the timeline. A read-only run can't go to the sandbox, so it has its own switch
- * for the message diagram.
- * @param {App} app
- */
-function renderMore({ player, page, details }) {
-  const hasSwitch = player.isFixed || details.areWanted;
-  const toSandbox = html`<button class="plain" @click=${() => page.reportErrors(page.sandbox.reveal("events"))}
-    aria-label="Open in Sandbox"><span class="lead-in">Open in </span>Sandbox</button>`;
-  const label = details.areWanted ? "Hide the diagram" : "Message diagram";
-  const diagramSwitch = html`<button class="plain" @click=${() => details.toggle()}>${label}</button>`;
-
-  return html`
-    <span class="more">
-      ${player.isFixed ? nothing : toSandbox}
-      ${hasSwitch ? diagramSwitch : nothing}
-    </span>`;
+  return diagram ?? html`<playground-stage .fixed=${player.isFixed} .preset=${preset}></playground-stage>`;
 }
 
 /**
@@ -137,6 +92,7 @@ function renderMore({ player, page, details }) {
 export function renderStory(app) {
   const { run, modes } = app.page;
   const { content } = run;
+  const { screen } = app;
   const { info } = app.player;
   const glossary = info?.comparison ? SHARED : (info?.protocol.key ?? "");
   // In a diagnosis, “log” means a log file, so the glossary's definitions would mislead.
@@ -150,11 +106,11 @@ export function renderStory(app) {
   };
 
   return html`
-    <playground-story .content=${content} .protocol=${hasGlossary ? glossary : ""}
+    <playground-story ?steady=${screen.text === "steady"} .content=${content} .protocol=${hasGlossary ? glossary : ""}
       @go=${handle} @back=${handle} @answer=${handle} @whatif=${handle} @step=${handle}>
-      ${renderWhy(app, content)}
-      ${app.page.sandbox.isOpen ? nothing : renderTools(app.page)}
-      ${modes.render("under")}
+      ${screen.hasTools ? renderWhy(app, content) : nothing}
+      ${screen.picture === "sandbox" ? nothing : renderTools(app.page, screen)}
+      ${modes.wants.belowButton?.() ?? nothing}
     </playground-story>
     <p class="sr" aria-live="polite">${spokenOf(content)}</p>`;
 }

@@ -16,7 +16,7 @@ import { chooser, icon, renderOptions } from "./top-menu.js";
  * @param {Page} page
  * @param {unknown} [controls] the current view's own controls, shown before Help and Share
  */
-export function renderBar(page, controls = nothing) {
+export function renderHeader(page, controls = nothing) {
   const section = sectionOf(page);
   const here = SECTIONS.find(({ key }) => key === section);
 

@@ -35,25 +35,27 @@ export function chooser(page) {
 export function renderOptions(page) {
   const { modes, player } = page;
   const choose = chooser(page);
-  const showsRun = !modes.cover && !isInSandbox(page) && (!modes.picture || player.info?.comparison);
+  const showsRun = !modes.cover && !isInSandbox(page) && (!modes.wants.picture || player.info?.comparison);
   const { off = [], extra = [] } = (showsRun && player.frame) || {};
 
   const changes = changesOf({ off, extra });
   const rules = [...off.map(({ words }) => `Off: ${words}`), ...extra.map(({ words }) => `Added: ${words}`)];
-  const choices = modes.render("cluster").filter((part) => part && part !== nothing);
+  const { menu } = modes.wants;
   const isStart = showsRun && player.info?.title === START_TITLE && !player.info.comparison;
 
   const showRules = choose(() => page.reportErrors(page.sandbox.reveal("rules")));
   const items = [
-    ...modes.offers.map(([name, handler]) => html`<button @click=${choose(handler)}>${name}</button>`),
-    ...choices,
+    ...menu.map((one) =>
+      "render" in one ? one.render() : html`<button @click=${choose(one.open)}>${one.label}</button>`,
+    ),
     ...rules.map((rule) => html`<p>${rule}</p>`),
     ...(changes && !player.isFixed ? [html`<button @click=${showRules}>Show all rules</button>`] : []),
     ...(isStart ? otherStories(page) : []),
   ];
   if (items.length === 0) return nothing;
 
-  const subject = choices.length ? "Protocols" : isStart ? player.info?.protocol.name : "Options";
+  const subject =
+    menu.find((one) => "render" in one)?.label ?? (isStart ? player.info?.protocol.name : "Options");
   return html`
     <button class="cluster ${changes ? "off" : ""}" popovertarget="menu"
       title=${rules.join(" ") || nothing}>${changes || subject}${icon(ICONS.open)}</button>

@@ -4,6 +4,7 @@
 import "./table.js";
 import { freePlay } from "../../content/scenarios.js";
 import { html } from "../../ui/element.js";
+import { menuItem } from "../../ui/menu-item.js";
 import { isTaken, moveOf } from "../../views/player/keys.js";
 import { LinkedMode } from "../modes/linked-mode.js";
 import { isChallengeLink, linkOf, triedIn } from "./link.js";
@@ -81,18 +82,22 @@ export class BuildMode extends LinkedMode {
     this.page.redraw();
   }
 
-  /**
-   * The entries for the page's menu.
-   * @returns {[string, () => unknown][]}
-   */
-  get offers() {
+  /** @returns {import("../modes/types").Wants} */
+  get wants() {
     const { play } = this;
-    if (!play) return [];
-    return [
-      ["Open this run in the playground", () => this.openRun(play.session.run)],
-      ["Restart the game", () => play.begin([""], { isOwn: play.isOwn, isRestart: true })],
-      ["Leave the game", () => this.dismiss()],
-    ];
+    if (!play) return {};
+
+    return {
+      screen: "game",
+      picture: () => html`<playground-table .shown=${{ play }}></playground-table>`,
+      belowButton: () => renderUnder(play),
+      isFailure: play.isFailure,
+      menu: [
+        menuItem("Open this run in the playground", () => this.openRun(play.session.run)),
+        menuItem("Restart the game", () => play.begin([""], { isOwn: play.isOwn, isRestart: true })),
+        menuItem("Leave the game", () => this.dismiss()),
+      ],
+    };
   }
 
   /**
@@ -105,16 +110,6 @@ export class BuildMode extends LinkedMode {
 
   get acts() {
     return this.play ? actsOf(this.play) : {};
-  }
-
-  get picture() {
-    const { play } = this;
-    return play && html`<playground-table .shown=${{ play }}></playground-table>`;
-  }
-
-  /** True while the page has the failure background. */
-  get isHarmed() {
-    return this.play?.isFailure === true;
   }
 
   /** @param {KeyboardEvent} event */
@@ -135,10 +130,5 @@ export class BuildMode extends LinkedMode {
     const chooses = play?.session.state === "cards" && /^(go|toggle)$/.test(moveOf(event) ?? "");
     if (chooses && play.isProjected) play.decide();
     return chooses; // swallow the key, so that an impatient press doesn't reveal the answer
-  }
-
-  /** @param {string} location */
-  render(location) {
-    return location === "under" && this.play ? renderUnder(this.play) : null;
   }
 }

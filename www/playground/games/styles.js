@@ -21,11 +21,6 @@ export const wordStyles = css`
   .goal {
     color: var(--ink);
   }
-  /* Leaves room for all the cards on a projector. */
-  :host([present]) playground-story:has(~ main playground-table) {
-    width: 47cqw;
-    --text-height: 46%;
-  }
   .answers:has(.hands) {
     grid-template-columns: minmax(0, 1fr) 76px;
   }

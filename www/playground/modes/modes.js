@@ -1,5 +1,4 @@
-// Tracks which modes are open and forwards the page's events and queries to them, so that the page doesn't
-// need to know any mode by name.
+// Tracks which modes are open, collects what they want on screen, and forwards the page's events to them.
 
 import { addStyles } from "../../ui/element.js";
 import { isTaken } from "../../views/player/keys.js";
@@ -8,7 +7,7 @@ import { MODES } from "./registry.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Content } from "../../views/player/story/story-bar.js" */
-/** @import { Entry, Mode, Page } from "./types" */
+/** @import { Entry, Mode, Page, Wants } from "./types" */
 
 export class Modes {
   /**
@@ -23,11 +22,31 @@ export class Modes {
      * @type {Map<string, Mode>}
      */
     this.loaded = new Map();
+    /** True between opening a plain cluster and the mode that it was opened for. */
+    this.isExpecting = false;
   }
 
-  /** The modes that are open. */
+  /** The modes that are open, in the registry's order. */
   get on() {
-    return [...this.loaded.values()].filter(({ isOpen }) => isOpen);
+    return Object.keys(this.registry)
+      .flatMap((name) => this.loaded.get(name) ?? [])
+      .filter(({ isOpen }) => isOpen);
+  }
+
+  /**
+   * What the open modes want on screen. Their menus are joined, and otherwise the last one to ask wins.
+   * @returns {Wants & Required<Pick<Wants, "menu">>}
+   */
+  get wants() {
+    const all = this.on.map(({ wants = {} }) => wants);
+    const given = all.flatMap((wants) => Object.entries(wants)).filter(([, value]) => value);
+    return { ...Object.fromEntries(given), menu: all.flatMap(({ menu = [] }) => menu) };
+  }
+
+  /** The screens that the modes ask for. */
+  get screens() {
+    const screens = this.on.flatMap(({ wants }) => wants?.screen ?? []);
+    return this.isExpecting ? screens.concat("commentary") : screens;
   }
 
   /** The open mode that replaces the run, or null. */
@@ -42,7 +61,7 @@ export class Modes {
   }
 
   get isProjected() {
-    return this.on.some(({ isProjected }) => isProjected);
+    return this.wants.projector !== undefined;
   }
 
   /**
@@ -54,7 +73,7 @@ export class Modes {
     const mode = this.loaded.get(name) ?? new Kind(this.page);
     this.loaded.set(name, mode);
     if (mode.styles) addStyles(this.page.root, mode.styles);
-    if (!mode.stays) this.page.player.clock.send(mode.needsTime ? "play" : "rest");
+    if (!mode.stays) this.page.player.clock.send("rest");
     return mode;
   }
 
@@ -64,6 +83,20 @@ export class Modes {
    */
   open(name, request) {
     return this.page.reportErrors(this.load(name).then((mode) => mode.open(request)));
+  }
+
+  /**
+   * Keeps the sandbox from flashing up between a plain cluster and the mode that is about to open on top of it.
+   * @param {() => Promise<unknown>} opening
+   */
+  async expect(opening) {
+    this.isExpecting = true;
+    try {
+      await opening();
+    } finally {
+      this.isExpecting = false;
+      this.page.redraw();
+    }
   }
 
   /**
@@ -106,13 +139,13 @@ export class Modes {
    */
   menuItems(location) {
     const entries = Object.entries(this.registry).filter(([, { offeredIn }]) => offeredIn === location);
-    return entries.map(([key, { name = "", title = "", end }]) => {
+    return entries.map(([key, { name = "", end }]) => {
       const mode = this.loaded.get(key);
       const isOpen = mode?.isOpen === true;
 
       const open = (/** @type {unknown} */ request = undefined) =>
         end && isOpen ? mode.leave() : this.open(key, request);
-      return { key, name: (isOpen && end) || name, title, isOpen, open };
+      return { key, name: (isOpen && end) || name, isOpen, open };
     });
   }
 
@@ -124,21 +157,6 @@ export class Modes {
   /** @param {Frame} frame */
   onFrame(frame) {
     for (const mode of this.on) mode.onFrame?.(frame);
-  }
-
-  /** The menu entries added by the open modes. */
-  get offers() {
-    return this.on.flatMap(({ offers = [] }) => offers);
-  }
-
-  /** The picture that replaces the stage, or null. */
-  get picture() {
-    return this.on.map(({ picture }) => picture).find(Boolean) ?? null;
-  }
-
-  /** The curve of possible futures, once it's complete. */
-  get futures() {
-    return this.on.find(({ curve }) => curve?.isDone)?.curve ?? null;
   }
 
   /**
@@ -170,10 +188,5 @@ export class Modes {
     const opened = Object.keys(this.registry).find((name) => this.registry[name].key?.(event));
     if (opened) this.open(opened);
     return !!opened || this.page.run.onKey(event);
-  }
-
-  /** @param {Parameters<NonNullable<Mode["render"]>>[0]} location */
-  render(location) {
-    return this.on.map((mode) => mode.render?.(location));
   }
 }

@@ -23,13 +23,12 @@ class Game {
     return key === "g";
   }
 
-  render(location) {
-    return `the game on the ${location}`;
-  }
+  wants = { screen: "game", picture: () => "the board", menu: [{ label: "Restart" }] };
 }
 
 class Layer extends Game {
   stays = true;
+  wants = { picture: undefined, projector: "active", menu: [{ label: "Stop" }] };
 }
 
 const load = async () => Game;
@@ -54,11 +53,11 @@ test("a registry entry is all a mode needs to be listed, opened and sent events"
   const all = modes();
   const [item] = all.menuItems("menu");
   expect(item.name).toBe("A game");
-  expect(all.render("stage")).toEqual([]);
+  expect(all.screens).toEqual([]);
   await item.open("a request");
   all.onFrame("a frame");
   expect(all.loaded.get("game").received).toEqual(["a request", "a frame"]);
-  expect(all.render("stage")).toEqual(["the game on the stage"]);
+  expect(all.screens).toEqual(["game"]);
   expect(all.onKey({ key: "g" })).toBe(true);
 });
 
@@ -71,4 +70,11 @@ test("opening another run ends ordinary modes, while a persistent mode is ended 
   expect(layer.name).toBe("End the layer");
   layer.open();
   expect(all.on).toEqual([]);
+});
+
+test("a mode only overrides what it asks for, and every mode's menu entries are kept", async () => {
+  const all = modes();
+  for (const name of ["layer", "game"]) await all.open(name);
+  expect(all.wants.picture()).toBe("the board");
+  expect(all.wants).toMatchObject({ projector: "active", menu: [{ label: "Restart" }, { label: "Stop" }] });
 });

@@ -9,8 +9,6 @@ import { isPresentKey } from "../../views/player/keys.js";
 export const MODES = {
   counterexample: {
     load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,
-    offeredIn: "rules",
-    name: "What breaks?",
     suits: ({ rival }) => rival !== null,
   },
   late: {
@@ -23,8 +21,6 @@ export const MODES = {
   quiz: { load: async () => (await track(import("./quiz/mode.js"))).RuleQuiz, section: "play" },
   comparison: {
     load: async () => (await track(import("./comparison/mode.js"))).ComparisonMode,
-    offeredIn: "protocols",
-    name: "Compare protocols",
     suits: ({ beside }) => beside.length > 0,
   },
   ...OPERATOR_MODES,
@@ -37,7 +33,6 @@ export const MODES = {
     load: async () => (await track(import("./present/mode.js"))).Presentation,
     offeredIn: "menu",
     name: "Present",
-    title: "Present on a projector (P)",
     end: "Stop presenting",
     key: isPresentKey,
     option: true,

@@ -4,9 +4,8 @@ import type { Engine } from "../../engine/engine.js";
 import type { Frame, FuturesView, Info } from "../../engine/types";
 import type { Player } from "../../views/player/player.js";
 import type { Offer } from "../../views/player/story/offer.js";
-import type { TemplateResult } from "lit";
 import type { Content } from "../../views/player/story/story-bar.js";
-import type { Pictures } from "../../views/stage/pictures.js";
+import type { ScreenName } from "../app/screens.js";
 import type { Presenter } from "../../views/player/presenter.js";
 import type { Story } from "../../views/player/story/story.js";
 import type { Address } from "../app/address.js";
@@ -18,13 +17,7 @@ import type { TextOfRun } from "../app/text-of-run.js";
 import type { Modes } from "./modes.js";
 import type { RunMode } from "./run/mode.js";
 
-/**
- * A way to use the page, such as the quiz. Omit an optional member to keep the page's default behaviour.
- *
- * A mode supplies data, and the page's template renders it in the same layout as a run: `words` for the
- * caption, button, answers and links, `acts` for their handlers, `picture` for the stage, and `render` for
- * extra content below the stage ("history") or below the button ("under").
- */
+/** A way to use the page, such as the quiz. Omit an optional member to keep the page's default behaviour. */
 export interface Mode {
   /** True while the mode is open. */
   readonly isOpen: boolean;
@@ -39,50 +32,45 @@ export interface Mode {
 
   /** True if the mode replaces the run instead of adding to it. `words` then receives empty content. */
   covers?: boolean;
-  /** Styles for the mode's own templates. */
-  styles?: import("lit").CSSResult;
   /** True if the mode stays open when another run opens. */
   stays?: boolean;
-  /** True if the page is being presented. Menus then only offer actions on the run. */
-  isProjected?: boolean;
-
-  /** Called with each frame before it's drawn. */
-  onFrame?(frame: Frame): void;
-  /** True if opening the mode starts playback; otherwise it pauses. Ignored if `stays` is set. */
-  needsTime?: boolean;
-  /** Handles a key press. Returns true if the page should ignore it. */
-  onKey?(event: KeyboardEvent): boolean;
-  /** The label of the button that returns to the previous run. Empty if the mode has its own back link. */
-  backLabel?: string;
-
-  /** Extra menu entries while the mode is open, each with its label and handler. */
-  offers?: [string, () => unknown][];
-
-  /** The main button while the run is watch-only. */
-  offer?: Offer | null;
-
-  /** True once the run reaches the failure that was searched for, which then replaces the captions. */
-  readonly showsViolation?: boolean;
-
-  /** The run's possible futures, which shared images and transcripts also include. */
-  readonly curve?: FuturesView | null;
-
-  /** Returns the story bar's content, replacing or extending the run's. */
-  words?(run: Content): Content;
-  /**
-   * Handlers by kind: for the mode's buttons, for `back`, `answer` and `step`, and for `pick` (a click on one
-   * of its pictures). The run handles all other kinds.
-   */
-  acts?: Record<string, (detail?: any) => unknown>;
-  /** Replaces the stage with a set of pictures or a custom template. */
-  readonly picture?: Pictures | TemplateResult | null;
-  /** True while a mode that replaces the run is showing a failure. */
-  readonly isHarmed?: boolean;
-
-  /** Returns the mode's template for one location on the page. */
-  render?(location: "history" | "under" | "page" | "cluster"): unknown;
   /** The mode's name in the breadcrumb and the document title. */
   title?: string;
+  /** Styles for the mode's own templates. */
+  styles?: import("lit").CSSResult;
+
+  /** What the mode wants on screen now. */
+  readonly wants?: Wants;
+  /** Returns the story bar's content, replacing or extending the run's. */
+  words?(run: Content): Content;
+  /** Handlers by kind: for the mode's buttons, and for `back`, `answer` and `step`. The run handles the rest. */
+  acts?: Record<string, (detail?: any) => unknown>;
+  /** Called with each frame before it's drawn. */
+  onFrame?(frame: Frame): void;
+  /** Handles a key press. Returns true if the page should ignore it. */
+  onKey?(event: KeyboardEvent): boolean;
+}
+
+/** What a mode asks the page to show. The page reads it often, so its templates are functions. */
+export interface Wants {
+  /** A row of the table in app/screens.js. */
+  screen?: ScreenName;
+  /** The picture, for a screen that leaves it to the mode. */
+  picture?: () => unknown;
+  belowButton?: () => unknown;
+  belowBar?: () => unknown;
+  /** Entries for the header's menu: buttons, or a group of controls that gives the menu its name. */
+  menu?: ({ label: string; open(): unknown } | { label: string; render(): unknown })[];
+  /** Scales the page for a lecture hall. While the mouse is `still`, the header is hidden. */
+  projector?: "active" | "still";
+  /** True if a mode that replaces the run is showing a failure. */
+  isFailure?: boolean;
+  /** The main button, while the user may only watch the run. */
+  offer?: Offer | null;
+  /** True once the run reaches the failure that was searched for, which then replaces the captions. */
+  showsViolation?: boolean;
+  /** The run's possible futures, which shared images and transcripts also include. */
+  futures?: FuturesView | null;
 }
 
 /** An entry in the mode registry. */
@@ -93,13 +81,9 @@ export interface Entry {
    * work on whichever run is open.
    */
   section?: import("../../ui/sections.js").SectionKey;
-  /**
-   * Where the mode is offered: in the protocol list, the Share dialog or the “Break it” menu, next to the rules
-   * that are off (which become its request), or after a violation.
-   */
-  offeredIn?: "protocols" | "menu" | "faults" | "rules" | "failure";
+  /** Where the mode is offered: in the Share dialog, in the “Break it” menu, or after a violation. */
+  offeredIn?: "menu" | "faults" | "failure";
   name?: string;
-  title?: string;
   /** The label while the mode is open, if choosing the entry again ends it. */
   end?: string;
   /** Matches the key press that opens the mode. */
@@ -140,7 +124,7 @@ export interface Page {
   redraw: App["redraw"];
   /** Schedules a redraw of the current frame. */
   drawSoon(): void;
-  lessonScreen: import("../app/lesson-screen.js").LessonScreen;
+  lessonPicture: import("../app/lesson-picture.js").LessonPicture;
   /** Returns the stage, or null before it has rendered. */
   stage(): import("../../views/stage/stage.js").Stage | null;
 }

@@ -1,7 +1,7 @@
 // Fetches the data for the sandbox's tabs from the engine: whenever the user moves to another moment, and a
 // few times a second during playback.
 
-/** @import { BranchView, ClientFrame, Declined, Inside, LinkView, OptionView, RuleView } from "../../engine/types" */
+/** @import { ClientFrame, Declined, Inside, LinkView, OptionView, RuleView } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { RunElement } from "../../views/run/run-element.js" */
 /** @import { Sandbox } from "./sandbox.js" */
@@ -14,7 +14,6 @@
  * @property {Declined[]} declines
  * @property {LinkView[]} links
  * @property {ClientFrame[]} clients
- * @property {BranchView[]} branches
  * @property {Inside | null} inside
  * @property {string} text
  */
@@ -36,7 +35,6 @@ const TAB_METHODS = {
 
 /** @type {Details} */
 const NONE = {
-  branches: [],
   rules: [],
   options: [],
   openedOptions: [],
@@ -116,15 +114,14 @@ export class PanelData {
   }
 
   /**
-   * Returns the calls for the run's branches and for the open tab.
+   * Returns the calls for the open tab.
    * @returns {Call[]}
    */
   calls() {
     const { isOpen, tab, server } = this.sandbox;
-    if (this.owner.player.isFixed) return [];
-    if (!isOpen) return [["branches"]];
-    if (tab === "server") return [["branches"], server.startsWith("c") ? ["clients"] : ["inside", [server]]];
-    return [["branches"], ...(TAB_METHODS[tab] ?? []).map((method) => /** @type {Call} */ ([method]))];
+    if (!isOpen) return [];
+    if (tab === "server") return [server.startsWith("c") ? ["clients"] : ["inside", [server]]];
+    return (TAB_METHODS[tab] ?? []).map((method) => /** @type {Call} */ ([method]));
   }
 
   /**

@@ -35,8 +35,7 @@ import { Stepper } from "./stepper.js";
  * @property {() => (() => void) | null} [exit] returns the way back to the story, if there is one
  * @property {() => Promise<Item[]>} [tools] returns the items of the Tools menu
  * @property {() => Item[]} [options] returns more items for the time bar's menu
- * @property {(height: number) => unknown} [renderDiagram] renders the message diagram, to fit a height in
- *   pixels
+ * @property {() => Promise<unknown>} [loadDiagram] loads the message diagram, if the host offers it
  * @property {() => unknown} [renderTask] renders a tab that comes before the others
  * @property {() => Flag[] | undefined} [flags] returns the moments to point out on the track
  * @property {(position: number) => StepCard["changes"]} [changesAt] returns the variables that a program
@@ -108,9 +107,8 @@ export class Sandbox {
     this.host = host;
     this.data = new PanelData(owner, this);
     this.stepper = new Stepper(owner, (isStepping) => this.followStepping(isStepping));
-    /** The space that the sandbox has, and the part of it that the cluster has. */
+    /** The space that the sandbox has. */
     this.room = new BoxWatcher(() => owner.redraw());
-    this.cell = new BoxWatcher(() => this.picture === "diagram" && owner.redraw());
   }
 
   get size() {
@@ -234,11 +232,10 @@ export class Sandbox {
   }
 
   /** @param {Picture} picture */
-  draw(picture) {
-    const { owner } = this;
+  async draw(picture) {
+    if (picture === "diagram") await this.host.loadDiagram?.();
     this.picture = picture;
-    owner.redraw();
-    owner.reportErrors(owner.updateComplete.then(() => owner.player.refresh()));
+    this.owner.redraw();
   }
 
   /** @param {Partial<Sandbox["logs"]>} parts */

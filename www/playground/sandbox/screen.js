@@ -103,15 +103,16 @@ function renderHeadline(sandbox, info) {
  */
 function renderCluster(sandbox, { synthetic }) {
   return html`
-    <div class="cluster" ${sandbox.cell.target}>
+    <div class="cluster">
       ${renderPicture(sandbox)}
       ${synthetic ? html`<p class="mark">${synthetic}</p>` : nothing}
     </div>`;
 }
 
 /** @param {Sandbox} sandbox */
-function renderPicture({ owner: { player, stamp }, host, picture, cell }) {
-  if (picture === "diagram") return host.renderDiagram?.(cell.height) ?? nothing;
+function renderPicture({ owner, picture }) {
+  const { player, stamp } = owner;
+  if (picture === "diagram") return owner.renderDiagram();
   if (picture === "timeline")
     return html`<playground-overview .player=${player} .stamp=${stamp}></playground-overview>`;
   return html`<playground-stage .preset=${SANDBOX}></playground-stage>`;

@@ -126,11 +126,6 @@ export const sandboxStyles = css`
   .sandbox .cluster > * {
     min-height: 0;
   }
-  .sandbox playground-rows {
-    align-self: center;
-    max-height: 100%;
-    overflow-y: auto;
-  }
   .sandbox .mark {
     position: absolute;
     inset: auto auto -6px 0;

@@ -129,12 +129,13 @@ function pictureItems(sandbox) {
    * @param {Picture} picture
    */
   const choice = (label, picture) =>
-    radioItem(label, sandbox.picture === picture, () => sandbox.draw(picture));
+    radioItem(label, sandbox.picture === picture, () => sandbox.owner.reportErrors(sandbox.draw(picture)));
 
   return [
     choice("Ring", "ring"),
     choice("Timeline by server", "timeline"),
-    ...(sandbox.host.renderDiagram ? [choice("Message diagram", "diagram")] : []),
+    ...(sandbox.host.loadDiagram ? [choice("Message diagram", "diagram")] : []),
+    ...section(sandbox.owner.renderRoot.querySelector("playground-rows")?.menuItems() ?? []),
   ];
 }
 

@@ -433,6 +433,12 @@ export class RunElement extends BaseElement {
     return this.why?.why ? this.why : nothing;
   }
 
+  /** Renders the message diagram. Whoever offers it must load its element first. */
+  renderDiagram() {
+    const { player, stamp, why } = this;
+    return html`<playground-rows .player=${player} .stamp=${stamp} .why=${why?.step ?? null}></playground-rows>`;
+  }
+
   /** Redraws the element even though the run hasn't changed. */
   redraw() {
     this.stamp += 1;

@@ -1,39 +1,34 @@
-// The message diagram. Each server has a row with its name and its lane, and the log grid can be shown next to
-// them. Dragging across the lanes moves through time.
+// The message diagram, which fills the space that it's given. Each server and client has a row with its name and
+// its lane. Dragging across the lanes moves through time.
 
-import "../log-grid/grid.js";
-import "./options.js";
 import { coloursOfRun } from "../../ui/colour.js";
 import { drag } from "../../ui/drag.js";
-import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
+import { BaseElement, css, define, html } from "../../ui/element.js";
 import { formatPosition } from "../../ui/format.js";
+import { checkboxItem, menuItem, radioItem, submenu } from "../../ui/menu-item.js";
 import { base, controls } from "../../ui/styles.js";
 import { onTheme, palette } from "../../ui/theme.js";
 import { paint } from "../draw/canvas.js";
-import { asksForEntry, openAnswers } from "../player/story/picture-answers.js";
 import { playheadWords } from "./axis.js";
 import { timelineStrokes } from "./diagram.js";
-import { chartOf, placeAt, playheadAt } from "./view.js";
+import { chartOf, placeAt } from "./view.js";
 import { sameWindow } from "./window.js";
 
 /** @import { Player } from "../player/player.js" */
 
 /** The space above the lanes for actions, and below them for the axis. */
-export const HEAD = 30;
-export const AXIS = 24;
-/** At or below this screen width, in pixels, the log grid replaces the lanes. */
-const NARROW = 720;
+const HEAD = 30;
+const AXIS = 24;
+/** The limits on the height of a lane, in pixels. */
+const MIN_ROW = 13;
+const MAX_ROW = 64;
 
 export class Timeline extends BaseElement {
   static properties = {
     player: { attribute: false },
-    row: { attribute: false },
     stamp: { attribute: false },
     why: { attribute: false },
-    branches: { attribute: false },
-    offersLogs: { attribute: false },
-    wantsLogs: { attribute: false },
-    isCrowded: { attribute: false },
+    size: { state: true },
   };
 
   static styles = [
@@ -41,14 +36,15 @@ export class Timeline extends BaseElement {
     controls,
     css`
       :host {
-        container-type: inline-size;
         display: grid;
-        grid-template-columns: auto minmax(0, 1fr) auto auto;
-        background: var(--ground);
-        overflow: hidden;
+        grid-template-columns: auto minmax(0, 1fr);
+        align-content: safe center;
+        min-height: 0;
+        overflow: hidden auto;
+        scrollbar-width: thin;
       }
       .names {
-        padding: var(--head) 0 0 12px;
+        padding: var(--head) 0 0;
       }
       .names button {
         display: block;
@@ -113,32 +109,9 @@ export class Timeline extends BaseElement {
       .scrubber:focus-visible {
         outline-offset: -3px;
       }
-      playground-log-grid {
-        width: min(46cqw, 520px);
-        margin-left: 16px;
-        --pitch: 24px;
-      }
-      @container (width <= 720px) {
-        :host([tabled]) :is(.names, .lanes) {
-          display: none;
-        }
-        playground-log-grid {
-          grid-column: 1 / 4;
-          width: auto;
-          max-height: 36dvh;
-          margin: 4px 0 8px;
-        }
-      }
     `,
   ];
 
-  /** True if the run is read-only, so that names don't open menus. */
-  fixed = false;
-  /** @type {import("../../engine/types").Info | null} */
-  crowded = null;
-  /** The row count and height that the styles were last set for. */
-  sized = "";
-  size = { width: 0, height: 0 };
   font = "sans-serif";
   /**
    * The last window painted, or an earlier one that is equal to it.
@@ -155,33 +128,20 @@ export class Timeline extends BaseElement {
    * @type {number | null}
    */
   hover = null;
-  sizes = new ResizeObserver(() => this.measure());
+  measured = /** @type {Element} */ (this);
 
   constructor() {
     super();
     /** @type {Player | null} */
     this.player = null;
-    /** The height of a row. */
-    this.row = 30;
     this.stamp = 0;
-
     /**
      * The selected cause of a “why?”.
      * @type {import("../../engine/types").WhyStep | null}
      */
     this.why = null;
-    /** @type {import("./options.js").Branch[]} */
-    this.branches = [];
-
-    /** False if the screen already has a log grid. */
-    this.offersLogs = true;
-    /** True if the user has asked for the log grid. */
-    this.wantsLogs = false;
-    /**
-     * Whether a log doesn't fit next to its server, and the run in which that last happened. The grid stays
-     * open for the rest of that run.
-     */
-    this.isCrowded = false;
+    /** The width of the lanes, and the height that the element has. */
+    this.size = { width: 0, height: 0 };
   }
 
   connectedCallback() {
@@ -195,15 +155,7 @@ export class Timeline extends BaseElement {
     this.player?.setDiagramWidth(0);
   }
 
-  /** @returns {import("./futures-curve.js").Axis} */
-  get axis() {
-    const { view, scale } = /** @type {Player} */ (this.player);
-    return { lanes: this.lanes, placeOf: (at) => (playheadAt(scale, at) - view.from) / view.span };
-  }
-
   firstUpdated() {
-    this.sizes.observe(this.lanes);
-    this.measure();
     document.fonts.ready.then(() => this.redraw()); // a canvas doesn't repaint when its font arrives
   }
 
@@ -212,13 +164,24 @@ export class Timeline extends BaseElement {
     return /** @type {HTMLElement} */ (this.renderRoot.querySelector(".lanes"));
   }
 
-  measure() {
-    const { clientWidth: width, clientHeight: height } = this.lanes;
-    this.size = { width, height };
-    this.font = getComputedStyle(this).fontFamily;
+  get rowCount() {
+    const { nodes = [], clients = [] } = this.player?.frame ?? {};
+    return Math.max(1, nodes.length + clients.length);
+  }
 
-    if (width > 0) this.player?.setDiagramWidth(width);
-    this.redraw();
+  /** The height of a row, in pixels. */
+  get row() {
+    return Math.max(MIN_ROW, Math.min(MAX_ROW, Math.floor((this.size.height - HEAD - AXIS) / this.rowCount)));
+  }
+
+  get lanesHeight() {
+    return HEAD + this.rowCount * this.row + AXIS;
+  }
+
+  measure() {
+    this.size = { width: this.lanes.clientWidth, height: this.clientHeight };
+    this.font = getComputedStyle(this).fontFamily;
+    this.player?.setDiagramWidth(this.size.width);
   }
 
   redraw() {
@@ -226,63 +189,44 @@ export class Timeline extends BaseElement {
     this.draw();
   }
 
-  /** @param {Map<string, unknown>} changed */
-  updated(changed) {
-    // If only the time has changed, the app has already drawn the lanes.
-    const onlyClock = changed.size === 1 && changed.has("stamp");
-    if (!onlyClock) this.draw();
-  }
-
-  /**
-   * Whether to show the log grid, because the user asked for it, a question needs it, or the logs don't fit
-   * on the stage. On a phone it replaces the lanes, so it only opens by itself for a question.
-   */
-  get showsLogs() {
-    const { frame, info } = this.player ?? {};
-    if (!this.offersLogs || !frame?.nodes.some(({ cells }) => cells.length > 0)) return false;
-    const isMissed =
-      innerWidth > NARROW ? info === this.crowded : this.isCrowded && openAnswers(frame).length > 0;
-    return this.wantsLogs || isMissed || asksForEntry(frame);
-  }
-
-  willUpdate() {
-    this.toggleAttribute("tabled", this.showsLogs);
-    if (this.isCrowded) this.crowded = this.player?.info ?? null;
-
-    const { nodes = [], clients = [] } = this.player?.frame ?? {};
-    const rows = nodes.length + clients.length;
-    const key = `${rows} of ${this.row}`;
-    if (key === this.sized) return;
-
-    this.sized = key;
-    this.style.setProperty("--row", `${this.row}px`);
-    this.style.setProperty("--head", `${HEAD}px`);
-    this.style.setProperty("--axis", `${AXIS}px`);
-    this.style.setProperty("--lanes", `${HEAD + rows * this.row + AXIS}px`);
+  updated() {
+    this.draw();
   }
 
   render() {
     const { frame = null, info = null } = this.player ?? {};
-    const grid = html`
-      <playground-log-grid .player=${this.player} .stamp=${this.stamp}></playground-log-grid>`;
-    const onZoom = (/** @type {CustomEvent<number>} */ { detail }) => this.zoom(detail);
-    const onLogs = (/** @type {CustomEvent<boolean>} */ { detail }) => (this.wantsLogs = detail);
+    const sizes = `--row: ${this.row}px; --head: ${HEAD}px; --axis: ${AXIS}px; --lanes: ${this.lanesHeight}px`;
 
     return html`
-      <div class="names" translate="no">
+      <div class="names" translate="no" .style=${sizes}>
         ${frame?.nodes.map(({ id, name }) => this.renderName(name, info?.labels?.[id - 1] ?? name, ""))}
         ${frame?.clients.map(({ name }) => this.renderName(name, name, "client"))}
       </div>
-      <div class="lanes" @pointerdown=${this.onPress} @pointermove=${this.onMove}
+      <div class="lanes" .style=${sizes} @pointerdown=${this.onPress} @pointermove=${this.onMove}
         @pointerleave=${() => this.pointAt(null)} @wheel=${this.onWheel}>
         <canvas class="lines" aria-hidden="true"></canvas>
         <span class="clock" aria-hidden="true"></span>
         ${this.renderScrubber()}
-      </div>
-      ${this.showsLogs ? grid : nothing}
-      <playground-history-options .player=${this.player} .branches=${this.branches}
-        .logs=${this.offersLogs ? this.wantsLogs : null} .stamp=${this.stamp}
-        @zoom=${onZoom} @logs=${onLogs}></playground-history-options>`;
+      </div>`;
+  }
+
+  /** Returns the diagram's items for the menu of the screen that shows it. */
+  menuItems() {
+    const { player } = this;
+    if (!player?.frame) return [];
+
+    const { nodes, clients } = player.frame;
+    const pointsOfView = ["", ...[...nodes, ...clients].map(({ name }) => name)].map((name) =>
+      radioItem(name || "Everyone", name === player.seenAs, () => player.seeAs(name)),
+    );
+    return [
+      menuItem("Zoom in", () => this.zoom(0.5)),
+      menuItem("Zoom out", () => this.zoom(2)),
+      checkboxItem("Count in events", player.scale === "steps", (isOn) =>
+        player.setScale(isOn ? "steps" : "time"),
+      ),
+      submenu("See as", pointsOfView),
+    ];
   }
 
   /**
@@ -291,7 +235,7 @@ export class Timeline extends BaseElement {
    * @param {string} kind
    */
   renderName(place, name, kind) {
-    if (this.fixed) return html`<span class=${kind}>${name}</span>`;
+    if (this.player?.isFixed) return html`<span class=${kind}>${name}</span>`;
 
     const ask = (/** @type {Event} */ event) => this.ask(place, event);
     return html`
@@ -313,7 +257,7 @@ export class Timeline extends BaseElement {
    * playhead's label.
    */
   draw() {
-    const { width, height } = this.size;
+    const [{ width }, height] = [this.size, this.lanesHeight];
     const plain = chartOf(this.player, { width, top: HEAD, row: this.row });
     if (!plain || width < 20) return;
 

@@ -9,7 +9,7 @@ const anySize = css`
     color: var(--dim);
     font-size: var(--s1);
   }
-  .tools {
+  [slot="tools"] {
     display: contents;
   }
   /* The box opens below the main button, so the stage never shrinks. It leaves room for a caption and two rows of links. */
@@ -42,23 +42,8 @@ const anySize = css`
       --s2: var(--s1);
     }
   }
-  :host([pictured]) main > playground-stage {
-    display: none;
-  }
-  :host([pictured]) main {
-    grid-row: stage-start / run-end;
-  }
   main > playground-lanes {
     margin: 8px 28px 12px 8px;
-  }
-`;
-
-const portrait = css`
-  playground-story:has([slot="under"]) ~ main {
-    min-height: calc(100dvh - 400px);
-  } /* content below the button scrolls */
-  :host([pictured]) playground-story:has([slot="under"]) ~ main {
-    min-height: calc(100dvh - 344px);
   }
 `;
 
@@ -85,4 +70,4 @@ const small = css`
   }
 `;
 
-export const openStyles = [anySize, media(PORTRAIT, portrait), media(`${PORTRAIT}, ${LOW}`, small)];
+export const openStyles = [anySize, media(`${PORTRAIT}, ${LOW}`, small)];

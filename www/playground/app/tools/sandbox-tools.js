@@ -48,7 +48,7 @@ async function branchItems(app) {
   if (branches.length < 2) return [];
 
   const more = [
-    menuItem("Compare side by side", () => page.reportErrors(app.branches.compare())),
+    menuItem("Compare side by side", () => page.modes.open("comparison", branches)),
     ...branches.map(({ id, name, current }) =>
       menuItem(name, () => page.act(["switchBranch", [id]]), current ? "You're on this branch" : ""),
     ),

@@ -1,44 +1,42 @@
 // The sandbox controls shown alongside a story: pause playback, break something or write a value.
 
-import "../../../views/player/transport.js";
 import { nextSave } from "../../../engine/next-value.js";
 import { html, nothing } from "../../../ui/element.js";
-import { isLow } from "../../../ui/media-queries.js";
+import { renderPlayback } from "../bar.js";
 
 /** @import { Page } from "../../modes/types" */
 
 /**
- * The playback buttons.
- * @param {Page} page
- * @param {boolean} [isSteady] true if they must keep their width
- */
-export function renderPlayback({ player, run }, isSteady = false) {
-  const move = (/** @type {CustomEvent} */ { detail }) => run.move(detail);
-  return html`<playground-transport ?steady=${isSteady} .player=${player} .stamp=${player.edition}
-    @move=${move}></playground-transport>`;
-}
-
-/**
  * Renders the small buttons below the main button.
  * @param {Page} page
+ * @param {import("../screens.js").Screen} screen
  */
-export function renderTools(page) {
-  const { player, submit, run } = page;
-  const { frame } = player;
-  if (!frame || player.isFixed) return nothing;
+export function renderTools(page, { bar, hasTools }) {
+  const { player, run } = page;
+  if (!player.frame || !hasTools) return nothing;
 
   // Show at most three items below the main button.
-  const linkCount = run.content?.links.length ?? 0;
-  const next = linkCount < 1 && nextSave(frame);
-  const save = () => next && submit({ client: next.client, target: null, command: `set ${next.pair}` });
+  const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (run.content?.links.length ?? 0);
   const breakIt = html`<button class="plain" aria-haspopup="menu" @click=${askWhatToBreak}>Break it…</button>`;
 
   return html`
-    <span class="tools" slot="tools">
-      ${next ? html`<button class="plain" @click=${save}>Write ${next.pair}</button>` : nothing}
+    <span slot="tools">
+      ${linkCount < 1 ? renderWrite(page, player.frame) : nothing}
       ${linkCount < 2 ? breakIt : nothing}
-      ${isLow() ? renderPlayback(page) : nothing}
+      ${bar === "none" ? renderPlayback(page) : nothing}
     </span>`;
+}
+
+/**
+ * @param {Page} page
+ * @param {import("../../../engine/types").Frame} frame
+ */
+function renderWrite({ submit }, frame) {
+  const next = nextSave(frame);
+  if (!next) return nothing;
+
+  const save = () => submit({ client: next.client, target: null, command: `set ${next.pair}` });
+  return html`<button class="plain" @click=${save}>Write ${next.pair}</button>`;
 }
 
 /** @param {Event} event */

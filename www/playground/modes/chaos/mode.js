@@ -1,6 +1,7 @@
 // The “Random faults” mode. It injects faults into the current run until the user stops it or opens another
 // run, or the run reaches a limit.
 
+import { goOn } from "../../../views/player/controls.js";
 import { Chaos } from "./chaos.js";
 
 /** @import { Frame } from "../../../engine/types" */
@@ -9,7 +10,6 @@ import { Chaos } from "./chaos.js";
 export class ChaosMode {
   /** @param {Pick<Page, "player" | "fail" | "redraw">} page */
   constructor(page) {
-    this.needsTime = true;
     this.page = page;
     /** @type {Chaos | null} */
     this.chaos = null;
@@ -25,6 +25,7 @@ export class ChaosMode {
     this.seed += 1;
     this.chaos = new Chaos(player, this.seed);
     redraw();
+    return goOn(player, "play");
   }
 
   leave() {

@@ -17,9 +17,6 @@ import { renderChoices } from "./choices.js";
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
 export class ComparisonMode extends VisitingMode {
-  /** Empty, because this mode has its own back link. */
-  backLabel = "";
-
   /**
    * The user's own run, if it's one of the scenarios on offer.
    * @type {{ title: string, source: Source } | null}
@@ -142,7 +139,12 @@ export class ComparisonMode extends VisitingMode {
     };
   }
 
-  get picture() {
+  get wants() {
+    const menu = this.branches ? [] : [{ label: "Protocols", render: () => renderChoices(this) }];
+    return { picture: () => this.renderPicture(), menu };
+  }
+
+  renderPicture() {
     const { comparison, branches, page } = this;
     if (this.showsTables)
       return html`<playground-comparison-tables role="complementary" aria-label="Comparison" tabindex="0"
@@ -160,7 +162,7 @@ export class ComparisonMode extends VisitingMode {
     /** @param {CustomEvent} event */
     const answer = ({ detail }) => page.reportErrors(page.run.do("answer", detail));
 
-    const { survey, caption } = page.lessonScreen;
+    const { survey, caption } = page.lessonPicture;
     return html`
       <playground-lanes trackless .survey=${survey} .caption=${caption} .player=${page.player}
         .stamp=${page.player.edition} .headings=${branches ? heading : null}
@@ -194,13 +196,5 @@ export class ComparisonMode extends VisitingMode {
   close() {
     this.own = null;
     this.branches = null;
-  }
-
-  /** @param {string} location */
-  render(location) {
-    const { player } = this.page;
-    if (location === "history")
-      return html`<playground-lane-track .player=${player} .stamp=${player.edition}></playground-lane-track>`;
-    return location === "cluster" && !this.branches ? renderChoices(this) : null;
   }
 }

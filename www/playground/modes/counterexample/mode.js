@@ -21,7 +21,6 @@ import { foundWords, ownWords, searchWords, sizeOf } from "./words.js";
 
 /** @import { FoundView, Frame, RuleView } from "../../../engine/types" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
-/** @import { Pictures } from "../../../views/stage/pictures.js" */
 /** @import { Beats } from "../../search/beats.js" */
 /** @import { Progress } from "../../search/parallel-search.js" */
 
@@ -69,7 +68,6 @@ export class Counterexample extends VisitingMode {
     own: () => this.tryOwn(),
     both: () => this.both(),
     mine: () => this.toMine(),
-    pick: (/** @type {number} */ picture) => this.watch(this.view?.beats?.all[picture].frame.position),
   };
 
   get isOpen() {
@@ -165,20 +163,27 @@ export class Counterexample extends VisitingMode {
     futures.play(found.text).catch(() => {}); // the rarity is optional, so ignore errors
   }
 
-  /**
-   * The pictures that summarise the counterexample.
-   * @returns {Pictures | null}
-   */
-  get picture() {
-    const { beats, shows } = this.view ?? {};
-    if (!beats || shows !== "search") return null;
+  /** @returns {import("../types").Wants} */
+  get wants() {
+    const { beats, shows, found = null, progress = null } = this.view ?? {};
+    if (!beats || shows !== "search") return { screen: "commentary", showsViolation: this.showsViolation };
+
+    const belowButton = () => html`<p slot="under" class="footnote">${sizeOf(found, progress)}</p>`;
+    return { screen: "page", picture: () => this.renderSummary(beats), belowButton };
+  }
+
+  /** @param {Beats} beats */
+  renderSummary(beats) {
     const all = beats.all.map(({ frame, text, impact }, n) => ({
       title: `${n + 1}. ${impact?.harm ?? text}`,
       text: impact && text !== impact.harm ? text : "",
       look: impact ? /** @type {const} */ ("failure") : /** @type {const} */ (""),
       shows: { frame, info: beats.info },
     }));
-    return { lay: "steps", all };
+
+    /** @param {CustomEvent<number>} event */
+    const pick = ({ detail }) => this.page.reportErrors(this.watch(beats.all[detail].frame.position));
+    return html`<playground-pictures .view=${{ lay: "steps", all }} @pick=${pick}></playground-pictures>`;
   }
 
   /**
@@ -291,16 +296,6 @@ export class Counterexample extends VisitingMode {
         this.mine = { text, end: frame.checks.broken[0].position };
       }),
     );
-  }
-
-  /**
-   * Renders the search statistics below the main button.
-   * @param {string} location
-   */
-  render(location) {
-    const { view, picture } = this;
-    if (location !== "under" || !view || !picture) return null;
-    return html`<p slot="under" class="footnote">${sizeOf(view.found, view.progress)}</p>`;
   }
 
   /** @param {Partial<View>} changes */

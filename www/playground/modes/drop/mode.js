@@ -82,7 +82,6 @@ export class DropMode extends VisitingMode {
   played = Promise.resolve();
   acts = {
     card: () => this.play(this.next),
-    pick: (/** @type {number} */ card) => this.play(card),
     cards: () => this.page.modes.open("drop"),
     rules: () => this.allRules(),
     challenge: () => this.challenge(),
@@ -136,9 +135,12 @@ export class DropMode extends VisitingMode {
     }
   }
 
-  get picture() {
-    if (this.card >= 0) return null;
+  /** @returns {import("../types").Wants} */
+  get wants() {
+    return this.card >= 0 ? { screen: "commentary" } : { screen: "page", picture: () => this.renderCards() };
+  }
 
+  renderCards() {
     const { next, shown } = this;
     const seen = seenCards();
     const all = CARDS.map(({ name, summary, rule }, n) => {
@@ -146,7 +148,9 @@ export class DropMode extends VisitingMode {
       const text = look === "seen" ? `The rule: ${rule}` : summary;
       return { title: TITLES[n], text, look, shows: shown[n] ?? null };
     });
-    return { lay: /** @type {const} */ ("choices"), all };
+
+    const pick = (/** @type {CustomEvent<number>} */ { detail }) => this.page.reportErrors(this.play(detail));
+    return html`<playground-pictures .view=${{ lay: "choices", all }} @pick=${pick}></playground-pictures>`;
   }
 
   /**

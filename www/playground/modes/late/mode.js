@@ -4,12 +4,11 @@
 // across runs until the user closes it, and is recorded in the URL so that a shared link shows the curve too.
 
 import "../../../views/timeline/futures-curve.js";
-import { html, nothing } from "../../../ui/element.js";
+import { html } from "../../../ui/element.js";
 import { RunFutures } from "../../search/futures.js";
 
 /** @import { Frame, FuturesView } from "../../../engine/types" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
-/** @import { Axis } from "../../../views/timeline/futures-curve.js" */
 /** @import { Page } from "../types" */
 
 /** The query parameter that turns this mode on. */
@@ -146,17 +145,22 @@ export class TooLate {
     else this.page.notify("Every possible future of this run ends the same way.", true);
   }
 
-  /** The axis of whichever timeline is on screen. */
-  get axis() {
-    const timeline = this.page.root.querySelector("playground-overview, playground-rows");
-    return /** @type {{ axis?: Axis } | null} */ (timeline)?.axis;
+  /** @returns {import("../types").Wants} */
+  get wants() {
+    const { futures, curve, page } = this;
+    // While two futures are compared, the curve is kept for the return to its run.
+    if (!futures || page.player.info?.comparison) return {};
+    return {
+      screen: "commentary",
+      belowBar: () => this.renderCurve(),
+      futures: curve?.isDone ? curve : null,
+    };
   }
 
-  /** @param {string} location */
-  render(location) {
-    const { player, reportErrors } = this.page;
-    if (location !== "history" || !this.futures) return nothing;
-    return html`<playground-futures .view=${this.curve} .player=${player} .axisOf=${() => this.axis}
+  renderCurve() {
+    const { player, root, reportErrors } = this.page;
+    const axisOf = () => root.querySelector("playground-overview")?.axis;
+    return html`<playground-futures .view=${this.curve} .player=${player} .axisOf=${axisOf}
       @pick=${(/** @type {CustomEvent<number>} */ { detail }) => this.goTo(detail)}
       @compare=${(/** @type {CustomEvent<number>} */ { detail }) => reportErrors(this.compare(detail))}
       @close=${() => this.leave()}></playground-futures>`;

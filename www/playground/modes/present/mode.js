@@ -1,12 +1,12 @@
 // Presentation mode: the normal page, scaled up for a lecture hall. The top bar appears only while the mouse
 // is moving. The presenter can show a QR code that opens the same run on phones, or blank the screen.
 
-import { html, nothing } from "../../../ui/element.js";
+import { css, html } from "../../../ui/element.js";
+import { menuItem } from "../../../ui/menu-item.js";
 import { moveOf } from "../../../views/player/keys.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { phoneLink } from "../../app/phone-link.js";
 import { renderCode } from "../../share/qr-code.js";
-import { presentationStyles } from "./styles.js";
 
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 /** @import { PhoneLink } from "../../app/phone-link.js" */
@@ -15,12 +15,28 @@ import { presentationStyles } from "./styles.js";
 /** How long the mouse must be idle before the top bar hides, in milliseconds. */
 const IDLE_MS = 2_500;
 
+const styles = css`
+  .qr {
+    width: 100%;
+    height: 100%;
+    padding: 24px;
+  }
+  .blank {
+    position: fixed;
+    inset: 0;
+    z-index: 9;
+    background: #000;
+    cursor: none;
+  }
+`;
+
 export class Presentation {
   title = "Presenting";
-  styles = presentationStyles;
+  styles = styles;
   stays = true;
-  isProjected = true;
   isOpen = false;
+  /** True while the mouse is idle. */
+  isStill = false;
   /**
    * What is covering the run, if anything.
    * @type {"" | "blank" | "code"}
@@ -35,7 +51,6 @@ export class Presentation {
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    this.host = /** @type {HTMLElement} */ (page.root.host);
   }
 
   open() {
@@ -58,46 +73,54 @@ export class Presentation {
 
   /** @param {boolean} isOpen */
   setOpen(isOpen) {
-    const { page, host } = this;
+    const { page } = this;
     this.isOpen = isOpen;
     page.address.setOption("present", isOpen);
-    host.toggleAttribute("present", isOpen);
-    host.removeAttribute("still");
-    page.stage()?.measure(); // what gets drawn depends on whether the logs fit
     page.redraw();
   }
 
   onPointer = () => {
     clearTimeout(this.timer);
-    this.host.removeAttribute("still");
-    this.timer = setTimeout(() => this.host.setAttribute("still", ""), IDLE_MS);
+    this.setStill(false);
+    this.timer = setTimeout(() => this.setStill(true), IDLE_MS);
   };
+
+  /** @param {boolean} isStill */
+  setStill(isStill) {
+    if (isStill !== this.isStill) this.page.redraw();
+    this.isStill = isStill;
+  }
 
   /** Escape can leave full screen without sending the page a key event. */
   onFullScreen = () => {
     if (!document.fullscreenElement) this.leave();
   };
 
-  /**
-   * The entries for the header's Options menu.
-   * @returns {[string, () => unknown][]}
-   */
-  get offers() {
+  /** @returns {import("../types").Wants} */
+  get wants() {
+    const { shown, link, menu } = this;
+    const projector = this.isStill ? "still" : "active";
+    const code = shown === "code" && link?.code;
+    if (code) return { projector, menu, screen: "page", picture: () => renderCode(code) };
+    if (shown === "blank") return { projector, menu, screen: "page", picture: () => this.renderBlank() };
+    return { projector, menu };
+  }
+
+  get menu() {
     const { story, modes, redraw } = this.page;
     const autoplay = () => {
       story.autoplay = !story.autoplay;
       redraw(); // a waiting story starts its countdown on the next frame
     };
 
-    /** @type {[string, () => unknown, boolean][]} */
-    const all = [
-      ["Full screen (F)", () => this.enterFullScreen(), true],
-      ["Blank screen (B)", () => this.show("blank"), true],
-      ["QR code (Q)", () => this.showCode(), !modes.cover],
-      [story.autoplay ? "Stop autoplay" : "Autoplay", autoplay, story.steps.length > 0 && !modes.cover],
-      ["Stop presenting", () => this.leave(), true],
+    const autoplayItem = menuItem(story.autoplay ? "Stop autoplay" : "Autoplay", autoplay);
+    return [
+      menuItem("Full screen (F)", () => this.enterFullScreen()),
+      menuItem("Blank screen (B)", () => this.show("blank")),
+      ...(modes.cover ? [] : [menuItem("QR code (Q)", () => this.showCode())]),
+      ...(modes.cover || story.steps.length === 0 ? [] : [autoplayItem]),
+      menuItem("Stop presenting", () => this.leave()),
     ];
-    return all.flatMap(([label, handler, isAvailable]) => (isAvailable ? [[label, handler]] : []));
   }
 
   /** @param {KeyboardEvent} event */
@@ -168,13 +191,7 @@ export class Presentation {
     };
   }
 
-  get picture() {
-    return this.shown === "code" && this.link?.code ? renderCode(this.link.code) : null;
-  }
-
-  /** @param {string} location */
-  render(location) {
-    if (location !== "page" || this.shown !== "blank") return nothing;
+  renderBlank() {
     return html`
       <div class="blank" role="status" @click=${() => this.show("")}>
         <span class="sr">The screen is blank. Press B to see the run.</span>

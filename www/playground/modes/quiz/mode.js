@@ -45,9 +45,6 @@ const CHOICES = 4;
 const MAX_RUNS = 10_000;
 
 export class RuleQuiz extends VisitingMode {
-  /** Empty, because the quiz has its own back link. */
-  backLabel = "";
-
   /** @type {QuizView | null} */
   view = null;
   /** @type {ParallelSearch | null} */
@@ -148,8 +145,10 @@ export class RuleQuiz extends VisitingMode {
     await this.showAll();
   }
 
-  get showsViolation() {
-    return (this.page.player.frame?.position ?? 0) >= this.end;
+  /** @returns {import("../types").Wants} */
+  get wants() {
+    const showsViolation = (this.page.player.frame?.position ?? 0) >= this.end;
+    return { screen: "commentary", offer: this.offer, showsViolation };
   }
 
   /**

@@ -62,8 +62,7 @@ export class RunMode {
     if (modes.cover || !info) return modes.words(null);
 
     const { next, ending } = lessonAfter(info.title);
-    const offer = modes.on.find((mode) => mode.offer)?.offer;
-    const showsViolation = modes.on.some((mode) => mode.showsViolation);
+    const { offer, showsViolation } = modes.wants;
     const content = presenter.content({
       searches: !lesson.isFirst || presenter.tries > 0,
       offer,
@@ -166,12 +165,11 @@ export class RunMode {
     };
   }
 
-  /** The label of the button that returns to the previous run. */
+  /** The label of the button that returns to the previous run. A read-only run has its mode's own link instead. */
   get backLabel() {
     const { returnPoint, page } = this;
-    if (!returnPoint) return "";
-    const own = page.modes.on.find(({ backLabel }) => backLabel !== undefined);
-    return own?.backLabel ?? (returnPoint.hasStory ? "Back to the story" : "Back to your run");
+    if (!returnPoint || page.player.isFixed) return "";
+    return returnPoint.hasStory ? "Back to the story" : "Back to your run";
   }
 
   /**
@@ -232,9 +230,10 @@ export class RunMode {
   move(name) {
     const { player, story, modes, reportErrors } = this.page;
     const { isPlaying: playing, isReplayOver } = player;
+    const { picture } = modes.wants;
 
-    if (name === "back" && (modes.actOf(name) || !modes.picture)) return reportErrors(this.do(name));
-    if (modes.picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
+    if (name === "back" && (modes.actOf(name) || !picture)) return reportErrors(this.do(name));
+    if (picture) return /^(go|toggle)$/.test(name) ? this.bar?.press() : undefined;
     const takesSpace = !playing && (isReplayOver || story.takesSpace);
     if (name === "go" || (name === "toggle" && takesSpace)) return this.bar?.press();
     return reportErrors(move(player, name === "toggle" ? "play" : name));

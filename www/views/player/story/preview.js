@@ -21,9 +21,12 @@ export async function previewLines(player, lines) {
   const results = await engine.all(visits);
 
   if (!frame.pause) {
+    const visited = { ...player.visited };
     await player.seekMoment(frame);
     // Seeking to a time stops at its first pause, which a link may already have passed.
     while (player.frame?.pause && player.frame.pause.line < frame.line) await player.seek(["proceed"]);
+    // The way back may overshoot, and the message diagram would then give the story away.
+    await player.restoreVisited(visited);
   }
   return lines.map((_, n) => /** @type {Frame} */ (results[2 * n + 1]));
 }

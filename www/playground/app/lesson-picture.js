@@ -1,17 +1,13 @@
-// The screen of a lesson: its captions, one picture for all its steps, and a bar along the bottom that shows
-// the steps. A side-by-side comparison uses the same screen, with its own picture and track.
+// A lesson's picture: the ring, the logs or both, chosen once for all its steps.
 
 import { isBuiltIn } from "../../content/scenarios.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { html, nothing } from "../../ui/element.js";
-import { menuItem } from "../../ui/menu-item.js";
 import { track } from "../../ui/pending.js";
 import { surveyStory, withAnswers } from "../../views/log-grid/survey.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
-import { icon } from "../sandbox/icons.js";
 import { lessonLayout } from "./lesson-layout.js";
-import { renderPlayback } from "./tools/tools.js";
 
 /** @import { Survey } from "../../views/log-grid/survey.js" */
 /** @import { App } from "./app.js" */
@@ -21,10 +17,10 @@ import { renderPlayback } from "./tools/tools.js";
  */
 const LONG_FOR_AUDIENCE = 3;
 
-export class LessonScreen {
+export class LessonPicture {
   /**
-   * The survey of the current run's story. Null if there is none, and for the first story, which has its own
-   * screen.
+   * The survey of the current run's story. Null if there is none, and for the first story, which always shows
+   * the ring.
    * @type {Survey | null}
    */
   survey = null;
@@ -46,26 +42,14 @@ export class LessonScreen {
     this.survey = survey;
   }
 
-  /**
-   * True if the run is a lesson or a comparison, and neither a mode nor the message diagram needs another
-   * screen.
-   */
-  get isOpen() {
-    const { player, page, details } = this.app;
-    if (page.sandbox.isOpen || page.modes.cover) return false;
-    if (player.info?.comparison) return page.modes.picture !== null;
-
-    return this.survey !== null && !page.sandbox.hasSpeakingMode && !page.modes.picture && !details.areOpen;
-  }
-
   /** The text on screen, whose entries the log grid keeps in view. */
   get caption() {
     const { page, player } = this.app;
     return withAnswers(spokenOf(page.run.content), player.frame);
   }
 
-  /** Renders the ring, the logs or both. */
-  renderPicture() {
+  /** @param {unknown} diagram the message diagram, if it takes the ring's place */
+  render(diagram) {
     const { player, page, stamp } = this.app;
     const { frame } = player;
     const { survey, box } = this;
@@ -73,7 +57,12 @@ export class LessonScreen {
 
     const isForAudience = page.modes.isProjected && survey.hasLogs && survey.longest >= LONG_FOR_AUDIENCE;
     const needs = { ...survey, needsLogs: survey.needsLogs || isForAudience };
-    const { arrangement, pitch, isCompact, isHalved } = lessonLayout(needs, frame.nodes.length, box);
+    const { arrangement, pitch, isCompact, isHalved } = lessonLayout(
+      needs,
+      frame.nodes.length,
+      box,
+      diagram !== null,
+    );
     const hasIntervals = survey.needsIntervals && !survey.comparesLogs;
 
     // Only the course's own lessons use everyday words for messages.
@@ -90,44 +79,9 @@ export class LessonScreen {
 
     return html`
       <div class="picture" data-arrangement=${arrangement} ?data-halved=${isHalved} ${box.target}>
-        ${arrangement === "logs" ? nothing : stage}
+        ${arrangement === "logs" ? nothing : (diagram ?? stage)}
         ${arrangement === "ring" || box.width === 0 ? nothing : grid}
       </div>
       ${hasIntervals ? intervals : nothing}`;
-  }
-
-  /** Renders the bar along the bottom. Once the user has left the story, it shows their own run. */
-  renderBar() {
-    const { app } = this;
-    const { player, page, story, stamp } = app;
-    const hasSteps = story.steps.length > 0 && story.onStory && !story.isContinued;
-    const toStep = (/** @type {CustomEvent<number>} */ { detail }) =>
-      page.reportErrors(page.run.do("step", detail));
-
-    const steps = html`<playground-steps .steps=${story.steps} .now=${story.now}
-      @step=${toStep}></playground-steps>`;
-    const ownRun = html`<playground-track .player=${player} .stamp=${stamp}></playground-track>`;
-    return html`
-      <section class="steps" aria-label="History">
-        ${renderPlayback(page, true)}
-        ${hasSteps ? steps : player.isFixed ? nothing : ownRun}
-        ${page.modes.render("history")}
-        ${player.isFixed ? nothing : this.renderLinks()}
-      </section>`;
-  }
-
-  renderLinks() {
-    const { app } = this;
-    const toSandbox = () => app.reportErrors(app.page.sandbox.reveal("events"));
-    const items = [
-      menuItem("Open in Sandbox", toSandbox),
-      menuItem("Message diagram", () => app.details.toggle()),
-    ];
-    const offer = (/** @type {Event} */ event) => app.openMenu("Options", items, event);
-
-    return html`
-      <button class="plain to-sandbox" @click=${toSandbox}>Open in Sandbox</button>
-      <button class="options" aria-haspopup="menu" aria-label="Options" title="Options"
-        @click=${offer}>${icon("dots")}</button>`;
   }
 }

@@ -1,0 +1,114 @@
+// Opens every screen of the main page on a laptop and a phone, and checks that its main controls can be pressed.
+
+import { SCREENS } from "../../www/playground/app/screens.js";
+import { bar, chooseOption, goOn, key, open, openFree, playhead, server } from "./support/cluster.js";
+import { playFor, settled } from "./support/playback.js";
+import { expect, test } from "./support/playground.js";
+
+const SIZES = [
+  { width: 1366, height: 650 },
+  { width: 390, height: 800 },
+];
+const LESSON = "#a-leader-makes-six-messy-logs-its-own/3";
+
+const button = (page, name) => page.getByRole("button", { name }).first();
+const play = (page) => key(page, /^(Play|Pause)/);
+const steps = (page) => page.getByRole("slider", { name: "Steps" });
+const inSandbox = (page) => [
+  button(page, /^Submit/),
+  button(page, /^Partition/),
+  button(page, /^Step/),
+  play(page),
+];
+
+/** For each screen, some addresses that show it, with a button to press first and the controls to check. */
+const EXAMPLES = {
+  game: [{ address: "#build-raft", controls: (page) => [goOn(page)] }],
+  report: [{ address: "#plan", controls: (page) => [goOn(page), page.getByLabel("System")] }],
+  page: [{ address: "?play=drop", controls: (page) => [goOn(page), button(page, "Show all rules")] }],
+  comparison: [
+    {
+      address: "#same-failure-three-protocols-the-entry-dies",
+      controls: (page) => [goOn(page), play(page), button(page, "Stop comparing")],
+    },
+  ],
+  recording: [
+    {
+      address: "?play=logs",
+      press: "Show an example",
+      controls: (page) => [playhead(page), play(page), button(page, "Message diagram"), goOn(page)],
+    },
+  ],
+  sandbox: [
+    {
+      address: "?play=free",
+      controls: (page) => [...inSandbox(page), playhead(page), button(page, "Share")],
+    },
+    { address: "?present&play=free", controls: inSandbox },
+  ],
+  commentary: [
+    {
+      address: "?play=drop",
+      press: /^Vote twice/,
+      controls: (page) => [goOn(page), play(page), playhead(page)],
+    },
+  ],
+  lesson: [{ address: LESSON, controls: (page) => [goOn(page), play(page), steps(page)] }],
+  "first story": [
+    { address: "", controls: (page) => [goOn(page), play(page), playhead(page), server(page, "n1")] },
+  ],
+};
+
+for (const { name } of SCREENS)
+  test(`the main controls of the ${name} screen are in view and uncovered`, async ({ page }) => {
+    for (const { address, press, controls } of EXAMPLES[name]) {
+      await open(page, address);
+      if (press) await button(page, press).click();
+      await expect(page.locator("consensus-app")).toHaveAttribute("screen", name);
+
+      for (const size of SIZES) {
+        await page.setViewportSize(size);
+        await settled(page);
+        for (const control of controls(page)) {
+          await expect(control, `${address} at ${size.width}`).toBeInViewport({ ratio: 0.99 });
+          await control.click({ trial: true });
+        }
+      }
+    }
+  });
+
+/** Opens and closes the message diagram, and checks that some parts of the screen stay as they were. */
+async function expectUnchangedByDiagram(page, parts, close) {
+  const look = () =>
+    Promise.all(parts.map(async (part) => [await part.boundingBox(), await part.ariaSnapshot()]));
+  const before = await look();
+
+  await chooseOption(page, "Message diagram");
+  await expect(page.locator("playground-rows canvas")).toBeVisible();
+  expect(await look()).toEqual(before);
+
+  await chooseOption(page, close);
+  await expect(page.locator("playground-rows")).toHaveCount(0);
+  expect(await look()).toEqual(before);
+}
+
+test("the message diagram leaves a lesson's captions and steps alone", async ({ page }) => {
+  await open(page, LESSON);
+  await expectUnchangedByDiagram(page, [bar(page), steps(page)], "Message diagram");
+});
+
+test("the message diagram leaves the logs and the whole track in the sandbox and the editor", async ({
+  page,
+}) => {
+  const track = page.locator("playground-track");
+  const parts = [page.locator("playground-log-grid"), track, track.locator(".leadership rect").first()];
+
+  for (const start of [() => openFree(page), () => open(page, "write.html")]) {
+    await start();
+    await expect(track).toBeVisible();
+    await playFor(page, 20_000); // longer than the diagram's range
+    await key(page, "Pause").click();
+    await settled(page);
+    await expectUnchangedByDiagram(page, parts, "Ring");
+  }
+});

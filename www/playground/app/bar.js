@@ -1,0 +1,105 @@
+// The bar below the picture: the playback buttons, the view of time that the screen asks for, and the links to the
+// sandbox and the message diagram.
+
+import "../../views/timeline/overview.js";
+import { html, nothing } from "../../ui/element.js";
+import { checkboxItem, menuItem, radioItem, section, submenu } from "../../ui/menu-item.js";
+import { SPEEDS } from "../../views/player/player.js";
+import { icon } from "../sandbox/icons.js";
+
+/** @import { Page } from "../modes/types" */
+/** @import { App } from "./app.js" */
+/** @import { Screen } from "./screens.js" */
+
+/**
+ * @param {App} app
+ * @param {Screen} screen
+ */
+export function renderBar(app, screen) {
+  const { bar, hasTools } = screen;
+  if (bar === "none") return nothing;
+
+  // The timeline stays below the picture, while the other bars span the page.
+  const isTimeline = bar === "timeline";
+  return html`
+    <section class=${isTimeline ? "run" : "steps"} aria-label="History">
+      ${hasTools ? renderPlayback(app.page, !isTimeline) : nothing}
+      ${renderTime(app, bar)}
+      ${renderLinks(app, screen)}
+      ${app.page.modes.wants.belowBar?.() ?? nothing}
+    </section>`;
+}
+
+/**
+ * @param {App} app
+ * @param {Screen["bar"]} bar
+ */
+function renderTime({ page, player, story, stamp }, bar) {
+  if (bar === "timeline")
+    return html`<playground-overview compact labelled .player=${player} .stamp=${stamp}></playground-overview>`;
+  if (bar === "lanes")
+    return html`<playground-lane-track .player=${player} .stamp=${stamp}></playground-lane-track>`;
+  if (bar === "track") return html`<playground-track .player=${player} .stamp=${stamp}></playground-track>`;
+
+  const toStep = (/** @type {CustomEvent<number>} */ { detail }) =>
+    page.reportErrors(page.run.do("step", detail));
+  return html`<playground-steps .steps=${story.steps} .now=${story.now} @step=${toStep}></playground-steps>`;
+}
+
+/**
+ * Renders Play or Pause and, while the run is paused, the buttons that step by one event.
+ * @param {Page} page
+ * @param {boolean} [isSteady] true to disable the step buttons instead of hiding them, so that nothing moves
+ */
+export function renderPlayback({ player: { frame, isPlaying, clock }, run }, isSteady = false) {
+  if (!frame) return nothing;
+
+  /** @type {(move: "play" | "step" | "stepBack", label: string, shape: Parameters<typeof icon>[0]) => unknown} */
+  const button = (move, label, shape) => html`
+    <button title=${label} aria-label=${label} ?disabled=${move !== "play" && !canStep}
+      @click=${() => run.move(move)}>${icon(shape)}</button>`;
+
+  // At a story pause, the story's own button continues.
+  const canStep = !isPlaying && (clock.state === "paused" || !frame.pause);
+  const steps = [button("stepBack", "Previous event (,)", "back"), button("step", "Next event (.)", "step")];
+  return html`
+    <div class="playback" role="group" aria-label="Playback">
+      ${isPlaying ? button("play", "Pause (space)", "pause") : button("play", "Play (space)", "play")}
+      ${canStep || isSteady ? steps : nothing}
+    </div>`;
+}
+
+/**
+ * Renders the way to the sandbox and the menu. A recording can't go there, so it offers the diagram instead.
+ * @param {App} app
+ * @param {Screen} screen
+ */
+function renderLinks(app, { name, offersDiagram, hasDiagram }) {
+  if (name === "comparison") return nothing;
+
+  const { player, page, diagram } = app;
+  const toSandbox = () => app.reportErrors(page.sandbox.reveal("events"));
+  const toggleDiagram = () => app.reportErrors(diagram.toggle().then(() => app.redraw()));
+  const link = player.isFixed
+    ? html`<button class="plain" @click=${toggleDiagram}>${hasDiagram ? "Hide the diagram" : "Message diagram"}</button>`
+    : html`<button class="plain to-sandbox" aria-label="Open in Sandbox"
+        @click=${toSandbox}><span class="lead-in">Open in </span>Sandbox</button>`;
+
+  /** @param {Event} event */
+  const offer = (event) => {
+    const speeds = SPEEDS.map((one) =>
+      radioItem(`${one}×`, one === player.speed, () => player.setSpeed(one)),
+    );
+    const items = [
+      ...(player.isFixed ? [] : [menuItem("Open in Sandbox", toSandbox)]),
+      submenu("Speed", speeds),
+      ...section([checkboxItem("Message diagram", hasDiagram, toggleDiagram)]),
+      ...(app.renderRoot.querySelector("playground-rows")?.menuItems() ?? []),
+    ];
+    return app.openMenu("Options", items, event);
+  };
+  const options = html`<button class="options" aria-haspopup="menu" aria-label="Options" title="Options"
+    @click=${offer}>${icon("dots")}</button>`;
+
+  return html`<span class="more">${link}${offersDiagram ? options : nothing}</span>`;
+}

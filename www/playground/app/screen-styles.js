@@ -1,0 +1,212 @@
+// How each screen's layout differs from the first story's (see app-styles.js). No size depends on the current step.
+
+import { sizeRules } from "../../ui/colour.js";
+import { css, media, unsafeCSS } from "../../ui/element.js";
+import { LOW, PORTRAIT } from "../../ui/media-queries.js";
+
+const anySize = css`
+  :host([screen="sandbox"]) {
+    grid-template: "bar" auto "stage" minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  :host main.sandboxed {
+    display: block;
+    min-height: 0;
+  }
+  main > playground-rows {
+    margin: 0 34px 0 8px;
+  }
+
+  :host([steady]) {
+    grid-template:
+      "bar bar" auto
+      "words stage" minmax(0, 1fr)
+      "run run" auto
+      / auto minmax(0, 1fr);
+  }
+  /* A notice covers the picture instead of shrinking it. */
+  :host([steady]) .marks .notice {
+    position: absolute;
+    inset: 0 0 auto;
+    z-index: 3;
+  }
+  main > playground-intervals {
+    justify-self: center;
+    width: min(100% - 32px, 720px);
+    height: min(32px + var(--clients) * 44px, 45dvh);
+    overflow: hidden auto;
+    scrollbar-width: thin;
+  }
+
+  .picture {
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+    min-width: 0;
+    min-height: 0;
+    margin: 0 28px 12px 8px;
+  }
+  .picture[data-arrangement="stacked"] {
+    grid-template-rows: minmax(0, 1fr) auto;
+  }
+  .picture[data-arrangement="stacked"] playground-log-grid {
+    justify-self: center;
+    width: min(100%, 760px);
+  }
+  .picture[data-arrangement="beside"] {
+    grid-template-columns: minmax(0, 1fr) clamp(360px, 44%, 480px);
+    gap: 16px;
+  }
+  .picture[data-arrangement="beside"][data-halved] {
+    --max-cell: 34px;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+  }
+  .picture[data-arrangement="logs"] playground-log-grid {
+    --max-cell: 36px;
+    justify-self: center;
+    width: min(100%, 1040px);
+  }
+
+  .steps {
+    grid-area: run;
+    display: flex;
+    align-items: center;
+    gap: 16px;
+    min-width: 0;
+    height: 68px;
+    padding: 0 28px;
+    border-top: 1px solid var(--line);
+    font-size: var(--s1);
+  }
+  .steps > :is(playground-steps, playground-track, playground-lane-track) {
+    flex: 1;
+    min-width: 0;
+    height: 50px;
+  }
+  .steps > playground-lane-track {
+    height: 62px;
+  }
+  :host([steady]) :is(playground-story, playground-why) {
+    --why-height: clamp(30cqh, 100cqh - 440px, 50cqh);
+  }
+`;
+
+const portrait = css`
+  :host([steady]) {
+    grid-template:
+      "bar" auto
+      "stage" minmax(200px, 1fr)
+      "run" auto
+      "words" 348px
+      / minmax(0, 1fr);
+  }
+  :host([steady]) playground-story {
+    min-height: 0;
+  }
+  .picture {
+    margin: 0 12px;
+  }
+  .steps {
+    gap: 8px;
+    height: 36px;
+    padding: 0 12px 0 8px;
+    border: 0;
+  }
+  .steps > :is(playground-steps, playground-track) {
+    height: 28px;
+  }
+  .steps .to-sandbox {
+    display: none;
+  }
+  .steps:has(> playground-lane-track) {
+    height: 68px;
+  }
+
+  /* The cards need more room than a lesson's answers. If they need more still, the page scrolls. */
+  :host([screen="game"]) {
+    grid-template: "bar" auto "stage" max(280px, 100dvh - 480px) "words" minmax(max-content, 1fr) / minmax(
+        0,
+        1fr
+      );
+  }
+  /* The answer comes first, and the picture scrolls into view below it. */
+  :host([screen="report"]) playground-story {
+    grid-area: stage;
+    height: max-content;
+    min-height: max-content;
+  }
+  :host([screen="report"]) main {
+    grid-area: words;
+    min-height: calc(100dvh - 344px);
+    margin-top: 16px;
+    padding: 16px 0;
+    border-top: 1px solid var(--line);
+  }
+  /* Content below the button scrolls, instead of squeezing the picture. */
+  :host([screen="page"]) playground-story:has([slot="under"]) ~ main {
+    min-height: calc(100dvh - 344px);
+  }
+  :host([screen="recording"]) main {
+    min-height: calc(100dvh - 480px);
+  }
+  /* The servers' own names leave the timeline no room between the buttons. */
+  :host([screen="recording"]) .run {
+    & > playground-overview {
+      grid-area: 1 / 1 / auto / -1;
+      margin: 0 0 8px;
+    }
+    & > .more {
+      grid-column: 3;
+      align-self: center;
+    }
+  }
+`;
+
+const low = css`
+  .picture {
+    margin: 0 12px 4px 0;
+  }
+`;
+
+const projectedSizes = css`
+  :host([projected]) { ${unsafeCSS(sizeRules("hall"))} }
+  :host([projected][screen="sandbox"]), :host([projected]) header { ${unsafeCSS(sizeRules("small"))} }
+`;
+
+const projected = css`
+  /* tan(atan2(a, b)) is the only way to divide two lengths that works in every browser. */
+  :host([projected]) {
+    position: fixed;
+    inset: 0;
+    height: auto;
+    font-size: var(--s2);
+    zoom: max(1, min(tan(atan2(100vh, 720px)), tan(atan2(100vw, 960px))));
+  }
+  :host([projected]) .mark {
+    padding-top: 12px;
+  }
+  :host([projected]) header {
+    height: 48px;
+  }
+  /* The header's media queries don't know about the zoom, so they can't make room. */
+  :host([projected]) header .sections {
+    display: none;
+  }
+  :host([projected]:not([screen="sandbox"])) header {
+    position: absolute;
+    inset: 0 0 auto;
+    z-index: 2;
+    background: var(--ground);
+  }
+  :host([projected][screen="game"]) playground-story {
+    --text-height: 46%;
+    width: 47cqw;
+  }
+  :host([still]) {
+    cursor: none;
+  }
+  :host([still]) header:not(:has(:focus-visible, :popover-open)) {
+    opacity: 0;
+    pointer-events: none;
+  }
+`;
+
+export const screenStyles = [anySize, media(PORTRAIT, portrait), media(LOW, low), projectedSizes, projected];
