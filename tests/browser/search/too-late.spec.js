@@ -39,4 +39,9 @@ test("the curve shares the timeline's axis, the headline has the answer, and two
   await settled(page);
   await expect(caption(page)).toContainText("n5 is elected without b=2 in A");
   await expect(page.locator("playground-lane-track .clock")).not.toHaveText("0 ms");
+  await expect(futures).toHaveCount(0);
+
+  await page.getByRole("button", { name: "Stop comparing" }).click();
+  await expect(caption(page), "the run with the rule off is back").toContainText(ANSWER);
+  await expect(futures).toBeVisible();
 });

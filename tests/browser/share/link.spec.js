@@ -252,8 +252,8 @@ test("an assigned puzzle has no solution to show, and its attempt survives a rel
   await open(page, `#text5=${encodeURIComponent(text)}`);
   await expect(bar(page)).toContainText("Get k=481 committed.");
   await expect(bar(page).getByRole("button", { name: /^Show/ })).toHaveCount(0);
-  await pick(page, page.getByRole("button", { name: /^client / }), "Write k=481");
-  await playUntil(page, bar(page).getByRole("button", { name: "Copy the link to your solution" }));
+  await pick(page, bar(page).getByRole("button", { name: /^Write/ }), "Write k=481");
+  await playUntil(page, bar(page).locator(".go"), "Copy the link to your solution");
   await settled(page);
   await page.reload();
   await bar(page).getByRole("button", { name: "Back to the puzzle" }).click();

@@ -74,6 +74,7 @@ test("two branches can be compared and are named after their actions", async ({ 
   await useTool(page, "Branches…");
   await expect(item(page, /^n\d /)).toHaveText([/^\s*n\d crashed/, /^\s*n\d paused at /]);
   await item(page, "Compare side by side").click();
+  await expect(page.getByText("You acted in the past")).toHaveCount(0);
   const both = page.locator("playground-lanes");
   await expect(page.locator("playground-story .text")).toHaveText(
     / in A, (and|but) .* in B\.$|^Both runs look the same/,

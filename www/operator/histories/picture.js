@@ -110,7 +110,7 @@ class HistoryElement extends BaseElement {
   /** @param {Map<string, unknown>} changed */
   updated(changed) {
     const scrolled = this.renderRoot.querySelector(".scrolled");
-    if (!scrolled || !changed.has("shown")) return;
+    if (!scrolled || !(changed.has("shown") || changed.has("room"))) return;
     const misfit = this.renderRoot.querySelector(".misfit");
     scrolled.scrollLeft = misfit instanceof SVGGElement ? Number(misfit.dataset.x) - this.room / 2 : 0;
   }

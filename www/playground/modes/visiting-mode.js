@@ -4,6 +4,9 @@
 /** @import { Page } from "./types" */
 
 export class VisitingMode {
+  /** True to return to the user's own branch, and not to the story that they left. */
+  keepsBranch = false;
+
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
@@ -15,7 +18,7 @@ export class VisitingMode {
   async visit(source) {
     this.isOpening = true;
     try {
-      return await this.page.run.visit(source);
+      return await this.page.run.visit(source, { keepsBranch: this.keepsBranch });
     } finally {
       this.isOpening = false;
     }

@@ -185,6 +185,7 @@ export class Sandbox {
     const { player } = this.owner;
     const { frame, info } = player;
     this.stepper.closeCard();
+    this.noteBranch(false);
     this.violations = frame?.checks.broken.length ?? 0;
 
     const firstTab = this.host.renderTask ? "task" : "events";
@@ -348,12 +349,12 @@ export class Sandbox {
   }
 
   /**
-   * Says that an action has started a branch, until the next action.
+   * Says that an action has started a branch, until the next action or run.
    * @param {boolean} hasBranched
    */
   noteBranch(hasBranched) {
     const { owner, host } = this;
-    const where = host.tools ? " The old one is under More, Tools, Branches." : "";
+    const where = host.tools ? " The old one is in the menu after the tabs, under Tools, Branches." : "";
     const isShown = owner.notice === this.branchNotice;
     this.branchNotice = hasBranched ? `You acted in the past, so this is a new branch.${where}` : "";
     if (hasBranched || isShown) owner.notify(this.branchNotice, true);

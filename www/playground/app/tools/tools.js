@@ -17,12 +17,11 @@ export function renderTools(page, { bar, hasTools }) {
 
   // Show at most three items below the main button.
   const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (run.content?.links.length ?? 0);
-  const breakIt = html`<button class="plain" aria-haspopup="menu" @click=${askWhatToBreak}>Break it…</button>`;
 
   return html`
     <span slot="tools">
       ${linkCount < 1 ? renderWrite(page, player.frame) : nothing}
-      ${linkCount < 2 ? breakIt : nothing}
+      ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
       ${bar === "none" ? renderPlayback(page) : nothing}
     </span>`;
 }
@@ -35,14 +34,24 @@ function renderWrite({ submit }, frame) {
   const next = nextSave(frame);
   if (!next) return nothing;
 
+  // A goal may ask for a particular write, which the client's menu offers.
+  if (frame.attempt || frame.pause?.kind === "goal") return renderMenuButton("Write…", next.client);
+
   const save = () => submit({ client: next.client, target: null, command: `set ${next.pair}` });
   return html`<button class="plain" @click=${save}>Write ${next.pair}</button>`;
 }
 
-/** @param {Event} event */
-function askWhatToBreak({ currentTarget }) {
-  const element = /** @type {HTMLElement} */ (currentTarget);
-  const { x, top, bottom } = element.getBoundingClientRect();
-  const detail = { target: "", at: { x, y: bottom + 4, above: top - 4 }, element };
-  element.dispatchEvent(new CustomEvent("ask", { detail, bubbles: true, composed: true }));
+/**
+ * @param {string} label
+ * @param {string} target the client whose menu it opens, or an empty string for the whole cluster
+ */
+function renderMenuButton(label, target) {
+  /** @param {Event} event */
+  const ask = ({ currentTarget }) => {
+    const element = /** @type {HTMLElement} */ (currentTarget);
+    const { x, top, bottom } = element.getBoundingClientRect();
+    const detail = { target, at: { x, y: bottom + 4, above: top - 4 }, element };
+    element.dispatchEvent(new CustomEvent("ask", { detail, bubbles: true, composed: true }));
+  };
+  return html`<button class="plain" aria-haspopup="menu" @click=${ask}>${label}</button>`;
 }

@@ -17,6 +17,8 @@ import { renderChoices } from "./choices.js";
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 
 export class ComparisonMode extends VisitingMode {
+  keepsBranch = true;
+
   /**
    * The user's own run, if it's one of the scenarios on offer.
    * @type {{ title: string, source: Source } | null}
@@ -179,7 +181,7 @@ export class ComparisonMode extends VisitingMode {
     const { page } = this;
     await this.dismiss();
     if (all.some(({ current }) => current)) await page.act(["switchBranch", [id]]);
-    else await page.run.visit({ text: all[id].text }, true);
+    else await page.run.visit({ text: all[id].text }, { plays: true });
   }
 
   /**

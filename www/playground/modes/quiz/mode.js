@@ -244,13 +244,13 @@ function answerOf({ rules, off, picked, impact, found }) {
   const isRight = picked === off.key;
   const other = isRight ? undefined : rules.find(({ key }) => key === picked);
   return {
-    heading: `${isRight ? "✓ Correct. " : other ? "Not that one. " : ""}This rule is off.`,
-    text: other ? `You chose: ${other.words} That rule is on.` : "",
+    heading: `${isRight ? "✓ Correct. " : other ? "Not that one. " : ""}This rule is off:`,
     headline: off.words,
     detail: `Without it: ${off.whenOff}`,
     more: html`
       <p>${impact ? html`<span class="red">${impact.harm}</span> ${impact.clients}` : `${found?.words}.`}</p>
-      ${impact ? html`<p>${impact.how} That breaks ${impact.promise}.</p>` : nothing}`,
+      ${impact ? html`<p>${impact.how} That breaks ${impact.promise}.</p>` : nothing}
+      ${other ? html`<p>You chose: ${other.words} That rule is on.</p>` : nothing}`,
     offer: { ...ANOTHER, lit: true },
     links: [{ kind: "watch", words: "Watch it break" }, LEAVE],
   };

@@ -148,13 +148,17 @@ export class RunMode {
    * @param {Content} content
    * @returns {Partial<Content>}
    */
-  scoreContent({ tone, links }) {
+  scoreContent({ tone, offer, links }) {
     const { story, presenter, lesson } = this.page;
     const hasKeptTrying = story.endsFree && story.isFree && presenter.tries >= TRIES_BEFORE_CHALLENGE;
     if (tone !== "solved" && !hasKeptTrying) return {};
 
+    // A puzzle that isn't in the course was assigned, so its solution has to be handed in.
     if (tone === "solved" && !lesson.key)
-      return { links: [...links, { kind: "hand-in", words: "Copy the link to your solution" }] };
+      return {
+        offer: { kind: "hand-in", words: "Copy the link to your solution", lit: true },
+        links: [offer, ...links.filter(({ kind }) => kind !== offer.kind)],
+      };
 
     const { lessons } = courseProgress();
     const solved = puzzleKeys().filter((key) => lessons[key]?.moves || key === lesson.key).length;
@@ -239,11 +243,14 @@ export class RunMode {
     return reportErrors(move(player, name === "toggle" ? "play" : name));
   }
 
-  /** Remembers the current run, or the story that the user branched off from, so they can return to it. */
-  async remember() {
+  /**
+   * Remembers the current run, or the story that the user branched off from, so they can return to it.
+   * @param {boolean} [keepsBranch] true to remember the user's branch even if it has a story
+   */
+  async remember(keepsBranch = false) {
     const { engine, sandbox, story, player } = this.page;
     if (this.returnPoint) return;
-    if (player.frame?.storyWaits) await engine.all([["toStory"]]);
+    if (player.frame?.storyWaits && !keepsBranch) await engine.all([["toStory"]]);
 
     const { source } = this;
     this.returnPoint = {
@@ -258,12 +265,12 @@ export class RunMode {
   /**
    * Opens another run, with a button that returns to the current one.
    * @param {Source} source
-   * @param {boolean} [plays]
+   * @param {{ plays?: boolean, keepsBranch?: boolean }} [how]
    */
-  async visit(source, plays = false) {
+  async visit(source, { plays = false, keepsBranch = false } = {}) {
     const { engine } = this.page;
     const before = this.returnPoint;
-    await this.remember();
+    await this.remember(keepsBranch);
 
     this.isVisiting = true;
     const isOpen = await this.page.open(source, true, plays);
@@ -304,7 +311,7 @@ export class RunMode {
    */
   async showWhatIf({ line, answer }) {
     const { engine, player } = this.page;
-    const isOpen = await this.visit({ text: await engine.do("asTold", line, answer) }, true);
+    const isOpen = await this.visit({ text: await engine.do("asTold", line, answer) }, { plays: true });
     if (isOpen) player.markAsWhatIf();
   }
 }

@@ -114,11 +114,12 @@ export function contentOf(context) {
 }
 
 /**
- * Returns the text that screen readers announce.
- * @param {Pick<Content, "text" | "headline"> | null} content
+ * Returns the text that screen readers announce, in the order in which it is shown.
+ * @param {Pick<Content, "text" | "headline" | "tone"> | null} content
  */
 export function spokenOf(content) {
-  return [content?.text, plainText(content?.headline ?? "")].filter(Boolean).join(" ");
+  const parts = [content?.text, plainText(content?.headline ?? "")].filter(Boolean);
+  return (content?.tone ? parts.toReversed() : parts).join(" ");
 }
 
 /**

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { UNFOLDING } from "../captions.js";
-import { contentOf } from "./content.js";
+import { contentOf, spokenOf } from "./content.js";
 import { Story } from "./story.js";
 
 const OFFER = /** @type {any} */ ({ kind: "proceed", words: "Just show me", lit: false });
@@ -105,4 +105,11 @@ test("a user-controlled run shows the headline, and a solved puzzle says so firs
     headline: "Solved in 1 move.",
     detail: "n2 leads.",
   });
+});
+
+test("a failure is announced before its consequences, and a question after its caption", () => {
+  expect(spokenOf({ tone: "failure", headline: "x=1 is lost.", text: "It was saved." })).toBe(
+    "x=1 is lost. It was saved.",
+  );
+  expect(spokenOf({ tone: "", headline: "Who leads?", text: "n1 is down." })).toBe("n1 is down. Who leads?");
 });

@@ -205,6 +205,10 @@ const columnStyles = css`
       scrollbar-width: none;
       mask: linear-gradient(270deg, #0000, #000 20px);
     }
+    /* The note would push these links off the screen. */
+    .note:has(~ .link + .link) {
+      display: none;
+    }
     :host([asks]) .links {
       flex: 1 1 0;
     }
