@@ -128,7 +128,7 @@ export function isBuiltIn(title) {
 }
 
 /**
- * Returns the sentence that sums up a lesson.
+ * Returns the small print below a lesson's conclusion.
  * @param {Lesson | undefined} lesson
  */
 function endingOf(lesson) {
@@ -139,7 +139,7 @@ function endingOf(lesson) {
 }
 
 /**
- * Returns the lesson that follows a run in the course, and the sentence that sums up the run.
+ * Returns the lesson that follows a run in the course, and the small print for the run's end.
  * @param {string} title the run's title
  */
 export function lessonAfter(title) {

@@ -12,6 +12,10 @@ const anySize = css`
     display: block;
     min-height: 0;
   }
+  /* A verdict in a game quotes the paper, which a lesson's text doesn't need room for. */
+  :host([screen="game"]) playground-story {
+    --said-height: 24em;
+  }
   main > playground-rows {
     margin: 0 34px 0 8px;
   }
@@ -195,6 +199,10 @@ const projected = css`
     inset: 0 0 auto;
     z-index: 2;
     background: var(--ground);
+  }
+  :host([projected][steady]) playground-story {
+    --text-height: 66%;
+    padding-top: 40px;
   }
   :host([projected][screen="game"]) playground-story {
     --text-height: 46%;

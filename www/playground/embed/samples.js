@@ -9,7 +9,7 @@ import { Story } from "../../views/player/story/story.js";
 /** @import { Sample } from "../../views/player/story/band.js" */
 
 /** @type {Sample} */
-const EMPTY = { text: "", headline: "", verdict: "", answers: [], button: "Watch again" };
+const EMPTY = { text: "", headline: "", detail: "", verdict: "", answers: [], button: "Watch again" };
 
 /** A headline of ordinary length, for a run without a story. A longer one scrolls. */
 const HEADLINE = {
@@ -38,7 +38,8 @@ export function samplesOf(info, survey) {
     const { words: text, question, pause, steps } = story;
     return {
       text,
-      headline: question || (n === steps.length - 1 ? ending : ""),
+      headline: question,
+      detail: n === steps.length - 1 ? ending : "",
       verdict: longestVerdict(
         steps[n - 1]?.kind === "ask" ? survey.steps[n - 1].frame.pause?.answers : undefined,
       ),
@@ -51,7 +52,7 @@ export function samplesOf(info, survey) {
 
 /** @param {import("../../engine/types").Answer[]} [answers] those of the previous step's question */
 function longestVerdict(answers = []) {
-  const verdicts = answers.map(({ text }) => `Not quite. You said: ${text}`);
+  const verdicts = answers.map(({ text }) => `✓ You were right. You said: ${text}`);
   const link = answers.some(({ without }) => without.length > 0) ? " See it go wrong without the rule" : "";
   return verdicts.reduce((longest, one) => (one.length > longest.length ? one : longest), "") + link;
 }

@@ -2,7 +2,7 @@
 // outlines and, in a puzzle, a button for each message. They all keep clear of the servers, their logs,
 // the clients and each other.
 
-import { directionAt, distance, lerp, pointAt } from "../../views/draw/geometry.js";
+import { directionAt, distance, lerp, overlap, pointAt } from "../../views/draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../../views/draw/labels.js";
 import { positionOf } from "../../views/stage/layout.js";
 import { fixedParts } from "../../views/stage/picture.js";
@@ -43,13 +43,16 @@ export function overlayOf(scene, { notes, groups = [] }, messages) {
   const room = { width: scene.plan.width, height: scene.plan.height + FOOT };
 
   /**
-   * Takes the first free position, or else the first.
+   * Takes the first free position on the board, or else the one that covers the fewest things.
    * @param {{ w: number, h: number }} size
    * @param {Point[]} candidates
    */
   const take = (size, candidates) => {
     const boxes = candidates.map((centre) => boxAt(size, centre));
-    const box = boxes.find((one) => isFree(one, taken, room)) ?? boxes[0];
+    const moved = boxes.map((one) => movedInto(room, one));
+    const covered = (/** @type {Box} */ one) => taken.filter((other) => overlap(one, other)).length;
+    const box =
+      boxes.find((one) => isFree(one, taken, room)) ?? moved.sort((a, b) => covered(a) - covered(b))[0];
     taken.push(box);
     return box;
   };
@@ -83,6 +86,15 @@ export function overlayOf(scene, { notes, groups = [] }, messages) {
 }
 
 /**
+ * @param {{ width: number, height: number }} room
+ * @param {Box} box
+ * @returns {Box}
+ */
+function movedInto({ width, height }, { x, y, w, h }) {
+  return { x: Math.max(0, Math.min(x, width - w)), y: Math.max(0, Math.min(y, height - h)), w, h };
+}
+
+/**
  * Returns the positions around a server for a label, best first: below a server at the bottom of the ring,
  * and otherwise as far as possible from the other servers, the clients and their messages.
  * @param {string} name
@@ -102,6 +114,7 @@ function around(name, { w, h }, { plan }) {
   const remoteness = (/** @type {Point} */ spot) =>
     [...plan.positions.values()].reduce((sum, other) => sum + distance(spot, other), 0);
   const belowLog = Math.max(reach, plan.radius + plan.sizes.strong * 0.8 + 4);
-  const below = y > plan.centre.y ? [{ x, y: y + belowLog + h / 2 }] : [];
-  return [...below, ...[...spots, above].sort((a, b) => remoteness(b) - remoteness(a))];
+  const below = { x, y: y + belowLog + h / 2 };
+  const others = [...spots, above].sort((a, b) => remoteness(b) - remoteness(a));
+  return y > plan.centre.y ? [below, ...others] : [...others, below, { x, y: below.y + h / 2 }];
 }

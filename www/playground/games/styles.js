@@ -156,6 +156,10 @@ const tableAnySize = css`
     inset: 0;
     margin: auto;
   }
+  /* The outline around a server reaches a little beyond the ring. */
+  .stage > playground-game-board {
+    inset: 4px 8px 0;
+  }
 
   .page {
     min-height: 116px;

@@ -222,8 +222,8 @@ function cardsOf(play) {
   const winner = isProjected && mostChosen(hands);
 
   return {
-    detail: "Which rule prevents this and still lets the servers do their job?",
-    headline: round.hint,
+    detail: `Hint: ${round.hint}`,
+    headline: "Which rule prevents this and still lets the servers do their job?",
     choices: round.cards.map((card, n) => ({
       words: card.words,
       out: game.isOut(n + 1)

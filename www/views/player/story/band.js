@@ -16,6 +16,7 @@ import "./step-track.js";
  * @typedef {object} Sample
  * @property {string} text
  * @property {string} headline
+ * @property {string} detail the small print after the text
  * @property {string} verdict the longest verdict that may precede the text
  * @property {string[]} answers
  * @property {string} button the label of the main button
@@ -60,7 +61,7 @@ export function renderBand(bar, content, band) {
  * Renders a step's text as generated content, which takes up room but can't be found, selected or read aloud.
  * @param {Sample} sample
  */
-function renderSample({ text, headline, verdict, answers }) {
+function renderSample({ text, headline, detail, verdict, answers }) {
   const { above, title, below, size } = captionParts({ text, headline, tone: "" });
   /** @param {string} words */
   const blank = (words) =>
@@ -77,7 +78,7 @@ function renderSample({ text, headline, verdict, answers }) {
       <div>
         ${verdict ? html`<div class="verdict-line">${blank(verdict)}</div>` : nothing}
         ${above ? html`<span>${blank(above)}</span> ` : nothing}
-        <b class=${size}>${blank(plainText(title))}</b> <span>${blank(below)}</span>
+        <b class=${size}>${blank(plainText(title))}</b> <span>${blank(`${below} ${detail}`.trim())}</span>
       </div>
       ${answers.length > 0 ? html`<div class="choices">${choices}</div>` : nothing}
     </div>`;

@@ -12,6 +12,8 @@ const MAX_UNSPLIT_LENGTH = 56;
 const MAX_LARGE_TITLE = 90;
 /** Splits a text into its first sentence and the rest. */
 const SENTENCE = /^(.+?[.?!…][”"]?)\s+(.+)$/s;
+/** Splits a text into its last sentence and what comes before it. */
+const LAST_SENTENCE = /^(.+[.!…][”"]?)\s+(.+)$/s;
 
 /** @param {Pick<Content, "text" | "headline" | "tone">} content */
 export function captionParts({ text, headline, tone }) {
@@ -26,6 +28,23 @@ export function captionParts({ text, headline, tone }) {
     above,
     title,
     below,
+    question: "",
     size: length > MAX_LARGE_TITLE ? "long" : length > MAX_UNSPLIT_LENGTH ? "wide" : "",
   };
+}
+
+/**
+ * Like `captionParts`, for a bar whose title must stay where it is: nothing goes above it. A story's question
+ * follows the sentences that lead up to it, so that it is next to its answers.
+ * @param {Pick<Content, "text" | "headline" | "steps" | "answers">} content
+ */
+export function steadyParts({ text, headline, steps, answers }) {
+  const isAsking = steps.length > 0 && answers.length > 0;
+  const [, lead, question = ""] =
+    (isAsking && LAST_SENTENCE.exec(`${text} ${plainText(headline)}`.trim())) || [];
+
+  const { title, below } = captionParts(
+    lead ? { text: lead, headline: "", tone: "" } : { text, headline, tone: "standalone" },
+  );
+  return { above: "", title, below, question, size: "" };
 }

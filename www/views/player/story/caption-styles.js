@@ -13,6 +13,12 @@ export const captionStyles = css`
   .text[data-past] .chip {
     filter: grayscale(1);
   }
+  strong {
+    font-weight: 650;
+  }
+  .verdict.wrong strong {
+    color: var(--red);
+  }
   dfn {
     font-style: normal;
     text-decoration-line: underline;

@@ -51,7 +51,7 @@ export const VIOLATION = "violation";
  * @property {boolean} [paused] true if the user has paused playback
  * @property {boolean} [isStepped] true if the user is stepping through events
  * @property {Offer} offer
- * @property {string} [ending] the lesson's one-sentence takeaway
+ * @property {string} [ending] the small print below a lesson's conclusion
  * @property {string} [title] the title of a run without a story
  * @property {Headline | null} [headline] the headline, wherever no caption applies
  * @property {import("../../../engine/types").KeyEvent} [keyEvent] the latest key event, which comes with the headline
@@ -217,13 +217,14 @@ function ruleOffWording({ frame, moving, difference, isAhead }) {
  * @param {Context} context
  * @returns {Wording}
  */
-function stepWording({ story, frame, moving, ending, impact }) {
+function stepWording({ story, frame, moving, ending = "", impact }) {
   const { step, question, isOver } = story;
   // The question stays visible until the run answers it.
   const isUndecided = moving && step.kind !== "caption" && !question;
   return {
     text: isUndecided ? story.textOf(step) : story.words,
-    headline: isOver && !moving && ending ? ending : question,
+    headline: question,
+    detail: isOver && !moving ? ending : "",
     about: impact ? VIOLATION : aboutOf(frame.caption),
   };
 }

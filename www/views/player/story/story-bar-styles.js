@@ -1,4 +1,5 @@
 // Styles for the story bar as a column. The caption sits above the button and grows upwards, so the button never moves.
+// A `steady` bar starts at the top instead, so that its headline doesn't move either.
 // In portrait layouts, such as a phone, the bar is at the bottom.
 
 import { css } from "../../../ui/element.js";
@@ -52,6 +53,20 @@ const columnStyles = css`
     padding-left: 12px;
     border-left: 3px solid var(--ink);
     color: var(--ink);
+  }
+  .verdict {
+    margin-top: 4px;
+    padding-left: 12px;
+    border-left: 3px solid var(--ink);
+    color: var(--ink);
+    font-size: var(--s1);
+    line-height: 1.35;
+  }
+  .verdict.wrong {
+    border-color: var(--red);
+  }
+  .verdict button.plain {
+    min-height: 24px;
   }
   small {
     font-size: inherit;
@@ -283,4 +298,100 @@ const columnStyles = css`
   }
 `;
 
-export const barStyles = css`${columnStyles}${chipStyles}${captionStyles}`;
+/** The rows are the space above the text, the text, and the button. Answers follow their question directly. */
+const steadyStyles = css`
+  :host([steady]) {
+    --headline: var(--s3);
+    --said: min(var(--text-height, 53%), var(--said-height, 20em));
+    grid-template-rows: calc(var(--text-height, 53%) - var(--said)) var(--said) minmax(0, 1fr);
+  }
+  :host([steady][asks]) {
+    grid-template-rows: calc(var(--text-height, 53%) - var(--said)) max-content max-content;
+    overflow-y: auto;
+  }
+  :host([steady]) .said {
+    grid-row: 2;
+    align-self: stretch;
+    align-content: start;
+    gap: 8px;
+    min-height: 0;
+    max-height: none;
+    padding: 8px 0 12px;
+  }
+  :host([steady]) .acts {
+    grid-row: 3;
+  }
+  :host([steady]) .lead {
+    display: block;
+    height: 24px;
+    overflow: hidden;
+    font-size: var(--s1);
+    line-height: 24px;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  :host([steady]) .said .text b {
+    margin: 0 0 6px;
+    font-size: var(--headline);
+    line-height: 1.33;
+    letter-spacing: -0.015em;
+    text-wrap: pretty;
+  }
+  .text strong {
+    display: block;
+    margin-top: 6px;
+    color: var(--ink);
+  }
+  :host([steady]) .text span + small {
+    font-size: var(--s1);
+
+    &::before {
+      content: "";
+      display: block;
+      height: 6px;
+    }
+  }
+  @container (width >= 1100px) and (height >= 760px) {
+    :host([steady]) {
+      --headline: max(26px, var(--s3));
+    }
+  }
+  @container (width < 520px) or ((width < 900px) and (orientation: portrait)) {
+    :host([steady]) {
+      grid-template-rows: 0 minmax(0, 1fr) auto;
+      padding-top: 0;
+    }
+    :host([steady][asks]) {
+      grid-template-rows: 0 minmax(max-content, 1fr) max-content;
+    }
+    :host([steady]) .answers {
+      gap: 4px;
+      margin-bottom: 0;
+    }
+    :host([steady]) .answer {
+      min-height: 40px;
+      padding-block: 6px;
+    }
+    :host([steady]) .said {
+      gap: 4px;
+      padding: 0 0 8px;
+    }
+  }
+  @container (height < 520px) {
+    :host([steady]) {
+      --headline: var(--s2);
+      --text-height: 70%;
+    }
+    :host([steady]) .answer {
+      min-height: 32px;
+    }
+    :host([steady]) .said {
+      gap: 2px;
+      padding: 0 0 8px;
+      font-size: var(--s1);
+      line-height: 1.3;
+    }
+  }
+`;
+
+export const barStyles = css`${columnStyles}${steadyStyles}${chipStyles}${captionStyles}`;

@@ -11,7 +11,7 @@ import { chip, chipStyles, withChips } from "../chips.js";
 import { plainText, withTerms } from "../commands.js";
 import { renderBand } from "./band.js";
 import { bandStyles } from "./band-layout.js";
-import { captionParts } from "./caption-parts.js";
+import { captionParts, steadyParts } from "./caption-parts.js";
 import { captionStyles } from "./caption-styles.js";
 import { slotStyles } from "./slot-styles.js";
 import { barStyles } from "./story-bar-styles.js";
@@ -71,6 +71,7 @@ export class StoryBar extends BaseElement {
     parts: { attribute: false },
     protocol: { attribute: false },
     band: { attribute: false },
+    steady: { type: Boolean },
   };
 
   static styles = [base, controls, barStyles, slotStyles];
@@ -104,6 +105,8 @@ export class StoryBar extends BaseElement {
      * @type {import("./band.js").Band | null}
      */
     this.band = null;
+    /** True if the headline keeps its size and its place, however long the text is. */
+    this.steady = false;
   }
 
   connectedCallback() {
@@ -175,14 +178,19 @@ export class StoryBar extends BaseElement {
     requestAnimationFrame(() => this.fitText());
   }
 
-  /** Sets a new caption in smaller type if it would otherwise have to scroll. That depends on the user's fonts. */
+  /** Sets a new caption in smaller type, except for a steady headline, if it would otherwise have to scroll. */
   fitText() {
     const said = this.renderRoot.querySelector(".said");
     if (this.band || !said || said.textContent === this.fitted) return;
 
     this.fitted = said.textContent;
     said.removeAttribute("data-tight");
-    said.toggleAttribute("data-tight", said.scrollHeight > said.clientHeight + 1);
+    // In a steady bar, a long question pushes its answers down instead of scrolling by itself.
+    const boxes = this.steady ? [said, this] : [said];
+    said.toggleAttribute(
+      "data-tight",
+      boxes.some((box) => box.scrollHeight > box.clientHeight + 1),
+    );
   }
 
   /** Moves the focus to the main button. */
@@ -217,8 +225,9 @@ export class StoryBar extends BaseElement {
     // `.lead` is hidden while it is `:empty`, so it must not contain whitespace.
     return html`
       <div class="said">
-        <div class="lead">${step}${lastAction}${this.renderVerdict(content)}</div>
+        <div class="lead">${step}${lastAction}</div>
         ${parts.has("caption") ? this.renderText(content) : nothing}
+        ${this.renderVerdict(content)}
       </div>
       ${parts.has("transport") ? this.renderActions(content) : nothing}
       ${this.tip.render()}`;
@@ -228,7 +237,8 @@ export class StoryBar extends BaseElement {
    * Renders the headline, with any remaining text above or below it.
    * @param {Content} content
    */
-  renderText({ text, headline, detail, tone, violated, more, isCommandLost, isPast, stateOfCommand }) {
+  renderText(content) {
+    const { detail, tone, violated, more, isCommandLost, isPast, stateOfCommand } = content;
     const known = new Set();
     const withTips = (/** @type {string} */ words) => this.tip.mark(words, known, violated);
     /** @param {string | Part[]} words */
@@ -239,14 +249,15 @@ export class StoryBar extends BaseElement {
             part.kind === "entry" ? chip(part.text, part.state, part.term) : withTips(part.text),
           );
 
-    const { above, title, below, size } = captionParts({ text, headline, tone });
+    const { above, title, below, question, size } = (this.steady ? steadyParts : captionParts)(content);
     const titleStates = isCommandLost ? () => /** @type {const} */ ({ state: "discarded" }) : stateOfCommand;
     // Each term only gets a tooltip at its first mention, so the title is marked before the lines around it.
     const heading = html`<b class=${size}>${marked(title, titleStates)}</b>`;
     const before = above ? html`<span>${marked(above)}</span> ` : nothing;
     const after = below ? html` <span>${marked(below)}</span>` : nothing;
     const small = detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing;
-    const lines = html`${before}${heading}${after}${small}`;
+    const asked = question ? html` <strong>${marked(question)}</strong>` : nothing;
+    const lines = html`${before}${heading}${after}${asked}${small}`;
 
     return html`
       <p class="text" data-tone=${tone || nothing} ?data-past=${isPast}>${lines}<slot></slot></p>
@@ -327,8 +338,8 @@ export class StoryBar extends BaseElement {
     const showRun = () => this.emit("whatif", { line, answer: shown });
 
     return html`
-      <p class="verdict" role="status" title=${question}>
-        ${isRight ? "✓ You were right." : html`Not quite. You said: ${words}`}
+      <p class="verdict ${isRight ? "" : "wrong"}" role="status" title=${question}>
+        <strong>${isRight ? "✓ You were right." : "✗ Not quite."}</strong> You said: ${words}
         ${shown < 0 ? nothing : html`<button class="plain" @click=${showRun}>${label}</button>`}
       </p>`;
   }
