@@ -51,16 +51,16 @@ test.describe("with the default timeline", () => {
   });
 });
 
-test("a violation's explanation and the conclusion of Why? are in view together", async ({ page }) => {
+test("a violation's explanation and the first cause in Why? are in view together", async ({ page }) => {
   await open(page);
-  for (const words of ["Crash n1", "Switch the rule off"]) {
+  for (const words of ["Crash n1", "Next", "Switch the rule off"]) {
     await playUntilLasting(page, goOn(page), words);
     await goOn(page).click();
   }
   await playUntilLasting(page, goOn(page), "Drop another rule");
   await page.getByRole("button", { name: "Why?" }).click();
   await settled(page);
-  await expect(why(page).getByRole("listitem").last()).toBeInViewport({ ratio: 0.99 });
+  await expect(why(page).getByRole("listitem").first()).toBeInViewport({ ratio: 0.99 });
   expect(await clippedTexts(page)).toEqual([]);
 });
 
@@ -73,7 +73,7 @@ for (const address of ["write.html", "write.html#workshop/replicate"]) {
   });
 }
 
-test("the editor shows all of a five-server failure, a step's card and the conclusion of Why?", async ({
+test("the editor shows all of a five-server failure, a step's card and the first cause in Why?", async ({
   page,
 }) => {
   await page.goto("./write.html");
@@ -84,7 +84,7 @@ test("the editor shows all of a five-server failure, a step's card and the concl
     await settled(page);
     expect(await clippedTexts(page), name).toEqual([]);
   }
-  await expect(why(page).getByRole("listitem").last()).toBeInViewport({ ratio: 0.99 });
+  await expect(why(page).getByRole("listitem").first()).toBeInViewport({ ratio: 0.99 });
 });
 
 test("an embedded sandbox keeps its cluster and its controls in view together", async ({ page }) => {

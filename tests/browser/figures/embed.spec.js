@@ -398,7 +398,7 @@ test("at the Share dialog's sizes, the first story's ring of servers doesn't mov
       const [nextX, nextY] = ring[(n + 1) % ring.length];
       expect(Math.hypot(x - nextX, y - nextY)).toBeGreaterThanOrEqual(3 * r);
     }
-  for (const name of ["Crash n1", "Switch the rule off"]) await accept(page, name);
+  for (const name of ["Crash n1", "Next", "Switch the rule off"]) await accept(page, name);
   await playToOffer(page, "Switch it on again");
   expect(await rings()).toEqual(first);
 });

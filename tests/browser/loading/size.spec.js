@@ -12,7 +12,7 @@ test("the first story and a counterexample search download less than 1.3 MB", as
   const site = await countingServer();
   await page.goto(site.address);
   await expect(page.locator(".poster")).toHaveCount(0);
-  for (const label of ["Crash n1", /^Switch the rule off/]) await accept(page, label);
+  for (const label of ["Crash n1", "Next", /^Switch the rule off/]) await accept(page, label);
   const switchOn = page.getByRole("button", { name: "Switch it on again" });
   await playUntil(page, switchOn);
   await switchOn.click();

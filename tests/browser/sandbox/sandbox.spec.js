@@ -355,3 +355,18 @@ test("one attribute embeds the sandbox", { tag: "@everyday" }, async ({ page }) 
   await page.getByTitle(/^Explain n1's current term/).click();
   await expect(page.getByRole("region", { name: "Why" })).toBeVisible();
 });
+
+test("a scrolled feed says when new events are out of view", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  await writeOnBothSides(page);
+  const feed = page.locator("playground-feed");
+  const cue = button(page, "↑ New events");
+  await feed.evaluate((element) => element.scrollTo({ top: element.scrollHeight }));
+  await settled(page);
+  await expect(cue).toHaveCount(0);
+
+  await button(page, "Heal").click();
+  await cue.click();
+  await expect(feed.getByRole("listitem").first()).toBeInViewport();
+  await expect(cue).toHaveCount(0);
+});

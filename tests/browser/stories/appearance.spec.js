@@ -67,7 +67,7 @@ function measure() {
   look(app);
   const stage = app.querySelector("playground-stage");
   const servers = [...stage.renderRoot.querySelectorAll("[data-target^=n]:not([data-target*='-'])")].map(box);
-  const bodies = [...stage.renderRoot.querySelectorAll(".server .body")].map(box);
+  const bodies = [...stage.renderRoot.querySelectorAll(".server .body")];
   const drawn = [stage, app.querySelector("playground-overview")].flatMap((part) =>
     [...(part?.renderRoot.querySelectorAll("text") ?? [])].filter(
       (text) => text.checkVisibility() && text.textContent,
@@ -95,7 +95,10 @@ function measure() {
     ring:
       (Math.max(...servers.map(({ bottom }) => bottom)) - Math.min(...servers.map(({ top }) => top))) /
       innerHeight,
-    servers: bodies.map((one) => ({ x: one.x + one.width / 2, y: one.y + one.height / 2, width: one.width })),
+    servers: bodies.map((body) => {
+      const { x, y, width, height } = box(body);
+      return { x: x + width / 2, y: y + height / 2, width, isDown: body.closest(".down") !== null };
+    }),
     overlaps,
     sizes: [...sizes],
     colours: [...colours],
@@ -105,7 +108,7 @@ function measure() {
 test("only the cluster moves during the first story", async ({ page }) => {
   await page.goto("./");
   const first = new Map();
-  for (const [step, name] of ["Crash n1", "Switch the rule off", "Drop another rule", ""].entries()) {
+  for (const [step, name] of ["Crash n1", "Next", "Switch the rule off", "Drop another rule", ""].entries()) {
     await playToStop(page);
     await expect(goOn(page)).toHaveText(name || /./);
     for (const [n, size] of WINDOWS.entries()) {
@@ -121,6 +124,7 @@ test("only the cluster moves during the first story", async ({ page }) => {
       for (const [n, one] of now.servers.entries()) {
         const distance = Math.hypot(one.x - servers[n].x, one.y - servers[n].y);
         expect(distance, `${at}: a server has moved`).toBeLessThanOrEqual(MAX_SHIFT);
+        if (one.isDown) continue; // it is drawn a little smaller
         expect(one.width / size.height, `${at}: a server's width`).toBeGreaterThanOrEqual(size.server);
       }
       expect(now.links, `${at}: links under the button`).toBeLessThanOrEqual(3);
@@ -138,7 +142,7 @@ test("only the cluster moves during the first story", async ({ page }) => {
       expect(pale, `${at}: low-contrast text`).toEqual([]);
     }
     // The last stop is the story's ending, which a link leads to.
-    if (step === 2) await page.getByRole("button", { name: "Switch it on again" }).click();
+    if (name === "Drop another rule") await page.getByRole("button", { name: "Switch it on again" }).click();
     else if (name) await proceed(page);
   }
 });

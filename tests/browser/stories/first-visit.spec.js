@@ -1,6 +1,6 @@
 // Tests what a first-time visitor sees: at first, little more than three servers and one button.
 
-import { accept, bar, caption, choose, goOn, server } from "../support/cluster.js";
+import { accept, bar, caption, choose, goOn, playToOffer, server } from "../support/cluster.js";
 import { playUntil, playUntilLasting } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -25,6 +25,11 @@ test("a first-time visitor sees the servers, one button and Share, and other con
   await expect(tools(page)).toHaveCount(0);
   await accept(page, "Crash n1");
   await expect(tools(page)).toHaveCount(0);
+  await page.getByRole("button", { name: "Pause" }).click();
+  await accept(page, "Next");
+  await playToOffer(page, "Next");
+  await expect(caption(page), "the story waits at its key step").toContainText("n2 refuses.");
+  await accept(page, "Next");
   await accept(page, "Switch the rule off");
   const switchOn = page.getByRole("button", { name: "Switch it on again" });
   await playUntil(page, switchOn);
@@ -37,7 +42,7 @@ test("a first-time visitor sees the servers, one button and Share, and other con
 
 test("the main button leads from the first story through the six rules to Build Raft", async ({ page }) => {
   await begin(page);
-  for (const name of ["Crash n1", "Switch the rule off", "Drop another rule", "Vote twice"])
+  for (const name of ["Crash n1", "Next", "Switch the rule off", "Drop another rule", "Vote twice"])
     await accept(page, name);
   const rules = new Set();
   for (const name of [...Array(4).fill("Try the next one"), "Build Raft"]) {

@@ -79,6 +79,7 @@ test("the mouse, Space, Enter and PageDown all advance the first story", { tag: 
   };
   await begin(page);
   await acceptWith(page, "Crash n1", press);
+  await acceptWith(page, "Next", press);
   await acceptWith(page, "Switch the rule off", press);
   await playUntil(page, caption(page), "x=1 is lost. The client was told it was saved.");
   const switchOn = page.getByRole("button", { name: "Switch it on again" });
@@ -92,7 +93,7 @@ test("the mouse, Space, Enter and PageDown all advance the first story", { tag: 
 test("a double click counts once, and the button keeps the focus", async ({ page }) => {
   await begin(page);
   await goOn(page).dblclick();
-  await playToOffer(page, "Switch the rule off");
+  await playToOffer(page, "Next");
   await expect(goOn(page)).toBeFocused();
 });
 

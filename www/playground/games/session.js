@@ -69,6 +69,8 @@ export class Session {
     this.at = 0;
     /** True while the steps are playing. */
     this.isMoving = false;
+    /** True if the player advances the steps themselves, as those who prefer reduced motion do from the start. */
+    this.isPaused = prefersReducedMotion();
     /**
      * The sentences that the player has already read.
      * @type {Set<string>}
@@ -356,13 +358,26 @@ export class Session {
   }
 
   /**
-   * Schedules the next step. Players who prefer reduced motion advance manually instead.
+   * Schedules the next step, unless the player has paused.
    * @param {(step: number) => number} paceOf
    */
   wait(paceOf) {
     clearTimeout(this.timer);
     Object.assign(this, { paceOf, isMoving: true });
-    if (!prefersReducedMotion()) this.timer = setTimeout(() => this.step(), paceOf(this.at));
+    if (!this.isPaused) this.timer = setTimeout(() => this.step(), paceOf(this.at));
+  }
+
+  /**
+   * The link that pauses or resumes the steps.
+   * @returns {import("./talk.js").Action}
+   */
+  get pauseLink() {
+    const toggle = () => {
+      this.isPaused = !this.isPaused;
+      if (this.isMoving) this.wait(this.paceOf);
+      this.onchange();
+    };
+    return [this.isPaused ? "Play" : "Pause", toggle];
   }
 
   /** Advances to the next step, or to the next state after the last step. */

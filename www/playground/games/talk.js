@@ -173,7 +173,11 @@ function onward(session, label) {
  * @returns {Partial<Talk>}
  */
 function stepping(session) {
-  return { button: ["Next", () => session.step()], isSteady: true, links: [onward(session, "Skip")] };
+  return {
+    button: ["Next", () => session.step()],
+    isSteady: true,
+    links: [session.pauseLink, onward(session, "Skip")],
+  };
 }
 
 /**

@@ -13,6 +13,9 @@ import { plainText, sentence, sentenceStyles } from "./sentence.js";
 
 /** @import { Causes, KeyEvent } from "../../engine/types" */
 
+/** The height of a row with one line, in pixels. */
+const ROW_HEIGHT = 32;
+
 const styles = css`
   :host {
     position: relative;
@@ -121,6 +124,20 @@ const styles = css`
     flex-wrap: wrap;
     justify-content: space-between;
   }
+  .new-events {
+    position: sticky;
+    top: 0;
+    z-index: 1;
+    height: 0;
+    text-align: center;
+  }
+  .new-events button {
+    padding: 4px 12px;
+    border-radius: 14px;
+    background: var(--ink);
+    color: var(--ground);
+    font-weight: 650;
+  }
   .empty {
     padding: 7px 0;
     color: var(--dim);
@@ -147,7 +164,7 @@ const styles = css`
 `;
 
 export class PlaygroundFeed extends FeedElement {
-  static properties = { explained: { state: true } };
+  static properties = { explained: { state: true }, lastSeen: { state: true } };
   static styles = [base, sentenceStyles, styles];
 
   constructor() {
@@ -157,6 +174,24 @@ export class PlaygroundFeed extends FeedElement {
      * @type {{ id: number, run: unknown, why: Causes } | null}
      */
     this.explained = null;
+    /**
+     * The newest event when the user scrolled away from the top of the list, or null while they are there.
+     * @type {number | null}
+     */
+    this.lastSeen = null;
+    this.addEventListener("scroll", () => {
+      this.lastSeen = this.scrollTop < ROW_HEIGHT ? null : (this.lastSeen ?? this.newest);
+    });
+  }
+
+  /** The ID of the event at the top of the list. */
+  get newest() {
+    return (this.feed?.later[0] ?? this.feed?.events[0])?.id ?? null;
+  }
+
+  showNewest() {
+    this.scrollTo({ top: 0 });
+    this.focusList();
   }
 
   /**
@@ -233,8 +268,10 @@ export class PlaygroundFeed extends FeedElement {
     const rows = [...later, ...events];
     const empty = html`<p class="empty">Elections, commits and your actions will appear here.</p>`;
     const earlier = html`<button class="link" @click=${this.showEarlier}>Show earlier events</button>`;
+    const cue = html`<p class="new-events"><button @click=${this.showNewest}>↑ New events</button></p>`;
 
     return html`
+      ${this.lastSeen === null || this.lastSeen === this.newest ? nothing : cue}
       <ol aria-label="Key events, newest first" tabindex="-1">
         ${repeat(
           rows,

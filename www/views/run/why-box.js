@@ -269,11 +269,11 @@ export class WhyBox extends BaseElement {
   }
 
   /**
-   * A chain that is too long for the box opens at its conclusion.
+   * A new question starts at its first cause, however far the last one was scrolled.
    * @param {import("lit").PropertyValues} changed
    */
   updated(changed) {
-    if (changed.has("why") && this.why?.about === VIOLATION) this.scrollTop = this.scrollHeight;
+    if (changed.has("why")) this.scrollTop = 0;
   }
 
   /** @param {Why} why */

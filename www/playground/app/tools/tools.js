@@ -13,7 +13,8 @@ import { renderPlayback } from "../bar.js";
  */
 export function renderTools(page, { bar, hasTools }) {
   const { player, run } = page;
-  if (!player.frame || !hasTools) return nothing;
+  if (!player.frame) return nothing;
+  if (!hasTools) return renderPause(page);
 
   // Show at most three items below the main button.
   const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (run.content?.links.length ?? 0);
@@ -24,6 +25,21 @@ export function renderTools(page, { bar, hasTools }) {
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
       ${bar === "none" ? renderPlayback(page) : nothing}
     </span>`;
+}
+
+/**
+ * Renders Pause while the run advances by itself. The first screen's replay needs none, because any action ends it.
+ * @param {Page} page
+ */
+function renderPause({ player, story, run, firstScreen, reportErrors }) {
+  const isAdvancing = (player.isPlaying && !firstScreen.invitation) || story.waiting !== "";
+  if (!isAdvancing || run.content?.offer.kind === "halt") return nothing;
+
+  const pause = () => {
+    story.autoplay = false;
+    return reportErrors(run.do("halt"));
+  };
+  return html`<button class="plain" slot="tools" @click=${pause}>Pause</button>`;
 }
 
 /**

@@ -61,7 +61,13 @@ export class RuleSearch {
 
     if (this.isWatched && session.isMoving) {
       const { text } = session.steps[session.at];
-      return { detail, headline: text, button: ["Next", () => session.step()], isSteady: true };
+      return {
+        detail,
+        headline: text,
+        button: ["Next", () => session.step()],
+        isSteady: true,
+        links: [session.pauseLink],
+      };
     }
     if (found && this.isWatched)
       return { detail, headline: session.picture?.frame.harm?.harm ?? `${found.words}.`, button: back };
