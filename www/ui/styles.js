@@ -114,9 +114,12 @@ export const controls = css`
   button {
     cursor: pointer;
   }
-  button:hover:not(:disabled),
-  select:hover {
-    background: var(--press);
+  /* A touch screen would keep the hover colour after a tap. */
+  @media (hover: hover) {
+    button:hover:not(:disabled),
+    select:hover {
+      background: var(--press);
+    }
   }
   button:active {
     opacity: 0.7;
@@ -127,8 +130,10 @@ export const controls = css`
     color: var(--ground);
     font-weight: 600;
   }
-  button.first:hover:not(:disabled) {
-    background: color-mix(in srgb, var(--ink) 86%, var(--ground));
+  @media (hover: hover) {
+    button.first:hover:not(:disabled) {
+      background: color-mix(in srgb, var(--ink) 86%, var(--ground));
+    }
   }
   button:disabled {
     background: none;

@@ -110,9 +110,8 @@ for (const { width, height } of SCREENS) {
 test("nothing moves during Figure 8 on a phone, and the track carries its labels", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await open(page, "?play=free");
-  await page.getByRole("button", { name: /^Raft 5 servers/ }).click();
-  for (const name of ["Experiments…", "Figure 8"])
-    await page.getByRole("menuitem", { name, exact: true }).click();
+  await button(page, "Experiments").click();
+  await page.getByRole("menuitem", { name: "Figure 8", exact: true }).click();
   await settled(page);
 
   const layout = await layoutOf(page);

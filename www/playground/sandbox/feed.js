@@ -58,8 +58,10 @@ const styles = css`
     overflow-wrap: anywhere;
     text-wrap: pretty;
   }
-  .moment:hover {
-    background: var(--press);
+  @media (hover: hover) {
+    .moment:hover {
+      background: var(--press);
+    }
   }
   .time {
     flex: none;

@@ -13,7 +13,7 @@ import { icon } from "./icons.js";
 /** @import { Item } from "../../views/run/action-menus.js" */
 /** @import { Sandbox } from "./sandbox.js" */
 
-/** In a narrower sandbox, the first control's menu takes over the second control. In pixels. */
+/** In a narrower sandbox, the way back to the story is in the first control's menu. In pixels. */
 const ROOMY_WIDTH = 1200;
 
 export const setupStyles = css`
@@ -36,11 +36,31 @@ export const setupStyles = css`
     text-decoration-line: none;
     white-space: nowrap;
   }
-  .setup > button.control:enabled:is(:first-child, :hover) {
+  .setup > button.control:enabled:first-child {
     background: var(--press);
+  }
+  @media (hover: hover) {
+    .setup > button.control:enabled:hover {
+      background: var(--press);
+    }
   }
   .setup .control .symbol {
     width: 16px;
+  }
+  /* The page's header is crowded on a phone, and just above the width at which it folds its sections away. */
+  @media (width < 520px) or (960px <= width < 1100px) {
+    header .setup > button.control:is(:enabled, :hover:enabled) {
+      gap: 2px;
+      padding: 0 6px;
+    }
+    header .setup b + .dim {
+      position: absolute;
+      clip-path: inset(50%);
+      pointer-events: none;
+    }
+    header .setup .control + .control .symbol {
+      display: none;
+    }
   }
 `;
 
@@ -52,8 +72,7 @@ export function renderSetup(sandbox) {
 
   const isRoomy = sandbox.room.width >= ROOMY_WIDTH;
   /** @param {Event} event */
-  const offerClusters = (event) =>
-    owner.openMenu("New cluster", clusterItems(sandbox, info, !isRoomy), event);
+  const offerClusters = (event) => owner.openMenu("New cluster", clusterItems(sandbox, info, isRoomy), event);
 
   return html`
     <div class="setup">
@@ -61,7 +80,7 @@ export function renderSetup(sandbox) {
         ${isBuiltIn ? html`<b>${info.protocol.name}</b>` : nothing}
         <span class="dim">${counted(clusterSize(sandbox), "server")}</span>${icon("down")}
       </button>
-      ${isRoomy ? renderSecondControl(sandbox, info) : nothing}
+      ${renderSecondControl(sandbox, info, isRoomy)}
     </div>`;
 }
 
@@ -69,10 +88,11 @@ export function renderSetup(sandbox) {
  * Renders the way back to the story that the user came from, or else the menu of experiments.
  * @param {Sandbox} sandbox
  * @param {Info} info
+ * @param {boolean} isRoomy
  */
-function renderSecondControl(sandbox, info) {
+function renderSecondControl(sandbox, info, isRoomy) {
   const exit = sandbox.host.exit?.();
-  if (exit) return html`<button class="control" @click=${exit}>Leave the sandbox</button>`;
+  if (exit && isRoomy) return html`<button class="control" @click=${exit}>Leave the sandbox</button>`;
   if (!sandbox.isBuiltIn) return nothing;
 
   /** @param {Event} event */
@@ -84,10 +104,10 @@ function renderSecondControl(sandbox, info) {
 /**
  * @param {Sandbox} sandbox
  * @param {Info} info
- * @param {boolean} isOnlyControl
+ * @param {boolean} isRoomy
  * @returns {Item[]}
  */
-function clusterItems(sandbox, info, isOnlyControl) {
+function clusterItems(sandbox, info, isRoomy) {
   const { isBuiltIn } = sandbox;
   const protocol = info.protocol.key;
   const servers = clusterSize(sandbox);
@@ -104,13 +124,13 @@ function clusterItems(sandbox, info, isOnlyControl) {
   );
   const sizes = [{ label: "Servers", enabled: true, why: "", row }];
 
-  const hasExperiments = isBuiltIn && (isOnlyControl || exit);
+  const hasExperiments = isBuiltIn && exit && isRoomy;
   return [
     ...(isBuiltIn ? [...protocols, ...section(sizes)] : sizes),
     ...section([
       ...(hasExperiments ? [submenu("Experiments", experimentItems(sandbox, info))] : []),
       menuItem("Reset", () => startFresh(sandbox, protocol, servers)),
-      ...(exit && isOnlyControl ? [menuItem("Leave the sandbox", exit)] : []),
+      ...(exit && !isRoomy ? [menuItem("Leave the sandbox", exit)] : []),
     ]),
   ];
 }

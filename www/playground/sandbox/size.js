@@ -3,8 +3,9 @@
 /**
  * `tall`: the cluster above the logs, beside the panel. `wide`: all three side by side. `short`: the same
  * with fewer controls, as on a phone in landscape. `stack`: all three in one column, as on a phone in
- * portrait. `beside` is a narrow `tall`, which Write your own chooses next to its code.
- * @typedef {"tall" | "wide" | "short" | "stack" | "beside"} Size
+ * portrait. `tablet` is a `stack` with room for all the controls.
+ * `beside` is a narrow `tall`, which Write your own chooses next to its code.
+ * @typedef {"tall" | "wide" | "short" | "stack" | "tablet" | "beside"} Size
  */
 
 /** @typedef {{ width: number, height: number }} Box */
@@ -16,6 +17,7 @@
 export function sizeOf({ width, height }) {
   // A small phone in landscape and a laptop at 200 % zoom are narrow too, but have no height for a stack.
   if (height < 480 && width >= 560) return "short";
+  if (width >= 700 && width < 900 && height >= 900) return "tablet";
   if (width < 760 || (width < 900 && height >= width)) return "stack";
   if (width >= 900 && height >= 720) return "tall";
   return width < 1000 ? "short" : "wide";

@@ -14,6 +14,11 @@ export const cardStyles = css`
     grid-template-columns: minmax(0, 1fr);
     overflow-wrap: anywhere;
   }
+  /* A phone's panel only shows a few lines, so the sandbox moves the changes up there. */
+  h2,
+  .changes {
+    order: var(--changes-order, 0);
+  }
   h2 {
     font-size: var(--s2);
     font-weight: 650;

@@ -218,7 +218,7 @@ function renderChanges({ changes, timers, disk, checks, frame }) {
     (rows) => html`<dl>${rows.map((change) => renderChange(change, frame))}</dl>`,
   );
   const summary = isEmpty ? "nothing" : effects.join(", ");
-  return html`<section>
+  return html`<section class="changes">
     <h3>Changed</h3>
     <div class="tables">${tables}</div>
     ${summary ? html`<p class="effects">${summary}</p>` : nothing}

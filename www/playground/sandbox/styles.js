@@ -93,6 +93,18 @@ export const sandboxStyles = css`
       "bar" 92px
       / minmax(0, 1fr);
   }
+  .sandbox[data-size="tablet"] {
+    --margin: 16px;
+    --pitch: 30px;
+    grid-template:
+      "head" 88px
+      "stage" minmax(0, 60fr)
+      "logs" calc(min(var(--servers) * var(--pitch), 20cqh) + 73px)
+      "tools" 58px
+      "panel" minmax(0, 40fr)
+      "bar" 68px
+      / minmax(0, 1fr);
+  }
   .sandbox:is([data-size="short"], [data-size="stack"]) {
     --inset: 12px;
     --playback: clamp(150px, 21cqw, 216px);
@@ -162,6 +174,9 @@ export const sandboxStyles = css`
   .sandbox[data-size="short"] > .tabs {
     margin-bottom: 8px;
   }
+  .sandbox:is([data-size="short"], [data-size="stack"]) playground-step-card {
+    --changes-order: -1;
+  }
   .sandbox[data-size="stack"] > .tabs {
     margin: 0 calc(-1 * var(--margin));
     border-width: 1px 0 0;
@@ -220,7 +235,7 @@ export const sandboxStyles = css`
   }
   /* The toolbar needs the whole row. The headline and the Events tab report the same things. */
   @container (width < 1100px) {
-    .sandbox[data-size="tall"] .checks {
+    .sandbox:is([data-size="tall"], [data-size="tablet"]) .checks {
       display: none;
     }
   }
@@ -267,8 +282,10 @@ export const sandboxStyles = css`
     background: none;
     color: var(--dim);
   }
-  .sandbox .time > button:hover {
-    color: var(--ink);
+  @media (hover: hover) {
+    .sandbox .time > button:hover {
+      color: var(--ink);
+    }
   }
   .sandbox .time > .speed {
     justify-content: end;

@@ -40,8 +40,10 @@ export const tabStyles = css`
     color: var(--ink);
     font-weight: 600;
   }
-  .matrix th button:hover {
-    background: var(--press);
+  @media (hover: hover) {
+    .matrix th button:hover {
+      background: var(--press);
+    }
   }
   .matrix:has(th:nth-child(9)) button {
     width: 28px;
@@ -245,8 +247,10 @@ export const tabStyles = css`
     text-underline-offset: 4px;
     overflow-wrap: anywhere;
   }
-  button.value:hover {
-    background: var(--press);
+  @media (hover: hover) {
+    button.value:hover {
+      background: var(--press);
+    }
   }
   .new {
     font-weight: 700;

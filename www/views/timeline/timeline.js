@@ -73,8 +73,10 @@ export class Timeline extends BaseElement {
         color: var(--dim);
         font-weight: 500;
       }
-      .names button:hover {
-        background: var(--press);
+      @media (hover: hover) {
+        .names button:hover {
+          background: var(--press);
+        }
       }
       .lanes {
         position: relative;

@@ -27,8 +27,10 @@ const styles = css`
   .past::before {
     border-color: var(--past);
   }
-  span:hover::before {
-    border-color: var(--edge);
+  @media (hover: hover) {
+    span:hover::before {
+      border-color: var(--edge);
+    }
   }
   span.now::before {
     border-top: 9px solid var(--ink);
