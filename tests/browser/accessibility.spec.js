@@ -54,17 +54,7 @@ test("the keyboard can play, step and crash a server, and moments are announced"
 test("every control can be reached with Tab", async ({ page }) => {
   await open(page);
   await lead(page);
-  let missing = [
-    /^n1 /,
-    /^n3 /,
-    /^client/,
-    /Break it/,
-    /Write x=/,
-    /Play \(space\)/,
-    /Playhead/,
-    /Share/,
-    /Help/,
-  ];
+  let missing = [/^n1 /, /^n3 /, /^client/, /Break it/, /Write x=/, /^Play$/, /Playhead/, /Share/, /Help/];
   for (let n = 0; n < 80 && missing.length > 0; n++) {
     await page.keyboard.press("Tab");
     const reached = await page.evaluate(() => {

@@ -59,7 +59,7 @@ function layoutOf(page) {
     "playground-panel",
     "playground-track",
     "playground-panel [role=tab]",
-    "playground-playback button",
+    ".playback button",
     "playground-toolbar button",
     "playground-log-grid tbody th",
   ];

@@ -71,28 +71,17 @@ const anySize = css`
   .more button {
     min-height: 24px;
   }
-  .playback {
-    display: flex;
-  }
-  .playback > button,
   .more > .options {
     display: grid;
     place-items: center;
-    width: 28px;
-    min-height: 34px;
+    width: 36px;
     padding: 0;
     border: 0;
     background: none;
-  }
-  .playback > button:disabled {
-    color: var(--line);
-  }
-  .more > .options {
-    width: 36px;
     color: var(--dim);
   }
-  .run > .more > .options {
-    min-height: 24px;
+  .steps .options {
+    min-height: 34px;
   }
   :host([quiet]) .more {
     visibility: hidden;

@@ -18,6 +18,7 @@ import { plainText } from "../../views/player/commands.js";
 import { toFirstStep } from "../../views/player/controls.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
 import { iconStyles } from "../sandbox/icons.js";
+import { playbackStyles } from "../sandbox/playback.js";
 import { Address } from "./address.js";
 import { appStyles } from "./app-styles.js";
 import { isReplay, mayReplay } from "./authored-story.js";
@@ -59,6 +60,7 @@ export class App extends RunElement {
     printed,
     openStyles,
     iconStyles,
+    playbackStyles,
     screenStyles,
   ];
 

@@ -6,6 +6,7 @@ import { html, nothing } from "../../ui/element.js";
 import { checkboxItem, menuItem, radioItem, section, submenu } from "../../ui/menu-item.js";
 import { SPEEDS } from "../../views/player/player.js";
 import { icon } from "../sandbox/icons.js";
+import { renderPlayback } from "../sandbox/playback.js";
 
 /** @import { Page } from "../modes/types" */
 /** @import { App } from "./app.js" */
@@ -23,7 +24,7 @@ export function renderBar(app, screen) {
   const isTimeline = bar === "timeline";
   return html`
     <section class=${isTimeline ? "run" : "steps"} aria-label="History">
-      ${hasTools ? renderPlayback(app.page, !isTimeline) : nothing}
+      ${hasTools ? renderSmallPlayback(app.page, !isTimeline) : nothing}
       ${renderTime(app, bar)}
       ${renderLinks(app, screen)}
       ${app.page.modes.wants.belowBar?.() ?? nothing}
@@ -51,22 +52,13 @@ function renderTime({ page, player, story, stamp }, bar) {
  * @param {Page} page
  * @param {boolean} [isSteady] true to disable the step buttons instead of hiding them, so that nothing moves
  */
-export function renderPlayback({ player: { frame, isPlaying, clock }, run }, isSteady = false) {
+export function renderSmallPlayback({ player: { frame, isPlaying, clock }, run }, isSteady = false) {
   if (!frame) return nothing;
-
-  /** @type {(move: "play" | "step" | "stepBack", label: string, shape: Parameters<typeof icon>[0]) => unknown} */
-  const button = (move, label, shape) => html`
-    <button title=${label} aria-label=${label} ?disabled=${move !== "play" && !canStep}
-      @click=${() => run.move(move)}>${icon(shape)}</button>`;
 
   // At a story pause, the story's own button continues.
   const canStep = !isPlaying && (clock.state === "paused" || !frame.pause);
-  const steps = [button("stepBack", "Previous event (,)", "back"), button("step", "Next event (.)", "step")];
-  return html`
-    <div class="playback" role="group" aria-label="Playback">
-      ${isPlaying ? button("play", "Pause (space)", "pause") : button("play", "Play (space)", "play")}
-      ${canStep || isSteady ? steps : nothing}
-    </div>`;
+  const steps = canStep ? "enabled" : isSteady ? "disabled" : "hidden";
+  return renderPlayback((move) => run.move(move), { isPlaying, isSmall: true, steps });
 }
 
 /**

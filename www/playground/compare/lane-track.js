@@ -3,12 +3,13 @@
 // through time.
 
 import { BoxWatcher } from "../../ui/box-watcher.js";
-import { drag } from "../../ui/drag.js";
-import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
+import { css, define, html, nothing } from "../../ui/element.js";
 import { formatPosition, formatTime } from "../../ui/format.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
-import { groupedFaults, leadershipsOf } from "./times.js";
+import { Scrubber, scrubberStyles } from "../../views/timeline/scrubber.js";
+import { leadershipsOf } from "../../views/timeline/track-model.js";
+import { groupedFaults } from "./times.js";
 
 /** @import { Comparison, Info } from "../../engine/types" */
 /** @import { Player } from "../../views/player/player.js" */
@@ -23,7 +24,6 @@ const styles = css`
     display: flex;
     align-items: center;
     gap: 10px;
-    font-size: var(--s1);
     line-height: calc(var(--lane) - 1px);
     white-space: nowrap;
   }
@@ -44,11 +44,6 @@ const styles = css`
     flex: 1;
     position: relative;
     min-width: 0;
-    border-radius: 4px;
-    cursor: ew-resize;
-    touch-action: pan-y;
-    user-select: none;
-    -webkit-user-select: none;
     forced-color-adjust: none;
     background: var(--ground);
   }
@@ -101,24 +96,14 @@ const styles = css`
   }
   .clock {
     min-width: 4.8em;
-    font-weight: 650;
-    font-variant-numeric: tabular-nums;
     text-align: right;
   }
 `;
 
-export class LaneTrack extends BaseElement {
-  static properties = { player: { attribute: false }, stamp: { attribute: false } };
-  static styles = [base, styles];
+export class LaneTrack extends Scrubber {
+  static styles = [base, scrubberStyles, styles];
 
   axis = new BoxWatcher(() => this.requestUpdate());
-
-  constructor() {
-    super();
-    /** @type {Player | null} */
-    this.player = null;
-    this.stamp = 0;
-  }
 
   /** The latest time that may be shown, so that a story doesn't reveal the answer to its next question. */
   get seen() {
@@ -127,22 +112,21 @@ export class LaneTrack extends BaseElement {
   }
 
   render() {
-    const { info, cursor: at = 0, scale = "time" } = this.player ?? {};
-    const { comparison } = info ?? {};
-    if (!info || !comparison) return nothing;
+    const { player } = this;
+    if (!player?.info?.comparison) return nothing;
 
+    const { info, cursor: at, scale } = player;
+    const { comparison } = player.info;
     const { sides, until } = comparison;
     const positionLabel = formatPosition(scale, scale === "time" ? Math.round(at / 1000) * 1000 : at);
+    const lanes = html`
+      ${sides.map((_, n) => this.renderBar(info, comparison, n))}
+      ${this.renderFaults(comparison)}
+      <i class="here" .style=${`left:${(100 * at) / until}%`}></i>`;
+
     return html`
       <ul class="names" aria-hidden="true">${sides.map(({ name }) => html`<li title=${name}>${name}</li>`)}</ul>
-      <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move between milestones"
-        aria-valuemin="0" aria-valuemax=${until} aria-valuenow=${Math.round(at)}
-        aria-valuetext=${positionLabel}
-        @pointerdown=${this.onPress} ${this.axis.target}>
-        ${sides.map((_, n) => this.renderBar(info, comparison, n))}
-        ${this.renderFaults(comparison)}
-        <i class="here" .style=${`left:${(100 * at) / until}%`}></i>
-      </div>
+      ${this.renderSlider(player, lanes, (share) => share * until, { end: this.seen, target: this.axis.target })}
       <span class="clock">${positionLabel}</span>`;
   }
 
@@ -167,7 +151,7 @@ export class LaneTrack extends BaseElement {
         .style=${style}>${hasRoom ? label : nothing}</span>`;
     };
 
-    const leaderships = leadershipsOf(windows[side], seen);
+    const leaderships = leadershipsOf(windows[side], 0).filter(({ from }) => from < seen);
     const newest = Math.max(...leaderships.map(({ from }) => from));
     const gaps = sides[side].gaps
       .filter(({ lost }) => lost < seen)
@@ -178,7 +162,8 @@ export class LaneTrack extends BaseElement {
       });
 
     return html`<div class="bar">
-      ${leaderships.map(({ name, from, to }) => piece(from === newest ? "now" : "", from, to, name))} ${gaps}
+      ${leaderships.map(({ lane, from, to }) => piece(from === newest ? "now" : "", from, Math.min(to, seen), `n${lane + 1}`))}
+      ${gaps}
     </div>`;
   }
 
@@ -200,13 +185,6 @@ export class LaneTrack extends BaseElement {
       labelsEnd = left + needed + PADDING;
       return html`${line}<span class="fault" .style=${`left:${left}px`}>${text}</span>`;
     });
-  }
-
-  /** @param {PointerEvent} press */
-  onPress(press) {
-    const { x, width } = /** @type {HTMLElement} */ (press.currentTarget).getBoundingClientRect();
-    const { until = 0 } = this.player?.info?.comparison ?? {};
-    drag(press, ({ clientX }) => this.bubble("scrub", Math.min(this.seen, ((clientX - x) / width) * until)));
   }
 }
 

@@ -1,39 +1,9 @@
-// Extracts what the comparison lanes show: each run's leaders up to the time the user has seen, and the
-// faults that all runs share.
+// Labels the faults that all the runs of a comparison share.
 
-import { lanesOf } from "../../views/timeline/window.js";
-
-/** @import { Comparison, TimelineWindow } from "../../engine/types" */
-
-/**
- * A period during which one server was leader.
- * @typedef {{ name: string, from: number, to: number }} Leadership
- */
+/** @import { Comparison } from "../../engine/types" */
 
 /** Matches the actions that cause a failure, as opposed to a recovery. */
 const FAILURE = /^(cut|crash|partition|drop|wipe)\b/;
-
-/**
- * Returns the leadership periods in order, up to the time `seen`.
- * @param {Pick<TimelineWindow, "lanes" | "to">} window
- * @param {number} seen
- * @returns {Leadership[]}
- */
-export function leadershipsOf(window, seen) {
-  /** @type {Leadership[]} */
-  const leaderships = [];
-  const segments = lanesOf(window).filter(({ leads, from }) => leads && from < seen);
-
-  for (const { lane, from, to: end } of segments.sort((a, b) => a.from - b.from)) {
-    const name = `n${lane + 1}`;
-    const to = Math.min(end, seen);
-    const last = leaderships.findLast((leadership) => leadership.name === name);
-    if (last && last.to >= from) last.to = Math.max(last.to, to);
-    else leaderships.push({ name, from, to });
-  }
-
-  return leaderships;
-}
 
 /**
  * Formats an action for display. It names roles, because the affected server differs between protocols.

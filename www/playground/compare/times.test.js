@@ -1,15 +1,6 @@
 import { expect, test } from "vitest";
-import { comparison, window } from "../../engine/testing/fake-comparison.js";
-import { groupedFaults, leadershipsOf } from "./times.js";
-
-test("reports leaders only up to the time that has been seen", () => {
-  const all = leadershipsOf(window, 2_000_000);
-  expect(all.length).toBeGreaterThan(0);
-  for (const { from, to } of all) expect(to).toBeGreaterThan(from);
-  const [first] = all;
-  expect(leadershipsOf(window, first.from)).toEqual([]);
-  expect(leadershipsOf(window, first.from + 1)).toEqual([{ ...first, to: first.from + 1 }]);
-});
+import { comparison } from "../../engine/testing/fake-comparison.js";
+import { groupedFaults } from "./times.js";
 
 test("summarises simultaneous actions with one label, preferring a failure", () => {
   expect(groupedFaults(comparison.faults)).toEqual([

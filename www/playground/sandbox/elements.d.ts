@@ -6,7 +6,6 @@ declare global {
     "playground-rows": import("../../views/timeline/timeline.js").Timeline;
     "playground-feed": import("./feed.js").PlaygroundFeed;
     "playground-log-grid": import("../../views/log-grid/grid.js").LogGrid;
-    "playground-playback": import("./playback.js").Playback;
     "playground-toolbar": import("./toolbar.js").Toolbar;
   }
 }

@@ -37,7 +37,6 @@ export function onKey(sandbox, event) {
 
   const { player, renderRoot: root } = owner;
   const toolbar = root.querySelector("playground-toolbar");
-  const playback = root.querySelector("playground-playback");
   const feed = root.querySelector("playground-feed");
   /** @type {Record<string, () => unknown>} */
   const shortcuts = {
@@ -47,15 +46,15 @@ export function onKey(sandbox, event) {
     "-": () => shiftRate(player, -1),
     "+": () => shiftRate(player, 1),
     "=": () => shiftRate(player, 1), // on the same key as +, without Shift
-    step: () => playback?.step(),
+    step: () => sandbox.move("step"),
     nextTurn: () => feed?.toKeyEvent(1),
     backTurn: () => feed?.toKeyEvent(-1),
     // While a story is being told, these keys belong to it.
     ...(!owner.bar && {
-      go: () => playback?.step(),
-      back: () => playback?.move("stepBack"),
+      go: () => sandbox.move("step"),
+      back: () => sandbox.move("stepBack"),
     }),
-    ...((!owner.bar || isAfterClick) && { toggle: () => playback?.move("play") }),
+    ...((!owner.bar || isAfterClick) && { toggle: () => sandbox.move("play") }),
   };
 
   const name = moveOf(event) ?? key.toLowerCase();

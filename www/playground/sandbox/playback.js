@@ -1,85 +1,44 @@
-// The playback buttons: Back, Step and Play.
+// The playback buttons. The sandbox leads with Step, while a story's own button leads and these stay small.
 
-import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
-import { base, controls } from "../../ui/styles.js";
-import { move } from "../../views/player/controls.js";
-import { icon, iconStyles } from "./icons.js";
+import { css, html, nothing } from "../../ui/element.js";
+import { icon } from "./icons.js";
 
-/** @import { RunElement } from "../../views/run/run-element.js" */
-
-const styles = css`
-  :host {
-    container-type: inline-size;
-  }
-  .row {
+export const playbackStyles = css`
+  .playback {
     display: flex;
-    gap: 6px;
   }
-  button {
+  .playback > button {
     display: flex;
-    flex: 0 1 44px;
     align-items: center;
     justify-content: center;
     gap: 8px;
-    height: 44px;
     padding: 0;
-    border-radius: 12px;
   }
-  button.first {
-    flex: 1 0 64px;
-    font-size: var(--s2);
-    font-weight: 650;
+  .playback.small > button {
+    width: 28px;
+    border: 0;
+    background: none;
   }
-  @container (width < 200px) {
-    .first .symbol {
-      display: none;
-    }
+  .playback.small > button:disabled {
+    color: var(--line);
   }
 `;
 
-export class Playback extends BaseElement {
-  static properties = {
-    owner: { attribute: false },
-    isPlaying: { attribute: false },
-    stepper: { attribute: false },
-  };
+/**
+ * @param {(move: "play" | "step" | "stepBack") => unknown} move
+ * @param {{ isPlaying: boolean, isSmall?: boolean, steps?: "enabled" | "disabled" | "hidden" }} state
+ */
+export function renderPlayback(move, { isPlaying, isSmall = false, steps = "enabled" }) {
+  const play = html`<button aria-label=${isPlaying ? "Pause" : "Play"} title="Play or pause (space)"
+    @click=${() => move("play")}>${icon(isPlaying ? "pause" : "play")}</button>`;
+  // A story has a Back button of its own.
+  const stepping = html`
+    <button aria-label=${isSmall ? "Previous event" : "Back"} title="Go back one event (,)"
+      ?disabled=${steps === "disabled"} @click=${() => move("stepBack")}>${icon("back")}</button>
+    <button class=${isSmall ? nothing : "first"} aria-label=${isSmall ? "Next event" : nothing}
+      title="Run the next event (.)" ?disabled=${steps === "disabled"}
+      @click=${() => move("step")}>${isSmall ? nothing : "Step"}${icon("step")}</button>`;
 
-  static styles = [base, controls, iconStyles, styles];
-
-  constructor() {
-    super();
-    /** @type {RunElement | null} */
-    this.owner = null;
-    this.isPlaying = false;
-    /** @type {import("./stepper.js").Stepper | null} */
-    this.stepper = null;
-  }
-
-  step() {
-    if (this.stepper) this.owner?.reportErrors(this.stepper.forward());
-  }
-
-  /** @param {import("../../views/player/keys.js").Move} name */
-  move(name) {
-    const { owner, stepper } = this;
-    if (owner && stepper) owner.reportErrors(name === "stepBack" ? stepper.back() : move(owner.player, name));
-  }
-
-  render() {
-    if (!this.owner) return nothing;
-    const { isPlaying } = this;
-    return html`
-      <div class="row" role="group" aria-label="Playback">
-        <button aria-label="Back" title="Go back one event (,)" @click=${() => this.move("stepBack")}>
-          ${icon("back")}
-        </button>
-        <button class="first" title="Run the next event (.)" @click=${this.step}>Step${icon("step")}</button>
-        <button aria-label=${isPlaying ? "Pause" : "Play"} title="Play or pause (space)"
-          @click=${() => this.move("play")}>
-          ${icon(isPlaying ? "pause" : "play")}
-        </button>
-      </div>`;
-  }
+  const buttons = isSmall ? [play, steps === "hidden" ? nothing : stepping] : [stepping, play];
+  return html`<div class="playback ${isSmall ? "small" : ""}" role="group" aria-label="Playback">${buttons}</div>`;
 }
-
-define("playground-playback", Playback);

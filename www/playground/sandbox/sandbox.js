@@ -8,6 +8,7 @@ import { BoxWatcher } from "../../ui/box-watcher.js";
 import { nothing } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
 import { track } from "../../ui/pending.js";
+import { move } from "../../views/player/controls.js";
 import { scoutPauses } from "../../views/player/story/preview.js";
 import { isExperiment, stopsOf } from "./experiment-story.js";
 import { PanelData } from "./panel-data.js";
@@ -243,6 +244,13 @@ export class Sandbox {
   showInLogs(parts) {
     this.logs = { ...this.logs, ...parts };
     this.owner.redraw();
+  }
+
+  /** @param {"play" | "step" | "stepBack"} name */
+  move(name) {
+    const { owner, stepper } = this;
+    if (name === "play") return owner.reportErrors(move(owner.player, name));
+    return owner.reportErrors(name === "step" ? stepper.forward() : stepper.back());
   }
 
   /** Starts a fresh cluster's playback, unless the user prefers reduced motion. */

@@ -5,7 +5,6 @@ import "../../views/log-grid/grid.js";
 import "../../views/stage/stage.js";
 import "../../views/timeline/overview.js";
 import "./headline.js";
-import "./playback.js";
 import "./toolbar.js";
 import { addStyles, html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
@@ -13,6 +12,7 @@ import { menuItem } from "../../ui/menu-item.js";
 import { SANDBOX } from "../../views/stage/presets.js";
 import { experimentStyles, renderExperimentProgress } from "./experiment-controls.js";
 import { icon, iconStyles } from "./icons.js";
+import { playbackStyles, renderPlayback } from "./playback.js";
 import { setupStyles } from "./setup.js";
 import { isCompact } from "./size.js";
 import { sandboxStyles } from "./styles.js";
@@ -32,7 +32,7 @@ export { focusTabs } from "./tabs.js";
  * @param {ShadowRoot} root
  */
 export function adoptStyles(root) {
-  addStyles(root, iconStyles, sandboxStyles, setupStyles, experimentStyles);
+  addStyles(root, iconStyles, playbackStyles, sandboxStyles, setupStyles, experimentStyles);
 }
 
 /**
@@ -58,7 +58,7 @@ export function serverItems({ owner }, server) {
  * @param {Sandbox} sandbox
  */
 export function renderSandbox(sandbox) {
-  const { owner, size, stepper } = sandbox;
+  const { owner, size } = sandbox;
   const { frame, info, clock } = owner.player;
   if (!frame || !info) return nothing;
 
@@ -69,7 +69,7 @@ export function renderSandbox(sandbox) {
     <div class="sandbox-room" ${sandbox.room.target}>
       <div class="sandbox" data-size=${size} .style=${`--servers: ${sandbox.logRows}`}
         @pointerdown=${() => (sandbox.usesPointer = true)}>
-        <playground-playback .owner=${owner} .stepper=${stepper} .isPlaying=${isPlaying}></playground-playback>
+        ${renderPlayback((move) => sandbox.move(move), { isPlaying })}
         <div class="tools">
           <playground-toolbar .owner=${owner} .frame=${frame} ?compact=${isCompact(size)}></playground-toolbar>
           ${isCompact(size) || size === "beside" ? nothing : renderChecks(sandbox, frame)}

@@ -250,10 +250,27 @@ export const sandboxStyles = css`
   .sandbox[data-size="beside"]::before {
     margin-left: calc(-1 * var(--gap));
   }
-  .sandbox > playground-playback {
+  .sandbox > .playback {
     grid-area: bar;
     align-self: center;
+    gap: 6px;
     width: var(--playback);
+    container-type: inline-size;
+  }
+  .sandbox > .playback > button {
+    flex: 0 1 44px;
+    height: 44px;
+    border-radius: 12px;
+  }
+  .sandbox > .playback > .first {
+    flex: 1 0 64px;
+    font-size: var(--s2);
+    font-weight: 650;
+  }
+  @container (width < 200px) {
+    .playback > .first .symbol {
+      display: none;
+    }
   }
   .sandbox > .time {
     display: flex;
@@ -309,7 +326,7 @@ export const sandboxStyles = css`
     height: 34px;
     margin: 3px 0 0;
   }
-  .sandbox[data-size="stack"] > :is(playground-playback, .tools) {
+  .sandbox[data-size="stack"] > :is(.playback, .tools) {
     grid-area: bar;
     align-self: end;
     width: min(50% - 4px, 260px);

@@ -4,14 +4,14 @@
 // With the `compact` attribute, it only shows leaders and crashes, and labels the latest moments instead of an axis.
 
 import { guard } from "lit/directives/guard.js";
-import { drag } from "../../ui/drag.js";
-import { BaseElement, css, define, html, nothing, svg } from "../../ui/element.js";
+import { css, define, html, nothing, svg } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
 import { stepOf } from "./axis.js";
 import { momentsOf, PACE, placeOfMoment, positionOf, timeAt } from "./moments.js";
 import { commitsOf, extentOf, mergeLabels, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
+import { Scrubber, scrubberStyles } from "./scrubber.js";
 import { lanesOf, rankOf, SEEKING, termText } from "./window.js";
 
 /** @import { Info, TimelineWindow } from "../../engine/types" */
@@ -64,9 +64,6 @@ const FONT = 14;
 const NAME_GAP = 12;
 
 const styles = css`
-  :host {
-    font-size: var(--s1);
-  }
   :host(:not([compact])) {
     align-content: center;
   }
@@ -74,13 +71,6 @@ const styles = css`
     display: block;
     width: 100%;
     overflow: visible;
-  }
-  div {
-    cursor: ew-resize;
-    touch-action: pan-y;
-    border-radius: 4px;
-    user-select: none;
-    -webkit-user-select: none;
   }
   text {
     fill: var(--ink);
@@ -206,16 +196,14 @@ const styles = css`
   }
 `;
 
-export class Overview extends BaseElement {
+export class Overview extends Scrubber {
   static properties = {
-    player: { attribute: false },
-    stamp: { attribute: false },
     width: { attribute: false },
     height: { attribute: false },
     compact: { type: Boolean },
   };
 
-  static styles = [base, styles];
+  static styles = [base, scrubberStyles, styles];
 
   measured = /** @type {Element} */ (this);
   /** The number of lanes at the last measurement. */
@@ -223,9 +211,6 @@ export class Overview extends BaseElement {
 
   constructor() {
     super();
-    /** @type {Player | null} */
-    this.player = null;
-    this.stamp = 0;
     this.width = 0;
     /** The height that the styles give to the element, or to the lanes of a compact timeline. */
     this.height = 0;
@@ -305,9 +290,9 @@ export class Overview extends BaseElement {
     const { player, width, compact } = this;
     if (!player?.frame || !player.window || !player.info) return nothing;
 
-    const { cursor, scale, window, info } = player;
+    const { cursor, window, info } = player;
     const geometry = this.geometryOf(player);
-    const { count } = geometry;
+    const { count, left, at } = geometry;
     // Clock times add a second row of labels, which uses the space that taller lanes would need.
     const height = count >= LARGE_CLUSTER && !player.recording ? COMPACT_HEIGHT.large : COMPACT_HEIGHT.small;
     const parts = () => [
@@ -317,16 +302,10 @@ export class Overview extends BaseElement {
       renderPlayhead(geometry, cursor, compact ? PLAYHEAD_RISE.compact : PLAYHEAD_RISE.full),
     ];
 
-    return html`
-      <div role="slider" tabindex="0"
-        aria-label="Playhead: use the arrow keys to move between ${compact ? "moments" : "events"}"
-        aria-valuemin="0" aria-valuemax=${Math.max(1, player.visited[scale])}
-        aria-valuenow=${cursor} aria-valuetext=${formatPosition(scale, cursor)}
-        .style=${`--lanes:${count};--height:${height}px`} @pointerdown=${this.onPress}>
-        <svg height=${compact ? nothing : geometry.bottom + AXIS} aria-hidden="true" translate="no">
-          ${width > 0 ? parts() : nothing}
-        </svg>
-      </div>`;
+    const picture = html`
+      <svg height=${compact ? nothing : geometry.bottom + AXIS} .style=${`--lanes:${count};--height:${height}px`}
+        aria-hidden="true" translate="no">${width > 0 ? parts() : nothing}</svg>`;
+    return this.renderSlider(player, picture, (share) => at((share * width - left) / (width - left)));
   }
 
   /**
@@ -359,20 +338,6 @@ export class Overview extends BaseElement {
       renderLanes(geometry, end),
       renderRoles(geometry, window, info, end, null),
     ];
-  }
-
-  /** @param {PointerEvent} press */
-  onPress(press) {
-    const { player, slider } = this;
-    if (!player || !slider) return;
-    const box = slider.getBoundingClientRect();
-
-    // The axis stays fixed during the drag.
-    const { at, scale, left: inset } = this.geometryOf(player);
-    const left = box.x + (inset * box.width) / this.width; // the page may be zoomed
-    drag(press, ({ clientX }) =>
-      this.bubble("scrub", Math.min(player.visited[scale], at((clientX - left) / (box.right - left)))),
-    );
   }
 }
 

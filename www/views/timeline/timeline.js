@@ -2,19 +2,16 @@
 // its lane. Dragging across the lanes moves through time.
 
 import { coloursOfRun } from "../../ui/colour.js";
-import { drag } from "../../ui/drag.js";
-import { BaseElement, css, define, html } from "../../ui/element.js";
-import { formatPosition } from "../../ui/format.js";
+import { css, define, html, nothing } from "../../ui/element.js";
 import { checkboxItem, menuItem, radioItem, submenu } from "../../ui/menu-item.js";
 import { base, controls } from "../../ui/styles.js";
 import { onTheme, palette } from "../../ui/theme.js";
 import { paint } from "../draw/canvas.js";
 import { playheadWords } from "./axis.js";
 import { timelineStrokes } from "./diagram.js";
-import { chartOf, placeAt } from "./view.js";
+import { Scrubber, scrubberStyles } from "./scrubber.js";
+import { chartOf } from "./view.js";
 import { sameWindow } from "./window.js";
-
-/** @import { Player } from "../player/player.js" */
 
 /** The space above the lanes for actions, and below them for the axis. */
 const HEAD = 30;
@@ -23,10 +20,8 @@ const AXIS = 24;
 const MIN_ROW = 13;
 const MAX_ROW = 64;
 
-export class Timeline extends BaseElement {
+export class Timeline extends Scrubber {
   static properties = {
-    player: { attribute: false },
-    stamp: { attribute: false },
     why: { attribute: false },
     size: { state: true },
   };
@@ -34,6 +29,7 @@ export class Timeline extends BaseElement {
   static styles = [
     base,
     controls,
+    scrubberStyles,
     css`
       :host {
         display: grid;
@@ -46,28 +42,18 @@ export class Timeline extends BaseElement {
       .names {
         padding: var(--head) 0 0;
       }
-      .names button {
+      .names > * {
         display: block;
-        white-space: nowrap;
+        width: 100%;
         height: var(--row);
         min-height: 0;
-        width: 100%;
-        text-align: left;
         padding: 0 8px 0 4px;
         border: 0;
-        border-radius: 6px;
         background: none;
         font-weight: 700;
-        font-size: var(--s1);
-      }
-      .names span {
-        display: block;
-        white-space: nowrap;
-        height: var(--row);
         line-height: var(--row);
-        padding: 0 10px 0 4px;
-        font-weight: 700;
-        font-size: var(--s1);
+        text-align: left;
+        white-space: nowrap;
       }
       .names button.client {
         color: var(--dim);
@@ -82,8 +68,6 @@ export class Timeline extends BaseElement {
         position: relative;
         min-width: 0;
         min-height: var(--lanes);
-        cursor: ew-resize;
-        touch-action: pan-y;
       }
       canvas {
         position: absolute;
@@ -97,18 +81,10 @@ export class Timeline extends BaseElement {
         left: 0;
         width: max-content;
         line-height: var(--axis);
-        color: var(--ink);
-        font-size: var(--s1);
-        font-weight: 600;
-        font-variant-numeric: tabular-nums;
-        white-space: nowrap;
       }
-      .scrubber {
+      [role="slider"] {
         position: absolute;
         inset: 0;
-        border-radius: 4px;
-      }
-      .scrubber:focus-visible {
         outline-offset: -3px;
       }
     `,
@@ -134,9 +110,6 @@ export class Timeline extends BaseElement {
 
   constructor() {
     super();
-    /** @type {Player | null} */
-    this.player = null;
-    this.stamp = 0;
     /**
      * The selected cause of a “why?”.
      * @type {import("../../engine/types").WhyStep | null}
@@ -196,7 +169,8 @@ export class Timeline extends BaseElement {
   }
 
   render() {
-    const { frame = null, info = null } = this.player ?? {};
+    const { player } = this;
+    const { frame = null, info = null } = player ?? {};
     const sizes = `--row: ${this.row}px; --head: ${HEAD}px; --axis: ${AXIS}px; --lanes: ${this.lanesHeight}px`;
 
     return html`
@@ -204,11 +178,11 @@ export class Timeline extends BaseElement {
         ${frame?.nodes.map(({ id, name }) => this.renderName(name, info?.labels?.[id - 1] ?? name, ""))}
         ${frame?.clients.map(({ name }) => this.renderName(name, name, "client"))}
       </div>
-      <div class="lanes" .style=${sizes} @pointerdown=${this.onPress} @pointermove=${this.onMove}
+      <div class="lanes" .style=${sizes} @pointermove=${this.onMove}
         @pointerleave=${() => this.pointAt(null)} @wheel=${this.onWheel}>
         <canvas class="lines" aria-hidden="true"></canvas>
         <span class="clock" aria-hidden="true"></span>
-        ${this.renderScrubber()}
+        ${player && this.renderSlider(player, nothing, (share) => player.view.from + share * player.view.span)}
       </div>`;
   }
 
@@ -243,15 +217,6 @@ export class Timeline extends BaseElement {
     return html`
       <button class=${kind} aria-haspopup="menu" aria-label="${name}, actions"
         @click=${ask}>${name}</button>`;
-  }
-
-  renderScrubber() {
-    const { cursor: now = 0, visited, scale = "time" } = this.player ?? {};
-    return html`
-      <div class="scrubber" role="slider" tabindex="0"
-        aria-label="Playhead: use the arrow keys to move between moments"
-        aria-valuemin="0" aria-valuemax=${Math.max(1, now, visited?.[scale] ?? 0)}
-        aria-valuenow=${now} aria-valuetext=${formatPosition(scale, now)}></div>`;
   }
 
   /**
@@ -335,15 +300,6 @@ export class Timeline extends BaseElement {
       player.view.pan((event.deltaX || event.deltaY) / 1000);
       player.scrub(Math.max(player.view.from, Math.min(player.cursor, player.view.to)));
     }
-  }
-
-  /** @param {PointerEvent} press */
-  onPress(press) {
-    const { player, lanes } = this;
-    if (player)
-      drag(press, ({ clientX }) =>
-        this.bubble("scrub", placeAt(player, lanes.getBoundingClientRect(), clientX)),
-      );
   }
 
   /** @param {PointerEvent} event */

@@ -74,10 +74,9 @@ export function leadershipsOf(window, end) {
   const leaderships = [];
   for (const segment of segments) {
     // A lane starts a new segment whenever anything about its server changes, such as being paused.
-    const last = leaderships.at(-1);
-    const continues =
-      last?.lane === segment.lane && rankOf(last) === rankOf(segment) && last.to >= segment.from;
-    if (last && continues) last.to = segment.to;
+    const last = leaderships.findLast(({ lane }) => lane === segment.lane);
+    const continues = last && rankOf(last) === rankOf(segment) && last.to >= segment.from;
+    if (continues) last.to = segment.to;
     else leaderships.push({ ...segment });
   }
   leaderships.sort((a, b) => a.from - b.from);

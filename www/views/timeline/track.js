@@ -3,12 +3,12 @@
 
 import { guard } from "lit/directives/guard.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
-import { drag } from "../../ui/drag.js";
-import { BaseElement, css, define, html, nothing, svg } from "../../ui/element.js";
+import { css, define, html, nothing, svg } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
 import { commitsOf, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
+import { Scrubber, scrubberStyles } from "./scrubber.js";
 import { evenAxis, LEADER_ROWS, leadershipsOf, placeLabels, steppedAxis } from "./track-model.js";
 import { termText } from "./window.js";
 
@@ -38,17 +38,11 @@ const styles = css`
     display: flex;
     align-items: center;
     gap: 8px;
-    font-size: var(--s1);
   }
   [role="slider"] {
     flex: 1;
     min-width: 0;
     height: 100%;
-    border-radius: 4px;
-    cursor: ew-resize;
-    touch-action: pan-y;
-    user-select: none;
-    -webkit-user-select: none;
   }
   svg {
     --s1: 13px;
@@ -62,10 +56,6 @@ const styles = css`
   .clock {
     flex: none;
     width: 4.3em;
-    font-weight: 650;
-    font-variant-numeric: tabular-nums;
-    text-align: right;
-    white-space: nowrap;
     /* A long time grows to the left. */
     display: flex;
     justify-content: end;
@@ -124,23 +114,18 @@ const styles = css`
   }
 `;
 
-export class Track extends BaseElement {
+export class Track extends Scrubber {
   static properties = {
-    player: { attribute: false },
-    stamp: { attribute: false },
     flags: { attribute: false },
     stops: { attribute: false },
   };
 
-  static styles = [base, styles];
+  static styles = [base, scrubberStyles, styles];
 
   box = new BoxWatcher(() => this.requestUpdate());
 
   constructor() {
     super();
-    /** @type {Player | null} */
-    this.player = null;
-    this.stamp = 0;
     /**
      * The moments of a failure, which are labelled instead of the actions.
      * @type {Flag[] | undefined}
@@ -184,17 +169,13 @@ export class Track extends BaseElement {
   render() {
     const { player } = this;
     if (!player?.frame || !player.window || !player.info) return nothing;
-    const { cursor, scale, visited } = player;
+    const { cursor, scale } = player;
     const clock = scale === "time" ? formatSeconds(cursor) : formatPosition(scale, cursor);
 
+    const run = this.box.width > 0 ? this.renderRun(player, player.window, player.info) : nothing;
+    const picture = html`<svg aria-hidden="true" translate="no">${run}</svg>`;
     return html`
-      <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move between events"
-        aria-valuemin="0" aria-valuemax=${Math.max(1, visited[scale])} aria-valuenow=${cursor}
-        aria-valuetext=${formatPosition(scale, cursor)} @pointerdown=${this.onPress} ${this.box.target}>
-        <svg aria-hidden="true" translate="no">
-          ${this.box.width > 0 ? this.renderRun(player, player.window, player.info) : nothing}
-        </svg>
-      </div>
+      ${this.renderSlider(player, picture, this.axisOf(player).placeAt, { target: this.box.target })}
       <span class="clock">${clock}</span>`;
   }
 
@@ -219,19 +200,6 @@ export class Track extends BaseElement {
       ${guard([version, width, height, flags, stops], history)}
       <line class="playhead" transform="translate(${x(player.cursor)})"
         y1=${LABELS - 3} y2=${height - 1}></line>`;
-  }
-
-  /** @param {PointerEvent} press */
-  onPress(press) {
-    const { player } = this;
-    if (!player) return;
-
-    // The axis stays fixed during the drag.
-    const { placeAt } = this.axisOf(player);
-    const { left, width } = /** @type {Element} */ (press.currentTarget).getBoundingClientRect();
-    drag(press, ({ clientX }) =>
-      this.bubble("scrub", Math.min(player.visited[player.scale], placeAt((clientX - left) / width))),
-    );
   }
 }
 

@@ -56,14 +56,3 @@ export function chartOf(player, size) {
   const wrong = player.frame?.harm?.falseAnswers ?? [];
   return { ...size, window, info, from, to: from + view.span, at, scale, edge, wrong };
 }
-
-/**
- * Returns the time or step under the pointer, limited to the part of the run that has been shown.
- * @param {Player} player
- * @param {DOMRect} box of the lanes
- * @param {number} x
- */
-export function placeAt(player, box, x) {
-  const place = player.view.from + ((x - box.x) / box.width) * player.view.span;
-  return Math.max(0, Math.min(place, player.visited[player.scale]));
-}

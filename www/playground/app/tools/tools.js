@@ -2,7 +2,7 @@
 
 import { nextSave } from "../../../engine/next-value.js";
 import { html, nothing } from "../../../ui/element.js";
-import { renderPlayback } from "../bar.js";
+import { renderSmallPlayback } from "../bar.js";
 
 /** @import { Page } from "../../modes/types" */
 
@@ -23,7 +23,7 @@ export function renderTools(page, { bar, hasTools }) {
     <span slot="tools">
       ${linkCount < 1 ? renderWrite(page, player.frame) : nothing}
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
-      ${bar === "none" ? renderPlayback(page) : nothing}
+      ${bar === "none" ? renderSmallPlayback(page) : nothing}
     </span>`;
 }
 

@@ -118,14 +118,6 @@ export class Pacing {
     }
     return ms;
   }
-
-  /**
-   * Returns how many times faster playback is at this time than during a beat.
-   * @param {number} at
-   */
-  hurry(at) {
-    return SLOW / this.rateAt(at).rate;
-  }
 }
 
 /**

@@ -21,8 +21,7 @@ test("a quiet period takes 1.2 s regardless of its length", () => {
   ]);
   expect(pacing.advance(10 * MS, 1200)).toBeCloseTo(410 * MS, -1);
   expect(pacing.advance(500 * MS, 1200)).toBeCloseTo(2500 * MS, -1);
-  expect(pacing.hurry(100 * MS)).toBeCloseTo((400 * MS * SLOW) / 1200);
-  expect(pacing.hurry(450 * MS)).toBe(1);
+  expect(pacing.rateAt(450 * MS).rate).toBe(SLOW);
 });
 
 test("a short pause is not stretched", () => {

@@ -1,0 +1,58 @@
+// The base class of the timelines, which are all sliders that move the playhead when they are dragged.
+
+import { drag } from "../../ui/drag.js";
+import { BaseElement, css, html } from "../../ui/element.js";
+import { formatPosition } from "../../ui/format.js";
+
+/** @import { Player } from "../player/player.js" */
+
+export const scrubberStyles = css`
+  :host {
+    font-size: var(--s1);
+  }
+  [role="slider"] {
+    border-radius: 4px;
+    cursor: ew-resize;
+    touch-action: pan-y;
+    user-select: none;
+    -webkit-user-select: none;
+  }
+  .clock {
+    font-weight: 650;
+    font-variant-numeric: tabular-nums;
+    white-space: nowrap;
+  }
+`;
+
+export class Scrubber extends BaseElement {
+  /** @type {import("lit").PropertyDeclarations} */
+  static properties = { player: { attribute: false }, stamp: { attribute: false } };
+
+  constructor() {
+    super();
+    /** @type {Player | null} */
+    this.player = null;
+    this.stamp = 0;
+  }
+
+  /**
+   * @param {Player} player
+   * @param {unknown} content
+   * @param {(share: number) => number} placeAt returns the time or event number at a fraction of the width. A drag
+   *   keeps the function that it started with, so the axis stays fixed
+   * @param {{ end?: number, target?: unknown }} [options] how far the playhead may be dragged, and a directive for
+   *   the slider's element
+   */
+  renderSlider({ cursor, scale, visited }, content, placeAt, { end = visited[scale], target } = {}) {
+    /** @param {PointerEvent} press */
+    const onPress = (press) => {
+      const { x, width } = /** @type {Element} */ (press.currentTarget).getBoundingClientRect();
+      drag(press, ({ clientX }) => this.bubble("scrub", Math.min(end, placeAt((clientX - x) / width))));
+    };
+
+    return html`
+      <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move through the run"
+        aria-valuemin="0" aria-valuemax=${Math.max(1, cursor, end)} aria-valuenow=${cursor}
+        aria-valuetext=${formatPosition(scale, cursor)} @pointerdown=${onPress} ${target}>${content}</div>`;
+  }
+}
