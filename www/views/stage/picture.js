@@ -128,6 +128,5 @@ function buildFixedParts(scene, last) {
     labelBoxes: labels.map(({ box }) => box),
     timeout: timerLabel(scene, taken),
     taken,
-    showsAllLogs: logs.isComplete,
   };
 }

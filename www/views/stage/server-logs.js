@@ -4,7 +4,7 @@ import { stateOfCopy, stateOfEntry } from "../draw/entry.js";
 import { overlap, round } from "../draw/geometry.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { boxOf, positionOf } from "./layout.js";
-import { entryOnRing, isRead, isWrite, lastOf } from "./log-end.js";
+import { entryOnRing, isRead, lastOf } from "./log-end.js";
 import { group, isFull, movedTo, part, silent, words } from "./scene.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
@@ -23,12 +23,11 @@ const MAX_WIDTH = 14;
 
 /**
  * @param {Scene} scene
- * @returns {{ shapes: Shape[], boxes: Box[], isComplete: boolean }} `isComplete` is true if every write is shown
+ * @returns {{ shapes: Shape[], boxes: Box[] }}
  */
 export function serverLogs(scene) {
   const { frame, plan, pointOfView } = scene;
-  if (!plan.log)
-    return { shapes: [], boxes: [], isComplete: frame.nodes.every(({ cells }) => cells.every(isRead)) };
+  if (!plan.log) return { shapes: [], boxes: [] };
 
   const { size } = plan.log;
   const seen = frame.nodes.filter(({ name }) => !pointOfView || pointOfView.place === name);
@@ -44,7 +43,6 @@ export function serverLogs(scene) {
   return {
     shapes: logs.map(({ shape }) => shape),
     boxes: logs.map(({ box: { x, y, w, h } }) => ({ x: x - 3, y: y - 3, w: w + 6, h: h + 6 })),
-    isComplete: seen.every(({ cells }) => cells.filter(isWrite).length <= 1),
   };
 }
 

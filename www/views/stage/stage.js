@@ -7,7 +7,7 @@ import { isEqual } from "../draw/equal.js";
 import { distance, segmentsCross } from "../draw/geometry.js";
 import { isAnswer } from "../player/story/picture-answers.js";
 import { layout, layoutKey, positionOf } from "./layout.js";
-import { fixedParts, picture } from "./picture.js";
+import { picture } from "./picture.js";
 import { STORY } from "./presets.js";
 import { stageStyles } from "./stage-styles.js";
 import { draw } from "./svg.js";
@@ -82,8 +82,6 @@ export class Stage extends BaseElement {
    */
   stroke = [];
   isDrawing = false;
-  /** False if any log doesn't fit next to its server. */
-  showsAllLogs = true;
   /**
    * The font sizes of the surrounding page.
    * @type {number[] | undefined}
@@ -167,7 +165,6 @@ export class Stage extends BaseElement {
     this.scene = scene;
 
     const shapes = picture(scene);
-    this.showsAllLogs = !this.preset.logs || fixedParts(scene).showsAllLogs;
     this.texts.during(() => draw(container, shapes));
     this.isDrawing = false;
 

@@ -92,8 +92,6 @@ export class Story {
   waiting = "";
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   timer = undefined;
-  /** The last step for which a panel was opened. */
-  panelOpenedFor = -1;
   /**
    * The captions with values filled in, by line.
    * @type {Map<number, string>}
@@ -239,17 +237,6 @@ export class Story {
   /** The current step, if there is one. */
   get step() {
     return this.steps[this.now] ?? null;
-  }
-
-  /**
-   * Returns the panel that the story highlights, at most once per step.
-   * @param {Frame} frame
-   */
-  panel({ looks }) {
-    const look = looks.find(({ kind }) => kind === "panel");
-    if (look?.kind !== "panel" || this.panelOpenedFor === this.now) return null;
-    this.panelOpenedFor = this.now;
-    return look.panel;
   }
 
   /** The question or the goal at the cursor. */

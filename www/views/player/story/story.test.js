@@ -112,13 +112,6 @@ test("autoplay waits while the clock is held, off the story and at pauses meant 
   expect(goOn).not.toHaveBeenCalled();
 });
 
-test("a highlighted panel is opened once per step", () => {
-  const story = begun();
-  const looking = frame({ line: 3, looks: [{ kind: "panel", panel: "rules" }] });
-  story.update(looking);
-  expect([story.panel(looking), story.panel(looking)]).toEqual(["rules", null]);
-});
-
 test("a story is over after its last step, even if that step is a pause", () => {
   const story = begun();
   story.update(frame({ line: 12 }));
