@@ -53,6 +53,8 @@ for (const width of [640, 360])
     const first = await boxes(page);
 
     await ask(page, "goToStep", 2);
+    // These arrows are too short for a name, until the user points at one.
+    await page.locator('[aria-label^="AppendEntries from n5 to n4"]').last().dispatchEvent("pointerover");
     await expect(page.locator("playground-stage")).toContainText("AppendEntries");
     expect(await boxes(page)).toEqual(first);
 

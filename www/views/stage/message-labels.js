@@ -37,9 +37,9 @@ export function messageLabels(routes, scene, taken) {
   /** @type {MessageLabel[]} */
   const labels = [];
 
-  // The user has asked for these, so they are drawn even if they cover something.
+  // The user has asked for these, so they keep their words even if they cover something.
   for (const route of routes.filter((one) => isPicked(one, scene))) {
-    const forms = formsOf(route, scene);
+    const forms = formsOf(route, scene).filter(({ text }) => text);
     labels.push(forms.find((label) => fits(label, plan.taken, scene)) ?? forms[forms.length - 1]);
   }
   taken.push(...labels.map(({ box }) => box));
@@ -48,8 +48,9 @@ export function messageLabels(routes, scene, taken) {
     if (broadcast.some((route) => isPicked(route, scene))) continue;
 
     // Only the layout decides the arrow and the wording, so other traffic can hide a label but never move it. The
-    // messages that a step names don't come and go, so their labels can make way for each other.
-    const label = labelFor(broadcast, broadcast[0].emphasis === "looked" ? taken : plan.taken, scene);
+    // messages in a still or a spotlight don't come and go, so their labels can make way for each other.
+    const isStopped = scene.still || broadcast[0].emphasis === "looked";
+    const label = labelFor(broadcast, isStopped ? taken : plan.taken, scene);
     if (!label || taken.some((box) => overlap(box, label.box))) continue;
     labels.push(label);
     taken.push(label.box);
@@ -135,7 +136,8 @@ function fits({ route: { path, end }, box }, obstacles, { plan }) {
 function formsOf(route, scene) {
   const { small } = scene.plan.sizes;
   // A message can be lost in mid-flight. Its label mustn't jump then, so only a stopped picture moves it up.
-  const along = route.emphasis === "looked" || isPicked(route, scene) ? ALONG * route.end : ALONG;
+  const isStopped = scene.still || route.emphasis === "looked" || isPicked(route, scene);
+  const along = isStopped ? ALONG * route.end : ALONG;
   if (along >= route.end) return [];
 
   const centre = pointAt(route.path, along);
