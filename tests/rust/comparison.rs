@@ -225,8 +225,11 @@ fn story_steps_are_timed_to_match_the_actions() {
         let before = steps.iter().filter(|step| step.kind == "stop" && step.at < crash.at);
         assert_eq!(before.map(|step| step.at).max(), Some(crash.at - 1), "{}", case.name);
         let looks = steps.iter().flat_map(|step| &step.looks);
-        let names: Vec<_> = looks.flat_map(|look| look.places.clone()).collect();
-        assert!(names.iter().all(|name| name.as_deref() == Some("n1")) && names.len() >= 3, "{names:?}");
+        let names: Vec<Vec<_>> =
+            looks.map(|look| look.places.iter().flatten().map(String::as_str).collect()).collect();
+        assert!(names.contains(&vec!["n1"; 3]), "a named server is the same in every run: {names:?}");
+        let differs = |names: &Vec<&str>| names.iter().any(|name| *name != names[0]);
+        assert!(names.iter().any(differs), "each run has its own leader: {names:?}");
     }
 }
 

@@ -62,7 +62,7 @@ test("the commit line can be dragged to answer how much will be committed", asyn
 });
 
 test("a protocol can be chosen as the answer in a side-by-side view", async ({ page }) => {
-  await page.goto("./#who-will-keep-the-write/5");
+  await page.goto("./#who-will-keep-the-write/4");
   await playUntil(page, answers(page));
   await page.locator(".side.answer").filter({ hasText: "ZAB" }).click();
   await playUntil(page, verdict(page), "You said:");
