@@ -106,6 +106,8 @@ export interface Info extends Answers.Info {
   sides?: Info[];
   /** @internal */
   windows?: TimelineWindow[];
+  /** @internal True for the logs of a real cluster. Set by the player. */
+  isRecording?: boolean;
   /** @internal Where the servers and clients sit, if not in their usual seats. Set by whoever opens the run. */
   seats?: { servers: string[]; clients: string[] };
 }

@@ -1,6 +1,7 @@
 // A keyboard-accessible menu. Disabled items explain why they are disabled.
 
 import { BaseElement, css, define, html, nothing } from "./element.js";
+import { named } from "./names.js";
 import { base, controls } from "./styles.js";
 
 /**
@@ -28,6 +29,7 @@ import { base, controls } from "./styles.js";
 export class Menu extends BaseElement {
   static properties = {
     view: { attribute: false },
+    naming: { attribute: false },
   };
 
   static styles = [
@@ -133,6 +135,8 @@ export class Menu extends BaseElement {
     super();
     /** @type {MenuView | null} */
     this.view = null;
+    /** @type {import("./names.js").Naming} */
+    this.naming = null;
   }
 
   render() {
@@ -142,13 +146,14 @@ export class Menu extends BaseElement {
       renderSection(item),
       item.row ? this.renderRow(item) : this.renderItem(item),
     ]);
-    return html`
+    const menu = html`
       <div class="box" @keydown=${this.onKey}>
         <div class="title" id="title">${this.view.title}</div>
         <div role="menu" aria-labelledby="title">
           ${items}
         </div>
       </div>`;
+    return named(menu, this.naming);
   }
 
   /** @param {MenuItem} item */

@@ -2,6 +2,7 @@
 
 import { SHARED } from "../../content/glossary.js";
 import { html, nothing } from "../../ui/element.js";
+import { withNames } from "../../ui/names.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { STORY } from "../../views/stage/presets.js";
 import { renderBar } from "./bar.js";
@@ -107,12 +108,12 @@ export function renderStory(app) {
 
   return html`
     <playground-story ?steady=${screen.text === "steady"} .content=${content} .protocol=${hasGlossary ? glossary : ""}
-      @go=${handle} @back=${handle} @answer=${handle} @whatif=${handle} @step=${handle}>
+      .naming=${info} @go=${handle} @back=${handle} @answer=${handle} @whatif=${handle} @step=${handle}>
       ${screen.hasTools ? renderWhy(app, content) : nothing}
       ${screen.picture === "sandbox" ? nothing : renderTools(app.page, screen)}
       ${modes.wants.belowButton?.() ?? nothing}
     </playground-story>
-    <p class="sr" aria-live="polite">${spokenOf(content)}</p>`;
+    <p class="sr" aria-live="polite">${withNames(spokenOf(content), info)}</p>`;
 }
 
 /**

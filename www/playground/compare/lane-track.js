@@ -5,6 +5,7 @@
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { css, define, html, nothing } from "../../ui/element.js";
 import { formatPosition, formatTime } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../../views/draw/labels.js";
 import { Scrubber, scrubberStyles } from "../../views/timeline/scrubber.js";
@@ -161,8 +162,9 @@ export class LaneTrack extends Scrubber {
         return piece("gap", lost, Math.min(end, seen), end > seen ? "" : length);
       });
 
+    const leaderAt = (/** @type {number} */ lane) => withNames(`n${lane + 1}`, this.player?.info);
     return html`<div class="bar">
-      ${leaderships.map(({ lane, from, to }) => piece(from === newest ? "now" : "", from, Math.min(to, seen), `n${lane + 1}`))}
+      ${leaderships.map(({ lane, from, to }) => piece(from === newest ? "now" : "", from, Math.min(to, seen), leaderAt(lane)))}
       ${gaps}
     </div>`;
   }

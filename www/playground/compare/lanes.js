@@ -10,6 +10,7 @@ import { decidesOneValue } from "../../engine/terms.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { BaseElement, define, html, nothing, unsafeCSS } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { named } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { ENTRY_CSS, stateOfCopy, stateWords } from "../../views/draw/entry.js";
 import { neededWidth } from "../../views/log-grid/reserve.js";
@@ -103,7 +104,7 @@ export class Lanes extends BaseElement {
     const track = html`
       <playground-lane-track .player=${this.player} .stamp=${this.player?.cursor}></playground-lane-track>`;
 
-    return html`
+    const lanes = html`
       <div class="room ${showsLogs ? "logs" : "rings"} ${arrangement}"
         .style=${`--rows:${frame.nodes.length}`} ${box.target}>
         ${arrangement === "turns" ? this.renderTurns(sides, turn) : nothing}
@@ -113,6 +114,7 @@ export class Lanes extends BaseElement {
         ${showsLogs && arrangement === "columns" ? renderLegend(frame.sides, info) : nothing}
       </div>
       ${this.trackless ? nothing : track}`;
+    return named(lanes, info);
   }
 
   /**

@@ -87,7 +87,7 @@ export function figureBar(figure, content, parts, tools = nothing, band = null) 
   const protocol = info?.comparison ? SHARED : (info?.protocol.key ?? "");
   return html`
     <playground-story role="group" .band=${band} .content=${content} .parts=${parts} .protocol=${protocol}
-      @go=${(/** @type {CustomEvent} */ { detail }) => figure.go(detail)}
+      .naming=${info} @go=${(/** @type {CustomEvent} */ { detail }) => figure.go(detail)}
       @back=${() => figure.back()}
       @answer=${(/** @type {CustomEvent} */ { detail }) => figure.answer(detail)}
       @step=${(/** @type {CustomEvent} */ { detail }) => figure.toStep(detail)}

@@ -11,6 +11,7 @@ import { BoxWatcher } from "../../ui/box-watcher.js";
 import { addStyles, define, html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { named } from "../../ui/names.js";
 import { track } from "../../ui/pending.js";
 import { base, controls, printed } from "../../ui/styles.js";
 import { surveyStory, withAnswers } from "../../views/log-grid/survey.js";
@@ -736,7 +737,7 @@ export class Figure extends RunElement {
 
   render() {
     if (this.program && this.program.state !== "running") return this.program.renderConsent();
-    if (!this.sandbox?.isOpen) return this.renderFigure();
+    if (!this.sandbox?.isOpen) return named(this.renderFigure(), this.player.info);
 
     return html`
       <div class="figure sandboxed" ?data-violated=${this.presenter.impact !== null} role="group"

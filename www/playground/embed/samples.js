@@ -1,6 +1,7 @@
 // Lists what each step of a figure's story needs room for in the band below the picture.
 
 import { lessonAfter } from "../../content/scenarios.js";
+import { withNames } from "../../ui/names.js";
 import { offerAt } from "../../views/player/story/offer.js";
 import { Story } from "../../views/player/story/story.js";
 
@@ -37,13 +38,13 @@ export function samplesOf(info, survey) {
     story.update(frame);
     const { words: text, question, pause, steps } = story;
     return {
-      text,
-      headline: question,
+      text: withNames(text, info),
+      headline: withNames(question, info),
       detail: n === steps.length - 1 ? ending : "",
       verdict: longestVerdict(
         steps[n - 1]?.kind === "ask" ? survey.steps[n - 1].frame.pause?.answers : undefined,
       ),
-      answers: pause?.answers.map((answer) => answer.text) ?? [],
+      answers: pause?.answers.map((answer) => withNames(answer.text, info)) ?? [],
       button: pause ? offerAt(pause).words : "",
     };
   });

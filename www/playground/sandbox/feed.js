@@ -5,6 +5,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { renderCitation } from "../../content/citations.js";
 import { css, define, html, nothing } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
+import { named } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { FeedSource } from "../../views/player/feed-source.js";
 import { VIOLATION } from "../../views/player/story/content.js";
@@ -301,10 +302,11 @@ export class PlaygroundFeed extends FeedElement {
       @click=${() => this.undo(event)}>Undo</button>`;
     const button = event.kind !== "action" ? why : canUndo ? undo : nothing;
 
-    return html`<li class="${event.kind} ${isLater ? "later" : ""}">
+    const row = html`<li class="${event.kind} ${isLater ? "later" : ""}">
       <div class="row">${this.moment(event, isLater)}${button}</div>
       ${isOpen && this.explained ? this.explanation(this.explained.why) : nothing}
     </li>`;
+    return named(row, this.player?.info);
   }
 
   /**

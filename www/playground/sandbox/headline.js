@@ -3,6 +3,7 @@
 // a paused experiment, it shows that instead. The text flows around the element's children.
 
 import { css, define, html } from "../../ui/element.js";
+import { named } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
@@ -74,11 +75,12 @@ export class PlaygroundHeadline extends FeedElement {
   }
 
   render() {
-    return html`
+    const headline = html`
       <div class="text ${this.caption ? "caption" : ""}" tabindex="0" @scroll=${this.onScroll}>
         <slot></slot>${this.caption ? this.renderCaption() : this.renderHeadline()}
       </div>
       <div class="sr" role="status">${this.caption || this.announcement.text}</div>`;
+    return named(headline, this.player?.info);
   }
 
   /**

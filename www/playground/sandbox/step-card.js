@@ -5,6 +5,7 @@ import { renderCitation } from "../../content/citations.js";
 import { isManual } from "../../engine/manual-mode.js";
 import { termsOf } from "../../engine/terms.js";
 import { BaseElement, define, html, nothing } from "../../ui/element.js";
+import { named } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { entryClasses } from "../../views/draw/entry.js";
 import { chipStyles, withChips } from "../../views/player/chips.js";
@@ -39,19 +40,21 @@ const MAX_ENTRIES = 6;
 const NUMBERED_RULE = /^([A-Z]\w+) (\d+)$/;
 
 export class PlaygroundStepCard extends BaseElement {
-  static properties = { card: { attribute: false } };
+  static properties = { card: { attribute: false }, naming: { attribute: false } };
   static styles = [base, controls, iconStyles, chipStyles, cardStyles];
 
   constructor() {
     super();
     /** @type {FramedCard | null} */
     this.card = null;
+    /** @type {import("../../ui/names.js").Naming} */
+    this.naming = null;
   }
 
   render() {
     if (!this.card) return nothing;
     const { title, fields, checks, sent, rule, frame } = this.card;
-    return html`<article aria-label="This step">
+    const card = html`<article aria-label="This step">
       <h2 aria-live="polite">${title}</h2>
       ${renderFields(fields, frame)}
       ${renderChecks(checks)}
@@ -61,6 +64,7 @@ export class PlaygroundStepCard extends BaseElement {
       ${renderFootnote(this.card)}
       ${rule ? renderRule(rule) : nothing}
     </article>`;
+    return named(card, this.naming);
   }
 
   renderSkip() {

@@ -45,10 +45,11 @@ export function renderTabs(sandbox) {
 }
 
 /** @param {Sandbox} sandbox */
-function renderCard({ card, tab, stepper, host }) {
+function renderCard({ card, tab, stepper, host, owner }) {
   const skip = () => stepper.skipToChange(host.changesAt !== undefined);
   if (card)
-    return html`<playground-step-card slot="card" .card=${card} @skip=${skip}></playground-step-card>`;
+    return html`<playground-step-card slot="card" .card=${card} .naming=${owner.player.info}
+      @skip=${skip}></playground-step-card>`;
   if (tab !== "step") return nothing;
   return html`
     <p slot="card" class="dim">Press Step to run one event and see what its server checked and changed.</p>`;

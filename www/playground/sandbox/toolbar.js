@@ -9,6 +9,7 @@ import { decidesOneValue, termsOf } from "../../engine/terms.js";
 import { commandOf } from "../../engine/typed-command.js";
 import { BaseElement, define, html, nothing, onSend } from "../../ui/element.js";
 import { menuItem } from "../../ui/menu-item.js";
+import { named } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { MAX_SERVERS } from "./fresh-cluster.js";
 import { icon, iconStyles } from "./icons.js";
@@ -105,11 +106,12 @@ export class Toolbar extends BaseElement {
     const { frame, side } = this;
     if (!frame) return nothing;
 
-    return html`
+    const toolbar = html`
       <div class="bar ${sizeClass(frame)}" role="group" aria-label="Act on the cluster" ?inert=${side !== null}>
         ${this.compact ? this.renderCompact(frame) : this.renderFull(frame)}
       </div>
       ${side ? this.renderChooser(frame, side) : nothing}`;
+    return named(toolbar, this.owner?.player.info);
   }
 
   /**

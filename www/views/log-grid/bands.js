@@ -1,5 +1,6 @@
 // Describes the groups of servers that a step names, as bands across the rows of the log grid.
 
+import { withNames } from "../../ui/names.js";
 import { textWidth } from "../draw/labels.js";
 import { NOTE_GAP } from "./removed.js";
 
@@ -24,9 +25,10 @@ const BOLD = 1.08;
 
 /**
  * @param {Pick<Frame, "looks" | "nodes">} frame
+ * @param {import("../../ui/names.js").Naming} [naming]
  * @returns {Band[]}
  */
-export function bandsOf({ looks, nodes }) {
+export function bandsOf({ looks, nodes }, naming) {
   const groups = looks.flatMap((look) => (look.kind === "group" ? look : []));
   const members = groups.map(({ places }) =>
     nodes.flatMap(({ name }, row) => (places.includes(name) ? row : [])),
@@ -46,7 +48,7 @@ export function bandsOf({ looks, nodes }) {
     const bottoms = rows.filter((one) => !rows.includes(one + 1));
     const tops = rows.filter((one) => !rows.includes(one - 1));
     return tops.map((top, n) => {
-      const text = row >= top && row <= bottoms[n] ? groups[group].text : "";
+      const text = row >= top && row <= bottoms[n] ? withNames(groups[group].text, naming) : "";
       return { group, top, bottom: bottoms[n], text, row };
     });
   });

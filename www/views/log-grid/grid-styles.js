@@ -257,7 +257,7 @@ const rows = css`
   }
   .pill {
     display: block;
-    width: 35px;
+    width: calc(35px + var(--long-name));
     border-radius: 12px;
     font-size: var(--s2);
     line-height: min(22px, var(--cell));

@@ -6,6 +6,7 @@ import { leadersOf } from "../../engine/leaders.js";
 import { decidesOneValue } from "../../engine/terms.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { BaseElement, define, html, keepKey, nothing } from "../../ui/element.js";
+import { withNames } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { isEqual } from "../draw/equal.js";
 import { FeedSource } from "../player/feed-source.js";
@@ -23,7 +24,7 @@ import { neededWidth, reserveFor } from "./reserve.js";
 import { renderBand, renderServer, serverHeads, serverSpace, serverStyles, sharedTerm } from "./servers.js";
 import { lossesInStep, variablesAround } from "./survey.js";
 import { classes, renderPill, renderTable, widthOf } from "./table.js";
-import { MAX_COLUMNS, NAMES_WIDTH } from "./widths.js";
+import { MAX_COLUMNS, NAMES_WIDTH, namesWidth } from "./widths.js";
 
 /** @import { Frame, Info, StepCard } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -288,7 +289,7 @@ export class LogGrid extends BaseElement {
       losses: this.lossesAt(frame),
       mentions: this.mentionsAt(frame),
       repeatsTerms: this.caption !== "",
-      names: space?.names ?? NAMES_WIDTH,
+      names: space?.names ?? namesWidth({ info, size }),
       showsGroups: this.servers,
       longest: reserve?.widths.length ?? survey?.longest ?? this.source?.longest,
       reserve,
@@ -316,8 +317,10 @@ export class LogGrid extends BaseElement {
     if (survey === this.reserved.survey && key === this.reserved.key) return this.reserved;
 
     const steps = survey?.hasLogs ? survey.steps : null;
-    const logsWidth = steps && servers ? neededWidth(steps, { info, size }) - NAMES_WIDTH : width;
-    const space = servers ? serverSpace({ width, size, row: ruler.height }, logsWidth) : null;
+    const names = namesWidth({ info, size });
+    const logsWidth = steps && servers ? neededWidth(steps, { info, size }) - names : width;
+    const room = { width, size, row: ruler.height, longName: names - NAMES_WIDTH };
+    const space = servers ? serverSpace(room, logsWidth) : null;
 
     const grid = { info, width, size, names: space?.names, showsGroups: servers };
     // The grids of a comparison would look unalike if only some of them had room for the state.
@@ -353,11 +356,12 @@ export class LogGrid extends BaseElement {
     return {
       grid,
       names,
+      longName: namesWidth(input) - NAMES_WIDTH,
       title: isOneValue ? "Proposals" : "Logs",
       barName: isOneValue ? "" : commitName(info),
       isNarrow: width < NARROW,
       scroll: this.start === null ? null : { start: Math.min(this.start, end), end },
-      leader: (grid.markers.length > 0 && leadersOf(frame)[0]?.name) || "",
+      leader: withNames((grid.markers.length > 0 && leadersOf(frame)[0]?.name) || "", info),
       peerNames,
       showsProgress,
       isAsked: this.commitLine.isAsked,
@@ -401,6 +405,7 @@ export class LogGrid extends BaseElement {
     const renderName = ring ? this.serverRenderer(ring) : renderPill;
 
     const style = [
+      `--long-name:${shown.longName}px`,
       ring ? `--margin:${ring.margin}px;--diameter:${ring.diameter}px` : "",
       survey ? `--table:${widthOf(grid, names)}px` : "",
     ];

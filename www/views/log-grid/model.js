@@ -2,6 +2,7 @@
 // pictures (../pictures/logs.js).
 
 import { decidesOneValue, termsOf } from "../../engine/terms.js";
+import { withNames } from "../../ui/names.js";
 import { stateWords } from "../draw/entry.js";
 import { isEqual } from "../draw/equal.js";
 import { bandsOf, labelWidth } from "./bands.js";
@@ -12,7 +13,7 @@ import { progressOf, variableName } from "./progress.js";
 import { PROPOSAL_TITLES, proposalCells } from "./proposals.js";
 import { removalOf, worded } from "./removed.js";
 import { rowsOf } from "./rows.js";
-import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
+import { namesWidth, sum, valueWidth } from "./widths.js";
 
 /** @import { EntryState } from "../draw/entry.js" */
 /** @import { Cell, Frame, Info, Inside, NodeFrame, ServerLog } from "../../engine/types" */
@@ -47,6 +48,7 @@ import { NAMES_WIDTH, sum, valueWidth } from "./widths.js";
 /**
  * @typedef {object} GridRow
  * @property {string} name
+ * @property {string} label what the server is called on screen
  * @property {"" | "leader" | "stale" | "down"} badge how the server's name is drawn
  * @property {string} role the server's role in a word
  * @property {boolean} startsSide true if a partition separates this row from the one above
@@ -147,7 +149,7 @@ export function gridOf(input) {
   const rows = rowsOf(frame, logs, seenAs);
   const pins = pinsIn(rows, input);
   const grid = decidesOneValue(info) ? proposalGrid(rows, pins, input) : logGrid(rows, pins, input);
-  const bands = input.showsGroups ? bandsOf(frame).map((band) => labelled(band, grid, input)) : [];
+  const bands = input.showsGroups ? bandsOf(frame, info).map((band) => labelled(band, grid, input)) : [];
 
   const shown = new Set(grid.rows.flatMap(({ cells }) => cells.map(({ state }) => state)));
   const words = /** @type {[EntryState, string][]} */ (Object.entries(stateWords(info, frame)));
@@ -200,7 +202,7 @@ export function pinsIn(rows, { frame, mentions = NO_MENTIONS }) {
  * @returns {Omit<Grid, "bands" | "legend" | "hasBar">}
  */
 function logGrid(rows, pins, input) {
-  const { frame, info, width, reserve, names = NAMES_WIDTH } = input;
+  const { frame, info, width, reserve, names = namesWidth(input) } = input;
   const { pointers, columns: variables } = shownProgress(input);
   const values = variables.map(({ title, values }) =>
     valueColumn(
@@ -289,7 +291,7 @@ function valueColumn(title, labels, input) {
  * @returns {Omit<Grid, "bands" | "legend" | "hasBar">}
  */
 function proposalGrid(rows, pins, input) {
-  const { names = NAMES_WIDTH } = input;
+  const { names = namesWidth(input) } = input;
   const width = Math.floor(
     Math.min(MAX_PROPOSAL_WIDTH * input.size, (input.width - names) / PROPOSAL_TITLES.length),
   );
@@ -332,6 +334,7 @@ function headOf({ node, startsSide, isSeen }, positions, { frame, info }) {
    */
   const head = (badge, role) => ({
     name: node.name,
+    label: withNames(node.name, info),
     badge,
     role: badge === "stale" ? "stale" : role,
     startsSide,

@@ -8,7 +8,7 @@ import { singles } from "./folds.js";
 import { pinsIn, stateOf } from "./model.js";
 import { NOTE_GAP, removalOf } from "./removed.js";
 import { rowsOf } from "./rows.js";
-import { columnWidths, evened, MAX_COLUMNS, NAMES_WIDTH, sum, valueWidth } from "./widths.js";
+import { columnWidths, evened, MAX_COLUMNS, namesWidth, sum, valueWidth } from "./widths.js";
 
 /** @import { Input } from "./model.js" */
 
@@ -35,7 +35,7 @@ const ROOMY_WIDTH = 4.6;
  * @returns {Reserve | null}
  */
 export function reserveFor(steps, grid, wantsState = true) {
-  const { width, size, names = NAMES_WIDTH } = grid;
+  const { width, size, names = namesWidth(grid) } = grid;
   const needs = needsOf(steps, grid);
   if (!needs) return null;
 
@@ -78,7 +78,9 @@ export function reserveFor(steps, grid, wantsState = true) {
  */
 export function neededWidth(steps, grid) {
   const needs = needsOf(steps, grid);
-  return needs ? NAMES_WIDTH + sum(evened(needs.withTerms)) + needs.notes.short : Number.POSITIVE_INFINITY;
+  return needs
+    ? namesWidth(grid) + sum(evened(needs.withTerms)) + needs.notes.short
+    : Number.POSITIVE_INFINITY;
 }
 
 /**
@@ -138,7 +140,7 @@ function needsOf(steps, { info, size }) {
     },
     labels: Math.max(
       0,
-      ...steps.flatMap(({ frame }) => bandsOf(frame).map((band) => labelWidth(band, size))),
+      ...steps.flatMap(({ frame }) => bandsOf(frame, info).map((band) => labelWidth(band, size))),
     ),
     states: rows.map(({ state }) => state),
   };

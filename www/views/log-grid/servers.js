@@ -4,6 +4,7 @@
 import { termsOf } from "../../engine/terms.js";
 import { openVoteOf } from "../../engine/votes.js";
 import { css, html, nothing } from "../../ui/element.js";
+import { withNames } from "../../ui/names.js";
 import { openAnswers } from "../player/story/picture-answers.js";
 import { BAND_INSET } from "./bands.js";
 import { MARGINS } from "./messages.js";
@@ -45,17 +46,18 @@ const SIDE = 100;
 
 /**
  * Shares out the width that the logs leave: first to roles and terms, and then to messages.
- * @param {{ width: number, size: number, row: number }} grid its width, its font size and the height of a row
+ * @param {{ width: number, size: number, row: number, longName?: number }} grid its width, its font size, the height
+ *   of a row, and the extra width that the longest name needs
  * @param {number} logsWidth what the entries need
  * @returns {ServerSpace}
  */
-export function serverSpace({ width, size, row }, logsWidth) {
+export function serverSpace({ width, size, row, longName = 0 }, logsWidth) {
   const spare = width - Math.min(logsWidth, MAX_LOGS);
   const diameter = width >= WIDE ? DIAMETER.large : DIAMETER.small;
-  const detailed = diameter + GAP + Math.ceil(DETAILS.width * size);
+  const detailed = diameter + longName + GAP + Math.ceil(DETAILS.width * size);
   const hasDetails = spare >= detailed && row >= DETAILS.height * size;
 
-  const head = hasDetails ? detailed : diameter + GAP - 2;
+  const head = hasDetails ? detailed : diameter + longName + GAP - 2;
   const margin =
     spare - head >= MARGINS.wide + SIDE ? MARGINS.wide : spare - head >= MARGINS.narrow ? MARGINS.narrow : 0;
   return { names: margin + head, margin, diameter, hasDetails };
@@ -85,7 +87,7 @@ export function serverHeads(frame, info, rows, seenAs) {
     );
     const status = !up ? "down" : paused ? "paused" : kind === "leading" ? role : (membership ?? role);
     const vote = membership ? undefined : openVoteOf(node, frame);
-    const word = vote ? `voted ${vote}` : (status.split(" ").at(-1) ?? "");
+    const word = vote ? `voted ${withNames(vote, info)}` : (status.split(" ").at(-1) ?? "");
     return { look, role: word, term: `${info.protocol.term} ${term}`, isAnswer };
   });
 }
@@ -107,13 +109,18 @@ export function sharedTerm({ nodes: [first, ...others] }, { protocol }) {
  * @param {boolean} hasDetails
  * @param {((name: string, event: Event) => void) | null} press null if the user can't act on the servers
  */
-export function renderServer({ name, description }, { look, role, term, isAnswer }, hasDetails, press) {
-  const about = [`${name} ${description}`, term].filter(Boolean).join(", ");
+export function renderServer(
+  { name, label: shown, description },
+  { look, role, term, isAnswer },
+  hasDetails,
+  press,
+) {
+  const about = [`${shown} ${description}`, term].filter(Boolean).join(", ");
   const label = `${about}. ${isAnswer ? "An answer" : "Actions"}`;
   const body = press
     ? html`<button class="body" aria-label=${label} aria-haspopup=${isAnswer ? nothing : "menu"}
-        @click=${(/** @type {Event} */ event) => press(name, event)}>${name}</button>`
-    : html`<span class="body" role="img" aria-label=${about}>${name}</span>`;
+        @click=${(/** @type {Event} */ event) => press(name, event)}>${shown}</button>`
+    : html`<span class="body" role="img" aria-label=${about}>${shown}</span>`;
   const details = html`<span class="details" aria-hidden="true"><span>${role}</span><b>${term}</b></span>`;
 
   return html`<span class="server ${look}">${body}${hasDetails ? details : nothing}</span>`;
@@ -152,7 +159,7 @@ export const serverStyles = css`
     flex: none;
     display: grid;
     place-content: center;
-    width: max(var(--size), 28px);
+    width: calc(max(var(--size), 28px) + var(--long-name));
     height: var(--size);
     min-height: 0;
     border: 2px solid var(--hue);

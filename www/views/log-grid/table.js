@@ -75,8 +75,8 @@ export function renderTable({ grid, title, names, renderName, lastHead }, action
  * Renders a server's name as a pill, which is filled for a leader.
  * @param {GridRow} row
  */
-export function renderPill({ name, description }) {
-  return html`<b class="pill">${name}</b><span class="sr">, ${description}</span>`;
+export function renderPill({ label, description }) {
+  return html`<b class="pill">${label}</b><span class="sr">, ${description}</span>`;
 }
 
 /**

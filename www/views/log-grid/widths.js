@@ -1,13 +1,16 @@
 // Measures the columns of the log grid. All sizes are in pixels.
 
+import { withNames } from "../../ui/names.js";
 import { textWidth } from "../draw/labels.js";
 
 /** @import { GridCell } from "./cells.js" */
 
 /** The most columns that the grid shows, however wide it is. A frame contains this many entries of each log. */
 export const MAX_COLUMNS = 12;
-/** The width of the column of names. */
+/** The usual width of the column of names. */
 export const NAMES_WIDTH = 38;
+/** How much wider a name is than other text, because it's bold and a size larger. */
+const NAME_SCALE = 1.3;
 /** The gap before a cell that isn't joined to its neighbour. */
 export const CELL_GAP = 4;
 /** The width of the stripe that starts a term if the entries have no text. */
@@ -20,6 +23,16 @@ const USUAL_WIDTH = { ems: 2.5, share: 0.069 };
 const MAX_TEXT = 9;
 /** The largest share of the grid's width that a column of values may take. */
 const MAX_VALUE_SHARE = 0.2;
+
+/**
+ * Returns the width of the column of names, which grows for names such as `node1`.
+ * @param {{ info: import("../../ui/names.js").Naming, size: number }} grid
+ */
+export function namesWidth({ info, size }) {
+  const names = (info?.labels ?? []).map((_, n) => withNames(`n${n + 1}`, info));
+  const needed = names.map((name) => Math.ceil(textWidth(name, size) * NAME_SCALE) + PADDING.value);
+  return Math.max(NAMES_WIDTH, ...needed);
+}
 
 /** @param {number[]} widths */
 export const sum = (widths) => widths.reduce((total, width) => total + width, 0);

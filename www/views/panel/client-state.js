@@ -45,7 +45,8 @@ export function clientState({ frame, info, clients, server, asked }, send) {
  * @param {PanelView["asked"]} asked
  * @param {Sender} send
  */
-function clientTemplate({ name, leader, session, ops }, servers, { protocol, byHand }, asked, send) {
+function clientTemplate({ name, leader, session, ops }, servers, info, asked, send) {
+  const { protocol, byHand } = info;
   const earlier = (ops[0]?.seq ?? 1) - 1;
   const target = leader ? `Will ask ${leader} first.` : "Will ask any server.";
   const rows = ops
@@ -56,7 +57,7 @@ function clientTemplate({ name, leader, session, ops }, servers, { protocol, byH
     <section aria-label="Client ${name}">
       <p class="hint">${target}${session ? ` Its session started at entry ${session}.` : ""}</p>
       <playground-command .client=${name} .servers=${servers} .finds=${protocol.findsLeader}
-        .asked=${asked?.client === name ? asked : null}></playground-command>
+        .naming=${info} .asked=${asked?.client === name ? asked : null}></playground-command>
       <ol class="ops" reversed>${rows}</ol>
       ${ops.length ? nothing : html`<p class="hint">No requests yet.</p>`}
       ${earlier > 0 ? html`<p class="hint">Plus ${counted(earlier, "earlier command")}.</p>` : nothing}

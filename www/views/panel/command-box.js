@@ -2,12 +2,14 @@
 
 import { commandOf } from "../../engine/typed-command.js";
 import { BaseElement, css, define, html, onSend } from "../../ui/element.js";
+import { withNames } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 
 export class CommandBox extends BaseElement {
   static properties = {
     client: { attribute: false },
     servers: { attribute: false },
+    naming: { attribute: false },
     finds: { attribute: false },
     asked: { attribute: false },
   };
@@ -39,6 +41,8 @@ export class CommandBox extends BaseElement {
     this.client = "";
     /** @type {string[]} */
     this.servers = [];
+    /** @type {import("../../ui/names.js").Naming} */
+    this.naming = null;
     /** True if clients find the leader themselves; otherwise they ask any server. */
     this.finds = true;
     /**
@@ -55,7 +59,7 @@ export class CommandBox extends BaseElement {
           spellcheck="false" autocomplete="off">
         <select id="target" aria-label="Target server">
           <option value="">${this.finds ? "to the leader" : "to any server"}</option>
-          ${this.servers.map((name) => html`<option value=${name}>to ${name}</option>`)}
+          ${this.servers.map((name) => html`<option value=${name}>to ${withNames(name, this.naming)}</option>`)}
         </select>
         <button @click=${onSend(() => this.send())}>Send</button>
       </form>`;

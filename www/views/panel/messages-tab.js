@@ -5,6 +5,7 @@ import { repeat } from "lit/directives/repeat.js";
 import { html, nothing } from "lit/html.js";
 import { isManual, manualModeCalls } from "../../engine/manual-mode.js";
 import { formatTime } from "../../ui/format.js";
+import { named } from "../../ui/names.js";
 import { messageText } from "../stage/message-text.js";
 
 /** @import { MessageFrame, NodeFrame } from "../../engine/types" */
@@ -14,7 +15,7 @@ import { messageText } from "../stage/message-text.js";
  * @param {PanelView} view
  * @param {Sender} send
  */
-export function messagesTab({ frame }, send) {
+export function messagesTab({ frame, info }, send) {
   const isTimed = !isManual(frame);
   const messages = [...frame.messages].sort((a, b) => a.dueAt - b.dueAt);
   const order = isTimed && messages.length > 1 ? ", in order of arrival" : "";
@@ -31,12 +32,12 @@ export function messagesTab({ frame }, send) {
       ${repeat(
         messages,
         ({ id }) => id,
-        (message) => messageTemplate(message, isTimed, send),
+        (message) => named(messageTemplate(message, isTimed, send), info),
       )}
       ${repeat(
         isTimed ? [] : frame.nodes,
         ({ name }) => name,
-        (node) => serverTemplate(node, send),
+        (node) => named(serverTemplate(node, send), info),
       )}
     </ul>`;
 }
@@ -92,10 +93,6 @@ function serverTemplate({ name, timers, unsynced }, send) {
       @click=${send("step", ["sync", [name]])}>Sync</button>`;
 
   return html`
-    ${repeat(
-      timers,
-      ({ key }) => key,
-      (timer) => row(timer.name, fire(timer)),
-    )}
+    ${timers.map((timer) => row(timer.name, fire(timer)))}
     ${unsynced ? row(`${unsynced} not yet on disk`, sync) : nothing}`;
 }

@@ -4,6 +4,7 @@
 import { colourTerms } from "../../ui/colour.js";
 import { addStyles, BaseElement, define, html, nothing } from "../../ui/element.js";
 import { FocusKeeper } from "../../ui/keep-focus.js";
+import { named } from "../../ui/names.js";
 import { track } from "../../ui/pending.js";
 import { base, controls, hues } from "../../ui/styles.js";
 import { panelStyles } from "./panel-styles.js";
@@ -155,7 +156,7 @@ export class Panel extends BaseElement {
     if (tab === "events") return html`${renderSwitchMarks(view, this.sender)}<slot name="events"></slot>`;
     if (tab === "step") return html`<slot name="card"></slot>`;
 
-    const body = this.bodies[tab]?.(view, this.sender);
+    const body = named(this.bodies[tab]?.(view, this.sender), view.info);
     // The card explains each delivery that the user chooses from the list.
     return tab === "hand" ? html`<div class="choices">${body}</div><slot name="card"></slot>` : body;
   }

@@ -171,7 +171,7 @@ function peerTemplate({ node, facts }) {
       ? html`<td>${value}</td>`
       : html`<td><span class="new">${value}</span> <span class="was">was ${was}</span></td>`,
   );
-  return html`<tr><th scope="row">n${node}</th>${cells}</tr>`;
+  return html`<tr><th scope="row">${`n${node}`}</th>${cells}</tr>`;
 }
 
 /** @param {Inside["peers"]} peers */

@@ -2,6 +2,7 @@
 // same time.
 
 import { formatTime } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { commandStates } from "../player/commands.js";
 import { logShapes } from "./logs.js";
 import { stageShapes } from "./stage.js";
@@ -36,7 +37,7 @@ export function comparisonStill({ frame, info, window }, text, colours = "auto")
   });
 
   const width = sides.length * COLUMN;
-  const head = heading(title, formatTime(at), width, commandStates(frame), [[text, "ink"]]);
+  const head = heading(info, formatTime(at), width, commandStates(frame), [[text, "ink"]]);
   const top = head.height;
 
   const columns = sides.map((side) => columnOf(side));
@@ -53,7 +54,7 @@ export function comparisonStill({ frame, info, window }, text, colours = "auto")
   );
 
   const height = top + NAME + STAGE + logs + lanes + 30;
-  return sheet(width, height, `${title}: ${text}`, [...head.shapes, ...shapes], colours);
+  return sheet(width, height, withNames(`${title}: ${text}`, info), [...head.shapes, ...shapes], colours);
 }
 
 /**

@@ -8,7 +8,7 @@ import { mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "../
 import { commitName, gridOf } from "../log-grid/model.js";
 import { NOTE_GAP } from "../log-grid/removed.js";
 import { reserveFor } from "../log-grid/reserve.js";
-import { CELL_GAP, markWidth, NAMES_WIDTH, paddedWidth, STRIPE, sum } from "../log-grid/widths.js";
+import { CELL_GAP, markWidth, namesWidth, paddedWidth, STRIPE, sum } from "../log-grid/widths.js";
 import { hatchShapes } from "../stage/entry-shape.js";
 import { group, movedTo, words } from "../stage/scene.js";
 import { styled } from "./cascade.js";
@@ -88,7 +88,7 @@ export function logShapes({ frame, info, losses = new Map(), headline }, width, 
   const mentions = mentionsAt(frame, headline);
   const grid = gridOf({ frame, info, width, size: SMALL, losses, mentions, ...columns });
   const widths = grid.columns.map((column) => column.width);
-  const edges = [...widths, 0].map((_, n) => NAMES_WIDTH + sum(widths.slice(0, n)));
+  const edges = [...widths, 0].map((_, n) => namesWidth({ info, size: SMALL }) + sum(widths.slice(0, n)));
   const shapes = [
     note("corner", 0, SMALL + 2, grid.corner, "dim"),
     ...grid.columns.map(({ title }, n) =>
@@ -116,14 +116,14 @@ export function logShapes({ frame, info, losses = new Map(), headline }, width, 
  * @param {number} width
  * @returns {Shape[]}
  */
-function rowShapes({ name, badge, cells, values, removed }, grid, edges, width) {
+function rowShapes({ label, badge, cells, values, removed }, grid, edges, width) {
   const baseline = CELL / 2 + BASELINE;
   const isLeader = badge === "leader" || badge === "stale";
-  const nameWidth = NAMES_WIDTH - CELL_GAP;
+  const nameWidth = edges[0] - CELL_GAP;
   const ink = isLeader ? "on-now" : badge === "down" ? "dim" : "ink";
   const shapes = [
     ...(isLeader ? [box("badge", 0, 0, nameWidth, CELL, { rx: CELL / 2, ...filled(FILLS[badge]) })] : []),
-    note("name", nameWidth / 2, baseline, name, ink, { ...CENTRED, ...BOLD }),
+    note("name", nameWidth / 2, baseline, label, ink, { ...CENTRED, ...BOLD }),
     ...values.map((value, n) =>
       note(`value ${n}`, width, baseline, shortened(value, grid.values[n].width), "ink", {
         "text-anchor": "end",

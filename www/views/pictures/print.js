@@ -50,7 +50,7 @@ function stripOf({ player: { frame, info }, survey, stage, cover }) {
   if (steps.some(({ kind }) => kind === "goal")) return null;
 
   const moments = survey.steps.map(({ frame, losses }, n) => ({
-    caption: captionOf(steps[n], frame),
+    caption: captionOf(steps[n], frame, info),
     moment: { frame, info, losses },
     approach: [],
   }));

@@ -4,6 +4,8 @@
 
 import { FREE } from "../../content/titles.js";
 import { formatMoment } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
+import { textWidth } from "../draw/labels.js";
 import { changedRules } from "../player/captions.js";
 import { commandStates, partsOf, withTerms } from "../player/commands.js";
 import { explainViolation } from "../player/violation.js";
@@ -47,7 +49,7 @@ export const EDGE = 18;
 /** The place of the time in the top right corner. */
 const TIME = { width: 90, baseline: 26 };
 const STAGE = { height: 320, minHeight: 170 };
-const LANES = { names: 32, head: 20, row: 24, foot: 26 };
+const LANES = { names: 32, gap: 12, head: 20, row: 24, foot: 26 };
 /** The maximum and minimum span of the lanes, in microseconds or, in manual mode, in events. */
 const STRETCH = { time: [1_500_000, 60_000], steps: [30, 10] };
 /** The horizontal position of the current moment, as a fraction of the width. */
@@ -141,7 +143,7 @@ const titleOf = ({ title }) => (title === FREE ? "" : title);
  */
 export function nameOf({ frame, info, headline }) {
   const caption = headline?.title || frame.pause?.text || frame.caption?.text || "";
-  return [titleOf(info), caption].filter(Boolean).join(": ") || "A cluster";
+  return withNames([titleOf(info), caption].filter(Boolean).join(": "), info) || "A cluster";
 }
 
 /**
@@ -161,7 +163,7 @@ export const placed = (key, x, y, children) => group(key, movedTo(x, y), childre
 function headShapes({ frame, info, headline }, width, isTimed) {
   const impact = explainViolation({ frame });
   const when = isTimed ? formatMoment(frame, info.byHand) : "";
-  return heading(titleOf(info), when, width, commandStates(impact?.picture ?? frame), [
+  return heading({ ...info, title: titleOf(info) }, when, width, commandStates(impact?.picture ?? frame), [
     [headline?.titleParts ?? frame.caption?.text ?? "", "ink"],
     [headline?.body ?? "", "dim"],
     [frame.pause?.kind === "ask" ? frame.pause.text : "", "ink"],
@@ -174,13 +176,14 @@ function headShapes({ frame, info, headline }, width, isTimed) {
 
 /**
  * Draws an image's header: the title and time, with paragraphs below them. Dim paragraphs use small type.
- * @param {string} title
+ * @param {Info} info
  * @param {string} when
  * @param {number} width
  * @param {import("../player/commands.js").CommandStates} stateOf colours the commands in plain text
  * @param {[text: string | import("../../engine/types").SentencePart[], colour: string][]} paragraphs
  */
-export function heading(title, when, width, stateOf, paragraphs) {
+export function heading(info, when, width, stateOf, paragraphs) {
+  const title = withNames(info.title, info);
   const room = width - 2 * EDGE;
   const face = { width: room - TIME.width, size: SMALL, colour: "dim", bold: true, maxLines: 2 };
   const { shapes, bottom } = paragraph(title, EDGE, 12, face);
@@ -190,8 +193,9 @@ export function heading(title, when, width, stateOf, paragraphs) {
     const bold = colour !== "dim";
     // Without a title, the first paragraph shares its line with the time.
     const free = top < TIME.baseline && when ? room - TIME.width : room;
+    const parts = typeof text === "string" ? partsOf(text, stateOf) : withTerms(text, stateOf);
     const next = paragraph(
-      typeof text === "string" ? partsOf(text, stateOf) : withTerms(text, stateOf),
+      parts.map((part) => ({ ...part, text: withNames(part.text, info) })),
       EDGE,
       top,
       {
@@ -215,7 +219,11 @@ export function heading(title, when, width, stateOf, paragraphs) {
  * @returns {{ shapes: Shape[], height: number }}
  */
 export function laneShapes({ frame, info, window }, width) {
-  const { names, head, row, foot } = LANES;
+  const { head, row, foot } = LANES;
+  const names = Math.max(
+    LANES.names,
+    ...(info.labels ?? []).map((name) => textWidth(name, SMALL) + LANES.gap),
+  );
   const room = width - names;
   const { byHand: inSteps } = info;
   const [from, to] = stretchBefore(frame, info);
@@ -248,7 +256,7 @@ export function laneShapes({ frame, info, window }, width) {
   const height = bottom + foot;
   const size = { x: names, y: 0, width: room, height };
   const labels = endpoints.map(({ name }, n) =>
-    note(name, 0, head + (n + 0.5) * row + 4, name, "ink", { "font-weight": 700 }),
+    note(name, 0, head + (n + 0.5) * row + 4, withNames(name, info), "ink", { "font-weight": 700 }),
   );
 
   const children = strokeShapes(timelineStrokes(chart), frame.nodes);

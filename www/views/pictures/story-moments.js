@@ -2,6 +2,7 @@
 
 import { isManualText } from "../../engine/manual-mode.js";
 import { seatsFor } from "../../engine/seats.js";
+import { withNames } from "../../ui/names.js";
 import { Losses } from "../player/losses.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
 
@@ -53,18 +54,19 @@ export async function storyMoments(engine, approachFrames = 0) {
     for (const move of before ? movesBetween(before, frame, approachFrames) : [])
       approach.push(momentOf(await frameAfter(move), before));
 
-    steps.push({ caption: captionOf(step, frame), moment: momentOf(frame, before), approach });
+    steps.push({ caption: captionOf(step, frame, info), moment: momentOf(frame, before), approach });
   }
   return steps;
 }
 
 /**
- * Returns a step's text with its values filled in.
+ * Returns a step's text with its values and the servers' names filled in.
  * @param {import("../player/story/story.js").Step} step
  * @param {Frame} frame the frame in which it is shown
+ * @param {Info} info
  */
-export function captionOf(step, { said }) {
-  return said.find(({ line }) => line === step.line)?.text ?? step.text;
+export function captionOf(step, { said }, info) {
+  return withNames(said.find(({ line }) => line === step.line)?.text ?? step.text, info);
 }
 
 /**

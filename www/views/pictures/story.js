@@ -2,6 +2,7 @@
 // frames of its animation.
 
 import { counted, sentencesOf } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { readingTime } from "../player/captions.js";
 import { commandStates, partsOf } from "../player/commands.js";
 import { explainViolation } from "../player/violation.js";
@@ -108,7 +109,8 @@ export function stripOf(steps, look = {}) {
 
   const { info } = steps[0].moment;
   const face = { width: width - 2 * gap, size: STRONG, colour: "ink", bold: true };
-  const title = paragraph(info.title, gap, gap, face);
+  const name = withNames(info.title, info);
+  const title = paragraph(name, gap, gap, face);
   const about = `${info.protocol.name}, ${counted(info.servers, "server")}, ${counted(steps.length, "step")}`;
   const top = title.bottom + SMALL + gap;
 
@@ -120,7 +122,7 @@ export function stripOf(steps, look = {}) {
 
   const height = top + Math.ceil(steps.length / columns) * (card.height + gap);
   const shapes = [...title.shapes, note("about", gap, title.bottom + SMALL, about, "dim"), ...cards];
-  return sheet(width, height, info.title, shapes, look.colours ?? "auto");
+  return sheet(width, height, name, shapes, look.colours ?? "auto");
 }
 
 /**

@@ -178,7 +178,7 @@ export class Player {
     this.recording = recording;
     this.visited = end;
     this.views = { time: Viewport.fitting(end.time, 20_000), steps: Viewport.fitting(end.steps, 10) };
-    if (this.info) this.info.labels = labels;
+    if (this.info) Object.assign(this.info, { labels, isRecording: true });
   }
 
   /**

@@ -152,8 +152,8 @@ export class ActionMenus {
     /** @param {CustomEvent<Item>} event */
     const onChoose = ({ detail }) => this.choose(detail);
     return html`
-      <playground-menu .view=${this.view} @dismiss=${() => this.close()}
-        @choose=${onChoose}></playground-menu>`;
+      <playground-menu .view=${this.view} .naming=${this.owner.player.info}
+        @dismiss=${() => this.close()} @choose=${onChoose}></playground-menu>`;
   }
 }
 

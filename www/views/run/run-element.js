@@ -6,6 +6,7 @@ import "../player/loading-line.js";
 import { Engine } from "../../engine/engine.js";
 import { BaseElement, css, html, nothing } from "../../ui/element.js";
 import { prefersReducedMotion } from "../../ui/media-queries.js";
+import { withNames } from "../../ui/names.js";
 import { idle, noteActivity, settled, track } from "../../ui/pending.js";
 import { testControls } from "../../ui/test-controls.js";
 import { MAX_FRAME_MS, Player } from "../player/player.js";
@@ -87,9 +88,14 @@ export const noticeStyles = css`
 /** Matches the code in an engine's message, which is written between backticks. */
 const CODE = /`([^`\n]+)`/;
 
-/** @param {string} message */
-function withCode(message) {
-  return message.split(CODE).map((piece, n) => (n % 2 ? html`<code>${piece}</code>` : piece));
+/**
+ * @param {string} message
+ * @param {Info | null} info names the servers outside the code
+ */
+function withCode(message, info) {
+  return message
+    .split(CODE)
+    .map((piece, n) => (n % 2 ? html`<code>${piece}</code>` : withNames(piece, info)));
 }
 
 export class RunElement extends BaseElement {
@@ -349,9 +355,11 @@ export class RunElement extends BaseElement {
     const { notice, quiet } = this;
     if (!notice) return nothing;
 
+    // A quiet notice may hold a link, which has to stay as it is.
+    const message = typeof notice === "string" ? withCode(notice, quiet ? null : this.player.info) : notice;
     return html`
       <div class="notice ${quiet ? "quiet" : ""}" role=${quiet ? "status" : "alert"}>
-        <p>${typeof notice === "string" ? withCode(notice) : notice}</p>
+        <p>${message}</p>
         <button aria-label="Close this message" @click=${() => this.notify("")}>✕</button>
       </div>`;
   }

@@ -6,6 +6,7 @@
 import { renderCitation } from "../../content/citations.js";
 import { BaseElement, css, define, html, nothing } from "../../ui/element.js";
 import { counted, formatMoment } from "../../ui/format.js";
+import { named } from "../../ui/names.js";
 import { base, controls } from "../../ui/styles.js";
 import { chipStyles, withChips } from "../player/chips.js";
 import { commandStates } from "../player/commands.js";
@@ -250,6 +251,10 @@ export class WhyBox extends BaseElement {
   }
 
   render() {
+    return named(this.renderCauses(), this.page.player.info);
+  }
+
+  renderCauses() {
     const { why, selected } = this;
     if (!why) return nothing;
     if (why.about === VIOLATION) return this.renderChain(why);

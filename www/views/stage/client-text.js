@@ -1,6 +1,7 @@
 // Describes a client's operations and what has become of them.
 
 import { answerText, operationText } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 
 /** @import { ClientFrame, Frame, Info, OpView } from "../../engine/types" */
 
@@ -79,8 +80,9 @@ export function statesOf(op, { off, extra }, { protocol }) {
 /**
  * Lists servers in several lengths, longest first: `n1, n2, n3, n5`, `n1–n3, n5`, `n1–3,5` and `n1 +3`.
  * @param {string[]} names in numerical order
+ * @param {import("../../ui/names.js").Naming} [naming]
  */
-export function serverLists(names) {
+export function serverLists(names, naming) {
   const numbers = names.map((name) => Number(name.slice(1)));
   const firsts = numbers.filter((number) => !numbers.includes(number - 1));
   const lasts = numbers.filter((number) => !numbers.includes(number + 1));
@@ -88,5 +90,6 @@ export function serverLists(names) {
 
   const terse = `n${ranges.join(",").replaceAll("n", "")}`;
   const counted = names.length > 1 ? `${names[0]} +${names.length - 1}` : names[0];
-  return [names.join(", "), ranges.join(", "), terse, counted];
+  const lists = [names.join(", "), ranges.join(", "), ...(naming?.labels ? [] : [terse]), counted];
+  return lists.map((list) => withNames(list, naming));
 }

@@ -2,6 +2,7 @@
 
 import { unseenClass } from "../../engine/point-of-view.js";
 import { answerText } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { isOnSide } from "./border.js";
@@ -37,8 +38,8 @@ export function clientShapes(client, scene) {
   const states = statesOf(op, frame, info);
 
   const distant = distantSide(name, scene);
-  const reach = distant ? `reaches ${distant.join(", ")}` : reachOf(name, scene);
-  const lists = distant ? serverLists(distant) : [];
+  const reach = withNames(distant ? `reaches ${distant.join(", ")}` : reachOf(name, scene), info);
+  const lists = distant ? serverLists(distant, info) : [];
   const title = frame.clients.length > 1 || isFull(scene) ? `client ${name}` : "client";
   const titles = titlesOf(name, title, reach, lists);
 

@@ -2,6 +2,7 @@
 // names. A band is grey until it is a quorum. Then it is blue, or gold if it holds a committed entry.
 
 import { knowsMajority, unseenClass } from "../../engine/point-of-view.js";
+import { withNames } from "../../ui/names.js";
 import {
   distance,
   distanceBetween,
@@ -217,7 +218,7 @@ function labelsOf(scene) {
     return labelAt(own.length ? own : one.places, scene, {
       key: `group ${n}`,
       class: n % 2 ? "named second" : "named",
-      text: one.text,
+      text: withNames(one.text, scene.info),
       size: small,
     });
   });

@@ -2,6 +2,7 @@
 // has no other place: if that one is taken, the label is left out.
 
 import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
+import { withNames } from "../../ui/names.js";
 import { distance, overlap, pointAt, round, squareAround } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { chipOf } from "./cargo.js";
@@ -141,7 +142,8 @@ function formsOf(route, scene) {
   if (along >= route.end) return [];
 
   const centre = pointAt(route.path, along);
-  return wordingsOf(route.message, scene).map(({ text, entry }) => {
+  return wordingsOf(route.message, scene).map(({ text: wording, entry }) => {
+    const text = withNames(wording, scene.info);
     const chip = entry && chipOf(entry, scene);
     // Of the values that promises report, the one with the highest ballot counts.
     if (chip && route.message.family === "support") chip.text = `${chip.term}: ${chip.text}`;

@@ -4,6 +4,7 @@
 import { isManual } from "../../engine/manual-mode.js";
 import { lastHeardFrom } from "../../engine/point-of-view.js";
 import { formatMoment, formatTime } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { distance } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
 import { crosses } from "./border.js";
@@ -39,7 +40,8 @@ export function noteShapes(scene, taken) {
   return frame.nodes.flatMap((node) => {
     const note = noteOf(node, scene);
     if (!note?.text) return [];
-    const [text, more] = note.more ? [note.text, note.more] : twoLines(note.text);
+    const lines = note.more ? [note.text, note.more] : twoLines(note.text);
+    const [text, more] = lines.map((line) => withNames(line, scene.info));
     const box = boxNextTo(node.name, text, more, plan, taken, note.isRed);
     if (!box) return [];
     const look = note.isRed ? "plain remark red" : "plain remark";

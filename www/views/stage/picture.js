@@ -5,6 +5,7 @@
 
 import { termsOf } from "../../engine/terms.js";
 import { openVoteOf } from "../../engine/votes.js";
+import { withNames } from "../../ui/names.js";
 import { isEqual } from "../draw/equal.js";
 import { arrowsOn } from "./arrow-progress.js";
 import { arrowShapes } from "./arrows.js";
@@ -52,7 +53,21 @@ export function picture(scene) {
     ...strokeShapes(scene),
   ];
 
-  return highlighted(shapes, scene.frame);
+  const marked = highlighted(shapes, scene.frame);
+  return scene.info.labels ? marked.map((shape) => withNamedLabel(shape, scene.info)) : marked;
+}
+
+/**
+ * Returns a shape with the servers' names in its accessible name. Visible text gets them before it's measured.
+ * @param {Shape} shape
+ * @param {Scene["info"]} info
+ * @returns {Shape}
+ */
+function withNamedLabel(shape, info) {
+  const { attrs, children } = shape;
+  const label = attrs["aria-label"];
+  if (label) return { ...shape, attrs: { ...attrs, "aria-label": withNames(String(label), info) } };
+  return children ? { ...shape, children: children.map((child) => withNamedLabel(child, info)) } : shape;
 }
 
 /**

@@ -4,6 +4,7 @@
 import { MARK, MESSAGE, WIDTHS } from "../../engine/window-format.js";
 import { hueName } from "../../ui/colour.js";
 import { answerText, operationText } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { textWidth } from "../draw/labels.js";
 import { SmallCache } from "../draw/small-cache.js";
 import { cross, groupedByLook, line, textLast } from "../draw/strokes.js";
@@ -473,7 +474,8 @@ export function markedActions(chart) {
     const x = xOf(chart, chart.scale === "time" ? at : position);
     if (x < 0 || x > chart.width || x > xOf(chart, chart.at) + 1) return [];
     const colour = /^(cut|crash|partition|drop|wipe)\b/.test(text) ? "red" : "dim";
-    return [{ x, colour, refused: refused !== "", words: refused ? `${text} (refused)` : text }];
+    const words = withNames(refused ? `${text} (refused)` : text, chart.info);
+    return [{ x, colour, refused: refused !== "", words }];
   });
 }
 

@@ -6,6 +6,7 @@
 import { guard } from "lit/directives/guard.js";
 import { css, define, html, nothing, svg } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
 import { stepOf } from "./axis.js";
@@ -464,9 +465,12 @@ function renderPartitions({ scale, count, row, x }, { actions }, end) {
  * @param {Geometry} geometry
  * @param {TimelineWindow} window
  */
-function pinsOf({ scale, x }, { actions }) {
+function pinsOf({ scale, x, names }, { actions }) {
   const performed = actions.filter(({ refused }) => !refused);
-  return performed.map((action) => ({ ...pinOf(action), x: x(placeOf(action, scale)) }));
+  return performed.map((action) => {
+    const pin = pinOf(action);
+    return { ...pin, label: withNames(pin.label, { labels: names }), x: x(placeOf(action, scale)) };
+  });
 }
 
 /**

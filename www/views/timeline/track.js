@@ -5,6 +5,7 @@ import { guard } from "lit/directives/guard.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { css, define, html, nothing, svg } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
+import { withNames } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
 import { commitsOf, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
@@ -194,7 +195,7 @@ export class Track extends Scrubber {
     const history = () => svg`
       ${renderPartitions(geometry, window)}
       <line class="axis" x2=${width} y1=${y(0)} y2=${y(0)}></line>
-      ${renderLeaders(geometry, window, info)} ${renderTicks(geometry, window, flags, stops)}`;
+      ${renderLeaders(geometry, window, info)} ${renderTicks(geometry, window, info, flags, stops)}`;
 
     return svg`
       ${guard([version, width, height, flags, stops], history)}
@@ -220,7 +221,8 @@ function renderPartitions({ scale, end, height, x }, { actions }) {
  * @param {TimelineWindow} window
  * @param {Info} info
  */
-function renderLeaders({ end, row: pitch, x, y }, window, { protocol }) {
+function renderLeaders({ end, row: pitch, x, y }, window, info) {
+  const { protocol } = info;
   const leaderships = leadershipsOf(window, end);
   const commits = commitsOf(window, x).map((commit) => {
     const leadership = leaderships.findLast(({ lane, from }) => lane === commit.lane && x(from) <= commit.x);
@@ -231,10 +233,8 @@ function renderLeaders({ end, row: pitch, x, y }, window, { protocol }) {
   const bars = leaderships.map(({ lane, from, to, term, owner, row, isNewest }) => {
     const [left, right] = [x(from), x(Math.min(to, end))];
     const diamonds = commits.filter((commit) => commit.row === row).map((commit) => commit.x);
-    const names = [
-      `n${lane + 1} ${protocol.leads} ${protocol.term} ${termText(term, owner)}`,
-      `n${lane + 1}`,
-    ];
+    const server = withNames(`n${lane + 1}`, info);
+    const names = [`${server} ${protocol.leads} ${protocol.term} ${termText(term, owner)}`, server];
     const placed = names.map((name) => ({
       name,
       start: roomOn([left, right], diamonds, textWidth(name, FONT)),
@@ -259,12 +259,13 @@ function renderLeaders({ end, row: pitch, x, y }, window, { protocol }) {
  * Renders a tick for each action, flag and stop, with the labels that have room.
  * @param {Geometry} geometry
  * @param {TimelineWindow} window
+ * @param {Info} info
  * @param {Flag[]} [flags]
  * @param {Flag[]} [stops]
  */
-function renderTicks({ scale, width, x }, { actions }, flags = [], stops = []) {
+function renderTicks({ scale, width, x }, { actions }, info, flags = [], stops = []) {
   /** @type {(flag: Flag, look: string) => { x: number, label: string, look: string }} */
-  const tickOf = (flag, look) => ({ x: x(placeOf(flag, scale)), label: flag.label, look });
+  const tickOf = (flag, look) => ({ x: x(placeOf(flag, scale)), label: withNames(flag.label, info), look });
   const named = [
     // The failure itself is the last flag, and matters most.
     ...flags.toReversed().map((flag) => tickOf(flag, "flag")),

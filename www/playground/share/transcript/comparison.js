@@ -3,6 +3,7 @@
 
 import { MARK, WIDTHS } from "../../../engine/window-format.js";
 import { formatTime } from "../../../ui/format.js";
+import { withNames } from "../../../ui/names.js";
 import { sentWhen } from "./late.js";
 import { mermaid } from "./mermaid.js";
 import { messagesOf } from "./record.js";
@@ -53,17 +54,18 @@ const NETWORK = /^(cut|mend|partition|heal)\b/;
  */
 export function comparisonTranscript(sides, form, { title, said, captions, at, address, whole }) {
   const steps = sides.map((side) => stepsUpTo(side, captions, at));
-  if (form === "text") return sides.map(({ name }, n) => `${name}\n\n${linesOf(steps[n], false)}`).join("\n");
+  if (form === "text")
+    return sides.map(({ name }, n) => `${name}\n\n${linesOf(steps[n], false, sides[0].info)}`).join("\n");
 
   const parts = sides.flatMap(({ name, broken }, n) => [
     `### ${name}`,
-    ...broken.map((one) => escaped(`${one.name} is violated: ${one.text}`)),
-    `\`\`\`mermaid\n${mermaid(steps[n])}\`\`\``,
+    ...broken.map((one) => escaped(withNames(`${one.name} is violated: ${one.text}`, sides[0].info))),
+    `\`\`\`mermaid\n${mermaid(steps[n], sides[0].info)}\`\`\``,
   ]);
 
   const names = sides.map(({ name }) => name).join(", ");
   return [
-    `**${escaped(said)}**`,
+    `**${escaped(withNames(said, sides[0].info))}**`,
     `${title ? `${escaped(title)}. ` : ""}${names}, ${sides[0].info.servers} servers each, up to ${formatTime(at)}.`,
     ...parts,
     `[Open these runs](<${address}>)`,

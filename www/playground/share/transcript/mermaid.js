@@ -1,5 +1,6 @@
 // Writes steps as a Mermaid sequence diagram, which many Markdown renderers can draw.
 
+import { withNames } from "../../../ui/names.js";
 import { describeFate } from "./steps.js";
 
 /** @import { Arrow, Step } from "./steps.js" */
@@ -7,18 +8,27 @@ import { describeFate } from "./steps.js";
 /** The approximate width of a note, in characters. */
 const NOTE_WIDTH = 36;
 
-/** @param {{ steps: Step[], leftOut: number }} steps */
-export function mermaid({ steps, leftOut }) {
+/**
+ * @param {{ steps: Step[], leftOut: number }} steps
+ * @param {import("../../../ui/names.js").Naming} [naming]
+ */
+export function mermaid({ steps, leftOut }, naming) {
   const named = steps.flatMap((step) => (step.kind === "note" ? (step.place ?? []) : [step.from, step.to]));
   const participants = [...new Set(named)].sort((a, b) => rank(a) - rank(b));
   if (participants.length === 0) participants.push("n1");
   const all = participants.length > 1 ? `${participants[0]},${participants.at(-1)}` : participants[0];
 
+  // A name such as `end` or `a-x` would be taken for Mermaid's syntax, so it's only an alias.
+  const declared = (/** @type {string} */ place) =>
+    withNames(place, naming) === place ? place : `${place} as ${withNames(place, naming)}`;
+
   const lines = [
-    ...participants.map((place) => `participant ${place}`),
+    ...participants.map((place) => `participant ${declared(place)}`),
     ...(leftOut ? [`Note over ${all}: ${leftOut} earlier steps omitted`] : []),
     ...steps.map((step) =>
-      step.kind === "note" ? `Note over ${step.place ?? all}: ${wrapped(step.text)}` : arrow(step),
+      step.kind === "note"
+        ? `Note over ${step.place ?? all}: ${wrapped(withNames(step.text, naming))}`
+        : arrow(step),
     ),
   ];
   return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join("")}`;

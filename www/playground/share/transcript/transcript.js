@@ -2,6 +2,7 @@
 // docs/export.md.
 
 import { formatMoment } from "../../../ui/format.js";
+import { withNames } from "../../../ui/names.js";
 import { mermaid } from "./mermaid.js";
 import { grouped, record } from "./record.js";
 import { describeFate, stepsOf } from "./steps.js";
@@ -10,8 +11,9 @@ import { describeFate, stepsOf } from "./steps.js";
 
 /**
  * `address` is the full URL of this moment, `finding` is the headline and `more` is extra detail; any of them
- * may be empty. `title` and `whole` (the bare link to the start) default to the run's own.
- * @typedef {{ address: string, finding: string, more?: string, title?: string, whole?: string }} Words
+ * may be empty. `title`, `labels` and `whole` (the bare link to the start) default to the run's own.
+ * @typedef {{ address: string, finding: string, more?: string, title?: string, labels?: string[], whole?: string }}
+ *   Words
  */
 
 /** How many of the latest events to use: for diagrams, and for formats that list every event. */
@@ -27,7 +29,11 @@ const MAX_EVENTS = { steps: 800, events: 20_000 };
 export const FORMS = {
   markdown: { name: "Markdown with a diagram, for an issue", events: MAX_EVENTS.steps, write: markdown },
   text: { name: "Plain text, for a chat", events: MAX_EVENTS.steps, write: plain },
-  mermaid: { name: "Mermaid diagram only", events: MAX_EVENTS.steps, write: (one) => mermaid(stepsOf(one)) },
+  mermaid: {
+    name: "Mermaid diagram only",
+    events: MAX_EVENTS.steps,
+    write: (one) => mermaid(stepsOf(one), one.info),
+  },
   jsonl: { name: "Every event as JSON", events: MAX_EVENTS.events, write: jsonLines },
   shiviz: { name: "ShiViz log", events: MAX_EVENTS.events, write: shiviz },
 };
@@ -42,6 +48,7 @@ export async function transcript(ask, form, words) {
   const { events, write } = FORMS[form];
   const recorded = await record(ask, events);
   recorded.info.title = words.title ?? recorded.info.title;
+  recorded.info.labels = words.labels ?? recorded.info.labels;
   const [whole] = form === "markdown" && !words.whole ? await ask([["link", [false]]]) : [words.whole ?? ""];
   return write(recorded, words, String(whole));
 }
@@ -60,7 +67,7 @@ function markdown(recorded, { address, finding, more }, whole) {
     ? `${broken.name} is violated: ${broken.text}`
     : (frame.caption?.text ??
       `Every invariant ${frame.checks.unjudged ? "that could be checked " : ""}holds.`);
-  const title = info.title ? `${escaped(info.title)}. ` : "";
+  const title = info.title ? `${escaped(withNames(info.title, info))}. ` : "";
 
   /**
    * @param {string} head
@@ -73,10 +80,10 @@ function markdown(recorded, { address, finding, more }, whole) {
   const changed = [...rules("Off", frame.off), ...rules("Added", frame.extra)];
 
   return [
-    `**${escaped(finding || found)}**`,
+    `**${escaped(withNames(finding || found, info))}**`,
     `${title}${info.protocol.name}, ${info.servers} servers.${changed.join("")}`,
-    ...(more ? [escaped(more)] : []),
-    `\`\`\`mermaid\n${mermaid(stepsOf(recorded))}\`\`\``,
+    ...(more ? [escaped(withNames(more, info))] : []),
+    `\`\`\`mermaid\n${mermaid(stepsOf(recorded), info)}\`\`\``,
     ...(address ? [`[Open this run](<${address}>)`] : []),
     `\`\`\`sh\nconsensus run '${whole}' --trace\n\`\`\`\n`,
   ].join("\n\n");
@@ -96,22 +103,29 @@ export function escaped(text) {
  */
 function plain(recorded, { finding, more }) {
   const summary = [finding, more].filter(Boolean).map((line) => `${line}\n`);
-  return linesOf(stepsOf(recorded), recorded.info.byHand) + summary.join("");
+  const { info } = recorded;
+  return linesOf(stepsOf(recorded), info.byHand, info) + withNames(summary.join(""), info);
 }
 
 /**
  * Formats the steps, one per line.
  * @param {{ steps: import("./steps.js").Step[], leftOut: number }} steps
  * @param {boolean} byHand
+ * @param {import("../../../ui/names.js").Naming} [naming]
  */
-export function linesOf({ steps, leftOut }, byHand) {
+export function linesOf({ steps, leftOut }, byHand, naming) {
+  const longest = Math.max(0, ...(naming?.labels ?? []).map(({ length }) => length));
+  /** @type {(who: string, what: string) => string} */
+  const columns = (who, what) =>
+    `${withNames(who, naming).padEnd(Math.max(10, 2 * longest + 4))}  ${withNames(what, naming)}`;
+
   const times = steps.map((step) => formatMoment(step, byHand));
   const wide = Math.max(0, ...times.map(({ length }) => length));
   const lines = steps.map((step, n) => {
     const when = times[n].padStart(wide);
-    if (step.kind === "note") return `${when}  ${(step.place ?? "").padEnd(10)}  ${step.text}`;
+    if (step.kind === "note") return `${when}  ${columns(step.place ?? "", step.text)}`;
     const sign = step.fate === "arrived" ? "->" : step.fate === "in flight" ? "-)" : "-x";
-    return `${when}  ${`${step.from} ${sign} ${step.to}`.padEnd(10)}  ${step.name}${describeFate(step)}`;
+    return `${when}  ${columns(`${step.from} ${sign} ${step.to}`, step.name + describeFate(step))}`;
   });
   return `${[...(leftOut ? [`(${leftOut} earlier steps omitted)`] : []), ...lines].join("\n")}\n`;
 }

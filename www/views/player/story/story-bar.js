@@ -5,6 +5,7 @@
 import { addStyles, BaseElement, define, html, nothing, svg } from "../../../ui/element.js";
 import { counted } from "../../../ui/format.js";
 import { chosen } from "../../../ui/lists.js";
+import { named } from "../../../ui/names.js";
 import { delay, noteActivity } from "../../../ui/pending.js";
 import { base, controls } from "../../../ui/styles.js";
 import { chip, chipStyles, withChips } from "../chips.js";
@@ -70,6 +71,7 @@ export class StoryBar extends BaseElement {
     content: { attribute: false },
     parts: { attribute: false },
     protocol: { attribute: false },
+    naming: { attribute: false },
     band: { attribute: false },
     steady: { type: Boolean },
   };
@@ -100,6 +102,8 @@ export class StoryBar extends BaseElement {
     this.parts = ALL_PARTS;
     /** The key of the protocol whose glossary is used, or an empty string if none is needed. */
     this.protocol = "";
+    /** @type {import("../../../ui/names.js").Naming} */
+    this.naming = null;
     /**
      * Makes the bar a band. It must be set before the bar is first drawn.
      * @type {import("./band.js").Band | null}
@@ -215,8 +219,12 @@ export class StoryBar extends BaseElement {
   }
 
   render() {
-    const { content, parts } = this;
-    if (!content) return nothing;
+    return this.content ? named(this.renderContent(this.content), this.naming) : nothing;
+  }
+
+  /** @param {Content} content */
+  renderContent(content) {
+    const { parts } = this;
     if (this.band) return html`${renderBand(this, content, this.band)}${this.tip.render()}`;
 
     const step = parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing;

@@ -1,0 +1,47 @@
+// Calls the servers by the names that a scenario gives them. The engine and stored captions always say `n1`, so this
+// happens just before text is shown. A server can't be named after another, so doing it twice changes nothing.
+
+/** @typedef {{ labels?: string[], isRecording?: boolean } | null | undefined} Naming a run's `Info` will do */
+
+/** Matches a server in a sentence, but not the key or the value of a command such as `x=n1`. */
+const SERVER = /(?<![\w=])n([1-9]\d*)(?![\w=])/g;
+/** Matches markup that ends inside a tag, unless it's in an attribute that people read or hear. */
+const IN_TAG = /<[^>]*$/;
+const IN_LABEL = /\s(aria-label|title)=("[^"]*)?$/;
+
+/**
+ * Returns a sentence with the servers' names in place of `n1`, `n2` and so on. The sentences about a real cluster
+ * already use its own names, which may well be `n2` and `n3`.
+ * @param {string} text
+ * @param {Naming} naming
+ */
+export function withNames(text, naming) {
+  const labels = naming?.isRecording ? undefined : naming?.labels;
+  return labels ? text.replace(SERVER, (server, number) => labels[number - 1] ?? server) : text;
+}
+
+/**
+ * Applies `withNames` to the text and the labels of a Lit template, and of those inside it. Other attributes and
+ * properties stay as they are, and so does the output of a directive such as `repeat`.
+ * @template T
+ * @param {T} content
+ * @param {Naming} naming
+ * @returns {T}
+ */
+export function named(content, naming) {
+  if (!naming?.labels) return content;
+  if (typeof content === "string") return /** @type {T} */ (withNames(content, naming));
+  if (Array.isArray(content)) return /** @type {T} */ (content.map((item) => named(item, naming)));
+
+  const { strings, values } = Object(content);
+  if (!strings) return content;
+
+  let markup = "";
+  const shown = values.map((/** @type {unknown} */ value, /** @type {number} */ n) => {
+    markup += strings[n];
+    const isText = !IN_TAG.test(markup) || IN_LABEL.test(markup);
+    markup += "_"; // stands for the value, which ends an attribute that has no quotes
+    return isText ? named(value, naming) : value;
+  });
+  return { ...content, values: shown };
+}
