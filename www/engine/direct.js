@@ -13,9 +13,9 @@ export class DirectEngine {
     this.run = run;
   }
 
-  /** @param {{ text: string }} source */
-  async open({ text }) {
-    const run = this.maker.fromText(text);
+  /** @param {{ text: string } | { link: string }} source */
+  async open(source) {
+    const run = "link" in source ? this.maker.fromLink(source.link) : this.maker.fromText(source.text);
     this.run?.free();
     this.run = run;
   }

@@ -3,6 +3,8 @@
 
 import { isBuiltIn, START_TITLE } from "../../content/scenarios.js";
 import { FREE } from "../../content/titles.js";
+import { Engine } from "../../engine/engine.js";
+import { shareHost } from "../../engine/shared-host.js";
 import { html } from "../../ui/element.js";
 import { track } from "../../ui/pending.js";
 import { courseAt, playgroundAt } from "../../ui/urls.js";
@@ -12,7 +14,7 @@ import { detailsOf } from "../../views/player/headline.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
 import { Draft } from "../share/story/draft.js";
-import { isPlainStory } from "../share/story/script.js";
+import { isPlainStory, renamed } from "../share/story/script.js";
 import { titleOf } from "../share/story/title.js";
 import { FORMS, transcript } from "../share/transcript/transcript.js";
 import { drafts, hasAuthoredCaptions } from "./authored-story.js";
@@ -27,6 +29,12 @@ import { linkTo, phoneLink, SAME } from "./phone-link.js";
 
 /** The number of latest key events from which a run gets its title. */
 const TITLE_EVENTS = 200;
+
+/**
+ * The names that each run's servers have been given in the dialog.
+ * @type {WeakMap<Info, Shareable["naming"]>}
+ */
+const namings = new WeakMap();
 
 /** @param {Page} page */
 export async function share(page) {
@@ -56,7 +64,11 @@ async function shareableOf(page) {
   if (!frame || !info) throw new Error("There is no run to share.");
 
   const title = await defaultTitle(page, info, frame);
-  const moment = await reworded(page, title, "");
+  const { labels = [] } = info;
+  const naming = namings.get(info) ?? { typed: labels.join(", "), names: labels };
+  namings.set(info, naming);
+
+  const moment = await reworded(page, title, "", naming.names);
   const story = await storyOf(page, info, frame);
   const hasActed = window?.actions.some(({ position }) => position <= frame.position) === true;
   // A puzzle is handed in as the moment at which it's solved.
@@ -65,7 +77,9 @@ async function shareableOf(page) {
   return {
     title: title === START_TITLE ? "" : title,
     moment,
-    reword: info.comparison ? null : (title, sentence) => reworded(page, title, sentence),
+    reword: info.comparison ? null : (title, sentence, names) => reworded(page, title, sentence, names),
+    servers: info.servers,
+    naming,
     story,
     prefersSteps,
     locate: (fragment) => ({ here: page.address.withLink(fragment), phone: linkTo(page, fragment, SAME) }),
@@ -186,18 +200,19 @@ async function comparedRuns(page, address, whole) {
  * @param {string} whole a link to the start of the run
  * @param {string} title
  * @param {string} [sentence]
+ * @param {string[]} [labels] the servers' names
  */
-async function singleRun(page, address, whole, title, sentence = "") {
+async function singleRun(page, address, whole, title, sentence = "", labels = page.player.info?.labels) {
   const { question, told, rarity } = page.modes.wants.futures ?? {};
   const more = [question, told, rarity].filter(Boolean).join(" ");
 
   const headline = sentence.trim() ? null : await headlineOnScreen(page);
   const finding = headline ? `${headline.title} ${detailsOf(headline)}` : sentence;
-  const words = { address, whole, title, finding: finding.trim(), more };
+  const words = { address, whole, title, labels, finding: finding.trim(), more };
 
   return {
     // Still offer the links if drawing fails.
-    picture: await pictureOf(page, title, sentence || ownWords(page), headline).catch(() => ""),
+    picture: await pictureOf(page, { title, labels }, sentence || ownWords(page), headline).catch(() => ""),
     write: (/** @type {string} */ form) => transcript((calls) => page.engine.all(calls), form, words),
     forms: Object.keys(FORMS),
   };
@@ -215,11 +230,11 @@ async function headlineOnScreen({ root, engine, player: { frame } }) {
 /**
  * Renders the current moment as an SVG file, with the user's title and caption.
  * @param {Page} page
- * @param {string} title
+ * @param {Pick<Info, "title" | "labels">} naming
  * @param {string} sentence
  * @param {Headline | null} headline replaces the caption
  */
-async function pictureOf({ player, engine, modes, stage }, title, sentence, headline) {
+async function pictureOf({ player, engine, modes, stage }, naming, sentence, headline) {
   const { frame, info } = player;
   if (!frame || !info) return "";
 
@@ -227,22 +242,26 @@ async function pictureOf({ player, engine, modes, stage }, title, sentence, head
   const caption = sentence ? /** @type {Caption} */ ({ ...frame.caption, text: sentence }) : frame.caption;
   const { futures } = modes.wants;
   const losses = player.losses.recent(frame, player.window?.actions);
-  const moment = { frame: { ...frame, caption }, info: { ...info, title }, window, futures, losses };
+  const moment = { frame: { ...frame, caption }, info: { ...info, ...naming }, window, futures, losses };
 
   return pictureFile(still({ ...moment, headline, preset: stage()?.preset }));
 }
 
 /**
- * Returns the shared run with the user's own title and caption.
+ * Returns the shared run with the user's own title, caption and names for the servers.
  * @param {Page} page
  * @param {string} title
  * @param {string} sentence
+ * @param {string[]} names
  * @returns {Promise<SharedRun>}
  */
-async function reworded(page, title, sentence) {
-  const isNew = sentence.trim() || title.trim() !== page.lesson.title;
+async function reworded(page, title, sentence, names) {
+  const isRenamed = names.join(" ") !== (page.player.info?.labels ?? []).join(" ");
+  const isNew = isRenamed || sentence.trim() || title.trim() !== page.lesson.title;
   if (!isNew) return sharedRun(page);
-  const { here, whole, text } = await page.engine.do("shared", title, sentence);
+
+  const shared = await page.engine.do("shared", title, sentence);
+  const { here, whole, text } = isRenamed ? await renamedAside(shared, names) : shared;
 
   const link = page.address.withLink(here);
   return {
@@ -251,8 +270,18 @@ async function reworded(page, title, sentence) {
     fragment: isOnStory(page) && !sentence.trim() ? whole : here,
     text,
     phone: linkTo(page, here, SAME),
-    ...(await singleRun(page, link, whole, title, sentence)),
+    ...(await singleRun(page, link, whole, title, sentence, names)),
   };
+}
+
+/**
+ * Names a shared run's servers in an engine of its own, so that the run on screen isn't disturbed.
+ * @param {import("../../engine/types").Shared} shared
+ * @param {string[]} names
+ */
+function renamedAside(shared, names) {
+  const engine = new Engine((alone) => shareHost(alone));
+  return renamed(engine, shared, names).finally(() => engine.close());
 }
 
 /**

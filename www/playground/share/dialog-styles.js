@@ -147,8 +147,22 @@ export const layoutStyles = css`
   .words {
     padding: 3px 12px 12px 3px;
   }
-  .words > .name:first-child {
+  .heading {
+    display: grid;
+    grid: auto auto / auto-flow minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr) 9.5em;
+    column-gap: 10px;
+  }
+  .heading .name {
     margin-top: 0;
+  }
+  #names[aria-invalid="true"] {
+    border-color: var(--red);
+  }
+  #names-problem:not(:empty) {
+    margin-top: 4px;
+    color: var(--red);
+    text-align: right;
   }
   .words playground-step-list {
     margin-top: 8px;

@@ -19,8 +19,8 @@ import { standaloneOptionsOf } from "./snippets.js";
 /** @import { KeyEvent } from "../../engine/types" */
 /** @import { Mode } from "./sharing.js" */
 
-/** The maximum lengths of the title and of a moment's caption, in characters. */
-const MAX_LENGTH = { title: 80, sentence: 200 };
+/** The maximum lengths of the title, the list of names and a moment's caption, in characters. */
+const MAX_LENGTH = { title: 80, names: 120, sentence: 200 };
 
 /** @param {Event} event */
 const typed = ({ target }) => /** @type {HTMLInputElement} */ (target).value;
@@ -111,10 +111,19 @@ export class ShareDialog extends Dialog {
 
   renderTitle() {
     const { sharing } = this;
+    const { namesProblem: problem, shareable } = sharing;
     return html`
-      <label class="name" for="title-field">Title</label>
-      <input id="title-field" type="text" maxlength=${MAX_LENGTH.title} .value=${sharing.title}
-        @input=${(/** @type {Event} */ event) => sharing.rename(typed(event))}>`;
+      <div class="heading">
+        <label class="name" for="title-field">Title</label>
+        <input id="title-field" type="text" dir="auto" maxlength=${MAX_LENGTH.title} .value=${sharing.title}
+          @input=${(/** @type {Event} */ event) => sharing.rename(typed(event))}>
+        <label class="name" for="names">Server names</label>
+        <input id="names" type="text" placeholder="S1, node1 or A" spellcheck="false" autocomplete="off"
+          autocapitalize="off" maxlength=${MAX_LENGTH.names} aria-invalid=${problem !== ""}
+          aria-describedby="names-problem" .value=${shareable.naming.typed}
+          @input=${(/** @type {Event} */ event) => sharing.nameServers(typed(event))}>
+      </div>
+      <p id="names-problem" aria-live="polite">${problem}</p>`;
   }
 
   renderSteps() {
@@ -125,7 +134,7 @@ export class ShareDialog extends Dialog {
     return html`
       ${this.renderTitle()}
       <playground-step-list .draft=${sharing.draft} .edition=${sharing.edition} .selected=${sharing.selected}
-        @select=${on((index) => sharing.select(Number(index)))}
+        .names=${sharing.names} @select=${on((index) => sharing.select(Number(index)))}
         @reword=${on((caption) => sharing.reword(String(caption)))}
         @remove=${on((index) => sharing.remove(Number(index)))}
         @add=${on(this.addStep)}></playground-step-list>`;
@@ -137,7 +146,7 @@ export class ShareDialog extends Dialog {
     const fields = html`
       ${this.renderTitle()}
       <label class="name" for="sentence">Caption <span>Shown at this moment</span></label>
-      <input id="sentence" type="text" maxlength=${MAX_LENGTH.sentence} .value=${sentence}
+      <input id="sentence" type="text" dir="auto" maxlength=${MAX_LENGTH.sentence} .value=${sentence}
         placeholder="There are two leaders. Which one can still commit?"
         @input=${(/** @type {Event} */ event) => sharing.reword(typed(event))}>`;
 

@@ -3,6 +3,7 @@
 import { errorMessage } from "../../ui/failure.js";
 import { delay, track } from "../../ui/pending.js";
 import { attributesOf, DEFAULT_OPTIONS } from "./figure-options.js";
+import { readNames, withoutNames } from "./server-names.js";
 import { siteAddress } from "./site-address.js";
 import { withoutMarks } from "./story/script.js";
 import { SharedStory } from "./story/shared-story.js";
@@ -27,8 +28,11 @@ import { FORMS } from "./transcript/transcript.js";
  * @typedef {object} Shareable
  * @property {string} title
  * @property {SharedRun} moment
- * @property {((title: string, sentence: string) => Promise<SharedRun>) | null} reword null if the run can't
- *   have the user's words
+ * @property {((title: string, sentence: string, names: string[]) => Promise<SharedRun>) | null} reword null if
+ *   the run can't have the user's words
+ * @property {number} servers
+ * @property {{ typed: string, names: string[] }} naming the servers' names, which the dialog changes in place so
+ *   that they outlast it
  * @property {import("./story/shared-story.js").StorySource | null} story
  * @property {boolean} prefersSteps true if the dialog opens on the story
  * @property {(fragment: string) => Pick<SharedRun, "here" | "phone">} locate turns a link into a URL
@@ -43,6 +47,9 @@ export class Sharing {
   options = DEFAULT_OPTIONS;
   /** The caption of “This moment”. */
   sentence = "";
+  /** Why the names that the author has typed can't be used. */
+  namesProblem = "";
+  hasNewNames = false;
   /** The index of the step that the author is editing, or −1. */
   selected = -1;
   /** Counts the changes, so that views can tell when the draft is different. */
@@ -69,13 +76,20 @@ export class Sharing {
     this.moment = shareable.moment;
     this.momentTitle = shareable.title;
     this.story = shareable.story && new SharedStory(shareable.story);
+    if (this.story) this.story.names = this.names;
     /** @type {Mode} */
     this.mode = shareable.prefersSteps ? "steps" : "moment";
+    // A scenario may name only some of its servers, which the field wouldn't accept.
+    if (this.names.length === 0) this.readNames();
     if (this.mode === "steps") this.update();
   }
 
   get draft() {
     return this.story?.draft ?? null;
+  }
+
+  get names() {
+    return this.shareable.naming.names;
   }
 
   get title() {
@@ -111,8 +125,7 @@ export class Sharing {
   setMode(mode) {
     this.typing?.run();
     this.mode = mode;
-    if (!this.run) this.update();
-    this.changed();
+    this.update(); // the names may have changed in the other mode
   }
 
   /** @param {Partial<import("./figure-options.js").FigureOptions>} change */
@@ -126,6 +139,23 @@ export class Sharing {
     if (this.mode === "steps") this.draft?.rename(title);
     else this.momentTitle = title;
     this.updateSoon();
+  }
+
+  /** @param {string} typed */
+  nameServers(typed) {
+    this.shareable.naming.typed = typed;
+    this.hasNewNames = true;
+    this.updateSoon();
+  }
+
+  /** Uses the names in the field. It's only read after a pause, because half a list is usually wrong. */
+  readNames() {
+    const { naming, servers } = this.shareable;
+    const { names, problem } = readNames(naming.typed, servers);
+    naming.names = names;
+    if (this.story) this.story.names = names;
+    this.namesProblem = problem;
+    this.hasNewNames = false;
   }
 
   /** @param {string} caption of the selected step, or of the moment */
@@ -165,6 +195,7 @@ export class Sharing {
     const { mode } = this;
     this.typing?.cancel();
     this.typing = null;
+    if (this.hasNewNames) this.readNames();
 
     this.updating = track(
       this.updating.then(async () => {
@@ -182,7 +213,8 @@ export class Sharing {
 
   async writeMoment() {
     const [title, sentence] = [this.momentTitle, this.sentence].map(withoutMarks);
-    this.moment = (await this.shareable.reword?.(title, sentence)) ?? this.moment;
+    const { names } = this;
+    this.moment = (await this.shareable.reword?.(title, withoutNames(sentence, names), names)) ?? this.moment;
   }
 
   async writeStory() {

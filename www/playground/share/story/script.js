@@ -6,7 +6,7 @@
 /**
  * An engine whose run nobody is watching.
  * @typedef {object} Scratch
- * @property {(source: { text: string }) => Promise<unknown>} open
+ * @property {(source: { text: string } | { link: string }) => Promise<unknown>} open
  * @property {(calls: Call[]) => Promise<unknown[]>} all
  */
 
@@ -21,6 +21,8 @@ const INVITATION = /^invite "(\\.|[^"\\])*" /gm;
 const CAPTION_WITH_LOOKS = /(^look .*\n+)*^caption .*\n+(^look .*\n+)*/gm;
 const LOOK_LINE = /^look .*$/gm;
 const TITLE_LINE = /^title .*\n/m;
+const NAMES_LINE = /^names .*\n/m;
+const PROTOCOL_LINE = /^protocol .*\n/m;
 /** Each step replays the run once whenever a step is added or removed. */
 const MAX_EDITABLE_STEPS = 50;
 const PLACEHOLDER = "step";
@@ -35,11 +37,43 @@ export function withoutStory(text) {
 }
 
 /**
- * Returns a printed scenario's header without its title. A blank line ends the header.
+ * Returns a printed scenario's header without its title and its names, which don't affect the run. A blank line ends the header.
  * @param {string} text
  */
 export function settingsOf(text) {
-  return withoutStory(text).replace(TITLE_LINE, "").split("\n\n")[0].trim();
+  return withoutStory(text).replace(TITLE_LINE, "").replace(NAMES_LINE, "").split("\n\n")[0].trim();
+}
+
+/**
+ * Returns a printed scenario that gives its servers these names.
+ * @param {string} text
+ * @param {string[]} names none for the usual ones
+ */
+export function withNamesLine(text, names) {
+  const line = names.length > 0 ? `names ${names.join(" ")}\n` : "";
+  return NAMES_LINE.test(text) ? text.replace(NAMES_LINE, line) : text.replace(PROTOCOL_LINE, `$&${line}`);
+}
+
+/**
+ * Gives names to the servers of a run that is shared at a moment.
+ * @param {Scratch} engine
+ * @param {Shared} shared
+ * @param {string[]} names
+ * @returns {Promise<Shared>}
+ */
+export async function renamed(engine, { here, text }, names) {
+  await engine.open({ link: here });
+  const [printed, frame] = /** @type {[string, Frame]} */ (await engine.all([["text"], ["frame"]]));
+
+  await engine.open({ text: withNamesLine(printed, names) });
+  const [opened] = /** @type {Frame[]} */ (await engine.all([["frame"]]));
+  if (opened.at !== frame.at || opened.position !== frame.position) await goTo(engine, frame);
+
+  const links = await engine.all([
+    ["link", [true]],
+    ["link", [false]],
+  ]);
+  return { here: String(links[0]), whole: String(links[1]), text: withNamesLine(text, names) };
 }
 
 /**

@@ -9,6 +9,7 @@ import { pictureFile } from "../../../views/pictures/markup.js";
 import { cardsOf, stripOf } from "../../../views/pictures/story.js";
 import { storyMoments } from "../../../views/pictures/story-moments.js";
 import { transcript } from "../transcript/transcript.js";
+import { withNamesLine } from "./script.js";
 
 /** @import { Look } from "../../../views/pictures/story.js" */
 /** @import { Draft } from "./draft.js" */
@@ -28,6 +29,11 @@ export class SharedStory {
    * @type {Draft | null}
    */
   draft = null;
+  /**
+   * What the story calls its servers.
+   * @type {string[]}
+   */
+  names = [];
   /**
    * The last task. The engine has one run, so tasks take turns.
    * @type {Promise<unknown>}
@@ -70,7 +76,8 @@ export class SharedStory {
     return this.inTurn(async () => {
       const { source, engine } = this;
       if ("draft" in source) this.draft ??= await source.draft(engine);
-      const text = "text" in source ? source.text : ((await this.draft?.text(engine)) ?? "");
+      const story = "text" in source ? source.text : ((await this.draft?.text(engine)) ?? "");
+      const text = withNamesLine(story, this.names);
       await engine.open({ text });
       return use(text);
     });

@@ -5,9 +5,11 @@ import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import { BaseElement, css, define, html, nothing } from "../../../ui/element.js";
 import { counted, sentencesOf } from "../../../ui/format.js";
+import { withNames } from "../../../ui/names.js";
 import { base, controls } from "../../../ui/styles.js";
 import { chipStyles, withChips } from "../../../views/player/chips.js";
 import { plainText } from "../../../views/player/commands.js";
+import { withoutNames } from "../server-names.js";
 
 /** @import { Cursor } from "./script.js" */
 /** @import { Draft, Step } from "./draft.js" */
@@ -122,6 +124,7 @@ export class StepList extends BaseElement {
     draft: { attribute: false },
     edition: { attribute: false },
     selected: { attribute: false },
+    names: { attribute: false },
     unfolded: { state: true },
   };
 
@@ -129,6 +132,8 @@ export class StepList extends BaseElement {
 
   /** True if the field should take the focus when it next appears, because the author chose its step. */
   wantsFocus = false;
+  /** What the author last typed, and how it was stored. Showing the stored form instead would move their cursor. */
+  typed = { text: "", caption: "", names: "" };
 
   constructor() {
     super();
@@ -139,10 +144,20 @@ export class StepList extends BaseElement {
     /** The index of the step that is being edited, or −1. */
     this.selected = -1;
     /**
+     * What the servers are called on screen.
+     * @type {string[]}
+     */
+    this.names = [];
+    /**
      * The positions of the skipped events that are listed.
      * @type {number[]}
      */
     this.unfolded = [];
+  }
+
+  /** @param {string} text */
+  withNames(text) {
+    return withNames(text, { labels: this.names });
   }
 
   render() {
@@ -185,7 +200,7 @@ export class StepList extends BaseElement {
    * @param {number} n
    */
   renderCaption({ caption }, n) {
-    const [first, ...rest] = sentencesOf(caption);
+    const [first, ...rest] = sentencesOf(this.withNames(caption));
     // A command's state differs from step to step, and the preview shows it.
     const neutral = () => null;
 
@@ -201,13 +216,21 @@ export class StepList extends BaseElement {
    * @param {number} n
    */
   renderField({ caption }, n) {
+    const { typed, names } = this;
+    const isAsTyped = typed.caption === caption && typed.names === names.join(" ");
+
     /** @param {InputEvent} event */
-    const onInput = ({ target }) => this.emit("reword", /** @type {HTMLTextAreaElement} */ (target).value);
+    const onInput = ({ target }) => {
+      const text = /** @type {HTMLTextAreaElement} */ (target).value;
+      this.typed = { text, caption: withoutNames(text, names, caption), names: names.join(" ") };
+      this.emit("reword", this.typed.caption);
+    };
     /** @param {KeyboardEvent} event */
     const keepOneLine = (event) => event.key === "Enter" && event.preventDefault();
 
     return html`<textarea dir="auto" aria-label="Caption of step ${n + 1}" rows="3" maxlength=${MAX_CAPTION}
-      .value=${live(caption)} @input=${onInput} @keydown=${keepOneLine}></textarea>`;
+      .value=${live(isAsTyped ? typed.text : this.withNames(caption))}
+      @input=${onInput} @keydown=${keepOneLine}></textarea>`;
   }
 
   /**
@@ -221,7 +244,7 @@ export class StepList extends BaseElement {
 
     if (skipped.some(({ position }) => this.unfolded.includes(position)))
       return skipped.map((event) =>
-        this.renderAdd(plainText(event.sentence), () => this.choose("add", event)),
+        this.renderAdd(this.withNames(plainText(event.sentence)), () => this.choose("add", event)),
       );
 
     const unfold = async () => {
