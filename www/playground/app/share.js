@@ -9,7 +9,7 @@ import { html } from "../../ui/element.js";
 import { track } from "../../ui/pending.js";
 import { courseAt, playgroundAt } from "../../ui/urls.js";
 import { pictureFile } from "../../views/pictures/markup.js";
-import { still, stretchBefore } from "../../views/pictures/still.js";
+import { partsFor, still, stretchBefore } from "../../views/pictures/still.js";
 import { detailsOf } from "../../views/player/headline.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
@@ -23,6 +23,7 @@ import { linkTo, phoneLink, SAME } from "./phone-link.js";
 /** @import { Caption, Frame, Headline, Info } from "../../engine/types" */
 /** @import { Shareable, SharedRun } from "../share/sharing.js" */
 /** @import { StorySource } from "../share/story/shared-story.js" */
+/** @import { Look } from "../../views/pictures/story.js" */
 /** @import { Use } from "../share/uses.js" */
 /** @import { App } from "./app.js" */
 /** @import { Page } from "../modes/types" */
@@ -209,10 +210,11 @@ async function singleRun(page, address, whole, title, sentence = "", labels = pa
   const headline = sentence.trim() ? null : await headlineOnScreen(page);
   const finding = headline ? `${headline.title} ${detailsOf(headline)}` : sentence;
   const words = { address, whole, title, labels, finding: finding.trim(), more };
+  const caption = sentence || ownWords(page);
 
   return {
-    // Still offer the links if drawing fails.
-    picture: await pictureOf(page, { title, labels }, sentence || ownWords(page), headline).catch(() => ""),
+    /** @param {Look} look */
+    picture: (look) => pictureOf(page, { title, labels }, caption, headline, look).catch(() => ""),
     write: (/** @type {string} */ form) => transcript((calls) => page.engine.all(calls), form, words),
     forms: Object.keys(FORMS),
   };
@@ -233,8 +235,9 @@ async function headlineOnScreen({ root, engine, player: { frame } }) {
  * @param {Pick<Info, "title" | "labels">} naming
  * @param {string} sentence
  * @param {Headline | null} headline replaces the caption
+ * @param {Look} look
  */
-async function pictureOf({ player, engine, modes, stage }, naming, sentence, headline) {
+async function pictureOf({ player, engine, modes, stage }, naming, sentence, headline, look) {
   const { frame, info } = player;
   if (!frame || !info) return "";
 
@@ -244,7 +247,8 @@ async function pictureOf({ player, engine, modes, stage }, naming, sentence, hea
   const losses = player.losses.recent(frame, player.window?.actions);
   const moment = { frame: { ...frame, caption }, info: { ...info, ...naming }, window, futures, losses };
 
-  return pictureFile(still({ ...moment, headline, preset: stage()?.preset }));
+  const shown = { colours: look.colours, parts: partsFor(look) };
+  return pictureFile(still({ ...moment, headline, preset: stage()?.preset }, shown));
 }
 
 /**

@@ -95,8 +95,8 @@ export async function readUpTo(response, maxBytes) {
 
 /** The parts that a figure has unless its `show` attribute names others. */
 const USUAL_PARTS = ["stage", "caption", "transport", "rows", "actions", "story", "link"];
-/** The valid values in the `show` attribute. `stage` leaves the choice between the last two to the figure. */
-const PARTS = [...USUAL_PARTS, "servers", "logs"];
+/** The valid values in the `show` attribute. `stage` leaves the choice of servers and logs to the figure. */
+const PARTS = [...USUAL_PARTS, "servers", "logs", "messages"];
 
 /**
  * @typedef {object} Shown
@@ -122,7 +122,7 @@ export function partsOf(value) {
  * Whether a figure's parts include a picture of the cluster.
  * @param {Set<string>} parts
  */
-export const hasPicture = (parts) => ["stage", "servers", "logs"].some((part) => parts.has(part));
+export const hasPicture = (parts) => ["stage", "servers", "logs", "messages"].some((part) => parts.has(part));
 
 /**
  * Returns the error message for unknown parts, or an empty string if there are none.

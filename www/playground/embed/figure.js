@@ -202,8 +202,19 @@ export class Figure extends RunElement {
   follow(name) {
     if (name === "autoplay" && this.isOpen) this.followAutoplay();
     else if (name === "sandbox") this.reportErrors(this.loadSandbox().then(() => this.redraw()));
+    else if (name === "show" && this.isOpen) this.followParts();
     else if (!SOURCES.includes(name)) this.updateStyles();
     else this.openAgain();
+  }
+
+  followParts() {
+    this.updateStyles();
+    this.reportErrors(this.picture.loadDiagram().then(() => this.redraw()));
+  }
+
+  /** How the figure's story is printed. */
+  get look() {
+    return this.sandbox?.isOpen ? {} : this.picture.look;
   }
 
   /** Loads the sandbox if the element asks for it, and prepares it for the current run. */
@@ -345,7 +356,7 @@ export class Figure extends RunElement {
 
     this.survey = survey;
     this.samples = player.info ? samplesOf(player.info, survey) : [];
-    this.picture.arrive();
+    await this.picture.arrive();
     await this.steps.arrive();
   }
 

@@ -1,22 +1,20 @@
-// The picture of a figure: the ring of servers, the log grid or both.
+// The picture of a figure: the ring of servers or the message diagram, the log grid, or both.
 
 import "../../views/log-grid/grid.js";
 import "../../views/stage/stage.js";
 import { isBuiltIn } from "../../content/scenarios.js";
 import { decidesOneValue } from "../../engine/terms.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
-import { SIZES } from "../../ui/colour.js";
 import { html, nothing } from "../../ui/element.js";
-import { neededWidth } from "../../views/log-grid/reserve.js";
+import { track } from "../../ui/pending.js";
+import { logNeedsOf, pictureLayout } from "../../views/log-grid/picture-layout.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
-import { pictureLayout } from "./layout.js";
+import { withoutRoutine } from "../../views/stage/quiet.js";
+import { hasPicture } from "./attributes.js";
 
 /** @import { Frame, Info, Look } from "../../engine/types" */
 /** @import { Figure } from "./figure.js" */
-/** @import { Needs } from "./layout.js" */
-
-/** Matches the author's words for the messages that a quiet step would otherwise hide. */
-const HEARTBEAT = /heartbeat|\bping/i;
+/** @import { Needs } from "../../views/log-grid/picture-layout.js" */
 
 export class FigurePicture {
   /**
@@ -24,8 +22,12 @@ export class FigurePicture {
    * @type {Look[] | null}
    */
   looks = null;
-  /** The width that the story's logs need in order not to be folded, in pixels. */
-  logsWidth = 0;
+  logNeeds = { logsWidth: 0, stateWidth: 0, rows: 0 };
+  /**
+   * The messages of the whole story, once the message diagram has been asked for.
+   * @type {import("../../views/timeline/sequence.js").Sequence | null}
+   */
+  sequence = null;
   /**
    * The frame that was last prepared for the stage, and what it was made from.
    * @type {{ from: unknown[], frame: Frame } | null}
@@ -39,12 +41,35 @@ export class FigurePicture {
   }
 
   /** Measures the logs of a run that has just been surveyed. */
-  arrive() {
+  async arrive() {
     const { survey, player } = this.figure;
-    const { info } = player;
-    const hasLogs = survey?.hasLogs && info && !info.comparison;
     this.looks = null;
-    this.logsWidth = hasLogs ? neededWidth(survey.steps, { info, size: SIZES.small[0] }) : 0;
+    this.sequence = null;
+    if (player.info) this.logNeeds = logNeedsOf(survey, player.info);
+    await this.loadDiagram();
+  }
+
+  /** Loads the message diagram if the figure shows it. */
+  async loadDiagram() {
+    const { figure } = this;
+    if (this.sequence || !figure.shown.parts.has("messages")) return;
+
+    const { storySequence } = await track(import("./diagram.js"));
+    const { survey } = figure;
+    const sequence = await track(storySequence(figure));
+    if (survey === figure.survey) this.sequence = sequence; // another run may have opened meanwhile
+  }
+
+  /**
+   * What a printout needs in order to look like the figure.
+   * @returns {import("../../views/pictures/story.js").Look}
+   */
+  get look() {
+    const { shown, player } = this.figure;
+    if (!player.info || !hasPicture(shown.parts)) return {};
+
+    const { servers, logs } = this.needsOf(shown.parts, player.info);
+    return { servers, logs, messages: shown.parts.has("messages"), sequence: this.sequence };
   }
 
   /** True if the picture is resting at a step, where it leaves out what the step isn't about. */
@@ -84,10 +109,9 @@ export class FigurePicture {
       ? survey.needsLogs || (!this.isPlain(info) && namesEntries(survey) && !decidesOneValue(info))
       : true;
     return {
-      servers: parts.has("servers") || (isChosen && (survey?.needsRing ?? true)),
+      servers: parts.has("servers") || parts.has("messages") || (isChosen && (survey?.needsRing ?? true)),
       logs: parts.has("logs") || (isChosen && wantsLogs),
-      logsWidth: this.logsWidth,
-      rows: Math.max(info.servers, ...(survey?.steps ?? []).map(({ frame }) => frame.nodes.length)),
+      ...this.logNeeds,
     };
   }
 
@@ -115,11 +139,13 @@ export class FigurePicture {
     const hasLogsOnRing = arrangement === "ring" && parts.has("stage");
     const isAlwaysPlain = this.figure.host.getAttribute("labels") === "plain";
     const preset = { ...(this.isPlain(info) ? STORY : SANDBOX), logs: hasLogsOnRing, isAlwaysPlain };
-    const showsServers = arrangement === "logs" && parts.has("stage");
+    const showsServers = arrangement === "logs" && (parts.has("stage") || parts.has("servers"));
 
     const stage = html`
       <playground-stage .preset=${preset} ?inert=${isInert} ?quiet=${this.isQuiet}
         ?dims=${looks !== null}></playground-stage>`;
+    const diagram = html`
+      <playground-sequence .player=${player} .stamp=${stamp} .story=${this.sequence}></playground-sequence>`;
     const grid = html`
       <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey}
         .caption=${survey ? caption : ""} .looks=${looks} titleless ?compact=${!hasLegend}
@@ -128,7 +154,7 @@ export class FigurePicture {
     return html`
       <div class="picture" data-arrangement=${arrangement} .style=${`--logs-width:${logsWidth}px`}
         ${box.target}>
-        ${arrangement === "logs" || box.width === 0 ? nothing : stage}
+        ${arrangement === "logs" || box.width === 0 ? nothing : parts.has("messages") ? diagram : stage}
         ${arrangement === "ring" || box.width === 0 ? nothing : grid}
       </div>`;
   }
@@ -140,19 +166,4 @@ export class FigurePicture {
  */
 function namesEntries({ steps }) {
   return steps.some(({ mentions }) => mentions.commands.length + mentions.indexes.length > 0);
-}
-
-/**
- * Returns a frame without its heartbeats and Retry buttons, unless its step is about heartbeats.
- * @param {Frame} frame
- * @param {string} caption the step's text
- * @returns {Frame}
- */
-function withoutRoutine(frame, caption) {
-  const isLookedAt = (/** @type {number} */ id) =>
-    frame.looks.some((look) => look.kind === "message" && look.id === id);
-  const messages = HEARTBEAT.test(caption)
-    ? frame.messages
-    : frame.messages.filter(({ id, routine }) => !routine || isLookedAt(id));
-  return { ...frame, messages, clients: frame.clients.map((client) => ({ ...client, retry: undefined })) };
 }

@@ -2,7 +2,7 @@
 
 import { pictureFile } from "../../views/pictures/markup.js";
 import { APPROACH_FRAMES, animationOf } from "../../views/pictures/story.js";
-import { storyMoments } from "../../views/pictures/story-moments.js";
+import { storyMoments, withSequence } from "../../views/pictures/story-moments.js";
 import { gifOf } from "./gif.js";
 
 /**
@@ -14,6 +14,7 @@ import { gifOf } from "./gif.js";
 export async function storyGif(engine, look, rasterise, watch) {
   const steps = await storyMoments(engine, APPROACH_FRAMES);
   // A GIF can't follow the viewer's theme.
-  const frames = animationOf(steps, { ...look, colours: look.colours === "dark" ? "dark" : "light" });
+  const colours = look.colours === "dark" ? "dark" : "light";
+  const frames = animationOf(steps, await withSequence({ ...look, colours }, engine, steps));
   return gifOf(frames, ({ draw }) => rasterise(pictureFile(draw())), watch);
 }

@@ -7,14 +7,25 @@ import { chosen } from "../../ui/lists.js";
  * @typedef {object} FigureOptions
  * @property {boolean} servers
  * @property {boolean} logs
+ * @property {boolean} messages the message diagram, which takes the place of the servers
  * @property {boolean} autoplay
  * @property {"auto" | "light" | "dark"} theme
  * @property {number} size an index of `SIZES`
  */
 
-/** @type {FigureOptions} */
-export const DEFAULT_OPTIONS = { servers: true, logs: true, autoplay: false, theme: "auto", size: 0 };
+/** @typedef {"servers" | "logs" | "messages" | "autoplay"} Checkbox */
 
+/** @type {FigureOptions} */
+export const DEFAULT_OPTIONS = {
+  servers: true,
+  logs: true,
+  messages: false,
+  autoplay: false,
+  theme: "auto",
+  size: 0,
+};
+
+const PICTURES = /** @type {const} */ (["servers", "logs", "messages"]);
 const SIZES = [
   { width: 640, height: 420, sandbox: false },
   { width: 360, height: 480, sandbox: false },
@@ -33,9 +44,10 @@ const THEMES = [
  * @param {FigureOptions} options
  * @returns {Omit<import("./snippets.js").Embedding, "root" | "link" | "title">}
  */
-export function attributesOf({ servers, logs, autoplay, theme, size }) {
-  const picture = servers ? "servers" : "logs";
-  return { ...SIZES[size], autoplay, theme, ...(!(servers && logs) && { picture }) };
+export function attributesOf(options) {
+  const { autoplay, theme, size } = options;
+  const picture = PICTURES.filter((part) => options[part]).join(" ");
+  return { ...SIZES[size], autoplay, theme, ...(!SIZES[size].sandbox && { picture }) };
 }
 
 /**
@@ -43,8 +55,23 @@ export function attributesOf({ servers, logs, autoplay, theme, size }) {
  * @param {FigureOptions} options
  * @returns {import("../../views/pictures/story.js").Look}
  */
-export function lookOf({ servers, logs, theme }) {
-  return { servers, logs, colours: theme };
+export function lookOf({ servers, logs, messages, theme }) {
+  return { servers, logs, messages, colours: theme };
+}
+
+/**
+ * Returns the change that a click on a checkbox makes. A figure needs a picture, so hiding the last part shows
+ * another. The message diagram starts out with the whole picture, because it needs the width.
+ * @param {FigureOptions} options
+ * @param {Checkbox} name
+ * @returns {Partial<FigureOptions>}
+ */
+export function toggled(options, name) {
+  const isOn = !options[name];
+  if (name === "autoplay") return { autoplay: isOn };
+  if (name === "logs") return { logs: isOn, servers: options.servers || (!isOn && !options.messages) };
+  if (name === "servers") return { servers: isOn, messages: false, logs: options.logs || !isOn };
+  return { messages: isOn, servers: !isOn, logs: !isOn };
 }
 
 /**
@@ -52,9 +79,9 @@ export function lookOf({ servers, logs, theme }) {
  * @param {(change: Partial<FigureOptions>) => void} change
  */
 export function renderOptions(options, change) {
-  /** @type {(name: "servers" | "logs" | "autoplay", label: string, also?: Partial<FigureOptions>) => unknown} */
-  const checkbox = (name, label, also = {}) => {
-    const toggle = () => change({ ...also, [name]: !options[name] });
+  /** @type {(name: Checkbox, label: string) => unknown} */
+  const checkbox = (name, label) => {
+    const toggle = () => change(toggled(options, name));
     return html`<label><input type="checkbox" .checked=${options[name]} @change=${toggle}>${label}</label>`;
   };
   /** @param {Event} event */
@@ -70,10 +97,9 @@ export function renderOptions(options, change) {
     return html`<option value=${n} .selected=${n === options.size}>${label}</option>`;
   });
 
-  // A figure needs a picture, so hiding one part shows the other.
   return html`
     <div class="options" role="group" aria-label="Figure">
-      ${checkbox("servers", "Servers", { logs: true })} ${checkbox("logs", "Logs", { servers: true })}
+      ${checkbox("servers", "Servers")} ${checkbox("logs", "Logs")} ${checkbox("messages", "Messages")}
       ${checkbox("autoplay", "Autoplay")}
       <select aria-label="Colours" @change=${onTheme}>${themes}</select>
       <select aria-label="Size" @change=${onSize}>${sizes}</select>

@@ -157,7 +157,9 @@ export class Outputs {
     try {
       const step = showsAllSteps ? "all" : await dialog.previewedStep();
       const isMoment = !story || (mode === "moment" && !showsAllSteps);
-      const picture = isMoment ? moment.picture : await story.picture(step, lookOf(options));
+      const picture = await (isMoment
+        ? moment.picture(lookOf(options))
+        : story.picture(step, lookOf(options)));
       if (showsAllSteps === this.showsAllSteps) this.picture = picture;
       dialog.requestUpdate();
     } catch (error) {

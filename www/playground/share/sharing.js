@@ -16,7 +16,8 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {string} whole the URL that opens at the start
  * @property {string} fragment the link that an embedded figure opens
  * @property {string} text the scenario
- * @property {string} picture an SVG file of the moment, or an empty string
+ * @property {(look: import("../../views/pictures/story.js").Look) => Promise<string>} picture returns an SVG file
+ *   of the moment, or an empty string
  * @property {import("./transcript-box.js").Write | null} write
  * @property {string[]} forms the transcript's formats
  * @property {{ code: import("./qr-code.js").QrCode | null, message: string } | null} phone if there's no QR
@@ -225,7 +226,8 @@ export class Sharing {
     const { here, phone } = this.shareable.locate(fragment);
     /** @param {string} form */
     const write = (form) => story.transcript(form, here);
-    this.steps = { here, whole: here, fragment, text, picture: "", write, forms: Object.keys(FORMS), phone };
+    const picture = async () => ""; // a story has a picture for each step instead
+    this.steps = { here, whole: here, fragment, text, picture, write, forms: Object.keys(FORMS), phone };
   }
 
   changed() {

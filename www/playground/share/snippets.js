@@ -27,7 +27,7 @@ const USUAL_HEIGHT = 420;
  * @property {"auto" | "light" | "dark"} theme
  * @property {boolean} autoplay
  * @property {boolean} [sandbox] true to show the sandbox instead of a figure
- * @property {"servers" | "logs"} [picture] set to show only one of the two
+ * @property {string} [picture] the values of `show` that make up the picture. Without them, the figure chooses
  */
 
 /**

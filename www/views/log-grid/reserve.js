@@ -26,6 +26,8 @@ import { columnWidths, evened, MAX_COLUMNS, namesWidth, sum, valueWidth } from "
 
 /** The width that a column grows to if there is room, as a multiple of the font size. */
 const ROOMY_WIDTH = 4.6;
+/** The width that the state machines may get, likewise. */
+const MAX_STATE_WIDTH = 8;
 
 /**
  * Returns the widths for a story, or null if its logs have to be folded.
@@ -49,6 +51,11 @@ export function reserveFor(steps, grid, wantsState = true) {
 
   /** @type {[needed: number[], sideWidth: number, stateWidth: number][]} */
   const choices = [
+    [
+      evened(withTerms),
+      Math.max(notes.full, labels),
+      state && Math.max(state, wholeStateWidth(steps, size) + inset),
+    ],
     [evened(withTerms), Math.max(notes.full, labels), state],
     [evened(withTerms), Math.max(notes.short, labels), state],
     [evened(withTerms), Math.max(notes.full, labels), 0],
@@ -81,6 +88,19 @@ export function neededWidth(steps, grid) {
   return needs
     ? namesWidth(grid) + sum(evened(needs.withTerms)) + needs.notes.short
     : Number.POSITIVE_INFINITY;
+}
+
+/**
+ * Returns the width at which the column of state machines cuts off none of a story's values, within reason.
+ * @param {StepLogs[]} steps
+ * @param {number} size the font size
+ */
+export function wholeStateWidth(steps, size) {
+  const states = steps.flatMap(({ frame }) => frame.nodes.map(({ state }) => state));
+  return Math.min(
+    MAX_STATE_WIDTH * size,
+    valueWidth(["state", ...states], { width: Infinity, size }) + NOTE_GAP,
+  );
 }
 
 /**

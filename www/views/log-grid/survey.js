@@ -21,10 +21,14 @@ import { mentionsInLooks, mentionsInText, merged } from "./mentions.js";
  * @property {boolean} hasLogs false for a protocol that decides one value
  * @property {boolean} comparesLogs true if the logs conflict, or the story names an index or asks for an entry
  * @property {boolean} isAboutLogs true if the logs conflict, or the story asks for an entry
+ * @property {boolean} isAboutState true if commands are applied, and the story says so or has no fault to be about
  * @property {boolean} needsLogs true if it compares logs, or needs more than the ring's one entry for each server
  * @property {boolean} needsRing true unless the story is about the logs, and the grid can draw all its steps
  * @property {boolean} needsIntervals true if the story points at the clients' operations
  */
+
+/** Matches an author's words for what a state machine does. */
+const APPLYING = /\bappl(y|ies|ied|ying)\b|state machine/i;
 
 /**
  * Surveys the story of a run that is opening. Returns null if it has none.
@@ -89,11 +93,19 @@ export function surveyOf(info, frames, captions) {
     hasLogs,
     comparesLogs,
     isAboutLogs,
+    isAboutState: appliesCommands(frames) && (APPLYING.test(captions.join(" ")) || !frames.some(hasFault)),
     needsLogs: comparesLogs || (exceedsRing && !needsIntervals),
     needsRing: !isAboutLogs || frames.some(showsRing) || info.story.some(({ kind }) => kind === "goal"),
     needsIntervals,
   };
 }
+
+/** @param {Frame[]} frames */
+const appliesCommands = (frames) =>
+  new Set(frames.flatMap(({ nodes }) => nodes.map(({ state }) => state))).size > 1;
+
+/** @param {Frame} frame */
+const hasFault = ({ cuts, nodes }) => cuts.length > 0 || nodes.some(({ up }) => !up);
 
 /**
  * True if two frames are at the same step of a story. A caption shares its pause with a question that follows it.

@@ -1,13 +1,11 @@
 // Draws the log grid as shapes, from the same model as the page's element.
 
-import { decidesOneValue } from "../../engine/terms.js";
 import { entryClasses } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
 import { mentionsInHeadline, mentionsInLooks, mentionsInText, merged } from "../log-grid/mentions.js";
 import { commitName, gridOf } from "../log-grid/model.js";
 import { NOTE_GAP } from "../log-grid/removed.js";
-import { reserveFor } from "../log-grid/reserve.js";
 import { CELL_GAP, markWidth, namesWidth, paddedWidth, STRIPE, sum } from "../log-grid/widths.js";
 import { hatchShapes } from "../stage/entry-shape.js";
 import { group, movedTo, words } from "../stage/scene.js";
@@ -39,54 +37,27 @@ const ITALIC = { "font-style": "italic" };
 const LOOKED_AT = { fill: "none", stroke: "var(--ink)", "stroke-width": 2 };
 const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke-dasharray": "4 3" };
 
-/** @typedef {Pick<Input, "longest" | "reserve">} Columns what keeps a story's columns still */
-
-/**
- * Chooses the columns for all of a story's steps.
- * @param {Moment[]} moments
- * @param {number} width
- * @returns {Columns}
- */
-export function columnsFor(moments, width) {
-  const [{ info }] = moments;
-  const steps = moments.map(({ frame, losses = new Map() }) => ({
-    frame,
-    losses,
-    mentions: mentionsAt(frame),
-  }));
-  const reserve = decidesOneValue(info) ? null : reserveFor(steps, { info, width, size: SMALL });
-  return { reserve, longest: Math.max(...moments.map(({ frame }) => frame.log.last)) };
-}
-
-/**
- * Returns what a picture's text names. A picture only has the entries in the frame.
- * @param {Moment["frame"]} frame
- * @param {Moment["headline"]} [headline]
- */
-function mentionsAt(frame, headline) {
-  const caption = frame.caption?.authored ? frame.caption.text : "";
-  const mentions = merged(
-    headline ? mentionsInHeadline(headline) : mentionsInText(caption),
-    mentionsInLooks(frame),
-  );
-  return { ...mentions, indexes: mentions.indexes.filter((index) => index >= frame.log.from) };
-}
-
 /**
  * @param {Pick<Moment, "frame" | "info" | "losses" | "headline">} moment
  * @param {number} width
- * @param {{ pitch?: number, showsEmpty?: boolean, columns?: Columns }} [look] the distance between rows, whether to
- *   draw logs that have no entries yet, and the columns if this is one of a story's cards
+ * @param {{ pitch?: number, showsEmpty?: boolean } & Pick<Input, "longest" | "reserve" | "mentions">} [look] the
+ *   distance between rows, whether to draw logs that have no entries yet, and what a story needs
  * @returns {{ shapes: Shape[], height: number }}
  */
 export function logShapes({ frame, info, losses = new Map(), headline }, width, look = {}) {
-  const { pitch = ROW, showsEmpty = false } = look;
+  const { pitch = ROW, showsEmpty = false, reserve } = look;
+  const longest = look.longest ?? (info.story.length > 0 ? frame.log.last : undefined);
   const isEmpty = frame.nodes.every(({ cells }) => cells.length === 0);
   if (isEmpty && !showsEmpty) return { shapes: [], height: 0 };
 
-  const columns = look.columns ?? (info.story.length > 0 ? { longest: frame.log.last } : {});
-  const mentions = mentionsAt(frame, headline);
-  const grid = gridOf({ frame, info, width, size: SMALL, losses, mentions, ...columns });
+  const caption = frame.caption?.authored ? frame.caption.text : "";
+  const named = headline ? mentionsInHeadline(headline) : mentionsInText(caption);
+  const mentions = merged(look.mentions ?? named, mentionsInLooks(frame));
+  // A picture only has the entries in the frame.
+  mentions.indexes = mentions.indexes.filter((index) => index >= frame.log.from);
+
+  const story = { longest, reserve, repeatsTerms: look.mentions !== undefined };
+  const grid = gridOf({ frame, info, width, size: SMALL, losses, mentions, ...story });
   const widths = grid.columns.map((column) => column.width);
   const edges = [...widths, 0].map((_, n) => namesWidth({ info, size: SMALL }) + sum(widths.slice(0, n)));
   const shapes = [

@@ -6,7 +6,7 @@ import { hasHeadline } from "../player/headline.js";
 import { stepsOf } from "../player/story/story.js";
 import { draw } from "../stage/svg.js";
 import { comparisonStill } from "./comparison.js";
-import { still } from "./still.js";
+import { partsFor, still } from "./still.js";
 import { cardsOf } from "./story.js";
 import { captionOf } from "./story-moments.js";
 
@@ -23,6 +23,7 @@ import { captionOf } from "./story-moments.js";
  * @property {Player} player
  * @property {import("../log-grid/survey.js").Survey | null} survey the frames of its story's steps
  * @property {import("../stage/stage.js").Stage | null} stage
+ * @property {import("./story.js").Look} [look] the parts that it shows, if it has a choice
  * @property {unknown} [cover] if this hides the run, the element is printed as it appears on screen
  */
 
@@ -44,7 +45,7 @@ export function printAsPicture(element) {
  * steps would give away its solution.
  * @param {Shows} element
  */
-function stripOf({ player: { frame, info }, survey, stage, cover }) {
+function stripOf({ player: { frame, info }, survey, stage, cover, look }) {
   const steps = info ? stepsOf(info) : [];
   if (cover || !info || !frame?.onStory || frame.sides || survey?.steps.length !== steps.length) return null;
   if (steps.some(({ kind }) => kind === "goal")) return null;
@@ -55,7 +56,7 @@ function stripOf({ player: { frame, info }, survey, stage, cover }) {
     approach: [],
   }));
   try {
-    return cardsOf(moments, { colours: "light", preset: stage?.preset });
+    return cardsOf(moments, { ...look, colours: "light", preset: stage?.preset });
   } catch {
     return null;
   }
@@ -66,7 +67,7 @@ function stripOf({ player: { frame, info }, survey, stage, cover }) {
  * case the element is printed as it appears on screen.
  * @param {Shows} element
  */
-function pictureOf({ player, stage, cover }) {
+function pictureOf({ player, stage, cover, look }) {
   const { frame, info, window } = player;
   if (cover || !frame || !info) return null;
 
@@ -75,7 +76,7 @@ function pictureOf({ player, stage, cover }) {
   const moment = { frame, info, headline, losses, preset: stage?.preset, ...(window && { window }) };
 
   try {
-    if (!frame.sides) return still(moment, { colours: "light" });
+    if (!frame.sides) return still(moment, { colours: "light", parts: partsFor(look) });
     return comparisonStill(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");
   } catch {
     return null;

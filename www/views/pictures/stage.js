@@ -4,6 +4,7 @@ import { explainViolation } from "../player/violation.js";
 import { layout } from "../stage/layout.js";
 import { picture } from "../stage/picture.js";
 import { SANDBOX } from "../stage/presets.js";
+import { isIdleClient } from "../stage/quiet.js";
 import { stageStyles } from "../stage/stage-styles.js";
 import { rulesOf, styled } from "./cascade.js";
 
@@ -30,13 +31,15 @@ export function asOnStage(shapes, { isHarmed } = {}) {
  * @param {number} height
  * @param {boolean} hasLogGrid true if the logs are drawn separately
  */
-export function stageShapes({ frame: original, info, preset = SANDBOX }, width, height, hasLogGrid) {
+export function stageShapes(moment, width, height, hasLogGrid) {
+  const { frame: original, info, preset = SANDBOX, isQuiet } = moment;
   const frame = explainViolation({ frame: original })?.picture ?? original;
   const plan = layout(frame, { ...preset, logs: !hasLogGrid }, width, height, {
     seats: info.seats,
   });
   const scene = { frame, info, at: frame.at, plan, still: true, focus: null, isFixed: true };
+  const drawn = picture(scene).filter((shape) => !isQuiet || !isIdleClient(shape));
   /** @type {Shape[]} */
-  const shapes = [{ key: "floor", tag: "rect", attrs: { width, height, class: "floor" } }, ...picture(scene)];
+  const shapes = [{ key: "floor", tag: "rect", attrs: { width, height, class: "floor" } }, ...drawn];
   return { shapes: asOnStage(shapes, frame), height };
 }

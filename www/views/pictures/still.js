@@ -33,6 +33,7 @@ import { note, paragraph, SMALL, STRONG } from "./words.js";
  * @property {FuturesView | null} [futures]
  * @property {Headline | null} [headline] shown instead of the frame's caption
  * @property {import("../log-grid/model.js").Input["losses"]} [losses] the entries to strike out
+ * @property {boolean} [isQuiet] true to leave out idle clients
  * @property {Preset} [preset] the detail of the picture. Unless set, it's the sandbox's, with the protocol's own
  *   message names
  */
@@ -71,6 +72,15 @@ export function stretchBefore({ at, position }, { byHand }, width = 640) {
   const span = Math.ceil(Math.min(maxSpan, Math.max(minSpan, now / NOW)));
   const from = Math.max(0, Math.floor(now - span * NOW));
   return [from, from + span, width, scale];
+}
+
+/**
+ * Returns the parts for a figure's choice of picture. A single moment always has its lanes, which are the message
+ * diagram, because nothing else shows how the run got there.
+ * @param {{ servers?: boolean, logs?: boolean, messages?: boolean }} [choice]
+ */
+export function partsFor({ servers = true, logs = true, messages = false } = {}) {
+  return PARTS.filter((part) => (part === "stage" ? servers && !messages : part !== "logs" || logs));
 }
 
 /**

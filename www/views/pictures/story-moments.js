@@ -5,6 +5,7 @@ import { seatsFor } from "../../engine/seats.js";
 import { withNames } from "../../ui/names.js";
 import { Losses } from "../player/losses.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
+import { sequenceOf } from "../timeline/sequence.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -57,6 +58,17 @@ export async function storyMoments(engine, approachFrames = 0) {
     steps.push({ caption: captionOf(step, frame, info), moment: momentOf(frame, before), approach });
   }
   return steps;
+}
+
+/**
+ * Adds the story's sequence to a look that shows the message diagram.
+ * @param {import("./story.js").Look} look
+ * @param {{ all: (calls: Call[]) => Promise<unknown[]> }} engine
+ * @param {StepMoments[]} steps
+ */
+export async function withSequence(look, engine, steps) {
+  const stops = steps.map(({ moment, caption }) => ({ position: moment.frame.position, caption }));
+  return look.messages ? { ...look, sequence: await sequenceOf(engine, stops) } : look;
 }
 
 /**

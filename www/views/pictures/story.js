@@ -1,19 +1,27 @@
 // Draws a story without a browser: each step as a card like the embedded figure, all steps as a strip, and the
 // frames of its animation.
 
-import { counted, sentencesOf } from "../../ui/format.js";
+import { counted } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
+import { logNeedsOf, pictureLayout } from "../log-grid/picture-layout.js";
+import { reserveFor } from "../log-grid/reserve.js";
+import { surveyOf } from "../log-grid/survey.js";
 import { readingTime } from "../player/captions.js";
-import { commandStates, partsOf } from "../player/commands.js";
+import { commandStates, partsOf, plainText } from "../player/commands.js";
+import { captionParts } from "../player/story/caption-parts.js";
 import { explainViolation } from "../player/violation.js";
+import { withoutRoutine } from "../stage/quiet.js";
 import { group } from "../stage/scene.js";
-import { columnsFor, logShapes } from "./logs.js";
+import { logShapes } from "./logs.js";
+import { sequenceShapes } from "./sequence.js";
 import { stageShapes } from "./stage.js";
 import { EDGE, placed, sheet } from "./still.js";
 import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
 
+/** @import { Box } from "../draw/geometry.js" */
 /** @import { Preset } from "../stage/presets.js" */
 /** @import { Shape } from "../stage/scene.js" */
+/** @import { Sequence } from "../timeline/sequence.js" */
 /** @import { Colours } from "./paint.js" */
 /** @import { Moment } from "./still.js" */
 /** @import { StepMoments } from "./story-moments.js" */
@@ -24,7 +32,9 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {Colours} [colours]
  * @property {Preset} [preset] the sandbox's, with the protocol's own message names, unless it is set
  * @property {boolean} [servers] false to leave out the servers
- * @property {boolean} [logs] false to leave out the logs
+ * @property {boolean} [logs] false to leave out the logs. Unless it's set, only empty logs are left out
+ * @property {boolean} [messages] true to draw `sequence` as the message diagram, in place of the servers
+ * @property {Sequence | null} [sequence]
  */
 
 /**
@@ -33,16 +43,17 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {number} width
  * @property {number} height
  * @property {number} picture the height above the caption
- * @property {number} stage the width of the servers' part
- * @property {number} logs the width of the logs' part
+ * @property {Box | null} stage the place of the servers or the message diagram
+ * @property {Box | null} logs the place of the logs
  * @property {number} pitch the distance between log rows
- * @property {import("./logs.js").Columns} columns
- * @property {Preset | undefined} preset
+ * @property {import("../log-grid/survey.js").Survey} survey
+ * @property {import("../log-grid/reserve.js").Reserve | null} reserve
+ * @property {Look} look
  */
 
-/** The share of a card's width that the servers get beside the logs. */
-const STAGE_SHARE = 0.57;
+/** The height of a figure's picture, and that of the servers when the logs are below them. In pixels. */
 const MIN_PICTURE = 310;
+const STAGE_ABOVE = 250;
 /** The limits on the distance between log rows, and the room for their heading and legend. In pixels. */
 const PITCH = { min: 26, max: 42 };
 const AROUND_ROWS = 118;
@@ -68,7 +79,8 @@ export function animationOf(steps, look = {}) {
   const card = cardOf(steps, look);
   /** @type {(moment: Moment, n: number, isDimmed: boolean) => () => Shape} */
   const drawing = (moment, n, isDimmed) => () => {
-    const shapes = [...pictureShapes(moment, card), bandShape(steps, n, card, isDimmed)];
+    const band = bandShape(steps, n, card, { isDimmed });
+    const shapes = [...pictureShapes({ ...steps[n], moment }, n, card), band];
     return sheet(card.width, card.height, steps[n].caption, shapes, look.colours ?? "light");
   };
 
@@ -81,6 +93,24 @@ export function animationOf(steps, look = {}) {
       isKey: true,
     },
   ]);
+}
+
+/**
+ * Returns one step as a picture, which has no number because it stands alone.
+ * @param {StepMoments[]} steps
+ * @param {number} n
+ * @param {Look} [look]
+ * @returns {Shape} an `svg`
+ */
+export function stepPicture(steps, n, look = {}) {
+  const card = cardOf(steps, look);
+  return sheet(
+    card.width,
+    card.height,
+    steps[n].caption,
+    cardShapes(steps, n, card, false),
+    look.colours ?? "auto",
+  );
 }
 
 /**
@@ -130,22 +160,53 @@ export function stripOf(steps, look = {}) {
  * @param {Look} look
  * @returns {Card}
  */
-function cardOf(steps, { width = 640, servers = true, logs = true, preset }) {
-  const rows = Math.max(...steps.map(({ moment }) => moment.frame.nodes.length));
-  const pitch = Math.max(PITCH.min, Math.min(PITCH.max, Math.floor((MIN_PICTURE - AROUND_ROWS) / rows)));
-  const picture = Math.max(MIN_PICTURE, logs ? rows * pitch + AROUND_ROWS : 0);
+function cardOf(steps, look) {
+  const { width = 640, servers = true, messages = false } = look;
+  const { info } = steps[0].moment;
+  const frames = steps.map(({ moment }) => moment.frame);
+  const survey = surveyOf(
+    info,
+    frames,
+    steps.map(({ caption }) => caption),
+  );
 
-  const hasLogs =
-    logs && steps.some(({ moment }) => moment.frame.nodes.some(({ cells }) => cells.length > 0));
-  const besideLogs = servers ? Math.round(width * STAGE_SHARE) : 0;
-  const stage = hasLogs ? besideLogs : width;
+  const { logs = frames.some(({ nodes }) => nodes.some(({ cells }) => cells.length > 0)) } = look;
+  const places = placesOf({ ...logNeedsOf(survey, info), servers: servers || messages, logs }, width);
+  const grid = places.logs && survey.hasLogs ? { info, width: places.logs.w, size: SMALL } : null;
 
   const band = Math.max(...steps.map((step) => captionShapes(step, width).bottom)) + BAND_PADDING;
-  const columns = columnsFor(
-    steps.map(({ moment }) => moment),
-    gridBox(stage, width - stage).width,
-  );
-  return { width, picture, height: picture + band, stage, logs: width - stage, pitch, columns, preset };
+  const reserve = grid && reserveFor(survey.steps, grid);
+  return { ...places, width, height: places.picture + band, survey, reserve, look };
+}
+
+/**
+ * Arranges the picture as the figure does. A card can grow, so it never has to drop a part.
+ * @param {import("../log-grid/picture-layout.js").Needs} needs
+ * @param {number} width
+ * @returns {Pick<Card, "picture" | "stage" | "logs" | "pitch">}
+ */
+function placesOf(needs, width) {
+  const { rows } = needs;
+  const pitch = Math.max(PITCH.min, Math.min(PITCH.max, Math.floor((MIN_PICTURE - AROUND_ROWS) / rows)));
+  const picture = Math.max(MIN_PICTURE, needs.logs ? rows * pitch + AROUND_ROWS : 0);
+  const { arrangement, logsWidth } = pictureLayout(needs, { width, height: MIN_PICTURE });
+
+  const stage = { x: 0, y: 4, w: width, h: picture - 8 };
+  const h = rows * pitch + AROUND_ROWS;
+  const logs = { x: EDGE, y: BAND_PADDING + (picture - h) / 2, w: width - EDGE - BAND_PADDING, h };
+  if (!needs.logs) return { picture, pitch, stage, logs: null };
+  if (!needs.servers) return { picture, pitch, stage: null, logs };
+
+  if (arrangement === "beside") {
+    const x = width - logsWidth - BAND_PADDING;
+    return { picture, pitch, stage: { ...stage, w: x - 4 }, logs: { ...logs, x, w: logsWidth } };
+  }
+  return {
+    picture: STAGE_ABOVE + rows * PITCH.min + AROUND_ROWS - EDGE,
+    pitch: PITCH.min,
+    stage: { ...stage, h: STAGE_ABOVE - 8 },
+    logs: { ...logs, y: STAGE_ABOVE },
+  };
 }
 
 /**
@@ -154,35 +215,36 @@ function cardOf(steps, { width = 640, servers = true, logs = true, preset }) {
  * @param {Card} card
  * @returns {Shape[]}
  */
-function cardShapes(steps, n, card) {
+function cardShapes(steps, n, card, isNumbered = true) {
   const size = { x: 0.5, y: 0.5, width: card.width - 1, height: card.height - 1 };
   const border = { key: "border", tag: "rect", attrs: { ...size, fill: "none", stroke: "var(--line)" } };
-  return [...pictureShapes(steps[n].moment, card), bandShape(steps, n, card, false), border];
+  return [...pictureShapes(steps[n], n, card), bandShape(steps, n, card, { isNumbered }), border];
 }
 
 /**
- * Returns where the log grid goes, given the widths of a card's two parts.
- * @param {number} stage
- * @param {number} logs
- */
-function gridBox(stage, logs) {
-  const left = stage > 0 ? stage + 4 : EDGE;
-  return { left, width: stage + logs - left - BAND_PADDING };
-}
-
-/**
- * @param {Moment} moment
+ * @param {Pick<StepMoments, "moment" | "caption">} step its moment may also be one on the way to the next step
+ * @param {number} n
  * @param {Card} card
  * @returns {Shape[]}
  */
-function pictureShapes(moment, { picture, stage, logs, pitch, columns, preset }) {
+function pictureShapes({ moment, caption }, n, { stage, logs, pitch, survey, reserve, look }) {
+  const { preset, messages, sequence } = look;
   const shapes = [];
-  if (stage > 0)
-    shapes.push(placed("stage", 0, 4, stageShapes({ ...moment, preset }, stage, picture - 8, true).shapes));
-  if (logs > 0) {
-    const { left, width } = gridBox(stage, logs);
-    const grid = logShapes(moment, width, { pitch, columns, showsEmpty: true });
-    shapes.push(placed("logs", left, BAND_PADDING, grid.shapes));
+
+  if (stage) {
+    const quiet = { ...moment, frame: withoutRoutine(moment.frame, caption), preset, isQuiet: true };
+    const drawn =
+      messages && sequence
+        ? sequenceShapes(moment, sequence, stage.w, stage.h)
+        : stageShapes(quiet, stage.w, stage.h, logs !== null || !preset?.logs).shapes;
+    shapes.push(placed("stage", stage.x, stage.y, drawn));
+  }
+
+  if (logs) {
+    const longest = reserve?.widths.length ?? survey.longest;
+    const { mentions } = survey.steps[n];
+    const grid = logShapes(moment, logs.w, { pitch, longest, reserve, mentions, showsEmpty: true });
+    shapes.push(placed("logs", logs.x, logs.y, grid.shapes));
   }
   return shapes;
 }
@@ -192,35 +254,38 @@ function pictureShapes(moment, { picture, stage, logs, pitch, columns, preset })
  * @param {StepMoments[]} steps
  * @param {number} n
  * @param {Card} card
- * @param {boolean} isDimmed
+ * @param {{ isDimmed?: boolean, isNumbered?: boolean }} look
  */
-function bandShape(steps, n, { width, picture, height }, isDimmed) {
+function bandShape(steps, n, { width, picture, height }, { isDimmed = false, isNumbered = true }) {
   const number = `${n + 1} of ${steps.length}`;
+  const count = note("number", width - BAND_PADDING, BAND_PADDING + TEXT, number, "dim", {
+    "text-anchor": "end",
+  });
   return placed("band", 0, picture, [
     { key: "paper", tag: "rect", attrs: { width, height: height - picture, fill: "var(--raised)" } },
     { key: "rule", tag: "line", attrs: { x2: width, stroke: "var(--line)" } },
     group("caption", isDimmed ? { opacity: 0.4 } : {}, captionShapes(steps[n], width).shapes),
-    note("number", width - BAND_PADDING, BAND_PADDING + TEXT, number, "dim", { "text-anchor": "end" }),
+    ...(isNumbered ? [count] : []),
   ]);
 }
 
 /**
- * Lays out a caption with its first sentence in bold.
+ * Lays out a caption with its title in bold, as the figure does.
  * @param {StepMoments} step
  * @param {number} cardWidth
  */
 function captionShapes({ caption, moment: { frame } }, cardWidth) {
-  const [first = "", ...rest] = sentencesOf(caption);
+  const { title, below } = captionParts({ text: caption, headline: "", tone: "" });
   const stateOf = commandStates(explainViolation({ frame })?.picture ?? frame);
   const width = cardWidth - EDGE - NUMBER - BAND_PADDING;
 
-  const lead = paragraph(partsOf(first, stateOf), EDGE, BAND_PADDING, {
+  const lead = paragraph(partsOf(plainText(title), stateOf), EDGE, BAND_PADDING, {
     width,
     size: TEXT,
     colour: "ink",
     bold: true,
   });
-  const detail = paragraph(partsOf(rest.join(" "), stateOf), EDGE, lead.bottom + 2, {
+  const detail = paragraph(partsOf(below, stateOf), EDGE, lead.bottom + 2, {
     width,
     size: SMALL + 1,
     colour: "dim",

@@ -480,11 +480,12 @@ export function markedActions(chart) {
 }
 
 /**
+ * Marks the user's actions with a line across the lanes.
  * @param {Chart} chart
  * @param {number} bottom
  * @returns {Stroke[]}
  */
-function actionStrokes(chart, bottom) {
+export function actionStrokes(chart, bottom) {
   let freeFrom = -1000;
   return markedActions(chart).flatMap(({ x, colour, refused, words }) => {
     /** @type {Stroke[]} */

@@ -46,7 +46,7 @@ function frontOf({ window, at }) {
  * @param {number[]} row
  * @param {Chart} chart
  */
-function pathOf(row, chart) {
+export function pathOf(row, chart) {
   const [, fromLane, toLane, sent, ended, flags] = row;
   const seen = xOf(chart, frontOf(chart));
   const x1 = xOf(chart, sent);

@@ -27,7 +27,7 @@ export async function sharedComparison({ player, run }, address, whole) {
   });
 
   return {
-    picture: await draw().catch(() => ""), // still offer the links if drawing fails
+    picture: () => draw().catch(() => ""), // the dialog says that it can't be drawn
     write: async (/** @type {string} */ form) =>
       comparisonTranscript(written, form, { title, said, captions: story?.steps ?? [], at, address, whole }),
     forms: COMPARISON_FORMS,

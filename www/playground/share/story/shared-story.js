@@ -6,8 +6,8 @@ import { shareHost } from "../../../engine/shared-host.js";
 import { track } from "../../../ui/pending.js";
 import { pixelsOf } from "../../../views/draw/png.js";
 import { pictureFile } from "../../../views/pictures/markup.js";
-import { cardsOf, stripOf } from "../../../views/pictures/story.js";
-import { storyMoments } from "../../../views/pictures/story-moments.js";
+import { stepPicture, stripOf } from "../../../views/pictures/story.js";
+import { storyMoments, withSequence } from "../../../views/pictures/story-moments.js";
 import { transcript } from "../transcript/transcript.js";
 import { withNamesLine } from "./script.js";
 
@@ -17,7 +17,7 @@ import { withNamesLine } from "./script.js";
 
 /**
  * Where a story comes from: a draft that the author can edit, or a finished scenario such as a lesson.
- * @typedef {{ draft: (engine: Scratch) => Promise<Draft> } | { text: string, preset: Look["preset"] }}
+ * @typedef {{ draft: (engine: Scratch) => Promise<Draft> } | { text: string, preset: NonNullable<Look["preset"]> }}
  *   StorySource
  */
 
@@ -50,11 +50,11 @@ export class SharedStory {
   }
 
   /**
-   * Returns a look with the words that a finished story uses for its messages.
+   * Returns a look with the words that a finished story uses for its messages. The look decides about the logs.
    * @param {Look} look
    */
   withPreset(look) {
-    return "preset" in this.source ? { ...look, preset: this.source.preset } : look;
+    return "preset" in this.source ? { ...look, preset: { ...this.source.preset, logs: false } } : look;
   }
 
   /**
@@ -105,8 +105,8 @@ export class SharedStory {
   picture(step, look) {
     return this.withStory(async () => {
       const steps = await storyMoments(this.engine);
-      const fullLook = this.withPreset(look);
-      return pictureFile(step === "all" ? stripOf(steps, fullLook) : cardsOf(steps, fullLook)[step]);
+      const fullLook = await withSequence(this.withPreset(look), this.engine, steps);
+      return pictureFile(step === "all" ? stripOf(steps, fullLook) : stepPicture(steps, step, fullLook));
     });
   }
 

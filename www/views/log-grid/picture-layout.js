@@ -1,11 +1,15 @@
-// Arranges a figure's picture. Only the run as a whole, the `show` attribute and the figure's size decide, so
-// nothing moves between its steps.
+// Arranges the picture of a figure, and of its exports. Only the run as a whole, the chosen parts and the size
+// decide, so nothing moves between its steps.
+
+import { SIZES } from "../../ui/colour.js";
+import { neededWidth, wholeStateWidth } from "./reserve.js";
 
 /**
  * @typedef {object} Needs
  * @property {boolean} servers true to show the ring of servers, if it fits
  * @property {boolean} logs true to show the log grid
  * @property {number} logsWidth the width at which the logs need no folds, in pixels
+ * @property {number} stateWidth the further width for the state machines, if the story is about them
  * @property {number} rows the number of servers
  */
 
@@ -28,11 +32,27 @@ const LEGEND = 62;
 const PITCH = { tight: 18, usual: 22, roomy: 30, free: 46 };
 
 /**
+ * Measures the logs of a run, which needs no particular width unless it has a story.
+ * @param {import("./survey.js").Survey | null} survey
+ * @param {import("../../engine/types").Info} info
+ * @returns {Omit<Needs, "servers" | "logs">}
+ */
+export function logNeedsOf(survey, info) {
+  const steps = survey?.steps ?? [];
+  const rows = Math.max(info.servers, ...steps.map(({ frame }) => frame.nodes.length));
+  if (!survey?.hasLogs || info.comparison) return { logsWidth: 0, stateWidth: 0, rows };
+
+  const [size] = SIZES.small;
+  const stateWidth = survey.isAboutState ? wholeStateWidth(steps, size) : 0;
+  return { logsWidth: neededWidth(steps, { info, size }), stateWidth, rows };
+}
+
+/**
  * @param {Needs} needs
  * @param {{ width: number, height: number }} box the size of the picture
  * @returns {PictureLayout}
  */
-export function pictureLayout({ servers, logs, logsWidth, rows }, { width, height }) {
+export function pictureLayout({ servers, logs, logsWidth, stateWidth, rows }, { width, height }) {
   const hasLegend = height - HEAD - LEGEND >= rows * PITCH.usual;
   /** @type {PictureLayout} */
   const alone = { arrangement: "logs", logsWidth: width, pitch: PITCH.free, hasLegend };
@@ -40,7 +60,8 @@ export function pictureLayout({ servers, logs, logsWidth, rows }, { width, heigh
   if (!servers) return alone;
 
   const spare = width - RING.width - MARGINS;
-  const wanted = Math.max(BESIDE.width, logsWidth, Math.round(width * BESIDE.share) - MARGINS);
+  const content = logsWidth + stateWidth <= spare ? logsWidth + stateWidth : logsWidth;
+  const wanted = Math.max(BESIDE.width, content, Math.round(width * BESIDE.share) - MARGINS);
   const isWide = spare >= BESIDE.width && width > height * 1.2;
   if (isWide && wanted <= spare) return { ...alone, arrangement: "beside", logsWidth: wanted };
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { pictureLayout } from "./layout.js";
+import { pictureLayout } from "./picture-layout.js";
 
-const BOTH = { servers: true, logs: true, logsWidth: 230, rows: 5 };
+const BOTH = { servers: true, logs: true, logsWidth: 230, stateWidth: 0, rows: 5 };
 const ARTICLE = { width: 638, height: 316 };
 const PHONE = { width: 358, height: 360 };
 
@@ -14,4 +14,9 @@ test.each([
   ["so do the logs", { ...BOTH, servers: false }, PHONE, "logs"],
 ])("%s", (_, needs, box, arrangement) => {
   expect(pictureLayout(needs, box).arrangement).toBe(arrangement);
+});
+
+test("the logs get room for the state if the ring can spare it", () => {
+  expect(pictureLayout({ ...BOTH, stateWidth: 70 }, ARTICLE).logsWidth).toBe(300);
+  expect(pictureLayout({ ...BOTH, stateWidth: 120 }, ARTICLE).logsWidth).toBe(244);
 });
