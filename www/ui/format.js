@@ -113,10 +113,28 @@ export function answerText({ text, kind, key, chip, outcome, reply, replyKind, s
   return kind === "get" ? `${key} is ${reply}` : `${text} → ${reply}`;
 }
 
+const SENTENCE_BREAK = /(?<=[.?!؟…][”"]?)\s+|(?<=[。？！][」』）”]?)(?![」』）”？！])\s*/;
+
 /**
  * Splits text into sentences. Chinese and Japanese have full stops of their own, and no space after them.
  * @param {string} text
  */
 export function sentencesOf(text) {
-  return text.split(/(?<=[.?!؟])\s+|(?<=[。？！])(?![」』）”])\s*/).filter(Boolean);
+  return text.split(SENTENCE_BREAK).filter(Boolean);
 }
+
+/**
+ * True if most of a text's letters run from right to left. Its first letter isn't enough to go by, because a
+ * caption often starts with a server's name.
+ * @param {string} text
+ */
+export function isRightToLeft(text) {
+  const count = (/** @type {RegExp} */ letters) => text.match(letters)?.length ?? 0;
+  return 2 * count(/[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/gu) > count(/\p{L}/gu);
+}
+
+/**
+ * Returns the `dir` attribute for an author's text.
+ * @param {string} text
+ */
+export const directionOf = (text) => (isRightToLeft(text) ? "rtl" : "auto");

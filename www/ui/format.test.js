@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { answerText, formatPosition, formatTime, listed, operationText } from "./format.js";
+import { answerText, directionOf, formatPosition, formatTime, listed, operationText } from "./format.js";
 
 test("times and lists are formatted for display", () => {
   expect([0, 1_262_000, 12_050, 12_345_678].map(formatTime)).toEqual([
@@ -56,4 +56,8 @@ test("a client's result is described as a sentence", () => {
     "incr x → 4",
     "",
   ]);
+});
+
+test("a caption's direction follows most of its letters, not a server's name at its start", () => {
+  expect(["n5 הוא המנהיג", "n5 leads, or מנהיג"].map(directionOf)).toEqual(["rtl", "auto"]);
 });

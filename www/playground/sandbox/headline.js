@@ -3,15 +3,13 @@
 // a paused experiment, it shows that instead. The text flows around the element's children.
 
 import { css, define, html } from "../../ui/element.js";
+import { directionOf, sentencesOf } from "../../ui/format.js";
 import { named } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
 import { FeedElement } from "./feed-element.js";
 import { plainText, sentence, sentenceStyles } from "./sentence.js";
-
-/** Splits a caption into its first sentence and the rest. */
-const FIRST_SENTENCE = /^(.+?[.?!])\s+(.+)$/s;
 
 export class PlaygroundHeadline extends FeedElement {
   static properties = { caption: { attribute: false } };
@@ -105,12 +103,14 @@ export class PlaygroundHeadline extends FeedElement {
   }
 
   renderCaption() {
-    const [, title = this.caption, body = ""] = FIRST_SENTENCE.exec(this.caption) ?? [];
+    const [title = ""] = sentencesOf(this.caption);
+    const body = this.caption.slice(title.length).trim();
+    const direction = directionOf(this.caption);
     const history = this.feed?.events.flatMap((event) => event.sentence);
     const stateOf = commandStates(this.player?.frame, history);
     return html`
-      <h2 part="title">${withChips(title, stateOf)}</h2>
-      <p part="body">${withChips(body, stateOf)}</p>`;
+      <h2 part="title" dir=${direction}>${withChips(title, stateOf)}</h2>
+      <p part="body" dir=${direction}>${withChips(body, stateOf)}</p>`;
   }
 }
 

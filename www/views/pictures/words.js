@@ -1,6 +1,7 @@
 // Lays out the text of a static image, wrapping it to fit the width.
 
 import { SIZES } from "../../ui/colour.js";
+import { isRightToLeft } from "../../ui/format.js";
 import { ENTRY_SVG_CSS, entryClasses } from "../draw/entry.js";
 import { round } from "../draw/geometry.js";
 import { textWidth } from "../draw/labels.js";
@@ -24,8 +25,6 @@ const TYPICAL_WIDTH = 0.91;
 /** Matches where a line may break within Chinese or Japanese text, which is never before closing punctuation. */
 const BETWEEN_IDEOGRAPHS =
   /(?<=[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}、。，：；！？])(?![\p{Po}\p{Pe}\p{Pf}\p{M}ー])/u;
-/** Matches text whose first letter belongs to a script that runs from right to left. */
-const RIGHT_TO_LEFT = /^\P{L}*[\p{sc=Arabic}\p{sc=Hebrew}\p{sc=Syriac}\p{sc=Thaana}\p{sc=Nko}]/u;
 
 /** The style rules for groups whose classes are `entry` and a state. */
 export const ENTRY_RULES = rulesOf(ENTRY_SVG_CSS);
@@ -170,13 +169,13 @@ export function paragraph(sentence, x, top, face) {
   const lines = linesOf(sentence, face);
   const look = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})` };
   const hasChips = lines.flat().some(({ state }) => state);
-  const isRightToLeft = RIGHT_TO_LEFT.test(textOf(lines.flat()));
+  const isMirrored = isRightToLeft(textOf(lines.flat()));
 
   const shapes = lines.map((line, n) => {
     const key = `${top} ${n}`;
     const baseline = top + n * lineHeight + Math.round(size * 1.05);
     // resvg ignores SVG's `direction`, so an embedding sets it. Chips would need the line's visual order.
-    if (isRightToLeft)
+    if (isMirrored)
       return words(key, `\u202b${textOf(line)}\u202c`, x + face.width, baseline, size, {
         ...look,
         "text-anchor": "end",

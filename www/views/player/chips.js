@@ -49,6 +49,8 @@ const shapeStyles = css`
     border-radius: 0.28em;
     font-weight: 700;
     white-space: nowrap;
+    direction: ltr;
+    unicode-bidi: isolate;
   }
   .chip:not(.entry) {
     border: solid var(--edge);

@@ -4,7 +4,7 @@
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import { BaseElement, css, define, html, nothing } from "../../../ui/element.js";
-import { counted, sentencesOf } from "../../../ui/format.js";
+import { counted, directionOf, sentencesOf } from "../../../ui/format.js";
 import { withNames } from "../../../ui/names.js";
 import { base, controls } from "../../../ui/styles.js";
 import { chipStyles, withChips } from "../../../views/player/chips.js";
@@ -205,7 +205,7 @@ export class StepList extends BaseElement {
     const neutral = () => null;
 
     return html`
-      <button class="caption" dir="auto" title="Show and reword this step" @click=${() => this.choose("select", n)}>
+      <button class="caption" dir=${directionOf(caption)} title="Show and reword this step" @click=${() => this.choose("select", n)}>
         <b>${first ? withChips(first, neutral) : "No caption"}</b>
         <span class="dim">${withChips(rest.join(" "), neutral)}</span>
       </button>`;
@@ -228,7 +228,7 @@ export class StepList extends BaseElement {
     /** @param {KeyboardEvent} event */
     const keepOneLine = (event) => event.key === "Enter" && event.preventDefault();
 
-    return html`<textarea dir="auto" aria-label="Caption of step ${n + 1}" rows="3" maxlength=${MAX_CAPTION}
+    return html`<textarea dir=${directionOf(caption)} aria-label="Caption of step ${n + 1}" rows="3" maxlength=${MAX_CAPTION}
       .value=${live(isAsTyped ? typed.text : this.withNames(caption))}
       @input=${onInput} @keydown=${keepOneLine}></textarea>`;
   }

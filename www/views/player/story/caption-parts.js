@@ -1,5 +1,6 @@
 // Splits the story bar's text into a bold title and the plain lines around it.
 
+import { sentencesOf } from "../../../ui/format.js";
 import { plainText } from "../commands.js";
 
 /** @import { Content } from "./story-bar.js" */
@@ -10,17 +11,21 @@ import { plainText } from "../commands.js";
  */
 const MAX_UNSPLIT_LENGTH = 56;
 const MAX_LARGE_TITLE = 90;
-/** Splits a text into its first sentence and the rest. */
-const SENTENCE = /^(.+?[.?!…][”"]?)\s+(.+)$/s;
 /** Splits a text into its last sentence and what comes before it. */
 const LAST_SENTENCE = /^(.+[.!…][”"]?)\s+(.+)$/s;
 
+/**
+ * Returns a text's length in Latin characters. A Chinese or Japanese one is as wide as two.
+ * @param {string} text
+ */
+const lengthOf = (text) => text.length + (text.match(/[\u3000-\u9fff]/g)?.length ?? 0);
+
 /** @param {Pick<Content, "text" | "headline" | "tone">} content */
 export function captionParts({ text, headline, tone }) {
-  const [, first = text, rest = ""] =
-    (!headline && text.length > MAX_UNSPLIT_LENGTH && SENTENCE.exec(text)) || [];
+  const [first] = !headline && lengthOf(text) > MAX_UNSPLIT_LENGTH ? sentencesOf(text) : [text];
+  const rest = text.slice(first.length).trim();
   const title = headline || first;
-  const { length } = plainText(title);
+  const length = lengthOf(plainText(title));
 
   const lines = headline ? text : rest;
   const [above, below] = headline && !tone ? [lines, ""] : ["", lines];

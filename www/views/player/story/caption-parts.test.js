@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { steadyParts } from "./caption-parts.js";
+import { captionParts, steadyParts } from "./caption-parts.js";
 
 const ASKING = /** @type {any} */ ({ steps: [{}], answers: [{}] });
 
@@ -14,4 +14,9 @@ test.each([
 test("a puzzle's goal stays the title, above the result of the last move", () => {
   const parts = steadyParts({ ...ASKING, answers: [], text: "n1 is down.", headline: "Make n3 lead." });
   expect(parts).toMatchObject({ above: "", title: "Make n3 lead.", below: "n1 is down." });
+});
+
+test("a Chinese caption's first sentence is its title", () => {
+  const [title, below] = ["n5仍然认为自己是领导者。", "但是它只能联系到五台服务器中的两台，所以无法提交。"];
+  expect(captionParts({ text: title + below, headline: "", tone: "" })).toMatchObject({ title, below });
 });

@@ -3,7 +3,7 @@
 // story, so keyboard focus is preserved.
 
 import { addStyles, BaseElement, define, html, nothing, svg } from "../../../ui/element.js";
-import { counted } from "../../../ui/format.js";
+import { counted, directionOf } from "../../../ui/format.js";
 import { chosen } from "../../../ui/lists.js";
 import { named } from "../../../ui/names.js";
 import { delay, noteActivity } from "../../../ui/pending.js";
@@ -266,9 +266,11 @@ export class StoryBar extends BaseElement {
     const small = detail.length > 0 ? html` <small>${marked(detail)}</small>` : nothing;
     const asked = question ? html` <strong>${marked(question)}</strong>` : nothing;
     const lines = html`${before}${heading}${after}${asked}${small}`;
+    const direction = directionOf(content.text + plainText(content.headline));
 
     return html`
-      <p class="text" data-tone=${tone || nothing} ?data-past=${isPast}>${lines}<slot></slot></p>
+      <p class="text" dir=${direction} data-tone=${tone || nothing}
+        ?data-past=${isPast}>${lines}<slot></slot></p>
       ${more ?? nothing}`;
   }
 
@@ -325,7 +327,7 @@ export class StoryBar extends BaseElement {
       const label = out === undefined ? text : html`<s>${text}</s> <small>${out}</small>`;
       return html`
         <button class="answer" ?disabled=${out !== undefined} @click=${() => this.answer(n)}>
-          <kbd aria-hidden="true">${n + 1}</kbd><span>${label}</span>
+          <kbd aria-hidden="true">${n + 1}</kbd><span dir="auto">${label}</span>
         </button>
         ${more ?? nothing}`;
     });
