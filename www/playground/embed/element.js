@@ -25,7 +25,7 @@ const STYLES = `
     width: -webkit-fill-available;
     color: inherit;
     contain: style;
-    column-rule-color: Canvas; /* read by theme.js */
+    column-rule-color: var(--consensus-background, Canvas); /* read by theme.js */
   }
   /* The placeholder while the figure is loading. */
   slot {

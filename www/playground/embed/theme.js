@@ -1,6 +1,6 @@
 // Chooses a figure's colour theme. Unless the author sets one, it matches the host page's background.
 
-import { colourRules, contrast, sizeRules } from "../../ui/colour.js";
+import { colourRules, contrast, PALETTE, sizeRules } from "../../ui/colour.js";
 import { unsafeCSS } from "../../ui/element.js";
 
 /** @import { Theme } from "../../ui/colour.js" */
@@ -26,16 +26,19 @@ export function themeFor(element) {
 }
 
 /**
- * Returns the colour behind an element: the nearest opaque background, or else the browser's default.
+ * Returns the colour that a figure has to suit: the background that the author gave it, the nearest opaque one
+ * behind it, or else the browser's default.
  * @param {Element} element
  */
 function backgroundOf(element) {
-  for (let ancestor = parentOf(element); ancestor; ancestor = parentOf(ancestor)) {
+  const style = getComputedStyle(element);
+  const first = style.getPropertyValue("--consensus-background") ? null : parentOf(element);
+  for (let ancestor = first; ancestor; ancestor = parentOf(ancestor)) {
     const [red, green, blue, opacity] = channelsOf(getComputedStyle(ancestor).backgroundColor);
     if (opacity >= OPAQUE) return hexOf([red, green, blue]);
   }
-  // Set to the system colour `Canvas` in element.js.
-  return hexOf(channelsOf(getComputedStyle(element).columnRuleColor).slice(0, 3));
+  // Set in element.js, so that the browser resolves the author's colour or the system's.
+  return hexOf(channelsOf(style.columnRuleColor).slice(0, 3));
 }
 
 /**
@@ -70,6 +73,27 @@ function hexOf(channels) {
 }
 
 /**
+ * The neutral colours that follow the author's background and text colour. A value that uses an unset property is
+ * invalid, so the theme's colour applies instead.
+ */
+const AUTHORS = {
+  ground: "var(--consensus-background)",
+  raised: "var(--consensus-background)",
+  press: "color-mix(in srgb, var(--ink) 6%, var(--consensus-background))",
+  minority: "color-mix(in srgb, var(--ink) 7%, var(--consensus-background))",
+  line: "color-mix(in srgb, var(--ink) 16%, var(--consensus-background))",
+  ink: "var(--consensus-text)",
+  dim: "color-mix(in srgb, var(--consensus-text) 80%, var(--ground))",
+};
+
+/** @param {Theme} theme */
+function authorRules(theme) {
+  return Object.entries(AUTHORS)
+    .map(([name, value]) => `--own-${name}:${value};--${name}:var(--own-${name},${PALETTE[theme][name]});`)
+    .join("");
+}
+
+/**
  * Returns the stylesheet with a theme's colours and the font sizes.
  * @param {Theme} theme
  */
@@ -77,7 +101,8 @@ export function stylesFor(theme) {
   const known = sheets.get(theme);
   if (known) return known;
 
-  const sheet = unsafeCSS(`.figure{color-scheme:${theme};${colourRules(theme)}${sizeRules("small")}}`);
+  const colours = colourRules(theme) + authorRules(theme);
+  const sheet = unsafeCSS(`.figure{color-scheme:${theme};${colours}${sizeRules("small")}}`);
   sheets.set(theme, sheet);
   return sheet;
 }
