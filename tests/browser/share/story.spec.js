@@ -84,6 +84,8 @@ test("a run becomes a captioned figure on a static site that hosts the player it
     await figure.evaluate((element, step) => element.goToStep(step), step);
     await expect(figure.locator("playground-story")).toContainText(caption);
   }
+  await figure.evaluate((element) => element.removeAttribute("show"));
+  await settled(figure);
   await expect(figure.getByRole("link")).toHaveCount(0);
   expect(requests.filter((url) => !url.startsWith(site.origin))).toEqual([]);
   await page.goto("about:blank");

@@ -2,6 +2,7 @@
 // user writes.
 
 import { track } from "../../ui/pending.js";
+import { runInSnippet } from "./pasted-snippet.js";
 
 /** @import { Source } from "../../engine/engine.js" */
 /** @import { Page } from "../modes/types" */
@@ -38,11 +39,24 @@ export class TextOfRun {
     if (isOpen && line !== null) await page.player.playFrom(() => [["seekLine", [line]]]);
   }
 
-  /** Lets the user drop files anywhere on the page. */
+  /** Lets the user drop files and paste embed code anywhere on the page. */
   listen() {
     addEventListener("dragover", allow, { capture: true });
     addEventListener("drop", this.onDrop, { capture: true });
+    addEventListener("paste", this.onPaste, { capture: true });
   }
+
+  /** @param {ClipboardEvent} event */
+  onPaste = (event) => {
+    const run = runInSnippet(event.clipboardData?.getData("text/plain") ?? "");
+    const isInDialog = event.composedPath().some((target) => target instanceof HTMLDialogElement);
+    if (!run || isInDialog) return;
+
+    event.preventDefault();
+    event.stopPropagation();
+    const { page } = this;
+    page.reportErrors("link" in run ? page.openLink(run.link) : page.openText(run.text, false));
+  };
 
   /** @param {DragEvent} event */
   onDrop = (event) => {

@@ -164,7 +164,7 @@ export class Figure extends RunElement {
   connectedCallback() {
     super.connectedCallback();
     this.stopColours = onPageColours(() => themeFor(this.host) === this.colours || this.updateStyles());
-    this.stopProse = followProse(this.host, (doing) => this.reportErrors(doing));
+    this.stopProse = followProse(this.host);
     this.updateStyles();
     this.visibility.observe(this);
     this.edits.observe(this.host, { childList: true, characterData: true, subtree: true });
@@ -824,10 +824,11 @@ export class Figure extends RunElement {
     const canHeal = isOwnRun && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
     const heal = html`<button class="plain" slot="tools" aria-label="Heal the partition"
       @click=${() => this.act(["heal"])}>Heal</button>`;
+    const hasLink = parts.has("link") && this.playgroundLink.isPossible;
     const tools = html`
-      ${figureOrigin(this)} ${this.program?.renderLink() ?? nothing}
+      ${figureOrigin(this)} ${hasLink && this.program ? this.program.renderLink() : nothing}
       ${canHeal ? heal : nothing}
-      ${parts.has("link") ? this.playgroundLink.render() : nothing}`;
+      ${hasLink ? this.playgroundLink.render() : nothing}`;
 
     const band = { samples, steps: steps.list, now: steps.now, isAway: steps.isAway };
     return figureBar(this, bandContent(this, content), parts, tools, band);

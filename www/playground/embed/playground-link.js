@@ -8,6 +8,8 @@ import { playgroundAt } from "../../ui/urls.js";
 
 const LABEL = "Open in the playground";
 
+const isFramed = () => parent !== globalThis.self;
+
 export class PlaygroundLink {
   /** The run's link fragment, or an empty string if it has none. */
   fragment = "";
@@ -18,11 +20,32 @@ export class PlaygroundLink {
   }
 
   /**
-   * The npm package has no pages to link to, and an iframe with an opaque origin isn't allowed to open one.
+   * The npm package and the downloaded player have no pages to link to, and an iframe with an opaque origin isn't
+   * allowed to open one.
    */
   get isPossible() {
-    return !import.meta.env.IS_PACKAGE && !(globalThis.origin === "null" && parent !== globalThis.self);
+    const hasPages = !import.meta.env.IS_PACKAGE && !("isDownloaded" in this.figure.host.constructor);
+    return hasPages && !(globalThis.origin === "null" && isFramed());
   }
+
+  /**
+   * Follows a link from inside an iframe. Only trying shows whether the iframe may open a tab, and if it may not,
+   * the visitor gets the address instead.
+   * @param {MouseEvent} event
+   */
+  follow = (event) => {
+    if (!isFramed() || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    event.preventDefault();
+
+    const { href } = /** @type {HTMLAnchorElement} */ (event.currentTarget);
+    const tab = open(href, "_blank");
+    if (tab) tab.opener = null;
+    else
+      this.figure.notify(
+        `This page doesn't let its figures open a tab. Copy this address instead: ${href}`,
+        true,
+      );
+  };
 
   /** Makes the link open at the moment on screen. A run that is too long for a link has none. */
   async refresh() {
@@ -40,7 +63,7 @@ export class PlaygroundLink {
     const href = onSite(playgroundAt(`#${this.fragment}`));
     const refresh = () => this.refresh();
     return html`<a class="out" slot="out" href=${href} target="_blank" rel="noopener" aria-label=${LABEL}
-      title=${LABEL} @pointerenter=${refresh} @focus=${refresh}>
+      title=${LABEL} @pointerenter=${refresh} @focus=${refresh} @click=${this.follow}>
       <span>${LABEL}</span>
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M4 12l8-8M5.5 4H12v6.5"></path></svg>
     </a>`;

@@ -9,10 +9,9 @@ const MENTION = "[data-figure][data-highlight]";
 /**
  * Starts following the text that points at a figure.
  * @param {ConsensusPlayground} element
- * @param {(doing: Promise<unknown>) => unknown} reportErrors
  * @returns {() => void} a function that stops
  */
-export function followProse(element, reportErrors) {
+export function followProse(element) {
   const root = /** @type {Document | ShadowRoot} */ (element.getRootNode());
   const isOurs = (/** @type {Element} */ mention) =>
     element.id !== "" && mention.getAttribute("data-figure") === element.id;
@@ -26,7 +25,10 @@ export function followProse(element, reportErrors) {
 
     mentions[type.startsWith("pointer") ? "pointed" : "focused"] = type.endsWith("out") ? null : mention;
     const shown = mentions.pointed ?? mentions.focused;
-    reportErrors(element.highlight(shown?.getAttribute("data-highlight") ?? null));
+    // A typo is for the author to fix, so readers aren't told about it.
+    element
+      .highlight(shown?.getAttribute("data-highlight") ?? null)
+      .catch((error) => console.warn(`data-highlight: ${error.message}`, shown));
   };
 
   // A plain span can't get the focus, so neither a keyboard nor a finger could use it.

@@ -62,6 +62,7 @@ export class EmbedBox extends BaseElement {
     if (!embedding) return nothing;
     return html`
       ${isLocal(embedding.root) ? this.renderOwnSite(embedding) : this.renderSnippets(embedding)}
+      <p class="dim">To edit the figure later, paste its code anywhere in the playground.</p>
       <p class="said" role="status">${this.status}</p>`;
   }
 

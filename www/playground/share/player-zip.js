@@ -11,6 +11,9 @@ import { PLAYER_FOLDER } from "./snippets.js";
  */
 
 const LIST = "player-files.json";
+const ENTRY = "embed.js";
+/** Tells the figures that there is no playground next to them to link to. */
+const DOWNLOADED = '\ncustomElements.get("consensus-playground").isDownloaded = true;\n';
 
 /**
  * @param {string} root the URL of the playground's folder
@@ -27,7 +30,8 @@ export async function playerZip(root, playsPrograms) {
 
   const entries = await Promise.all(
     names.map(async (name) => {
-      const bytes = await (await fetchFile(root, name)).arrayBuffer();
+      const file = await (await fetchFile(root, name)).blob();
+      const bytes = await (name === ENTRY ? new Blob([file, DOWNLOADED]) : file).arrayBuffer();
       return [`${PLAYER_FOLDER}/${name}`, new Uint8Array(bytes)];
     }),
   );

@@ -107,14 +107,6 @@ const styles = css`
   }
 `;
 
-/**
- * Returns the URL that opens a program link in the editor. It's empty in the npm package, which has no pages.
- * @param {string} link
- */
-function editorAddress(link) {
-  return import.meta.env.IS_PACKAGE ? "" : onSite(writeAt(link));
-}
-
 export class FigureProgram {
   styles = styles;
   startHost = startProgramHost;
@@ -234,12 +226,11 @@ export class FigureProgram {
   }
 
   renderLink() {
-    const href = editorAddress(this.link);
-    if (!href) return nothing;
-
+    const href = onSite(writeAt(this.link));
     const refresh = () => this.refreshLink();
     return html`<a class="editor" slot="tools" href=${href} target="_blank" rel="noopener"
-      @pointerenter=${refresh} @focus=${refresh}>Open in the editor</a>`;
+      @pointerenter=${refresh} @focus=${refresh}
+      @click=${this.figure.playgroundLink.follow}>Open in the editor</a>`;
   }
 
   /** Renders what the figure shows until the program is running. */

@@ -1,4 +1,5 @@
 // Copies the links that a user sends to somebody else: a challenge for a friend, or the solution to a puzzle.
+// This module isn't loaded on demand, because WebKit forgets the user's click during an import, and then won't copy.
 
 import { copyText } from "../../../ui/copy.js";
 import { counted } from "../../../ui/format.js";

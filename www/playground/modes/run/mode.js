@@ -3,9 +3,9 @@
 
 import { courseProgress } from "../../../content/progress.js";
 import { lessonAfter, puzzleKeys, lesson as textOf } from "../../../content/scenarios.js";
-import { track } from "../../../ui/pending.js";
 import { move, toStep } from "../../../views/player/controls.js";
 import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js";
+import { challengeFriend, copySolution } from "./copy-links.js";
 
 /** @import { Source } from "../../../engine/engine.js" */
 /** @import { Move } from "../../../views/player/keys.js" */
@@ -16,8 +16,6 @@ import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js
 const TRIES_BEFORE_CHALLENGE = 3;
 /** The number of failed attempts after which a puzzle shows its hint. */
 const FAILURES_BEFORE_HINT = 2;
-
-const loadLinks = () => track(import("./copy-links.js"));
 
 export class RunMode {
   /**
@@ -201,8 +199,8 @@ export class RunMode {
     else if (kind === "cards") await modes.open("drop");
     else if (kind === "late") await modes.open(kind);
     else if (kind === "lesson") await lesson.pick(lessonAfter(player.info?.title ?? "").next?.key ?? "");
-    else if (kind === "challenge") await (await loadLinks()).challengeFriend(this.page, presenter.tries);
-    else if (kind === "hand-in") await (await loadLinks()).copySolution(this.page);
+    else if (kind === "challenge") await challengeFriend(this.page, presenter.tries);
+    else if (kind === "hand-in") await copySolution(this.page);
     else if (kind === "return" && this.returnPoint) await this.restore(this.returnPoint);
     else await presenter.goOn(kind);
 
