@@ -3,8 +3,8 @@
 /** @import { Frame, KeyEvent } from "../../../engine/types" */
 
 /**
- * Returns the `look` lines for a key event: the voters of an election that was won, the entry of a commit, and
- * otherwise the event's servers.
+ * Returns the `look` lines for a key event: the voters of an election that was won, the entry of a commit, the
+ * client that submits a command, and otherwise the event's servers.
  * @param {KeyEvent | import("./details.js").Detail} event
  * @param {Frame} frame the frame just after the event
  * @returns {string[]}
@@ -12,11 +12,22 @@
 export function looksAt(event, frame) {
   const voters = event.kind === "elected" ? lookAtVoters(frame) : "";
   const entry = event.kind === "committed" ? lookAtEntry(event, frame) : "";
-  if (voters || entry) return [voters || entry];
+  const client = event.kind === "action" ? lookAtClient(event, frame) : "";
+  if (voters || entry || client) return [voters || entry || client];
 
   // Highlighting every server would point at nothing.
   const isEveryone = event.servers.length === frame.nodes.length && frame.nodes.length > 1;
   return isEveryone ? [] : event.servers.map((server) => `look ${server}`);
+}
+
+/**
+ * @param {Pick<KeyEvent, "sentence">} action
+ * @param {Frame} frame
+ */
+function lookAtClient({ sentence }, { at, clients }) {
+  const named = sentence.find(({ kind }) => kind === "entry")?.text;
+  const client = clients.find(({ ops }) => ops.some(({ chip, invokedAt }) => chip === named && invokedAt === at));
+  return client ? `look ${client.name}` : "";
 }
 
 /** @param {Frame} frame */
