@@ -69,21 +69,21 @@ test("at a violation, Why? gives the whole chain, and the picture stays in its f
   await open(page, FIGURE_8);
   await proceed(page);
   await expect(goOn(page)).toHaveText("Skip to the damage");
-  await playUntil(page, caption(page), "n5 is leading without b=2.");
+  await playUntil(page, caption(page), "S5 is leading without b=2.");
   await page.getByRole("button", { name: "Why?" }).click();
   const sentences = box(page).getByRole("listitem");
   await expect(sentences).toHaveText([
-    /^\s*With the rule off, n1 commits entry 2 by counting copies.*The rule: /s,
+    /^\s*With the rule off, S1 commits entry 2 by counting copies.*The rule: /s,
     /b=2 is committed/,
-    /n5 becomes the leader for term 5 without b=2/,
+    /S5 becomes the leader for term 5 without b=2/,
   ]);
   const app = page.locator("consensus-app");
   await expect(app).toHaveAttribute("violated");
 
   await sentences.nth(1).getByRole("button").click();
-  await expect(caption(page)).not.toContainText("n5 is leading without b=2.");
+  await expect(caption(page)).not.toContainText("S5 is leading without b=2.");
   await box(page).getByRole("button", { name: "Back to the failure" }).click();
-  await expect(caption(page)).toContainText("n5 is leading without b=2.");
+  await expect(caption(page)).toContainText("S5 is leading without b=2.");
   await box(page).getByRole("button", { name: "Close" }).click();
   await expect(app).toHaveAttribute("violated");
 });

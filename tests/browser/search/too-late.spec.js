@@ -16,7 +16,7 @@ test("the curve shares the timeline's axis, the headline has the answer, and two
   await open(page, "#a-majority-is-not-enough-for-an-entry-of-an-older-term/10");
   await proceed(page);
   await expect(goOn(page)).toHaveText("Skip to the damage");
-  await playUntil(page, caption(page), "n5 is leading without b=2.");
+  await playUntil(page, caption(page), "S5 is leading without b=2.");
   await page.getByRole("button", { name: "When was it too late?" }).click();
   await playUntil(page, caption(page), ANSWER);
 

@@ -45,7 +45,7 @@ test("dragging across the picture draws a partition", async ({ page }) => {
 test("Figure 8 compares its logs in the grid", async ({ page }) => {
   await open(page, `${FIGURE_8}/6`);
   const grid = page.getByRole("table", { name: "Logs" });
-  await expect(grid.getByRole("row", { name: /^n5/ })).toContainText("c=3, term 3, uncommitted");
+  await expect(grid.getByRole("row", { name: /^S5/ })).toContainText("c=3, term 3, uncommitted");
   await expect(page.locator("playground-stage .log")).toHaveCount(0);
 
   await page.getByRole("button", { name: "Open in Sandbox" }).click();
