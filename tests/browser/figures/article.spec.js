@@ -2,11 +2,14 @@ import { violations } from "../support/axe.js";
 import { settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
-test("the example article's three figures play to their ends, and its prose points at one", async ({
-  page,
-}) => {
+test("the example article's figures play to their ends, and its prose points at one", async ({ page }) => {
   await page.goto("./article.html");
-  const endings = { crash: "n3 committed x=2", split: "x=2 survived.", "catch-up": "n3 is back" };
+  const endings = {
+    election: "S2 has a majority",
+    write: "the followers apply x=1 too",
+    split: "x=1 is discarded",
+    paxos: "x=A is chosen again",
+  };
   for (const [id, ending] of Object.entries(endings)) {
     const figure = page.locator(`#${id}`);
     await figure.evaluate(async (element) => {
@@ -16,6 +19,10 @@ test("the example article's three figures play to their ends, and its prose poin
     await expect(figure.locator("playground-story")).toContainText(ending);
   }
 
+  await expect(page.locator("#write td.value")).toHaveText(["x=1", "x=1", "x=1"]);
+  await expect(page.locator("#paxos playground-sequence")).toContainText("Promise");
+  await expect(page.locator("#election .figure")).toHaveCSS("background-color", "rgb(255, 252, 242)");
+  await expect(page.locator("#election .figure")).toHaveCSS("color", "rgb(43, 33, 24)");
   expect(await violations(page)).toEqual([]);
 
   const split = page.locator("#split");
