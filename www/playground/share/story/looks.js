@@ -26,7 +26,9 @@ export function looksAt(event, frame) {
  */
 function lookAtClient({ sentence }, { at, clients }) {
   const named = sentence.find(({ kind }) => kind === "entry")?.text;
-  const client = clients.find(({ ops }) => ops.some(({ chip, invokedAt }) => chip === named && invokedAt === at));
+  const client = clients.find(({ ops }) =>
+    ops.some(({ chip, invokedAt }) => chip === named && invokedAt === at),
+  );
   return client ? `look ${client.name}` : "";
 }
 
