@@ -357,8 +357,9 @@ test("one attribute embeds the sandbox", { tag: "@everyday" }, async ({ page }) 
 });
 
 test("a scrolled feed says when new events are out of view", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 800 });
   await writeOnBothSides(page);
+  await page.setViewportSize({ width: 390, height: 800 });
+  await settled(page);
   const feed = page.locator("playground-feed");
   const cue = button(page, "↑ New events");
   await feed.evaluate((element) => element.scrollTo({ top: element.scrollHeight }));

@@ -256,6 +256,7 @@ test("an assigned puzzle has no solution to show, and its attempt survives a rel
   await playUntil(page, bar(page).locator(".go"), "Copy the link to your solution");
   await settled(page);
   await page.reload();
+  await settled(page);
   await bar(page).getByRole("button", { name: "Back to the puzzle" }).click();
   await expect(bar(page)).toContainText("Your turn.");
 });
