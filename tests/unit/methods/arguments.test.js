@@ -14,7 +14,7 @@ const STORY = readFileSync(
   "utf8",
 );
 const MESSAGE = 23;
-const QUESTION = 24;
+const QUESTION = 26;
 const RULE = "learners-do-not-count";
 const TEXT = "consensus 1\nprotocol raft\n";
 

@@ -58,15 +58,43 @@ export function arrowsOn(routes, scene, labels = []) {
     if (isStationary) queues.set(path, ahead + 1);
 
     const length = Math.max(1, distance(path.a, path.b));
-    const first = Math.min(end / 2, JUST_SENT / length);
-    const last = message.isPast ? end - Math.min(end / 4, gapAtEnd(route, routes) / length) : end;
+    const [first, last] = rangeOf(route, routes);
     const gap = still ? STILL_BEHIND / length : WAITING_BEHIND;
     const reached = Math.max(first, first + progress(message, at, still) * (last - first) - ahead * gap);
 
-    const t = scene.isMoving ? reached : clearOf(labels, path, reached, [first, last], headOf(scene.plan));
+    const clear = scene.isMoving ? null : clearOf(labels, path, reached, [first, last], headOf(scene.plan));
+    const t = clear ?? reached;
     const head = pointAt(path, t);
     return { message, path, end, tone, emphasis, disc, t, head, hasHead: hasHead(route, scene) };
   });
+}
+
+/**
+ * Whether every arrowhead can stop somewhere that the labels leave free.
+ * @param {Route[]} routes
+ * @param {Scene} scene
+ * @param {Box[]} labels
+ */
+export function leavesRoomForHeads(routes, scene, labels) {
+  return routes.every((route) => {
+    const range = rangeOf(route, routes);
+    return (
+      !hasHead(route, scene) || clearOf(labels, route.path, range[0], range, headOf(scene.plan)) !== null
+    );
+  });
+}
+
+/**
+ * Returns the first and the last position that an arrowhead may have.
+ * @param {Route} route
+ * @param {Route[]} routes
+ * @returns {[number, number]}
+ */
+function rangeOf(route, routes) {
+  const { message, path, end } = route;
+  const length = Math.max(1, distance(path.a, path.b));
+  const last = message.isPast ? end - Math.min(end / 4, gapAtEnd(route, routes) / length) : end;
+  return [Math.min(end / 2, JUST_SENT / length), last];
 }
 
 /**
@@ -80,7 +108,8 @@ function gapAtEnd({ message: { from, to, lost } }, routes) {
 }
 
 /**
- * Returns the nearest position from `t` onwards, or else before it, at which no label covers an arrowhead.
+ * Returns the nearest position from `t` onwards, or else before it, at which no label covers an arrowhead. It's
+ * null if there is none.
  * @param {Box[]} labels
  * @param {Route["path"]} path
  * @param {number} t
@@ -97,7 +126,7 @@ function clearOf(labels, path, t, [first, last], size) {
   const step = NUDGE / Math.max(1, distance(path.a, path.b));
   for (let position = t; position <= last; position += step) if (isClear(position)) return position;
   for (let position = t; position >= first; position -= step) if (isClear(position)) return position;
-  return t;
+  return [last, first].find(isClear) ?? null;
 }
 
 /**

@@ -71,7 +71,7 @@ describe("with a leader on each side of a partition", () => {
     const { id } = scene.frame.messages.find(({ routine, reply, lost }) => routine && !reply && !lost);
     expect(labelsOf(shapes)).toEqual([]);
     for (const picked of [{ focus: `m${id}` }, { held: `m${id}` }])
-      expect(labelsOf(picture({ ...scene, ...picked }))).toContain("heartbeat");
+      expect(labelsOf(picture({ ...scene, ...picked }))).toContain("AppendEntries");
   });
 
   test("a server's accessible name says everything once", () => {
@@ -135,7 +135,7 @@ test("a step names the heartbeats that it sends, and counts down a timer that is
   const sent = stepUntil(({ at, messages }) =>
     messages.some((one) => one.routine && !one.reply && one.sentAt === at),
   );
-  expect(labelsOf(sent)).toContain("heartbeat");
+  expect(labelsOf(sent)).toContain("AppendEntries");
   expect(find(sent, "timeout")).toBeUndefined();
 
   const due = stepUntil((frame) => nextTimer(frame)?.timer.dueAt === frame.nextAt);

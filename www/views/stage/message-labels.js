@@ -5,6 +5,7 @@ import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
 import { withNames } from "../../ui/names.js";
 import { distance, overlap, pointAt, round, squareAround } from "../draw/geometry.js";
 import { boxAt, isFree, textWidth } from "../draw/labels.js";
+import { leavesRoomForHeads } from "./arrow-progress.js";
 import { chipOf } from "./cargo.js";
 import { entryHeight, entryShape, entryWidth } from "./entry-shape.js";
 import { showsCargo, wordingsOf } from "./message-text.js";
@@ -53,6 +54,11 @@ export function messageLabels(routes, scene, taken) {
     const isStopped = scene.still || broadcast[0].emphasis === "looked";
     const label = labelFor(broadcast, isStopped ? taken : plan.taken, scene);
     if (!label || taken.some((box) => overlap(box, label.box))) continue;
+
+    // An arrowhead in a still never moves on, so a label may not leave it without a free spot.
+    const boxes = [...labels, label].map(({ box }) => box);
+    if (scene.still && !leavesRoomForHeads(routes, scene, boxes)) continue;
+
     labels.push(label);
     taken.push(label.box);
   }

@@ -86,7 +86,7 @@ function lackParts({ fault }, size) {
  * @param {Scene} scene
  */
 function entryParts(node, size, scene) {
-  const room = Math.min(scene.plan.apart - SPACE, MAX_WIDTH * size);
+  const room = roomFor(node.name, size, scene);
   const held = entryOnRing(node, scene.frame);
   const lost = lastOf(node.lost?.cells ?? []);
 
@@ -108,6 +108,27 @@ function entryParts(node, size, scene) {
     x += w + GAP;
   }
   return { parts, w: x - GAP };
+}
+
+/**
+ * Returns the width that a server's log may take without touching another log or a client.
+ * @param {string} name
+ * @param {number} size the font size
+ * @param {Scene} scene
+ */
+function roomFor(name, size, { plan, frame }) {
+  const { x, y } = positionOf(plan, name);
+  const h = entryHeight(size);
+  const row = { x: 0, y: y + (plan.log?.y ?? 0) - h / 2, w: plan.width, h };
+
+  // A log at the stage's edge is pushed inwards, towards its neighbour.
+  const besideEdge = Math.min(x, plan.width - x) + plan.apart / 2;
+  const clients = frame.clients.filter((client) => plan.positions.has(client.name));
+  const besideClients = clients
+    .map((client) => boxOf(plan, client.name))
+    .filter((box) => overlap(box, row))
+    .map((box) => 2 * Math.max(box.x - x, x - box.x - box.w, plan.radius + SPACE));
+  return Math.min(Math.min(plan.apart, besideEdge, ...besideClients) - SPACE, MAX_WIDTH * size);
 }
 
 /**
