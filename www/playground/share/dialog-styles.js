@@ -24,7 +24,7 @@ export const formStyles = css`
     display: flex;
     flex-wrap: wrap;
     align-items: center;
-    gap: 6px 14px;
+    gap: 6px 10px;
     margin: 12px 0;
     font-size: var(--s1);
   }
@@ -39,6 +39,11 @@ export const formStyles = css`
     height: 16px;
     margin: 0;
     accent-color: var(--ink);
+  }
+  /* The sandbox's sizes have long labels, which would push this onto a second row. */
+  .options select:last-of-type {
+    width: 9.5em;
+    text-overflow: ellipsis;
   }
   .options label:last-of-type {
     margin-right: auto;
