@@ -209,6 +209,7 @@ const frame = css`
 
 const rows = css`
   table {
+    font-size: inherit; /* a host page without a doctype resets it */
     table-layout: fixed;
     border-collapse: separate;
     border-spacing: 0;
