@@ -5,7 +5,7 @@ import { PROTOCOLS } from "../../www/content/protocols.js";
 import { DirectEngine } from "../../www/engine/direct.js";
 import { freshCluster } from "../../www/playground/sandbox/fresh-cluster.js";
 import { Draft } from "../../www/playground/share/story/draft.js";
-import { isPlainStory, withoutStory } from "../../www/playground/share/story/script.js";
+import { isPlainStory, renamed, settingsOf, withoutStory } from "../../www/playground/share/story/script.js";
 import { storyMoments } from "../../www/views/pictures/story-moments.js";
 import { plainText } from "../../www/views/player/commands.js";
 import { MAX_STEPS, MIN_STEPS } from "../../www/views/player/story/key-steps.js";
@@ -267,4 +267,16 @@ test("a lesson has the same events without its story", () => {
     expect(toScriptEnd(lesson) - count, path).toBeLessThanOrEqual(1);
     expect(bare.lines(0, count), path).toEqual(lesson.lines(0, count));
   }
+});
+
+test("naming the servers changes neither a run's settings nor the moment that its link opens at", async () => {
+  const run = splitRun();
+  const shared = await renamed(engine, run.shared("Split", "n5 is cut off."), ["A", "B", "C", "D", "E"]);
+  expect(settingsOf(shared.text)).toBe(settingsOf(run.text()));
+
+  const opened = Run.fromLink(shared.here);
+  const { at, position } = run.frame();
+  expect(opened.info()).toMatchObject({ title: "Split", labels: ["A", "B", "C", "D", "E"] });
+  expect(opened.frame()).toMatchObject({ at, position, caption: { text: "n5 is cut off." } });
+  expect(Run.fromLink(shared.whole).info().openAt).toBeFalsy();
 });
