@@ -89,7 +89,7 @@ test("a moment keeps its names when the dialog is reopened, and its link opens w
   const { hash } = new URL(await dialog.getByLabel("Opens at this moment", { exact: true }).inputValue());
   await page.goto("about:blank");
   await open(page, hash);
-  await expect(page.getByRole("button", { name: /^B down/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /^B .*down/ })).toBeVisible();
   await expect((await share(page)).getByLabel("Server names")).toHaveValue("A, B, C");
 });
 

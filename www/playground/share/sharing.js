@@ -237,6 +237,7 @@ export class Sharing {
 
   close() {
     this.typing?.cancel();
+    if (this.hasNewNames) this.readNames();
     this.story?.close();
   }
 }
