@@ -8,7 +8,6 @@ import {
   goOn,
   open,
   proceed,
-  clock as single,
 } from "./support/cluster.js";
 import { playFor, playUntil, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
@@ -82,7 +81,7 @@ test("a new user can compare three protocols under the same failure and then ret
   await expect(page.getByLabel("Scenario").locator("option")).toHaveCount(LESSONS);
   await page.keyboard.press("Escape");
   await page.getByRole("button", { name: "Stop comparing" }).click();
-  await expect(single(page)).toBeVisible();
+  await expect(page.locator("playground-overview")).toBeVisible();
   await expect(page.locator("playground-story .go")).toBeFocused();
 });
 

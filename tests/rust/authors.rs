@@ -38,6 +38,7 @@ fn is_own(before: &str, word: &str) -> bool {
     let follows_number = before.ends_with(|c: char| c.is_ascii_digit());
     let is_value = ["==", "!="].contains(&last);
     follows_number
+        || before.starts_with("names ")
         || is_value
         || (is_data && (operation || before.contains(" cas ") || !before.ends_with(' ') || last.len() < 3))
         || word.len() > 60

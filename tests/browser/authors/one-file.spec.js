@@ -42,8 +42,8 @@ test("a lesson plays to the end and is marked as done in the course", async ({ b
   await expect.poll(() => loadedFonts(page)).toContain("Inter");
   await proceed(page);
   await playUntil(page, step(page), /^Step 2 /);
-  await page.getByLabel("Story step").selectOption({ index: 6 });
-  await expect(step(page)).toHaveText(/^Step 7 /);
+  await page.getByLabel("Story step").selectOption({ index: 5 });
+  await expect(step(page)).toHaveText(/^Step 6 /);
   await proceed(page);
   await playToOffer(page, "Next lesson");
   await page.getByRole("link", { name: "Leader election" }).click();

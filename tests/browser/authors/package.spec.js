@@ -287,7 +287,10 @@ test("smallest.html runs against the package once its import is changed", async 
   const guide = readFileSync(path.join(root, "docs", "library.md"), "utf8");
   const [, line] = /Change its import to `(.+?)`/.exec(guide);
   const html = readFileSync(path.join(root, "www", "smallest.html"), "utf8");
-  write({ "smallest/index.html": html.replace(/import \{ loadEngine \}.+/, line) });
+  write({
+    "smallest/index.html": html.replace(/import \{ loadEngine \}.+/, line),
+    "smallest/icon.svg": readFileSync(path.join(root, "www", "public", "icon.svg"), "utf8"),
+  });
 
   const built = run(process.execPath, [
     local("vite", "bin", "vite.js"),

@@ -223,6 +223,6 @@ test("printing shows each story as a strip of its steps, even if it is off scree
     await page.evaluate(() => dispatchEvent(new Event("afterprint")));
     return pictures;
   };
-  await expect.poll(print).toEqual([8, 8, 8, 1]);
+  await expect.poll(print).toEqual([7, 7, 7, 1]);
   await expect(page.locator(".print")).toHaveCount(0);
 });

@@ -67,7 +67,7 @@ test("the page explains why a cluster has no leader, and quotes the evidence ver
   await expect(caption(page)).toContainText(answer);
   await expect(caption(page)).toContainText(`${a} can't reach ${b} or ${c} (connection refused)`);
   await expect(page.locator('playground-stage [data-target="n1"]')).toContainText("a1a1a1a…");
-  await expect(page.locator(".names[translate]")).toContainText("a1a1a1a…"); // the timeline
+  await expect(page.locator("playground-overview")).toContainText("a1a1a1a…"); // the timeline
   await expect(lines(page).locator(".legend")).toContainText(`a1a1a1a… = ${a}`);
   const proof = lines(page).locator(".proof");
   await expect(proof).toContainText("1.log, line 4 02:00:10.000");

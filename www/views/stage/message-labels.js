@@ -1,4 +1,4 @@
-// Labels the messages. A label stands on its own route, just short of the middle, and the arrow runs through it. It
+// Labels the messages. A label sits on its own route, just short of the middle, and the arrow runs through it. It
 // has no other place: if that one is taken, the label is left out.
 
 import { knowsMessage, unseenClass } from "../../engine/point-of-view.js";
@@ -20,7 +20,7 @@ import { hasSpotlight } from "./spotlight.js";
 
 /** @typedef {{ route: Route, text: string, chip?: DrawnEntry, box: Box }} MessageLabel */
 
-/** How far along its route a label stands. At the middle, it would often be where two routes cross. */
+/** How far along its route a label sits. At the middle, it would often be where two routes cross. */
 const ALONG = 0.44;
 /** The space at each end of a label's text, and around its entry, in pixels. */
 const PADDING = { text: 6, entry: 2 };

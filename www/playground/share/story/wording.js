@@ -51,13 +51,13 @@ export class Captions {
     // A headline's details may refer to its title, so they never follow another sentence.
     const details = sentencesOf(plainText(body)).filter((detail) => !this.history.has(detail));
     const state = kind === "request" ? [] : [title]; // that title would only repeat the submission
-    const told = event && TOLD_BY_SENTENCE.includes(event.kind) ? [sentence, ...state] : [title, ...details];
-    const choices = isNews && !isAlone ? [told, [sentence]] : [[sentence], [sentence, title]];
+    const full = event && TOLD_BY_SENTENCE.includes(event.kind) ? [sentence, ...state] : [title, ...details];
+    const choices = isNews && !isAlone ? [full, [sentence]] : [[sentence], [sentence, title]];
 
     // Simultaneous faults may need a sentence each.
     const length = Math.max(MAX_SENTENCES, event?.kind === "action" ? sentencesOf(sentence).length : 0);
-    /** @param {string[]} texts */
-    const joined = (texts) => [...new Set(texts.flatMap(sentencesOf))].slice(0, length).join(" ");
+    /** @param {string[]} parts */
+    const joined = (parts) => [...new Set(parts.flatMap(sentencesOf))].slice(0, length).join(" ");
     const caption =
       choices.map(joined).find((choice) => !this.written.includes(choice)) ??
       `${sentence} The time is ${formatSeconds(at)}.`;

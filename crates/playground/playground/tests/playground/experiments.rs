@@ -274,7 +274,8 @@ fn every_experiment_opens_with_a_question_and_checks_each_later_caption() {
             lines.split(|line| *line == Line::Stop).filter(|step| !step.is_empty()).collect();
         assert!(steps.len() >= 3, "{file:?} needs a question, a key moment and an answer");
         for (index, step) in steps.into_iter().enumerate() {
-            let [before @ .., Line::Caption(caption)] = step else {
+            let looks = step.iter().rev().take_while(|line| matches!(line, Line::Look(_))).count();
+            let [before @ .., Line::Caption(caption)] = &step[..step.len() - looks] else {
                 panic!("{file:?}: a stop without a caption")
             };
             assert!(caption.split(' ').count() <= MAX_CAPTION_WORDS, "{caption}");
