@@ -2,7 +2,7 @@ import { caption, goOn, open, proceed } from "../support/cluster.js";
 import { playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
-const ANSWER = "It was too late here: n1 commits entry 2 by counting copies";
+const ANSWER = "It was too late here: S1 commits entry 2 by counting copies";
 
 /** Returns the horizontal position of an element's centre. */
 async function middleOf(mark) {
@@ -16,7 +16,7 @@ test("the curve shares the timeline's axis, the headline has the answer, and two
   await open(page, "#a-majority-is-not-enough-for-an-entry-of-an-older-term/10");
   await proceed(page);
   await expect(goOn(page)).toHaveText("Skip to the damage");
-  await playUntil(page, caption(page), "S5 is leading without b=2.");
+  await playUntil(page, caption(page), "b=2 is lost.");
   await page.getByRole("button", { name: "When was it too late?" }).click();
   await playUntil(page, caption(page), ANSWER);
 
@@ -37,7 +37,7 @@ test("the curve shares the timeline's axis, the headline has the answer, and two
   await expect(page.getByRole("slider", { name: /^Playhead/ })).toHaveAttribute("aria-valuetext", /^event /);
   await compare.click();
   await settled(page);
-  await expect(caption(page)).toContainText("n5 is elected without b=2 in A");
+  await expect(caption(page)).toContainText("S5 is elected without b=2 in A");
   await expect(page.locator("playground-lane-track .clock")).not.toHaveText("0 ms");
   await expect(futures).toHaveCount(0);
 

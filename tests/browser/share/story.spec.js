@@ -149,7 +149,8 @@ test("on a public address, two clicks put a stepped figure on the clipboard", as
   const dialog = await share(page, "Copy embed code");
   await expect(dialog).toContainText("Copied.");
   const snippet = await page.evaluate(() => navigator.clipboard.readText());
-  expect(snippet).toContain(`<iframe src="${site}embed.html#raft-a-partition-two-leaders`);
+  expect(snippet).toContain(`<iframe src="${site}embed.html?show=servers+logs+`);
+  expect(snippet).toContain("#raft-a-partition-two-leaders");
 
   await page.goto(/src="(.+?)"/.exec(snippet)[1]);
   await expect(page.locator("playground-figure")).toContainText("1 of 7");
