@@ -522,7 +522,7 @@ export type LogSegment = {
   /** True for a snapshot. */ snapshot: boolean,
   /** True if this server knows that the entries are committed. */ committed: boolean,
   /** True if these are the committed entries, whether or not this server knows that. */ chosen: boolean,
-  /** True if different entries are committed at these indexes. */ conflicts: boolean,
+  /** True if the entries can't be committed, because they conflict with those that are. */ conflicts: boolean,
 };
 
 /** The range of log indexes in a frame. */
@@ -563,7 +563,7 @@ export type MessageEntry = {
   /** The key that the command accesses. */ key?: string,
   /** The text on the entry's chip, such as `x=1`. */ chip: string,
   /** True if this is a committed entry, as for a [cell](super::CellView::chosen). */ chosen?: boolean,
-  /** True if a different entry is committed at this index. */ conflicts?: boolean,
+  /** True if the entry can't be committed, as for a [cell](super::CellView::conflicts). */ conflicts?: boolean,
 };
 
 /** A field of a message. */
@@ -574,7 +574,7 @@ export type MessageField = {
   /** The paper's figure, such as `Figure 2`, if it defines the message without this field. */ additionTo?: string,
 };
 
-/** A message in flight. */
+/** A message in flight, or one that a step looks back at. */
 export type MessageFrame = {
   /** The message's ID. */ id: number,
   /** The name of the message kind. */ kind: string,
