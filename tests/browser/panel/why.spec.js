@@ -69,7 +69,7 @@ test("at a violation, Why? gives the whole chain, and the picture stays in its f
   await open(page, FIGURE_8);
   await proceed(page);
   await expect(goOn(page)).toHaveText("Skip to the damage");
-  await playUntil(page, caption(page), "S5 is leading without b=2.");
+  await playUntil(page, caption(page), "b=2 is lost.");
   await page.getByRole("button", { name: "Why?" }).click();
   const sentences = box(page).getByRole("listitem");
   await expect(sentences).toHaveText([
@@ -81,9 +81,9 @@ test("at a violation, Why? gives the whole chain, and the picture stays in its f
   await expect(app).toHaveAttribute("violated");
 
   await sentences.nth(1).getByRole("button").click();
-  await expect(caption(page)).not.toContainText("S5 is leading without b=2.");
+  await expect(caption(page)).not.toContainText("b=2 is lost.");
   await box(page).getByRole("button", { name: "Back to the failure" }).click();
-  await expect(caption(page)).toContainText("S5 is leading without b=2.");
+  await expect(caption(page)).toContainText("b=2 is lost.");
   await box(page).getByRole("button", { name: "Close" }).click();
   await expect(app).toHaveAttribute("violated");
 });

@@ -23,7 +23,7 @@ test("the course resumes an unfinished lesson and marks finished ones", { tag: "
   await expect(step(page)).toHaveText(/^Step 3 /);
   await page.getByLabel("Story step").selectOption({ index: 6 });
   await expect(goOn(page)).toHaveText("Next lesson");
-  await expect(page).toHaveURL(/\/8$/);
+  await expect(page).toHaveURL(/\/7$/);
   await page.goBack();
   await expect(lesson).toHaveAccessibleDescription("done");
 });
