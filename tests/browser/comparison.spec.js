@@ -1,14 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { loadEngine } from "../../scripts/build/engine.mjs";
 import { violationsInAnyLight } from "./support/axe.js";
-import {
-  caption,
-  cluster,
-  compareProtocols,
-  goOn,
-  open,
-  proceed,
-} from "./support/cluster.js";
+import { caption, cluster, compareProtocols, goOn, open, proceed } from "./support/cluster.js";
 import { playFor, playUntil, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 

@@ -76,6 +76,7 @@ test("at a violation, Why? gives the whole chain, and the picture stays in its f
     /^\s*With the rule off, S1 commits entry 2 by counting copies.*The rule: /s,
     /b=2 is committed/,
     /S5 becomes the leader for term 5 without b=2/,
+    /S5 makes the other logs match its own/,
   ]);
   const app = page.locator("consensus-app");
   await expect(app).toHaveAttribute("violated");

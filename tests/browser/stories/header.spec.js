@@ -70,7 +70,9 @@ test("Write your own is in the header, and its Share dialog embeds the program",
   await settled(page);
   await (await openShare(page)).getByRole("button", { name: "Embed…" }).click();
   await page.getByText("Snippets that only work on this computer").click();
-  await expect(page.getByRole("textbox", { name: /iframe/ })).toHaveValue(/embed\.html\?show=[a-z+]+#program1=/);
+  await expect(page.getByRole("textbox", { name: /iframe/ })).toHaveValue(
+    /embed\.html\?show=[a-z+]+#program1=/,
+  );
   await expect(page.getByRole("textbox", { name: /element/ })).toHaveValue(/write\.html#program1=/);
 });
 
