@@ -161,6 +161,7 @@ export class Sharing {
 
   /** @param {string} caption of the selected step, or of the moment */
   reword(caption) {
+    if (this.hasNewNames) this.readNames();
     if (this.mode === "steps") this.draft?.reword(this.selected, caption);
     else this.sentence = caption;
     this.updateSoon();
@@ -168,6 +169,7 @@ export class Sharing {
 
   /** @param {number} index */
   select(index) {
+    if (this.hasNewNames) this.typing?.run(); // the caption's field shows the names, and accepts them
     this.selected = index;
     this.changed();
   }
