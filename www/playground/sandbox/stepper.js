@@ -8,7 +8,7 @@ import { changedNothing, withEventMarked } from "./step-event.js";
 /** @import { RunElement } from "../../views/run/run-element.js" */
 /** @import { FramedCard } from "./step-card.js" */
 
-/** The most cards that one skip passes over. */
+/** The maximum number of cards that can be skipped at once. */
 const MAX_SKIPPED = 200;
 
 export class Stepper {

@@ -151,7 +151,7 @@ function formsOf(route, scene) {
   return wordingsOf(route.message, scene).map(({ text: wording, entry }) => {
     const text = withNames(wording, scene.info);
     const chip = entry && chipOf(entry, scene);
-    // Of the values that promises report, the one with the highest ballot counts.
+    // A reported value shows its ballot, because the highest ballot wins.
     if (chip && route.message.family === "support") chip.text = `${chip.term}: ${chip.text}`;
 
     const textRoom = text ? textWidth(text, small) * BOLD + 2 * PADDING.text : PADDING.entry;

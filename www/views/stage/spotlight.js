@@ -33,8 +33,8 @@ export function hasSpotlight({ looks }) {
 }
 
 /**
- * Whether a step is about something other than this message. If it names no message, a server or a client stands
- * for the messages that it sent.
+ * Whether a step is about something other than this message. If it doesn't name a message, a server or a client
+ * stands for the messages that it sent.
  * @param {Pick<MessageFrame, "id" | "from">} message
  * @param {Pick<Frame, "looks">} frame
  */

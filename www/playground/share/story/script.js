@@ -47,7 +47,7 @@ export function settingsOf(text) {
 /**
  * Returns a printed scenario that gives its servers these names.
  * @param {string} text
- * @param {string[]} names none for the usual ones
+ * @param {string[]} names empty if the servers keep their usual names
  */
 export function withNamesLine(text, names) {
   const line = names.length > 0 ? `names ${names.join(" ")}\n` : "";

@@ -34,7 +34,7 @@ fn take_name(line: &mut Cursor<'_>) -> String {
 /// Returns the reason why a name can't follow the earlier ones, if there is one.
 fn problem_with(name: &str, earlier: &[String]) -> Option<String> {
     let is_client = name.strip_prefix('c').is_some_and(|number| number.parse::<u8>().is_ok());
-    // Captions keep saying `n1`, so a reader of the scenario couldn't tell which server was meant.
+    // Captions keep saying `n1`, so it would be unclear which server they meant.
     let number = name.strip_prefix('n').and_then(|number| number.parse::<usize>().ok());
     let is_other_server = number.is_some_and(|number| number != earlier.len() + 1);
 
