@@ -97,12 +97,13 @@ test("after an update, open tabs keep working and the new build works offline", 
   const earlier = await context.newPage();
   await expectEditor(earlier, host.address, "first");
   await expectLesson(earlier, `${host.address}?from=mail`, "first");
-  await earlier.close();
 
   await changeWorker(oldTab, async () => {
     host.folder = builds.second;
     await oldTab.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
   });
+  // Chromium may never start an update that is requested just after a tab has closed, so this comes afterwards.
+  await earlier.close();
   await host.close(); // unlike the browser's offline mode, this also cuts off the service worker
 
   const newTab = await context.newPage();
