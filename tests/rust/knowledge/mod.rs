@@ -12,6 +12,7 @@ mod truth;
 use paxos::Paxos;
 use paxos::multi::MultiPaxos;
 use protocol::{ClientId, Digest, MemberChange, NodeId, NodeSet, Op, OptionKind, Protocol, RuleId, Span};
+use protocols::AnyNode;
 use raft::Raft;
 use sim::{Action, Config, Disk, Link, Place, Sim, Target};
 use std::collections::{BTreeMap, BTreeSet};
@@ -275,7 +276,7 @@ fn play<P: Protocol>() {
         let config = settings::<P>(&mut random);
         let servers = config.servers;
         let mut truth = Truth::of(config.servers);
-        let mut sim = Sim::<P>::new(config);
+        let mut sim = Sim::<AnyNode>::with_spec(P::SPEC, config);
         while sim.position() < 4_000 && sim.step(&mut truth) {
             if random.below(40) == 0 {
                 // An action that is impossible now is skipped.

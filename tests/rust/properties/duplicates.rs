@@ -9,19 +9,15 @@
 
 use super::cases;
 use paxos::Paxos;
-use paxos::multi::MultiPaxos;
 use proptest::prelude::*;
 use protocol::{
-    Channel, Effects, Fact, Firing, Input, Message as _, NodeId, Observer, Output, Protocol, Setup, Status,
-    Time,
+    Effects, Fact, Firing, Input, Message as _, NodeId, Observer, Output, Protocol, Setup, Status, Time,
 };
-use protocols::PROTOCOLS;
-use raft::Raft;
+use protocols::{AnyNode, PROTOCOLS};
 use scenario::{Line, parse};
 use sim::{Addr, Body, Event, Fate, Flight, Sim, Watch};
 use std::collections::BTreeMap;
 use tests::stories::{Story, stories};
-use zab::Zab;
 
 /// How many earlier messages are redelivered each time a server handles one.
 const LATE: usize = 10;
@@ -63,7 +59,8 @@ impl<P: Protocol> Twice<P> {
         let Handled { from, message, is_taken } = &self.handled[&to][place];
         let machine = &sim.machines()[to.slot()];
         let Some(before) = &machine.core else { return false };
-        let now = if P::has_own_clocks(&self.setup) { machine.clock_at(sim.now()) } else { sim.now() };
+        let has_own_clocks = P::foundation(sim.spec(), &self.setup).has_own_clocks;
+        let now = if has_own_clocks { machine.clock_at(sim.now()) } else { sim.now() };
         let mut outputs = Vec::new();
         let mut writes = machine.issued();
         let mut nobody = ();
@@ -117,8 +114,8 @@ impl<P: Protocol> Watch<P> for Twice<P> {
         // Skip late duplicates if the server has no leader, because an old message may legitimately give it
         // one. Skip them for FIFO channels too, which never deliver out of order.
         let status = sim.machines()[to.slot()].core.as_deref().map(Protocol::status).unwrap_or_default();
-        let has_leader = status.leader.is_some() || P::SPEC.key == Paxos::SPEC.key;
-        if has_leader && !matches!(P::SPEC.channel, Channel::Fifo) {
+        let has_leader = status.leader.is_some() || sim.spec().key == Paxos::SPEC.key;
+        if has_leader && !sim.spec().is_fifo() {
             for place in last.saturating_sub(LATE)..last {
                 self.hand(sim, to, place, true);
             }
@@ -130,15 +127,16 @@ impl<P: Protocol> Watch<P> for Twice<P> {
 }
 
 /// Plays a scenario and returns the changes caused by duplicates.
-fn play<P: Protocol>(story: &Story) -> Vec<String> {
+fn play(story: &Story) -> Vec<String> {
     let scenario = parse(&story.text, &PROTOCOLS).unwrap_or_else(|error| panic!("{error}\n{}", story.text));
-    let mut twice = Twice::<P> {
+    let mut twice = Twice::<AnyNode> {
         setup: scenario.config.setup(),
         handled: BTreeMap::new(),
         busy: None,
         changes: Vec::new(),
     };
-    let mut sim = Sim::<P>::new(scenario.config);
+    let spec = PROTOCOLS.spec(story.protocol).expect("a protocol in the registry");
+    let mut sim = Sim::with_spec(spec, scenario.config);
     sim.step(&mut twice);
     for line in scenario.lines {
         match line {
@@ -160,12 +158,7 @@ proptest! {
 
     #[test]
     fn a_duplicate_message_changes_nothing(story in stories(60)) {
-        let changes = match story.protocol {
-            "raft" => play::<Raft>(&story),
-            "paxos" => play::<Paxos>(&story),
-            "multi-paxos" => play::<MultiPaxos>(&story),
-            _ => play::<Zab>(&story),
-        };
+        let changes = play(&story);
         prop_assert_eq!(changes.first(), None, "{}", story.text);
     }
 }

@@ -3,7 +3,7 @@
 
 use paxos::multi::MultiPaxos;
 use protocol::{Fact, Firing, Index, NodeId, Observer, Protocol};
-use protocols::PROTOCOLS;
+use protocols::{AnyNode, PROTOCOLS};
 use raft::Raft;
 use scenario::{Line, parse};
 use sim::{Sim, Watch};
@@ -63,7 +63,7 @@ impl<P: Protocol> Watch<P> for Applied {}
 fn applied<P: Protocol>(commands: u32) -> usize {
     let text = story(P::SPEC.key, commands, false, "");
     let scenario = parse(&text, &PROTOCOLS).unwrap_or_else(|error| panic!("{error}"));
-    let mut sim = Sim::<P>::new(scenario.config);
+    let mut sim = Sim::<AnyNode>::with_spec(P::SPEC, scenario.config);
     let mut applied = Applied(0);
     sim.step(&mut applied);
     for line in scenario.lines {

@@ -4,8 +4,8 @@
 use super::cases;
 use paxos::multi::MultiPaxos;
 use proptest::prelude::*;
-use protocol::{Fact, Firing, NodeId, Observer, Protocol};
-use protocols::PROTOCOLS;
+use protocol::{Fact, Firing, NodeId, Observer, Protocol, ProtocolSpec};
+use protocols::{AnyNode, PROTOCOLS};
 use raft::Raft;
 use scenario::{Line, Scenario, parse};
 use sim::{Sim, Watch};
@@ -25,8 +25,8 @@ impl Observer for Listener {
 impl<P: Protocol> Watch<P> for Listener {}
 
 /// Returns the simulator's full state at the end of a scenario.
-fn played<P: Protocol>(scenario: &Scenario, watch: &mut impl Watch<P>) -> String {
-    let mut sim = Sim::<P>::new(scenario.config.clone());
+fn played(protocol: &'static ProtocolSpec, scenario: &Scenario, watch: &mut impl Watch<AnyNode>) -> String {
+    let mut sim = Sim::<AnyNode>::with_spec(protocol, scenario.config.clone());
     for line in &scenario.lines {
         match line {
             Line::Act { action, .. } => _ = sim.act(action, watch),
@@ -42,7 +42,7 @@ fn played<P: Protocol>(scenario: &Scenario, watch: &mut impl Watch<P>) -> String
 }
 
 fn is_the_same<P: Protocol>(scenario: &Scenario) -> bool {
-    played::<P>(scenario, &mut ()) == played::<P>(scenario, &mut Listener)
+    played(P::SPEC, scenario, &mut ()) == played(P::SPEC, scenario, &mut Listener)
 }
 
 proptest! {

@@ -179,7 +179,7 @@ impl Checker {
         };
         let is_applied_write = |call: &usize| calls[*call].op.writes() && log_index(call).is_some();
         let mut writes: Vec<usize> = (0..calls.len()).filter(is_applied_write).collect();
-        writes.sort_by_key(log_index);
+        protocol::sort_by_key(&mut writes, log_index);
         is_witness(suspect.value.clone(), calls, &writes)
     }
 
@@ -188,7 +188,7 @@ impl Checker {
         let on_key = self.clients.on_key(&suspect.key).filter(|(_, from)| from.tick > suspect.since);
         let mut operations: Vec<(Request, Invocation)> =
             on_key.map(|(request, from)| (request.clone(), from)).collect();
-        operations.sort_by_key(|(_, from)| from.tick);
+        protocol::sort_by_key(&mut operations, |(_, from)| from.tick);
         let calls = operations.iter().map(|(request, from)| request.call(*from)).collect();
         (operations, calls)
     }

@@ -179,6 +179,11 @@ impl Checker {
         }
     }
 
+    /// The description of the protocol that is being checked.
+    pub fn spec(&self) -> &'static ProtocolSpec {
+        self.spec
+    }
+
     /// Adapts the checker to an engine version, so that old links keep their verdicts.
     #[must_use]
     pub fn of_engine(self, engine: u16) -> Checker {
@@ -265,25 +270,29 @@ impl Checker {
     ) {
         if let Some(key) = self.newly_violated(invariant, node, other) {
             let (text, witnesses) = describe(self);
-            let Moment { position, at } = self.now;
-
-            let witnesses = witnesses.map(Into::into);
-            let severity = invariant.into();
-            let violation = Violation {
-                promise: key,
-                harm: severity,
-                position,
-                at,
-                node,
-                other,
-                text,
-                witnesses,
-                evidence,
-            };
-
-            let list = if self.is_hint(key) { &mut self.program.hints } else { &mut self.violations };
-            Arc::make_mut(list).push(violation);
+            self.add_violation(evidence, invariant, key, [node, other], text, witnesses.map(Into::into));
         }
+    }
+
+    /// The part of [`Checker::violate_with`] that needn't be compiled again for each caller.
+    #[cold]
+    #[inline(never)]
+    fn add_violation(
+        &mut self,
+        evidence: Evidence,
+        invariant: Invariant,
+        key: &'static str,
+        [node, other]: [NodeId; 2],
+        text: String,
+        witnesses: [Witness; 2],
+    ) {
+        let Moment { position, at } = self.now;
+        let harm = invariant.into();
+        let violation =
+            Violation { promise: key, harm, position, at, node, other, text, witnesses, evidence };
+
+        let list = if self.is_hint(key) { &mut self.program.hints } else { &mut self.violations };
+        Arc::make_mut(list).push(violation);
     }
 
     /// Returns the invariant's key if it is being checked and these servers haven't violated it before.

@@ -128,7 +128,7 @@ impl Meter {
         let mut lacks = false;
         for machine in sim.machines() {
             let Some(core) = &machine.core else { continue };
-            match P::spec().roles[usize::from(core.status().role)].kind {
+            match sim.spec().roles[usize::from(core.status().role)].kind {
                 RoleKind::Leading if self.reach.can_commit(machine.id) => return false,
                 RoleKind::Leading => lacks |= self.is_owed,
                 RoleKind::Seeking | RoleKind::Syncing => lacks |= self.reach.group.servers.has(machine.id),

@@ -335,7 +335,7 @@ fn term_of<P: Protocol>(sim: &Sim<P>, node: NodeId) -> Option<Term> {
 
 fn leads<P: Protocol>(sim: &Sim<P>, node: NodeId) -> bool {
     let core = sim.machines()[node.slot()].core.as_deref();
-    core.is_some_and(|core| P::spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading)
+    core.is_some_and(|core| sim.spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading)
 }
 
 /// Whether nothing is held or paused, and all clocks and links have their default settings.

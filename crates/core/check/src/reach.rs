@@ -94,7 +94,7 @@ fn leaders<P: Protocol>(sim: &Sim<P>, quorums: Quorums) -> NodeSet {
         return NodeSet::default();
     }
 
-    let leads = |core: &P| P::spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading;
+    let leads = |core: &P| sim.spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading;
     let leading = sim.machines().iter().filter(|machine| machine.core.as_deref().is_some_and(leads));
     NodeSet::of(leading.map(|machine| machine.id))
 }

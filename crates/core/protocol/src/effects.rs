@@ -51,6 +51,25 @@ pub enum Input<M> {
     Register(ClientId),
 }
 
+impl<M> Input<M> {
+    /// Converts the message, if this input is one.
+    #[inline]
+    pub fn map<N>(self, convert: impl FnOnce(M) -> N) -> Input<N> {
+        match self {
+            Input::Message { from, message } => Input::Message { from, message: convert(message) },
+            Input::Timer(timer) => Input::Timer(timer),
+            Input::Request(command) => Input::Request(command),
+            Input::Persisted(write) => Input::Persisted(write),
+            Input::Transfer(node) => Input::Transfer(node),
+            Input::ChannelOpened(node) => Input::ChannelOpened(node),
+            Input::ChannelClosed(node) => Input::ChannelClosed(node),
+            Input::TakeSnapshot => Input::TakeSnapshot,
+            Input::ChangeMembers(change) => Input::ChangeMembers(change),
+            Input::Register(client) => Input::Register(client),
+        }
+    }
+}
+
 /// A side effect that a node asks its driver to perform.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Output<M, D> {
@@ -135,6 +154,31 @@ fn push<T>(outputs: &mut Vec<T>, output: impl FnOnce() -> T) {
     outputs.extend(std::iter::once_with(output));
 }
 
+/// Converts one protocol's messages and writes to the types that another outlet expects.
+struct ConvertingOutlet<'a, M, D, F, G> {
+    outlet: &'a mut dyn Outlet<M, D>,
+    convert_message: F,
+    convert_delta: G,
+}
+
+impl<M, D, N, E, F: Fn(N) -> M, G: Fn(E) -> D> Outlet<N, E> for ConvertingOutlet<'_, M, D, F, G> {
+    fn send(&mut self, to: NodeId, message: N, after: WriteId) {
+        self.outlet.send(to, (self.convert_message)(message), after);
+    }
+    fn persist(&mut self, write: WriteId, delta: E) {
+        self.outlet.persist(write, (self.convert_delta)(delta));
+    }
+    fn set_timer(&mut self, timer: TimerId, least: Span, most: Span) {
+        self.outlet.set_timer(timer, least, most);
+    }
+    fn cancel_timer(&mut self, timer: TimerId) {
+        self.outlet.cancel_timer(timer);
+    }
+    fn answer(&mut self, client: ClientId, seq: u32, answer: Answer, version: u64, after: WriteId) {
+        self.outlet.answer(client, seq, answer, version, after);
+    }
+}
+
 /// An [`Observer`] without its constants, so that it can be a trait object and a protocol is only compiled once.
 trait DynObserver {
     fn rule(&mut self, node: NodeId, firing: Firing);
@@ -210,6 +254,26 @@ impl<'a, P: Protocol> Effects<'a, P> {
             wants_facts: O::FACTS,
             wants_checks,
         }
+    }
+
+    /// Calls `run` with the effects of a protocol that `P` stands for, converting what it sends and writes.
+    #[inline]
+    pub fn delegate<Q: Protocol, T>(
+        &mut self,
+        convert_message: impl Fn(Q::Message) -> P::Message,
+        convert_delta: impl Fn(DeltaOf<Q>) -> DeltaOf<P>,
+        run: impl FnOnce(&mut Effects<Q>) -> T,
+    ) -> T {
+        run(&mut Effects {
+            node: self.node,
+            off: self.off,
+            outlet: &mut ConvertingOutlet { outlet: self.outlet, convert_message, convert_delta },
+            last_write: self.last_write,
+            observer: self.observer,
+            wants_rules: self.wants_rules,
+            wants_facts: self.wants_facts,
+            wants_checks: self.wants_checks,
+        })
     }
 
     /// Sends a message immediately.

@@ -183,6 +183,7 @@ struct Schema {
     fields: &'static [FieldInfo],
     subject: usize,
     sentence: fn(&Packed, NodeId, Verdict) -> String,
+    #[cfg(not(target_family = "wasm"))]
     claims: fn(&Packed, NodeId, Verdict) -> Vec<Claim>,
 }
 
@@ -193,6 +194,7 @@ impl Schema {
                 fields: R::FIELDS,
                 subject: R::SUBJECT,
                 sentence: |packed, me, verdict| R::unpack(packed).sentence(me, verdict),
+                #[cfg(not(target_family = "wasm"))]
                 claims: |packed, me, verdict| R::unpack(packed).claims(me, verdict),
             }
         }
@@ -211,7 +213,8 @@ impl Firing {
         (self.schema.sentence)(&self.packed, me, self.verdict)
     }
 
-    /// Returns what [`Firing::sentence`] claims about the cluster. Only used by tests.
+    /// Returns what [`Firing::sentence`] claims about the cluster. Only tests use it, so the engines leave it out.
+    #[cfg(not(target_family = "wasm"))]
     pub fn claims(&self, me: NodeId) -> Vec<Claim> {
         (self.schema.claims)(&self.packed, me, self.verdict)
     }

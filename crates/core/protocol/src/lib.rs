@@ -46,6 +46,7 @@ mod preset;
 mod quorum;
 mod rename;
 mod rule;
+mod sort;
 mod spec;
 mod state_machine;
 mod table;
@@ -72,6 +73,7 @@ pub use preset::{JudgePresets, Misfit, Preset, PresetPart, preset_logs};
 pub use quorum::{Quorums, is_majority, majority, reached_by};
 pub use rename::{Names, Renaming};
 pub use rule::{Enabler, Grade, RuleId, RuleInfo, RuleKind, RuleSet, Shape, Verdict};
+pub use sort::sort_by_key;
 pub use spec::{
     Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, OptionInfo, OptionKind, Pace,
     PromiseInfo, ProtocolSpec, RoleInfo, RoleKind, TimerInfo,
@@ -194,16 +196,32 @@ pub trait Durable: Clone + Debug + Default + PartialEq + Hash {
     fn lost_from(&self) -> Option<Index> {
         self.damaged().iter().min().copied()
     }
-    /// Builds the disk that a preset describes. Only called if the protocol sets [`ProtocolSpec::presets`].
-    fn preset(_preset: &Preset, _log: Log) -> Self {
-        Self::default()
+    /// Erases the disk.
+    fn wipe(&mut self) {
+        *self = Self::default();
     }
+    /// Replaces the disk's contents with a preset's. Only called if the protocol sets [`ProtocolSpec::presets`].
+    fn load(&mut self, _preset: &Preset, _log: Log) {}
+}
+
+/// What a cluster needs to know about its protocol before any node has booted.
+#[derive(Clone, Debug)]
+pub struct Foundation<D> {
+    /// See [`Protocol::has_own_clocks`].
+    pub has_own_clocks: bool,
+    /// See [`Protocol::has_sessions`].
+    pub has_sessions: bool,
+    /// The disk of a server that has never run.
+    pub empty_disk: D,
 }
 
 /// A consensus protocol as a pure state machine. [`Protocol::start`] and [`Protocol::step`] run it, and the other
 /// members describe it.
 ///
 /// `Hash` must cover all of a node's state, because searches assume that nodes with equal hashes behave identically.
+///
+/// The registry forwards this trait, [`Message`] and [`Durable`] to the built-in protocols, so a new method also needs a
+/// line in `crates/playground/protocols/src/any.rs`.
 pub trait Protocol: Clone + Debug + Hash {
     /// Messages between servers.
     type Message: Message;
@@ -248,6 +266,16 @@ pub trait Protocol: Clone + Debug + Hash {
     /// Whether clients must register a session before their first command and include it in every request.
     fn has_sessions(_setup: &Setup) -> bool {
         false
+    }
+
+    /// Returns what a cluster needs before any node has booted. A protocol keeps this default. A type that stands
+    /// for several protocols overrides it, and selects one by `spec`.
+    fn foundation(_spec: &ProtocolSpec, setup: &Setup) -> Foundation<Self::Durable> {
+        Foundation {
+            has_own_clocks: Self::has_own_clocks(setup),
+            has_sessions: Self::has_sessions(setup),
+            empty_disk: Self::Durable::default(),
+        }
     }
 
     /// How to renumber the servers in a node, disk or message, for symmetry reduction. `None` if the

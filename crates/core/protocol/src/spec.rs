@@ -293,6 +293,12 @@ pub struct ProtocolSpec {
 }
 
 impl ProtocolSpec {
+    /// Whether servers are connected by FIFO channels.
+    #[inline]
+    pub fn is_fifo(&self) -> bool {
+        matches!(self.channel, Channel::Fifo)
+    }
+
     /// Defaults for a new protocol: the shared vocabulary, with every feature supported.
     pub const BLANK: ProtocolSpec = ProtocolSpec {
         key: "",

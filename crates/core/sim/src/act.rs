@@ -55,8 +55,8 @@ impl<P: Protocol> Sim<P> {
         match action {
             Action::Submit { client, to, op } => {
                 self.check_endpoint(Addr::Client(*client))?;
-                if matches!(op, Op::Sync { .. }) && !P::spec().no_sync.is_empty() {
-                    return refuse(P::spec().no_sync);
+                if matches!(op, Op::Sync { .. }) && !self.spec.no_sync.is_empty() {
+                    return refuse(self.spec.no_sync);
                 }
                 to.map_or(Ok(()), |to| self.node(to).map(drop))
             }
@@ -217,7 +217,7 @@ impl<P: Protocol> Sim<P> {
         if self.machines[node.slot()].is_up() {
             self.crash(node, watch);
         }
-        self.machines[node.slot()].disk = P::Durable::default();
+        self.machines[node.slot()].disk.wipe();
         self.machines[node.slot()].torn = None;
         watch.wiped(node);
     }
@@ -300,7 +300,7 @@ impl<P: Protocol> Sim<P> {
                 self.end_flight(slot, Fate::Delivered, watch);
                 self.recompute_last_due(from, to);
                 self.deliver(slot, watch);
-                if Self::FIFO {
+                if self.spec.is_fifo() {
                     // Later messages on the channel may have been waiting behind this one.
                     self.unpark();
                 }
@@ -371,7 +371,7 @@ impl<P: Protocol> Sim<P> {
     fn check_fire(&self, target: Target, timer: TimerId) -> ActResult {
         let node = self.running(target)?;
         let machine = &self.machines[node.slot()];
-        let name = P::spec().timers.get(usize::from(timer.0)).map_or("timer", |timer| timer.name);
+        let name = self.spec.timers.get(usize::from(timer.0)).map_or("timer", |timer| timer.name);
 
         if machine.paused {
             return refuse(format!("{node} is paused"));
@@ -384,8 +384,8 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn check_transfer(&self, from: Target, to: Target) -> ActResult {
-        if !P::spec().no_transfer.is_empty() {
-            return refuse(P::spec().no_transfer);
+        if !self.spec.no_transfer.is_empty() {
+            return refuse(self.spec.no_transfer);
         }
 
         let from = self.leading(from)?;
@@ -403,8 +403,8 @@ impl<P: Protocol> Sim<P> {
 
     /// Checks that the leader can be asked for a membership change, and resolves its targets.
     fn check_change(&self, change: &Change, at: Target) -> Result<MemberChange, Refusal> {
-        if !P::spec().no_members.is_empty() {
-            return refuse(P::spec().no_members);
+        if !self.spec.no_members.is_empty() {
+            return refuse(self.spec.no_members);
         }
 
         let at = self.leading(at)?;
@@ -471,8 +471,8 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn check_damage(&self, target: Target, index: Index) -> ActResult {
-        if !P::spec().no_damage.is_empty() {
-            return refuse(P::spec().no_damage);
+        if !self.spec.no_damage.is_empty() {
+            return refuse(self.spec.no_damage);
         }
 
         let node = self.node(target)?;
@@ -487,8 +487,8 @@ impl<P: Protocol> Sim<P> {
     }
 
     fn check_snapshot(&self, target: Target) -> ActResult {
-        if !P::spec().no_snapshot.is_empty() {
-            return refuse(P::spec().no_snapshot);
+        if !self.spec.no_snapshot.is_empty() {
+            return refuse(self.spec.no_snapshot);
         }
 
         let node = self.running(target)?;
@@ -531,7 +531,7 @@ impl<P: Protocol> Sim<P> {
 
     fn check_drop(&self, message: &MessageRef) -> ActResult {
         let flight = &self.flights[self.find(message)?];
-        if Self::is_fifo(flight.from, flight.to) {
+        if self.is_fifo(flight.from, flight.to) {
             return refuse("this channel keeps its order: it loses messages only when it is cut");
         }
         Ok(())
@@ -542,7 +542,7 @@ impl<P: Protocol> Sim<P> {
         if flight.doomed.is_some() {
             return refuse("that message is lost already");
         }
-        if Self::is_fifo(flight.from, flight.to) {
+        if self.is_fifo(flight.from, flight.to) {
             return refuse("this channel keeps its order: its messages can be neither doubled nor delayed");
         }
         Ok(())
@@ -572,12 +572,12 @@ impl<P: Protocol> Sim<P> {
         match usize::from(message.nth).checked_sub(1).and_then(|nth| flights.get(nth)) {
             Some((slot, _)) => Ok(*slot),
             None if flights.is_empty() => {
-                refuse(format!("no {} is in flight from {from} to {to}", message.kind.name(P::spec())))
+                refuse(format!("no {} is in flight from {from} to {to}", message.kind.name(self.spec)))
             }
             None => refuse(format!(
                 "only {} {} in flight from {from} to {to}, there is no #{}",
                 flights.len(),
-                message.kind.name(P::spec()),
+                message.kind.name(self.spec),
                 message.nth
             )),
         }

@@ -9,7 +9,7 @@
 use crate::queue::{Due, Ticket};
 use crate::watch::{Watch, What};
 use crate::{Addr, Flight, Loss, Sim};
-use protocol::{Channel, Input, NodeId, Protocol, Time};
+use protocol::{Input, NodeId, Protocol, Time};
 
 /// The state of every channel in the cluster. Empty unless the protocol uses FIFO channels.
 #[derive(Clone, Debug)]
@@ -53,29 +53,27 @@ impl Channels {
 }
 
 impl<P: Protocol> Sim<P> {
-    pub(crate) const FIFO: bool = matches!(P::SPEC.channel, Channel::Fifo);
-
     /// Whether two endpoints are connected by a FIFO channel. Client links never are.
-    pub(crate) fn is_fifo(from: Addr, to: Addr) -> bool {
-        Self::FIFO && matches!((from, to), (Addr::Server(_), Addr::Server(_)))
+    pub(crate) fn is_fifo(&self, from: Addr, to: Addr) -> bool {
+        self.spec.is_fifo() && matches!((from, to), (Addr::Server(_), Addr::Server(_)))
     }
 
     /// Whether a message between these endpoints needs a FIFO channel that is currently closed.
     pub(crate) fn is_channel_closed(&self, from: Addr, to: Addr) -> bool {
         let (Addr::Server(a), Addr::Server(b)) = (from, to) else { return false };
-        Self::FIFO && !self.channels.open[self.channels.pair(a, b)]
+        self.spec.is_fifo() && !self.channels.open[self.channels.pair(a, b)]
     }
 
     /// When the last message on a FIFO channel is due, or `None` if the link isn't FIFO.
     pub(crate) fn last_due(&mut self, from: Addr, to: Addr) -> Option<&mut Time> {
         let (Addr::Server(from), Addr::Server(to)) = (from, to) else { return None };
         let row = self.channels.row(from, to);
-        Self::FIFO.then(|| &mut self.channels.last_due[row])
+        self.spec.is_fifo().then(|| &mut self.channels.last_due[row])
     }
 
     /// Recomputes when a channel's last message is due, after messages were removed from it.
     pub(crate) fn recompute_last_due(&mut self, from: Addr, to: Addr) {
-        if !Self::is_fifo(from, to) {
+        if !self.is_fifo(from, to) {
             return;
         }
 
@@ -90,7 +88,7 @@ impl<P: Protocol> Sim<P> {
     /// Iterates over the in-flight messages that are ahead of `flight` on its FIFO channel.
     pub(crate) fn ahead_of(&self, flight: &Flight<P::Message>) -> impl Iterator<Item = &Flight<P::Message>> {
         let Flight { from, to, id, .. } = *flight;
-        let flights = Self::is_fifo(from, to).then(|| self.flights.iter().map(|(_, other)| other));
+        let flights = self.is_fifo(from, to).then(|| self.flights.iter().map(|(_, other)| other));
         flights
             .into_iter()
             .flatten()
@@ -99,7 +97,7 @@ impl<P: Protocol> Sim<P> {
 
     /// Makes a crashed server forget its open channels.
     pub(crate) fn forget_channels(&mut self, node: NodeId) {
-        if Self::FIFO {
+        if self.spec.is_fifo() {
             let row = node.slot() * self.channels.servers;
             self.channels.noticed[row..row + self.channels.servers].fill(false);
         }
@@ -108,7 +106,7 @@ impl<P: Protocol> Sim<P> {
     /// Updates the channels after a change to servers or links. Closes the broken ones and schedules the ends
     /// to notice each change one latency later.
     pub(crate) fn update_channels(&mut self) {
-        if !Self::FIFO {
+        if !self.spec.is_fifo() {
             return;
         }
 
@@ -193,7 +191,7 @@ impl<P: Protocol> Sim<P> {
     /// Discards the set-aside tickets that are due before the next event. Called just before the run
     /// advances.
     pub(crate) fn forget_notices(&mut self) {
-        if !Self::FIFO || self.channels.aside.is_empty() {
+        if !self.spec.is_fifo() || self.channels.aside.is_empty() {
             return;
         }
 

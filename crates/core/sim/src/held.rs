@@ -119,7 +119,7 @@ impl<P: Protocol> Sim<P> {
     /// Returns an index of the held messages, which is faster than calling [`Sim::is_held`] for each one.
     pub fn waiting(&self) -> Waiting<'_, P> {
         let mut held = Vec::new();
-        if Self::FIFO && !self.held_messages.is_empty() {
+        if self.spec.is_fifo() && !self.held_messages.is_empty() {
             let places = self.places().len();
             held = vec![u32::MAX; places * places];
             for (_, flight) in self.flights.iter().filter(|(_, flight)| self.is_matched_by_hold(flight)) {
@@ -163,7 +163,7 @@ impl<P: Protocol> Sim<P> {
         let mut rest = Vec::new();
         let mut both = held;
         if held.kind.is_none() && released.kind.is_some() {
-            let own = (0..P::spec().kinds.len()).filter_map(|kind| u8::try_from(kind).ok());
+            let own = (0..self.spec.kinds.len()).filter_map(|kind| u8::try_from(kind).ok());
             let kinds = own.map(Kind::Protocol).chain([Kind::Request, Kind::Reply]).map(Some);
             rest.extend(kinds.filter(|kind| *kind != released.kind).map(|kind| Filter { kind, ..both }));
             both.kind = released.kind;
@@ -219,7 +219,7 @@ impl<P: Protocol> Waiting<'_, P> {
     /// Whether a message has to wait. Equivalent to [`Sim::is_held`].
     pub fn has(&self, flight: &Flight<P::Message>) -> bool {
         let sim = self.sim;
-        if self.held.is_empty() || flight.doomed.is_some() || !Sim::<P>::is_fifo(flight.from, flight.to) {
+        if self.held.is_empty() || flight.doomed.is_some() || !sim.is_fifo(flight.from, flight.to) {
             return sim.is_held(flight);
         }
 

@@ -4,7 +4,9 @@
 //! and the clock remain.
 
 use crate::{Addr, Config, Disk, Earlier, Kind};
-use protocol::{Answer, ClientId, Durable, Message as _, NodeId, Protocol, Span, Time, TimerId, WriteId};
+use protocol::{
+    Answer, ClientId, Durable, Message as _, NodeId, Protocol, ProtocolSpec, Span, Time, TimerId, WriteId,
+};
 use std::collections::VecDeque;
 
 /// The reading of every clock at the start of a run. It is large so that clocks can be set back by any
@@ -72,7 +74,7 @@ pub struct Machine<P: Protocol> {
 }
 
 impl<P: Protocol> Machine<P> {
-    pub(crate) fn new(id: NodeId, disk: P::Durable, config: &Config) -> Machine<P> {
+    pub(crate) fn new(id: NodeId, disk: P::Durable, spec: &ProtocolSpec, config: &Config) -> Machine<P> {
         let clock_began =
             if Earlier::of(config.engine).clocks_begin_at_zero { Time(0) } else { INITIAL_CLOCK };
         Machine {
@@ -84,7 +86,7 @@ impl<P: Protocol> Machine<P> {
             rate: 1_000_000,
             clock_set: (Time(0), clock_began),
             clock_began,
-            timers: vec![Timer::default(); P::spec().timers.len()],
+            timers: vec![Timer::default(); spec.timers.len()],
             issued: WriteId(0),
             durable: WriteId(0),
             writes: VecDeque::new(),

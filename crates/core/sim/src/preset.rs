@@ -5,16 +5,20 @@
 
 use crate::machine::Machine;
 use crate::{Config, Sim, Watch};
-use protocol::{Durable, Fact, NodeId, Protocol, Term, preset_logs};
+use protocol::{Durable, Fact, NodeId, Protocol, ProtocolSpec, Term, preset_logs};
 
 /// Creates the cluster's machines with their initial disk contents.
-pub(crate) fn machines<P: Protocol>(config: &Config) -> Vec<Machine<P>> {
+pub(crate) fn machines<P: Protocol>(
+    spec: &ProtocolSpec,
+    config: &Config,
+    empty_disk: &P::Durable,
+) -> Vec<Machine<P>> {
     let mut machines: Vec<Machine<P>> =
-        (1..=config.servers).map(|n| Machine::new(NodeId(n), P::Durable::default(), config)).collect();
+        (1..=config.servers).map(|n| Machine::new(NodeId(n), empty_disk.clone(), spec, config)).collect();
 
     for (preset, log) in config.presets.iter().zip(preset_logs(&config.presets)) {
         if let Some(machine) = machines.get_mut(preset.node.slot()) {
-            machine.disk = P::Durable::preset(preset, log);
+            machine.disk.load(preset, log);
         }
     }
 

@@ -15,13 +15,15 @@ use crate::random::Random;
 use crate::watch::{Event, Watch, What};
 use crate::{Addr, Config, Earlier, Filter, Link};
 use protocol::{
-    ClientId, Effects, Input, NodeId, OutputOf, Protocol, RuleSet, Setup, Span, Time, TimerId, WriteId,
+    ClientId, Effects, Foundation, Input, NodeId, OutputOf, Protocol, ProtocolSpec, RuleSet, Setup, Span,
+    Time, TimerId, WriteId,
 };
 use std::sync::Arc;
 
 /// A simulated cluster at one point in time. Cloning it creates a checkpoint.
 #[derive(Clone, Debug)]
 pub struct Sim<P: Protocol> {
+    pub(crate) spec: &'static ProtocolSpec,
     pub(crate) config: Arc<Config>,
     pub(crate) setup: Arc<Setup>,
     pub(crate) earlier: Earlier,
@@ -57,7 +59,12 @@ pub struct Sim<P: Protocol> {
 
 impl<P: Protocol> Sim<P> {
     /// Creates a cluster. Its servers boot in the first event.
-    pub fn new(mut config: Config) -> Sim<P> {
+    pub fn new(config: Config) -> Sim<P> {
+        Sim::with_spec(P::spec(), config)
+    }
+
+    /// Like [`Sim::new`], for a type `P` that may stand for several protocols. `spec` selects one.
+    pub fn with_spec(spec: &'static ProtocolSpec, mut config: Config) -> Sim<P> {
         if P::IS_PROGRAM {
             // A program has no way to wait for a write, so a slow disk would break even a correct one.
             config.disk = crate::Disk::Sync;
@@ -67,10 +74,12 @@ impl<P: Protocol> Sim<P> {
         let clients = (1..=config.clients).map(|n| Addr::Client(ClientId(n)));
         let endpoints: Vec<Addr> = servers.chain(clients).collect();
         let setup = config.setup();
+        let Foundation { has_own_clocks, has_sessions, empty_disk } = P::foundation(spec, &setup);
 
         Sim {
-            has_own_clocks: P::has_own_clocks(&setup),
-            has_sessions: P::has_sessions(&setup),
+            spec,
+            has_own_clocks,
+            has_sessions,
             setup: Arc::new(setup),
             earlier: Earlier::of(config.engine),
             now: Time(0),
@@ -78,7 +87,7 @@ impl<P: Protocol> Sim<P> {
             events_now: 0,
             actions: 0,
             queue: Queue::default(),
-            machines: crate::preset::machines(&config),
+            machines: crate::preset::machines(spec, &config, &empty_disk),
             clients: (1..=config.clients).map(|n| Client::new(ClientId(n), config.auto_retry)).collect(),
             flights: Flights::default(),
             random: Random::new(config.seed, &endpoints),
@@ -87,7 +96,7 @@ impl<P: Protocol> Sim<P> {
             held_timers: Vec::new(),
             expiries: Vec::new(),
             crashes: Vec::new(),
-            channels: Channels::new(usize::from(config.servers), Self::FIFO),
+            channels: Channels::new(usize::from(config.servers), spec.is_fifo()),
             outputs: Vec::new(),
             config: Arc::new(config),
         }
@@ -111,6 +120,11 @@ impl<P: Protocol> Sim<P> {
     /// The number of events that have happened at exactly the current time.
     pub fn events_now(&self) -> u32 {
         self.events_now
+    }
+
+    /// The protocol's description.
+    pub fn spec(&self) -> &'static ProtocolSpec {
+        self.spec
     }
 
     /// The run's settings.
@@ -176,7 +190,7 @@ impl<P: Protocol> Sim<P> {
     ) -> Vec<(u32, &Flight<P::Message>)> {
         let mut flights: Vec<(u32, &Flight<P::Message>)> =
             self.flights.iter().filter(|(_, flight)| wanted(flight)).collect();
-        flights.sort_by_key(|(_, flight)| flight.id);
+        protocol::sort_by_key(&mut flights, |(_, flight)| flight.id);
         flights
     }
 

@@ -29,7 +29,7 @@ impl<P: Protocol> Sim<P> {
         let sent = self.random.send(at, &path.link);
 
         // A FIFO channel never duplicates messages, and only loses them when it breaks.
-        let fifo = Self::is_fifo(from, to);
+        let fifo = self.is_fifo(from, to);
         let is_lost = !fifo && sent.is_lost;
         let slot = self.launch(from, to, sent.latency, path.is_cut, is_lost);
         self.load(slot, body, covered, watch);

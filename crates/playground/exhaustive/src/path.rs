@@ -8,13 +8,13 @@ use protocol::{Answer, Digest, MemberChange, Protocol};
 use sim::{Addr, Body, Config, Flight, Kind};
 
 /// Returns the moves that perform these steps in order.
-pub(crate) fn moves<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Vec<Move> {
-    play(config, steps, route).moves
+pub(crate) fn moves<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Vec<Move> {
+    play::<P, R>(config, steps, route).moves
 }
 
-/// Performs these steps in a simulator.
-pub(crate) fn play<P: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Made<P> {
-    let mut path = Made { cluster: ByHand::<P>::new(config), moves: Vec::new() };
+/// Performs these steps in a simulator of `R`, which is `P` or a type that stands for it.
+pub(crate) fn play<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Made<R> {
+    let mut path = Made { cluster: ByHand::new(P::SPEC, config), moves: Vec::new() };
 
     for (position, step) in route.iter().enumerate() {
         let (node, step_input) = steps.cause(*step);

@@ -18,8 +18,11 @@ use protocol::{Channel, Digest, NodeId, Protocol, TimerId};
 use sim::{Config, Disk};
 
 /// An exhaustive search that can be advanced in slices.
+///
+/// A counterexample is replayed and shrunk in a simulator of `R`. Naming a type that stands for several protocols saves
+/// compiling the simulator again for `P`.
 #[derive(Debug)]
-pub struct Exhaust<P: Protocol> {
+pub struct Exhaust<P: Protocol, R: Protocol = P> {
     config: Config,
     bounds: Bounds,
     invariant: Option<&'static str>,
@@ -43,7 +46,7 @@ pub struct Exhaust<P: Protocol> {
     first_violation: Option<(u32, &'static str)>,
     /// The first state that violates the target invariant, and that invariant.
     target_violation: Option<(u32, &'static str)>,
-    shrink: Option<Shrinking<P>>,
+    shrink: Option<Shrinking<R>>,
     found: Option<Counterexample>,
     /// True once the counterexample can't be shrunk any further.
     shrunk: bool,
@@ -52,12 +55,12 @@ pub struct Exhaust<P: Protocol> {
     there: State,
 }
 
-impl<P: Protocol> Exhaust<P> {
+impl<P: Protocol, R: Protocol> Exhaust<P, R> {
     /// Creates a search with the spec's settings, or with a default three-server cluster if it has none.
     ///
     /// # Errors
     /// Fails if the protocol or the settings need a feature that the search doesn't model.
-    pub fn new(spec: &SearchSpec, bounds: &Bounds) -> Result<Exhaust<P>, &'static str> {
+    pub fn new(spec: &SearchSpec, bounds: &Bounds) -> Result<Self, &'static str> {
         if P::SPEC.channel == Channel::Fifo {
             return Err(
                 "an exhaustive search needs independently delivered messages, but this protocol uses ordered \
@@ -80,7 +83,7 @@ impl<P: Protocol> Exhaust<P> {
         let checker_states = CheckerStates::new(&steps.names);
 
         let mut search = Exhaust {
-            invariant: spec.promise::<P>(),
+            invariant: spec.promise(P::SPEC),
             is_asked: spec.promise.is_some(),
             bounds: *bounds,
             steps,

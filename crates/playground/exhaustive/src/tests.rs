@@ -6,7 +6,7 @@ use crate::path;
 use crate::server::Server;
 use crate::steps::{Envelope, Kind, StepInput, Steps};
 use protocol::{Digest, Message as _, NodeId, Protocol, TimerId};
-use protocols as _; // reuses its compiled simulators instead of compiling them again
+use protocols::{AnyDisk, AnyNode};
 use raft::Raft;
 use rand_core::Rng;
 use rand_pcg::Lcg64Xsh32;
@@ -95,20 +95,20 @@ impl<P: Protocol> RandomWalk<P> {
 /// A message between servers: its sender, recipient, kind and content hash.
 type Sent = (Addr, Addr, u8, u64);
 
-fn agree<P: Protocol>(copies: Copies) {
+fn agree<P: Protocol>(copies: Copies, any_disk: fn(P::Durable) -> AnyDisk) {
     let bounds = Bounds { terms: 4, commands: 3, copies, ..Bounds::default() };
     let config = Config { clients: bounds.commands, ..Config::of(P::SPEC) };
     for run in 0..60 {
         let mut random = Random::new(5, run);
         let mut model = RandomWalk::<P>::new(&config, &bounds);
         (0..120).for_each(|_| model.go(&mut random, &bounds));
-        let cluster = path::play(&config, &model.steps, &model.route).cluster;
+        let cluster = path::play::<P, AnyNode>(&config, &model.steps, &model.route).cluster;
         for (machine, server) in cluster.sim().machines().iter().zip(&model.servers) {
             let server = model.steps.server(*server);
             let core = machine.core.as_deref().expect("it is up");
             assert_eq!(core.status(), server.core.status(), "run {run}, {}", server.id);
             assert_eq!(core.view(&machine.disk), server.core.view(&server.disk), "run {run}");
-            assert_eq!(machine.disk, server.disk, "run {run}, {}", server.id);
+            assert_eq!(machine.disk, any_disk(server.disk.clone()), "run {run}, {}", server.id);
             let running = (0u32..).zip(&machine.timers).filter(|(_, timer)| timer.due_at.is_some());
             assert_eq!(running.fold(0, |set, (timer, _)| set | 1 << timer), server.timers, "run {run}");
         }
@@ -144,14 +144,14 @@ fn agree<P: Protocol>(copies: Copies) {
 
 #[test]
 fn the_model_matches_the_simulator_without_duplication() {
-    agree::<Raft>(Copies::One);
-    agree::<paxos::Paxos>(Copies::One);
+    agree::<Raft>(Copies::One, AnyDisk::Raft);
+    agree::<paxos::Paxos>(Copies::One, AnyDisk::Paxos);
 }
 
 #[test]
 fn the_model_matches_the_simulator_with_duplication() {
-    agree::<Raft>(Copies::Many);
-    agree::<paxos::multi::MultiPaxos>(Copies::Many);
+    agree::<Raft>(Copies::Many, AnyDisk::Raft);
+    agree::<paxos::multi::MultiPaxos>(Copies::Many, AnyDisk::MultiPaxos);
 }
 
 #[test]

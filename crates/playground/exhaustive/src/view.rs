@@ -24,18 +24,18 @@ pub struct Exhaustible {
 }
 
 impl Exhaustible {
-    /// Returns the entry for protocol `P`.
-    pub const fn of<P: Protocol>() -> Exhaustible {
-        Exhaustible { spec: P::SPEC, sweep: sweep::<P> }
+    /// Returns the entry for protocol `P`. See [`Exhaust`] for `R`.
+    pub const fn of<P: Protocol, R: Protocol>() -> Exhaustible {
+        Exhaustible { spec: P::SPEC, sweep: sweep::<P, R> }
     }
 }
 
-fn sweep<P: Protocol>(
+fn sweep<P: Protocol, R: Protocol>(
     search: &SearchSpec,
     bounds: &Bounds,
     on_progress: &mut dyn FnMut(Extent),
 ) -> Result<(Extent, Option<Counterexample>), &'static str> {
-    let mut search = Exhaust::<P>::new(search, bounds)?;
+    let mut search = Exhaust::<P, R>::new(search, bounds)?;
     while search.advance(SLICE) {
         on_progress(search.extent());
     }

@@ -2,11 +2,11 @@
 
 use crate::moves::{MessageKey, Move};
 use crate::search::Counterexample;
-use crate::shape::{Clock, Setting};
+use crate::shape::Setting;
 use crate::shrink::Shrink;
 use crate::stage::Stage;
 use crate::trial::Hit;
-use protocol::Protocol;
+use protocol::{Protocol, ProtocolSpec};
 use sim::{Config, Sim};
 
 /// A cluster in manual mode: the clock is stopped, and nothing happens except the given moves.
@@ -15,8 +15,8 @@ pub struct ByHand<P: Protocol>(Stage<P>);
 
 impl<P: Protocol> ByHand<P> {
     /// Returns a cluster that has just booted.
-    pub fn new(config: &Config) -> ByHand<P> {
-        ByHand(Stage::new(config, Clock::Still, false))
+    pub fn new(protocol: &'static ProtocolSpec, config: &Config) -> ByHand<P> {
+        ByHand(Stage::new(&Setting::by_hand(protocol, config.clone()), false))
     }
 
     /// Makes a move. Returns false if it isn't possible.
@@ -44,8 +44,13 @@ pub struct Shrinking<P: Protocol> {
 
 impl<P: Protocol> Shrinking<P> {
     /// Starts shrinking a schedule that violates `invariant`.
-    pub fn new(config: Config, moves: Vec<Move>, invariant: &'static str) -> Shrinking<P> {
-        let hit = Hit { setting: Setting::by_hand(config), moves, invariant, aimed: true };
+    pub fn new(
+        protocol: &'static ProtocolSpec,
+        config: Config,
+        moves: Vec<Move>,
+        invariant: &'static str,
+    ) -> Shrinking<P> {
+        let hit = Hit { setting: Setting::by_hand(protocol, config), moves, invariant, aimed: true };
         Shrinking { shrink: Shrink::new(&hit, false), hit }
     }
 

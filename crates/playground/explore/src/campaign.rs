@@ -8,7 +8,7 @@ use crate::random::Random;
 use crate::replay::{Schedule, write_down};
 use crate::shape::{self, Fixed};
 use crate::walk::Walk;
-use protocol::{Fact, Index, NodeId, Protocol, Term};
+use protocol::{Fact, Index, NodeId, Protocol, ProtocolSpec, RuleSet, Term};
 use sim::Outcome;
 
 /// A situation that a campaign should reach sooner or later.
@@ -178,17 +178,29 @@ fn arrived_before(moves: &[Move], key: &MessageKey) -> bool {
 }
 
 /// Plays the runs numbered `from..to` for a seed, each with at least `events` events.
-pub fn campaign<P: Protocol>(seed: u64, from: u32, to: u32, events: u32) -> Tally {
-    let mut tally = Tally { rules: vec![[0; 2]; P::spec().rules.len()], ..Tally::default() };
+pub fn campaign<P: Protocol>(
+    protocol: &'static ProtocolSpec,
+    seed: u64,
+    from: u32,
+    to: u32,
+    events: u32,
+) -> Tally {
+    let mut tally = Tally { rules: vec![[0; 2]; protocol.rules.len()], ..Tally::default() };
     for run in from..to {
-        one_run::<P>(seed, run, events, &mut tally);
+        one_run::<P>(protocol, seed, run, events, &mut tally);
     }
     tally
 }
 
-fn one_run<P: Protocol>(seed: u64, run: u32, min_events: u32, tally: &mut Tally) {
+fn one_run<P: Protocol>(
+    protocol: &'static ProtocolSpec,
+    seed: u64,
+    run: u32,
+    min_events: u32,
+    tally: &mut Tally,
+) {
     let mut random = Random::new(seed, u64::from(run));
-    let setting = shape::draw::<P>(&Fixed::default(), &mut random);
+    let setting = shape::draw(&Fixed { protocol, off: RuleSet::default(), config: None }, &mut random);
     let mut walk = Walk::<P>::new(&setting, &mut random, true);
     let mut coverage = RunCoverage::default();
 

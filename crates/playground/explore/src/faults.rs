@@ -131,7 +131,7 @@ impl<P: Protocol> Walk<P> {
         }
 
         let kinds: Vec<u8> = (0..64).filter(|kind| self.late_kinds >> kind & 1 == 1).collect();
-        let any = u8::try_from(random.below(P::spec().kinds.len())).unwrap_or_default();
+        let any = u8::try_from(random.below(self.stage.sim.spec().kinds.len())).unwrap_or_default();
         let kind = *random.pick(&kinds).filter(|_| random.percent(80)).unwrap_or(&any);
 
         let all = self.servers(|_| true);

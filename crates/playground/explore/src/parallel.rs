@@ -3,7 +3,7 @@
 
 use crate::search::{Counterexample, Phase, Progress, Results, Search, SearchSpec, aim_of};
 use crate::trial::{Hit, Trial, Tried};
-use protocol::Protocol;
+use protocol::{Protocol, ProtocolSpec};
 use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::sync::mpsc;
@@ -11,12 +11,16 @@ use std::sync::mpsc;
 /// Searches on the given number of threads and shrinks the counterexample, calling `on_progress`
 /// periodically.
 pub fn search<P: Protocol>(
+    protocol: &'static ProtocolSpec,
     spec: &SearchSpec,
     threads: usize,
     on_progress: &mut dyn FnMut(Progress),
 ) -> (Progress, Option<Counterexample>) {
-    let results = if threads > 1 { parallel::<P>(spec, threads, on_progress) } else { Results::new(spec) };
-    let mut search = Search::<P>::of(spec, results);
+    // WebAssembly has no threads, so the engine leaves that code out.
+    let is_parallel = threads > 1 && !cfg!(target_family = "wasm");
+    let results =
+        if is_parallel { parallel::<P>(protocol, spec, threads, on_progress) } else { Results::new(spec) };
+    let mut search = Search::<P>::of(protocol, spec, results);
     while search.advance(SLICE) {
         on_progress(search.progress());
     }
@@ -27,11 +31,12 @@ pub fn search<P: Protocol>(
 const SLICE: u32 = 50_000;
 
 fn parallel<P: Protocol>(
+    protocol: &'static ProtocolSpec,
     spec: &SearchSpec,
     threads: usize,
     on_progress: &mut dyn FnMut(Progress),
 ) -> Results {
-    let aim = aim_of::<P>(spec);
+    let aim = aim_of(protocol, spec);
     let next = AtomicU32::new(spec.runs.start);
     let over = AtomicBool::new(false);
     let mut results = Results::new(spec);

@@ -46,7 +46,7 @@ pub(crate) fn replay<P: Protocol>(
     moves: &[Move],
     invariant: &str,
 ) -> (u32, Option<Broken>) {
-    let mut stage = Stage::<P>::new(&setting.config, setting.clock, false);
+    let mut stage = Stage::<P>::new(setting, false);
     let mut made = Vec::with_capacity(moves.len());
 
     for step in moves {
@@ -68,7 +68,7 @@ pub(crate) fn write_down<P: Protocol>(
     moves: &[Move],
     invariant: &str,
 ) -> Option<Schedule> {
-    let mut stage = Stage::<P>::new(&setting.config, setting.clock, false);
+    let mut stage = Stage::<P>::new(setting, false);
     let mut steps: Vec<Step> = Vec::new();
     if setting.clock == Clock::Held {
         steps.extend(holds().map(Step::Act));
@@ -95,6 +95,6 @@ pub(crate) fn write_down<P: Protocol>(
 
     // Shrinking can bring another violation forward, and a program's run is explained by its first.
     let wanted = stage.broken(Some(invariant))?;
-    let violation = if P::spec().is_program() { stage.broken(None)? } else { wanted }.clone();
+    let violation = if setting.protocol.is_program() { stage.broken(None)? } else { wanted }.clone();
     Some(Schedule { config: setting.config.clone(), steps, fork, violation })
 }

@@ -7,7 +7,7 @@ use crate::shape::Fixed;
 use crate::shrink::Shrink;
 use crate::trial::{Aim, Hit, Trial, Tried};
 use check::Severity;
-use protocol::{Protocol, RuleSet};
+use protocol::{Protocol, ProtocolSpec, RuleSet};
 use sim::Config;
 use std::ops::Range;
 
@@ -162,18 +162,18 @@ impl Results {
 
 /// Returns a spec's target: the invariant it names, or the one that the disabled rule protects. If clients
 /// couldn't notice a violation of that one, any violation that they could notice will do.
-pub(crate) fn aim_of<P: Protocol>(spec: &SearchSpec) -> Aim {
-    let is_inner = |key: &str| Severity::of(P::spec(), key).is_some_and(Severity::is_inner);
-    let invariant = spec.promise.or_else(|| spec.promise::<P>().filter(|key| !is_inner(key)));
-    Aim { fixed: Fixed { off: spec.off, config: spec.config.clone() }, invariant }
+pub(crate) fn aim_of(protocol: &'static ProtocolSpec, spec: &SearchSpec) -> Aim {
+    let is_inner = |key: &str| Severity::of(protocol, key).is_some_and(Severity::is_inner);
+    let invariant = spec.promise.or_else(|| spec.promise(protocol).filter(|key| !is_inner(key)));
+    Aim { fixed: Fixed { protocol, off: spec.off, config: spec.config.clone() }, invariant }
 }
 
 impl SearchSpec {
     /// Returns the invariant that the spec names. Failing that, returns the one protected by the disabled
     /// rule, provided that there is exactly one such rule and its invariant is checked.
-    pub fn promise<P: Protocol>(&self) -> Option<&'static str> {
-        let rules: Vec<_> = self.off.iter().map(|rule| P::spec().rule(rule).promise).collect();
-        let checked = |key: &&str| P::spec().promises.iter().any(|invariant| invariant.key == *key);
+    pub fn promise(&self, protocol: &ProtocolSpec) -> Option<&'static str> {
+        let rules: Vec<_> = self.off.iter().map(|rule| protocol.rule(rule).promise).collect();
+        let checked = |key: &&str| protocol.promises.iter().any(|invariant| invariant.key == *key);
         let of_rule = if let [invariant] = rules[..] { Some(invariant).filter(checked) } else { None };
         self.promise.or(of_rule)
     }
@@ -194,16 +194,16 @@ pub struct Search<P: Protocol> {
 }
 
 impl<P: Protocol> Search<P> {
-    /// Creates a search that hasn't started yet.
-    pub fn new(spec: &SearchSpec) -> Search<P> {
-        let aim = aim_of::<P>(spec);
+    /// Creates a search that hasn't started yet. `protocol` describes `P`, or one of the protocols that it stands for.
+    pub fn new(protocol: &'static ProtocolSpec, spec: &SearchSpec) -> Search<P> {
+        let aim = aim_of(protocol, spec);
         let results = Results::new(spec);
         Search { aim, seed: spec.seed, results, trial: None, shrink: None, shrinks: 0, shrunk: 0, best: None }
     }
 
     /// Creates a search that continues from results collected elsewhere.
-    pub(crate) fn of(spec: &SearchSpec, results: Results) -> Search<P> {
-        Search { results, ..Search::new(spec) }
+    pub(crate) fn of(protocol: &'static ProtocolSpec, spec: &SearchSpec, results: Results) -> Search<P> {
+        Search { results, ..Search::new(protocol, spec) }
     }
 
     /// Runs for about `events` events. Returns false once the search is over.

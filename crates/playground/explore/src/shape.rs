@@ -4,16 +4,16 @@
 //! the shape always meets the needs of the disabled rules.
 
 use crate::random::Random;
-use crate::stage::Stage;
-use protocol::{NodeId, NodeSet, OptionKind, Protocol, ProtocolSpec, RuleSet, Shape, Span};
+use protocol::{NodeId, NodeSet, OptionKind, ProtocolSpec, RuleSet, Shape, Span};
 use sim::{Config, Disk};
 
 /// Enough clients that a short schedule always has an idle one for its next command.
 const MAX_CLIENTS: u8 = 4;
 
 /// The settings that a search does not draw at random.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub(crate) struct Fixed {
+    pub(crate) protocol: &'static ProtocolSpec,
     /// The rules that are switched off.
     pub(crate) off: RuleSet,
     /// Fixed settings, if any were given.
@@ -36,6 +36,7 @@ pub(crate) enum Clock {
 /// A run's settings, and how time passes in it.
 #[derive(Clone, Debug)]
 pub(crate) struct Setting {
+    pub(crate) protocol: &'static ProtocolSpec,
     pub(crate) config: Config,
     pub(crate) clock: Clock,
     /// Bit sets of the message kinds that need to arrive late, and of those that need to arrive twice.
@@ -63,8 +64,9 @@ pub(crate) struct Setting {
 
 impl Setting {
     /// Returns settings for a manual run with no special needs.
-    pub(crate) fn by_hand(config: Config) -> Setting {
+    pub(crate) fn by_hand(protocol: &'static ProtocolSpec, config: Config) -> Setting {
         Setting {
+            protocol,
             config,
             clock: Clock::Still,
             late_kinds: 0,
@@ -83,8 +85,8 @@ impl Setting {
 }
 
 /// Draws a run's settings. They meet the needs of the disabled rules, and are otherwise random.
-pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
-    let spec = P::spec();
+pub(crate) fn draw(fixed: &Fixed, random: &mut Random) -> Setting {
+    let spec = fixed.protocol;
     let mut config = Config::of(spec);
     config.off = fixed.off;
 
@@ -120,13 +122,14 @@ pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
 
     // With ordered channels or slow disks, electing a leader takes many moves, so let the protocol run by
     // itself.
-    let running_chance = match (Stage::<P>::FIFO, slow) {
+    let running_chance = match (spec.is_fifo(), slow) {
         (true, _) if config.disk == Disk::Torn => 0, // nobody gets elected if every write needs a manual sync
         (true, _) => 75,
         (false, true) if late_kinds == 0 => 30,
         (false, _) => 0, // explicit moves are easier to read than waits
     };
-    let clock = match (Stage::<P>::FIFO, needs_clock) {
+    // Ordered channels take time to open and close, so their schedules need a clock.
+    let clock = match (spec.is_fifo(), needs_clock) {
         _ if random.percent(running_chance) => Clock::Running,
         (false, false) => Clock::Still,
         _ => Clock::Held,
@@ -137,6 +140,7 @@ pub(crate) fn draw<P: Protocol>(fixed: &Fixed, random: &mut Random) -> Setting {
     }
 
     let mut setting = Setting {
+        protocol: spec,
         clock,
         late_kinds,
         duplicated_kinds: kinds(|shape| shape.twice),

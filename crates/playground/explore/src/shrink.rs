@@ -11,7 +11,6 @@
 use crate::moves::{MessageHold, Move, Names};
 use crate::replay::{Broken, replay};
 use crate::shape::{Clock, Setting};
-use crate::stage::Stage;
 use crate::tidy;
 use crate::trial::Hit;
 use protocol::{ClientId, MemberChange, NodeId, NodeSet, Protocol, Span};
@@ -119,7 +118,8 @@ impl<P: Protocol> Shrink<P> {
         let servers = usize::from(setting.config.servers);
         self.pass = Pass::Servers { slot: slot + 1 };
         // Presets and quorum sizes are only consistent for the cluster size they were written for.
-        let is_sized = !setting.config.presets.is_empty() || setting.config.quorums(P::spec()).is_flexible();
+        let is_sized =
+            !setting.config.presets.is_empty() || setting.config.quorums(setting.protocol).is_flexible();
         if self.keeps_settings || slot >= servers || servers <= 2 || is_sized {
             self.pass = Pass::Settings { position: 0 };
             return 0;
@@ -148,16 +148,16 @@ impl<P: Protocol> Shrink<P> {
     fn try_setting(&mut self, position: usize) -> u32 {
         let mut setting = self.best.setting.clone();
         self.pass = Pass::Settings { position: position + 1 };
-        let options = P::spec().options;
-        let usual = Config::of(P::spec());
+        let options = setting.protocol.options;
+        let usual = Config::of(setting.protocol);
 
         // The positions after the last option stand for the disk, the clock or the seed, and the clients'
         // retries.
         match position.checked_sub(options.len()) {
-            Some(1) if !Stage::<P>::FIFO => setting.clock = Clock::Still,
+            Some(1) if !setting.protocol.is_fifo() => setting.clock = Clock::Still,
             None | Some(..=2) if self.keeps_settings => return 0,
             // Resetting one quorum size could make the run unsafe even with every rule on.
-            None if P::spec().is_quorum_option(options[position].key) => return 0,
+            None if setting.protocol.is_quorum_option(options[position].key) => return 0,
             None => setting.config.options[position] = options[position].default,
             Some(0) => setting.config.disk = Disk::Sync,
             Some(1) => setting.config.seed = 1,

@@ -2,10 +2,10 @@
 //! that tracks which rules apply.
 
 use crate::moves::{self, MessageKey, Move};
-use crate::shape::Clock;
+use crate::shape::{Clock, Setting};
 use check::{Checker, Violation};
-use protocol::{Channel, Command, Fact, Firing, Index, NodeId, Observer, Protocol, Span, Term, Verdict};
-use sim::{Action, Config, Event, Fate, Filter, Flight, Operation, Sim, Watch};
+use protocol::{Command, Fact, Firing, Index, NodeId, Observer, Protocol, Span, Term, Verdict};
+use sim::{Action, Event, Fate, Filter, Flight, Operation, Sim, Watch};
 
 /// Watches a schedule and collects the signals that guide the search.
 #[derive(Clone, Debug)]
@@ -152,10 +152,11 @@ pub(crate) struct Stage<P: Protocol> {
 
 impl<P: Protocol> Stage<P> {
     /// Returns a cluster that has just booted.
-    pub(crate) fn new(config: &Config, clock: Clock, counts: bool) -> Stage<P> {
-        let rules = if counts { P::spec().rules.len() } else { 0 };
+    pub(crate) fn new(setting: &Setting, counts: bool) -> Stage<P> {
+        let Setting { protocol, ref config, clock, .. } = *setting;
+        let rules = if counts { protocol.rules.len() } else { 0 };
         let observer = StageObserver {
-            checker: Checker::new(P::spec(), config.servers)
+            checker: Checker::new(protocol, config.servers)
                 .of_engine(config.engine)
                 .with_liars(config.liars()),
             overridden: 0,
@@ -167,12 +168,12 @@ impl<P: Protocol> Stage<P> {
             votes: Vec::new(),
             significant: 0,
             notable: 0,
-            accepted: P::spec().slots.then(Vec::new),
+            accepted: protocol.slots.then(Vec::new),
             firings: vec![[0; 2]; rules],
             facts: Vec::new(),
         };
 
-        let mut stage = Stage { sim: Sim::new(config.clone()), observer, clock, fresh: 0 };
+        let mut stage = Stage { sim: Sim::with_spec(protocol, config.clone()), observer, clock, fresh: 0 };
         stage.sim.step(&mut stage.observer);
         if clock == Clock::Held {
             for action in holds() {
@@ -183,10 +184,6 @@ impl<P: Protocol> Stage<P> {
 
         stage
     }
-
-    /// True if the protocol uses ordered channels. They take time to open and close, so its schedules need a
-    /// clock.
-    pub(crate) const FIFO: bool = matches!(P::SPEC.channel, Channel::Fifo);
 
     /// Makes a move. Returns false, without changing anything, if it isn't possible.
     pub(crate) fn make(&mut self, step: &Move) -> bool {
@@ -274,7 +271,7 @@ impl<P: Protocol> Stage<P> {
     pub(crate) fn lacking(&self) -> u32 {
         let checker = &self.observer.checker;
         let of = self.sim.machines().len();
-        let holders = if P::spec().slots {
+        let holders = if self.sim.spec().slots {
             checker.chosen().last().map(|chosen| self.observer.holding(chosen.index, chosen.content))
         } else {
             checker.last_committed_on().map(|on| u32::try_from(on.bits()).unwrap_or(u32::MAX))

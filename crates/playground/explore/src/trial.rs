@@ -89,7 +89,7 @@ pub(crate) struct Trial<P: Protocol> {
 impl<P: Protocol> Trial<P> {
     pub(crate) fn new(aim: &Aim, seed: u64, run: u32) -> Trial<P> {
         let mut random = Random::new(seed, u64::from(run));
-        let setting = shape::draw::<P>(&aim.fixed, &mut random);
+        let setting = shape::draw(&aim.fixed, &mut random);
         let walk = Walk::new(&setting, &mut random, false);
         let tried = Tried { schedules: 1, ..Tried::default() };
         Trial {

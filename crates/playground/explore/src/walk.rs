@@ -59,9 +59,9 @@ pub(crate) struct Phase {
 
 impl<P: Protocol> Walk<P> {
     pub(crate) fn new(setting: &Setting, random: &mut Random, counts: bool) -> Walk<P> {
-        let mix = Mix::draw(random, setting, Stage::<P>::FIFO);
+        let mix = Mix::draw(random, setting, setting.protocol.is_fifo());
         Walk {
-            stage: Stage::new(&setting.config, setting.clock, counts),
+            stage: Stage::new(setting, counts),
             moves: Vec::new(),
             phase: Phase::default(),
             moves_left: mix.moves,
@@ -78,7 +78,7 @@ impl<P: Protocol> Walk<P> {
 
     /// Starts an alternative continuation from here, with a limit on its number of moves.
     pub(crate) fn fork(&self, setting: &Setting, random: &mut Random, limit: u32) -> Walk<P> {
-        let mix = Mix::draw(random, setting, Stage::<P>::FIFO);
+        let mix = Mix::draw(random, setting, setting.protocol.is_fifo());
         Walk { moves_left: mix.moves.min(limit), mix, phase: Phase::default(), ..self.clone() }
     }
 
@@ -94,7 +94,7 @@ impl<P: Protocol> Walk<P> {
             return true;
         }
 
-        if self.stage.sim.in_flight() > MAX_IN_FLIGHT && !Stage::<P>::FIFO {
+        if self.stage.sim.in_flight() > MAX_IN_FLIGHT && !self.stage.sim.spec().is_fifo() {
             self.lose_one();
         }
         self.step_by_hand(random);
@@ -216,7 +216,9 @@ impl<P: Protocol> Walk<P> {
 
     pub(crate) fn leads(&self, node: NodeId) -> bool {
         let core = self.stage.sim.machines()[node.slot()].core.as_deref();
-        core.is_some_and(|core| P::spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading)
+        core.is_some_and(|core| {
+            self.stage.sim.spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading
+        })
     }
 
     pub(crate) fn servers(&self, wanted: impl Fn(NodeId) -> bool) -> Vec<NodeId> {
@@ -420,7 +422,7 @@ impl<P: Protocol> Walk<P> {
     /// Picks a client's next operation, usually a write of a unique value.
     fn operation(&self, random: &mut Random) -> Op {
         let key = "x".into();
-        let syncs = P::spec().no_sync.is_empty();
+        let syncs = self.stage.sim.spec().no_sync.is_empty();
         if self.was_sync && self.needs_reads && random.percent(80) {
             return Op::Get { key }; // a sync is only useful before a read
         }
@@ -445,8 +447,9 @@ impl<P: Protocol> Walk<P> {
     fn submit(&mut self, random: &mut Random) -> Option<NodeId> {
         let mut candidates = self.servers(|node| self.is_up(node));
         // If any server can answer reads, a lagging one will show how stale they can be.
-        let behind =
-            self.servers(|node| self.needs_reads && P::spec().no_sync.is_empty() && self.is_behind(node));
+        let behind = self.servers(|node| {
+            self.needs_reads && self.stage.sim.spec().no_sync.is_empty() && self.is_behind(node)
+        });
         if !behind.is_empty() && random.percent(60) {
             candidates = behind;
         }

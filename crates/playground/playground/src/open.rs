@@ -13,18 +13,23 @@ use std::cell::Cell;
 /// A protocol that can be played.
 pub struct Playable {
     spec: &'static ProtocolSpec,
-    boot: fn(Config) -> Box<dyn Cluster>,
+    boot: fn(&'static ProtocolSpec, Config) -> Box<dyn Cluster>,
 }
 
 impl Playable {
     /// Returns the registry entry for protocol `P`.
     pub const fn of<P: Protocol + 'static>() -> Playable {
-        Playable { spec: P::SPEC, boot: |config| Box::new(Sim::<P>::new(config)) }
+        Playable::with_spec::<P>(P::SPEC)
+    }
+
+    /// Returns the registry entry for one of the protocols that the type `P` stands for.
+    pub const fn with_spec<P: Protocol + 'static>(spec: &'static ProtocolSpec) -> Playable {
+        Playable { spec, boot: |spec, config| Box::new(Sim::<P>::with_spec(spec, config)) }
     }
 
     /// Returns the registry entry for a protocol whose spec is only known at run time.
     pub fn loaded<P: Protocol + 'static>() -> Playable {
-        Playable { spec: P::spec(), ..Playable::of::<P>() }
+        Playable::with_spec::<P>(P::spec())
     }
 }
 
@@ -77,7 +82,7 @@ impl Protocols {
         let key = &scenario.protocol;
         let found = self.playable.iter().find(|protocol| protocol.spec.key == key);
         let protocol = found.ok_or_else(|| format!("unknown protocol “{key}”"))?;
-        Ok((protocol.boot)(scenario.config.clone()))
+        Ok((protocol.boot)(protocol.spec, scenario.config.clone()))
     }
 
     /// Opens a scenario.

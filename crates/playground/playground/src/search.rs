@@ -154,22 +154,32 @@ impl<P: Protocol> Seek for Search<P> {
 }
 
 /// Runs a search to completion on several threads.
-type Parallel = fn(&SearchSpec, usize, &mut dyn FnMut(Progress)) -> (Progress, Option<Counterexample>);
+type Parallel = fn(
+    &'static ProtocolSpec,
+    &SearchSpec,
+    usize,
+    &mut dyn FnMut(Progress),
+) -> (Progress, Option<Counterexample>);
 
 /// A protocol that can be searched.
 #[derive(Clone, Copy)]
 pub struct Searchable {
     spec: &'static ProtocolSpec,
-    begin: fn(&SearchSpec) -> Box<dyn Seek>,
+    begin: fn(&'static ProtocolSpec, &SearchSpec) -> Box<dyn Seek>,
     parallel: Parallel,
 }
 
 impl Searchable {
     /// Returns the registry entry for protocol `P`.
     pub const fn of<P: Protocol + 'static>() -> Searchable {
+        Searchable::with_spec::<P>(P::SPEC)
+    }
+
+    /// Returns the registry entry for one of the protocols that the type `P` stands for.
+    pub const fn with_spec<P: Protocol + 'static>(spec: &'static ProtocolSpec) -> Searchable {
         Searchable {
-            spec: P::SPEC,
-            begin: |spec| Box::new(Search::<P>::new(spec)),
+            spec,
+            begin: |protocol, search| Box::new(Search::<P>::new(protocol, search)),
             parallel: explore::search::<P>,
         }
     }
@@ -241,7 +251,7 @@ pub struct SearchSession {
 impl SearchSession {
     /// Creates a search without starting it.
     pub fn new(request: SearchRequest) -> SearchSession {
-        let seek = (request.protocol.begin)(&request.search);
+        let seek = (request.protocol.begin)(request.spec(), &request.search);
         SearchSession { request, seek }
     }
 
@@ -260,8 +270,9 @@ impl SearchSession {
 /// periodically with the progress.
 pub fn explore(request: &SearchRequest, threads: usize, news: &mut dyn FnMut(&SearchView)) -> SearchView {
     let parallel = request.protocol.parallel;
-    let (progress, found) =
-        parallel(&request.search, threads, &mut |progress| news(&view(request, progress, None)));
+    let (progress, found) = parallel(request.spec(), &request.search, threads, &mut |progress| {
+        news(&view(request, progress, None))
+    });
     view(request, progress, found.as_ref())
 }
 

@@ -121,7 +121,7 @@ pub(crate) fn drop_torn_proposals(disk: &mut Durable, promised: Ballot, torn: &P
 /// Acceptances from all ballots count towards the first proposal seen.
 pub(crate) fn count_per_ballot(counts: &[Count]) -> Count {
     let mut acceptors: Vec<NodeId> = counts.iter().flat_map(|count| count.acceptors.clone()).collect();
-    acceptors.sort_unstable();
+    protocol::sort_by_key(&mut acceptors, |node| *node);
     acceptors.dedup();
     Count { proposal: counts[0].proposal.clone(), acceptors }
 }

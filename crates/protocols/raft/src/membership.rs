@@ -127,7 +127,7 @@ impl Changes {
     /// Renumbers the servers in every pending change.
     pub(crate) fn renamed(self, node: impl Fn(NodeId) -> NodeId) -> Changes {
         let mut rounds: Vec<Round> = self.rounds.into_iter().map(|round| round.renamed(&node)).collect();
-        rounds.sort_by_key(|round| round.node);
+        protocol::sort_by_key(&mut rounds, |round| round.node);
         Changes { queue: self.queue.into_iter().map(|change| change.renamed(&node)).collect(), rounds }
     }
 }

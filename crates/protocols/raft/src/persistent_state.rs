@@ -162,8 +162,13 @@ impl protocol::Durable for Durable {
         self.damaged.iter().min().copied().or_else(dropped)
     }
 
-    fn preset(preset: &Preset, log: Log) -> Durable {
-        Durable { current_term: Term::new(preset.term), voted_for: preset.vote, log, ..Durable::default() }
+    fn load(&mut self, preset: &Preset, log: Log) {
+        *self = Durable {
+            current_term: Term::new(preset.term),
+            voted_for: preset.vote,
+            log,
+            ..Durable::default()
+        };
     }
 }
 

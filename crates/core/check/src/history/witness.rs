@@ -35,7 +35,7 @@ pub(crate) fn is_witness(first: Option<Arc<str>>, calls: &[Call], writes: &[usiz
     let responses =
         calls.iter().enumerate().filter_map(|(index, call)| Some((index, call.response.as_ref()?)));
     let mut responses: Vec<_> = responses.collect();
-    responses.sort_by_key(|(index, (at, _))| (*at, *index));
+    protocol::sort_by_key(&mut responses, |(index, (at, _))| (*at, *index));
 
     // The time of each response so far, with the newest state that any client had seen by then.
     let mut seen: Vec<(u64, usize)> = Vec::new();

@@ -7,8 +7,8 @@ use super::colours::TermColours;
 use super::rows::{LaneRow, Mark, MarkKind, MessageRow, Quorum, Record};
 use crate::{Addr, Body, Event, Fate, Flight, Loss, Sim, Watch, What};
 use protocol::{
-    Answer, Digest, Durable, Fact, Firing, Grade, Index, Message, NodeId, Observer, Protocol, RoleKind,
-    Status, Term, Time, Verdict,
+    Answer, Digest, Durable, Fact, Firing, Grade, Index, Message, NodeId, Observer, Protocol, ProtocolSpec,
+    RoleKind, Status, Term, Time, Verdict,
 };
 
 /// The recorded history of a run so far.
@@ -40,6 +40,7 @@ pub struct Trace {
     /// The longest time any message was in flight, in microseconds. A window has to look back this far.
     pub longest_flight: u64,
     colours: TermColours,
+    spec: &'static ProtocolSpec,
     /// The running hash behind the fingerprints.
     digest: Digest,
     /// The importance of the current event so far.
@@ -62,8 +63,9 @@ struct LaneState {
 
 impl Trace {
     /// Creates an empty trace.
-    pub fn new(servers: u8) -> Trace {
+    pub fn new(spec: &'static ProtocolSpec, servers: u8) -> Trace {
         Trace {
+            spec,
             servers,
             records: Vec::new(),
             firings: Vec::new(),
@@ -284,7 +286,7 @@ fn count(length: usize) -> u32 {
 fn lane_state<P: Protocol>(sim: &Sim<P>, slot: usize) -> LaneState {
     let machine = &sim.machines()[slot];
     let status = machine.core.as_deref().map(Protocol::status).unwrap_or_default();
-    let role = match P::spec().roles[usize::from(status.role)].kind {
+    let role = match sim.spec().roles[usize::from(status.role)].kind {
         RoleKind::Idle => 0,
         RoleKind::Seeking => 1,
         RoleKind::Leading => LEADING,
@@ -374,7 +376,7 @@ impl<P: Protocol> Watch<P> for Trace {
         let refusal = matches!(&flight.body, Body::Protocol(message) if message.refuses());
         let (kind, reply, routine, term) = match &flight.body {
             Body::Protocol(message) => {
-                let reply = P::spec().kinds[usize::from(message.kind())].reply;
+                let reply = self.spec.kinds[usize::from(message.kind())].reply;
                 (message.kind(), reply, self.is_routine(message, from, to), message.term())
             }
             Body::Request(_) => (MessageRow::REQUEST, false, false, Term::default()),
@@ -467,7 +469,7 @@ impl<P: Protocol> Watch<P> for Trace {
         let record = &mut self.records[event.position as usize];
         let (before, firings) = self.firings.split_at(record.firings_from as usize);
         let news = firings.iter().filter(|one| !self.is_heartbeat || !is_repeated(before, one));
-        let highest = news.map(|(_, firing)| P::spec().rule(firing.rule).grade(firing.verdict)).max();
+        let highest = news.map(|(_, firing)| sim.spec().rule(firing.rule).grade(firing.verdict)).max();
         record.grade = self.grade.max(highest.unwrap_or_default());
 
         self.digest = Digest::from(self.digest.finish());

@@ -42,7 +42,7 @@ pub struct Extent {
     pub bytes: u64,
 }
 
-impl<P: Protocol> Exhaust<P> {
+impl<P: Protocol, R: Protocol> Exhaust<P, R> {
     /// Returns the search's progress.
     pub fn extent(&self) -> Extent {
         let [servers, envelopes, steps] = self.steps.counts();

@@ -6,7 +6,7 @@ use crate::{path, repeatable};
 use explore::Shrinking;
 use protocol::Protocol;
 
-impl<P: Protocol> Exhaust<P> {
+impl<P: Protocol, R: Protocol> Exhaust<P, R> {
     /// Shrinks the counterexample for about `events` events, and stores the result when it is done.
     pub(super) fn shrink(&mut self, events: u64) {
         let mut shrink = match self.shrink.take() {
@@ -22,7 +22,7 @@ impl<P: Protocol> Exhaust<P> {
     }
 
     /// Reconstructs the path to the violating state as a schedule of moves.
-    fn found_schedule(&mut self) -> Shrinking<P> {
+    fn found_schedule(&mut self) -> Shrinking<R> {
         let (mut state, invariant) = self.target_violation.or(self.first_violation).unwrap_or_default();
         let mut route = Vec::new();
         while state != 0 {
@@ -33,8 +33,8 @@ impl<P: Protocol> Exhaust<P> {
         route.reverse();
 
         let route = self.with_repeatable_steps(&route);
-        let moves = path::moves(&self.config, &self.steps, &route);
-        Shrinking::new(self.config.clone(), moves, invariant)
+        let moves = path::moves::<P, R>(&self.config, &self.steps, &route);
+        Shrinking::new(P::SPEC, self.config.clone(), moves, invariant)
     }
 
     /// Inserts the repeatable steps that were taken implicitly along a path, since a later step may need one

@@ -1,8 +1,7 @@
 //! Tests for the exhaustive search, built as one binary so that they only need linking once.
+//!
+//! They search `AnyNode`, so that they reuse the generic code that is compiled in `protocols`. Compiling it again would
+//! take twenty times as long as the tests.
 
 mod campaign;
 mod search;
-
-// Reuse the protocol-generic code compiled in that crate. Recompiling it would take twenty times as long as
-// the tests.
-use protocols as _;

@@ -115,7 +115,7 @@ impl<P: Protocol> Attack<P> {
         let mut random = Random::new(seed, batch.into());
         Attack {
             threats,
-            setting: Setting { clock: Clock::Running, ..Setting::by_hand(config) },
+            setting: Setting { clock: Clock::Running, ..Setting::by_hand(P::spec(), config) },
             frontier: Frontier::new(&mut random),
             holds: P::spec().timers.is_empty() || random.percent(HOLDING_PERCENT),
             random,

@@ -13,7 +13,7 @@ const MAX_CLIENTS: u8 = 12;
 
 /// Returns the run with direct requests, if that is shorter and violates the same invariant.
 pub(super) fn with_direct_requests<P: Protocol>(run: &Broken, invariant: &str) -> Option<Broken> {
-    let mut stage = Stage::<P>::new(&run.setting.config, run.setting.clock, false);
+    let mut stage = Stage::<P>::new(&run.setting, false);
     let mut direct = Vec::new();
     let mut clients = 0;
 

@@ -9,6 +9,7 @@ use explore::{SearchSpec, Sometimes, Tally, campaign, search};
 use paxos::Paxos;
 use paxos::multi::MultiPaxos;
 use protocol::{Protocol, RuleInfo, RuleKind, RuleSet};
+use protocols::AnyNode;
 use raft::Raft;
 use sim::Config;
 use std::io::Write as _;
@@ -45,7 +46,7 @@ fn correct<P: Protocol>() -> Tally {
     let runs = if is_full() { MANY } else { FEW };
     let mut tally = Tally::default();
     while tally.runs < runs && tally.broken.is_none() {
-        tally.add(campaign::<P>(SEED, tally.runs, runs.min(tally.runs + PART), EVENTS));
+        tally.add(campaign::<AnyNode>(P::SPEC, SEED, tally.runs, runs.min(tally.runs + PART), EVENTS));
         say(&format!("{name}: {} of {runs} runs, {} events", tally.runs, tally.events));
     }
     for (rule, [held, refused]) in P::SPEC.rules.iter().zip(&tally.rules) {
@@ -119,7 +120,7 @@ fn is_unsafe<P: Protocol>(sizes: [i64; 2]) -> bool {
     }
     let runs = 0..if is_full() { PART } else { FEW / 4 };
     let spec = SearchSpec { off: RuleSet::default(), config: Some(config), seed: SEED, runs, promise: None };
-    search::<P>(&spec, 1, &mut |_| {}).1.is_some()
+    search::<AnyNode>(P::SPEC, &spec, 1, &mut |_| {}).1.is_some()
 }
 
 #[test]
@@ -143,7 +144,7 @@ fn finds_all<P: Protocol>() {
                 runs: 0..200_000,
                 promise: None,
             };
-            let (progress, found) = search::<P>(&spec, 1, &mut |_| {});
+            let (progress, found) = search::<AnyNode>(P::SPEC, &spec, 1, &mut |_| {});
             let key = rule.key;
             let found =
                 found.unwrap_or_else(|| panic!("{key}, seed {seed}: nothing in {} runs", progress.runs));

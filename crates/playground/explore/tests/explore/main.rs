@@ -1,9 +1,8 @@
 //! Tests for the explorer's counterexamples and coverage, built as one binary so that they only need linking
 //! once.
+//!
+//! They search `AnyNode`, so that they reuse the generic code that is compiled in `protocols`. Compiling it again would
+//! take twenty times as long as the tests.
 
 mod campaigns;
 mod search;
-
-// Reuse the protocol-generic code compiled in that crate. Recompiling it would take twenty times as long as
-// the tests.
-use protocols as _;

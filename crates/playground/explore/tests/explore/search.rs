@@ -5,6 +5,7 @@ use explore::{Counterexample, Phase, Progress, SearchSpec, Step, search};
 use paxos::Paxos;
 use paxos::multi::MultiPaxos;
 use protocol::{Fact, Firing, NodeId, Observer, OptionKind, Protocol, RuleSet};
+use protocols::AnyNode;
 use raft::Raft;
 use sim::{Config, Sim, Watch};
 use zab::Zab;
@@ -15,7 +16,7 @@ fn spec<P: Protocol>(rule: &str, seed: u64, runs: u32) -> SearchSpec {
 }
 
 fn find<P: Protocol>(rule: &str, seed: u64, runs: u32, threads: usize) -> (Progress, Option<Counterexample>) {
-    search::<P>(&spec::<P>(rule, seed, runs), threads, &mut |_| {})
+    search::<AnyNode>(P::SPEC, &spec::<P>(rule, seed, runs), threads, &mut |_| {})
 }
 
 /// Checks a list of rules, each with a limit on the runs needed to find a counterexample and a limit on its
@@ -99,7 +100,8 @@ fn threads_and_slice_sizes_do_not_affect_the_result() {
     let alone = find::<Raft>("refuse-stale-leaders", 5, 2_000, 1);
     let parallel = find::<Raft>("refuse-stale-leaders", 5, 2_000, 2);
     assert_eq!(format!("{alone:?}"), format!("{parallel:?}"));
-    let mut slices = explore::Search::<Raft>::new(&spec::<Raft>("refuse-stale-leaders", 5, 2_000));
+    let mut slices =
+        explore::Search::<AnyNode>::new(Raft::SPEC, &spec::<Raft>("refuse-stale-leaders", 5, 2_000));
     while slices.advance(17) {}
     assert_eq!(format!("{:?}", slices.found()), format!("{:?}", alone.1.as_ref()));
 }
@@ -203,7 +205,7 @@ fn only_local_reads_can_be_stale() {
         let off = RuleSet::default();
         let invariant = Some("no-stale-reads");
         let spec = SearchSpec { off, config: Some(config), seed: 1, runs: 0..3_000, promise: invariant };
-        let (progress, found) = search::<Raft>(&spec, 1, &mut |_| {});
+        let (progress, found) = search::<AnyNode>(Raft::SPEC, &spec, 1, &mut |_| {});
         assert_eq!(found.is_some(), is_old, "{mode}: {progress:?}, {found:?}");
     }
 }
@@ -211,7 +213,7 @@ fn only_local_reads_can_be_stale() {
 #[test]
 fn nothing_is_found_with_every_rule_on() {
     let spec = SearchSpec { off: RuleSet::default(), config: None, seed: 9, runs: 0..150, promise: None };
-    let (progress, found) = search::<Raft>(&spec, 1, &mut |_| {});
+    let (progress, found) = search::<AnyNode>(Raft::SPEC, &spec, 1, &mut |_| {});
     assert!(found.is_none());
     assert_eq!((progress.phase, progress.runs, progress.tried.overridden), (Phase::Nothing, 150, 0));
 }

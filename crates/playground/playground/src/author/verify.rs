@@ -82,7 +82,7 @@ impl Protocols {
         // Don't report a failure on a line that already has an error, because it is just a consequence.
         remarks.extend(failures.filter(|found| mistakes.iter().all(|mistake| mistake.line != found.line)));
         remarks.extend(undecided);
-        remarks.sort_by_key(|remark| (remark.line, remark.column));
+        protocol::sort_by_key(&mut remarks, |remark| (remark.line, remark.column));
 
         Verified { remarks, played: Some(opened) }
     }

@@ -195,7 +195,7 @@ fn entries(tally: &Tally, spec: &ProtocolSpec) -> String {
 /// Formats the median number of round trips between servers that a command takes.
 pub(super) fn trips(tally: &Tally) -> Option<String> {
     let mut hops = tally.hops.clone();
-    hops.sort_unstable();
+    protocol::sort_by_key(&mut hops, |count| *count);
     let usual = *hops.get(hops.len() / 2)?;
     Some(match (usual / 2, usual % 2) {
         (0, 1) => "½".to_owned(),

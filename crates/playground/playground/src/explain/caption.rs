@@ -249,7 +249,7 @@ impl<'a> Draft<'a> {
             most_important(&candidates, max, |one| self.weight(one), |one| self.names_sender(one));
         loop {
             let mut in_order = chosen.clone();
-            in_order.sort_unstable();
+            protocol::sort_by_key(&mut in_order, |index| *index);
             let cited: Vec<&Fired> = in_order.into_iter().map(|index| candidates[index]).collect();
             let rules: usize = cited.iter().map(|fired| count_words(&self.text(fired))).sum();
             if cited.len() <= min || count_words(&self.head) + rules + reserved(&cited) <= MAX_WORDS {

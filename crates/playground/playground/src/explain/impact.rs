@@ -57,7 +57,7 @@ pub(crate) struct Scene<'a> {
 pub(crate) fn in_order<'a>(checker: &'a Checker, spec: &ProtocolSpec) -> Vec<&'a Violation> {
     let mut violations: Vec<&Violation> = checker.violations().iter().collect();
     if !spec.is_program() {
-        violations.sort_by_key(|violation| violation.harm);
+        protocol::sort_by_key(&mut violations, |violation| violation.harm);
     }
     violations
 }
@@ -160,7 +160,7 @@ impl<'a> Scene<'a> {
             node.up && self.cluster.spec().has_leader && (node.kind == "leading" || is_elected(node))
         };
         let mut leaders: Vec<&NodeFrame> = self.frame.nodes.iter().filter(leads).collect();
-        leaders.sort_by_key(|node| (Reverse(node.term.0), node.id));
+        protocol::sort_by_key(&mut leaders, |node| (Reverse(node.term.0), node.id));
         leaders
     }
 

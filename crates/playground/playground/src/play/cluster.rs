@@ -1,7 +1,7 @@
 //! A type-erased view of the simulated cluster.
 //!
-//! The simulator is generic for speed, so it is compiled once per protocol. The code that plays, explains and
-//! draws a run is compiled only once. It works with [`Cluster`], [`Server`] and [`Message`], which this
+//! The simulator is generic over the protocol's types, which this crate doesn't know. The code that plays,
+//! explains and draws a run works with [`Cluster`], [`Server`] and [`Message`], which this
 //! module implements for every [`Sim`].
 
 use crate::play::observers::Observers;
@@ -256,10 +256,10 @@ impl<P: Protocol + 'static> Cluster for Sim<P> {
         Box::new(self.clone())
     }
     fn fresh(&self, config: Config) -> Box<dyn Cluster> {
-        Box::new(Sim::<P>::new(config))
+        Box::new(Sim::<P>::with_spec(Sim::spec(self), config))
     }
     fn spec(&self) -> &'static ProtocolSpec {
-        P::spec()
+        Sim::spec(self)
     }
 
     fn step(&mut self, observers: &mut Observers<'_>) -> bool {

@@ -1,5 +1,4 @@
-//! Bundles everything that observes a run into one type, so that the simulator is only compiled once per
-//! protocol.
+//! Bundles everything that observes a run into one type, so that the simulator is only compiled once for playing.
 
 use crate::play::cluster::{Cluster, Message};
 use crate::play::counts::Counts;
@@ -138,30 +137,32 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
 
     fn sent(&mut self, flight: &Flight<P::Message>, covered: bool) {
         Watch::<P>::sent(self.checker, flight, covered);
-        self.counts.sent(flight.body.kind(), flight.from, flight.to);
+        let kind = flight.body.kind();
+        self.counts.sent(kind, flight.from, flight.to);
 
-        if let Some(seen) = self.seen.as_mut().filter(|_| flight.body.kind() == Kind::Request) {
+        if let Some(seen) = self.seen.as_mut().filter(|_| kind == Kind::Request) {
             seen.requested = server_of(flight.to);
         }
 
         match &mut self.recording {
             Recording::None => {}
             Recording::Trace(trace) => Watch::<P>::sent(*trace, flight, covered),
-            Recording::Other(recorder) => recorder.sent(&Message::of(flight), P::spec()),
+            Recording::Other(recorder) => recorder.sent(&Message::of(flight), self.checker.spec()),
         }
     }
 
     fn ended(&mut self, flight: &Flight<P::Message>, fate: Fate, at: Time) {
         Watch::<P>::ended(self.checker, flight, fate, at);
-        self.counts.ended(flight.body.kind(), flight.from, flight.to, fate);
-        if self.past_messages.wants(flight.body.kind()) {
+        let kind = flight.body.kind();
+        self.counts.ended(kind, flight.from, flight.to, fate);
+        if self.past_messages.wants(kind) {
             self.past_messages.add(PastMessage::new(&Message::of(flight), fate, at));
         }
 
         if let Some(seen) = &mut self.seen {
             seen.message = Some(flight.id);
             seen.arrival = (fate == Fate::Delivered).then(|| arrival(flight));
-            if let (Body::Protocol(message), true) = (&flight.body, P::spec().slots) {
+            if let (Body::Protocol(message), true) = (&flight.body, self.checker.spec().slots) {
                 seen.carried
                     .extend(protocol::Message::entries(message).iter().filter_map(|entry| entry.index));
             }
@@ -170,7 +171,7 @@ impl<P: Protocol + 'static> Watch<P> for Observers<'_> {
         match &mut self.recording {
             Recording::None => {}
             Recording::Trace(trace) => Watch::<P>::ended(*trace, flight, fate, at),
-            Recording::Other(recorder) => recorder.ended(&Message::of(flight), fate, P::spec()),
+            Recording::Other(recorder) => recorder.ended(&Message::of(flight), fate, self.checker.spec()),
         }
     }
 

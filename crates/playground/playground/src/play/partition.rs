@@ -11,6 +11,10 @@ pub(crate) fn is_partitioned(cluster: &dyn Cluster) -> bool {
 /// Returns the sides of the partition, if the cuts form a clean one: every cut link runs between two groups,
 /// and every link between two groups is cut.
 pub(crate) fn groups(cluster: &dyn Cluster, cuts: &[(Addr, Addr)]) -> Vec<Vec<String>> {
+    if cuts.is_empty() {
+        return Vec::new();
+    }
+
     let servers: Vec<Addr> = cluster.servers().map(|server| Addr::Server(server.id())).collect();
     let apart = |a: Addr, b: Addr| cuts.contains(&(a, b)) && cuts.contains(&(b, a));
 

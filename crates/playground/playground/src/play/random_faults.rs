@@ -135,7 +135,7 @@ fn add_random_faults(rng: &mut Rng, servers: &[NodeId], acts: &mut Vec<Act>) {
 /// Converts timed actions to scenario lines. An action that is impossible when its time comes is skipped.
 fn lines(mut acts: Vec<Act>) -> Vec<Line> {
     // The sort is stable, so simultaneous actions keep their order.
-    acts.sort_by_key(|(at, _)| *at);
+    protocol::sort_by_key(&mut acts, |(at, _)| *at);
 
     let mut lines = Vec::with_capacity(2 * acts.len() + 1);
     let mut now = 0;

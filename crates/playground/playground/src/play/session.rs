@@ -68,10 +68,11 @@ impl Session {
     /// Starts a session, with the cursor just after the cluster has booted.
     pub(crate) fn new(cluster: Box<dyn Cluster>, mut scenario: Scenario) -> Session {
         let forks_at = scenario.left.take();
+        let spec = cluster.spec();
         let start = ScriptRunner::new(cluster, &scenario);
 
         let mut session = Session {
-            trace: Trace::new(scenario.config.servers),
+            trace: Trace::new(spec, scenario.config.servers),
             head: start.clone(),
             cursor: start.clone(),
             checkpoints: vec![start],

@@ -202,7 +202,7 @@ impl Assignment {
             renaming.text(&format!("{name} {role} {up} {paused} {term:?} {commit} {log:?}"))
         };
         let mut servers: Vec<String> = run.frame().nodes.iter().map(describe).collect();
-        servers.sort();
+        protocol::sort_by_key(&mut servers, String::clone);
         servers
     }
 

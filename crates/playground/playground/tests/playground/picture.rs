@@ -11,7 +11,7 @@ use playground::{Run, Scale, Time};
 use protocol::{
     ClientId, Fact, Firing, Index, NodeId, Observer, Protocol, ProtocolSpec, RoleKind, Term, majority,
 };
-use protocols::PROTOCOLS;
+use protocols::{AnyNode, PROTOCOLS};
 use sim::{Disk, Outcome, Sim, Watch};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -75,13 +75,13 @@ impl Truth {
                 continue;
             };
             let status = server.status();
-            let leads = P::SPEC.roles[usize::from(status.role)].kind == RoleKind::Leading;
+            let leads = sim.spec().roles[usize::from(status.role)].kind == RoleKind::Leading;
             states.push(Some((status.acting_term, leads)));
             if self.winner.take_if(|winner| *winner == machine.id).is_some() {
                 self.last_won = status.acting_term;
             }
             // A ZAB server acknowledges an epoch by accepting it, which it doesn't report as a vote.
-            if P::SPEC.key == "zab" {
+            if sim.spec().key == "zab" {
                 self.votes.entry((status.term, None)).or_default().insert(machine.id.0);
             }
             for cell in server.cells(&machine.disk, 1, status.last) {
@@ -155,15 +155,15 @@ impl Findings {
 }
 
 /// One run, played through the playground and on a bare simulator.
-struct Lockstep<'a, P: Protocol> {
+struct Lockstep<'a> {
     name: String,
     run: Box<dyn Run>,
-    sim: Sim<P>,
+    sim: Sim<AnyNode>,
     truth: Truth,
     findings: &'a mut Findings,
 }
 
-impl<P: Protocol> Lockstep<'_, P> {
+impl Lockstep<'_> {
     fn step(&mut self) {
         if self.run.step() {
             self.sim.step(&mut self.truth);
@@ -173,7 +173,7 @@ impl<P: Protocol> Lockstep<'_, P> {
 
     /// Performs an action, unless it is impossible right now.
     fn act(&mut self, line: &str) {
-        let action = scenario::parse_action(line, P::SPEC, self.sim.config());
+        let action = scenario::parse_action(line, self.sim.spec(), self.sim.config());
         if let (Ok(action), Ok(())) = (action, self.run.act(line)) {
             self.sim.act(&action, &mut self.truth).expect("the playground accepted this action");
             self.check_event();
@@ -195,14 +195,14 @@ impl<P: Protocol> Lockstep<'_, P> {
 
     fn check_entries(&mut self, frame: &Frame) {
         // With slow disks, a proposal is chosen some time after a majority reports accepting it.
-        let is_exact = !P::SPEC.slots || self.sim.config().disk == Disk::Sync;
+        let is_exact = !self.sim.spec().slots || self.sim.config().disk == Disk::Sync;
         for (node, cell) in
             frame.nodes.iter().flat_map(|node| node.cells.iter().map(move |cell| (node, cell)))
         {
-            let status = |cell| self.truth.cell_status(P::SPEC, cell, frame.nodes.len());
+            let status = |cell| self.truth.cell_status(self.sim.spec(), cell, frame.nodes.len());
             let (chosen, conflicts) = status(cell);
             let mut earlier = node.cells.iter().filter(|other| other.index < cell.index);
-            let conflicts = conflicts || (!P::SPEC.slots && earlier.any(|other| status(other).1));
+            let conflicts = conflicts || (!self.sim.spec().slots && earlier.any(|other| status(other).1));
             let findings = &mut *self.findings;
             findings.check("only the committed entry is marked", chosen || !cell.chosen, cell);
             findings.check("only a conflicting entry is hatched", conflicts || !cell.conflicts, cell);
@@ -262,7 +262,7 @@ impl<P: Protocol> Lockstep<'_, P> {
                 |cell: &CellView| self.truth.have_stored(&band.nodes, cell) && (cell.chosen || !band.reached);
             let is_true = band.nodes.is_empty() || leaders.flat_map(|node| &node.cells).any(is_counted);
             self.findings.check("a replication band holds a leader's entry", is_true, band);
-        } else if band.what == format!("{}s", P::SPEC.support) {
+        } else if band.what == format!("{}s", self.sim.spec().support) {
             let all_voted = |voters: &BTreeSet<u8>| band.nodes.iter().all(|id| voters.contains(id));
             let is_current = |term: Term| {
                 let is_running = |node: &NodeFrame| node.kind != "idle" && node.term.0 == Some(term);
@@ -330,7 +330,7 @@ fn play<P: Protocol>(options: &str, seed: u64, findings: &mut Findings) {
     let text =
         format!("consensus 1\nprotocol {key}\n{options}servers {servers}\nclients 2\nseed {seed}\n{faults}");
     let run = open(&text);
-    let sim = Sim::<P>::new(run.scenario().config.clone());
+    let sim = Sim::<AnyNode>::with_spec(P::SPEC, run.scenario().config.clone());
     let mut both = Lockstep { name: format!("{text:?}"), run, sim, truth: Truth::default(), findings };
     both.sim.step(&mut both.truth);
     both.check_event();

@@ -64,7 +64,7 @@ impl Diagnostics {
 
         let first = mistakes.iter().min_by_key(|error| (error.line, error.column)).cloned();
         let mut all: Vec<_> = mistakes.into_iter().chain(self.warnings.into_inner()).enumerate().collect();
-        all.sort_by_key(|(number, error)| (error.line, error.column, *number));
+        protocol::sort_by_key(&mut all, |(number, error)| (error.line, error.column, *number));
         let mistakes = all.into_iter().map(|(_, error)| error).collect();
 
         match (first, read) {

@@ -118,7 +118,7 @@ impl Paxos {
         let is_counting = self.learner.decided.is_none();
         let mut acks =
             if is_counting { self.learner.acceptors(proposal.ballot).to_vec() } else { Vec::new() };
-        acks.sort_unstable();
+        protocol::sort_by_key(&mut acks, |node| *node);
         acks.dedup();
 
         Cell {

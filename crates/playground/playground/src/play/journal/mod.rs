@@ -281,7 +281,7 @@ impl Journal {
     pub(crate) fn with_role(&self, role: RoleKind) -> Vec<&ServerState> {
         let mut found: Vec<&ServerState> =
             self.servers.iter().filter(|server| server.is_running && server.role == Some(role)).collect();
-        found.sort_by_key(|server| Reverse(server.term()));
+        protocol::sort_by_key(&mut found, |server| Reverse(server.term()));
         found
     }
 

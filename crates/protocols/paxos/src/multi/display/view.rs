@@ -120,7 +120,7 @@ impl MultiPaxos {
         // If this server accepted the decided value, show the ballot it accepted it in.
         let same = self.acceptor.accepted().get(slot).filter(|accepted| accepted.value == held.value);
         let mut acks = if committed { Vec::new() } else { self.acceptors(slot, held.ballot).to_vec() };
-        acks.sort_unstable();
+        protocol::sort_by_key(&mut acks, |node| *node);
         acks.dedup();
 
         Cell {
