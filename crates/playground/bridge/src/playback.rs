@@ -53,13 +53,7 @@ macro_rules! bind_playback {
                 self.run.seek_time($crate::views::micros(at));
             }
 
-            pub fn window(
-                &mut self,
-                from: f64,
-                to: f64,
-                pixels: u32,
-                scale: &str,
-            ) -> Fallible<js_sys::Object> {
+            pub fn window(&mut self, from: f64, to: f64, pixels: u32, scale: &str) -> Fallible<JsValue> {
                 let scale = $crate::views::scale_of(scale)?;
                 let start = $crate::views::micros(from);
                 let end = $crate::views::micros(to);

@@ -167,9 +167,8 @@ macro_rules! bind_run {
                 }
             }
 
-            pub fn partition(&mut self, groups: &js_sys::Array) -> Fallible<()> {
-                let groups: Vec<String> =
-                    groups.iter().map(|group| String::from(js_sys::Array::from(&group).join(" "))).collect();
+            pub fn partition(&mut self, groups: Vec<JsValue>) -> Fallible<()> {
+                let groups: Vec<String> = groups.iter().map(|group| $crate::join(group, " ")).collect();
                 self.act(&format!("partition {}", groups.join(" | ")))
             }
 
