@@ -5,7 +5,14 @@ import { PROTOCOLS } from "../../www/content/protocols.js";
 import { DirectEngine } from "../../www/engine/direct.js";
 import { freshCluster } from "../../www/playground/sandbox/fresh-cluster.js";
 import { Draft } from "../../www/playground/share/story/draft.js";
-import { isPlainStory, renamed, settingsOf, withoutStory } from "../../www/playground/share/story/script.js";
+import {
+  cutAt,
+  isPlainStory,
+  renamed,
+  settingsOf,
+  storyText,
+  withoutStory,
+} from "../../www/playground/share/story/script.js";
 import { storyMoments } from "../../www/views/pictures/story-moments.js";
 import { plainText } from "../../www/views/player/commands.js";
 import { MAX_STEPS, MIN_STEPS } from "../../www/views/player/story/key-steps.js";
@@ -178,6 +185,30 @@ test.each([2, 4])("acting at step %i of a shared story keeps its steps so far", 
   expect(resumed.title).toBe("My title");
   expect(resumed.steps.slice(0, count)).toEqual(draft.steps.slice(0, count));
   expect(resumed.steps[count].caption).toMatch(/^n1 crashed/);
+});
+
+test("a story can stop after every event, even within one wait or one `deliver all`", async () => {
+  const script =
+    "fire n1 election\ndeliver all\nrun 40ms\nsubmit c1 set x=1\nuntil n1.commit >= 2 within 1s\n";
+  const run = Run.fromText(`consensus 1\nprotocol raft\nservers 3\n${script}`);
+  const cursors = [];
+  const fingerprints = [];
+  while (cursors.length < 30 && run.step()) {
+    const { at, position } = run.frame();
+    cursors.push({ at, position });
+    fingerprints.push(run.fingerprint());
+  }
+
+  const pieces = await cutAt(engine, run.text(), cursors);
+  const steps = cursors.map(() => ({ caption: "A step.", looks: [] }));
+  const story = Run.fromText(storyText(pieces, "Every event", steps));
+  const stops = story.info().story.filter(({ kind }) => kind === "stop");
+
+  const fingerprintAt = ({ line }) => {
+    story.seekLine(line);
+    return story.fingerprint();
+  };
+  expect(stops.map(fingerprintAt)).toEqual(fingerprints);
 });
 
 test("a setting or the commit of a no-op is never a step", async () => {

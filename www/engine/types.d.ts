@@ -59,6 +59,8 @@ export type Numbers = number[];
 export type Position = Amount;
 /** a time in microseconds, such as 2000000 */
 export type Instant = number;
+/** a list of times in microseconds */
+export type Instants = Instant[];
 /** "time" or "steps" */
 export type Scale = "time" | "steps";
 
@@ -285,6 +287,8 @@ export interface Run {
   asTold(line: Whole, answer: Whole): string;
   /** @internal Returns two links and the text for this run, with a title and an optional caption at the cursor. */
   shared(title: string, sentence: string): Shared;
+  /** @internal Cuts a scenario without a story at some moments, and returns the text that leads up to each. */
+  cutAt(times: Instants, positions: Numbers): string[];
   /** @deprecated Use `toLink`. */
   link(atCursor?: boolean): string;
   /** Returns the scenario as text. */

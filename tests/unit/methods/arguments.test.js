@@ -77,6 +77,7 @@ const VALID_ARGS = {
     scenarioForAnswer: [QUESTION, 1],
     asTold: [QUESTION, 1],
     shared: ["A title", ""],
+    cutAt: [[500_000], [3]],
     link: [true],
     toLink: [true],
   },

@@ -21,6 +21,12 @@ const isString = (value) => typeof value === "string";
 const isAmount = (value) => typeof value === "number" && value >= 0 && value <= MAX_UINT32;
 
 /**
+ * Negative times mean the start of the run, and `Infinity` means the end.
+ * @param {unknown} value
+ */
+const isTime = (value) => typeof value === "number" && !Number.isNaN(value);
+
+/**
  * Uses `Array.from` because `every` skips the holes in a sparse array.
  * @param {unknown} value
  * @param {(item: unknown) => boolean} fits
@@ -39,8 +45,8 @@ const VALIDATORS = {
   boolean: (value) => value === undefined || typeof value === "boolean",
   Amount: isAmount,
   Whole: (value) => Number.isInteger(value) && isAmount(value),
-  /** A time. Negative values mean the start of the run, and `Infinity` means the end. */
-  number: (value) => typeof value === "number" && !Number.isNaN(value),
+  number: isTime,
+  "Instant[]": (value) => isListOf(value, isTime),
   "number[]": (value) => isListOf(value, isAmount),
   "string[]": (value) => isListOf(value, isString),
   "string[][]": (value) => isListOf(value, isGroup) && /** @type {[]} */ (value).length > 0,

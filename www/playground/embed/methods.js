@@ -14,7 +14,7 @@ import { ATTRIBUTES } from "./properties.js";
 /**
  * The methods that may change the run. The type checker reports any method that is missing from both this
  * table and the lists in engine.js.
- * @type {Record<Exclude<keyof Run, "free" | "frameDelta" | "lines" | Alias | (typeof QUERIES)[number] |
+ * @type {Record<Exclude<keyof Run, "free" | "frameDelta" | "cutAt" | "lines" | Alias | (typeof QUERIES)[number] |
  *   (typeof CURSOR_MOVES)[number]>, "jump" | "act">}
  */
 const CHANGES = {

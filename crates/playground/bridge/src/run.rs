@@ -222,6 +222,12 @@ macro_rules! bind_run {
                 to_js(&self.run.shared(title, sentence).map_err(fault)?)
             }
 
+            #[wasm_bindgen(js_name = cutAt)]
+            pub fn cut_at(&mut self, times: Vec<f64>, positions: Vec<u32>) -> Vec<String> {
+                let moments: Vec<_> = times.into_iter().map($crate::views::micros).zip(positions).collect();
+                self.run.cut_at(&moments)
+            }
+
             #[wasm_bindgen(js_name = asTold)]
             pub fn as_told(&self, line: u32, answer: u32) -> Fallible<String> {
                 self.run.as_told(line as usize, answer as usize).map_err(fault)

@@ -15,7 +15,7 @@ use crate::page::logs::ServerLog;
 use crate::page::step_card::StepCard;
 use crate::play::script::Failure;
 use crate::play::session::Session;
-use crate::play::shared::for_sharing;
+use crate::play::shared::{cut_at, for_sharing};
 use crate::text::{stopped, when};
 use crate::views::{
     ActionView, Bar, BranchView, DifferenceView, Error, Explanation, MomentView, NamedBranchView,
@@ -195,6 +195,11 @@ pub trait Run: Playback {
     /// # Errors
     /// Fails if the result would exceed the scenario size limits.
     fn shared(&self, title: &str, sentence: &str) -> Result<Shared, Error>;
+    /// Cuts the text of a scenario without a story at some moments, each given as a time and a position, in order.
+    /// Returns the text that leads up to each one, and moves the cursor to the last.
+    fn cut_at(&mut self, _moments: &[(Time, u32)]) -> Vec<String> {
+        Vec::new()
+    }
     /// An older name for [`Run::what_if`].
     ///
     /// # Errors
@@ -610,6 +615,10 @@ impl Run for Session {
         let text = print(&scenario, self.spec());
         let mut copy = self.for_scenario(scenario);
         Ok(Shared { here: copy.link_to(Some(here))?, whole: copy.link_to(None)?, text })
+    }
+
+    fn cut_at(&mut self, moments: &[(Time, u32)]) -> Vec<String> {
+        cut_at(self, moments)
     }
 
     fn as_told(&self, line: usize, answer: usize) -> Result<String, Error> {

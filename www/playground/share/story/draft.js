@@ -217,6 +217,7 @@ export class Draft {
    */
   async survey(engine, now) {
     await engine.open({ text: this.run });
+    await engine.all([["feed", [0, 0]]]); // starts the journal, which would otherwise need a replay of its own
     await goTo(engine, now);
     const [info, past] = /** @type {[Info, TimelineWindow]} */ (
       await engine.all([["info"], ["window", [0, now.at, 1, "time"]]])

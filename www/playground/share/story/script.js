@@ -23,10 +23,8 @@ const LOOK_LINE = /^look .*$/gm;
 const TITLE_LINE = /^title .*\n/m;
 const NAMES_LINE = /^names .*\n/m;
 const PROTOCOL_LINE = /^protocol .*\n/m;
-/** Each step replays the run once whenever a step is added or removed. */
+/** A longer story is shared as it was written, because its list of steps would be unwieldy. */
 const MAX_EDITABLE_STEPS = 50;
-const PLACEHOLDER = "step";
-const PLACEHOLDER_LINE = `caption "${PLACEHOLDER}"\n`;
 
 /**
  * Returns a printed scenario without its story.
@@ -117,16 +115,33 @@ export async function goTo(engine, { at, position }) {
  * @returns {Promise<string[]>} the text that leads up to each moment
  */
 export async function cutAt(engine, text, cursors) {
-  let marked = text;
-  for (const cursor of cursors.toReversed()) {
-    await engine.open({ text: marked });
-    await goTo(engine, cursor);
-    const [shared] = await engine.all([["shared", ["", PLACEHOLDER]]]);
-    marked = /** @type {Shared} */ (shared).text;
-  }
+  const times = cursors.map(({ at }) => at);
+  const positions = cursors.map(({ position }) => position);
 
-  // Whatever follows the last step isn't part of the story.
-  return marked.replace(TITLE_LINE, "").split(PLACEHOLDER_LINE).slice(0, -1);
+  await engine.open({ text });
+  const [pieces] = await engine.all([["cutAt", [times, positions]]]);
+  return /** @type {string[]} */ (pieces);
+}
+
+/**
+ * Wraps an engine so that opening the same text again keeps its run. Seeking then starts from the run's checkpoints,
+ * instead of replaying it. The caller must seek after opening, and mustn't act.
+ * @param {Scratch} engine
+ * @returns {Scratch}
+ */
+export function keepingRun(engine) {
+  let current = "";
+  return {
+    async open(source) {
+      const text = "text" in source ? source.text : "";
+      if (text && text === current) return;
+
+      current = "";
+      await engine.open(source);
+      current = text;
+    },
+    all: (calls) => engine.all(calls),
+  };
 }
 
 /**

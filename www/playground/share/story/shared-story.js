@@ -9,7 +9,7 @@ import { pictureFile } from "../../../views/pictures/markup.js";
 import { stepPicture, stripOf } from "../../../views/pictures/story.js";
 import { storyMoments, withSequence } from "../../../views/pictures/story-moments.js";
 import { transcript } from "../transcript/transcript.js";
-import { withNamesLine } from "./script.js";
+import { keepingRun, withNamesLine } from "./script.js";
 
 /** @import { Look } from "../../../views/pictures/story.js" */
 /** @import { Draft } from "./draft.js" */
@@ -24,6 +24,9 @@ import { withNamesLine } from "./script.js";
 export class SharedStory {
   /** The preview's figure uses the same worker. */
   engine = new Engine((alone) => shareHost(alone));
+  /** Holds the draft's run while `engine` holds its story, so that an edit doesn't replay both. */
+  draftEngine = new Engine((alone) => shareHost(alone));
+  scratch = keepingRun(this.draftEngine);
   /**
    * Null until it's first needed, and for a finished scenario.
    * @type {Draft | null}
@@ -35,7 +38,7 @@ export class SharedStory {
    */
   names = [];
   /**
-   * The last task. The engine has one run, so tasks take turns.
+   * The last task. Each engine has one run, so tasks take turns.
    * @type {Promise<unknown>}
    */
   queue = Promise.resolve();
@@ -74,9 +77,9 @@ export class SharedStory {
    */
   withStory(use) {
     return this.inTurn(async () => {
-      const { source, engine } = this;
-      if ("draft" in source) this.draft ??= await source.draft(engine);
-      const story = "text" in source ? source.text : ((await this.draft?.text(engine)) ?? "");
+      const { source, engine, scratch } = this;
+      if ("draft" in source) this.draft ??= await source.draft(scratch);
+      const story = "text" in source ? source.text : ((await this.draft?.text(scratch)) ?? "");
       const text = withNamesLine(story, this.names);
       await engine.open({ text });
       return use(text);
@@ -94,7 +97,7 @@ export class SharedStory {
    * @returns {Promise<number>} its index
    */
   add(moment) {
-    return this.inTurn(async () => (await this.draft?.add(this.engine, moment)) ?? 0);
+    return this.inTurn(async () => (await this.draft?.add(this.scratch, moment)) ?? 0);
   }
 
   /**
@@ -139,6 +142,9 @@ export class SharedStory {
   }
 
   close() {
-    this.queue.then(() => this.engine.close());
+    this.queue.then(() => {
+      this.engine.close();
+      this.draftEngine.close();
+    });
   }
 }

@@ -74,7 +74,13 @@ export async function record(ask, maxEvents) {
   const [info, frame, text, links] = /** @type {[Info, Frame, string, LinkView[]]} */ (answers);
   const byHand = info.byHand || isManualText(text);
   const first = Math.max(0, frame.position - maxEvents);
-  const [captions] = /** @type {[Moment[]]} */ (await ask([["captions", [first]]]));
+  // Every request for lines replays the run from a checkpoint, so they are all requested at once.
+  const [captions, lines] = /** @type {[Moment[], string[]]} */ (
+    await ask([
+      ["captions", [first]],
+      ["lines", [first, frame.position - first]],
+    ])
+  );
 
   /** @type {Event[]} */
   const events = [];
@@ -82,18 +88,16 @@ export async function record(ask, maxEvents) {
   const messages = new Map();
   for (let from = first; from < frame.position; from += SLICE) {
     const to = Math.min(frame.position, from + SLICE);
-    const [happened, lines, moments, window] =
-      /** @type {[RunEvent[], string[], Moment[], TimelineWindow]} */ (
-        await ask([
-          ["events", [from, to - from]],
-          ["lines", [from, to - from]],
-          ["moments", [from, to]],
-          ["window", [from, to, PIXELS, "steps"]],
-        ])
-      );
+    const [happened, moments, window] = /** @type {[RunEvent[], Moment[], TimelineWindow]} */ (
+      await ask([
+        ["events", [from, to - from]],
+        ["moments", [from, to]],
+        ["window", [from, to, PIXELS, "steps"]],
+      ])
+    );
 
     const described = new Map(moments.map((moment) => [moment.position, moment]));
-    events.push(...happened.map((event, n) => eventOf(event, lines[n], described)));
+    events.push(...happened.map((event, n) => eventOf(event, lines[from - first + n], described)));
     for (const message of messagesOf(window, info, frame.position)) messages.set(message.id, message);
   }
 

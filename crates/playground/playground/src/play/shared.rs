@@ -1,10 +1,14 @@
-//! Prepares a run for sharing by adding the sender's title and a caption for the current moment.
+//! Prepares a run for sharing by adding the sender's title and a caption for the current moment, or by cutting its
+//! scenario into the steps of a story.
 
 use crate::play::session::Session;
 use crate::text::{as_caption, cut};
-use protocol::Span;
-use scenario::{Line, Scenario};
+use protocol::{Span, Time};
+use scenario::{Line, Scenario, print};
 use sim::Refusal;
+
+/// The caption that marks a cut while the scenario is printed.
+const MARKER: &str = "step";
 
 /// Returns the scenario with a new title, and with a caption at the cursor unless `sentence` is empty. The
 /// events don't change.
@@ -19,6 +23,35 @@ pub(crate) fn for_sharing(session: &Session, title: &str, sentence: &str) -> Res
         session.check_size(&scenario.lines)?;
     }
     Ok(scenario)
+}
+
+/// Cuts the printed scenario at some moments, each given as a time and a position, in order. Returns the text that
+/// leads up to each one, and leaves the cursor at the last. The scenario mustn't have a story.
+pub(crate) fn cut_at(session: &mut Session, moments: &[(Time, u32)]) -> Vec<String> {
+    let mut lines = Vec::new();
+    // The line at which the previous cut was made, its deliveries before the cut, and what remains of it.
+    let (mut line, mut deliveries, mut remainder) = (0, 0, session.scenario.lines.first().cloned());
+
+    for &(at, position) in moments {
+        // A time alone isn't enough, because several events may share it.
+        session.seek_time(at);
+        if session.position() != position {
+            session.seek(position);
+        }
+
+        let is_later_line = session.cursor.line > line;
+        lines.extend(remainder.filter(|_| is_later_line));
+        let copied = line + if is_later_line { 1 } else { deliveries };
+        lines.extend(session.lines_to_here().into_iter().skip(copied));
+        lines.push(Line::Caption(as_caption(MARKER)));
+
+        line = session.cursor.line;
+        deliveries = session.cursor.progress.delivered.len();
+        remainder = lines_from_here(session).into_iter().next();
+    }
+
+    let text = print(&Scenario { title: String::new(), lines, ..session.saved() }, session.spec());
+    text.split(&format!("caption \"{MARKER}\"\n")).take(moments.len()).map(str::to_owned).collect()
 }
 
 /// Adds a caption at the cursor.
