@@ -3,6 +3,7 @@
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vite";
+import { codeSplitting } from "./scripts/build/chunks.mjs";
 import { coursePlugin } from "./scripts/build/course.mjs";
 import { coursePagePlugin } from "./scripts/build/course-page.mjs";
 import { FRAMED_PAGE, framedPolicy, metaPolicy } from "./scripts/build/csp.mjs";
@@ -79,6 +80,7 @@ export default defineConfig({
       checks,
       input: inputs,
       output: {
+        codeSplitting: codeSplitting(Object.values(inputs)),
         entryFileNames: ({ name }) => (name in FIXED ? "[name].js" : "assets/[name]-[hash].js"),
         // A virtual module's chunk would start with an underscore, and Jekyll doesn't publish such files.
         chunkFileNames: ({ name }) => `assets/${name.replace(/^_+/, "")}-[hash].js`,

@@ -202,14 +202,14 @@ export class Figure extends RunElement {
   follow(name) {
     if (name === "autoplay" && this.isOpen) this.followAutoplay();
     else if (name === "sandbox") this.reportErrors(this.loadSandbox().then(() => this.redraw()));
-    else if (name === "show" && this.isOpen) this.followParts();
+    else if ((name === "show" || name === "labels") && this.isOpen) this.followParts();
     else if (!SOURCES.includes(name)) this.updateStyles();
     else this.openAgain();
   }
 
   followParts() {
     this.updateStyles();
-    this.reportErrors(this.picture.loadDiagram().then(() => this.redraw()));
+    this.reportErrors(this.picture.loadViews().then(() => this.redraw()));
   }
 
   /** How the figure's story is printed. */

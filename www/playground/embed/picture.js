@@ -1,6 +1,5 @@
 // The picture of a figure: the ring of servers or the message diagram, the log grid, or both.
 
-import "../../views/log-grid/grid.js";
 import "../../views/stage/stage.js";
 import { isBuiltIn } from "../../content/scenarios.js";
 import { decidesOneValue } from "../../engine/terms.js";
@@ -46,7 +45,17 @@ export class FigurePicture {
     this.looks = null;
     this.sequence = null;
     if (player.info) this.logNeeds = logNeedsOf(survey, player.info);
-    await this.loadDiagram();
+    await this.loadViews();
+  }
+
+  /** Loads the views that only some figures show. */
+  async loadViews() {
+    await Promise.all([this.loadGrid(), this.loadDiagram()]);
+  }
+
+  /** Loads the log grid if the figure shows it. */
+  async loadGrid() {
+    if (this.look.logs) await track(import("../../views/log-grid/grid.js"));
   }
 
   /** Loads the message diagram if the figure shows it. */
@@ -140,6 +149,7 @@ export class FigurePicture {
     const isAlwaysPlain = this.figure.host.getAttribute("labels") === "plain";
     const preset = { ...(this.isPlain(info) ? STORY : SANDBOX), logs: hasLogsOnRing, isAlwaysPlain };
     const showsServers = arrangement === "logs" && (parts.has("stage") || parts.has("servers"));
+    const hasGrid = arrangement !== "ring" && customElements.get("playground-log-grid") !== undefined;
 
     const stage = html`
       <playground-stage .preset=${preset} ?inert=${isInert} ?quiet=${this.isQuiet}
@@ -155,7 +165,7 @@ export class FigurePicture {
       <div class="picture" data-arrangement=${arrangement} .style=${`--logs-width:${logsWidth}px`}
         ${box.target}>
         ${arrangement === "logs" || box.width === 0 ? nothing : parts.has("messages") ? diagram : stage}
-        ${arrangement === "ring" || box.width === 0 ? nothing : grid}
+        ${hasGrid && box.width > 0 ? grid : nothing}
       </div>`;
   }
 }
