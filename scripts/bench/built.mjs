@@ -5,10 +5,12 @@ import { build } from "../build.mjs";
 import { provideChromium } from "../test/browsers.mjs";
 import { currentName } from "../test/steps.mjs";
 import { main, run, say } from "../tools.mjs";
+import { compareWithBaseline } from "./baseline.mjs";
 import { measureBreaks } from "./breaks.mjs";
 import { measureEditing } from "./editing.mjs";
 import { measureEngine } from "./engine.mjs";
 import { measureFaults } from "./faults.mjs";
+import { measureFigure } from "./figure.mjs";
 import { buildLoad, measureInBrowser, measureInNode } from "./load.mjs";
 import { measureLoading } from "./loading.mjs";
 import { Table } from "./measure.mjs";
@@ -16,6 +18,7 @@ import { OTHER_LIBRARIES } from "./other-libraries.mjs";
 import { measurePage } from "./page.mjs";
 import { measurePlaying } from "./playing.mjs";
 import { measureShards } from "./shards.mjs";
+import { measureGif, measureProposal } from "./sharing.mjs";
 
 async function compareWithOthers() {
   say("comparing this Raft with TiKV's");
@@ -74,6 +77,22 @@ const measures = {
     const table = new Table();
     await inBrowser((page) => measureLoading(table, page.context().browser()));
     table.print("A cold visit");
+  },
+  figure: async () => {
+    const table = new Table();
+    await inBrowser((page) => measureFigure(table, page));
+    table.print("One default figure, gzipped");
+  },
+  sharing: async () => {
+    const table = new Table();
+    await measureProposal(table);
+    measureGif(table);
+    table.print("Sharing a story, in Node");
+  },
+  baseline: async () => {
+    const table = new Table();
+    await compareWithBaseline(table, process.env.BASELINE_ENGINE);
+    table.print("This engine's times, relative to an earlier engine's");
   },
   page: async () => {
     const table = new Table();

@@ -34,8 +34,9 @@ class Slowest {
 /**
  * Plays until the time is up, or the run reaches its limit on events or actions.
  * @param {Run} run
+ * @param {number} [duration] in microseconds
  */
-function playWithFaults(run) {
+export function playWithFaults(run, duration = DURATION) {
   const advancing = new Slowest();
   const describing = new Slowest();
   let drawn = 0;
@@ -43,7 +44,7 @@ function playWithFaults(run) {
 
   let at = 0;
   let frame = run.frame();
-  while (at < DURATION) {
+  while (at < duration) {
     const faultAt = at + MIN_DELAY + draw(MAX_EXTRA_DELAY);
     const from = frame.position;
     at = advancing.time(() => run.run(faultAt));
