@@ -42,6 +42,8 @@ export const QUERIES = /** @type {const} */ ([
   "heard",
   "explain",
   "stepCard",
+  "sheet",
+  "appliedRules",
   "lines",
   "events",
   "why",

@@ -5,8 +5,8 @@
 
 import type * as Answers from "./answers.js";
 import type {
-  ActionView, BranchView, Causes, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Feed, Heard, HistoryPicture, HistoryView, Inside, LinkView, Moment, NamedBranch, OfferView,
-  OptionView, Remark, RuleView, RunEvent, SearchView, Shared, StepCard, Why,
+  ActionView, AppliedRule, BranchView, Causes, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Feed, Heard, HistoryPicture, HistoryView, Inside, LinkView, Moment, NamedBranch, OfferView,
+  OptionView, Remark, RuleView, RunEvent, SearchView, Shared, SheetView, StepCard, Why,
 } from "./answers.js";
 
 export type * from "./answers.js";
@@ -230,6 +230,10 @@ export interface Run {
    * previous run is preserved as a branch.
    */
   setOption(option: string, value: string): void;
+  /** Returns the protocol's rules, arranged on one sheet. */
+  sheet(): SheetView;
+  /** Returns the rules that applied in the event that leads to a position, including the checks that passed. */
+  appliedRules(position: Position): AppliedRule[];
   /** Describes what arrived, what was checked and what changed in the event that leads to a position. */
   stepCard(position: Position): StepCard;
   /** Moves to the next or previous event that isn't a heartbeat. Returns false if there is none nearby. */

@@ -53,6 +53,7 @@ const VALID_ARGS = {
     toKeyEvent: [false],
     setOption: ["pre-vote", "on"],
     stepCard: [3],
+    appliedRules: [3],
     skipHeartbeats: [false],
     actions: ["n1"],
     act: ["crash n1"],

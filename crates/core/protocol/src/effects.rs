@@ -141,6 +141,7 @@ trait DynObserver {
     fn fact(&mut self, node: NodeId, fact: Fact);
     fn knows(&mut self, node: NodeId, index: Index) -> bool;
     fn check(&mut self, node: NodeId, check: Check);
+    fn passed(&mut self, node: NodeId, rule: RuleId);
 }
 
 impl<O: Observer> DynObserver for O {
@@ -155,6 +156,9 @@ impl<O: Observer> DynObserver for O {
     }
     fn check(&mut self, node: NodeId, check: Check) {
         Observer::check(self, node, check);
+    }
+    fn passed(&mut self, node: NodeId, rule: RuleId) {
+        Observer::passed(self, node, rule);
     }
 }
 
@@ -275,6 +279,9 @@ impl<'a, P: Protocol> Effects<'a, P> {
                 // An extra rule isn't part of the protocol, so nothing is amiss when it is off.
                 (false, false) => (!P::IS_EXTRA).then_some(Verdict::Overridden),
             };
+            if condition && self.wants_checks {
+                self.observer.passed(self.node, P::ID);
+            }
             self.report(rule, condition, verdict);
         }
         condition || self.is_off::<R>()

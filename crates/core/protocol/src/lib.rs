@@ -46,6 +46,7 @@ mod preset;
 mod quorum;
 mod rename;
 mod rule;
+mod sheet;
 mod spec;
 mod state_machine;
 mod table;
@@ -72,6 +73,7 @@ pub use preset::{JudgePresets, Misfit, Preset, PresetPart, preset_logs};
 pub use quorum::{Quorums, is_majority, majority, reached_by};
 pub use rename::{Names, Renaming};
 pub use rule::{Enabler, Grade, RuleId, RuleInfo, RuleKind, RuleSet, Shape, Verdict};
+pub use sheet::{Sheet, SheetBox, SheetLine};
 pub use spec::{
     Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, OptionInfo, OptionKind, Pace,
     PromiseInfo, ProtocolSpec, RoleInfo, RoleKind, TimerInfo,
@@ -211,6 +213,8 @@ pub trait Protocol: Clone + Debug + Hash {
     type Durable: Durable;
     /// The protocol's terminology, rules, options and invariants.
     const SPEC: &'static ProtocolSpec;
+    /// The protocol's rules, arranged on one sheet.
+    const SHEET: &'static Sheet = &Sheet::EMPTY;
 
     /// Boots a node from its disk. The node starts with fresh volatile state and sets its first timers.
     fn start(id: NodeId, setup: &Setup, durable: &Self::Durable, now: Time, fx: &mut Effects<Self>) -> Self;

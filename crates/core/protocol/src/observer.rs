@@ -1,6 +1,6 @@
 //! The trait through which the checker, the trace and the searches listen to what nodes report.
 
-use crate::{Check, Fact, Firing, Index, NodeId};
+use crate::{Check, Fact, Firing, Index, NodeId, RuleId};
 
 /// Receives the rule firings and facts that nodes report. `()` ignores them.
 pub trait Observer {
@@ -23,6 +23,9 @@ pub trait Observer {
     }
     /// Called when a node evaluates a condition from its paper.
     fn check(&mut self, _node: NodeId, _check: Check) {}
+    /// Called whenever a rule's condition is met, even if that is too trivial for a firing. Only an observer that wants
+    /// checks gets this call.
+    fn passed(&mut self, _node: NodeId, _rule: RuleId) {}
 }
 
 impl Observer for () {
@@ -51,6 +54,10 @@ impl<A: Observer, B: Observer> Observer for (A, B) {
         self.0.check(node, check.clone());
         self.1.check(node, check);
     }
+    fn passed(&mut self, node: NodeId, rule: RuleId) {
+        self.0.passed(node, rule);
+        self.1.passed(node, rule);
+    }
 }
 
 /// Forwards every report to the borrowed observer.
@@ -68,5 +75,8 @@ impl<A: Observer> Observer for &mut A {
     }
     fn check(&mut self, node: NodeId, check: Check) {
         (**self).check(node, check);
+    }
+    fn passed(&mut self, node: NodeId, rule: RuleId) {
+        (**self).passed(node, rule);
     }
 }

@@ -98,6 +98,15 @@ macro_rules! bind_run {
                 to_js(&self.run.rules())
             }
 
+            pub fn sheet(&self) -> Fallible<JsValue> {
+                to_js(&self.run.sheet())
+            }
+
+            #[wasm_bindgen(js_name = appliedRules)]
+            pub fn applied_rules(&mut self, position: u32) -> Fallible<JsValue> {
+                to_js(&self.run.applied_rules(position))
+            }
+
             pub fn options(&self) -> Fallible<JsValue> {
                 to_js(&playground::options(self.run.as_ref()))
             }

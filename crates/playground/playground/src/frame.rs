@@ -562,9 +562,9 @@ pub struct PauseView {
     /// The kind of pause.
     #[cfg_attr(feature = "types", ts(type = "\"stop\" | \"ask\" | \"goal\" | \"invite\""))]
     pub kind: &'static str,
-    /// What an invitation offers: an action, a step back in time, or a replay without a rule. Empty for other
-    /// pauses.
-    #[cfg_attr(feature = "types", ts(type = "\"\" | \"act\" | \"back\" | \"without\""))]
+    /// What an invitation offers: an action, a step back in time, a replay without a rule, or the story's
+    /// restored ending. Empty for other pauses.
+    #[cfg_attr(feature = "types", ts(type = "\"\" | \"act\" | \"back\" | \"without\" | \"restore\""))]
     pub does: &'static str,
     /// The text shown to the user.
     pub text: String,

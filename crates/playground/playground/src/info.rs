@@ -2,6 +2,7 @@
 //! rules and options.
 
 use crate::explain::rules::kind_name;
+use crate::page::sheet::SheetLineView;
 use crate::run::{ENGINE, Run};
 use crate::text::is_by_hand;
 use crate::views::{NetworkView, OpenAt};
@@ -54,6 +55,18 @@ pub struct OptionView {
     pub choices: &'static [&'static str],
     /// The allowed values in words, such as `1ms to 60s`.
     pub values: String,
+}
+
+/// The lines of the protocol's sheet that a story strikes out, and where it restores them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct StruckView {
+    /// The lines, in the sheet's order.
+    pub lines: Vec<SheetLineView>,
+    /// The script line of the invitation. The steps after it are the restored ending.
+    pub restores_at: usize,
 }
 
 /// A step of the story.
@@ -134,6 +147,10 @@ pub struct Info {
     pub open_at: Option<OpenAt>,
     /// The steps of the story.
     pub story: Vec<StoryStep>,
+    /// Present if the story ends by restoring the rules that it switches.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub struck: Option<StruckView>,
     /// The engine's version information.
     pub engine: EngineInfo,
 }
@@ -156,6 +173,7 @@ pub fn info(run: &dyn Run, open_at: Option<OpenAt>) -> Info {
         by_hand: is_by_hand(scenario),
         open_at,
         story: story(&scenario.lines),
+        struck: struck(run),
         ..recorded_info(spec, scenario.title.clone(), config.servers)
     }
 }
@@ -217,6 +235,7 @@ pub fn recorded_info(spec: &'static ProtocolSpec, title: String, servers: u8) ->
         by_hand: false,
         open_at: None,
         story: Vec::new(),
+        struck: None,
         engine: EngineInfo { version: ENGINE, format: 1 },
     }
 }
@@ -235,6 +254,17 @@ fn story(lines: &[Line]) -> Vec<StoryStep> {
     };
 
     lines.iter().enumerate().filter(|(_, line)| !line.names_a_protocol()).filter_map(step).collect()
+}
+
+fn struck(run: &dyn Run) -> Option<StruckView> {
+    let scenario = run.scenario();
+    let restores_at = scenario.restores_at()?;
+    let keys: Vec<&str> = scenario.config.off.iter().map(|rule| run.spec().rule(rule).key).collect();
+
+    let sheet = run.sheet();
+    let lines = sheet.columns.into_iter().flatten().chain(sheet.folded).flat_map(|one| one.lines);
+    let lines = lines.filter(|line| line.rule.is_some_and(|key| keys.contains(&key))).collect();
+    Some(StruckView { lines, restores_at })
 }
 
 /// Returns the comparison run that a scenario carries, if any.

@@ -59,8 +59,8 @@ pub use frame::{FrameLimits, MeterView, StallView, StuckView};
 pub use futures::{FutureView, Futures, FuturesView};
 pub use game::{Game, Progress, Trial};
 pub use info::{
-    Info, OptionInfoView, OptionView, RivalView, RuleInfoView, info, option_infos, options, recorded_info,
-    rule_infos,
+    Info, OptionInfoView, OptionView, RivalView, RuleInfoView, StruckView, info, option_infos, options,
+    recorded_info, rule_infos,
 };
 pub use open::{Opened, Playable, Protocols};
 pub use page::events::{EndedMessage, RunEventKind, RunEventView};
@@ -69,6 +69,7 @@ pub use page::json::LastSent;
 pub use page::links::LinkView;
 pub use page::logs::{LogSegment, ServerLog};
 pub use page::looks::Spotlight;
+pub use page::sheet::{AppliedRule, SheetBoxView, SheetLineView, SheetView};
 pub use page::step_card::{
     CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
 };

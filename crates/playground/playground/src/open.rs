@@ -90,6 +90,7 @@ impl Protocols {
 
         let cluster = self.boot(&scenario)?;
         let mut session = Session::new(cluster, scenario);
+        session.split_off_ending();
         restore_puzzle(&mut session);
         let mut run: Box<dyn Run> = Box::new(session);
 

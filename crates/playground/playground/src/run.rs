@@ -12,6 +12,7 @@ use crate::page::events::RunEventView;
 use crate::page::inside::{Inside, ProgramCall};
 use crate::page::links::LinkView;
 use crate::page::logs::ServerLog;
+use crate::page::sheet::{AppliedRule, SheetView};
 use crate::page::step_card::StepCard;
 use crate::play::script::Failure;
 use crate::play::session::Session;
@@ -113,6 +114,14 @@ pub trait Run: Playback {
     fn back_to_story(&mut self);
     /// Returns all rules and their state in this run.
     fn rules(&mut self) -> Vec<RuleView>;
+    /// Returns the protocol's rules, arranged on one sheet.
+    fn sheet(&self) -> SheetView {
+        SheetView::default()
+    }
+    /// Returns the rules that applied in the event that leads to `position`, including the checks that passed.
+    fn applied_rules(&mut self, _position: u32) -> Vec<AppliedRule> {
+        Vec::new()
+    }
     /// Replays the schedule with a rule switched on or off. The current run is kept as a branch.
     fn switch_rule(&mut self, rule: &str, on: bool) -> Result<(), Error>;
     /// Replays the schedule with another value for an option, given in scenario syntax. The current run is kept
@@ -382,7 +391,7 @@ impl Run for Session {
     }
 
     fn scenario(&self) -> &Scenario {
-        &self.scenario
+        self.whole()
     }
 
     fn with_scenario(&self, scenario: Scenario) -> Box<dyn Run> {
@@ -425,6 +434,7 @@ impl Run for Session {
     fn pass(&mut self, waits: u16) {
         for _ in 0..waits {
             match self.waits_at() {
+                Some(_) if self.seek_in_ending() => {}
                 Some(line) => self.pass_to(line + 1),
                 None => return,
             }
@@ -441,7 +451,7 @@ impl Run for Session {
 
     fn seek_line(&mut self, line: usize) {
         Session::back_to_story(self);
-        Session::seek_line(self, line);
+        self.seek_story_line(line);
     }
 
     fn back_to_story(&mut self) {
@@ -450,6 +460,14 @@ impl Run for Session {
 
     fn rules(&mut self) -> Vec<RuleView> {
         crate::explain::rules::rules(self)
+    }
+
+    fn sheet(&self) -> SheetView {
+        crate::page::sheet::sheet(self.cluster())
+    }
+
+    fn applied_rules(&mut self, position: u32) -> Vec<AppliedRule> {
+        crate::page::sheet::applied_rules(self, position)
     }
 
     fn switch_rule(&mut self, rule: &str, on: bool) -> Result<(), Error> {
@@ -568,7 +586,7 @@ impl Run for Session {
     }
 
     fn link(&mut self, at_cursor: bool) -> Result<String, Error> {
-        let opens = at_cursor.then(|| (self.moment(), self.passed()));
+        let opens = at_cursor.then(|| self.opening());
         self.link_to(opens)
     }
 
@@ -578,8 +596,8 @@ impl Run for Session {
         scenario.passed = opens.map_or(0, |(_, passed)| passed);
 
         // The link carries the run's fingerprint, so that an engine that plays it differently can warn the user.
-        let end = Session::ahead_to_script_end(self);
-        let Ok(code) = link::encode(&scenario, self.spec(), self.trace.fingerprint(end)) else {
+        let fingerprint = self.link_fingerprint();
+        let Ok(code) = link::encode(&scenario, self.spec(), fingerprint) else {
             // The text form has no size limit of its own, so a run that exists only as a link is never lost.
             return Ok(link::text_fragment(&scenario::print_unpinned(&scenario, self.spec())));
         };
@@ -606,9 +624,11 @@ impl Run for Session {
 
     fn shared(&self, title: &str, sentence: &str) -> Result<Shared, Error> {
         let scenario = for_sharing(self, title, sentence).map_err(|refusal| refusal.to_string())?;
-        let here = (self.moment(), self.passed());
+        let here =
+            if scenario.restores_at().is_some() { self.opening() } else { (self.moment(), self.passed()) };
         let text = print(&scenario, self.spec());
         let mut copy = self.for_scenario(scenario);
+        copy.split_off_ending();
         Ok(Shared { here: copy.link_to(Some(here))?, whole: copy.link_to(None)?, text })
     }
 
@@ -631,7 +651,7 @@ impl Run for Session {
     fn failures(&self) -> Vec<(usize, String, String)> {
         let when = |failure: &Failure| when(&self.scenario, failure.position, failure.at);
         let failures = self.head.failures.iter();
-        failures.map(|failure| (failure.line, when(failure), failure.text.clone())).collect()
+        failures.map(|failure| (self.story_line(failure.line), when(failure), failure.text.clone())).collect()
     }
 
     fn violations(&self) -> Vec<(&'static str, String, String)> {

@@ -98,6 +98,8 @@ pub enum Line {
         /// What the button does.
         what: Invitation,
     },
+    /// In a restored ending, plays the story's schedule up to this step, counting captions from 1, or else to its end.
+    Replay(Option<u16>),
 }
 
 impl Line {
@@ -120,6 +122,11 @@ impl Scenario {
         }
     }
 
+    /// Returns the line whose invitation leads to the story's restored ending, if it has one.
+    pub fn restores_at(&self) -> Option<usize> {
+        self.lines.iter().position(|line| matches!(line, Line::Invite { what: Invitation::Restore, .. }))
+    }
+
     /// Returns true if the story covers several protocols, which is the case if any line names one.
     pub fn compares(&self) -> bool {
         self.lines.iter().any(Line::names_a_protocol)
@@ -135,6 +142,8 @@ pub enum Invitation {
     Back,
     /// Replays the same schedule without a rule, as a separate run.
     Without(RuleId),
+    /// Starts the run again with every rule at its default. The remaining lines are that run's script.
+    Restore,
 }
 
 /// One of the answers to a question.

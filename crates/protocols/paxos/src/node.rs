@@ -3,6 +3,7 @@
 //! A server does no I/O of its own. `step` passes each input to the proposer, acceptor or learner, and then
 //! delivers any messages that the server has sent to itself.
 
+use crate::display::sheet::SHEET;
 use crate::display::spec::{RETRY, SPEC};
 use crate::durable::{Delta, Durable};
 use crate::learner::Learner;
@@ -51,6 +52,7 @@ impl Protocol for Paxos {
     type Message = Message;
     type Durable = Durable;
     const SPEC: &'static ProtocolSpec = &SPEC;
+    const SHEET: &'static protocol::Sheet = &SHEET;
 
     fn recover(disk: &mut Durable, torn: Delta, fx: &mut Fx) -> bool {
         disk.drop_torn_proposal(torn, fx)

@@ -6,6 +6,7 @@
 //! invariant checker and the user interface.
 
 use crate::configuration::Configurations;
+use crate::display::sheet::SHEET;
 use crate::display::spec::RAFT;
 use crate::message::Message;
 use crate::narrate;
@@ -33,6 +34,7 @@ impl Protocol for Raft {
     type Message = Message;
     type Durable = Durable;
     const SPEC: &'static ProtocolSpec = &RAFT;
+    const SHEET: &'static protocol::Sheet = &SHEET;
     const RENAMING: Option<Renaming<Raft>> = Some(RENAMING);
 
     fn recover(disk: &mut Durable, torn: Delta, fx: &mut Fx) -> bool {

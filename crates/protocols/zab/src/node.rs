@@ -3,6 +3,7 @@
 //! Start reading at `step`, which passes each input to the module for the relevant phase.
 
 use crate::client::Waiting;
+use crate::display::sheet::SHEET;
 use crate::display::spec::{FINALIZE, LIMIT, NOTIFICATION, PING, ZAB};
 use crate::durable::{Delta, Durable, Flushing};
 use crate::election::Looking;
@@ -79,6 +80,7 @@ impl Protocol for Zab {
     type Message = Message;
     type Durable = Durable;
     const SPEC: &'static ProtocolSpec = &ZAB;
+    const SHEET: &'static protocol::Sheet = &SHEET;
 
     fn recover(disk: &mut Durable, torn: Delta, fx: &mut Fx) -> bool {
         disk.drop_torn_txn(torn, fx)

@@ -15,6 +15,8 @@
 /** The lines of a printed scenario that only concern its story, and so have no effect on the events. */
 const STORY_LINE =
   /^\s*(caption|stop|ask|answer|goal|look|leave|expect|open at|invite "(\\.|[^"\\])*" (back|without))\b.*\n/gm;
+/** Matches a restored ending, which is another run. */
+const RESTORED_ENDING = /^invite "(\\.|[^"\\])*" restore\n[\s\S]*/m;
 /** Matches the start of an invitation, up to its action. */
 const INVITATION = /^invite "(\\.|[^"\\])*" /gm;
 /** Matches a caption together with the `look` lines next to it. */
@@ -33,7 +35,7 @@ const PLACEHOLDER_LINE = `caption "${PLACEHOLDER}"\n`;
  * @param {string} text
  */
 export function withoutStory(text) {
-  return text.replace(STORY_LINE, "").replace(INVITATION, "");
+  return text.replace(RESTORED_ENDING, "").replace(STORY_LINE, "").replace(INVITATION, "");
 }
 
 /**
@@ -137,11 +139,16 @@ export async function cutAt(engine, text, cursors) {
  */
 export function storyText(pieces, title, steps) {
   const written = steps.map(({ caption, looks }, n) => {
-    // A brace would start a value, such as {leader}.
-    const lines = [`caption ${quoted(caption.replaceAll("{", "{{"))}`, ...looks, "stop"];
+    const lines = [captionLine(caption), ...looks, "stop"];
     return `${pieces[n]}${lines.join("\n")}\n`;
   });
   return written.join("").replace("\n", () => `\ntitle ${quoted(title)}\n`);
+}
+
+/** @param {string} caption */
+export function captionLine(caption) {
+  // A brace would start a value, such as {leader}.
+  return `caption ${quoted(caption.replaceAll("{", "{{"))}`;
 }
 
 /**

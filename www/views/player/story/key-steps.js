@@ -27,9 +27,7 @@ const ROUTINE_ACTION = /^(submit|retry|deliver|fire|sync|hold|release|switch)\b/
  * @param {number[]} [named] the positions of the events that must be steps, because the story's title names them
  */
 export function keySteps(events, actions, named = []) {
-  const faults = new Set(
-    actions.filter(({ text }) => !ROUTINE_ACTION.test(text)).map(({ position }) => position),
-  );
+  const faults = new Set(actions.filter(isFault).map(({ position }) => position));
   const times = new Map(events.map(({ position, at }) => [position, at]));
 
   /** @param {KeyEvent} event */
@@ -76,6 +74,14 @@ export function keySteps(events, actions, named = []) {
   for (const event of [...inTier(1), ...moments]) if (chosen.size < MIN_STEPS) chosen.add(event);
 
   return moments.filter((event) => chosen.has(event));
+}
+
+/**
+ * True if an action happens to the cluster, such as a crash or a repair, and isn't just its input.
+ * @param {Pick<PastActionView, "text">} action
+ */
+export function isFault({ text }) {
+  return !ROUTINE_ACTION.test(text);
 }
 
 /**

@@ -47,13 +47,9 @@ impl Protocols {
             }
         };
 
+        let mut failed = failures_of_ending(opened.run.as_mut());
         let end = opened.run.ahead_to_script_end();
-        let mut failed: Vec<(usize, String)> = opened
-            .run
-            .failures()
-            .into_iter()
-            .map(|(line, at, found)| (line, format!("{found} (at {at})")))
-            .collect();
+        failed.extend(failures(opened.run.as_ref()));
         failed.extend(unexpected_violations(opened.run.as_mut()));
         failed.extend(idle_beliefs(opened.run.as_ref()));
 
@@ -112,6 +108,30 @@ impl Protocols {
     }
 }
 
+fn failures(run: &dyn Run) -> Vec<(usize, String)> {
+    run.failures().into_iter().map(|(line, at, found)| (line, format!("{found} (at {at})"))).collect()
+}
+
+/// Plays a story's restored ending, if it has one, and returns to the start of the story.
+fn failures_of_ending(run: &mut dyn Run) -> Vec<(usize, String)> {
+    let last = run.scenario().lines.len().saturating_sub(1);
+    if run.scenario().restores_at().is_none_or(|invitation| invitation == last) {
+        return Vec::new();
+    }
+
+    run.seek_line(last);
+    let mut failed = failures(run);
+    let expected = run.expects_violations();
+    for (key, at, words) in run.violations() {
+        if expected.iter().all(|name| name != key) {
+            failed.push((last, format!("{key} is violated at {at} in the restored ending: {words}")));
+        }
+    }
+
+    run.seek_line(0);
+    failed
+}
+
 /// Returns a hint for each invariant that the checker couldn't decide.
 fn undecided(opened: &Opened) -> Vec<Remark> {
     let invariants = opened.run.frame().checks.promises.into_iter();
@@ -135,7 +155,7 @@ fn unexpected_violations(run: &mut dyn Run) -> Vec<(usize, String)> {
 /// Finds the first line after which an invariant is violated, by binary search.
 fn line_that_breaks(run: &mut dyn Run, invariant: &str) -> usize {
     let mut first = 0;
-    let mut end = run.scenario().lines.len().saturating_sub(1);
+    let mut end = run.scenario().restores_at().unwrap_or(run.scenario().lines.len().saturating_sub(1));
     while first < end {
         let middle = first.midpoint(end);
         run.seek_line(middle);

@@ -1,7 +1,6 @@
 //! Tracks when each rule fired.
 //!
-//! The Rules tab uses this to show how often a rule has applied, to highlight the rules behind the current
-//! moment, and to jump to a rule's previous or next firing.
+//! A front end can show how often a rule has applied, and jump to its previous or next firing.
 
 use crate::explain::caption::moments_by;
 use crate::play::session::Session;

@@ -5,8 +5,8 @@
 
 use crate::frame::{
     AnswerView, AttemptView, Caption, Checks, ChosenView, ClientFrame, CutView, Frame, FrameLimits,
-    InvariantView, LeaseView, LogSpan, Majority, NodeFrame, OpView, PauseView, QuestionView, QuorumSizes,
-    SaidView, SinceView, TermView, TimerView, ViolationView, WitnessView,
+    InvariantView, LeaseView, LogSpan, LookView, Majority, NodeFrame, OpView, PauseView, QuestionView,
+    QuorumSizes, SaidView, SinceView, TermView, TimerView, ViolationView, WitnessView,
 };
 use crate::page::logs::{LogTail, cells};
 use crate::page::looks::Spotlight;
@@ -45,8 +45,10 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
     let nodes: Vec<NodeFrame> =
         facts.iter().filter_map(|facts| node(session, facts, &tail, limits)).collect();
     let context = MessageContext { runner: &session.cursor, trace: Some(&session.trace), nodes: &nodes };
-    let messages = cluster.messages().iter().map(|message| context.in_flight(message, session.at)).collect();
     let Spotlight { looks, past_messages } = Spotlight::of_story(session, context);
+    let is_shown = |id| !session.is_left_behind(id) || looks.contains(&LookView::Message { id });
+    let in_flight = cluster.messages().into_iter().filter(|one| is_shown(one.message.id));
+    let messages = in_flight.map(|one| context.in_flight(&one, session.at)).collect();
 
     let mut frame = Frame {
         at: session.at.0,
@@ -72,7 +74,7 @@ pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
         outcome: None,
         pause: pause(session),
         question: question(session),
-        line: session.cursor.line,
+        line: session.story_line(session.cursor.line),
         on_story: session.forks_at.is_none(),
         story_waits: session.forks_at.is_some()
             && session.branches.iter().any(|branch| branch.forks_at.is_none()),
@@ -453,17 +455,19 @@ fn is_asking(session: &Session) -> bool {
 }
 
 fn pause(session: &Session) -> Option<PauseView> {
-    let line = session.waits_at()?;
+    let waiting = session.waits_at()?;
+    let line = session.story_line(waiting);
     let pause = |kind, does, text: &str| {
         Some(PauseView { kind, does, text: text.to_owned(), answers: Vec::new(), line })
     };
 
-    match &session.scenario.lines[line] {
+    match &session.scenario.lines[waiting] {
         Line::Stop => pause("stop", "", ""),
         Line::Goal { words, .. } => pause("goal", "", words),
         Line::Invite { words, what: Invitation::Act(_) } => pause("invite", "act", words),
         Line::Invite { words, what: Invitation::Back } => pause("invite", "back", words),
         Line::Invite { words, what: Invitation::Without(_) } => pause("invite", "without", words),
+        Line::Invite { words, what: Invitation::Restore } => pause("invite", "restore", words),
         Line::Ask { question, answers } => Some(PauseView {
             kind: "ask",
             does: "",
@@ -500,7 +504,7 @@ fn question(session: &Session) -> Option<QuestionView> {
     let (line, right) = session.cursor.question.as_ref()?;
     let Some(Line::Ask { question, answers }) = session.scenario.lines.get(*line) else { return None };
     Some(QuestionView {
-        line: *line,
+        line: session.story_line(*line),
         text: question.clone(),
         answers: answer_views(session, answers),
         right: right.as_ref().and_then(|right| right.first().copied()),
@@ -525,7 +529,9 @@ fn is_server(words: &str, server: &str) -> bool {
 /// Returns the captions with `{…}` placeholders that have been shown up to the cursor.
 fn filled_captions(session: &Session) -> Vec<SaidView> {
     let captions = session.cursor.filled_captions.iter();
-    captions.map(|(line, text)| SaidView { line: *line, text: text.to_string() }).collect()
+    captions
+        .map(|(line, text)| SaidView { line: session.story_line(*line), text: text.to_string() })
+        .collect()
 }
 
 fn witness(spec: &ProtocolSpec, witness: &Witness) -> WitnessView {

@@ -12,4 +12,5 @@ pub(crate) mod looks;
 pub(crate) mod members;
 pub(crate) mod menu;
 pub(crate) mod messages;
+pub(crate) mod sheet;
 pub(crate) mod step_card;

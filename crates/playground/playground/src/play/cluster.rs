@@ -7,7 +7,7 @@
 use crate::play::observers::Observers;
 use protocol::{
     Answer, Cell, Content, Durable as _, FactView, Index, Members, NodeId, NodeView, Protocol, ProtocolSpec,
-    SentEntry, Status, Term, Time, WriteId,
+    SentEntry, Sheet, Status, Term, Time, WriteId,
 };
 use sim::{
     Action, Addr, Body, Client, Config, Disk, Filter, Flight, Kind, Link, Machine, MessageRef, Refusal, Sim,
@@ -23,6 +23,8 @@ pub(crate) trait Cluster {
     fn fresh(&self, config: Config) -> Box<dyn Cluster>;
     /// Returns the protocol's spec.
     fn spec(&self) -> &'static ProtocolSpec;
+    /// Returns the protocol's sheet of rules.
+    fn sheet(&self) -> &'static Sheet;
 
     fn step(&mut self, observers: &mut Observers<'_>) -> bool;
     fn act(&mut self, action: &Action, observers: &mut Observers<'_>) -> Result<(), Refusal>;
@@ -260,6 +262,9 @@ impl<P: Protocol + 'static> Cluster for Sim<P> {
     }
     fn spec(&self) -> &'static ProtocolSpec {
         P::spec()
+    }
+    fn sheet(&self) -> &'static Sheet {
+        P::SHEET
     }
 
     fn step(&mut self, observers: &mut Observers<'_>) -> bool {

@@ -6,6 +6,7 @@ pub(crate) mod budget;
 pub(crate) mod cluster;
 pub(crate) mod conditions;
 pub(crate) mod counts;
+pub(crate) mod ending;
 mod heartbeats;
 pub(crate) mod journal;
 mod names;

@@ -6,7 +6,7 @@ use crate::play::counts::Counts;
 use crate::play::journal::{Arrival, Seen, server_of};
 use crate::play::past_messages::{PastMessage, PastMessages};
 use check::{Checker, Meter};
-use protocol::{Check, Command, Fact, Firing, Index, NodeId, Observer, Protocol, ProtocolSpec, Time};
+use protocol::{Check, Command, Fact, Firing, Index, NodeId, Observer, Protocol, ProtocolSpec, RuleId, Time};
 use sim::{Body, Event, Fate, Flight, Kind, Operation, Sim, Trace, Watch};
 
 /// A script runner's checker and counters, plus an optional recording.
@@ -55,6 +55,7 @@ pub(crate) trait Recorder {
         false
     }
     fn check(&mut self, _check: Check) {}
+    fn passed(&mut self, _node: NodeId, _rule: RuleId) {}
     fn rule(&mut self, _node: NodeId, _firing: Firing) {}
     fn fact(&mut self, _node: NodeId, _fact: Fact) {}
     fn sent(&mut self, _message: &Message<'_>, _spec: &ProtocolSpec) {}
@@ -91,6 +92,12 @@ impl Observer for Observers<'_> {
     fn check(&mut self, _node: NodeId, check: Check) {
         if let Some(recorder) = self.recording.other() {
             recorder.check(check);
+        }
+    }
+
+    fn passed(&mut self, node: NodeId, rule: RuleId) {
+        if let Some(recorder) = self.recording.other() {
+            recorder.passed(node, rule);
         }
     }
 

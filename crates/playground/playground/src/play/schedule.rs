@@ -16,7 +16,7 @@ pub(crate) fn actions_of(lines: &[Line]) -> Vec<Line> {
     lines.iter().filter_map(action_of).collect()
 }
 
-fn action_of(line: &Line) -> Option<Line> {
+pub(super) fn action_of(line: &Line) -> Option<Line> {
     match line {
         Line::Act { action, .. } | Line::Invite { what: Invitation::Act(action), .. } => {
             Some(Line::Act { action: action.clone(), tolerant: true })

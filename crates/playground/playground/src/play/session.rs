@@ -8,6 +8,7 @@
 use crate::play::action_text::PastAction;
 use crate::play::budget;
 use crate::play::cluster::Cluster;
+use crate::play::ending::{TwoRunStory, without_ending};
 use crate::play::observers::Recording;
 use crate::play::partition::groups;
 use crate::play::script::{Progress, ScriptRunner, waits};
@@ -40,6 +41,8 @@ pub(crate) struct Branch {
     pub(crate) waits_from: usize,
     /// The branch's [`Session::forks_at`].
     pub(crate) forks_at: Option<usize>,
+    /// The branch's [`Session::two_runs`].
+    pub(crate) two_runs: Option<TwoRunStory>,
 }
 
 /// A run with its past, its computed future and its branches.
@@ -49,7 +52,7 @@ pub(crate) struct Session {
     pub(crate) trace: Trace,
     pub(crate) past_actions: Vec<PastAction>,
     pub(crate) checkpoints: Vec<ScriptRunner>,
-    spacing: u32,
+    pub(super) spacing: u32,
     pub(crate) cursor: ScriptRunner,
     /// The playback time, which is never before the cursor's last event.
     pub(crate) at: Time,
@@ -57,6 +60,8 @@ pub(crate) struct Session {
     pub(crate) waits_from: usize,
     /// The line at which this branch left the original story; `None` for the story itself.
     pub(crate) forks_at: Option<usize>,
+    /// The whole story, while `scenario` is one half of a story with a restored ending.
+    pub(crate) two_runs: Option<TwoRunStory>,
     pub(crate) branches: Vec<Branch>,
     /// The rule that the user last switched and its new state. Cleared by the next action.
     pub(crate) switched: Option<(RuleId, bool)>,
@@ -80,6 +85,7 @@ impl Session {
             at: Time(0),
             waits_from: 0,
             forks_at,
+            two_runs: None,
             branches: Vec::new(),
             switched: None,
             narrates: false,
@@ -362,7 +368,7 @@ impl Session {
     pub(crate) fn lines_done(&self) -> Vec<Line> {
         let line = self.cursor.line;
         let goal = self.waits_at().is_some() && matches!(self.scenario.lines[line], Line::Goal { .. });
-        self.scenario.lines[..line + usize::from(goal)].to_vec()
+        self.scenario.lines[..line + usize::from(goal)].iter().map(without_ending).collect()
     }
 
     /// Checks that a scenario with these lines could be saved and parsed again.
@@ -425,8 +431,9 @@ impl Session {
     pub(crate) fn keep_branch(&mut self) {
         let line = self.cursor.line;
         let matters = |line: &Line| matches!(line, Line::Act { .. } | Line::Caption(_)) || waits(line);
-        if self.scenario.lines[line..].iter().any(matters) {
+        if self.two_runs.is_some() || self.scenario.lines[line..].iter().any(matters) {
             self.keep(self.to_branch());
+            self.two_runs = None;
             self.forks_at = Some(self.forks_at.map_or(line, |fork| fork.min(line)));
         }
     }
@@ -455,6 +462,7 @@ impl Session {
             at: self.at,
             waits_from: self.waits_from,
             forks_at: self.forks_at,
+            two_runs: self.two_runs.clone(),
         }
     }
 
@@ -487,7 +495,11 @@ impl Session {
         let Some(other) = self.branches.get_mut(branch) else { return };
         let taken = std::mem::replace(other, current);
         let branches = std::mem::take(&mut self.branches);
-        *self = Session { branches, forks_at: taken.forks_at, ..self.for_scenario(taken.scenario) };
+        let Branch { forks_at, two_runs, .. } = taken;
+        *self = Session { branches, forks_at, two_runs, ..self.for_scenario(taken.scenario) };
+        if self.two_runs.is_some() {
+            self.ahead_to_script_end();
+        }
 
         self.seek(taken.position);
         self.at = self.at.max(taken.at);
@@ -535,7 +547,7 @@ impl Session {
     /// Returns the scenario to save, including the point where the user left the story.
     pub(crate) fn saved(&self) -> Scenario {
         let left = self.forks_at.map(|fork| fork.min(self.scenario.lines.len()));
-        Scenario { left, ..self.scenario.clone() }
+        Scenario { left, ..self.whole().clone() }
     }
 
     /// Returns the cursor's moment in the form that links store.

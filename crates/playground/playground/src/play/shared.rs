@@ -1,5 +1,6 @@
 //! Prepares a run for sharing by adding the sender's title and a caption for the current moment.
 
+use crate::play::ending::without_ending;
 use crate::play::session::Session;
 use crate::text::{as_caption, cut};
 use protocol::Span;
@@ -26,11 +27,15 @@ fn add_caption(session: &Session, scenario: &mut Scenario, sentence: &str) {
     let line = session.cursor.line;
     let rest = lines_from_here(session);
 
+    // A new caption would renumber the steps that a restored ending replays, so only the half on screen is kept.
+    scenario.lines.clone_from(&session.scenario.lines);
+    scenario.config = session.scenario.config.clone();
+
     let mut lines =
         if session.waits_at().is_some() { scenario.lines[..line].to_vec() } else { session.lines_to_here() };
     lines.push(Line::Caption(as_caption(sentence)));
     let added = lines.len() - line;
-    lines.extend(rest);
+    lines.extend(rest.iter().map(without_ending));
 
     scenario.lines = lines;
     scenario.left = scenario.left.map(|left| if left > line { left + added } else { left });

@@ -6,7 +6,7 @@ use crate::play::schedule::without_rule;
 use crate::play::script::{Progress, waits};
 use crate::play::session::{Branch, Session};
 use protocol::{RuleId, Time};
-use scenario::{Invitation, Line};
+use scenario::{Invitation, Line, Moment};
 
 impl Session {
     /// Continues past the line where the scenario is waiting, and accepts its invitation if it has one.
@@ -15,6 +15,9 @@ impl Session {
         match line.map(|line| &self.scenario.lines[line]) {
             Some(Line::Invite { what: Invitation::Back, .. }) => self.look_back(),
             Some(Line::Invite { what: Invitation::Without(rule), .. }) => self.go_without(*rule),
+            Some(Line::Invite { what: Invitation::Restore, .. }) if self.two_runs.is_some() => {
+                self.seek_in_ending();
+            }
             _ => self.pass_to(self.cursor.line + 1),
         }
     }
@@ -145,6 +148,11 @@ impl Session {
         fresh.settle(&self.scenario, self.at, 0);
         let passed = self.scenario.lines.get(fresh.line..self.cursor.line).unwrap_or(&[]);
         u16::try_from(passed.iter().filter(|line| waits(line)).count()).unwrap_or(u16::MAX)
+    }
+
+    /// Returns the moment at which a link to the cursor opens, and the number of waiting lines to pass there.
+    pub(crate) fn opening(&self) -> (Moment, u16) {
+        self.opening_in_ending().unwrap_or_else(|| (self.moment(), self.passed()))
     }
 
     /// Returns to the original story, at the point where the user left it.

@@ -42,6 +42,8 @@ const RIVAL: u8 = 20;
 const FIRST_MEMBERS: u8 = 21;
 const TWIN: u8 = 22;
 const NAME: u8 = 23;
+/// The tag of [`Line::Replay`], which was added after the pseudo-lines.
+const REPLAY: u8 = 24;
 
 impl Coder<'_> {
     /// Encodes all lines. A click is saved as an `at` line followed by an action, so that pair shares one
@@ -249,6 +251,10 @@ impl Coder<'_> {
                 self.put_text(TextKind::Words, words);
                 self.put_invitation(what);
             }
+            Line::Replay(step) => {
+                self.line_tag(REPLAY);
+                self.number(INDEX, u64::from(step.unwrap_or(0)));
+            }
         }
     }
 
@@ -289,6 +295,10 @@ impl Coder<'_> {
                 let words = self.take_text(TextKind::Words)?;
                 Line::Invite { words, what: self.take_invitation(spec)? }
             }
+            REPLAY => {
+                let step = u16::try_from(self.number(INDEX, 0)).map_err(|_| Invalid("step out of range"))?;
+                Line::Replay((step > 0).then_some(step))
+            }
             _ => return Err(Invalid("unknown line type")),
         })
     }
@@ -306,6 +316,9 @@ impl Coder<'_> {
                 self.choice(INVITATION, 64, 2);
                 self.number(RULE, u64::from(rule.0));
             }
+            Invitation::Restore => {
+                self.choice(INVITATION, 64, 3);
+            }
         }
     }
 
@@ -314,6 +327,7 @@ impl Coder<'_> {
             0 => Invitation::Act(self.take_action()?),
             1 => Invitation::Back,
             2 => Invitation::Without(self.take_rule(spec)?),
+            3 => Invitation::Restore,
             _ => return Err(Invalid("unknown invitation")),
         })
     }

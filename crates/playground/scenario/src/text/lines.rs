@@ -2,6 +2,7 @@
 
 use super::TextError;
 use super::cursor::Cursor;
+use super::ending::Ending;
 use super::endpoint::ENDPOINT;
 use super::error::ParseResult;
 use super::parser::{Lines, Parser, Scope, TextPlace, unknown_keyword};
@@ -21,6 +22,7 @@ pub(super) fn read(
     let mut watched = 0;
     let mut caption_values = 0;
     let mut clock = Time(0);
+    let mut ending = Ending::default();
 
     while let Some(mut cursor) = lines.next() {
         if cursor.peek_word() == Some("rival") {
@@ -44,6 +46,11 @@ pub(super) fn read(
                 continue;
             }
         };
+
+        if let Err((message, expected)) = ending.follow(&line) {
+            lines.diagnostics.error(cursor.error(at, message, expected))?;
+            continue;
+        }
 
         places.push(place_of(cursor));
         match &mut line {
@@ -232,6 +239,7 @@ impl Parser<'_> {
                 words: self.quoted("the invitation", limits::CAPTION)?,
                 what: self.invitation()?,
             },
+            "replay" => Line::Replay(self.replayed_step()?),
             "look" => Line::Look(self.look()?),
             "expect" => self.expectation()?,
             "deliver" if self.cursor.eat_word("all") => Line::DeliverAll,
@@ -264,13 +272,29 @@ impl Parser<'_> {
         self.cursor.offer(ACTIONS.into_iter().chain([
             ("back", "rewinds to the last turning point"),
             ("without", "replays the same schedule without a rule"),
+            ("restore", "starts again with every rule at its default"),
         ]));
         Ok(match self.cursor.word() {
             Some("back") => Invitation::Back,
+            Some("restore") => Invitation::Restore,
             Some("without") => Invitation::Without(self.rule(false)?),
             Some(word) => Invitation::Act(self.action(word)?.ok_or_else(|| self.no_action(word, at))?),
-            None => return Err(self.cursor.unexpected("an action, `back`, or `without` and a rule")),
+            None => {
+                return Err(self.cursor.unexpected("an action, `back`, `restore`, or `without` and a rule"));
+            }
         })
+    }
+
+    /// Parses the optional `to step N` of a `replay` line.
+    fn replayed_step(&mut self) -> ParseResult<Option<u16>> {
+        if self.cursor.at_end() {
+            return Ok(None);
+        }
+
+        self.keyword("to")?;
+        self.keyword("step")?;
+        let step = self.number("a step's number", 1, u64::from(u16::MAX))?;
+        Ok(u16::try_from(step).ok())
     }
 
     /// Parses an answer's optional `without` clause: one or more distinct rules that are currently on.

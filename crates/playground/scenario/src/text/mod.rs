@@ -7,6 +7,7 @@ mod comparisons;
 mod condition;
 mod cursor;
 mod diagnostics;
+mod ending;
 mod endpoint;
 mod error;
 mod header;

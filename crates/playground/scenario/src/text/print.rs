@@ -281,6 +281,8 @@ impl<'a> Printer<'a> {
                 self.words(" within", &[&format_duration(*within)]);
             }
             Line::DeliverAll => self.push("deliver all"),
+            Line::Replay(None) => self.push("replay"),
+            Line::Replay(Some(step)) => self.words("replay to step", &[step]),
             Line::Caption(text) => {
                 self.push("caption ");
                 self.quoted(text);
@@ -325,6 +327,7 @@ impl<'a> Printer<'a> {
         match what {
             Invitation::Act(action) => self.action(action),
             Invitation::Back => self.push("back"),
+            Invitation::Restore => self.push("restore"),
             Invitation::Without(rule) => self.without(*rule),
         }
     }

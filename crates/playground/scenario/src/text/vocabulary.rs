@@ -30,13 +30,14 @@ pub(super) const SETTINGS: [Word; 22] = [
 ];
 
 /// The keywords that start a script line other than an action.
-pub(super) const LINES: [Word; 14] = [
+pub(super) const LINES: [Word; 15] = [
     ("caption", "shows a caption"),
     ("stop", "pauses the story until the user continues"),
     ("ask", "asks a question that the run will answer"),
     ("answer", "a possible answer to the question above"),
     ("goal", "gives the user a task"),
     ("invite", "shows a button and waits for the user to press it"),
+    ("replay", "plays the story's schedule in its restored ending"),
     ("look", "highlights something"),
     ("expect", "checks that a condition holds now"),
     ("run", "runs for a duration"),

@@ -4,6 +4,7 @@
 //! any messages that the server has sent to itself.
 
 use crate::count::Count;
+use crate::multi::display::sheet::SHEET;
 use crate::multi::display::spec::{ELECTION, HEARTBEAT, SPEC};
 use crate::multi::durable::{Delta, Durable};
 use crate::multi::leader::Role;
@@ -61,6 +62,7 @@ impl Protocol for MultiPaxos {
     type Message = Message;
     type Durable = Durable;
     const SPEC: &'static ProtocolSpec = &SPEC;
+    const SHEET: &'static protocol::Sheet = &SHEET;
 
     fn recover(disk: &mut Durable, torn: Delta, fx: &mut Fx) -> bool {
         disk.drop_torn_proposal(torn, fx)

@@ -60,7 +60,7 @@ pub(super) fn headline(narrator: Narrator<'_>, impact: Option<&ImpactView>) -> H
     }
 
     draft.add_news();
-    draft.add_dormant_rule();
+    draft.add_dormant_rules();
     draft.finish()
 }
 
@@ -248,16 +248,30 @@ impl<'a> Draft<'a> {
         }
     }
 
-    /// Points out a switched rule that the run hasn't needed, because nothing else on screen would show it.
-    fn add_dormant_rule(&mut self) {
-        if let Some(rule) = self.narrator.journal.dormant.iter().next()
-            && self.kind != HeadlineKind::Violation
-        {
-            let rule = self.narrator.spec.rule(rule);
-            let state = if rule.is_extra() { "on" } else { "off" };
-            self.detail("Switching {0} “{1}” hasn't made a difference yet.", &[&state, &rule.key]);
-            self.hint = "";
+    /// Points out the switched rules that the run hasn't needed, because nothing else on screen would show it. That
+    /// comes first, so that it's never scrolled out of view.
+    fn add_dormant_rules(&mut self) {
+        let dormant = self.narrator.journal.dormant;
+        let Some(rule) = dormant.iter().next().map(|rule| self.narrator.spec.rule(rule)) else { return };
+        let state = if rule.is_extra() { "on" } else { "off" };
+
+        let rest = std::mem::take(&mut self.body);
+        match dormant.iter().count() - 1 {
+            0 => self.state("Switching {0} “{1}” hasn't made a difference yet.", &[&state, &rule.key]),
+            others => {
+                let others =
+                    if others == 1 { "another rule".to_owned() } else { format!("{others} other rules") };
+                self.state(
+                    "Switching “{0}” and {1} hasn't made a difference yet.",
+                    &[&rule.key, &others.as_str()],
+                );
+            }
         }
+        if !rule.needs.is_empty() && dormant.iter().count() == 1 {
+            self.state("It only matters with {0}.", &[&rule.needs.replace('`', "").as_str()]);
+        }
+        self.body.extend(rest);
+        self.hint = "";
     }
 
     fn finish(mut self) -> HeadlineView {
@@ -286,6 +300,13 @@ impl<'a> Draft<'a> {
             title_parts: self.title,
             body,
             hint: self.hint.to_owned(),
+            dormant: self
+                .narrator
+                .journal
+                .dormant
+                .iter()
+                .map(|rule| self.narrator.spec.rule(rule).key)
+                .collect(),
         }
     }
 }

@@ -150,6 +150,8 @@ pub struct HeadlineView {
     /// What to try first in an untouched cluster, or empty. An interactive view can show it in place of the
     /// body.
     pub hint: String,
+    /// The keys of the switched rules that haven't made a difference yet.
+    pub dormant: Vec<&'static str>,
 }
 
 /// The headline and the key events at the cursor.

@@ -1,0 +1,231 @@
+// Drafts the story of a run that fails because rules are off: how it starts, where a rule would have acted, what goes
+// wrong, and how the same schedule ends with the rules restored.
+
+import { plainText } from "../../../views/player/commands.js";
+import { isFault, isWrite } from "../../../views/player/story/key-steps.js";
+import { looksAt } from "./looks.js";
+import { captionLine, cutAt, storyText, withoutStory } from "./script.js";
+import { merged } from "./wording.js";
+
+/** @import { Explanation, Feed, Frame, Info, KeyEvent, StepCard, TimelineWindow } from "../../../engine/types" */
+/** @import { Call } from "../../../engine/worker-host.js" */
+/** @import { Step } from "./draft.js" */
+/** @import { Scratch } from "./script.js" */
+
+/** The search shrinks its runs to far fewer events than this. */
+const MAX_EVENTS = 5_000;
+/** How many events are fetched from the engine at a time. */
+const BATCH = 32;
+/** The key events that set the scene. */
+const SET_UP = ["elected", "recovered"];
+const INVITATION = 'invite "Restore the line" restore\n';
+
+/**
+ * @param {Scratch} engine
+ * @param {string} text a printed scenario that violates an invariant
+ * @returns {Promise<string>} the story's scenario
+ */
+export async function brokenRuleStory(engine, text) {
+  const run = withoutStory(text);
+  await engine.open({ text: `${run}${INVITATION}replay\n` });
+  const [{ title, struck }] = /** @type {Info[]} */ (await engine.all([["info"]]));
+  const keys = struck?.lines.map(({ rule }) => rule) ?? [];
+
+  await engine.all([["seekLine", [(struck?.restoresAt ?? 0) + 1]]]);
+  const restored = await framesOf(engine);
+  await engine.open({ text: run });
+  const frames = await framesOf(engine);
+
+  const decisive = await decisiveStep(engine, frames, restored, keys);
+  const failures = failureSteps(frames, decisive?.position ?? 0);
+  const last = failures.at(-1);
+  const end = last?.position ?? frames.length;
+  if (last && decisive?.position === end) decisive.caption += ` ${last.caption}`;
+  const steps = inOrder([...(decisive ? [decisive] : []), ...failures, ...(await setUpSteps(engine, frames, end))]);
+
+  const broken = storyText(await cutAt(engine, run, steps), title, steps);
+  const firstHalf = broken.replace(/stop\n$/, `${expectations(frames[end - 1])}${INVITATION}`);
+  const decisiveNumber = steps.findIndex(({ position }) => position === decisive?.position) + 1;
+  return `${firstHalf}\n${await ending(engine, firstHalf, decisiveNumber, keys)}`;
+}
+
+/**
+ * Returns the frame after each event of the run's script.
+ * @param {Scratch} engine
+ */
+async function framesOf(engine) {
+  const [, first] = await engine.all([["seek", [1]], ["frame"]]);
+  const frames = [/** @type {Frame} */ (first)];
+  const calls = Array.from({ length: BATCH }, () => /** @type {Call[]} */ ([["step"], ["frame"]])).flat();
+
+  while (frames.length < MAX_EVENTS && !frames.some(({ scriptDone }) => scriptDone)) {
+    const results = await engine.all(calls);
+    const next = results.filter((_, n) => n % 2 === 1 && results[n - 1]);
+    if (next.length === 0) break;
+    frames.push(.../** @type {Frame[]} */ (next));
+  }
+
+  const last = frames.findIndex(({ scriptDone }) => scriptDone);
+  return last < 0 ? frames : frames.slice(0, last + 1);
+}
+
+/**
+ * Returns what a reader can see of each server and client.
+ * @param {Frame} [frame]
+ */
+function appearanceOf(frame) {
+  const servers = frame?.nodes.map(({ name, role, term, cells }) => [name, JSON.stringify([role, term, cells])]);
+  const clients = frame?.clients.map(({ name, ops }) => [name, JSON.stringify(ops)]);
+  return Object.fromEntries([...(servers ?? []), ...(clients ?? [])]);
+}
+
+/**
+ * Finds the step at which a missing rule would have changed the outcome. A rule may be broken many times without
+ * any effect, so this is the last time before the two runs visibly differ, preferably on the server where they do.
+ * @param {Scratch} engine
+ * @param {Frame[]} frames
+ * @param {Frame[]} restored
+ * @param {(string | null)[]} keys the rules that are off
+ * @returns {Promise<Step | null>}
+ */
+async function decisiveStep(engine, frames, restored, keys) {
+  const differing = frames.map((frame, n) => {
+    const [ours, theirs] = [appearanceOf(frame), appearanceOf(restored[n])];
+    return Object.keys(ours).find((name) => ours[name] !== theirs[name]);
+  });
+  const fork = differing.findIndex(Boolean);
+
+  const calls = frames.map(({ position }) => /** @type {Call} */ (["appliedRules", [position]]));
+  const applied = /** @type {import("../../../engine/types").AppliedRule[][]} */ (await engine.all(calls));
+  const objections = applied.flatMap((rules, index) =>
+    rules.filter(({ verdict }) => verdict === "overridden").map(({ server }) => ({ index, server })),
+  );
+  const earlier = objections.filter(({ index }) => index <= fork);
+  const objection = earlier.findLast(({ server }) => server === differing[fork]) ?? earlier.at(-1) ?? objections[0];
+  if (!objection) return null;
+
+  const { at, position } = frames[objection.index];
+  const { caption, looks } = await ruleAt(engine, position, keys);
+  return { at, position, caption, looks: looks.length > 0 ? looks : [`look ${objection.server}`] };
+}
+
+/**
+ * Returns what one of the rules says about an event, and a look at the message that arrived in it.
+ * @param {Scratch} engine
+ * @param {number} position
+ * @param {(string | null)[]} keys
+ */
+async function ruleAt(engine, position, keys) {
+  const [{ sentences }, { message }] = /** @type {[Explanation, StepCard]} */ (
+    await engine.all([
+      ["explain", [position]],
+      ["stepCard", [position]],
+    ])
+  );
+
+  const own = sentences.filter(({ rule }) => keys.includes(rule.key));
+  const sentence = own.find(({ verdict }) => verdict !== "held") ?? own[0];
+  const looks = message ? [`look message ${message.kind} ${message.from}->${message.to}`] : [];
+  return { caption: sentence?.text ?? "", looks };
+}
+
+/**
+ * Returns a step for each new kind of harm from a position onwards.
+ * @param {Frame[]} frames
+ * @param {number} from
+ * @returns {Step[]}
+ */
+function failureSteps(frames, from) {
+  const told = new Set();
+  return frames.flatMap(({ at, position, harm }) => {
+    if (!harm || position < from || told.has(harm.harm)) return [];
+    told.add(harm.harm);
+    return [{ at, position, caption: harm.harm, looks: [] }];
+  });
+}
+
+/**
+ * Returns a step for each election, committed write and fault before the failure. Adjacent faults share a step.
+ * @param {Scratch} engine
+ * @param {Frame[]} frames
+ * @param {number} end
+ * @returns {Promise<Step[]>}
+ */
+async function setUpSteps(engine, frames, end) {
+  const [, feed, { actions }] = /** @type {[unknown, Feed, TimelineWindow]} */ (
+    await engine.all([
+      ["seek", [end]],
+      ["feed", [0, MAX_EVENTS]],
+      ["window", [0, end, 1, "steps"]],
+    ])
+  );
+  const faults = new Set(actions.filter(isFault).map(({ position }) => position));
+
+  /** @type {KeyEvent[][]} */
+  const groups = [];
+  for (const event of feed.events.toReversed()) {
+    const { kind, position } = event;
+    const isAction = kind === "action" && faults.has(position);
+    const matters = isAction || SET_UP.includes(kind) || (kind === "committed" && isWrite(event));
+    if (!matters || position >= end) continue;
+
+    const previous = groups.at(-1)?.at(-1);
+    if (isAction && previous?.kind === "action" && previous.position === position - 1) groups.at(-1)?.push(event);
+    else groups.push([event]);
+  }
+
+  return groups.map((group) => {
+    const event = group.length > 1 ? merged(group, actions) : group[0];
+    const frame = frames[event.position - 1];
+    const { at, position } = frame;
+    return { at, position, caption: plainText(event.sentence), looks: looksAt(event, frame) };
+  });
+}
+
+/**
+ * Puts steps in order, with one for each event. No caption is told twice.
+ * @param {Step[]} steps the most important first
+ */
+function inOrder(steps) {
+  const kept = steps.filter((step) => step === steps.find(({ position }) => position === step.position));
+  kept.sort((a, b) => a.position - b.position);
+
+  return kept.map((step, n) => {
+    const isRepeated = kept.slice(0, n).some(({ caption }) => caption === step.caption);
+    return isRepeated ? { ...step, caption: `Once more: ${step.caption}` } : step;
+  });
+}
+
+/**
+ * Returns the lines that expect a frame's violations.
+ * @param {Frame} frame
+ */
+function expectations({ checks }) {
+  return [...new Set(checks.broken.map(({ key }) => `expect violation ${key}\n`))].join("");
+}
+
+/**
+ * Returns the restored ending: what the rule does at the decisive step, and how the run turns out.
+ * @param {Scratch} engine
+ * @param {string} firstHalf
+ * @param {number} decisive the number of the decisive step, or 0 if there is none
+ * @param {(string | null)[]} keys
+ */
+async function ending(engine, firstHalf, decisive, keys) {
+  const replay = decisive > 0 ? `replay to step ${decisive}\n` : "";
+  await engine.open({ text: `${firstHalf}${replay}stop\nreplay\nstop\n` });
+  const [{ story }] = /** @type {Info[]} */ (await engine.all([["info"]]));
+  const [atRule, atEnd] = story.slice(-2).map(({ line }) => /** @type {Call} */ (["seekLine", [line]]));
+
+  const [, { position }] = /** @type {[unknown, Frame]} */ (await engine.all([atRule, ["frame"]]));
+  const { caption, looks } = await ruleAt(engine, position, keys);
+  const ruleStep = replay && caption ? `${replay}${[captionLine(caption), ...looks].join("\n")}\nstop\n` : "";
+
+  const [, frame, { headline }] = /** @type {[unknown, Frame, Feed]} */ (
+    await engine.all([atEnd, ["frame"], ["feed", [0, 0]]])
+  );
+  // Some faults, such as a damaged disk, break a guarantee whatever the servers do.
+  const { holds, of } = frame.checks;
+  const verdict = holds === of ? "Every guarantee is kept." : `${holds} of ${of} guarantees are kept.`;
+  return `${ruleStep}replay\n${captionLine(`${verdict} ${headline.title}`)}\n${expectations(frame)}stop\n`;
+}
