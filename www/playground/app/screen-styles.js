@@ -83,10 +83,9 @@ const anySize = css`
   .steps > :is(playground-steps, playground-track, playground-lane-track) {
     flex: 1;
     min-width: 0;
-    height: 50px;
   }
-  .steps > playground-lane-track {
-    height: 62px;
+  .steps > :is(playground-steps, playground-track) {
+    height: 50px;
   }
   :host([steady]) :is(playground-story, playground-why) {
     --why-height: clamp(30cqh, 100cqh - 440px, 50cqh);

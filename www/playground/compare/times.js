@@ -1,5 +1,7 @@
 // Labels the faults that all the runs of a comparison share.
 
+import { listed } from "../../ui/format.js";
+
 /** @import { Comparison } from "../../engine/types" */
 
 /** Matches the actions that cause a failure, as opposed to a recovery. */
@@ -25,7 +27,11 @@ export function groupedFaults(faults) {
   return instants.map((at) => {
     const labels = faults.filter((fault) => fault.at === at).map(({ text }) => formatAction(text));
     const failures = labels.filter((text) => FAILURE.test(text));
-    return { at, isFailure: failures.length > 0, text: failures.length > 0 ? listed(failures) : labels[0] };
+    return {
+      at,
+      isFailure: failures.length > 0,
+      text: failures.length > 0 ? listActions(failures) : labels[0],
+    };
   });
 }
 
@@ -33,10 +39,10 @@ export function groupedFaults(faults) {
  * Lists actions without repeating their verb: "crash a follower and the leader".
  * @param {string[]} actions
  */
-function listed(actions) {
+function listActions(actions) {
   const verbOf = (/** @type {string} */ action) => action.split(" ")[0];
   const parts = actions.map((action, n) =>
     n > 0 && verbOf(action) === verbOf(actions[n - 1]) ? action.slice(verbOf(action).length + 1) : action,
   );
-  return new Intl.ListFormat("en-GB").format(parts);
+  return listed(parts);
 }

@@ -164,7 +164,7 @@ export class FuturesCurve extends BaseElement {
     `,
   ];
 
-  sizes = new ResizeObserver(() => this.align());
+  measured = /** @type {Element} */ (this);
 
   constructor() {
     super();
@@ -179,22 +179,12 @@ export class FuturesCurve extends BaseElement {
     this.axisOf = () => undefined;
   }
 
-  connectedCallback() {
-    super.connectedCallback();
-    this.sizes.observe(this);
-  }
-
-  disconnectedCallback() {
-    super.disconnectedCallback();
-    this.sizes.disconnect();
-  }
-
   updated() {
-    this.align();
+    this.measure();
   }
 
   /** Gives the plot the same left and right edges as the timeline's lanes. */
-  align() {
+  measure() {
     const lanes = this.axisOf()?.lanes?.getBoundingClientRect();
     if (!lanes?.width) return;
     this.style.setProperty("--left", `${lanes.x - this.getBoundingClientRect().x}px`);

@@ -3,15 +3,15 @@
 //
 // With the `compact` attribute, it only shows leaders and crashes, and labels the latest moments instead of an axis.
 
-import { guard } from "lit/directives/guard.js";
 import { css, define, html, nothing, svg } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
 import { stepOf } from "./axis.js";
+import { markStyles, renderCommits, renderLeadership, whenChanged } from "./marks.js";
 import { momentsOf, PACE, placeOfMoment, positionOf, timeAt } from "./moments.js";
-import { commitsOf, extentOf, mergeLabels, partitionsOf, pinOf, placeOf, roomOn } from "./overview-model.js";
+import { commitsOf, extentOf, mergeLabels, partitionsOf, pinOf, placeOf } from "./overview-model.js";
 import { Scrubber, scrubberStyles } from "./scrubber.js";
 import { lanesOf, rankOf, SEEKING, termText } from "./window.js";
 
@@ -23,6 +23,7 @@ import { lanesOf, rankOf, SEEKING, termText } from "./window.js";
  * The timeline's geometry. `x` converts a time or event number to pixels, and `y` gives the middle of a lane.
  * @typedef {object} Geometry
  * @property {Scale} scale
+ * @property {number} end how far the run has been played
  * @property {number} extent
  * @property {number} count the number of lanes
  * @property {number} row the height of a lane
@@ -40,7 +41,7 @@ import { lanesOf, rankOf, SEEKING, termText } from "./window.js";
 
 /**
  * @typedef {object} Marks
- * @property {{ x: number, lane: number }[]} commits
+ * @property {{ x: number }[]} commits
  * @property {(ReturnType<typeof pinOf> & { x: number })[]} pins
  */
 
@@ -51,8 +52,8 @@ const AXIS = 22;
 /** The height that a lane needs for its name, and its maximum height, in pixels. */
 const NAMED_ROW = 12;
 const MAX_ROW = 48;
-/** The maximum thickness of a leader's bar, and the thickness that it needs for a label, in pixels. */
-const BAR = { full: 15, compact: 9, labelled: 14 };
+/** The maximum thickness of a leader's bar, in pixels. */
+const BAR = { full: 15, compact: 9 };
 /** The share of a compact lane that a leader's bar may fill. */
 const COMPACT_BAR_SHARE = 0.6;
 /** How far the playhead extends above the lanes, in pixels. */
@@ -65,13 +66,8 @@ const FONT = 14;
 const NAME_GAP = 12;
 
 const styles = css`
-  :host(:not([compact])) {
-    align-content: center;
-  }
-  svg {
-    display: block;
-    width: 100%;
-    overflow: visible;
+  :host(:not([compact])) [role="slider"] {
+    height: 100%;
   }
   text {
     fill: var(--ink);
@@ -79,13 +75,9 @@ const styles = css`
     text-anchor: middle;
     font-variant-numeric: tabular-nums;
   }
-  .name,
-  .term {
+  .name {
     text-anchor: start;
     dominant-baseline: central;
-  }
-  .term {
-    fill: var(--on-now);
   }
   .tick {
     fill: var(--dim);
@@ -98,12 +90,6 @@ const styles = css`
   .played {
     stroke: var(--edge);
     stroke-width: 1.5;
-  }
-  .led {
-    fill: var(--past);
-  }
-  .leads {
-    fill: var(--now);
   }
   .seeks {
     stroke: var(--past);
@@ -130,10 +116,6 @@ const styles = css`
     stroke-width: 1.3;
     stroke-dasharray: 3 4;
   }
-  .commit {
-    fill: var(--data);
-    stroke: var(--data-edge);
-  }
   .pin {
     stroke: var(--ink);
     stroke-width: 1.2;
@@ -148,13 +130,6 @@ const styles = css`
   .fault circle,
   text.fault {
     fill: var(--red);
-  }
-  .playhead line {
-    stroke: var(--ink);
-    stroke-width: 2;
-  }
-  .playhead circle {
-    fill: var(--ink);
   }
 
   :host([compact]) {
@@ -198,47 +173,19 @@ const styles = css`
 `;
 
 export class Overview extends Scrubber {
-  static properties = {
-    width: { attribute: false },
-    height: { attribute: false },
-    compact: { type: Boolean },
-  };
-
-  static styles = [base, scrubberStyles, styles];
-
-  measured = /** @type {Element} */ (this);
-  /** The number of lanes at the last measurement. */
-  measuredLanes = 0;
+  static properties = { compact: { type: Boolean } };
+  static styles = [base, scrubberStyles, markStyles, styles];
 
   constructor() {
     super();
-    this.width = 0;
-    /** The height that the styles give to the element, or to the lanes of a compact timeline. */
-    this.height = 0;
     this.compact = false;
-  }
-
-  /** @returns {HTMLElement | null} */
-  get slider() {
-    return this.renderRoot.querySelector("[role=slider]");
-  }
-
-  measure() {
-    const { clientWidth = 0, clientHeight = 0 } = this.slider ?? {};
-    this.width = clientWidth;
-    this.height = this.compact ? clientHeight : this.clientHeight;
-  }
-
-  updated() {
-    const lanes = this.slider ? (this.player?.frame?.nodes.length ?? 0) : 0;
-    if (lanes !== this.measuredLanes) this.measure();
-    this.measuredLanes = lanes;
   }
 
   /** @returns {import("./futures-curve.js").Axis} */
   get axis() {
     const { x } = this.geometryOf(/** @type {Player} */ (this.player));
-    return { lanes: this.slider, placeOf: (at) => x(at) / Math.max(1, this.width) };
+    const lanes = this.renderRoot.querySelector("[role=slider]");
+    return { lanes, placeOf: (at) => x(at) / Math.max(1, this.box.width) };
   }
 
   /**
@@ -246,7 +193,8 @@ export class Overview extends Scrubber {
    * @returns {Geometry}
    */
   geometryOf(player) {
-    const { compact, width } = this;
+    const { compact } = this;
+    const { width, height } = this.box;
     const { scale, visited, frame } = player;
     const count = frame?.nodes.length ?? 1;
 
@@ -256,8 +204,10 @@ export class Overview extends Scrubber {
     /** @param {number} at */
     const shareOf = (at) => (compact ? positionOf(moments, at, PACE[scale], end) : at / extent);
 
-    const top = compact ? 0 : TOP;
-    const row = this.rowHeight(count);
+    const row = compact ? height / count : Math.max(1, Math.min(MAX_ROW, (height - TOP - AXIS) / count));
+    // Lanes that don't need the whole height are centred.
+    const top = compact ? 0 : TOP + Math.max(0, height - TOP - AXIS - count * row) / 2;
+
     // A real cluster's servers have their own names, which need more room.
     const labels = player.info?.labels ?? [];
     const names = Array.from({ length: count }, (_, lane) => labels[lane] ?? `n${lane + 1}`);
@@ -265,6 +215,7 @@ export class Overview extends Scrubber {
 
     return {
       scale,
+      end,
       extent,
       count,
       row,
@@ -281,66 +232,42 @@ export class Overview extends Scrubber {
     };
   }
 
-  /** @param {number} count the number of lanes */
-  rowHeight(count) {
-    if (this.compact) return this.height / count;
-    return Math.max(1, Math.min(MAX_ROW, (this.height - TOP - AXIS) / count));
-  }
-
   render() {
-    const { player, width, compact } = this;
+    const { player, compact } = this;
     if (!player?.frame || !player.window || !player.info) return nothing;
 
-    const { cursor, window, info } = player;
     const geometry = this.geometryOf(player);
-    const { count, left, at } = geometry;
+    const { count, left, right, at } = geometry;
     // Clock times add a second row of labels, which uses the space that taller lanes would need.
     const height = count >= LARGE_CLUSTER && !player.recording ? COMPACT_HEIGHT.large : COMPACT_HEIGHT.small;
-    const parts = () => [
-      compact
-        ? this.renderCompact(geometry, player, window, info)
-        : this.renderFull(geometry, player, window, info),
-      renderPlayhead(geometry, cursor, compact ? PLAYHEAD_RISE.compact : PLAYHEAD_RISE.full),
-    ];
+    const render = compact ? renderCompact : renderFull;
 
     const picture = html`
-      <svg height=${compact ? nothing : geometry.bottom + AXIS} .style=${`--lanes:${count};--height:${height}px`}
-        aria-hidden="true" translate="no">${width > 0 ? parts() : nothing}</svg>`;
-    return this.renderSlider(player, picture, (share) => at((share * width - left) / (width - left)));
-  }
-
-  /**
-   * @param {Geometry} geometry
-   * @param {Player} player
-   * @param {TimelineWindow} window
-   * @param {Info} info
-   */
-  renderFull(geometry, { visited, scale, cursor, moving, edition }, window, info) {
-    const { width, height } = this;
-    const end = visited[scale];
-    // During playback most frames move the run's end by less than a pixel, so only the playhead is redrawn.
-    const version = moving ? `${Math.round(geometry.x(end))} ${window.actions.length}` : `${edition}`;
-    return [
-      guard([version, geometry.extent, width, height], () => renderHistory(geometry, window, info, end)),
-      renderAxis(geometry, cursor),
-    ];
-  }
-
-  /**
-   * @param {Geometry} geometry
-   * @param {Player} player
-   * @param {TimelineWindow} window
-   * @param {Info} info
-   */
-  renderCompact(geometry, { visited, scale, cursor, recording }, window, info) {
-    const end = visited[scale];
-    return [
-      renderMoments(geometry, cursor, recording?.formatTime),
-      renderLanes(geometry, end),
-      renderRoles(geometry, window, info, end, null),
-    ];
+      <svg .style=${`--lanes:${count};--height:${height}px`} aria-hidden="true"
+        translate="no">${right > 0 ? render(geometry, player, player.window, player.info) : nothing}</svg>`;
+    return this.renderSlider(player, picture, (share) => at((share * right - left) / (right - left)));
   }
 }
+
+/** @typedef {(geometry: Geometry, player: Player, window: TimelineWindow, info: Info) => unknown} Variant */
+
+/** @type {Variant} */
+const renderFull = (geometry, player, window, info) => {
+  const { x, end, extent, right, bottom } = geometry;
+  return [
+    whenChanged(player, x(end), [extent, right, bottom], () => renderHistory(geometry, window, info)),
+    renderAxis(geometry, player.cursor),
+    renderPlayhead(geometry, player.cursor, PLAYHEAD_RISE.full),
+  ];
+};
+
+/** @type {Variant} */
+const renderCompact = (geometry, { cursor, recording }, window, info) => [
+  renderMoments(geometry, cursor, recording?.formatTime),
+  renderLanes(geometry),
+  renderRoles(geometry, window, info, null),
+  renderPlayhead(geometry, cursor, PLAYHEAD_RISE.compact),
+];
 
 /**
  * Renders a line and a label for each moment of a compact timeline.
@@ -371,24 +298,21 @@ function renderMoments({ moments, bottom, left, right }, cursor, clock) {
  * @param {Geometry} geometry
  * @param {TimelineWindow} window
  * @param {Info} info
- * @param {number} end how far the run has been played
  */
-function renderHistory(geometry, window, info, end) {
-  const marks = { commits: commitsOf(window, geometry.x), pins: pinsOf(geometry, window) };
+function renderHistory(geometry, window, info) {
+  const commits = commitsOf(window, geometry.x).map(({ x, lane }) => ({ x, y: geometry.y(lane) }));
+  const pins = pinsOf(geometry, window);
   return [
-    renderPartitions(geometry, window, end),
-    renderLanes(geometry, end),
-    renderRoles(geometry, window, info, end, marks),
-    renderCommits(geometry, marks),
-    renderPins(geometry, marks),
+    renderPartitions(geometry, window),
+    renderLanes(geometry),
+    renderRoles(geometry, window, info, { commits, pins }),
+    renderCommits(commits, Math.min(6, geometry.row / 2)),
+    renderPins(geometry, pins),
   ];
 }
 
-/**
- * @param {Geometry} geometry
- * @param {number} end how far the run has been played
- */
-function renderLanes({ count, row, right, names, x, y }, end) {
+/** @param {Geometry} geometry */
+function renderLanes({ end, count, row, right, names, x, y }) {
   const namedEvery = Math.ceil(NAMED_ROW / row);
   return Array.from({ length: count }, (_, lane) => {
     const hasName = lane % namedEvery === 0;
@@ -404,10 +328,9 @@ function renderLanes({ count, row, right, names, x, y }, end) {
  * @param {Geometry} geometry
  * @param {TimelineWindow} window
  * @param {Info} info
- * @param {number} end
  * @param {Marks | null} marks null on a compact timeline, which has no labels and doesn't show elections
  */
-function renderRoles({ count, bar: height, x, y }, window, { protocol }, end, marks) {
+function renderRoles({ end, count, bar: height, x, y }, window, { protocol }, marks) {
   const segments = lanesOf(window, end).filter(({ lane }) => lane < count);
   const newest = segments.reduce((most, one) => (one.leads ? Math.max(most, rankOf(one)) : most), 0);
 
@@ -422,16 +345,13 @@ function renderRoles({ count, bar: height, x, y }, window, { protocol }, end, ma
     if (isDown) return [across("gap"), across("down")];
     if (!leads) return marks && role === SEEKING ? across("seeks", height * 0.6) : nothing;
 
-    const label = `${protocol.term} ${termText(term, owner)}`;
     const { commits = [], pins = [] } = marks ?? {};
     const obstacles = [...commits, ...pins.filter((pin) => pin.lane === lane || pin.lane < 0)];
     const places = obstacles.map((mark) => mark.x).sort((a, b) => a - b);
-    const start = height >= BAR.labelled ? roomOn([left, right], places, textWidth(label, FONT)) : null;
-
-    return svg`
-      <rect class=${rankOf({ term, owner }) === newest ? "leads" : "led"}
-        x=${left} y=${middle - height / 2} width=${Math.max(1, right - left)} height=${height}></rect>
-      ${start === null ? nothing : svg`<text class="term" x=${start} y=${middle}>${label}</text>`}`;
+    return renderLeadership(
+      { left, right, middle, thickness: height, isNewest: rankOf({ term, owner }) === newest },
+      { names: [`${protocol.term} ${termText(term, owner)}`], font: FONT, marks: places },
+    );
   });
 }
 
@@ -440,15 +360,14 @@ function renderRoles({ count, bar: height, x, y }, window, { protocol }, end, ma
  * lanes that were separated.
  * @param {Geometry} geometry
  * @param {TimelineWindow} window
- * @param {number} end
  */
-function renderPartitions({ scale, count, row, x }, { actions }, end) {
+function renderPartitions({ scale, end, count, row, x, y }, { actions }) {
   return partitionsOf(actions, scale).map(({ from, to, groups }) => {
     const left = x(from);
     const right = x(to ?? end);
     const sideOf = (/** @type {number} */ lane) => groups.find((group) => group.includes(`n${lane + 1}`));
     return Array.from({ length: count }, (_, lane) => {
-      const top = TOP + lane * row;
+      const top = y(lane) - row / 2;
       const isMinority = 2 * (sideOf(lane)?.length ?? 0) <= count;
       const isDivided = lane > 0 && sideOf(lane) !== sideOf(lane - 1);
       const divider = svg`<line class="divide" x1=${left} x2=${right} y1=${top} y2=${top}></line>`;
@@ -475,20 +394,9 @@ function pinsOf({ scale, x, names }, { actions }) {
 
 /**
  * @param {Geometry} geometry
- * @param {Marks} marks
+ * @param {Marks["pins"]} pins
  */
-function renderCommits({ row, y }, { commits }) {
-  const size = Math.min(6, row / 2);
-  const sides = `l${size} ${size}l${-size} ${size}l${-size} ${-size}z`;
-  const diamonds = commits.map(({ x, lane }) => `M${x} ${y(lane) - size}${sides}`);
-  return svg`<path class="commit" d=${diamonds.join("")}></path>`;
-}
-
-/**
- * @param {Geometry} geometry
- * @param {Marks} marks
- */
-function renderPins({ count, bottom, y }, { pins }) {
+function renderPins({ count, top, bottom, y }, pins) {
   const distinct = new Map(pins.map((pin) => [`${Math.round(pin.x / 2)} ${pin.lane}`, pin]));
   const labels = mergeLabels(pins, (text) => textWidth(text, FONT));
 
@@ -497,13 +405,13 @@ function renderPins({ count, bottom, y }, { pins }) {
       const hasLane = lane >= 0 && lane < count;
       return svg`
         <g class="pin ${isFault ? "fault" : ""}">
-          <line x1=${x} x2=${x} y1=${TOP - 7} y2=${hasLane ? y(lane) : spansLanes ? bottom : TOP - 1}></line>
+          <line x1=${x} x2=${x} y1=${top - 7} y2=${hasLane ? y(lane) : spansLanes ? bottom : top - 1}></line>
           ${hasLane ? svg`<circle cx=${x} cy=${y(lane)} r="3.5"></circle>` : nothing}
         </g>`;
     }),
     labels.map(
       ({ x, label, isFault }) =>
-        svg`<text class=${isFault ? "fault" : ""} x=${x} y=${TOP - 11}>${label}</text>`,
+        svg`<text class=${isFault ? "fault" : ""} x=${x} y=${top - 11}>${label}</text>`,
     ),
   ];
 }
@@ -539,8 +447,8 @@ function renderAxis({ scale, extent, bottom, x }, cursor) {
 function renderPlayhead({ top, bottom, x }, cursor, rise) {
   return svg`
     <g class="playhead" transform="translate(${x(cursor)})">
-      <line y1=${top - rise} y2=${bottom + 3}></line>
-      <circle cy=${top - rise} r="4.5"></circle>
+      <line y1=${top - rise} y2=${bottom + 3} stroke-width="2"></line>
+      <circle cy=${top - rise} r="4.5" stroke="none"></circle>
     </g>`;
 }
 

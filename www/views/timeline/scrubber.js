@@ -1,5 +1,6 @@
 // The base class of the timelines, which are all sliders that move the playhead when they are dragged.
 
+import { BoxWatcher } from "../../ui/box-watcher.js";
 import { drag } from "../../ui/drag.js";
 import { BaseElement, css, html } from "../../ui/element.js";
 import { formatPosition } from "../../ui/format.js";
@@ -28,6 +29,9 @@ export class Scrubber extends BaseElement {
   /** @type {import("lit").PropertyDeclarations} */
   static properties = { player: { attribute: false }, stamp: { attribute: false } };
 
+  /** The size of the slider. */
+  box = new BoxWatcher(() => this.requestUpdate());
+
   constructor() {
     super();
     /** @type {Player | null} */
@@ -40,10 +44,9 @@ export class Scrubber extends BaseElement {
    * @param {unknown} content
    * @param {(share: number) => number} placeAt returns the time or event number at a fraction of the width. A drag
    *   keeps the function that it started with, so the axis stays fixed
-   * @param {{ end?: number, target?: unknown }} [options] how far the playhead may be dragged, and a directive for
-   *   the slider's element
+   * @param {number} [end] how far the playhead may be dragged
    */
-  renderSlider({ cursor, scale, visited }, content, placeAt, { end = visited[scale], target } = {}) {
+  renderSlider({ cursor, scale, visited }, content, placeAt, end = visited[scale]) {
     /** @param {PointerEvent} press */
     const onPress = (press) => {
       const { x, width } = /** @type {Element} */ (press.currentTarget).getBoundingClientRect();
@@ -53,6 +56,6 @@ export class Scrubber extends BaseElement {
     return html`
       <div role="slider" tabindex="0" aria-label="Playhead: use the arrow keys to move through the run"
         aria-valuemin="0" aria-valuemax=${Math.max(1, cursor, end)} aria-valuenow=${cursor}
-        aria-valuetext=${formatPosition(scale, cursor)} @pointerdown=${onPress} ${target}>${content}</div>`;
+        aria-valuetext=${formatPosition(scale, cursor)} @pointerdown=${onPress} ${this.box.target}>${content}</div>`;
   }
 }
