@@ -4,10 +4,10 @@ import { isBuiltIn } from "../../content/scenarios.js";
 import { BoxWatcher } from "../../ui/box-watcher.js";
 import { html, nothing } from "../../ui/element.js";
 import { track } from "../../ui/pending.js";
+import { pictureLayout } from "../../views/log-grid/picture-layout.js";
 import { surveyStory, withAnswers } from "../../views/log-grid/survey.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
-import { lessonLayout } from "./lesson-layout.js";
 
 /** @import { Survey } from "../../views/log-grid/survey.js" */
 /** @import { App } from "./app.js" */
@@ -16,6 +16,32 @@ import { lessonLayout } from "./lesson-layout.js";
  * An audience can't open the logs next to the servers, so a presentation has the grid if they grow this long.
  */
 const LONG_FOR_AUDIENCE = 3;
+/** The most entries that fit next to the ring without folding. */
+const MAX_BESIDE = 6;
+
+/** The page's type is larger than a figure's. Logs that a lesson is about get half its picture. */
+const sizesFor = (/** @type {Survey} */ { isAboutLogs }) => ({
+  ring: { width: 460, roomy: 362, usual: 196, tight: 196 },
+  pitch: { roomy: 32, usual: 22, tight: 22, beside: isAboutLogs ? 46 : 38, alone: 56 },
+  beside: { width: 340, share: isAboutLogs ? 0.5 : 0.44, maxHeight: 640 },
+});
+
+/**
+ * @param {Survey} survey
+ * @param {{ rows: number, hasDiagram: boolean, isProjected: boolean }} shown
+ * @param {{ width: number, height: number }} box
+ * @returns {ReturnType<typeof pictureLayout>}
+ */
+export function lessonLayout(survey, { rows, hasDiagram, isProjected }, box) {
+  const { needsRing, needsLogs, hasLogs, longest } = survey;
+  // The diagram needs the full width, and doesn't draw any entries as the ring does.
+  if (hasDiagram && (needsLogs || (hasLogs && longest > 0)))
+    return { arrangement: "stacked", logsWidth: box.width, pitch: 22, hasLegend: false };
+
+  const logs = needsLogs || (isProjected && hasLogs && longest >= LONG_FOR_AUDIENCE);
+  const logsWidth = longest > MAX_BESIDE ? box.width : 0;
+  return pictureLayout({ servers: needsRing, logs, logsWidth, stateWidth: 0, rows }, box, sizesFor(survey));
+}
 
 export class LessonPicture {
   /**
@@ -55,14 +81,12 @@ export class LessonPicture {
     const { survey, box } = this;
     if (!survey || !frame) return nothing;
 
-    const isForAudience = page.modes.isProjected && survey.hasLogs && survey.longest >= LONG_FOR_AUDIENCE;
-    const needs = { ...survey, needsLogs: survey.needsLogs || isForAudience };
-    const { arrangement, pitch, isCompact, isHalved } = lessonLayout(
-      needs,
-      frame.nodes.length,
-      box,
-      diagram !== null,
-    );
+    const shown = {
+      rows: frame.nodes.length,
+      hasDiagram: diagram !== null,
+      isProjected: page.modes.isProjected,
+    };
+    const { arrangement, logsWidth, pitch, hasLegend } = lessonLayout(survey, shown, box);
     const hasIntervals = survey.needsIntervals && !survey.comparesLogs;
 
     // Only the course's own lessons use everyday words for messages.
@@ -71,14 +95,15 @@ export class LessonPicture {
       <playground-stage .preset=${{ ...preset, logs: arrangement === "ring" }}></playground-stage>`;
     const grid = html`
       <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey} .caption=${this.caption}
-        ?compact=${isCompact} ?servers=${arrangement === "logs"}
-        .style=${`--pitch:${pitch}px;--rows:${frame.nodes.length}`}></playground-log-grid>`;
+        ?compact=${!hasLegend} ?servers=${arrangement === "logs"}
+        .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
     const intervals = html`
       <playground-intervals .frame=${frame}
         .style=${`--clients:${frame.clients.length}`}></playground-intervals>`;
 
     return html`
-      <div class="picture" data-arrangement=${arrangement} ?data-halved=${isHalved} ${box.target}>
+      <div class="picture" data-arrangement=${arrangement} ?data-halved=${survey.isAboutLogs}
+        .style=${`--logs-width:${logsWidth}px`} ${box.target}>
         ${arrangement === "logs" ? nothing : (diagram ?? stage)}
         ${arrangement === "ring" || box.width === 0 ? nothing : grid}
       </div>

@@ -56,12 +56,11 @@ const anySize = css`
     width: min(100%, 760px);
   }
   .picture[data-arrangement="beside"] {
-    grid-template-columns: minmax(0, 1fr) clamp(360px, 44%, 480px);
+    grid-template-columns: minmax(0, 1fr) calc(var(--logs-width) + 20px);
     gap: 16px;
   }
   .picture[data-arrangement="beside"][data-halved] {
     --max-cell: 34px;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
   }
   .picture[data-arrangement="logs"] playground-log-grid {
     --max-cell: 36px;

@@ -1,5 +1,5 @@
-// Arranges the picture of a figure, and of its exports. Only the run as a whole, the chosen parts and the size
-// decide, so nothing moves between its steps.
+// Arranges the ring and the logs in a lesson, a figure or an export. Only the run as a whole, the chosen parts and the
+// size decide, so nothing moves between its steps.
 
 import { SIZES } from "../../ui/colour.js";
 import { neededWidth, wholeStateWidth } from "./reserve.js";
@@ -21,15 +21,26 @@ import { neededWidth, wholeStateWidth } from "./reserve.js";
  * @property {boolean} hasLegend
  */
 
-/** The space that a ring needs next to the logs, and above them. In pixels, like all sizes here. */
-const RING = { width: 300, height: 150, minHeight: 140 };
-/** Logs next to the ring are at least this wide, which their legend needs, and otherwise take this share. */
-const BESIDE = { width: 244, share: 0.38 };
-/** The margins of the log grid, and the heights of its column titles and of its legend. */
+/**
+ * The sizes that a picture's parts should have, in pixels.
+ * @typedef {object} Sizes
+ * @property {{ width: number, roomy: number, usual: number, tight: number }} ring the width that it needs next to the
+ *   logs, and the height that it needs above rows of each pitch
+ * @property {{ roomy: number, usual: number, tight: number, beside: number, alone: number }} pitch
+ * @property {{ width: number, share: number, maxHeight: number }} beside logs next to the ring get at least this width
+ *   and this share of the picture. A higher picture stacks them instead
+ */
+
+/** @type {Sizes} */
+const FIGURE = {
+  ring: { width: 300, roomy: 300, usual: 150, tight: 140 },
+  pitch: { roomy: 30, usual: 22, tight: 18, beside: 46, alone: 46 },
+  beside: { width: 244, share: 0.38, maxHeight: Number.POSITIVE_INFINITY },
+};
+/** The margins of the log grid, and the heights of its column titles and of its legend. In pixels. */
 const MARGINS = 20;
 const HEAD = 24;
 const LEGEND = 62;
-const PITCH = { tight: 18, usual: 22, roomy: 30, free: 46 };
 
 /**
  * Measures the logs of a run, which needs no particular width unless it has a story.
@@ -50,31 +61,35 @@ export function logNeedsOf(survey, info) {
 /**
  * @param {Needs} needs
  * @param {{ width: number, height: number }} box the size of the picture
+ * @param {Sizes} [sizes]
  * @returns {PictureLayout}
  */
-export function pictureLayout({ servers, logs, logsWidth, stateWidth, rows }, { width, height }) {
-  const hasLegend = height - HEAD - LEGEND >= rows * PITCH.usual;
+export function pictureLayout(needs, { width, height }, { ring, pitch, beside } = FIGURE) {
+  const { servers, logs, logsWidth, stateWidth, rows } = needs;
+  const hasLegend = height - HEAD - LEGEND >= rows * pitch.usual;
   /** @type {PictureLayout} */
-  const alone = { arrangement: "logs", logsWidth: width, pitch: PITCH.free, hasLegend };
+  const alone = { arrangement: "logs", logsWidth: width, pitch: pitch.alone, hasLegend };
   if (!logs) return { ...alone, arrangement: "ring" };
   if (!servers) return alone;
 
-  const spare = width - RING.width - MARGINS;
+  const spare = width - ring.width - MARGINS;
   const content = logsWidth + stateWidth <= spare ? logsWidth + stateWidth : logsWidth;
-  const wanted = Math.max(BESIDE.width, content, Math.round(width * BESIDE.share) - MARGINS);
-  const isWide = spare >= BESIDE.width && width > height * 1.2;
-  if (isWide && wanted <= spare) return { ...alone, arrangement: "beside", logsWidth: wanted };
+  const wanted = Math.max(beside.width, content, Math.min(spare, Math.round(width * beside.share) - MARGINS));
+  const isWide = spare >= beside.width && width > height * 1.2 && height < beside.maxHeight;
+  /** @type {PictureLayout} */
+  const sideBySide = {
+    arrangement: "beside",
+    logsWidth: Math.min(wanted, spare),
+    pitch: pitch.beside,
+    hasLegend,
+  };
+  if (isWide && wanted <= spare) return sideBySide;
 
-  const ringAbove = (/** @type {number} */ pitch) => height - HEAD - rows * pitch;
-  const stacked = (/** @type {number} */ pitch) => ({
-    ...alone,
-    arrangement: /** @type {const} */ ("stacked"),
-    pitch,
-    hasLegend: ringAbove(pitch) - LEGEND >= 2 * RING.height,
-  });
-  if (ringAbove(PITCH.roomy) >= 2 * RING.height) return stacked(PITCH.roomy);
-  if (ringAbove(PITCH.usual) >= RING.height) return stacked(PITCH.usual);
-
-  if (isWide) return { ...alone, arrangement: "beside", logsWidth: spare };
-  return ringAbove(PITCH.tight) >= RING.minHeight ? stacked(PITCH.tight) : alone;
+  /** @type {(size: "roomy" | "usual" | "tight") => PictureLayout | null} */
+  const stacked = (size) => {
+    const above = height - HEAD - rows * pitch[size];
+    const hasLegend = size === "roomy" && above - LEGEND >= FIGURE.ring.roomy;
+    return above < ring[size] ? null : { ...alone, arrangement: "stacked", pitch: pitch[size], hasLegend };
+  };
+  return stacked("roomy") ?? stacked("usual") ?? (isWide ? sideBySide : (stacked("tight") ?? alone));
 }

@@ -1,0 +1,28 @@
+import { expect, test } from "vitest";
+import { lessonLayout } from "./lesson-picture.js";
+
+const BOTH = { hasLogs: true, needsLogs: true, needsRing: true, longest: 4 };
+const LAPTOP = { width: 920, height: 510 };
+
+test.each([
+  ["a desktop", 5, { width: 970, height: 760 }, "stacked"],
+  ["a short laptop", 5, LAPTOP, "beside"],
+  ["a phone", 5, { width: 366, height: 370 }, "stacked"],
+  ["a phone that has no room for the ring", 9, { width: 366, height: 370 }, "logs"],
+])("a lesson that needs the ring and the logs, on %s", (_, rows, box, arrangement) => {
+  expect(lessonLayout(BOTH, { rows }, box).arrangement).toBe(arrangement);
+});
+
+test.each([
+  ["the ring", { needsLogs: false }, "stacked"],
+  ["the ring, and has no entries", { needsLogs: false, longest: 0 }, "ring"],
+  ["the logs", { needsRing: false }, "stacked"],
+  ["both", {}, "stacked"],
+])(
+  "the message diagram gets the full width, above any logs, in a lesson that needs %s",
+  (_, needs, arrangement) => {
+    expect(lessonLayout({ ...BOTH, ...needs }, { rows: 5, hasDiagram: true }, LAPTOP).arrangement).toBe(
+      arrangement,
+    );
+  },
+);
