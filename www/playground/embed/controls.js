@@ -75,18 +75,17 @@ function offerOfEvents({ steps, player }) {
 /**
  * @param {Figure} figure
  * @param {Content | null} content
- * @param {Set<string>} parts the parts that the figure shows
  * @param {unknown} [tools] extra controls shown with the main button
  * @param {import("../../views/player/story/band.js").Band | null} [band]
  */
-export function figureBar(figure, content, parts, tools = nothing, band = null) {
+export function figureBar(figure, content, tools = nothing, band = null) {
   const { info } = figure.player;
-  const has = (/** @type {string} */ part) => parts.has(part);
+  const has = (/** @type {string} */ part) => band?.parts.has(part) ?? true;
   if (!["caption", "transport", "story"].some(has)) return nothing;
 
   const protocol = info?.comparison ? SHARED : (info?.protocol.key ?? "");
   return html`
-    <playground-story role="group" .band=${band} .content=${content} .parts=${parts} .protocol=${protocol}
+    <playground-story role="group" .band=${band} .content=${content} .protocol=${protocol}
       .naming=${info} @go=${(/** @type {CustomEvent} */ { detail }) => figure.go(detail)}
       @back=${() => figure.back()}
       @answer=${(/** @type {CustomEvent} */ { detail }) => figure.answer(detail)}

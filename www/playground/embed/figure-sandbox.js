@@ -9,8 +9,6 @@ import { figureBar, figureContent } from "./controls.js";
 
 /** @import { Figure } from "./figure.js" */
 
-const STORY_PARTS = new Set(["caption", "transport", "story"]);
-
 const frameStyles = css`
   .frame {
     display: grid;
@@ -45,7 +43,7 @@ export class FigureSandbox extends Sandbox {
         figure.program?.freshCluster(servers) ??
         freshCluster(figure.player.info?.protocol.key ?? FIRST, servers),
       isWanted: () => figure.host.hasAttribute("sandbox") && !figure.player.isFixed,
-      renderStory: () => (figure.hasStoryBar ? figureBar(figure, figureContent(figure), STORY_PARTS) : null),
+      renderStory: () => (figure.hasStoryBar ? figureBar(figure, figureContent(figure)) : null),
     });
     this.figure = figure;
     addStyles(figure.renderRoot, frameStyles);

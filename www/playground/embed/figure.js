@@ -59,7 +59,6 @@ const TAB_EVENTS = [
   "tab",
   "do",
   "step",
-  "close-card",
   "manual",
   "firing",
   "rule",
@@ -830,8 +829,8 @@ export class Figure extends RunElement {
       ${canHeal ? heal : nothing}
       ${hasLink ? this.playgroundLink.render() : nothing}`;
 
-    const band = { samples, steps: steps.list, now: steps.now, isAway: steps.isAway };
-    return figureBar(this, bandContent(this, content), parts, tools, band);
+    const band = { parts, samples, steps: steps.list, now: steps.now, isAway: steps.isAway };
+    return figureBar(this, bandContent(this, content), tools, band);
   }
 
   /**

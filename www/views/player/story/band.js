@@ -25,6 +25,7 @@ import "./step-track.js";
 /**
  * What the band needs besides the content.
  * @typedef {object} Band
+ * @property {Set<string>} parts which of `caption`, `transport` and `story` to show
  * @property {Sample[]} samples
  * @property {{ line: number }[]} steps the steps of the slider, which emits `step` with the chosen one's line
  * @property {number} now the index of the current step, or −1
@@ -39,7 +40,7 @@ const BACK = svg`<path d="M10 3L5 8l5 5"></path>`;
  * @param {Band} band
  */
 export function renderBand(bar, content, band) {
-  const { parts } = bar;
+  const { parts } = band;
   const answers = parts.has("transport") ? content.answers : [];
   const words = html`
     <div class="words">
@@ -90,13 +91,13 @@ function renderSample({ text, headline, detail, verdict, answers }) {
  * @param {Band} band
  */
 function renderControls(bar, content, band) {
-  const hasTransport = bar.parts.has("transport");
+  const hasTransport = band.parts.has("transport");
   const links = hasTransport ? content.links : [];
 
   return html`
     <div class="acts" ?data-linked=${links.length > 0}>
       <slot name="play"></slot>
-      ${bar.parts.has("story") && band.steps.length > 0 ? renderSteps(bar, band) : nothing}
+      ${band.parts.has("story") && band.steps.length > 0 ? renderSteps(bar, band) : nothing}
       <div class="links">
         ${links.map((link) => bar.renderLink(link))}
         <slot name="tools"></slot>

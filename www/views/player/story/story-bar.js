@@ -62,14 +62,11 @@ const DESTRUCTIVE_GUARD_MS = 800;
 /** The maximum length of a step's text in the step list. */
 const MAX_STEP_LABEL = 64;
 
-const ALL_PARTS = new Set(["caption", "transport", "story"]);
-
 const FORWARD_ARROW = svg`<path d="M6 3l5 5-5 5"></path>`;
 
 export class StoryBar extends BaseElement {
   static properties = {
     content: { attribute: false },
-    parts: { attribute: false },
     protocol: { attribute: false },
     naming: { attribute: false },
     band: { attribute: false },
@@ -98,8 +95,6 @@ export class StoryBar extends BaseElement {
     super();
     /** @type {Content | null} */
     this.content = null;
-    /** The parts to show: the caption, the buttons and the step list. */
-    this.parts = ALL_PARTS;
     /** The key of the protocol whose glossary is used, or an empty string if none is needed. */
     this.protocol = "";
     /** @type {import("../../../ui/names.js").Naming} */
@@ -224,20 +219,19 @@ export class StoryBar extends BaseElement {
 
   /** @param {Content} content */
   renderContent(content) {
-    const { parts } = this;
     if (this.band) return html`${renderBand(this, content, this.band)}${this.tip.render()}`;
 
-    const step = parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing;
+    const step = renderStep(content, (line) => this.emit("step", line));
     const lastAction = content.lastAction ? html`<span>${content.lastAction}</span>` : nothing;
 
     // `.lead` is hidden while it is `:empty`, so it must not contain whitespace.
     return html`
       <div class="said">
         <div class="lead">${step}${lastAction}</div>
-        ${parts.has("caption") ? this.renderText(content) : nothing}
+        ${this.renderText(content)}
         ${this.renderVerdict(content)}
       </div>
-      ${parts.has("transport") ? this.renderActions(content) : nothing}
+      ${this.renderActions(content)}
       ${this.tip.render()}`;
   }
 
