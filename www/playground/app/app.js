@@ -455,6 +455,7 @@ export class App extends RunElement {
     const { name, text } = this.screen;
     const { projector, isFailure = false } = this.page.modes.wants;
     this.setAttribute("screen", name);
+    this.toggleAttribute("quiet", !this.firstVisit.isOver);
     this.toggleAttribute("steady", text === "steady");
     this.toggleAttribute("projected", projector !== undefined);
     this.toggleAttribute("still", projector === "still");

@@ -21,12 +21,9 @@ export class FirstVisit {
    * @param {Frame} frame
    */
   follow(frame) {
-    if (this.isOver) return;
+    if (this.isOver || !this.hasMovedOn(frame)) return;
 
-    this.isOver = this.hasMovedOn(frame);
-    this.page.root.host.toggleAttribute("quiet", !this.isOver);
-    if (!this.isOver) return;
-
+    this.isOver = true;
     this.page.redraw();
     storeText(KEY, "yes");
   }

@@ -45,7 +45,7 @@ export const sandboxStyles = css`
     grid-template:
       "head panel" 88px
       "stage panel" minmax(0, 1fr)
-      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + var(--around-logs, 73px))
+      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + 73px)
       "tools panel" 68px
       "bar bar" 68px
       / minmax(0, 1fr) clamp(300px, 32cqw, 520px);

@@ -4,6 +4,7 @@
 
 import { isManual } from "../../engine/manual-mode.js";
 import { readingTime } from "./captions.js";
+import { MAX_FRAME_MS } from "./player.js";
 
 /** @import { Consequence, Frame, Outcomes } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
@@ -17,8 +18,6 @@ const QUIET_MS = 2_800;
 const MAX_MS = 7_500;
 /** How long the cluster keeps running while the user is idle, in milliseconds. */
 const IDLE_MS = 20_000;
-/** The cap on one animation frame's duration, in milliseconds. A longer frame means the page was hidden. */
-const MAX_FRAME_MS = 100;
 /** The maximum number of moments to search for the result of an action. */
 const MAX_MOMENTS = 120;
 const NOTHING = { text: "", about: "" };
@@ -165,18 +164,10 @@ export class Reaction {
     }
 
     this.elapsedMs += ms * player.speed;
-    const isQuiet = this.phase === "awaits" && this.elapsedMs > this.resultTimeout(frame);
+    const isQuiet = this.phase === "awaits" && this.elapsedMs > (frame.outcome?.stirs ? MAX_MS : QUIET_MS);
     if (this.phase === "tells" && player.storyPace.toRead <= 0) this.enterPhase(this, "runs");
     else if (this.phase === "awaits" || this.phase === "runs") this.reportResult(frame, isQuiet);
     if (this.phase === "runs" && this.elapsedMs > IDLE_MS * player.speed) this.rest();
-  }
-
-  /**
-   * Returns how long to wait for the action's result, in milliseconds.
-   * @param {Frame} frame
-   */
-  resultTimeout({ outcome }) {
-    return outcome?.stirs ? MAX_MS : QUIET_MS;
   }
 
   /**

@@ -1,7 +1,7 @@
 // Highlights the things that the story points at, and the servers or log entries that can be clicked to
 // answer its question.
 
-import { answerOfEntry, asksForLine, openAnswers, targetOfAnswer } from "../player/story/picture-answers.js";
+import { answerOfEntry, openAnswers, targetOfAnswer } from "../player/story/picture-answers.js";
 
 /** @import { Answer, Frame, NodeFrame } from "../../engine/types" */
 /** @import { Shape } from "./scene.js" */
@@ -39,7 +39,8 @@ function markTarget(shape, answers, { looks }) {
 }
 
 /**
- * Marks an entry in a server's log. Entries are only clickable answers if no server is one.
+ * Marks an entry in a server's log. Entries are only clickable answers if no server is one. A story that asks for an
+ * entry gets the log grid, unless its protocol decides one value.
  * @param {Shape} shape
  * @param {NodeFrame} node
  * @param {Answer[]} answers
@@ -50,8 +51,7 @@ function markEntry(shape, { name, cells }, answers, frame) {
   if (!cell) return shape;
 
   const answer = answers.some(({ place }) => place) ? -1 : answerOfEntry(answers, cell);
-  const kind = asksForLine(answers) ? "answer line" : "answer";
-  const marked = answer < 0 ? shape : withClass(shape, kind, { "data-target": targetOfAnswer(answer) });
+  const marked = answer < 0 ? shape : withClass(shape, "answer", { "data-target": targetOfAnswer(answer) });
   return isHighlighted(frame, name, cell.index) ? withClass(marked, "looked") : marked;
 }
 

@@ -59,8 +59,6 @@ const small = css`
     border-radius: 16px 16px 0 0;
     background: var(--ground);
     box-shadow: 0 -6px 24px rgb(0 0 0 / 18%);
-  }
-  :host > playground-why {
     height: auto;
     max-height: 54cqh;
     padding: 12px 16px;

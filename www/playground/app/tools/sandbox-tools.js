@@ -22,18 +22,17 @@ export async function sandboxTools(app) {
     return modes.open(mode);
   };
 
-  const hasRandomFaults = modes.loaded.get("chaos")?.isOpen;
+  const whyNoFaults = player.info?.byHand ? "Time doesn't pass in this run" : "";
+  const [faults] = modes.menuItems("faults");
   return [
     menuItem("Find a counterexample", () => page.reportErrors(findCounterexample())),
     menuItem("When was it too late?", show("late"), harm ? "" : "No invariant has been violated"),
     menuItem("Compare protocols", show("comparison")),
-    hasRandomFaults
-      ? menuItem("Stop random faults", () => modes.loaded.get("chaos")?.leave())
-      : menuItem(
-          "Inject random faults",
-          () => modes.open("chaos"),
-          player.info?.byHand ? "Time doesn't pass in this run" : "",
-        ),
+    menuItem(
+      faults.isOpen ? faults.name : "Inject random faults",
+      () => faults.open(),
+      faults.isOpen ? "" : whyNoFaults,
+    ),
     ...(await branchItems(app)),
   ];
 }
