@@ -1,7 +1,7 @@
 // Tests what a first-time visitor sees: at first, little more than three servers and one button.
 
 import { accept, bar, caption, choose, goOn, playToOffer, server } from "../support/cluster.js";
-import { playUntil, playUntilLasting } from "../support/playback.js";
+import { playFor, playUntil, playUntilLasting } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 test.use({ isFirstVisit: true });
@@ -66,3 +66,17 @@ test("a lesson link shows all controls", async ({ page }) => {
   await page.goto("./#a-split-vote-elects-nobody");
   await playUntil(page, tools(page).first());
 });
+
+for (const isFirstVisit of [true, false])
+  test.describe(isFirstVisit ? "on a first visit" : "on a later visit", () => {
+    test.use({ isFirstVisit });
+
+    test("Pause ends the opening replay without starting the story", async ({ page }) => {
+      await begin(page);
+      const pause = page.getByRole("button", { name: "Pause" });
+      await pause.click();
+      await playFor(page, 5_000);
+      await expect(pause).toHaveCount(0);
+      await expect(goOn(page)).toHaveText("Crash n1");
+    });
+  });

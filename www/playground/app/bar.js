@@ -52,11 +52,15 @@ function renderTime({ page, player, story, stamp }, bar) {
  * @param {Page} page
  * @param {boolean} [isSteady] true to disable the step buttons instead of hiding them, so that nothing moves
  */
-export function renderSmallPlayback({ player: { frame, isPlaying, clock }, run }, isSteady = false) {
+export function renderSmallPlayback({ player, run, firstScreen }, isSteady = false) {
+  const { frame, clock } = player;
   if (!frame) return nothing;
 
+  // Any press ends the first screen's replay before its click arrives, so a Pause here would start the story instead.
+  const { isReplaying } = firstScreen;
+  const isPlaying = player.isPlaying && !isReplaying;
   // At a story pause, the story's own button continues.
-  const canStep = !isPlaying && (clock.state === "paused" || !frame.pause);
+  const canStep = !isPlaying && !isReplaying && (clock.state === "paused" || !frame.pause);
   const steps = canStep ? "enabled" : isSteady ? "disabled" : "hidden";
   return renderPlayback((move) => run.move(move), { isPlaying, isSmall: true, steps });
 }

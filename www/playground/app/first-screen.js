@@ -11,7 +11,6 @@ import { HINT, INTRODUCTION } from "./first-screen-text.js";
 
 /**
  * How long the last frame is held before the replay restarts, in milliseconds, and how many times it plays.
- * An endless animation would need a stop button.
  */
 const REST_MS = 2_000;
 const ROUNDS = 3;
@@ -50,6 +49,11 @@ export class FirstScreen {
     return (story.onStory && story.isOver) || this.invitation !== null;
   }
 
+  /** True until the replay has finished or the user has ended it. */
+  get isReplaying() {
+    return this.round > 0;
+  }
+
   /** Plays from the first caption until the value is saved, waits briefly and starts again. */
   async begin() {
     const { player, story, reportErrors } = this.page;
@@ -65,7 +69,7 @@ export class FirstScreen {
       .playTo(({ pause }) => pause !== null)
       .then((isThere) => {
         if (!isThere || !this.round) return;
-        if (this.round >= ROUNDS) return;
+        if (this.round >= ROUNDS) return this.stop();
         this.timer = setTimeout(() => reportErrors(this.begin()), REST_MS);
       });
   }
@@ -78,7 +82,7 @@ export class FirstScreen {
     if (this.invitation) this.ended = reportErrors(player.seek(["run", [LATER]]));
   }
 
-  /** Cancels the replay, because another run is being opened or the page is closing. */
+  /** Cancels any further rounds of the replay. */
   stop() {
     clearTimeout(this.timer);
     this.round = 0;

@@ -12,7 +12,7 @@ import { renderSmallPlayback } from "../bar.js";
  * @param {import("../screens.js").Screen} screen
  */
 export function renderTools(page, { bar, hasTools }) {
-  const { player, run } = page;
+  const { player, run, firstScreen } = page;
   if (!player.frame) return nothing;
   if (!hasTools) return renderPause(page);
 
@@ -24,18 +24,20 @@ export function renderTools(page, { bar, hasTools }) {
       ${linkCount < 1 ? renderWrite(page, player.frame) : nothing}
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
       ${bar === "none" ? renderSmallPlayback(page) : nothing}
+      ${firstScreen.isReplaying ? renderPause(page) : nothing}
     </span>`;
 }
 
 /**
- * Renders Pause while the run advances by itself. The first screen's replay needs none, because any action ends it.
+ * Renders Pause while the run advances by itself.
  * @param {Page} page
  */
 function renderPause({ player, story, run, firstScreen, reportErrors }) {
-  const isAdvancing = (player.isPlaying && !firstScreen.invitation) || story.waiting !== "";
+  const isAdvancing = firstScreen.isReplaying || player.isPlaying || story.waiting !== "";
   if (!isAdvancing || run.content?.offer.kind === "halt") return nothing;
 
   const pause = () => {
+    if (firstScreen.invitation) return firstScreen.end();
     story.autoplay = false;
     return reportErrors(run.do("halt"));
   };
