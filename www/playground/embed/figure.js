@@ -821,7 +821,8 @@ export class Figure extends RunElement {
     // In a story or a recording, healing the partition would only derail what the figure is showing.
     const isOwnRun = story.isFree && (steps.isAway || !steps.isScripted);
     const canHeal = isOwnRun && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
-    const heal = html`<button class="plain" slot="tools" aria-label="Heal the partition"
+    const healed = player.frame?.groups.length ? "the partition" : "the cut links";
+    const heal = html`<button class="plain" slot="tools" aria-label="Heal ${healed}"
       @click=${() => this.act(["heal"])}>Heal</button>`;
     const hasLink = parts.has("link") && this.playgroundLink.isPossible;
     const tools = html`

@@ -192,6 +192,20 @@ export const bandStyles = css`
       font-size: var(--s1);
       line-height: inherit;
     }
+    /* A run's origin and the main button both wrap before either is cut off. */
+    .acts:not([data-linked]) {
+      white-space: normal;
+      line-height: 1.1;
+    }
+    .acts:not([data-linked]) playground-steps {
+      flex-shrink: 1000;
+    }
+    .acts:not([data-linked]) :is(.links, .main) {
+      flex-shrink: 1;
+    }
+    .label {
+      white-space: nowrap;
+    }
     .count,
     [data-linked] :is(playground-steps, [name="out"]) {
       display: none;
