@@ -459,11 +459,7 @@ export class LogGrid extends BaseElement {
    */
   serverRenderer({ heads, hasDetails }) {
     /** @type {(target: string, event: Event) => void} */
-    const press = (target, { currentTarget }) => {
-      const element = /** @type {HTMLElement} */ (currentTarget);
-      const { x, top, bottom } = element.getBoundingClientRect();
-      this.bubble("ask", { target, at: { x, y: bottom + 4, above: top - 4 }, element });
-    };
+    const press = (target, event) => this.bubble("ask", { target, element: event.currentTarget });
     return (row, n) => renderServer(row, heads[n], hasDetails, this.player && !this.passive ? press : null);
   }
 

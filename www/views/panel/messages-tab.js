@@ -51,11 +51,7 @@ function messageTemplate(message, isTimed, send) {
   const { id, from, to, kind, says, lost, sentAt, dueAt } = message;
   const text = messageText(message);
   /** @param {Event} event */
-  const openMenu = (event) => {
-    const element = /** @type {HTMLElement} */ (event.currentTarget);
-    const { left, top, bottom } = element.getBoundingClientRect();
-    send("ask", { target: `m${id}`, at: { x: left, y: bottom + 4, above: top - 4 }, element })();
-  };
+  const openMenu = (event) => send("ask", { target: `m${id}`, element: event.currentTarget })();
   const times = `Sent at ${formatTime(sentAt)}, ${lost ? "lost" : "arrives"} at ${formatTime(dueAt)}.`;
 
   return html`

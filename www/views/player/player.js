@@ -467,6 +467,22 @@ export class Player {
     return this.seek(["seek", [0]]);
   }
 
+  /** @param {number} factor values above 1 show more of the run in the message diagram */
+  zoom(factor) {
+    this.view.zoom(factor, this.cursor);
+    return this.refresh();
+  }
+
+  /**
+   * Scrolls the message diagram, and keeps the cursor within it.
+   * @param {number} share a fraction of its width
+   */
+  pan(share) {
+    const { view, cursor } = this;
+    view.pan(share);
+    return this.scrub(Math.max(view.from, Math.min(cursor, view.to)));
+  }
+
   /** Redraws after a change of scale, zoom or width. */
   async refresh() {
     if (!this.frame) return;

@@ -26,7 +26,7 @@ import { messageText } from "../stage/message-text.js";
  * A request for a target's menu.
  * @typedef {object} Question
  * @property {string} target a server, client, message or link; empty for the whole cluster
- * @property {MenuView["at"] | null} at where the menu opens
+ * @property {MenuView["at"]} [at] where the menu opens, if not next to `element`
  * @property {boolean} [menu] true to open the menu even if the target answers the story's question
  * @property {Element | null} element gets the focus back when the menu closes
  */
@@ -71,11 +71,12 @@ export class ActionMenus {
     const { owner } = this;
     if (this.view) return;
 
+    const { x = 0, top = 0, bottom = 0 } = element?.getBoundingClientRect() ?? {};
+    const position = at ?? { x, y: bottom + 4, above: top - 4 };
+
     owner.player.clock.hold("menu");
     try {
-      const items = await pending;
-      const position = at ?? { x: innerWidth / 2 - 100, y: innerHeight / 3 };
-      this.view = { title, at: position, items, back: element };
+      this.view = { title, at: position, items: await pending, back: element };
     } catch (error) {
       owner.player.clock.release("menu");
       throw error;

@@ -474,9 +474,7 @@ export class RunElement extends BaseElement {
    */
   openMenu(title, items, press) {
     const element = /** @type {HTMLElement} */ (press.currentTarget);
-    const { x, top, bottom } = element.getBoundingClientRect();
-    const at = { x, y: bottom + 4, above: top - 4 };
-    return this.during(this.withMenus((menus) => menus.show(title, items, { at, element })));
+    return this.during(this.withMenus((menus) => menus.show(title, items, { element })));
   }
 
   /**

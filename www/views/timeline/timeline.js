@@ -196,8 +196,8 @@ export class Timeline extends Scrubber {
       radioItem(name || "Everyone", name === player.seenAs, () => player.seeAs(name)),
     );
     return [
-      menuItem("Zoom in", () => this.zoom(0.5)),
-      menuItem("Zoom out", () => this.zoom(2)),
+      menuItem("Zoom in", () => player.zoom(0.5)),
+      menuItem("Zoom out", () => player.zoom(2)),
       checkboxItem("Count in events", player.scale === "steps", (isOn) =>
         player.setScale(isOn ? "steps" : "time"),
       ),
@@ -213,7 +213,9 @@ export class Timeline extends Scrubber {
   renderName(place, name, kind) {
     if (this.player?.isFixed) return html`<span class=${kind}>${name}</span>`;
 
-    const ask = (/** @type {Event} */ event) => this.ask(place, event);
+    // Clicking a name always opens its menu and never answers a question.
+    const ask = (/** @type {Event} */ { currentTarget }) =>
+      this.bubble("ask", { target: place, element: currentTarget, menu: true });
     return html`
       <button class=${kind} aria-haspopup="menu" aria-label="${name}, actions"
         @click=${ask}>${name}</button>`;
@@ -269,25 +271,6 @@ export class Timeline extends Scrubber {
     clock.style.translate = `${x - half}px`;
   }
 
-  /**
-   * @param {string} target
-   * @param {Event} event
-   */
-  ask(target, event) {
-    const element = /** @type {HTMLElement} */ (event.currentTarget);
-    const box = element.getBoundingClientRect();
-    // Clicking a name always opens its menu and never answers a question.
-    const detail = { target, at: { x: box.right, y: box.y }, element, menu: true };
-    this.bubble("ask", detail);
-  }
-
-  /** @param {number} factor */
-  zoom(factor) {
-    if (!this.player) return;
-    this.player.view.zoom(factor, this.player.cursor);
-    this.player.refresh();
-  }
-
   /** @param {WheelEvent} event */
   onWheel(event) {
     const player = this.player;
@@ -295,11 +278,8 @@ export class Timeline extends Scrubber {
     if (!player || (!event.ctrlKey && !sideways)) return;
 
     event.preventDefault();
-    if (event.ctrlKey) this.zoom(event.deltaY > 0 ? 1.2 : 1 / 1.2);
-    else {
-      player.view.pan((event.deltaX || event.deltaY) / 1000);
-      player.scrub(Math.max(player.view.from, Math.min(player.cursor, player.view.to)));
-    }
+    if (event.ctrlKey) player.zoom(event.deltaY > 0 ? 1.2 : 1 / 1.2);
+    else player.pan((event.deltaX || event.deltaY) / 1000);
   }
 
   /** @param {PointerEvent} event */

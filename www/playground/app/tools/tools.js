@@ -65,11 +65,7 @@ function renderWrite({ submit }, frame) {
  */
 function renderMenuButton(label, target) {
   /** @param {Event} event */
-  const ask = ({ currentTarget }) => {
-    const element = /** @type {HTMLElement} */ (currentTarget);
-    const { x, top, bottom } = element.getBoundingClientRect();
-    const detail = { target, at: { x, y: bottom + 4, above: top - 4 }, element };
-    element.dispatchEvent(new CustomEvent("ask", { detail, bubbles: true, composed: true }));
-  };
+  const ask = ({ currentTarget: element }) =>
+    element?.dispatchEvent(new CustomEvent("ask", { detail: { target, element }, bubbles: true }));
   return html`<button class="plain" aria-haspopup="menu" @click=${ask}>${label}</button>`;
 }
