@@ -97,9 +97,11 @@ const styles = css`
     text-decoration-color: var(--line);
     text-underline-offset: 0.28em;
   }
-  .link:hover {
-    color: var(--ink);
-    text-decoration-color: currentColor;
+  @media (hover: hover) {
+    .link:hover {
+      color: var(--ink);
+      text-decoration-color: currentColor;
+    }
   }
   .why {
     margin: 2px 0 8px;

@@ -131,9 +131,13 @@ const frame = css`
     white-space: nowrap;
     cursor: pointer;
   }
-  button:hover,
   button[aria-checked="true"] {
     color: var(--ink);
+  }
+  @media (hover: hover) {
+    button:hover {
+      color: var(--ink);
+    }
   }
   .latest,
   thead button {

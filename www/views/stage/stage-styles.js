@@ -130,9 +130,11 @@ const shapeStyles = css`
     stroke: var(--ink);
     stroke-width: 3;
   }
-  .server:hover .halo {
-    stroke: var(--edge);
-    stroke-width: 2;
+  @media (hover: hover) {
+    .server:hover .halo {
+      stroke: var(--edge);
+      stroke-width: 2;
+    }
   }
   .server:focus-visible .halo {
     stroke: var(--ink);
@@ -549,8 +551,10 @@ const shapeStyles = css`
   .client.unknown.stranded .box {
     stroke: var(--red);
   }
-  .client:hover .box {
-    stroke: var(--edge);
+  @media (hover: hover) {
+    .client:hover .box {
+      stroke: var(--edge);
+    }
   }
   .client:focus-visible .box {
     stroke: var(--ink);
