@@ -102,6 +102,7 @@ export class FirstScreen {
     return {
       ...content,
       tone: "standalone",
+      isPast: false,
       steps: [],
       heading: "",
       text: "",

@@ -14,7 +14,7 @@ import { renderSmallPlayback } from "../bar.js";
 export function renderTools(page, { bar, hasTools }) {
   const { player, run, firstScreen } = page;
   if (!player.frame) return nothing;
-  if (!hasTools) return renderPause(page);
+  if (!hasTools) return html`<span slot="tools">${renderPause(page)}</span>`;
 
   // Show at most three items below the main button.
   const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (run.content?.links.length ?? 0);
@@ -41,7 +41,7 @@ function renderPause({ player, story, run, firstScreen, reportErrors }) {
     story.autoplay = false;
     return reportErrors(run.do("halt"));
   };
-  return html`<button class="plain" slot="tools" @click=${pause}>Pause</button>`;
+  return html`<button class="plain" @click=${pause}>Pause</button>`;
 }
 
 /**

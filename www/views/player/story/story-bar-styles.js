@@ -387,7 +387,7 @@ const steadyStyles = css`
     }
     :host([steady]) .said {
       gap: 2px;
-      padding: 0 0 8px;
+      padding: 0 0 4px;
       font-size: var(--s1);
       line-height: 1.3;
     }
