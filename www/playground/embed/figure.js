@@ -59,7 +59,6 @@ const TAB_EVENTS = [
   "tab",
   "do",
   "step",
-  "close-card",
   "manual",
   "firing",
   "rule",
@@ -822,7 +821,8 @@ export class Figure extends RunElement {
     // In a story or a recording, healing the partition would only derail what the figure is showing.
     const isOwnRun = story.isFree && (steps.isAway || !steps.isScripted);
     const canHeal = isOwnRun && parts.has("actions") && (player.frame?.cuts.length ?? 0) > 0;
-    const heal = html`<button class="plain" slot="tools" aria-label="Heal the partition"
+    const healed = player.frame?.groups.length ? "the partition" : "the cut links";
+    const heal = html`<button class="plain" slot="tools" aria-label="Heal ${healed}"
       @click=${() => this.act(["heal"])}>Heal</button>`;
     const hasLink = parts.has("link") && this.playgroundLink.isPossible;
     const tools = html`
@@ -830,8 +830,8 @@ export class Figure extends RunElement {
       ${canHeal ? heal : nothing}
       ${hasLink ? this.playgroundLink.render() : nothing}`;
 
-    const band = { samples, steps: steps.list, now: steps.now, isAway: steps.isAway };
-    return figureBar(this, bandContent(this, content), parts, tools, band);
+    const band = { parts, samples, steps: steps.list, now: steps.now, isAway: steps.isAway };
+    return figureBar(this, bandContent(this, content), tools, band);
   }
 
   /**

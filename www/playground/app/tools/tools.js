@@ -12,9 +12,9 @@ import { renderSmallPlayback } from "../bar.js";
  * @param {import("../screens.js").Screen} screen
  */
 export function renderTools(page, { bar, hasTools }) {
-  const { player, run } = page;
+  const { player, run, firstScreen } = page;
   if (!player.frame) return nothing;
-  if (!hasTools) return renderPause(page);
+  if (!hasTools) return html`<span slot="tools">${renderPause(page)}</span>`;
 
   // Show at most three items below the main button.
   const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (run.content?.links.length ?? 0);
@@ -24,22 +24,24 @@ export function renderTools(page, { bar, hasTools }) {
       ${linkCount < 1 ? renderWrite(page, player.frame) : nothing}
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
       ${bar === "none" ? renderSmallPlayback(page) : nothing}
+      ${firstScreen.isReplaying ? renderPause(page) : nothing}
     </span>`;
 }
 
 /**
- * Renders Pause while the run advances by itself. The first screen's replay needs none, because any action ends it.
+ * Renders Pause while the run advances by itself.
  * @param {Page} page
  */
 function renderPause({ player, story, run, firstScreen, reportErrors }) {
-  const isAdvancing = (player.isPlaying && !firstScreen.invitation) || story.waiting !== "";
+  const isAdvancing = firstScreen.isReplaying || player.isPlaying || story.waiting !== "";
   if (!isAdvancing || run.content?.offer.kind === "halt") return nothing;
 
   const pause = () => {
+    if (firstScreen.invitation) return firstScreen.end();
     story.autoplay = false;
     return reportErrors(run.do("halt"));
   };
-  return html`<button class="plain" slot="tools" @click=${pause}>Pause</button>`;
+  return html`<button class="plain" @click=${pause}>Pause</button>`;
 }
 
 /**
@@ -63,11 +65,7 @@ function renderWrite({ submit }, frame) {
  */
 function renderMenuButton(label, target) {
   /** @param {Event} event */
-  const ask = ({ currentTarget }) => {
-    const element = /** @type {HTMLElement} */ (currentTarget);
-    const { x, top, bottom } = element.getBoundingClientRect();
-    const detail = { target, at: { x, y: bottom + 4, above: top - 4 }, element };
-    element.dispatchEvent(new CustomEvent("ask", { detail, bubbles: true, composed: true }));
-  };
+  const ask = ({ currentTarget: element }) =>
+    element?.dispatchEvent(new CustomEvent("ask", { detail: { target, element }, bubbles: true }));
   return html`<button class="plain" aria-haspopup="menu" @click=${ask}>${label}</button>`;
 }
