@@ -3,14 +3,14 @@
 
 import { storedText, storeText } from "../ui/storage.js";
 
-/** The rule cards, in order. The first story covers the first card. */
+/** The rule cards, in order. Progress is stored under their names. The first story covers the first card. */
 export const RULE_CARDS = [
-  "elect-anyone",
-  "vote-twice",
-  "count-before-it-arrives",
-  "write-it-down-later",
-  "obey-an-old-leader",
-  "believe-a-late-message",
+  { name: "elect-anyone", rule: "up-to-date-log" },
+  { name: "vote-twice", rule: "one-vote-per-term" },
+  { name: "count-before-it-arrives", rule: "count-after-confirmation" },
+  { name: "write-it-down-later", rule: "disk-before-send" },
+  { name: "obey-an-old-leader", rule: "refuse-stale-leaders" },
+  { name: "believe-a-late-message", rule: "keep-what-matches" },
 ];
 
 const SEEN_CARDS = "consensus-playground.dropped";
@@ -37,7 +37,7 @@ export function noteCard(name) {
  */
 export function pathProgress() {
   const seen = seenCards();
-  const hasSeenAll = RULE_CARDS.every((name) => seen.includes(name));
+  const hasSeenAll = RULE_CARDS.every(({ name }) => seen.includes(name));
   return [
     { key: "story", name: "The first story", address: "", state: seen.length > 0 ? "done" : "" },
     { key: "rules", name: "Six rules", address: "?play=drop", state: hasSeenAll ? "done" : "" },

@@ -373,6 +373,7 @@ export type Harm = {
 
 /** The most important fact about a moment. */
 export type Headline = {
+  dormant: Array<string>,
   /** What the title is about. */ kind: HeadlineKind,
   /** One short sentence. */ title: string,
   /** The title, with the entries that it names. */ titleParts: Array<SentencePart>,
@@ -443,6 +444,7 @@ export type HistoryView = {
 
 /** Information that doesn't change during a run. */
 export type Info = {
+  struck?: StruckView,
   /** The scenario's title. */ title: string,
   /** Another run to compare with this one. */ rival: RivalView | null,
   /** A note for a run that starts from preset disks; otherwise empty. */ synthetic: string,
@@ -823,7 +825,7 @@ export type PastActionView = {
 /** A point where the scenario waits for the user. */
 export type Pause = {
   /** The kind of pause. */ kind: "stop" | "ask" | "goal" | "invite",
-  /** What an invitation offers: an action, a step back in time, or a replay without a rule. Empty for other pauses. */ does: "" | "act" | "back" | "without",
+  /** What an invitation offers: an action, a step back in time, or a replay without a rule. Empty for other pauses. */ does: "" | "act" | "back" | "without" | "restore",
   /** The text shown to the user. */ text: string,
   /** The possible answers. */ answers: Array<Answer>,
   /** The line of the script that is waiting. */ line: number,
@@ -1153,3 +1155,9 @@ export type WordView = {
   /** The concept. */ idea: string,
   /** The names, in protocol order; empty where a protocol has none. */ words: Array<string>,
 };
+
+export type StruckView = { lines: Array<SheetLineView>, isAdded: boolean, restoresAt: number };
+export type SheetLineView = { text: string, rule: string | null, number: string, qualifies: string, isGoodStart: boolean };
+export type SheetBoxView = { title: string, note: string, lines: Array<SheetLineView> };
+export type SheetView = { source: string, columns: Array<Array<SheetBoxView>>, folded: Array<SheetBoxView> };
+export type AppliedRule = { key: string, server: string, verdict: Sentence["verdict"] };

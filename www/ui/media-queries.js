@@ -7,6 +7,9 @@
 export const PORTRAIT = "(max-width: 519px), (max-width: 899px) and (orientation: portrait)";
 /** A short window, such as a phone in landscape or a small iframe. */
 export const LOW = "(max-height: 520px) and (orientation: landscape)";
+/** A window with room for the sheet of rules beside a run. */
+const ROOMY = "(min-width: 1240px) and (min-height: 521px)";
+const roomy = globalThis.matchMedia?.(ROOMY);
 const portrait = globalThis.matchMedia?.(PORTRAIT);
 const low = globalThis.matchMedia?.(LOW);
 const reducedMotion = globalThis.matchMedia?.("(prefers-reduced-motion: reduce)");
@@ -22,5 +25,6 @@ export function hasMouse() {
 }
 
 export function windowSize() {
+  if (roomy?.matches) return "roomy";
   return low?.matches ? "low" : portrait?.matches ? "portrait" : "wide";
 }

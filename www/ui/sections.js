@@ -4,7 +4,7 @@
 
 import { courseAt, landingAt, playgroundAt, writeAt } from "./urls.js";
 
-/** @typedef {"learn" | "play" | "sandbox" | "write" | "cluster"} SectionKey */
+/** @typedef {"learn" | "play" | "rules" | "sandbox" | "write" | "cluster"} SectionKey */
 
 export const SITE_NAME = "Consensus Playground";
 
@@ -12,6 +12,7 @@ export const SITE_NAME = "Consensus Playground";
 export const SECTIONS = [
   { key: "learn", name: "Learn", href: courseAt() },
   { key: "play", name: "Play", href: landingAt("play") },
+  { key: "rules", name: "Rules", href: playgroundAt("?play=rules") },
   { key: "sandbox", name: "Sandbox", href: playgroundAt("?play=free") },
   { key: "write", name: "Write your own", href: writeAt() },
   { key: "cluster", name: "Your cluster", href: landingAt("cluster") },

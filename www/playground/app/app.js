@@ -16,6 +16,7 @@ import { printAsPicture } from "../../views/pictures/print.js";
 import { pageTitle } from "../../views/player/captions.js";
 import { plainText } from "../../views/player/commands.js";
 import { toFirstStep } from "../../views/player/controls.js";
+import { isBeforeFailure } from "../../views/player/story/struck.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
 import { iconStyles } from "../sandbox/icons.js";
 import { playbackStyles } from "../sandbox/playback.js";
@@ -30,6 +31,7 @@ import { pathStyles } from "./path-styles.js";
 import { findPoster, replacePoster } from "./poster.js";
 import { screenStyles } from "./screen-styles.js";
 import { screenOf } from "./screens.js";
+import { sheetScreenStyles } from "./sheet-screen-styles.js";
 import { renderPage } from "./template.js";
 import { openStyles } from "./tools/open-styles.js";
 import { Working, workingStyles } from "./tools/working.js";
@@ -62,6 +64,7 @@ export class App extends RunElement {
     iconStyles,
     playbackStyles,
     screenStyles,
+    sheetScreenStyles,
   ];
 
   constructor() {
@@ -358,7 +361,7 @@ export class App extends RunElement {
     const { modes, firstScreen } = this.page;
     const { text = "", headline = "" } = this.hasStoryBar
       ? (this.page.run.content ?? {})
-      : { text: "Sandbox" };
+      : { text: this.screen.hasSheet ? "Rules" : "Sandbox" };
     const documentTitle = pageTitle(
       modes.cover?.title || text || plainText(headline),
       info,
@@ -370,7 +373,8 @@ export class App extends RunElement {
       this.titleTimer ??= delay(() => this.setDocumentTitle(), TITLE_DELAY_MS);
     this.documentTitle = documentTitle;
 
-    const isViolated = this.pictureOf(frame).isHarmed === true && this.screen.picture !== "mode";
+    const isFailure = this.pictureOf(frame).isHarmed === true && !isBeforeFailure(info, frame);
+    const isViolated = isFailure && this.screen.picture !== "mode";
     if (!modes.cover) this.toggleAttribute("violated", isViolated);
 
     const { edition, pointOfView } = this.player;
@@ -452,10 +456,11 @@ export class App extends RunElement {
   }
 
   willUpdate() {
-    const { name, text } = this.screen;
+    const { name, text, hasSheet } = this.screen;
     const { projector, isFailure = false } = this.page.modes.wants;
     this.setAttribute("screen", name);
     this.toggleAttribute("quiet", !this.firstVisit.isOver);
+    this.toggleAttribute("sheet", hasSheet);
     this.toggleAttribute("steady", text === "steady");
     this.toggleAttribute("projected", projector !== undefined);
     this.toggleAttribute("still", projector === "still");

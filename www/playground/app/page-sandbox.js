@@ -20,10 +20,11 @@ export class PageSandbox extends Sandbox {
   constructor(app) {
     super(app, {
       start: (text) => app.openText(text, false),
-      isWanted: () => app.screen.name === "sandbox",
-      renderStory: () => (app.hasStoryBar ? renderStory(app) : null),
+      isWanted: () => app.screen.picture === "sandbox",
+      renderStory: () =>
+        app.hasStoryBar ? renderStory(app) : (app.screen.hasSheet && app.page.modes.wants.head?.()) || null,
       loadDiagram,
-      open: () => this.host.isWanted() || this.setChosen(true),
+      open: () => app.screen.name === "sandbox" || this.setChosen(true),
       exit: () => (this.canClose ? () => this.close() : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
@@ -36,6 +37,11 @@ export class PageSandbox extends Sandbox {
     if (storedText(EDITING, "sessionStorage")) this.tab = "text";
   }
 
+  /** @returns {import("../sandbox/size.js").Size} */
+  get size() {
+    return this.app.screen.hasSheet ? "sheet" : super.size;
+  }
+
   /** @param {import("../sandbox/sandbox.js").Choice} choice */
   select(choice) {
     super.select(choice);
@@ -46,7 +52,7 @@ export class PageSandbox extends Sandbox {
   get canClose() {
     const { situation } = this.app;
     const unchosen = { ...situation, choices: { ...situation.choices, sandbox: false } };
-    return this.isOpen && screenOf(unchosen).name !== "sandbox";
+    return this.isOpen && this.isChosen && screenOf(unchosen).name !== "sandbox";
   }
 
   /** @param {boolean} isChosen */

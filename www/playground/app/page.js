@@ -37,6 +37,7 @@ export function pageOf(app) {
 
   for (const name of APP_METHODS) Object.assign(page, { [name]: app[name].bind(app) });
   page.drawSoon = () => app.onChange();
+  page.screen = () => app.screen;
   page.stage = () => app.stage;
 
   page.modes = new Modes(page);

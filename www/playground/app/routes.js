@@ -22,7 +22,6 @@ const RULE_ROUTE = /^rule\/([\w-]+)\/([\w-]+)$/;
  * @type {Record<string, (page: Page) => unknown>}
  */
 const ROUTES = {
-  breaks: ({ modes }) => modes.open("counterexample", { keys: [RULE] }),
   drop: ({ modes }) => modes.open("drop"),
   quiz: ({ modes }) => modes.open("quiz"),
   logs: ({ modes }) => modes.open("logs"),
@@ -45,7 +44,9 @@ export async function openRoute(page, name, addsHistory = true) {
   if (name === "hand") return openManual(page, current, addsHistory);
 
   const [, protocol, rule] = RULE_ROUTE.exec(name) ?? [];
-  if (rule) return page.modes.expect(() => openRule(page, protocol, rule, addsHistory));
+  if (rule) return page.modes.open("rules", { protocol, rule, addsHistory });
+  if (name === "breaks") return page.modes.open("rules", { protocol: FIRST, rule: RULE, addsHistory });
+  if (name === "rules") return page.modes.open("rules", { addsHistory });
 
   if (!Object.hasOwn(ROUTES, name)) return;
   await page.modes.expect(async () => {
@@ -64,19 +65,4 @@ async function openManual(page, protocol, addsHistory) {
     return;
   await page.player.seek(["run", [0]]); // manual mode starts with the scenario's two actions
   page.sandbox.select({ tab: "hand" });
-}
-
-/**
- * Shows what goes wrong without a rule: a counterexample if it's a safety rule, and otherwise its purpose.
- * @param {Page} page
- * @param {string} protocol
- * @param {string} key
- * @param {boolean} addsHistory
- */
-async function openRule(page, protocol, key, addsHistory) {
-  if (!PROTOCOLS.some((one) => one.key === protocol)) throw new Error(`there is no protocol “${protocol}”`);
-  if (!(await page.openText(await freePlay(protocol), false, addsHistory))) return;
-  const rules = await page.engine.do("rules");
-  if (!rules.some((rule) => rule.key === key)) throw new Error(`this protocol has no rule “${key}”`);
-  await page.modes.open("counterexample", { keys: [key] });
 }

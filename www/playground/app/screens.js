@@ -2,8 +2,8 @@
 // one row of `SCREENS`. template.js renders the result.
 
 /**
- * @typedef {"game" | "report" | "comparison" | "page" | "recording" | "sandbox" | "commentary" | "lesson" |
- *   "first story"} ScreenName
+ * @typedef {"game" | "report" | "comparison" | "page" | "recording" | "rules" | "sheet" | "rule story" |
+ *   "sandbox" | "commentary" | "lesson" | "first story"} ScreenName
  */
 
 /**
@@ -21,7 +21,7 @@
  * @property {boolean} choices.sandbox true if the user has taken the run into the sandbox
  * @property {boolean} choices.diagram true if they prefer the message diagram to the ring
  * @property {boolean} choices.isNew true until they have moved on from the first story
- * @property {"wide" | "portrait" | "low"} size
+ * @property {"roomy" | "wide" | "portrait" | "low"} size
  */
 
 /**
@@ -33,12 +33,13 @@
  * @property {"timeline" | "steps" | "track" | "lanes" | "none"} bar
  * @property {boolean} offersDiagram
  * @property {boolean} hasDiagram true if the message diagram takes the ring's place
+ * @property {boolean} hasSheet true if the sheet of rules is showing
  * @property {boolean} hasTools false to leave out everything but the story's own buttons and Pause
  */
 
 /**
  * @typedef {Pick<Screen, "name" | "text" | "picture" | "bar"> &
- *   { offersDiagram?: boolean, when?: (situation: Situation) => boolean }} Row
+ *   { offersDiagram?: boolean, hasSheet?: boolean, when?: (situation: Situation) => boolean }} Row
  */
 
 /**
@@ -55,6 +56,13 @@ export const SCREENS = [
     when: ({ run }) => run.kind === "comparison" },
   { name: "recording", text: "story", picture: "ring", bar: "timeline", offersDiagram: true,
     when: ({ run }) => run.kind === "recording" },
+  // The sheet of rules is beside its run if there is room for both. Otherwise they take turns, and a story is a lesson.
+  { name: "rules", text: "headline", picture: "sandbox", bar: "track", hasSheet: true,
+    when: (all) => isOnRulesPage(all) && all.run.kind !== "story" && all.size === "roomy" },
+  { name: "sheet", text: "headline", picture: "mode", bar: "none", hasSheet: true,
+    when: (all) => isOnRulesPage(all) && all.run.kind !== "story" },
+  { name: "rule story", text: "steady", picture: "lesson", bar: "steps", hasSheet: true,
+    when: (all) => isOnRulesPage(all) && all.size === "roomy" && !all.mode.isProjected },
   { name: "sandbox", text: "headline", picture: "sandbox", bar: "track",
     when: isInSandbox },
   { name: "commentary", text: "story", picture: "ring", bar: "timeline" },
@@ -73,20 +81,26 @@ export function screenOf(situation) {
   const row = /** @type {Row} */ (
     SCREENS.find(({ name, when }) => when?.(situation) ?? mode.screens.includes(name))
   );
-  const { name, text, picture, offersDiagram = false } = row;
+  const { name, text, picture, offersDiagram = false, hasSheet = false } = row;
 
   const bar = picture === "sandbox" ? row.bar : barOf(row.bar, situation);
-  const needsStoryBar = text === "headline" && (run.isNarrated || mode.screens.includes("commentary"));
+  const needsStoryBar = name === "sandbox" && (run.isNarrated || mode.screens.includes("commentary"));
   return {
     name,
     text: needsStoryBar ? "story" : text,
     picture,
     bar,
     offersDiagram,
+    hasSheet,
     // The diagram's switch is in the bar, so without one it couldn't be closed.
     hasDiagram: offersDiagram && choices.diagram && bar !== "none",
     hasTools: !mode.isProjected && !(name === "first story" && choices.isNew),
   };
+}
+
+/** @param {Situation} situation */
+function isOnRulesPage({ mode, choices }) {
+  return mode.screens.includes("rules") && !choices.sandbox;
 }
 
 /**

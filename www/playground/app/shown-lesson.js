@@ -62,7 +62,7 @@ export class ShownLesson {
   noteStep() {
     const { key } = this;
     const { story, player } = this.page;
-    if (this.isFirst && (story.isOver || player.frame?.harm)) noteCard(RULE_CARDS[0]);
+    if (this.isFirst && (story.isOver || player.frame?.harm)) noteCard(RULE_CARDS[0].name);
 
     if (this.position === this.jumpedTo) return;
     this.jumpedTo = "";
@@ -118,7 +118,8 @@ export class ShownLesson {
     const { modes, player, engine } = this.page;
     try {
       this.noteStep();
-      if (this.address) return this.address;
+      const short = this.address || modes.wants.link?.here;
+      if (short) return short;
       // During playback the link will soon be replaced, so use the faster call.
       if (player.isPlaying && !modes.cover) return await engine.do("link", true);
       return (player.frame || modes.cover) && ((await this.links())[0] ?? null);
@@ -136,6 +137,8 @@ export class ShownLesson {
   addressesOf(here, whole) {
     const { address, key } = this;
     const site = this.page.address;
+    const { link } = this.page.modes.wants;
+    if (link) return { here: site.withLink(link.here), whole: site.withLink(link.whole) };
     if (!address || !this.isUnchanged) return { here: site.withLink(here), whole: site.withLink(whole) };
 
     const page = site.hasOptions ? "" : lessonPage(key);

@@ -26,9 +26,20 @@ const TAB_LINKS = {
 export function renderPage(app) {
   const { page, screen } = app;
   return html`
-    ${renderHeader(page, page.sandbox.renderSetup())}
-    ${screen.picture === "sandbox" ? renderSandbox(app) : renderColumns(app, screen)}
+    ${renderHeader(page, screen.hasSheet ? nothing : page.sandbox.renderSetup())}
+    ${renderMain(app, screen)}
+    ${page.modes.wants.sheet?.() ?? nothing}
+    ${screen.name === "rules" ? app.renderWhy() : nothing}
     <div @dismiss=${app.onDismiss}>${app.dialog}</div>`;
+}
+
+/**
+ * @param {App} app
+ * @param {Screen} screen
+ */
+function renderMain(app, screen) {
+  if (screen.name === "sheet") return html`${app.page.modes.wants.head?.()}${app.renderNotice()}`;
+  return screen.picture === "sandbox" ? renderSandbox(app) : renderColumns(app, screen);
 }
 
 /**
@@ -107,10 +118,11 @@ export function renderStory(app) {
   };
 
   return html`
-    <playground-story ?steady=${screen.text === "steady"} .content=${content} .protocol=${hasGlossary ? glossary : ""}
+    <playground-story ?steady=${screen.text === "steady"} ?split=${screen.name === "rule story"}
+      .content=${content} .protocol=${hasGlossary ? glossary : ""}
       .naming=${info} @go=${handle} @back=${handle} @answer=${handle} @whatif=${handle} @step=${handle}>
       ${screen.hasTools ? renderWhy(app, content) : nothing}
-      ${screen.picture === "sandbox" ? nothing : renderTools(app.page, screen)}
+      ${screen.picture === "sandbox" || screen.hasSheet ? nothing : renderTools(app.page, screen)}
       ${modes.wants.belowButton?.() ?? nothing}
     </playground-story>
     <p class="sr" aria-live="polite">${withNames(spokenOf(content), info)}</p>`;

@@ -12,6 +12,9 @@ import { chooser, icon, renderOptions } from "./top-menu.js";
 /** @import { SectionKey } from "../../ui/sections.js" */
 /** @import { Page } from "../modes/types" */
 
+/** @type {Partial<Record<SectionKey, string>>} */
+const ROUTES = { rules: "rules", sandbox: "free" };
+
 /**
  * @param {Page} page
  * @param {unknown} [controls] the current view's own controls, shown before Help and Share
@@ -58,16 +61,17 @@ export function openMenu(root) {
 }
 
 /**
- * Handles a click on a section's link. The sandbox is part of this page, so it opens without a reload.
+ * Handles a click on a section's link. The rules and the sandbox are part of this page, so they open without a reload.
  * @param {Page} page
  * @param {SectionKey} section
  * @param {Event} event
  */
 function follow(page, section, event) {
   const { ctrlKey, metaKey, shiftKey, altKey } = /** @type {MouseEvent} */ (event);
-  if (section !== "sandbox" || ctrlKey || metaKey || shiftKey || altKey) return;
+  const route = ROUTES[section];
+  if (!route || ctrlKey || metaKey || shiftKey || altKey) return;
   event.preventDefault();
-  page.enter("free");
+  page.enter(route);
 }
 
 /**

@@ -35,7 +35,11 @@ export function chooser(page) {
 export function renderOptions(page) {
   const { modes, player } = page;
   const choose = chooser(page);
-  const showsRun = !modes.cover && !isInSandbox(page) && (!modes.wants.picture || player.info?.comparison);
+  const showsRun =
+    !modes.cover &&
+    !modes.wants.sheet &&
+    !isInSandbox(page) &&
+    (!modes.wants.picture || player.info?.comparison);
   const { off = [], extra = [] } = (showsRun && player.frame) || {};
 
   const changes = changesOf({ off, extra });

@@ -4,6 +4,7 @@
 import { html, nothing } from "../../ui/element.js";
 import { capital } from "../../ui/format.js";
 import { changedRules } from "../../views/player/captions.js";
+import { renderStruckLines, struckState } from "../../views/player/story/struck.js";
 import { hasPicture } from "./attributes.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
@@ -22,18 +23,20 @@ export function figureMarks(figure, parts, content) {
   // The user switched the rule off, and the story bar reports the consequences.
   const { isWithoutRule } = figure.player;
   const [broken] = isWithoutRule || content?.tone === "failure" ? [] : frame.checks.broken;
-  const rules = isWithoutRule && frame.storyWaits ? [] : changedRules(frame);
+  const struck = struckState(info, frame);
+  const rules = struck || (isWithoutRule && frame.storyWaits) ? [] : changedRules(frame);
 
   const lines = [...(hasPicture(parts) ? [] : highlightedEntries(frame, info)), ...rules];
   // A story that leads to a violation keeps a line free for it, so that the picture doesn't move.
   const willBreak = figure.survey?.steps.some((step) => step.frame.checks.broken.length > 0);
-  if (!broken && !willBreak && lines.length === 0) return nothing;
+  if (!broken && !willBreak && !struck && lines.length === 0) return nothing;
 
   const violation = broken
     ? html`<p class="broken" title=${broken.text}>✕ ${broken.name} is broken: ${broken.text}</p>`
     : html`<p class="reserved"></p>`;
   return html`
     <div class="marks">
+      ${struck ? renderStruckLines(struck) : nothing}
       ${broken || willBreak ? violation : nothing}
       ${lines.map((line) => html`<p>${line}</p>`)}
     </div>`;

@@ -15,8 +15,9 @@ import { sequenceOf } from "../../views/timeline/sequence.js";
  * @param {Figure} figure
  */
 export async function storySequence({ engine, survey, player: { info } }) {
+  // A restored ending is another run, so no one sequence leads through all of such a story.
   const steps = info && !info.comparison ? stepsOf(info) : [];
-  if (survey?.steps.length !== steps.length) return null;
+  if (info?.struck || survey?.steps.length !== steps.length) return null;
   return sequenceOf(
     engine,
     survey.steps.map(({ frame }, n) => ({ position: frame.position, caption: steps[n].text })),
@@ -46,7 +47,7 @@ export class SequenceDiagram extends BaseElement {
   size = { width: 0, height: 0 };
   /**
    * The sequence up to a recent moment that the story doesn't cover, and which run and event that was.
-   * @type {{ sequence: Sequence, run: unknown, position: number } | null}
+   * @type {{ sequence: Sequence, run: unknown, moment: string } | null}
    */
   recent = null;
   isFetching = false;
@@ -80,7 +81,7 @@ export class SequenceDiagram extends BaseElement {
     if (!player || !frame || !info || size.width === 0) return;
 
     const isInStory = story && frame.onStory && frame.position <= story.window.to;
-    if (!isInStory) this.fetchRecent(player, frame.position);
+    if (!isInStory) this.fetchRecent(player, frame);
     const sequence = isInStory ? story : this.recent?.sequence;
 
     const inputs = [sequence, frame.position, size];
@@ -92,11 +93,12 @@ export class SequenceDiagram extends BaseElement {
 
   /**
    * @param {Figure["player"]} player
-   * @param {number} position
+   * @param {import("../../engine/types").Frame} frame
    */
-  async fetchRecent({ engine }, position) {
+  async fetchRecent({ engine }, { position, line }) {
     const { source: run } = engine;
-    if (this.isFetching || (this.recent?.run === run && this.recent?.position === position)) return;
+    const moment = `${position} ${line}`;
+    if (this.isFetching || (this.recent?.run === run && this.recent?.moment === moment)) return;
 
     this.isFetching = true;
     // The player uses the same engine and reports its failures.
@@ -104,7 +106,7 @@ export class SequenceDiagram extends BaseElement {
     this.isFetching = false;
     if (!sequence) return;
 
-    this.recent = { sequence, run, position };
+    this.recent = { sequence, run, moment };
     this.requestUpdate();
   }
 }

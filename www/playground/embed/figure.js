@@ -60,7 +60,7 @@ const TAB_EVENTS = [
   "do",
   "step",
   "manual",
-  "firing",
+  "line",
   "rule",
   "command",
   "ends",

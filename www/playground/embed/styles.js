@@ -2,6 +2,7 @@
 // events. It doesn't reset the text direction, so that is set explicitly.
 
 import { css } from "../../ui/element.js";
+import { struckStyles } from "../../views/player/story/struck.js";
 import "../../ui/font/fallback.js";
 
 export const figureStyles = css`
@@ -116,6 +117,7 @@ export const figureStyles = css`
     font-size: var(--s1);
     color: var(--dim);
   }
+  ${struckStyles}
   .marks .reserved {
     height: 1lh;
   }

@@ -7,6 +7,12 @@ import { isPresentKey } from "../../views/player/keys.js";
 
 /** @type {Record<string, import("./types").Entry>} */
 export const MODES = {
+  rules: {
+    load: async () => (await track(import("./rules/mode.js"))).RulesMode,
+    section: "rules",
+    link: /^rules(\/[a-z-]+){1,2}(\/\d+)?$/,
+    suits: ({ struck }) => struck !== undefined,
+  },
   counterexample: {
     load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,
     suits: ({ rival }) => rival !== null,

@@ -5,7 +5,7 @@ import type { Frame, FuturesView, Info } from "../../engine/types";
 import type { Player } from "../../views/player/player.js";
 import type { Offer } from "../../views/player/story/offer.js";
 import type { Content } from "../../views/player/story/story-bar.js";
-import type { ScreenName } from "../app/screens.js";
+import type { Screen, ScreenName } from "../app/screens.js";
 import type { Presenter } from "../../views/player/presenter.js";
 import type { Story } from "../../views/player/story/story.js";
 import type { Address } from "../app/address.js";
@@ -57,6 +57,12 @@ export interface Wants {
   screen?: ScreenName;
   /** The picture, for a screen that leaves it to the mode. */
   picture?: () => unknown;
+  /** The sheet of rules, for a screen that has one. */
+  sheet?: () => unknown;
+  /** The text above the sandbox's cluster, in place of the live headline. */
+  head?: () => unknown;
+  /** Short links to this moment and to the start of the run on screen, if it has any. */
+  link?: { here: string; whole: string };
   belowButton?: () => unknown;
   belowBar?: () => unknown;
   /** Entries for the header's menu: buttons, or a group of controls that gives the menu its name. */
@@ -125,6 +131,8 @@ export interface Page {
   /** Schedules a redraw of the current frame. */
   drawSoon(): void;
   lessonPicture: import("../app/lesson-picture.js").LessonPicture;
+  /** Returns what is on screen now. */
+  screen(): Screen;
   /** Returns the stage, or null before it has rendered. */
   stage(): import("../../views/stage/stage.js").Stage | null;
 }

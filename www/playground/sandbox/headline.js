@@ -2,20 +2,21 @@
 // readers. It fills a slot of a fixed height, in which a long text scrolls. If it is given a caption, such as that of
 // a paused experiment, it shows that instead. The text flows around the element's children.
 
-import { css, define, html } from "../../ui/element.js";
+import { css, define, html, nothing } from "../../ui/element.js";
 import { directionOf, sentencesOf } from "../../ui/format.js";
 import { named } from "../../ui/names.js";
-import { base } from "../../ui/styles.js";
+import { base, controls } from "../../ui/styles.js";
 import { withChips } from "../../views/player/chips.js";
 import { commandStates } from "../../views/player/commands.js";
 import { FeedElement } from "./feed-element.js";
 import { plainText, sentence, sentenceStyles } from "./sentence.js";
 
 export class PlaygroundHeadline extends FeedElement {
-  static properties = { caption: { attribute: false } };
+  static properties = { caption: { attribute: false }, linksRules: { type: Boolean } };
 
   static styles = [
     base,
+    controls,
     sentenceStyles,
     css`
       :host {
@@ -39,6 +40,12 @@ export class PlaygroundHeadline extends FeedElement {
         line-height: 1.2;
         letter-spacing: -0.02em;
       }
+      button.plain {
+        float: right;
+        min-height: 24px;
+        margin: 2px 2px 0 12px;
+        font-size: var(--s1);
+      }
       h2.violation {
         color: var(--red);
       }
@@ -61,6 +68,8 @@ export class PlaygroundHeadline extends FeedElement {
   constructor() {
     super();
     this.caption = "";
+    /** True if the page can show a rule's story. */
+    this.linksRules = false;
   }
 
   /** Details such as a growing count of copies change too often to be read out, so they're ignored. */
@@ -96,8 +105,19 @@ export class PlaygroundHeadline extends FeedElement {
   }
 
   renderHeadline() {
-    const { kind = "", title = "", titleParts = [], body = [], hint = "" } = this.feed?.headline ?? {};
+    const {
+      kind = "",
+      title = "",
+      titleParts = [],
+      body = [],
+      hint = "",
+      dormant = [],
+    } = this.feed?.headline ?? {};
+    const showStory = () => this.bubble("breaks", { keys: dormant.slice(0, 1) });
+    const link = html`<button class="plain" @click=${showStory}>See a run that needs it</button>`;
+
     return html`
+      ${dormant.length > 0 && this.linksRules ? link : nothing}
       <h2 class=${kind} part="title" ?hidden=${!title}>${sentence(titleParts, this.player?.frame)}</h2>
       <p part="body">${hint || sentence(body, this.player?.frame)}</p>`;
   }

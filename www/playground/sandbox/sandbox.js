@@ -47,8 +47,8 @@ import { Stepper } from "./stepper.js";
 
 /**
  * The selection in the tabs: the tab, the server or client to inspect, the link shown in the Network tab
- * (such as "n1-n2", or empty for all links), and a request to focus a client's command field.
- * @typedef {{ tab?: string, server?: string, ends?: string, asked?: { client: string } | null }} Choice
+ * (such as "n1-n2", or empty for all links), the line to show on the sheet, and a request to focus a client's command field.
+ * @typedef {{ tab?: string, server?: string, ends?: string, rule?: string, asked?: { client: string } | null }} Choice
  */
 
 /**
@@ -73,6 +73,7 @@ export class Sandbox {
   tab = "events";
   server = "n1";
   ends = "";
+  rule = "";
   /** @type {{ client: string } | null} */
   asked = null;
   /** @type {Picture} */
@@ -191,7 +192,7 @@ export class Sandbox {
 
     const firstTab = this.host.renderTask ? "task" : "events";
     if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : firstTab });
-    this.select({ server: "n1", ends: "" });
+    this.select({ server: "n1", ends: "", rule: "" });
 
     if (this.hasExperiment) await scoutPauses(player);
     this.experimentStops = info && this.hasExperiment ? stopsOf(info.story, player.storyPace.marks) : [];
@@ -214,7 +215,7 @@ export class Sandbox {
   openTab(tab) {
     const { owner, stepper } = this;
     owner.why?.close();
-    this.select({ tab, asked: null });
+    this.select({ tab, rule: "", asked: null });
 
     if (tab === "events") stepper.closeCard();
     if (tab !== "step") return;
@@ -316,7 +317,7 @@ export class Sandbox {
    * The data for the tabs. The same object is returned until something changes, so that they don't re-render.
    */
   get view() {
-    const { server, ends, asked, data, host } = this;
+    const { server, ends, rule, asked, data, host } = this;
     const { player, story } = this.owner;
     const { frame, info } = player;
     const { own, handed } = host.written?.() ?? { own: "", handed: null };
@@ -330,10 +331,12 @@ export class Sandbox {
 
     if (frame && info)
       this.cachedView ??= {
+        player,
         frame,
         info,
         server,
         ends,
+        rule,
         asked,
         story,
         own,

@@ -70,19 +70,29 @@ export function renderSandbox(sandbox) {
       <div class="sandbox" data-size=${size} .style=${`--servers: ${sandbox.logRows}`}
         @pointerdown=${() => (sandbox.usesPointer = true)}>
         ${renderPlayback((move) => sandbox.move(move), { isPlaying })}
-        <div class="tools">
-          <playground-toolbar .owner=${owner} .frame=${frame} ?compact=${isCompact(size)}></playground-toolbar>
-          ${isCompact(size) || size === "beside" ? nothing : renderChecks(sandbox, frame)}
-        </div>
+        ${size === "sheet" ? nothing : renderTools(sandbox, frame)}
         <div class="head">${sandbox.host.renderStory() ?? renderHeadline(sandbox, info)}</div>
         ${renderTimeBar(sandbox)}
         ${renderCluster(sandbox, info)}
         ${renderLogs(sandbox)}
-        ${renderTabs(sandbox)}
+        ${size === "sheet" ? nothing : renderTabs(sandbox)}
         ${owner.renderNotice()}
       </div>
     </div>
     ${owner.menus?.render() ?? nothing}`;
+}
+
+/**
+ * @param {Sandbox} sandbox
+ * @param {Frame} frame
+ */
+function renderTools(sandbox, frame) {
+  const { owner, size } = sandbox;
+  return html`
+    <div class="tools">
+      <playground-toolbar .owner=${owner} .frame=${frame} ?compact=${isCompact(size)}></playground-toolbar>
+      ${isCompact(size) || size === "beside" ? nothing : renderChecks(sandbox, frame)}
+    </div>`;
 }
 
 /**
@@ -92,7 +102,8 @@ export function renderSandbox(sandbox) {
 function renderHeadline(sandbox, info) {
   const { player, stamp } = sandbox.owner;
   return html`
-    <playground-headline .player=${player} .stamp=${stamp} .caption=${sandbox.caption}>
+    <playground-headline .player=${player} .stamp=${stamp} .caption=${sandbox.caption}
+      ?linksRules=${sandbox.host.tools !== undefined}>
       ${renderExperimentProgress(sandbox, info)}
     </playground-headline>`;
 }

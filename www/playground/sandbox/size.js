@@ -4,8 +4,9 @@
  * `tall`: the cluster above the logs, beside the panel. `wide`: all three side by side. `short`: the same
  * with fewer controls, as on a phone in landscape. `stack`: all three in one column, as on a phone in
  * portrait. `tablet` is a `stack` with room for all the controls.
- * `beside` is a narrow `tall`, which Write your own chooses next to its code.
- * @typedef {"tall" | "wide" | "short" | "stack" | "tablet" | "beside"} Size
+ * `beside` is a narrow `tall`, which Write your own chooses next to its code. `sheet` leaves the place of the
+ * toolbar and the tabs to the sheet of rules.
+ * @typedef {"tall" | "wide" | "short" | "stack" | "tablet" | "beside" | "sheet"} Size
  */
 
 /** @typedef {{ width: number, height: number }} Box */

@@ -62,7 +62,7 @@ export class PlaygroundStepCard extends BaseElement {
       ${changedNothing(this.card) && !isManual(frame) ? this.renderSkip() : nothing}
       ${sent.map((messages) => renderSent(messages, frame))}
       ${renderFootnote(this.card)}
-      ${rule ? renderRule(rule) : nothing}
+      ${rule ? renderRule(rule, () => this.bubble("line", rule.key)) : nothing}
     </article>`;
     return named(card, this.naming);
   }
@@ -87,12 +87,16 @@ function renderFootnote({ fields, sent }) {
   return figure ? html`<p class="dim">† An addition to ${figure}</p>` : nothing;
 }
 
-/** @param {NonNullable<StepCard["rule"]>} rule */
-function renderRule({ words, source }) {
+/**
+ * @param {NonNullable<StepCard["rule"]>} rule
+ * @param {() => void} showLine
+ */
+function renderRule({ words, source }, showLine) {
   return html`
     <div class="rule">
       <h3 class="sr">Rule</h3>
       ${words} <span class="dim">${renderCitation(source)}</span>
+      <button class="plain" @click=${showLine}>Show its line</button>
     </div>`;
 }
 

@@ -66,6 +66,16 @@ export const sandboxStyles = css`
       "bar bar" 68px
       / minmax(0, 1fr) clamp(240px, 38.5cqw, 420px);
   }
+  .sandbox[data-size="sheet"] {
+    --gap: 0px;
+    --pitch: 30px;
+    grid-template:
+      "head panel" var(--beside-sheet)
+      "stage panel" minmax(0, 1fr)
+      "logs panel" calc(var(--servers) * var(--pitch) + 80px)
+      "bar bar" 68px
+      / minmax(0, 1fr) calc(var(--sheet-width) - var(--margin) + 16px);
+  }
   .sandbox[data-size="short"] {
     --margin: 14px;
     --gap: 14px;
@@ -116,7 +126,7 @@ export const sandboxStyles = css`
     grid-area: head;
     container-type: size;
   }
-  .sandbox:is([data-size="short"], [data-size="stack"], [data-size="beside"]) > .head {
+  .sandbox:is([data-size="short"], [data-size="stack"], [data-size="beside"], [data-size="sheet"]) > .head {
     --s2: var(--s1);
     --s3: 20px;
   }

@@ -31,7 +31,7 @@ export function renderTabs(sandbox) {
         @step=${handle((call) => sandbox.stepper.perform(call))}
         @do=${handle((calls) => act(Array.isArray(calls[0]) ? calls : [calls]))}
         @manual=${handle(setManual)}
-        @firing=${handle((detail) => player.seek(["toFiring", detail]))}
+        @line=${handle((rule) => sandbox.reveal("rules", { rule }))}
         @rule=${handle((detail) => act([["switchRule", detail]]))}
         @command=${handle(({ client, target, command }) => act([["submit", [client, target, command]]]))}
         @ends=${handle((ends) => sandbox.select({ ends }))}

@@ -83,7 +83,7 @@ function hidden(method, result, describe) {
       // The rows for actions include those that name the rule that is off.
       const visible = (/** @type {Feed["events"]} */ events) =>
         events.filter(({ kind }) => kind !== "violation" && kind !== "action");
-      const headline = { ...feed.headline, title: "", titleParts: [], body: [], hint: "" };
+      const headline = { ...feed.headline, title: "", titleParts: [], body: [], hint: "", dormant: [] };
       return { ...feed, headline, events: visible(feed.events), later: visible(feed.later) };
     }
     case "stepCard":
@@ -91,18 +91,11 @@ function hidden(method, result, describe) {
     case "causes":
       return { causes: [], rule: null, isRuleOff: false, note: HIDDEN };
     case "rules":
+    case "appliedRules":
       return [];
     case "text":
       return "";
     default:
       return result;
   }
-}
-
-/**
- * Returns a counterexample's scenario without the title and captions that would reveal the rule.
- * @param {string} text
- */
-export function disguised(text) {
-  return text.replace(/^title .*$/m, 'title "Spot the rule"').replace(/^(caption|look|expect) .*\n/gm, "");
 }

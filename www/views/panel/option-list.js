@@ -36,7 +36,7 @@ export function renderOption(option, send) {
  * @param {{ label: string, title: string, isOn: boolean, isChanged: boolean }} state
  * @param {() => void} toggle
  */
-export function renderSwitch({ label, title, isOn, isChanged }, toggle) {
+function renderSwitch({ label, title, isOn, isChanged }, toggle) {
   return html`
     <button role="switch" aria-checked=${isOn} aria-label=${label} title=${title} @click=${toggle}>
       <span class=${isChanged ? "changed" : ""}>${isOn ? "on" : "off"}</span>
@@ -48,7 +48,7 @@ export function renderSwitch({ label, title, isOn, isChanged }, toggle) {
  * Renders text in which scenario keywords are between backticks.
  * @param {string} text
  */
-export function renderCode(text) {
+function renderCode(text) {
   return text.split("`").map((part, n) => (n % 2 === 1 ? html`<code>${part}</code>` : part));
 }
 

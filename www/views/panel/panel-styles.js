@@ -102,7 +102,12 @@ export const panelStyles = css`
     flex-direction: column;
     padding: 0;
   }
-  .body:not([data-tab="text"]) {
+  .body[data-tab="rules"] {
+    display: grid;
+    grid-template: minmax(0, 1fr) auto / minmax(0, 1fr);
+    padding: 0;
+  }
+  .body:not([data-tab="text"], [data-tab="rules"]) {
     mask: linear-gradient(0deg, #0000, #000 14px);
   }
   ::slotted(playground-feed) {

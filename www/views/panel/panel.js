@@ -14,6 +14,7 @@ import { renderSwitchMarks } from "./switch-marks.js";
 
 /**
  * @typedef {object} PanelView
+ * @property {import("../player/player.js").Player} player
  * @property {Frame} frame
  * @property {Info} info
  * @property {RuleView[]} rules
@@ -24,6 +25,7 @@ import { renderSwitchMarks } from "./switch-marks.js";
  *   it was requested
  * @property {LinkView[]} links
  * @property {string} ends the selected link, such as "n1-n2", or empty for all links
+ * @property {string} rule the rule whose line the sheet marks, or an empty string
  * @property {ClientFrame[]} clients the clients, with their full request history
  * @property {string} server the selected server or client
  * @property {() => Promise<Tab>} [loadEditor] only the page has an editor, so figures don't bundle it

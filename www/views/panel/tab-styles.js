@@ -307,4 +307,106 @@ export const tabStyles = css`
     background: var(--hue);
     margin-right: 7px;
   }
+
+  playground-sheet {
+    --ground: var(--raised);
+    padding: 0 calc(var(--inset) - 6px) 12px;
+  }
+  .options {
+    margin-bottom: 10px;
+    padding: 0 9px;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+  }
+  .options summary {
+    padding: 6px 0;
+    font-weight: 700;
+    cursor: pointer;
+  }
+  .options summary .dim {
+    float: right;
+    font-weight: 400;
+  }
+  .switched-rules {
+    padding: 6px var(--inset);
+    border-top: 1px solid var(--line);
+  }
+  .switched-rules > p {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 14px;
+  }
+  .body .switched-rules button.plain {
+    padding: 0;
+  }
+  .option {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: baseline;
+    gap: 2px 8px;
+    padding: 8px 0;
+    border-top: 1px solid var(--line);
+    overflow-wrap: anywhere;
+  }
+  .option .words {
+    font-weight: 650;
+  }
+  .option .about {
+    grid-column: 1 / -1;
+  }
+  .option .meta {
+    color: var(--dim);
+  }
+  .option .changed {
+    color: var(--ink);
+    font-weight: 700;
+  }
+  .option :is(select, input) {
+    min-height: 28px;
+    padding: 0 6px;
+  }
+  .option input {
+    width: 96px;
+  }
+  .option code {
+    font: inherit;
+    font-style: italic;
+  }
+  .body .option [role="switch"] {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    align-self: start;
+    min-height: 28px;
+    padding: 0 2px 0 6px;
+    border: 0;
+    background: none;
+    color: var(--dim);
+  }
+  .knob {
+    width: 26px;
+    height: 15px;
+    border-radius: 8px;
+    border: 1.5px solid currentColor;
+    position: relative;
+  }
+  .knob::after {
+    content: "";
+    position: absolute;
+    top: 1.5px;
+    left: 2px;
+    width: 9px;
+    height: 9px;
+    border-radius: 50%;
+    background: currentColor;
+  }
+  [aria-checked="true"] .knob {
+    background: var(--dim);
+    border-color: var(--dim);
+  }
+  [aria-checked="true"] .knob::after {
+    left: 12px;
+    background: var(--ground);
+  }
 `;

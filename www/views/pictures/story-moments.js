@@ -5,6 +5,7 @@ import { seatsFor } from "../../engine/seats.js";
 import { withNames } from "../../ui/names.js";
 import { Losses } from "../player/losses.js";
 import { lineOfStep, stepsOf } from "../player/story/story.js";
+import { isRestored } from "../player/story/struck.js";
 import { sequenceOf } from "../timeline/sequence.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
@@ -52,7 +53,8 @@ export async function storyMoments(engine, approachFrames = 0) {
     const before = steps.at(-1)?.moment.frame;
 
     const approach = [];
-    for (const move of before ? movesBetween(before, frame, approachFrames) : [])
+    const continues = before && isRestored(info, before) === isRestored(info, frame);
+    for (const move of continues ? movesBetween(before, frame, approachFrames) : [])
       approach.push(momentOf(await frameAfter(move), before));
 
     steps.push({ caption: captionOf(step, frame, info), moment: momentOf(frame, before), approach });
@@ -67,8 +69,26 @@ export async function storyMoments(engine, approachFrames = 0) {
  * @param {StepMoments[]} steps
  */
 export async function withSequence(look, engine, steps) {
-  const stops = steps.map(({ moment, caption }) => ({ position: moment.frame.position, caption }));
-  return look.messages ? { ...look, sequence: await sequenceOf(engine, stops) } : look;
+  if (!look.messages) return look;
+
+  /** @param {StepMoments[]} some the steps of one run */
+  const sequenceFor = async (some) => {
+    const last = some.at(-1)?.moment.frame;
+    // A restored ending is another run, so the engine has to be in the right half of the story.
+    if (last?.pause && steps[0].moment.info.struck) await engine.all([["seekLine", [last.pause.line]]]);
+    return sequenceOf(
+      engine,
+      some.map(({ moment, caption }) => ({ position: moment.frame.position, caption })),
+    );
+  };
+
+  const ending = steps.filter(({ moment }) => isRestored(moment.info, moment.frame));
+  const restoredSequence = ending.length > 0 ? await sequenceFor(ending) : null;
+  return {
+    ...look,
+    sequence: await sequenceFor(steps.filter((step) => !ending.includes(step))),
+    restoredSequence,
+  };
 }
 
 /**

@@ -1,7 +1,7 @@
 // Draws a story without a browser: each step as a card like the embedded figure, all steps as a strip, and the
 // frames of its animation.
 
-import { counted } from "../../ui/format.js";
+import { capital, counted } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { logNeedsOf, pictureLayout } from "../log-grid/picture-layout.js";
 import { reserveFor } from "../log-grid/reserve.js";
@@ -9,6 +9,7 @@ import { surveyOf } from "../log-grid/survey.js";
 import { readingTime } from "../player/captions.js";
 import { commandStates, partsOf, plainText } from "../player/commands.js";
 import { captionParts } from "../player/story/caption-parts.js";
+import { isRestored, lineText, struckState } from "../player/story/struck.js";
 import { explainViolation } from "../player/violation.js";
 import { withoutRoutine } from "../stage/quiet.js";
 import { group } from "../stage/scene.js";
@@ -35,6 +36,7 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {boolean} [logs] false to leave out the logs. Unless it's set, only empty logs are left out
  * @property {boolean} [messages] true to draw `sequence` as the message diagram, in place of the servers
  * @property {Sequence | null} [sequence]
+ * @property {Sequence | null} [restoredSequence] that of the story's restored ending, if it has one
  */
 
 /**
@@ -228,7 +230,8 @@ function cardShapes(steps, n, card, isNumbered = true) {
  * @returns {Shape[]}
  */
 function pictureShapes({ moment, caption }, n, { stage, logs, pitch, survey, reserve, look }) {
-  const { preset, messages, sequence } = look;
+  const { preset, messages } = look;
+  const sequence = isRestored(moment.info, moment.frame) ? look.restoredSequence : look.sequence;
   const shapes = [];
 
   if (stage) {
@@ -274,7 +277,7 @@ function bandShape(steps, n, { width, picture, height }, { isDimmed = false, isN
  * @param {StepMoments} step
  * @param {number} cardWidth
  */
-function captionShapes({ caption, moment: { frame } }, cardWidth) {
+function captionShapes({ caption, moment: { frame, info } }, cardWidth) {
   const { title, below } = captionParts({ text: caption, headline: "", tone: "" });
   const stateOf = commandStates(explainViolation({ frame })?.picture ?? frame);
   const width = cardWidth - EDGE - NUMBER - BAND_PADDING;
@@ -290,5 +293,14 @@ function captionShapes({ caption, moment: { frame } }, cardWidth) {
     size: SMALL + 1,
     colour: "dim",
   });
-  return { shapes: [...lead.shapes, ...detail.shapes], bottom: detail.bottom };
+  const struck = struckState(info, frame);
+  if (!struck) return { shapes: [...lead.shapes, ...detail.shapes], bottom: detail.bottom };
+
+  const words = `${capital(struck.label)}: ${struck.lines.map(lineText).join("; ")}.`;
+  const line = paragraph(words, EDGE, detail.bottom + 4, {
+    width,
+    size: SMALL,
+    colour: struck.isOn ? "now" : "red",
+  });
+  return { shapes: [...lead.shapes, ...detail.shapes, ...line.shapes], bottom: line.bottom };
 }

@@ -80,7 +80,7 @@ export function proceed(player) {
   // A quick double press must not skip the next pause.
   const isHere = () => player.frame?.pause?.line === line;
 
-  const staysHere = player.scale === "time" && does !== "back" && does !== "without";
+  const staysHere = player.scale === "time" && !["back", "without", "restore"].includes(does ?? "");
   /**
    * Also runs the story's next action if it is due right now, so that the next frame shows it.
    * @type {Call[]}

@@ -65,6 +65,8 @@ pub struct OptionView {
 pub struct StruckView {
     /// The lines, in the sheet's order.
     pub lines: Vec<SheetLineView>,
+    /// True if they aren't part of the protocol, so that the story adds them and its ending removes them.
+    pub is_added: bool,
     /// The script line of the invitation. The steps after it are the restored ending.
     pub restores_at: usize,
 }
@@ -259,12 +261,12 @@ fn story(lines: &[Line]) -> Vec<StoryStep> {
 fn struck(run: &dyn Run) -> Option<StruckView> {
     let scenario = run.scenario();
     let restores_at = scenario.restores_at()?;
-    let keys: Vec<&str> = scenario.config.off.iter().map(|rule| run.spec().rule(rule).key).collect();
+    let keys: Vec<&str> = scenario.config.switched().iter().map(|rule| run.spec().rule(rule).key).collect();
 
     let sheet = run.sheet();
     let lines = sheet.columns.into_iter().flatten().chain(sheet.folded).flat_map(|one| one.lines);
     let lines = lines.filter(|line| line.rule.is_some_and(|key| keys.contains(&key))).collect();
-    Some(StruckView { lines, restores_at })
+    Some(StruckView { lines, is_added: scenario.config.off.is_empty(), restores_at })
 }
 
 /// Returns the comparison run that a scenario carries, if any.

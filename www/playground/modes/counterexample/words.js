@@ -1,9 +1,8 @@
-// The captions and buttons of the “What breaks?” mode, for the search and for the runs it finds.
+// The captions and buttons of the search for a counterexample, and of the challenge to find one by hand.
 
 import { counted, grouped } from "../../../ui/format.js";
 import { ALONE } from "../../../views/player/story/content.js";
 
-/** @import { Player } from "../../../views/player/player.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 /** @import { Progress } from "../../search/parallel-search.js" */
 /** @import { View } from "./mode.js" */
@@ -17,25 +16,9 @@ const MINE = { kind: "mine", words: "Watch the manual run" };
  * @param {View} view
  * @returns {Partial<Content>}
  */
-export function searchWords({ rules, progress, beats, rarity = "" }) {
+export function searchWords({ rules, progress }) {
   const heading = `Rule off: ${rules.map(({ words }) => words).join(" ")}`;
-  const here = { ...ALONE, heading, links: [BACK] };
-  const impact = beats?.impact;
-
-  if (impact)
-    return {
-      ...here,
-      tone: "failure",
-      headline: impact.harm,
-      text: impact.clients,
-      detail: rarity,
-      offer: { kind: "watch", words: "Watch it happen", lit: true },
-      links: [
-        { kind: "rule", words: "Replay with the rule" },
-        { kind: "own", words: "Break it yourself" },
-        BACK,
-      ],
-    };
+  const here = { ...ALONE, heading, links: [BACK], struck: null };
 
   if (progress?.stand === "failed")
     return {
@@ -73,19 +56,6 @@ function describeProgress({ stand, runs, of, events, ms, inPage }) {
   const rate = Math.round((events / Math.max(ms, 1)) * 1000);
   const where = inPage ? " Web workers aren't available here, so the search will be slower." : "";
   return `${grouped(runs)} of ${grouped(of)} runs tried · ${grouped(rate)} events per second.${where}`;
-}
-
-/**
- * Describes the counterexample's length and the effort it took to find.
- * @param {View["found"]} found
- * @param {Progress | null} progress
- */
-export function sizeOf(found, progress) {
-  if (!found || !progress) return "";
-  const { runs, events, ms } = progress;
-  const size = `${counted(found.after, "move")}, shrunk from ${found.before}.`;
-  const effort = `${counted(runs, "run")} and ${grouped(events)} events`;
-  return `${size} Found in ${(ms / 1000).toFixed(1)} s, after ${effort}.`;
 }
 
 /**
@@ -136,31 +106,13 @@ export function ownWords({ mine, found, handed }, { text, headline, links }) {
  * Returns the content shown while one of the runs is playing.
  * @param {View} view
  * @param {Content} content
- * @param {Player} player
  * @returns {Partial<Content>}
  */
-export function foundWords(
-  { shows, mine, beats },
-  { offer, text, headline, detail, links: own },
-  { moving, frame },
-) {
-  const others = mine ? [shows === "mine" ? COMPUTER : MINE] : [];
-  const back = own.filter(({ kind }) => kind === "late");
-  const links = [...others, ...(beats ? [{ kind: "pictures", words: "Show the summary" }] : []), ...back];
-
-  const holds = shows === "ruled" && !moving && frame?.checks.holds === frame?.checks.of;
-  const verdict = holds
-    ? {
-        text: "",
-        headline: "With the rule on, every guarantee is kept.",
-        detail: "The steps are the same, but nothing is lost.",
-      }
-    : { text, headline, detail };
-
+export function foundWords({ shows, mine }, { offer, links }) {
+  const other = mine ? [shows === "mine" ? COMPUTER : MINE] : [];
   return {
-    ...verdict,
     heading: shows === "mine" ? "The manual run" : "The computer’s run",
-    links,
+    links: [...other, ...links.filter(({ kind }) => kind === "late")],
     offer: offer.kind === "return" ? { ...BACK, words: offer.words, lit: offer.lit } : offer,
   };
 }

@@ -1,60 +1,50 @@
-// The “Spot the rule” quiz. One rule is switched off, and the user works out which from what happens. The run
-// is the shortest counterexample that a fresh search finds, so it's different every time.
+// The “Spot the rule” quiz. One rule is switched off, and the user works out which from what happens. The run is
+// that rule's recorded story, without its words.
 
+import { recordedStory } from "../../../content/rule-stories.js";
 import { html, nothing } from "../../../ui/element.js";
-import { errorMessage } from "../../../ui/failure.js";
 import { testControls } from "../../../ui/test-controls.js";
 import { plainText } from "../../../views/player/commands.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { foundRules } from "../../games/saved-game.js";
-import { disguised, hideAnswer } from "../../search/hide-answer.js";
-import { ParallelSearch } from "../../search/parallel-search.js";
+import { hideAnswer } from "../../search/hide-answer.js";
 import { shuffled } from "../../search/shuffle.js";
-import { turningPoints } from "../../search/turning-points.js";
+import { withoutStory } from "../../share/story/script.js";
 import { VisitingMode } from "../visiting-mode.js";
 
-/** @import { Engine } from "../../../engine/engine.js" */
-/** @import { FoundView, RuleView } from "../../../engine/types" */
-/** @import { Call } from "../../../engine/worker-host.js" */
-/** @import { Impact } from "../../../views/player/violation.js" */
+/** @import { Frame, Harm, RuleView } from "../../../engine/types" */
 /** @import { Offer } from "../../../views/player/story/offer.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
-/** @import { Progress } from "../../search/parallel-search.js" */
 
 /**
  * The quiz's state. `picked` is the user's answer, and `impact` is the failure caused by the missing rule.
- * @typedef {{
- *   phase: "searching" | "asked" | "answered" | "watched" | "failed",
- *   rules: RuleView[],
- *   off: RuleView,
- *   picked: string,
- *   impact: Impact | null,
- *   found: FoundView | null,
- *   error: string,
- * }} QuizView
+ * @typedef {{ isAnswered: boolean, rules: RuleView[], off: RuleView, picked: string, impact?: Harm }} QuizView
  */
 
 const ANOTHER = { kind: "start", words: "Try another" };
 const LEAVE = { kind: "cancel", words: "Leave the quiz" };
 /** How many rules the user chooses from. */
 const CHOICES = 4;
+/** A time after the end of every recorded story, in microseconds. */
+const AFTER_ANY_STORY = 3_600_000_000;
+
 /**
- * How many runs the search may try, which takes a few seconds. Some rules only matter in rare runs, so the
- * quiz then picks another rule. A time limit would make the choice depend on the machine.
+ * Returns a story's run without anything that would reveal its rule. It waits where the story failed.
+ * @param {string} text
  */
-const MAX_RUNS = 10_000;
+export function disguised(text) {
+  return `${withoutStory(text).replace(/^title .*$/m, 'title "Spot the rule"')}stop\n`;
+}
 
 export class RuleQuiz extends VisitingMode {
   /** @type {QuizView | null} */
   view = null;
-  /** @type {ParallelSearch | null} */
-  search = null;
   /**
    * The rules that have already been used.
    * @type {Set<string>}
    */
   asked = new Set();
-  /** The position of the violation that the search found. */
+  /** The position of the violation. */
   end = Number.POSITIVE_INFINITY;
   acts = {
     start: () => this.open(),
@@ -68,11 +58,10 @@ export class RuleQuiz extends VisitingMode {
     return this.view !== null;
   }
 
-  /** Switches off a random rule and searches for a run in which it matters. */
+  /** Asks about a random safety rule. */
   async open() {
     const { page } = this;
     this.close();
-    this.end = Number.POSITIVE_INFINITY;
 
     const protocol = page.player.info?.protocol.key ?? "";
     const rules = (await page.engine.do("rules")).filter(({ kind }) => kind === "safety");
@@ -93,12 +82,8 @@ export class RuleQuiz extends VisitingMode {
     const choices = shuffled([off, ...others], seed + 2);
 
     page.sandbox.close();
-    this.view = { phase: "searching", rules: choices, off, picked: "", impact: null, found: null, error: "" };
-    const task = { protocol, without: [off.key], runs: MAX_RUNS };
-    this.search = new ParallelSearch(task, [seed % 2 ** 31], (progress) =>
-      page.reportErrors(this.update(progress)),
-    );
-    page.redraw();
+    this.view = { isAnswered: false, rules: choices, off, picked: "" };
+    await this.ask(recordedStory(protocol, off.key));
   }
 
   /** @param {Partial<QuizView>} changes */
@@ -107,41 +92,33 @@ export class RuleQuiz extends VisitingMode {
     this.page.redraw();
   }
 
-  /** @param {Progress} progress */
-  async update({ stand, finder, error }) {
-    const found = finder?.found ?? null;
-    if (found) await this.ask(found);
-    else if (stand === "failed") this.show({ phase: "failed", error });
-    else if (stand === "nothing") await this.open();
-  }
-
   /**
    * Opens the run and hides everything that would give the rule away. It also works out the failure in
    * advance, because the user may answer before seeing it.
-   * @param {FoundView} found
+   * @param {string} story
    */
-  async ask(found) {
+  async ask(story) {
     const { page, view } = this;
+    this.end = Number.POSITIVE_INFINITY;
     await page.run.remember(); // links are unavailable once the answer is hidden
     page.engine.hideAnswer = hideAnswer;
-    if (!(await this.visit({ text: disguised(found.text) }))) return this.close();
-    await page.player.first(); // playback has already started, so rewind
+    if (!(await this.visit({ text: disguised(story) }))) return this.close();
 
-    const { source } = page.engine;
-    const isShown = () => page.engine.source === source;
-    const { broken, impact } = await turningPoints(unfiltered(page.engine), [], found.promise, isShown);
-    if (isShown()) await page.player.first();
-    if (!isShown() || this.view?.off !== view?.off) return; // the user has left in the meantime
+    // Unlike `all`, `send` doesn't hide the answer.
+    const [, end] = await page.engine.send([["run", [AFTER_ANY_STORY]], ["frame"], ["seek", [1]]]);
+    if (this.view !== view) return; // the user has left in the meantime
+    await page.player.first();
 
-    this.end = broken ?? this.end;
-    this.play();
-    this.show({ phase: "asked", found, impact });
+    const { position, harm } = /** @type {Frame} */ (end);
+    this.end = position;
+    this.show({ impact: harm ?? undefined });
+    page.player.playTo((frame) => frame.position >= position);
   }
 
   /** @param {string} key the rule that the user picked, or an empty string to reveal the answer */
   async pick(key) {
-    if (this.view?.phase !== "asked") return;
-    this.show({ phase: "answered", picked: key });
+    if (!this.view || this.view.isAnswered) return;
+    this.show({ isAnswered: true, picked: key });
     await this.showAll();
   }
 
@@ -157,7 +134,7 @@ export class RuleQuiz extends VisitingMode {
    */
   get offer() {
     const { frame, isPlaying } = this.page.player;
-    if (this.view?.phase !== "asked" && this.view?.phase !== "watched") return null;
+    if (!this.view || this.view.isAnswered) return null;
     if (isPlaying) return { kind: "halt", words: "Pause", lit: false };
     const isOver = frame?.scriptDone || (frame?.position ?? 0) >= this.end;
     return isOver
@@ -172,28 +149,10 @@ export class RuleQuiz extends VisitingMode {
   words(run) {
     const { view } = this;
     if (!view) return run;
-    const { phase, rules, error } = view;
+    const { isAnswered, rules } = view;
     const here = { ...ALONE, heading: "Spot the rule", links: [LEAVE] };
 
-    if (phase === "searching")
-      return {
-        ...here,
-        headline: "A random rule is switched off.",
-        detail: "Looking for a run where it matters…",
-        offer: { ...LEAVE, lit: false },
-        links: [],
-      };
-
-    if (phase === "failed")
-      return {
-        ...here,
-        headline: "The search stopped.",
-        offer: { ...ANOTHER, lit: true },
-        more: html`<p role="alert">${errorMessage(error, "The search worker failed")}</p>`,
-      };
-
-    if (phase === "answered") return { ...here, ...answerOf(view) };
-    if (phase === "watched") return { ...run, links: [ANOTHER, LEAVE] };
+    if (isAnswered) return { ...here, ...answerOf(view) };
     return {
       ...here,
       text: plainText(run.headline) || run.text,
@@ -213,24 +172,15 @@ export class RuleQuiz extends VisitingMode {
     page.drawSoon();
   }
 
-  /** Replays the run from the start, with its captions. */
-  async watch() {
-    const { found } = this.view ?? {};
-    if (!found) return;
-    this.show({ phase: "watched" });
-    if (await this.visit({ text: found.text })) this.play();
-    else this.leave();
-  }
-
-  /** Plays up to the violation. */
-  play() {
-    this.page.player.playTo(({ position }) => position >= this.end);
+  /** Opens the rule's story, with its captions. */
+  watch() {
+    const rule = this.view?.off.key;
+    this.leave();
+    return this.page.modes.open("rules", { rule, from: "quiz" });
   }
 
   close() {
     this.page.engine.hideAnswer = null;
-    this.search?.close();
-    this.search = null;
     this.view = null;
   }
 }
@@ -240,7 +190,7 @@ export class RuleQuiz extends VisitingMode {
  * @param {QuizView} view
  * @returns {Partial<Content>}
  */
-function answerOf({ rules, off, picked, impact, found }) {
+function answerOf({ rules, off, picked, impact }) {
   const isRight = picked === off.key;
   const other = isRight ? undefined : rules.find(({ key }) => key === picked);
   return {
@@ -248,23 +198,12 @@ function answerOf({ rules, off, picked, impact, found }) {
     headline: off.words,
     detail: `Without it: ${off.whenOff}`,
     more: html`
-      <p>${impact ? html`<span class="red">${impact.harm}</span> ${impact.clients}` : `${found?.words}.`}</p>
+      ${impact ? html`<p><span class="red">${impact.harm}</span> ${impact.clients}</p>` : nothing}
       ${impact ? html`<p>${impact.how} That breaks ${impact.promise}.</p>` : nothing}
       ${other ? html`<p>You chose: ${other.words} That rule is on.</p>` : nothing}`,
     offer: { ...ANOTHER, lit: true },
     links: [{ kind: "watch", words: "Watch it break" }, LEAVE],
   };
-}
-
-/**
- * Wraps an engine so that its results bypass `hideAnswer`.
- * @param {Engine} engine
- */
-function unfiltered(engine) {
-  const all = (/** @type {Call[]} */ calls) => engine.send(calls);
-  const one = async (/** @type {string} */ method, /** @type {unknown[]} */ ...args) =>
-    (await all([/** @type {Call} */ ([method, args])]))[0];
-  return /** @type {Engine} */ (/** @type {unknown} */ ({ all, do: one }));
 }
 
 /** Returns the current time in microseconds. The user can't control it, so it works as a random seed. */

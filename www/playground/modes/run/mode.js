@@ -167,10 +167,13 @@ export class RunMode {
     };
   }
 
-  /** The label of the button that returns to the previous run. A read-only run has its mode's own link instead. */
+  /**
+   * The label of the button that returns to the previous run. A read-only run and a rule's story have their
+   * modes' own links instead.
+   */
   get backLabel() {
     const { returnPoint, page } = this;
-    if (!returnPoint || page.player.isFixed) return "";
+    if (!returnPoint || page.player.isFixed || page.player.info?.struck) return "";
     return returnPoint.hasStory ? "Back to the story" : "Back to your run";
   }
 

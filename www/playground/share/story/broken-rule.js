@@ -41,7 +41,11 @@ export async function brokenRuleStory(engine, text) {
   const last = failures.at(-1);
   const end = last?.position ?? frames.length;
   if (last && decisive?.position === end) decisive.caption += ` ${last.caption}`;
-  const steps = inOrder([...(decisive ? [decisive] : []), ...failures, ...(await setUpSteps(engine, frames, end))]);
+  const steps = inOrder([
+    ...(decisive ? [decisive] : []),
+    ...failures,
+    ...(await setUpSteps(engine, frames, end)),
+  ]);
 
   const broken = storyText(await cutAt(engine, run, steps), title, steps);
   const firstHalf = broken.replace(/stop\n$/, `${expectations(frames[end - 1])}${INVITATION}`);
@@ -74,7 +78,10 @@ async function framesOf(engine) {
  * @param {Frame} [frame]
  */
 function appearanceOf(frame) {
-  const servers = frame?.nodes.map(({ name, role, term, cells }) => [name, JSON.stringify([role, term, cells])]);
+  const servers = frame?.nodes.map(({ name, role, term, cells }) => [
+    name,
+    JSON.stringify([role, term, cells]),
+  ]);
   const clients = frame?.clients.map(({ name, ops }) => [name, JSON.stringify(ops)]);
   return Object.fromEntries([...(servers ?? []), ...(clients ?? [])]);
 }
@@ -101,7 +108,8 @@ async function decisiveStep(engine, frames, restored, keys) {
     rules.filter(({ verdict }) => verdict === "overridden").map(({ server }) => ({ index, server })),
   );
   const earlier = objections.filter(({ index }) => index <= fork);
-  const objection = earlier.findLast(({ server }) => server === differing[fork]) ?? earlier.at(-1) ?? objections[0];
+  const objection =
+    earlier.findLast(({ server }) => server === differing[fork]) ?? earlier.at(-1) ?? objections[0];
   if (!objection) return null;
 
   const { at, position } = frames[objection.index];
@@ -170,7 +178,8 @@ async function setUpSteps(engine, frames, end) {
     if (!matters || position >= end) continue;
 
     const previous = groups.at(-1)?.at(-1);
-    if (isAction && previous?.kind === "action" && previous.position === position - 1) groups.at(-1)?.push(event);
+    if (isAction && previous?.kind === "action" && previous.position === position - 1)
+      groups.at(-1)?.push(event);
     else groups.push([event]);
   }
 

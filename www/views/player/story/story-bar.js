@@ -16,6 +16,7 @@ import { captionParts, steadyParts } from "./caption-parts.js";
 import { captionStyles } from "./caption-styles.js";
 import { slotStyles } from "./slot-styles.js";
 import { barStyles } from "./story-bar-styles.js";
+import { renderStruckLines } from "./struck.js";
 import { WordTip } from "./word-tip.js";
 
 /** @import { Offer } from "./offer.js" */
@@ -48,6 +49,8 @@ import { WordTip } from "./word-tip.js";
  * @property {string} [outcome] the correct answer, when it is revealed to an audience
  * @property {string} [note] a note shown with the links
  * @property {Offer} offer
+ * @property {import("./struck.js").StruckState | null} [struck] the lines that the story strikes out
+ * @property {boolean} [showsStruckLines] true to show them above the caption, because the sheet isn't on screen
  * @property {boolean} [isAlone] true to hide the back button and the tools
  */
 
@@ -223,11 +226,14 @@ export class StoryBar extends BaseElement {
 
     const step = renderStep(content, (line) => this.emit("step", line));
     const lastAction = content.lastAction ? html`<span>${content.lastAction}</span>` : nothing;
+    const { struck, showsStruckLines } = content;
+    const struckLabel = struck ? html`<span> · ${struck.label}</span>` : nothing;
 
     // `.lead` is hidden while it is `:empty`, so it must not contain whitespace.
     return html`
       <div class="said">
-        <div class="lead">${step}${lastAction}</div>
+        ${struck && showsStruckLines ? renderStruckLines(struck) : nothing}
+        <div class="lead">${step}${lastAction}${struckLabel}</div>
         ${this.renderText(content)}
         ${this.renderVerdict(content)}
       </div>

@@ -1,0 +1,234 @@
+// The Rules page: a protocol's sheet beside a run. It opens on a short run with every rule on, and striking out a line
+// plays that rule's story. Which line is struck is read from the run itself, so a shared story opens here too.
+
+import "../../../views/panel/sheet/sheet.js";
+import { noteCard, RULE_CARDS } from "../../../content/main-path.js";
+import { FIRST, PROTOCOLS } from "../../../content/protocols.js";
+import { openingRun, recordedStory, replayedStory } from "../../../content/rule-stories.js";
+import { html, nothing } from "../../../ui/element.js";
+import { toStep } from "../../../views/player/controls.js";
+import { isRestored } from "../../../views/player/story/struck.js";
+import { chooser } from "../../app/top-menu.js";
+import { VisitingMode } from "../visiting-mode.js";
+import { nextLine, renderHead, rulesStyles, storyLinks, storyWords } from "./words.js";
+
+/** @import { Source } from "../../../engine/engine.js" */
+/** @import { RuleView } from "../../../engine/types" */
+/** @import { Sheet } from "../../../views/panel/sheet/sheet.js" */
+/** @import { Content } from "../../../views/player/story/story-bar.js" */
+
+/**
+ * What to open: a protocol's sheet, the story of one of its rules, or a story that the search has found.
+ * @typedef {object} Request
+ * @property {string} [protocol] defaults to that of the run on screen
+ * @property {string} [rule]
+ * @property {number} [step]
+ * @property {string} [text] the scenario of a story that isn't recorded
+ * @property {"run" | "quiz" | "drop"} [from] what the page offers to go back to
+ * @property {boolean} [addsHistory]
+ */
+
+export class RulesMode extends VisitingMode {
+  isOpen = false;
+  keepsBranch = true;
+  styles = rulesStyles;
+  /** @type {Request["from"]} */
+  from = undefined;
+  /**
+   * The short link of each run that has one.
+   * @type {WeakMap<Source, string>}
+   */
+  links = new WeakMap();
+  /**
+   * Each protocol's rules as its opening run has them.
+   * @type {Map<string, RuleView[]>}
+   */
+  rules = new Map();
+  acts = {
+    sheet: () => this.toSheet(),
+    line: () => this.show({ rule: nextLine(this) }),
+    story: (/** @type {string} */ text) => this.show({ text }),
+    own: () => this.page.modes.open("counterexample", { keys: this.keys, own: true }),
+    search: () => this.page.modes.open("counterexample", { keys: this.keys, searches: true }),
+    build: () => this.page.modes.open("build", "Raft"),
+    origin: () => (this.from === "run" ? this.dismiss() : this.page.modes.open(this.from ?? "")),
+    return: () => this.page.presenter.goOn("return"),
+  };
+
+  /** The keys of the rules that the run on screen strikes out. */
+  get keys() {
+    return this.page.player.info?.struck?.lines.flatMap(({ rule }) => rule ?? []) ?? [];
+  }
+
+  /** The rule that the story on screen is about, if there is just one. */
+  get rule() {
+    return this.keys.length === 1 ? this.sheet?.lighting.rules.get(this.keys[0]) : undefined;
+  }
+
+  /** @returns {Sheet | null} */
+  get sheet() {
+    return this.page.root.querySelector("playground-sheet");
+  }
+
+  /** @param {Request | string} [request] or a link such as `rules/raft/up-to-date-log/3` */
+  async open(request = {}) {
+    const [, protocol, rule, step] = String(request).split("/");
+    const wanted =
+      typeof request === "string" ? { protocol, rule, step: Number(step ?? 1), addsHistory: false } : request;
+
+    this.from = wanted.from;
+    if (this.from === "run") await this.page.run.remember(true);
+    await this.show(wanted);
+  }
+
+  /** Called when a story with a restored ending has opened. */
+  receive() {
+    if (!this.isOpen) this.from = undefined;
+    this.isOpen = true;
+    this.page.redraw();
+  }
+
+  /** @param {Request} request */
+  async show({
+    protocol = this.page.player.info?.protocol.key ?? FIRST,
+    rule,
+    step,
+    text,
+    addsHistory = true,
+  }) {
+    if (!openingRun(protocol)) throw new Error(`there is no protocol “${protocol}”`);
+    const source = { text: text ?? (rule ? await this.storyOf(protocol, rule) : openingRun(protocol)), step };
+    if (!text) this.links.set(source, ["rules", protocol, ...(rule ? [rule] : [])].join("/"));
+
+    if (!(await this.openRun(source, addsHistory))) return this.leave();
+
+    const card = RULE_CARDS.find((one) => one.rule === rule && protocol === FIRST);
+    if (card) noteCard(card.name);
+    if (rule && !this.page.screen().hasSheet) this.page.run.bar?.focusButton();
+  }
+
+  /**
+   * Opens a run without ending this mode, and without forgetting the user's own run.
+   * @param {Source} source
+   * @param {boolean} addsHistory
+   */
+  async openRun(source, addsHistory) {
+    const { page } = this;
+    page.firstScreen.end();
+    page.sandbox.close();
+    this.isOpen = true;
+    if (this.from === "run" || this.from === "quiz") return this.visit(source);
+
+    this.isOpening = true;
+    return page.open(source, addsHistory).finally(() => {
+      this.isOpening = false;
+    });
+  }
+
+  /**
+   * @param {string} protocol
+   * @param {string} key
+   */
+  async storyOf(protocol, key) {
+    const recorded = recordedStory(protocol, key);
+    if (recorded) return recorded;
+
+    const rule = (await this.rulesOf(protocol)).find((one) => one.key === key);
+    if (!rule) throw new Error(`this protocol has no rule “${key}”`);
+    return replayedStory(protocol, rule);
+  }
+
+  /**
+   * Returns a protocol's rules. Whether one needs an option depends on the run, so this asks the opening run.
+   * @param {string} protocol
+   */
+  async rulesOf(protocol) {
+    if (!this.rules.has(protocol)) {
+      const isShown = this.links.get(this.page.run.source) === `rules/${protocol}`;
+      if (!isShown) await this.openRun({ text: openingRun(protocol) }, false);
+      this.rules.set(protocol, await this.page.engine.do("rules"));
+    }
+    return this.rules.get(protocol) ?? [];
+  }
+
+  /**
+   * Strikes out a line. If it's the one on screen, this goes back and forth between the failure and the ending.
+   * @param {RuleView} rule
+   */
+  strike({ key }) {
+    const { player, story } = this.page;
+    const { info, frame } = player;
+    if (!info?.struck || !frame?.onStory || this.rule?.key !== key) return this.show({ rule: key });
+
+    const ending = story.steps.find(({ line }) => line > (info.struck?.restoresAt ?? 0));
+    return toStep(player, (isRestored(info, frame) || !ending ? story.steps[0] : ending).line);
+  }
+
+  async toSheet() {
+    await this.show({});
+    await new Promise(requestAnimationFrame);
+    this.sheet?.focus();
+  }
+
+  /** The short links to the run on screen, unless the user has changed it. */
+  get link() {
+    const { run, story, player } = this.page;
+    const whole = this.links.get(run.source);
+    if (!whole || !player.frame?.onStory || this.page.presenter.tries > 0) return undefined;
+    return { whole, here: story.now > 0 ? `${whole}/${story.now + 1}` : whole };
+  }
+
+  /** @returns {import("../types").Wants} */
+  get wants() {
+    const { page } = this;
+    const name = page.player.info?.protocol.name ?? "";
+    return {
+      screen: "rules",
+      link: this.link,
+      sheet: () => this.renderSheet(),
+      head: () => renderHead(this),
+      belowBar: () => (page.screen().hasSheet ? this.renderLinks() : undefined),
+      menu: [{ label: name, render: () => this.renderProtocols() }],
+    };
+  }
+
+  renderSheet() {
+    const { player, reportErrors } = this.page;
+    const strike = (/** @type {CustomEvent<RuleView>} */ { detail }) => reportErrors(this.strike(detail));
+    return html`
+      <playground-sheet role="region" aria-label="Rules" .player=${player} .frame=${player.frame}
+        .stamp=${player.isPlaying} .current=${this.keys[0] ?? ""} @strike=${strike}></playground-sheet>`;
+  }
+
+  renderProtocols() {
+    const { page } = this;
+    const choose = chooser(page);
+    return PROTOCOLS.map(
+      ({ key, name }) => html`
+        <button aria-current=${key === page.player.info?.protocol.key ? "true" : nothing}
+          @click=${choose(() => page.reportErrors(this.show({ protocol: key })))}>${name}</button>`,
+    );
+  }
+
+  /** Beside the sheet, the story's own column has no room for its links. */
+  renderLinks() {
+    const { page } = this;
+    const links = storyLinks(this).map(
+      ({ kind, words }) =>
+        html`<button class="plain" @click=${() => page.reportErrors(page.run.do(kind))}>${words}</button>`,
+    );
+    return html`<span class="rule-links">${links}</span>`;
+  }
+
+  /**
+   * @param {Content} content
+   * @returns {Content}
+   */
+  words(content) {
+    return this.keys.length > 0 ? storyWords(this, content) : content;
+  }
+
+  close() {
+    this.isOpen = false;
+  }
+}
