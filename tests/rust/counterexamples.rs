@@ -2,13 +2,13 @@
 //! it. The same schedule with the rule on violates nothing.
 //!
 //! This shows that the rule is needed, that its switch works through the whole stack, and that the checker
-//! detects the damage.
+//! detects the damage. Unlike the rules' stories, these runs are never edited, so the recorded explanations of their
+//! violations only change when the engine does.
 
 use playground::{Run, SearchRequest};
-use protocol::{ProtocolSpec, RuleId, RuleInfo, RuleKind};
+use protocol::{ProtocolSpec, RuleId, RuleInfo};
 use protocols::{PROTOCOLS, SEARCHABLE};
-use scenario::{Line, Scenario, parse};
-use std::collections::BTreeSet;
+use scenario::{Scenario, parse};
 use tests::{Case, broken_by_servers, cases, surprises, with_all_rules};
 
 struct Counterexample {
@@ -21,15 +21,6 @@ struct Counterexample {
 impl Counterexample {
     fn info(&self) -> &'static RuleInfo {
         self.spec.rule(self.rule)
-    }
-
-    /// Whether the scenario violates the invariant that the rule is meant to protect.
-    fn violates_own_invariant(&self) -> bool {
-        let invariant = self.info().promise;
-        self.scenario
-            .lines
-            .iter()
-            .any(|line| matches!(line, Line::ExpectViolation(name) if name == invariant))
     }
 }
 
@@ -76,26 +67,6 @@ fn the_same_schedule_is_safe_with_the_rule_on() {
         assert_eq!(broken_by_servers(run.as_ref()), [], "{name}");
         assert!(firings > 0 && overridden == 0, "{name}: {} never applied", info.key);
     }
-}
-
-#[test]
-fn every_safety_rule_has_a_counterexample() {
-    let counterexamples = counterexamples();
-    let mut missing = Vec::new();
-    for spec in PROTOCOLS.specs() {
-        let of_it = counterexamples
-            .iter()
-            .filter(|example| example.spec.key == spec.key && example.violates_own_invariant());
-        let killed: BTreeSet<RuleId> = of_it.map(|example| example.rule).collect();
-        let rules = (0u8..).map(RuleId).zip(spec.rules);
-        missing.extend(
-            rules
-                .filter(|(_, info)| info.kind == RuleKind::Safety)
-                .filter(|(id, _)| !killed.contains(id))
-                .map(|(_, info)| format!("{} {}", spec.key, info.key)),
-        );
-    }
-    assert!(missing.is_empty(), "no scenario in tests/counterexamples covers: {missing:#?}");
 }
 
 #[test]

@@ -24,5 +24,6 @@ mod progress;
 mod properties;
 mod readers;
 mod registry;
+mod rule_stories;
 mod stories;
 mod why;

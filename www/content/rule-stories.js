@@ -39,7 +39,7 @@ export function replayedStory(protocol, { key, kind, whenOff, inactiveWithout: s
     `title "The opening run ${changed} ${key}"`,
     ...(setting ? [`option ${setting.option} ${setting.value}`] : []),
     `${changed} ${key}`,
-    `caption ${JSON.stringify(`Here is the opening run ${changed} the line. ${whenOff}`)}`,
+    `caption ${JSON.stringify(`Each server now ${kind === "extra" ? "follows" : "ignores"} this line. ${whenOff}`)}`,
     "stop",
     ...lines.slice(start),
     `caption "This is how the run ends ${changed} the line."`,

@@ -16,7 +16,6 @@ import { printAsPicture } from "../../views/pictures/print.js";
 import { pageTitle } from "../../views/player/captions.js";
 import { plainText } from "../../views/player/commands.js";
 import { toFirstStep } from "../../views/player/controls.js";
-import { isBeforeFailure } from "../../views/player/story/struck.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
 import { iconStyles } from "../sandbox/icons.js";
 import { playbackStyles } from "../sandbox/playback.js";
@@ -373,8 +372,7 @@ export class App extends RunElement {
       this.titleTimer ??= delay(() => this.setDocumentTitle(), TITLE_DELAY_MS);
     this.documentTitle = documentTitle;
 
-    const isFailure = this.pictureOf(frame).isHarmed === true && !isBeforeFailure(info, frame);
-    const isViolated = isFailure && this.screen.picture !== "mode";
+    const isViolated = this.pictureOf(frame).isHarmed === true && this.screen.picture !== "mode";
     if (!modes.cover) this.toggleAttribute("violated", isViolated);
 
     const { edition, pointOfView } = this.player;

@@ -26,13 +26,16 @@ const sizesFor = (/** @type {Survey} */ { isAboutLogs }) => ({
   beside: { width: 340, share: isAboutLogs ? 0.5 : 0.44, maxHeight: 640 },
 });
 
+/** The column beside the sheet of rules is too narrow for a large ring, so the logs get the height instead. */
+const BESIDE_SHEET = { width: 460, roomy: 220, usual: 196, tight: 170 };
+
 /**
  * @param {Survey} survey
- * @param {{ rows: number, hasDiagram: boolean, isProjected: boolean }} shown
+ * @param {{ rows: number, hasDiagram: boolean, isProjected: boolean, hasSheet?: boolean }} shown
  * @param {{ width: number, height: number }} box
  * @returns {ReturnType<typeof pictureLayout>}
  */
-export function lessonLayout(survey, { rows, hasDiagram, isProjected }, box) {
+export function lessonLayout(survey, { rows, hasDiagram, isProjected, hasSheet }, box) {
   const { needsRing, needsLogs, hasLogs, longest } = survey;
   // The diagram needs the full width, and doesn't draw any entries as the ring does.
   if (hasDiagram && (needsLogs || (hasLogs && longest > 0)))
@@ -40,7 +43,8 @@ export function lessonLayout(survey, { rows, hasDiagram, isProjected }, box) {
 
   const logs = needsLogs || (isProjected && hasLogs && longest >= LONG_FOR_AUDIENCE);
   const logsWidth = longest > MAX_BESIDE ? box.width : 0;
-  return pictureLayout({ servers: needsRing, logs, logsWidth, stateWidth: 0, rows }, box, sizesFor(survey));
+  const sizes = { ...sizesFor(survey), ...(hasSheet && { ring: BESIDE_SHEET }) };
+  return pictureLayout({ servers: needsRing, logs, logsWidth, stateWidth: 0, rows }, box, sizes);
 }
 
 export class LessonPicture {
@@ -85,12 +89,14 @@ export class LessonPicture {
       rows: frame.nodes.length,
       hasDiagram: diagram !== null,
       isProjected: page.modes.isProjected,
+      hasSheet: page.screen().hasSheet,
     };
     const { arrangement, logsWidth, pitch, hasLegend } = lessonLayout(survey, shown, box);
     const hasIntervals = survey.needsIntervals && !survey.comparesLogs;
 
-    // Only the course's own lessons use everyday words for messages.
-    const preset = isBuiltIn(player.info?.title ?? "") ? STORY : SANDBOX;
+    // Only the course's own lessons and the stories for newcomers use everyday words for messages.
+    const { title = "", struck } = player.info ?? {};
+    const preset = isBuiltIn(title) || struck?.lines[0]?.isGoodStart ? STORY : SANDBOX;
     const stage = html`
       <playground-stage .preset=${{ ...preset, logs: arrangement === "ring" }}></playground-stage>`;
     const grid = html`

@@ -44,7 +44,7 @@ export const sheetScreenStyles = css`
     grid-area: sheet;
     z-index: 2;
     align-self: stretch;
-    width: 420px;
+    width: calc((100% - 34px) / 3);
     height: auto;
     margin-bottom: 8px;
     padding: 0 16px 12px;
@@ -56,11 +56,17 @@ export const sheetScreenStyles = css`
   :host([screen="sheet"]) {
     grid-template: "bar" auto "words" auto "sheet" minmax(0, 1fr) / minmax(0, 1fr);
   }
+  :host([screen="sheet"]) > .notice {
+    grid-area: sheet;
+    z-index: 2;
+    align-self: end;
+  }
   :host([screen="sheet"]) > playground-sheet {
     padding: 0 clamp(12px, 3vw, 34px) 16px;
   }
   :host([screen="sheet"]) > .rules-head {
     grid-area: words;
+    min-height: 0;
     padding: 4px clamp(16px, 3vw, 34px) 8px;
   }
 `;

@@ -750,7 +750,7 @@ export class Figure extends RunElement {
     if (!this.sandbox?.isOpen) return named(this.renderFigure(), this.player.info);
 
     return html`
-      <div class="figure sandboxed" ?data-violated=${this.presenter.impact !== null} role="group"
+      <div class="figure sandboxed" ?data-violated=${this.showsFailure} role="group"
         aria-label="Consensus sandbox" tabindex="-1" @keydown=${this.onKey}>
         ${this.sandbox.render()}
       </div>`;
@@ -775,7 +775,7 @@ export class Figure extends RunElement {
 
     return html`
       <div class="figure ${hasPicture(parts) ? "staged" : "alone"}"
-        ?data-violated=${this.presenter.impact !== null} role="group"
+        ?data-violated=${this.showsFailure} role="group"
         aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1"
         @keydown=${this.onKey} ${this.box.target}>
         ${parts.has("caption") ? figureMarks(this, parts, content) : nothing}

@@ -2,6 +2,7 @@
 // Write your own. It plays the run, draws it on the stage and handles the events of the views, so a subclass only
 // opens runs and lays the views out.
 
+import { isBeforeFailure } from "../player/story/struck.js";
 import "../player/loading-line.js";
 import { Engine } from "../../engine/engine.js";
 import { BaseElement, css, html, nothing } from "../../ui/element.js";
@@ -284,13 +285,20 @@ export class RunElement extends BaseElement {
     });
   }
 
+  /** True if the ground should be red. */
+  get showsFailure() {
+    const { info, frame } = this.player;
+    return this.presenter.impact !== null && !(info && frame && isBeforeFailure(info, frame));
+  }
+
   /**
    * Returns a frame with its violation and the subject of a step marked, and with the cause that is selected in
    * “Why?” highlighted.
    * @param {Frame} frame
    */
   pictureOf(frame) {
-    const picture = this.why?.highlighted(frame) ?? this.presenter.impact?.picture ?? frame;
+    const whole = this.why?.highlighted(frame) ?? this.presenter.impact?.picture ?? frame;
+    const picture = whole.isHarmed && !this.showsFailure ? { ...whole, isHarmed: false } : whole;
     return this.sandbox?.stepper.marked(picture) ?? picture;
   }
 

@@ -65,12 +65,11 @@ impl Raft {
             return fx.obeys(MatchInsideSnapshot { leader, index });
         }
 
-        match self.log.term_at(index) {
-            Some(ours) => {
+        let ours = self.log.term_at(index);
+        fx.allows(ours.is_some(), PrevEntryExists { leader, index, last_index })
+            && ours.is_none_or(|ours| {
                 fx.allows(ours == theirs, PrevTermMatches { leader, index, ours, theirs, is_heartbeat })
-            }
-            None => fx.allows(false, PrevEntryExists { leader, index, last_index }),
-        }
+            })
     }
 
     /// Steps 3 and 4.

@@ -4,6 +4,7 @@ import { BaseElement, css, define, html, media, nothing } from "../../../ui/elem
 import { PORTRAIT } from "../../../ui/media-queries.js";
 import { base, controls } from "../../../ui/styles.js";
 import { stageShapes } from "../../../views/pictures/stage.js";
+import { explainViolation } from "../../../views/player/violation.js";
 import { STORY } from "../../../views/stage/presets.js";
 import { draw } from "../../../views/stage/svg.js";
 
@@ -162,7 +163,7 @@ export class Cards extends BaseElement {
  * @param {Moment} moment
  */
 function thumbnailOf(moment) {
-  const { frame } = moment;
+  const frame = explainViolation(moment)?.picture ?? moment.frame;
   const looks = frame.looks.filter(({ kind }) => kind === "message");
   /** @param {import("../../../engine/types").MessageFrame} message */
   const isShown = ({ id, family }) =>
@@ -175,6 +176,9 @@ function thumbnailOf(moment) {
     pastMessages: frame.pastMessages?.filter(isShown),
     clients: [],
     majority: null,
+    // The marks on the servers stay, but a card keeps its own ground.
+    harm: undefined,
+    isHarmed: false,
   };
 
   const { shapes } = stageShapes(

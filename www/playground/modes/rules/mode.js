@@ -197,7 +197,8 @@ export class RulesMode extends VisitingMode {
     const strike = (/** @type {CustomEvent<RuleView>} */ { detail }) => reportErrors(this.strike(detail));
     return html`
       <playground-sheet role="region" aria-label="Rules" .player=${player} .frame=${player.frame}
-        .stamp=${player.isPlaying} .current=${this.keys[0] ?? ""} @strike=${strike}></playground-sheet>`;
+        .stamp=${player.isPlaying} .current=${this.keys[0] ?? ""} ?unlit=${this.page.screen().name === "sheet"}
+        @strike=${strike}></playground-sheet>`;
   }
 
   renderProtocols() {

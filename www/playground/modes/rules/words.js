@@ -114,7 +114,9 @@ export function storyWords(mode, content) {
 
   const ownLinks = hasSheet ? [] : [{ kind: "sheet", words: "All rules" }, ...storyLinks(mode)];
   const struck = player.info && player.frame && struckState(player.info, player.frame);
-  const words = { ...content, links: [...ownLinks, ...content.links], struck, showsStruckLines: !hasSheet };
+  // The analysis of a failure needs the whole width, which the sandbox has.
+  const links = [...ownLinks, ...content.links.filter(({ kind }) => kind !== "late")];
+  const words = { ...content, links, struck, showsStruckLines: !hasSheet };
   if (!story.onStory || player.moving) return words;
 
   const detail = effectOf(mode) || content.detail;

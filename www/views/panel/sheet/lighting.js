@@ -21,7 +21,7 @@ export class Lighting {
    */
   lit = [];
   /** The run and the event that the latest request was about. */
-  asked = { info: /** @type {Info | null} */ (null), about: "", position: 0 };
+  asked = { info: /** @type {Info | null} */ (null), switched: "", about: "", position: 0 };
   /** @type {import("../../../ui/pending.js").Delay | null} */
   hold = null;
 
@@ -39,16 +39,17 @@ export class Lighting {
     const { frame, info, isPlaying } = player;
     if (!frame || !info) return;
 
-    const isSameRun = info === this.asked.info;
+    const switched = [...frame.off, ...frame.extra].map(({ key }) => key).join();
+    const isSameRun = info === this.asked.info && switched === this.asked.switched;
     const keyEvent = frame.told?.position ?? 0;
     if (isPlaying && isSameRun && this.hold) return;
     if (isPlaying && isSameRun && keyEvent <= this.asked.position) return this.darken(frame, info);
 
     const position = isPlaying ? keyEvent : frame.position;
-    const about = JSON.stringify([position, frame.line, frame.off, frame.extra]);
+    const about = `${position} ${frame.line}`;
     if (isSameRun && about === this.asked.about) return;
 
-    this.asked = { info, about, position };
+    this.asked = { info, switched, about, position };
     if (isPlaying) this.holdUntilLater(player);
     // The player uses the same engine and reports its failures.
     track(this.fetch(player, frame, info).catch(() => {}));
@@ -56,6 +57,7 @@ export class Lighting {
 
   /** @param {Player} player */
   holdUntilLater(player) {
+    this.hold?.cancel();
     this.hold = delay(() => {
       this.hold = null;
       this.follow(player);
@@ -102,7 +104,7 @@ export class Lighting {
  * @param {AppliedRule[]} applied
  * @returns {AppliedRule[]}
  */
-export function litInStory(info, frame, rules, applied) {
+function litInStory(info, frame, rules, applied) {
   const own = rules.filter(({ key }) => info.struck?.lines.some(({ rule }) => rule === key));
   return own.flatMap(({ key, on, held, refused, overridden }) => {
     const now = applied.find((rule) => rule.key === key);

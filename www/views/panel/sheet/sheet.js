@@ -32,6 +32,7 @@ export class Sheet extends BaseElement {
     stamp: { attribute: false },
     current: { attribute: false },
     greysInactive: { type: Boolean },
+    unlit: { type: Boolean },
     tipped: { state: true },
     tabStop: { state: true },
   };
@@ -53,6 +54,8 @@ export class Sheet extends BaseElement {
     this.current = "";
     /** True to grey the rules that the run's options don't use. */
     this.greysInactive = false;
+    /** True if the run isn't on screen, so that lit lines would mean nothing. */
+    this.unlit = false;
     /** The rule whose tooltip is showing. */
     this.tipped = "";
     /** The rule or the folded box that last had the focus. */
@@ -97,6 +100,10 @@ export class Sheet extends BaseElement {
     line?.scrollIntoView({ block: "nearest" });
   }
 
+  get lit() {
+    return this.unlit ? [] : this.lighting.lit;
+  }
+
   /** @returns {HTMLElement | null} */
   get currentLine() {
     return this.renderRoot.querySelector(".line[aria-current]");
@@ -109,7 +116,7 @@ export class Sheet extends BaseElement {
 
   /** @param {SheetBoxView} box */
   litIn({ lines }) {
-    return this.lighting.lit.filter(({ key }) => lines.some(({ rule }) => rule === key));
+    return this.lit.filter(({ key }) => lines.some(({ rule }) => rule === key));
   }
 
   /** @param {SheetBoxView} box */
@@ -170,7 +177,7 @@ export class Sheet extends BaseElement {
     if (!rule) return html`<p class="line ${indent}">${words}</p>`;
 
     const { key, kind, on } = rule;
-    const { verdict } = this.lighting.lit.find((lit) => lit.key === key) ?? {};
+    const { verdict } = this.lit.find((lit) => lit.key === key) ?? {};
     const sign =
       verdict ?? (line.isGoodStart ? "start" : kind === "liveness" || kind === "option" ? "progress" : "");
     const inactive = this.greysInactive && rule.inactiveWithout ? "inactive" : "";

@@ -127,7 +127,7 @@ export const sheetStyles = css`
     button.line:hover:enabled {
       background: var(--press);
     }
-    button.line:not(.extra):hover .words {
+    button.line:not(.extra, [aria-current]):hover .words {
       text-decoration: line-through 1px var(--edge);
     }
   }

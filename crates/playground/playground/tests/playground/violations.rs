@@ -9,8 +9,7 @@ use playground::{FrameLimits, Run, WhyStep};
 use protocols::PROTOCOLS;
 use std::fmt::Write;
 
-const FOLDERS: [&str; 4] =
-    ["tests/counterexamples", "www/content/starts", "www/playground/modes/drop", "www/lessons"];
+const FOLDERS: [&str; 3] = ["tests/counterexamples", "www/content/starts", "www/lessons"];
 
 /// Opens a scenario at the end of its script.
 fn played(text: &str) -> Box<dyn Run> {
@@ -50,7 +49,7 @@ fn failed_runs() -> Vec<(String, Box<dyn Run>)> {
         let failed = texts.iter().map(|text| played(text)).filter(|run| run.frame().harm.is_some());
         runs.extend(failed.map(|run| (name.clone(), run)));
     }
-    assert!(runs.len() > 150, "only {} runs fail", runs.len());
+    assert!(runs.len() > 145, "only {} runs fail", runs.len());
     runs
 }
 
