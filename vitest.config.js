@@ -17,7 +17,6 @@ const SLOW = [
   // These replay every recording, play every lesson or search for long.
   "tests/unit/clock.test.js",
   "tests/unit/cross-platform.test.js",
-  "tests/unit/violations/aftermath.test.js",
   "tests/unit/labels.test.js",
   "tests/unit/methods/any-calls.test.js",
   "tests/unit/quiz.test.js",

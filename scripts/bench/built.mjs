@@ -5,7 +5,6 @@ import { build } from "../build.mjs";
 import { provideChromium } from "../test/browsers.mjs";
 import { currentName } from "../test/steps.mjs";
 import { main, run, say } from "../tools.mjs";
-import { measureBreaks } from "./breaks.mjs";
 import { measureEditing } from "./editing.mjs";
 import { measureEngine } from "./engine.mjs";
 import { measureFaults } from "./faults.mjs";
@@ -15,6 +14,7 @@ import { Table } from "./measure.mjs";
 import { OTHER_LIBRARIES } from "./other-libraries.mjs";
 import { measurePage } from "./page.mjs";
 import { measurePlaying } from "./playing.mjs";
+import { measureRules } from "./rules.mjs";
 import { measureShards } from "./shards.mjs";
 
 async function compareWithOthers() {
@@ -90,7 +90,7 @@ const measures = {
   },
   search: async () => {
     const table = new Table();
-    await served((address) => inBrowser((page) => measureBreaks(table, page, address)));
+    await served((address) => inBrowser((page) => measureRules(table, page, address)));
     await measureShards(table);
     table.print("The search");
   },

@@ -8,6 +8,7 @@ import { gifOf } from "../../www/playground/share/gif.js";
 /** @import { Browser, Page } from "@playwright/test" */
 
 const SCREEN = { width: 1280, height: 800 };
+const LAPTOP = { width: 1366, height: 680 };
 const FIGURE = { width: 820, height: 460 };
 /** The screen time between two frames of the animation, and how long a frame is shown, in milliseconds. */
 const STRIDE_MS = 900;
@@ -35,6 +36,7 @@ export async function takeScreenshots(browser, address) {
   return {
     "sandbox.gif": gif,
     "sandbox.png": still,
+    "rules.png": await shotOf(await open("#rules/raft/commit-own-term-only/4", LAPTOP)),
     "figure.png": await shotOf(await open(`embed.html${link}`, FIGURE)),
     "failure.png": await failingProgram(await open("write.html", SCREEN)),
   };

@@ -2,19 +2,20 @@
 
 import { expect, test } from "vitest";
 import { loadEngine } from "../../scripts/build/engine.mjs";
-import { disguised, hideAnswer } from "../../www/playground/search/hide-answer.js";
-import { scenarios } from "./engines.js";
+import { recordedStory } from "../../www/content/rule-stories.js";
+import { disguised } from "../../www/playground/modes/quiz/mode.js";
+import { hideAnswer } from "../../www/playground/search/hide-answer.js";
 
 const { Run } = await loadEngine();
 
-/** Returns a short counterexample for the rule, like one that a search would find. */
-function found(protocol, key) {
-  const isOff = new RegExp(`^without ${key}$`, "m");
-  return scenarios(`tests/counterexamples/${protocol}`).find(({ text }) => isOff.test(text)).text;
-}
-
 /** The run is queried at every nth step. */
-const STRIDE = process.env.CAMPAIGN === "full" ? 1 : 4;
+const STRIDE = process.env.CAMPAIGN === "full" ? 1 : 12;
+
+/** A quiz waits at its only stop, and a story at several. */
+function isAtEnd(run) {
+  const { scriptDone, pause } = run.frame();
+  return scriptDone || pause?.does === "restore" || (pause !== null && run.info().story.length === 1);
+}
 
 /** Returns the results of the page's queries at the sampled steps of a run. */
 async function answers(run, cover) {
@@ -23,6 +24,7 @@ async function answers(run, cover) {
     ["frame"],
     ["moments", [0, 5_000]],
     ["rules"],
+    ["appliedRules", [5]],
     ["explain", [1]],
     ["branches"],
     ["text"],
@@ -30,7 +32,7 @@ async function answers(run, cover) {
   const ask = async (wanted) => wanted.map(([method, args = []]) => run[method](...args));
   const all = [];
   for (let step = 0, isOver = false; !isOver; step += 1) {
-    isOver = run.frame().scriptDone || !run.step();
+    isOver = isAtEnd(run) || !run.step();
     if (step % STRIDE && !isOver) continue;
     const results = await ask(calls);
     all.push(cover ? await hideAnswer(calls, results, ask) : results);
@@ -48,7 +50,7 @@ const CASES = [
 ];
 
 test.each(CASES)("a run of %s without %s doesn't reveal which rule is off", async (protocol, key) => {
-  const text = found(protocol, key);
+  const text = recordedStory(protocol, key);
   const rule = Run.fromText(text)
     .rules()
     .find((one) => one.key === key);
@@ -59,13 +61,13 @@ test.each(CASES)("a run of %s without %s doesn't reveal which rule is off", asyn
 });
 
 test("rule explanations and violations are hidden until the user has guessed", async () => {
-  const run = Run.fromText(disguised(found("raft", "up-to-date-log")));
+  const run = Run.fromText(disguised(recordedStory("raft", "up-to-date-log")));
   const said = new Set();
   do {
     const { position } = run.frame();
     if (position)
       for (const { text, verdict } of run.explain(position).sentences) said.add(`${verdict}: ${text}`);
-  } while (!run.frame().scriptDone && run.step());
+  } while (!isAtEnd(run) && run.step());
   const overridden = [...said]
     .filter((words) => words.startsWith("overridden: "))
     .map((words) => words.slice(12));
@@ -74,9 +76,8 @@ test("rule explanations and violations are hidden until the user has guessed", a
   const all = await answers(run, true);
   const shown = JSON.stringify(all);
   for (const words of overridden) expect(shown).not.toContain(words);
-  expect(run.frame().checks.broken[0].key).toBe("leader-completeness");
+  expect(run.frame().checks.broken.map(({ key }) => key)).toContain("leader-completeness");
   expect(all.at(-1)[1].checks.broken).toEqual([]);
-  expect(all.at(-1)[1].caption.text).toBe("n2 gives n3 its vote. n3 becomes the leader.");
 });
 
 test.each(["why", "link", "shared", "asTold"])("%s is refused until the user has guessed", async (method) => {

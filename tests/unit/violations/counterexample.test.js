@@ -1,60 +1,46 @@
 import { expect, test } from "vitest";
 import { loadEngine } from "../../../scripts/build/engine.mjs";
-import { Engine } from "../../../www/engine/engine.js";
-import { MainThreadHost } from "../../../www/engine/main-thread-host.js";
-import { challenge, turningPoints } from "../../../www/playground/search/turning-points.js";
-import { Player } from "../../../www/views/player/player.js";
-import { markOf } from "../../../www/views/player/time/story-pace.js";
-import { scenarios } from "../engines.js";
+import { DirectEngine } from "../../../www/engine/direct.js";
+import { challenge } from "../../../www/playground/search/challenge.js";
+import { brokenRuleStory } from "../../../www/playground/share/story/broken-rule.js";
 
-const { Search, Run } = await loadEngine();
+const { Author, Search, Run } = await loadEngine();
 const KEY = "up-to-date-log";
 
-/**
- * Wraps a run in the subset of the page's engine interface that these tests need.
- * @param {*} run
- */
-function engineOf(run) {
-  const one = ([method, args = []]) => run[method](...args);
-  return { do: async (method, ...args) => one([method, args]), all: async (calls) => calls.map(one) };
+/** Searches for a failure without some rules, and returns its drafted story with the frame at each step. */
+async function drafted(protocol, keys) {
+  const search = Search.ofProtocol(protocol, keys, 3, 2000);
+  while (search.advance(100_000));
+  const text = await brokenRuleStory(new DirectEngine(Run), search.view().found.text);
+
+  const run = Run.fromText(text);
+  const { story, struck } = run.info();
+  const steps = story.flatMap(({ kind, text: caption }, n) => {
+    if (kind !== "caption") return [];
+    run.seekLine(story[n + 1].line);
+    return [{ caption, frame: run.frame(), applied: run.appliedRules(run.frame().position) }];
+  });
+  return { text, struck, steps };
 }
 
-test("a counterexample identifies where the rule would have applied and where the invariant is violated", async () => {
-  const search = Search.ofProtocol("raft", [KEY], 3, 2000);
-  while (search.advance(100_000));
-  const run = Run.fromText(search.view().found.text);
-  const points = await turningPoints(engineOf(run), [KEY]);
-  expect(points.impact).toMatchObject({ promise: "Leader Completeness" });
-  expect(points.fork).toBeLessThan(points.broken);
-  expect(points.wouldHave).toContain("votes for n2, even though");
-  run.seek(points.broken - 1);
-  expect(run.frame().checks.broken).toEqual([]);
-  run.seek(points.fork - 1);
-  expect(run.rules().find(({ key }) => key === KEY).overridden).toBe(0);
-});
+test.each([
+  ["raft", [KEY]],
+  ["raft", [KEY, "one-vote-per-term"]],
+  ["paxos", ["adopt-reported-value"]],
+])(
+  "a search of %s without %j is drafted as a story that shows the rule, the failure and the ending",
+  async (protocol, keys) => {
+    const { text, struck, steps } = await drafted(protocol, keys);
+    expect(Author.verify(text).remarks.filter(({ kind }) => kind !== "hint")).toEqual([]);
+    expect(struck.lines.map(({ rule }) => rule).sort()).toEqual(keys.toSorted());
+    expect(new Set(steps.map(({ caption }) => caption)).size).toBe(steps.length);
 
-test("playback reaches the violation within the time limit, however long the run is", async () => {
-  const late = [];
-  for (const { name, text } of scenarios("tests/counterexamples/raft")) {
-    const engine = new Engine(() => new MainThreadHost(Run));
-    await engine.open({ text });
-    const player = new Player(engine, () => {});
-    await player.begin();
-    const { first } = await turningPoints(engine, []);
-    const end = markOf(-1, await engine.do("frame"));
-    await player.seek(["seek", [first]]);
-    player.storyPace.headFor({ ...end, within: 3_000 });
-    player.clock.send("play");
-    let ms = 0;
-    for (; ms < 10_000 && player.frame.checks.broken.length === 0; ms += 20) {
-      await player.tick(20);
-      player.clock.send("play"); // continue past the story's pauses
-    }
-    if (ms > 3_100 || player.frame.position > end.position)
-      late.push([name, ms, player.frame.position, end.position]);
-  }
-  expect(late).toEqual([]);
-});
+    const broken = steps.filter(({ frame }) => frame.off.length > 0);
+    expect(broken.some(({ applied }) => applied.some(({ verdict }) => verdict === "overridden"))).toBe(true);
+    expect(broken.at(-1).caption).toContain(broken.at(-1).frame.harm.harm);
+    expect(steps.at(-1).frame).toMatchObject({ off: [], checks: { broken: [] } });
+  },
+);
 
 test("a challenge uses the run's cluster, with the rule off and all messages and timers held", () => {
   const from = Run.fromText(

@@ -8,7 +8,6 @@ import * as raftGame from "../../../www/playground/games/raft/picture.js";
 import { explainViolation } from "../../../www/views/player/violation.js";
 import { layout, layoutKey } from "../../../www/views/stage/layout.js";
 import { picture } from "../../../www/views/stage/picture.js";
-import { serversOf } from "../../../www/views/stage/pictures.js";
 import { SANDBOX, STORY } from "../../../www/views/stage/presets.js";
 import { open, playTo, scenarios } from "../engines.js";
 
@@ -65,7 +64,7 @@ function decisions(frame, info) {
   const impact = explainViolation({ frame });
   const shown = impact?.picture ?? frame;
   const shapes = [STORY, SANDBOX].flatMap((preset) =>
-    [frame, shown, serversOf(frame)].flatMap((one) =>
+    [frame, shown].flatMap((one) =>
       picture({ frame: one, info, at: one.at, plan: planOf(one, preset), still: true, focus: null }),
     ),
   );

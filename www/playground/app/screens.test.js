@@ -14,7 +14,7 @@ function situationOf(description) {
     run: { kind, isOnStory, isNarrated: isOnStory },
     mode: { screens: SCREENS.map(({ name }) => name).filter(has), isProjected: has("projected") },
     choices: { sandbox: has("+sandbox"), diagram: has("+diagram"), isNew: has("new") },
-    size: ["portrait", "low"].find(has) ?? "wide",
+    size: ["portrait", "low", "roomy"].find(has) ?? "wide",
   });
 }
 
@@ -39,6 +39,11 @@ const TABLE = [
   ["free commentary +sandbox",    "sandbox",     "story",    "sandbox", "track",    false, true],
   ["story commentary",            "commentary",  "story",    "ring",    "timeline", false, true],
   ["free commentary page",        "page",        "story",    "mode",    "none",     false, true],
+  ["free rules roomy",            "rules",       "headline", "sandbox", "track",    false, true],
+  ["free rules",                  "sheet",       "headline", "mode",    "none",     false, true],
+  ["story rules roomy",           "rule story",  "steady",   "lesson",  "steps",    false, true],
+  ["story rules portrait",        "lesson",      "steady",   "lesson",  "steps",    false, true],
+  ["story rules roomy +sandbox",  "sandbox",     "story",    "sandbox", "track",    false, true],
   ["recording +sandbox +diagram", "recording",   "story",    "ring",    "timeline", true,  true],
   ["comparison told",             "comparison",  "steady",   "mode",    "lanes",    false, true],
   ["comparison told portrait",    "comparison",  "steady",   "mode",    "steps",    false, true],

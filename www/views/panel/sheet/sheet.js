@@ -236,7 +236,9 @@ export class Sheet extends BaseElement {
     const all = /** @type {NodeListOf<HTMLElement>} */ (
       this.renderRoot.querySelectorAll("button.line, summary")
     );
-    const stops = [...all].filter((stop) => stop.localName === "summary" || !stop.closest("details:not([open])"));
+    const stops = [...all].filter(
+      (stop) => stop.localName === "summary" || !stop.closest("details:not([open])"),
+    );
     const boxes = stops.filter((stop, n) => stop.closest(".box") !== stops[n - 1]?.closest(".box"));
     const box = boxes.findIndex((first) => first.closest(".box") === here.closest(".box"));
 

@@ -12,10 +12,8 @@ const MAX_MS = 3_800;
 const ELECTION_MS = 4_500;
 
 /**
- * The position of a story step. A mark can also be an arbitrary position, with a time limit (`within`) for
- * reaching it.
- * @typedef {{ line: number, at: number, position: number, moment: number, leader: string,
- *   within?: number }} Mark
+ * The position of a story step, or any other position that playback heads for.
+ * @typedef {{ line: number, at: number, position: number, moment: number, leader: string }} Mark
  */
 
 /**
@@ -64,7 +62,7 @@ export class Stretch {
   constructor(end, here) {
     this.end = end;
     /** The remaining time, in milliseconds. */
-    this.left = end.within ?? (end.leader === here.leader ? MAX_MS : ELECTION_MS);
+    this.left = end.leader === here.leader ? MAX_MS : ELECTION_MS;
   }
 
   /**

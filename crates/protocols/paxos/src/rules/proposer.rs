@@ -158,7 +158,7 @@ rule!(
 
 pub(crate) const MINORITY_REPORT_COUNTS: RuleInfo = RuleInfo {
     key: "minority-report-counts",
-    words: "A proposal counts even if only a minority reports it.",
+    words: "A reported proposal counts even if only one acceptor reports it.",
     source: "Paxos Made Simple §2.2, P2c",
     when_off: "It assumes that a proposal reported by a minority wasn't chosen.",
     held_grade: Grade::Notable,

@@ -145,7 +145,7 @@ rule!(
 
 pub(super) const ADOPT_HIGHER_TERM: RuleInfo = RuleInfo {
     key: "adopt-higher-term",
-    words: "A server that sees a newer term in a message moves to that term, unless it's only a pre-vote or the server is ignoring candidates.",
+    words: "A server that sees a newer term in a message moves to that term. Pre-votes and ignored vote requests don't count.",
     source: "Raft Fig. 2 (all servers); §5.1",
     when_off: "It stays in its own term and ignores messages from newer terms.",
     held_grade: Grade::Notable,

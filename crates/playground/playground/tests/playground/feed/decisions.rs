@@ -220,8 +220,8 @@ fn a_switched_rule_or_option_leaves_a_mark() {
         [
             "The rule “more-than-half” is switched off for this run.",
             "The option “pre-vote” is on for this run.",
-            "n5 is the leader of term 1. n5 won with 3 of 5 votes. Switching off “more-than-half” hasn't \
-             made a difference yet.",
+            "n5 is the leader of term 1. Switching off “more-than-half” hasn't made a difference yet. It only \
+             matters with an even number of servers. n5 won with 3 of 5 votes.",
             "With “more-than-half” switched off: n2 has 2 of 4 votes. That's only half, but \
              n2 treats it as a majority."
         ]

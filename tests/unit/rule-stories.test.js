@@ -1,0 +1,45 @@
+// The stories that the Rules page makes for itself, and the promise that the six cards make about theirs.
+
+import { expect, test } from "vitest";
+import { RULE_CARDS } from "../../www/content/main-path.js";
+import { FIRST, PROTOCOLS } from "../../www/content/protocols.js";
+import { openingRun, recordedStory, replayedStory } from "../../www/content/rule-stories.js";
+import { Run } from "./engines.js";
+
+test("the cards are the sheet's lines to start with", () => {
+  const { columns } = Run.fromText(openingRun(FIRST)).sheet();
+  const starts = columns.flat().flatMap(({ lines }) => lines.filter(({ isGoodStart }) => isGoodStart));
+  expect(starts.map(({ rule }) => rule).sort()).toEqual(RULE_CARDS.map(({ rule }) => rule).sort());
+});
+
+test.each(RULE_CARDS)("$name: the client that was told x=1 is saved finds that x is missing", ({ rule }) => {
+  const run = Run.fromText(recordedStory(FIRST, rule));
+  run.seekLine(run.info().struck.restoresAt);
+
+  const [{ ops }] = run.frame().clients;
+  expect(ops.map(({ text, outcome }) => `${text}: ${outcome}`)).toEqual(["set x=1: ok", "get x: ok"]);
+  expect(ops[1].reply).toBe("nothing there");
+});
+
+test.each(PROTOCOLS)(
+  "$name: a rule without a recording replays the opening run, with the option it needs",
+  ({ key }) => {
+    const unrecorded = Run.fromText(openingRun(key))
+      .rules()
+      .filter((rule) => !recordedStory(key, rule.key));
+
+    for (const rule of unrecorded) {
+      const run = Run.fromText(replayedStory(key, rule));
+      const { struck } = run.info();
+      run.seekLine(struck.restoresAt);
+
+      expect(struck).toMatchObject({ lines: [{ rule: rule.key }], isAdded: rule.kind === "extra" });
+      expect(run.rules().find((one) => one.key === rule.key)).toMatchObject({
+        on: !rule.on,
+        inactiveWithout: null,
+      });
+      expect(run.frame().failures).toEqual([]);
+      run.free();
+    }
+  },
+);
