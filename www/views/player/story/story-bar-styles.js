@@ -386,6 +386,12 @@ const steadyStyles = css`
     :host([steady]) .answer {
       min-height: 32px;
     }
+    :host([steady]) hr {
+      height: 4px;
+    }
+    :host([steady]) .note {
+      min-height: 0;
+    }
     :host([steady]) .said {
       gap: 2px;
       padding: 0 0 4px;
