@@ -1,6 +1,8 @@
-// The elements of a lesson, which the front page doesn't need.
+// The elements and the layout of a lesson, which the front page doesn't need.
 
 import "../../views/log-grid/grid.js";
 import "../../views/player/story/step-track.js";
 import "../../views/timeline/intervals.js";
 import "../../views/timeline/track.js";
+
+export { lessonLayout } from "./lesson-layout.js";

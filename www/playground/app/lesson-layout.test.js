@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lessonLayout } from "./lesson-picture.js";
+import { lessonLayout } from "./lesson-layout.js";
 
 const BOTH = { hasLogs: true, needsLogs: true, needsRing: true, longest: 4 };
 const LAPTOP = { width: 920, height: 510 };
