@@ -160,5 +160,9 @@ function renderWhy(app, content) {
  */
 function renderMarks(app) {
   const { synthetic = "" } = app.player.info ?? {};
-  return synthetic && !app.cover ? html`<p class="mark">${synthetic}</p>` : nothing;
+  if (!synthetic || app.cover) return nothing;
+
+  // Beside the sheet, the whole sentence would take two lines from the picture.
+  const words = app.screen.hasSheet ? synthetic.split(":")[0] : synthetic;
+  return html`<p class="mark" title=${synthetic}>${words}</p>`;
 }
