@@ -82,6 +82,9 @@ export const sheetStyles = css`
   button.line.extra[aria-checked="false"] {
     color: var(--dim);
   }
+  p.line .words {
+    grid-column: 2 / -1;
+  }
   .indented .words {
     padding-left: 12px;
   }

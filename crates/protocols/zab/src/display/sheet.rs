@@ -48,9 +48,9 @@ const DISCOVERY: SheetBox = SheetBox {
     title: "Discovery",
     note: "phase 1",
     lines: &[
-        Line::of(rules::EPOCH_ABOVE_ALL, "Leader: pick an epoch above a quorum's"),
+        Line::of(rules::EPOCH_ABOVE_ALL, "Leader: exceed a quorum's epochs"),
         Line::of(rules::ACK_AN_EPOCH_ONCE, "counting only those it was new to").indented(),
-        Line::of(rules::LEADER_KNOWS_MOST, "Give up if a follower's history is newer"),
+        Line::of(rules::LEADER_KNOWS_MOST, "Never lead with an older history"),
         Line::of(rules::ACCEPT_NO_EARLIER_EPOCH, "Follower: never go back an epoch"),
     ],
 };
@@ -64,7 +64,7 @@ const SYNCHRONIZATION: SheetBox = SheetBox {
         Line::of(rules::PROPOSE_TO_ALL_THAT_SYNCHRONIZE, "Send it new proposals from then on"),
         Line::of(rules::NEWLEADER_QUORUM_FIRST, "Serve once a quorum has your history"),
         Line::of(rules::UPTODATE_TELLS_ALL_COMMITTED, "Say in UPTODATE what's committed"),
-        Line::of(rules::HISTORY_BEFORE_EPOCH, "Follower: save the history, then the epoch"),
+        Line::of(rules::HISTORY_BEFORE_EPOCH, "Follower: save history, then epoch"),
         Line::of(rules::ACK_NEWLEADER_WHEN_DURABLE, "and acknowledge only after both").indented(),
         Line::of(rules::SERVE_AFTER_UPTODATE, "Serve clients only after UPTODATE"),
     ],

@@ -37,7 +37,7 @@ const ALL_SERVERS: SheetBox = SheetBox {
     lines: &[
         Line::of(rules::MAJORITY, "A majority is over half of all servers"),
         Line::of(rules::COUNT_ACCEPTORS_ONCE, "Count each acceptor once"),
-        Line::of(rules::LEADER_RESTARTS_TIMER, "Restart the timer when a leader speaks"),
+        Line::of(rules::LEADER_RESTARTS_TIMER, "Hold off while you hear a leader"),
         Line::of(rules::REDIRECT_WITH_HINT, "Tell clients who the leader is"),
     ],
 };
@@ -49,8 +49,8 @@ const BECOMING_LEADER: SheetBox = SheetBox {
         Line::fixed("On a timeout, ask everyone for a promise"),
         Line::of(rules::FRESH_BALLOT, "in a ballot above any you know").indented(),
         Line::of(rules::BALLOTS_ARE_OWNED, "that no other server can use").indented(),
-        Line::of(rules::PROMISES_BEFORE_ACCEPT, "Lead only once a quorum has promised"),
-        Line::of(rules::PROMISE_FOR_THIS_BALLOT, "counting only this ballot's promises").indented(),
+        Line::of(rules::PROMISES_BEFORE_ACCEPT, "Lead once a quorum has promised"),
+        Line::of(rules::PROMISE_FOR_THIS_BALLOT, "counting only this ballot").indented(),
         Line::of(rules::ADOPT_REPORTED_VALUE, "Propose each reported value again"),
         Line::of(rules::HIGHEST_BALLOT_WINS, "the one with the highest ballot").indented(),
         Line::of(rules::MINORITY_REPORT_COUNTS, "even if only one acceptor reports it").indented(),
@@ -64,7 +64,7 @@ const LEADING: SheetBox = SheetBox {
     lines: &[
         Line::fixed("Propose each command in a new slot"),
         Line::of(rules::ONE_VALUE_A_SLOT, "and only one value per slot").indented(),
-        Line::of(rules::REPEAT_UNTIL_ACCEPTED, "Resend proposals until they're accepted"),
+        Line::of(rules::REPEAT_UNTIL_ACCEPTED, "Resend proposals until accepted"),
         Line::of(rules::YIELD_TO_HIGHER_BALLOT, "Step down if you see a higher ballot"),
         Line::of(rules::BACK_OFF, "and wait a random time").indented(),
         Line::of(rules::UNKNOWN_IS_NOT_FAILED, "but never say a proposal failed").indented(),
@@ -75,11 +75,11 @@ const LEARNERS: SheetBox = SheetBox {
     title: "Learners",
     note: "",
     lines: &[
-        Line::of(rules::DECIDE_ON_MAJORITY, "A slot is decided once a quorum accepts"),
+        Line::of(rules::DECIDE_ON_MAJORITY, "Decide a slot once a quorum accepts"),
         Line::of(rules::COUNT_PER_BALLOT, "in one and the same ballot").indented(),
         Line::fixed("Learn decisions from the leader"),
         Line::of(rules::DECIDED_IN_LEADERS_BALLOT, "trusting only values of its ballot").indented(),
-        Line::of(rules::CATCH_UP, "Ask for the decisions that you missed"),
+        Line::of(rules::CATCH_UP, "Ask for any decisions you missed"),
     ],
 };
 
