@@ -6,7 +6,6 @@ import { provideChromium } from "../test/browsers.mjs";
 import { currentName } from "../test/steps.mjs";
 import { main, run, say } from "../tools.mjs";
 import { compareWithBaseline } from "./baseline.mjs";
-import { measureBreaks } from "./breaks.mjs";
 import { measureEditing } from "./editing.mjs";
 import { measureEngine } from "./engine.mjs";
 import { measureFaults } from "./faults.mjs";
@@ -17,6 +16,7 @@ import { Table } from "./measure.mjs";
 import { OTHER_LIBRARIES } from "./other-libraries.mjs";
 import { measurePage } from "./page.mjs";
 import { measurePlaying } from "./playing.mjs";
+import { measureRules } from "./rules.mjs";
 import { measureShards } from "./shards.mjs";
 import { measureGif, measureProposal } from "./sharing.mjs";
 
@@ -109,7 +109,7 @@ const measures = {
   },
   search: async () => {
     const table = new Table();
-    await served((address) => inBrowser((page) => measureBreaks(table, page, address)));
+    await served((address) => inBrowser((page) => measureRules(table, page, address)));
     await measureShards(table);
     table.print("The search");
   },

@@ -30,6 +30,7 @@ import { pathStyles } from "./path-styles.js";
 import { findPoster, replacePoster } from "./poster.js";
 import { screenStyles } from "./screen-styles.js";
 import { screenOf } from "./screens.js";
+import { sheetScreenStyles } from "./sheet-screen-styles.js";
 import { renderPage } from "./template.js";
 import { openStyles } from "./tools/open-styles.js";
 import { Working, workingStyles } from "./tools/working.js";
@@ -62,6 +63,7 @@ export class App extends RunElement {
     iconStyles,
     playbackStyles,
     screenStyles,
+    sheetScreenStyles,
   ];
 
   constructor() {
@@ -358,7 +360,7 @@ export class App extends RunElement {
     const { modes, firstScreen } = this.page;
     const { text = "", headline = "" } = this.hasStoryBar
       ? (this.page.run.content ?? {})
-      : { text: "Sandbox" };
+      : { text: this.screen.hasSheet ? "Rules" : "Sandbox" };
     const documentTitle = pageTitle(
       modes.cover?.title || text || plainText(headline),
       info,
@@ -452,9 +454,11 @@ export class App extends RunElement {
   }
 
   willUpdate() {
-    const { name, text } = this.screen;
+    const { name, text, hasSheet } = this.screen;
     const { projector, isFailure = false } = this.page.modes.wants;
     this.setAttribute("screen", name);
+    this.toggleAttribute("quiet", !this.firstVisit.isOver);
+    this.toggleAttribute("sheet", hasSheet);
     this.toggleAttribute("steady", text === "steady");
     this.toggleAttribute("projected", projector !== undefined);
     this.toggleAttribute("still", projector === "still");

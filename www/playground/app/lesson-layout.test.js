@@ -2,23 +2,27 @@ import { expect, test } from "vitest";
 import { lessonLayout } from "./lesson-layout.js";
 
 const BOTH = { hasLogs: true, needsLogs: true, needsRing: true, longest: 4 };
+const LAPTOP = { width: 920, height: 510 };
 
 test.each([
   ["a desktop", 5, { width: 970, height: 760 }, "stacked"],
-  ["a short laptop", 5, { width: 920, height: 510 }, "beside"],
+  ["a short laptop", 5, LAPTOP, "beside"],
   ["a phone", 5, { width: 366, height: 370 }, "stacked"],
   ["a phone that has no room for the ring", 9, { width: 366, height: 370 }, "logs"],
-])("a lesson that needs the ring and the logs, on %s", (_, servers, box, arrangement) => {
-  expect(lessonLayout(BOTH, servers, box).arrangement).toBe(arrangement);
+])("a lesson that needs the ring and the logs, on %s", (_, rows, box, arrangement) => {
+  expect(lessonLayout(BOTH, { rows }, box).arrangement).toBe(arrangement);
 });
 
 test.each([
   ["the ring", { needsLogs: false }, "stacked"],
   ["the ring, and has no entries", { needsLogs: false, longest: 0 }, "ring"],
   ["the logs", { needsRing: false }, "stacked"],
-  ["both", {}, "beside"],
-])("the message diagram leaves the logs on screen in a lesson that needs %s", (_, needs, arrangement) => {
-  expect(lessonLayout({ ...BOTH, ...needs }, 5, { width: 920, height: 510 }, true).arrangement).toBe(
-    arrangement,
-  );
-});
+  ["both", {}, "stacked"],
+])(
+  "the message diagram gets the full width, above any logs, in a lesson that needs %s",
+  (_, needs, arrangement) => {
+    expect(lessonLayout({ ...BOTH, ...needs }, { rows: 5, hasDiagram: true }, LAPTOP).arrangement).toBe(
+      arrangement,
+    );
+  },
+);

@@ -7,15 +7,9 @@ import { track } from "../../ui/pending.js";
 import { surveyStory, withAnswers } from "../../views/log-grid/survey.js";
 import { spokenOf } from "../../views/player/story/content.js";
 import { SANDBOX, STORY } from "../../views/stage/presets.js";
-import { lessonLayout } from "./lesson-layout.js";
 
 /** @import { Survey } from "../../views/log-grid/survey.js" */
 /** @import { App } from "./app.js" */
-
-/**
- * An audience can't open the logs next to the servers, so a presentation has the grid if they grow this long.
- */
-const LONG_FOR_AUDIENCE = 3;
 
 export class LessonPicture {
   /**
@@ -24,6 +18,8 @@ export class LessonPicture {
    * @type {Survey | null}
    */
   survey = null;
+  /** @type {typeof import("./lesson-views.js") | null} */
+  views = null;
 
   /** @param {App} app */
   constructor(app) {
@@ -38,7 +34,7 @@ export class LessonPicture {
     if (page.lesson.isFirst || page.sandbox.hasExperiment || engine.hideAnswer) return;
 
     const survey = await surveyStory(player);
-    if (survey) await track(import("./lesson-views.js"));
+    if (survey) this.views = await track(import("./lesson-views.js"));
     this.survey = survey;
   }
 
@@ -52,33 +48,34 @@ export class LessonPicture {
   render(diagram) {
     const { player, page, stamp } = this.app;
     const { frame } = player;
-    const { survey, box } = this;
-    if (!survey || !frame) return nothing;
+    const { survey, views, box } = this;
+    if (!survey || !views || !frame) return nothing;
 
-    const isForAudience = page.modes.isProjected && survey.hasLogs && survey.longest >= LONG_FOR_AUDIENCE;
-    const needs = { ...survey, needsLogs: survey.needsLogs || isForAudience };
-    const { arrangement, pitch, isCompact, isHalved } = lessonLayout(
-      needs,
-      frame.nodes.length,
-      box,
-      diagram !== null,
-    );
+    const shown = {
+      rows: frame.nodes.length,
+      hasDiagram: diagram !== null,
+      isProjected: page.modes.isProjected,
+      hasSheet: page.screen().hasSheet,
+    };
+    const { arrangement, logsWidth, pitch, hasLegend } = views.lessonLayout(survey, shown, box);
     const hasIntervals = survey.needsIntervals && !survey.comparesLogs;
 
-    // Only the course's own lessons use everyday words for messages.
-    const preset = isBuiltIn(player.info?.title ?? "") ? STORY : SANDBOX;
+    // Only the course's own lessons and the stories for newcomers use everyday words for messages.
+    const { title = "", struck } = player.info ?? {};
+    const preset = isBuiltIn(title) || struck?.lines[0]?.isGoodStart ? STORY : SANDBOX;
     const stage = html`
       <playground-stage .preset=${{ ...preset, logs: arrangement === "ring" }}></playground-stage>`;
     const grid = html`
       <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey} .caption=${this.caption}
-        ?compact=${isCompact} ?servers=${arrangement === "logs"}
-        .style=${`--pitch:${pitch}px;--rows:${frame.nodes.length}`}></playground-log-grid>`;
+        ?compact=${!hasLegend} ?servers=${arrangement === "logs"}
+        .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
     const intervals = html`
       <playground-intervals .frame=${frame}
         .style=${`--clients:${frame.clients.length}`}></playground-intervals>`;
 
     return html`
-      <div class="picture" data-arrangement=${arrangement} ?data-halved=${isHalved} ${box.target}>
+      <div class="picture" data-arrangement=${arrangement} ?data-halved=${survey.isAboutLogs}
+        .style=${`--logs-width:${logsWidth}px`} ${box.target}>
         ${arrangement === "logs" ? nothing : (diagram ?? stage)}
         ${arrangement === "ring" || box.width === 0 ? nothing : grid}
       </div>

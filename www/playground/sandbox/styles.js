@@ -45,7 +45,7 @@ export const sandboxStyles = css`
     grid-template:
       "head panel" 88px
       "stage panel" minmax(0, 1fr)
-      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + var(--around-logs, 73px))
+      "logs panel" calc(min(var(--servers) * var(--pitch), 24cqh) + 73px)
       "tools panel" 68px
       "bar bar" 68px
       / minmax(0, 1fr) clamp(300px, 32cqw, 520px);
@@ -65,6 +65,16 @@ export const sandboxStyles = css`
       "tools panel" 58px
       "bar bar" 68px
       / minmax(0, 1fr) clamp(240px, 38.5cqw, 420px);
+  }
+  .sandbox[data-size="sheet"] {
+    --gap: 0px;
+    --pitch: 30px;
+    grid-template:
+      "head panel" var(--beside-sheet)
+      "stage panel" minmax(0, 1fr)
+      "logs panel" calc(var(--servers) * var(--pitch) + 80px)
+      "bar bar" 68px
+      / minmax(0, 1fr) calc(var(--sheet-width) - var(--margin) + 16px);
   }
   .sandbox[data-size="short"] {
     --margin: 14px;
@@ -116,7 +126,7 @@ export const sandboxStyles = css`
     grid-area: head;
     container-type: size;
   }
-  .sandbox:is([data-size="short"], [data-size="stack"], [data-size="beside"]) > .head {
+  .sandbox:is([data-size="short"], [data-size="stack"], [data-size="beside"], [data-size="sheet"]) > .head {
     --s2: var(--s1);
     --s3: 20px;
   }

@@ -46,6 +46,7 @@ mod preset;
 mod quorum;
 mod rename;
 mod rule;
+mod sheet;
 mod sort;
 mod spec;
 mod state_machine;
@@ -73,6 +74,7 @@ pub use preset::{JudgePresets, Misfit, Preset, PresetPart, preset_logs};
 pub use quorum::{Quorums, is_majority, majority, reached_by};
 pub use rename::{Names, Renaming};
 pub use rule::{Enabler, Grade, RuleId, RuleInfo, RuleKind, RuleSet, Shape, Verdict};
+pub use sheet::{Sheet, SheetBox, SheetLine};
 pub use sort::sort_by_key;
 pub use spec::{
     Channel, Declined, FactInfo, FactKind, Family, InvariantInfo, KindInfo, OptionInfo, OptionKind, Pace,
@@ -211,6 +213,8 @@ pub struct Foundation<D> {
     pub has_own_clocks: bool,
     /// See [`Protocol::has_sessions`].
     pub has_sessions: bool,
+    /// See [`Protocol::SHEET`].
+    pub sheet: &'static Sheet,
     /// The disk of a server that has never run.
     pub empty_disk: D,
 }
@@ -229,6 +233,8 @@ pub trait Protocol: Clone + Debug + Hash {
     type Durable: Durable;
     /// The protocol's terminology, rules, options and invariants.
     const SPEC: &'static ProtocolSpec;
+    /// The protocol's rules, arranged on one sheet.
+    const SHEET: &'static Sheet = &Sheet::EMPTY;
 
     /// Boots a node from its disk. The node starts with fresh volatile state and sets its first timers.
     fn start(id: NodeId, setup: &Setup, durable: &Self::Durable, now: Time, fx: &mut Effects<Self>) -> Self;
@@ -274,6 +280,7 @@ pub trait Protocol: Clone + Debug + Hash {
         Foundation {
             has_own_clocks: Self::has_own_clocks(setup),
             has_sessions: Self::has_sessions(setup),
+            sheet: Self::SHEET,
             empty_disk: Self::Durable::default(),
         }
     }

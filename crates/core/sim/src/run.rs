@@ -74,7 +74,7 @@ impl<P: Protocol> Sim<P> {
         let clients = (1..=config.clients).map(|n| Addr::Client(ClientId(n)));
         let endpoints: Vec<Addr> = servers.chain(clients).collect();
         let setup = config.setup();
-        let Foundation { has_own_clocks, has_sessions, empty_disk } = P::foundation(spec, &setup);
+        let Foundation { has_own_clocks, has_sessions, empty_disk, .. } = P::foundation(spec, &setup);
 
         Sim {
             spec,

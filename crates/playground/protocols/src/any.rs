@@ -10,7 +10,7 @@ macro_rules! any_protocol {
     ($($Name:ident($P:ty)),+) => {
         use protocol::{
             Cell, Content, DeltaOf, Digest, Durable, Effects, FactView, Foundation, Index, Input, Log, Members, Message,
-            NodeId, NodeView, Preset, ProtocolSpec, Requirement, SentEntry, Setup, Status, Term, Time,
+            NodeId, NodeView, Preset, ProtocolSpec, Requirement, SentEntry, Setup, Sheet, Status, Term, Time,
         };
 
         const MIXED: &str = "a cluster only runs one protocol";
@@ -89,13 +89,14 @@ macro_rules! any_protocol {
             type Message = AnyMessage;
             type Durable = AnyDisk;
 
-            // Code that asks the type for its spec would get the wrong one, so this makes it fail to compile.
+            // The type has no single answer, so code that reads one of these fails to compile.
             const SPEC: &'static ProtocolSpec = panic!("the spec depends on the cluster, so use `Sim::spec`");
+            const SHEET: &'static Sheet = panic!("the sheet depends on the cluster, so use `Protocol::foundation`");
 
             fn foundation(spec: &ProtocolSpec, setup: &Setup) -> Foundation<AnyDisk> {
                 $(if spec.key == <$P>::SPEC.key {
-                    let Foundation { has_own_clocks, has_sessions, empty_disk } = <$P>::foundation(spec, setup);
-                    return Foundation { has_own_clocks, has_sessions, empty_disk: AnyDisk::$Name(empty_disk) };
+                    let Foundation { has_own_clocks, has_sessions, sheet, empty_disk } = <$P>::foundation(spec, setup);
+                    return Foundation { has_own_clocks, has_sessions, sheet, empty_disk: AnyDisk::$Name(empty_disk) };
                 })+
                 unreachable!("the registry only has its own protocols' specs")
             }

@@ -14,7 +14,7 @@ export async function sandboxTools(app) {
   const findCounterexample = async () => {
     if (off.length > 0) return modes.open("counterexample", { keys: off.map(({ key }) => key) });
     await sandbox.reveal("rules");
-    page.notify("Switch a rule off, then press “What breaks?” to search for a run that needs it.", true);
+    page.notify("Strike out a line, then press “Show what breaks” to see a run that needs it.", true);
   };
 
   const show = (/** @type {string} */ mode) => () => {
@@ -22,18 +22,17 @@ export async function sandboxTools(app) {
     return modes.open(mode);
   };
 
-  const hasRandomFaults = modes.loaded.get("chaos")?.isOpen;
+  const whyNoFaults = player.info?.byHand ? "Time doesn't pass in this run" : "";
+  const [faults] = modes.menuItems("faults");
   return [
     menuItem("Find a counterexample", () => page.reportErrors(findCounterexample())),
     menuItem("When was it too late?", show("late"), harm ? "" : "No invariant has been violated"),
     menuItem("Compare protocols", show("comparison")),
-    hasRandomFaults
-      ? menuItem("Stop random faults", () => modes.loaded.get("chaos")?.leave())
-      : menuItem(
-          "Inject random faults",
-          () => modes.open("chaos"),
-          player.info?.byHand ? "Time doesn't pass in this run" : "",
-        ),
+    menuItem(
+      faults.isOpen ? faults.name : "Inject random faults",
+      () => faults.open(),
+      faults.isOpen ? "" : whyNoFaults,
+    ),
     ...(await branchItems(app)),
   ];
 }

@@ -16,6 +16,7 @@ import { captionParts, steadyParts } from "./caption-parts.js";
 import { captionStyles } from "./caption-styles.js";
 import { slotStyles } from "./slot-styles.js";
 import { barStyles } from "./story-bar-styles.js";
+import { renderStruckLines } from "./struck.js";
 import { WordTip } from "./word-tip.js";
 
 /** @import { Offer } from "./offer.js" */
@@ -48,6 +49,8 @@ import { WordTip } from "./word-tip.js";
  * @property {string} [outcome] the correct answer, when it is revealed to an audience
  * @property {string} [note] a note shown with the links
  * @property {Offer} offer
+ * @property {import("./struck.js").StruckState | null} [struck] the lines that the story strikes out
+ * @property {boolean} [showsStruckLines] true to show them above the caption, because the sheet isn't on screen
  * @property {boolean} [isAlone] true to hide the back button and the tools
  */
 
@@ -62,14 +65,11 @@ const DESTRUCTIVE_GUARD_MS = 800;
 /** The maximum length of a step's text in the step list. */
 const MAX_STEP_LABEL = 64;
 
-const ALL_PARTS = new Set(["caption", "transport", "story"]);
-
 const FORWARD_ARROW = svg`<path d="M6 3l5 5-5 5"></path>`;
 
 export class StoryBar extends BaseElement {
   static properties = {
     content: { attribute: false },
-    parts: { attribute: false },
     protocol: { attribute: false },
     naming: { attribute: false },
     band: { attribute: false },
@@ -98,8 +98,6 @@ export class StoryBar extends BaseElement {
     super();
     /** @type {Content | null} */
     this.content = null;
-    /** The parts to show: the caption, the buttons and the step list. */
-    this.parts = ALL_PARTS;
     /** The key of the protocol whose glossary is used, or an empty string if none is needed. */
     this.protocol = "";
     /** @type {import("../../../ui/names.js").Naming} */
@@ -224,20 +222,22 @@ export class StoryBar extends BaseElement {
 
   /** @param {Content} content */
   renderContent(content) {
-    const { parts } = this;
     if (this.band) return html`${renderBand(this, content, this.band)}${this.tip.render()}`;
 
-    const step = parts.has("story") ? renderStep(content, (line) => this.emit("step", line)) : nothing;
+    const step = renderStep(content, (line) => this.emit("step", line));
     const lastAction = content.lastAction ? html`<span>${content.lastAction}</span>` : nothing;
+    const { struck, showsStruckLines } = content;
+    const struckLabel = struck ? html`<span> · ${struck.label}</span>` : nothing;
 
     // `.lead` is hidden while it is `:empty`, so it must not contain whitespace.
     return html`
       <div class="said">
-        <div class="lead">${step}${lastAction}</div>
-        ${parts.has("caption") ? this.renderText(content) : nothing}
+        ${struck && showsStruckLines ? renderStruckLines(struck) : nothing}
+        <div class="lead">${step}${lastAction}${struckLabel}</div>
+        ${this.renderText(content)}
         ${this.renderVerdict(content)}
       </div>
-      ${parts.has("transport") ? this.renderActions(content) : nothing}
+      ${this.renderActions(content)}
       ${this.tip.render()}`;
   }
 
