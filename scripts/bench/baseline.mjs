@@ -3,8 +3,8 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
+import { setFlagsFromString } from "node:v8";
 import { loadEngine } from "../build/engine.mjs";
-import { bestOf } from "./measure.mjs";
 import { busy } from "./scenarios.mjs";
 
 const PROTOCOLS = ["raft", "paxos", "multi-paxos", "zab"];
@@ -12,6 +12,7 @@ const PROTOCOLS = ["raft", "paxos", "multi-paxos", "zab"];
 const COMMANDS = 60;
 const PLAYED_EVENTS = 1_200;
 const SEARCHED_EVENTS = 1_500;
+const TURNS = 71;
 
 /** @param {string} folder */
 async function loadFrom(folder) {
@@ -33,6 +34,24 @@ function search({ Search }, protocol) {
 }
 
 /**
+ * Returns the median ratio of two tasks' processor times. Each pair runs back to back, so that a change in the machine's
+ * speed affects both.
+ * @param {() => void} task
+ * @param {() => void} other
+ */
+function medianRatio(task, other) {
+  const timeOf = (/** @type {() => void} */ work) => {
+    const before = process.cpuUsage();
+    work();
+    const { user, system } = process.cpuUsage(before);
+    return user + system;
+  };
+
+  const ratios = Array.from({ length: TURNS }, () => timeOf(task) / timeOf(other));
+  return ratios.sort((a, b) => a - b)[TURNS >> 1];
+}
+
+/**
  * @param {import("./measure.mjs").Table} table
  * @param {string} [folder] the `www/wasm` folder of the earlier build
  */
@@ -40,11 +59,12 @@ export async function compareWithBaseline(table, folder) {
   if (!folder)
     return console.log("To compare engines, set BASELINE_ENGINE to an earlier build's www/wasm folder.");
 
+  setFlagsFromString("--no-liftoff"); // optimises both engines fully at once, so that neither is still warming up
   const engines = [await loadEngine(), await loadFrom(folder)];
   for (const task of [play, search]) {
     for (const protocol of PROTOCOLS) {
-      const [now, before] = bestOf(engines.map((engine) => () => task(engine, protocol)));
-      table.row(`${task.name} ${protocol}`, (100 * now) / before, "%");
+      const [now, before] = engines.map((engine) => () => task(engine, protocol));
+      table.row(`${task.name} ${protocol}`, 100 * medianRatio(now, before), "%");
     }
   }
 }
