@@ -17,6 +17,8 @@ const KEEP = 1;
 const EXACT_COLOURS = 40;
 /** The palette is chosen from every nth pixel. It's odd, so that the sample doesn't follow the columns. */
 const SAMPLE_STRIDE = 7;
+/** With more key frames than this, the stride grows so that the sample doesn't. */
+const MAX_FULLY_SAMPLED = 8;
 
 /**
  * Draws and encodes one frame at a time, so a long animation needs no more memory than a short one.
@@ -39,8 +41,9 @@ export async function gifOf(frames, draw, { signal, onProgress } = {}) {
     return { data: new Uint8Array(bitmap.data), width: bitmap.width, height: bitmap.height };
   };
 
+  const stride = SAMPLE_STRIDE * (Math.ceil(keyFrames.length / MAX_FULLY_SAMPLED) | 1);
   const samples = [];
-  for (const frame of keyFrames) samples.push(sampleOf((await drawNext(frame)).data));
+  for (const frame of keyFrames) samples.push(sampleOf((await drawNext(frame)).data, stride));
   const palette = paletteOf(new Uint32Array(await new Blob(samples).arrayBuffer()));
   const indexOf = nearestIn(palette);
 
@@ -61,13 +64,13 @@ export async function gifOf(frames, draw, { signal, onProgress } = {}) {
   return gif.bytes();
 }
 
-/** @param {Uint8Array} rgba */
-function sampleOf(rgba) {
+/**
+ * @param {Uint8Array} rgba
+ * @param {number} stride
+ */
+function sampleOf(rgba, stride) {
   const pixels = new Uint32Array(rgba.buffer);
-  return Uint32Array.from(
-    { length: Math.floor(pixels.length / SAMPLE_STRIDE) },
-    (_, n) => pixels[n * SAMPLE_STRIDE],
-  );
+  return Uint32Array.from({ length: Math.floor(pixels.length / stride) }, (_, n) => pixels[n * stride]);
 }
 
 /**
