@@ -50,6 +50,12 @@ const liveHeader = css`
     color: var(--red);
     font-size: var(--s1);
   }
+  /* The sandbox's controls leave no room for the run's name. */
+  @media (960px <= width < 1340px) {
+    header.site:has(.setup) .path {
+      display: none;
+    }
+  }
   @media (max-width: 1199px) {
     .path .chapter {
       display: none;

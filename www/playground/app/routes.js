@@ -35,6 +35,7 @@ const ROUTES = {
  * @param {boolean} [addsHistory] true to add a history entry, so that Back returns to the previous run
  */
 export async function openRoute(page, name, addsHistory = true) {
+  if (name === "rules") return page.modes.open("rules", { addsHistory });
   if (page.modes.linked(name)) return page.openLink(name);
   if (PROTOCOLS.some(({ key }) => key === name))
     return page.openText(await firstStory(name), true, addsHistory);
@@ -46,7 +47,6 @@ export async function openRoute(page, name, addsHistory = true) {
   const [, protocol, rule] = RULE_ROUTE.exec(name) ?? [];
   if (rule) return page.modes.open("rules", { protocol, rule, addsHistory });
   if (name === "breaks") return page.modes.open("rules", { protocol: FIRST, rule: RULE, addsHistory });
-  if (name === "rules") return page.modes.open("rules", { addsHistory });
 
   if (!Object.hasOwn(ROUTES, name)) return;
   await page.modes.expect(async () => {

@@ -170,7 +170,7 @@ const low = css`
 
 const projectedSizes = css`
   :host([projected]) { ${unsafeCSS(sizeRules("hall"))} }
-  :host([projected][screen="sandbox"]), :host([projected]) header { ${unsafeCSS(sizeRules("small"))} }
+  :host([projected]:is([screen="sandbox"], [sheet])), :host([projected]) header { ${unsafeCSS(sizeRules("small"))} }
 `;
 
 const projected = css`
@@ -192,7 +192,7 @@ const projected = css`
   :host([projected]) header .sections {
     display: none;
   }
-  :host([projected]:not([screen="sandbox"])) header {
+  :host([projected]:not([screen="sandbox"], [sheet])) header {
     position: absolute;
     inset: 0 0 auto;
     z-index: 2;

@@ -58,11 +58,11 @@ export const SCREENS = [
     when: ({ run }) => run.kind === "recording" },
   // The sheet of rules is beside its run if there is room for both. Otherwise they take turns, and a story is a lesson.
   { name: "rules", text: "headline", picture: "sandbox", bar: "track", hasSheet: true,
-    when: (all) => isOnRulesPage(all) && all.run.kind !== "story" && all.size === "roomy" },
+    when: (all) => isOnRulesPage(all) && all.run.kind !== "story" && hasRoomForSheet(all) },
   { name: "sheet", text: "headline", picture: "mode", bar: "none", hasSheet: true,
     when: (all) => isOnRulesPage(all) && all.run.kind !== "story" },
   { name: "rule story", text: "steady", picture: "lesson", bar: "steps", hasSheet: true,
-    when: (all) => isOnRulesPage(all) && all.size === "roomy" && !all.mode.isProjected },
+    when: (all) => isOnRulesPage(all) && hasRoomForSheet(all) },
   { name: "sandbox", text: "headline", picture: "sandbox", bar: "track",
     when: isInSandbox },
   { name: "commentary", text: "story", picture: "ring", bar: "timeline" },
@@ -101,6 +101,14 @@ export function screenOf(situation) {
 /** @param {Situation} situation */
 function isOnRulesPage({ mode, choices }) {
   return mode.screens.includes("rules") && !choices.sandbox;
+}
+
+/**
+ * A presentation is magnified, which leaves no room for the sheet beside a run.
+ * @param {Situation} situation
+ */
+function hasRoomForSheet({ size, mode }) {
+  return size === "roomy" && !mode.isProjected;
 }
 
 /**

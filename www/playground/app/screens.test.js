@@ -41,6 +41,7 @@ const TABLE = [
   ["free commentary page",        "page",        "story",    "mode",    "none",     false, true],
   ["free rules roomy",            "rules",       "headline", "sandbox", "track",    false, true],
   ["free rules",                  "sheet",       "headline", "mode",    "none",     false, true],
+  ["free rules roomy projected",  "sheet",       "headline", "mode",    "none",     false, false],
   ["story rules roomy",           "rule story",  "steady",   "lesson",  "steps",    false, true],
   ["story rules portrait",        "lesson",      "steady",   "lesson",  "steps",    false, true],
   ["story rules roomy +sandbox",  "sandbox",     "story",    "sandbox", "track",    false, true],

@@ -10,7 +10,7 @@ export const MODES = {
   rules: {
     load: async () => (await track(import("./rules/mode.js"))).RulesMode,
     section: "rules",
-    link: /^rules(\/[a-z-]+){1,2}(\/\d+)?$/,
+    link: /^rules(\/[a-z-]+){0,2}(\/\d+)?$/,
     suits: ({ struck }) => struck !== undefined,
   },
   counterexample: {
@@ -23,7 +23,11 @@ export const MODES = {
     name: "When was it too late?",
     option: true,
   },
-  drop: { load: async () => (await track(import("./drop/mode.js"))).DropMode, section: "learn" },
+  drop: {
+    load: async () => (await track(import("./drop/mode.js"))).DropMode,
+    section: "learn",
+    link: /^six-rules$/,
+  },
   quiz: { load: async () => (await track(import("./quiz/mode.js"))).RuleQuiz, section: "play" },
   comparison: {
     load: async () => (await track(import("./comparison/mode.js"))).ComparisonMode,

@@ -48,7 +48,7 @@ export const setupStyles = css`
     width: 16px;
   }
   /* The page's header is crowded on a phone, and just above the width at which it folds its sections away. */
-  @media (width < 520px) or (960px <= width < 1100px) {
+  @media (width < 520px) or (960px <= width < 1240px) {
     header .setup > button.control:is(:enabled, :hover:enabled) {
       gap: 2px;
       padding: 0 6px;

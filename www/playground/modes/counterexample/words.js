@@ -8,6 +8,7 @@ import { ALONE } from "../../../views/player/story/content.js";
 /** @import { View } from "./mode.js" */
 
 const BACK = { kind: "cancel", words: "Back" };
+const LEAVE = { kind: "cancel", words: "Leave the challenge" };
 const COMPUTER = { kind: "watch", words: "Watch the computer’s run" };
 const MINE = { kind: "mine", words: "Watch the manual run" };
 
@@ -64,7 +65,7 @@ function describeProgress({ stand, runs, of, events, ms, inPage }) {
  * @param {Content} content
  * @returns {Partial<Content>}
  */
-export function ownWords({ mine, found, handed }, { text, headline, links }) {
+export function ownWords({ mine, found, handed }, { text, headline, offer, links }) {
   const computerMoves = found ? found.after : null;
   if (!mine) {
     const rival =
@@ -74,7 +75,7 @@ export function ownWords({ mine, found, handed }, { text, headline, links }) {
       text,
       headline,
       detail: rival,
-      links: found ? [COMPUTER, BACK] : [BACK],
+      links: [...(found ? [COMPUTER] : []), ...(offer.kind === "return" ? [] : [LEAVE])],
     };
   }
 
@@ -88,8 +89,8 @@ export function ownWords({ mine, found, handed }, { text, headline, links }) {
       text: score,
       headline: mine.impact,
       detail: "",
-      offer: found ? { ...COMPUTER, lit: true } : { ...BACK, lit: true },
-      links: found ? [both, BACK] : links,
+      offer: { ...(found ? COMPUTER : LEAVE), lit: true },
+      links: found ? [both, LEAVE] : links,
     };
 
   return {

@@ -4,6 +4,7 @@ import "./cards.js";
 import { noteCard, RULE_CARDS, seenCards } from "../../../content/main-path.js";
 import { FIRST } from "../../../content/protocols.js";
 import { recordedStory } from "../../../content/rule-stories.js";
+import { freePlay } from "../../../content/scenarios.js";
 import { Engine } from "../../../engine/engine.js";
 import { startHost } from "../../../engine/worker-host.js";
 import { html } from "../../../ui/element.js";
@@ -53,6 +54,9 @@ const DETAILS = {
   },
 };
 
+/** The cards have an address of their own, so that the browser's Back button returns to them from a story. */
+const LINK = "six-rules";
+
 const CARDS = RULE_CARDS.map(({ name, rule }) => {
   const text = recordedStory(FIRST, rule);
   return { name, rule, text, title: /^title "(.*)"$/m.exec(text)?.[1] ?? "", ...DETAILS[name] };
@@ -83,8 +87,11 @@ export class DropMode {
     return CARDS.findIndex(({ name }) => !seen.includes(name));
   }
 
-  async open() {
-    const { modes, sandbox, lesson, redraw } = this.page;
+  /** @param {string} [link] given if the address has led here, in which case there may be no run yet */
+  async open(link) {
+    const { modes, sandbox, lesson, redraw, openText } = this.page;
+    if (link) await modes.expect(async () => openText(await freePlay(FIRST), false, false));
+
     modes.leave();
     this.isOpen = true;
     if (lesson.isFirst) noteCard(CARDS[0].name);
@@ -110,7 +117,7 @@ export class DropMode {
 
   /** @returns {import("../types").Wants} */
   get wants() {
-    return { screen: "page", picture: () => this.renderCards() };
+    return { screen: "page", link: { here: LINK, whole: LINK }, picture: () => this.renderCards() };
   }
 
   renderCards() {

@@ -35,6 +35,11 @@ export class RulesMode extends VisitingMode {
   /** @type {Request["from"]} */
   from = undefined;
   /**
+   * The run that this mode opened last. `from` still holds when the user returns to it, as from a challenge.
+   * @type {Source | null}
+   */
+  source = null;
+  /**
    * The short link of each run that has one.
    * @type {WeakMap<Source, string>}
    */
@@ -83,7 +88,7 @@ export class RulesMode extends VisitingMode {
 
   /** Called when a story with a restored ending has opened. */
   receive() {
-    if (!this.isOpen) this.from = undefined;
+    if (this.page.run.source !== this.source) this.from = undefined;
     this.isOpen = true;
     this.page.redraw();
   }
@@ -115,8 +120,9 @@ export class RulesMode extends VisitingMode {
   async openRun(source, addsHistory) {
     const { page } = this;
     page.firstScreen.end();
-    page.sandbox.close();
+    if (addsHistory) page.sandbox.close(); // otherwise the address decides
     this.isOpen = true;
+    this.source = source;
     if (this.from === "run" || this.from === "quiz") return this.visit(source);
 
     this.isOpening = true;
@@ -170,6 +176,11 @@ export class RulesMode extends VisitingMode {
     this.sheet?.focus();
   }
 
+  /** Escape only leaves a story that the user's own run has led to. Otherwise there is nothing to go back to. */
+  async dismiss() {
+    if (this.from === "run") await super.dismiss();
+  }
+
   /** The short links to the run on screen, unless the user has changed it. */
   get link() {
     const { run, story, player } = this.page;
@@ -188,17 +199,18 @@ export class RulesMode extends VisitingMode {
       sheet: () => this.renderSheet(),
       head: () => renderHead(this),
       belowBar: () => (page.screen().hasSheet ? this.renderLinks() : undefined),
-      menu: [{ label: name, render: () => this.renderProtocols() }],
+      // The sandbox has a menu of protocols of its own.
+      menu: page.sandbox.isChosen ? [] : [{ label: name, render: () => this.renderProtocols() }],
     };
   }
 
   renderSheet() {
-    const { player, reportErrors } = this.page;
+    const { player, reportErrors, redraw } = this.page;
     const strike = (/** @type {CustomEvent<RuleView>} */ { detail }) => reportErrors(this.strike(detail));
     return html`
       <playground-sheet role="region" aria-label="Rules" .player=${player} .frame=${player.frame}
         .stamp=${player.isPlaying} .current=${this.keys[0] ?? ""} ?unlit=${this.page.screen().name === "sheet"}
-        @strike=${strike}></playground-sheet>`;
+        @strike=${strike} @change=${redraw}></playground-sheet>`;
   }
 
   renderProtocols() {

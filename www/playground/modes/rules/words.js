@@ -108,11 +108,12 @@ export function storyLinks({ from, keys, sheet }) {
  * @returns {Content}
  */
 export function storyWords(mode, content) {
-  const { story, player, screen } = mode.page;
+  const { story, player, screen, modes } = mode.page;
   const { hasSheet, name } = screen();
   if (name === "sandbox") return content;
 
-  const ownLinks = hasSheet ? [] : [{ kind: "sheet", words: "All rules" }, ...storyLinks(mode)];
+  const toSheet = { kind: "sheet", words: "All rules" };
+  const ownLinks = hasSheet ? [] : [toSheet, ...(modes.isProjected ? [] : storyLinks(mode))];
   const struck = player.info && player.frame && struckState(player.info, player.frame);
   // The analysis of a failure needs the whole width, which the sandbox has.
   const links = [...ownLinks, ...content.links.filter(({ kind }) => kind !== "late")];

@@ -1,5 +1,6 @@
 // <playground-sheet> shows a protocol's rules on one sheet, and lights the lines that a run applies. Pressing a line
-// emits `strike` with its rule. The sheet is one tab stop, and the arrow keys move between its lines.
+// emits `strike` with its rule, and `change` follows any news from the engine. The sheet is one tab stop, and the arrow
+// keys move between its lines.
 
 import { BaseElement, define, html, nothing, svg } from "../../../ui/element.js";
 import { withNames } from "../../../ui/names.js";
@@ -39,7 +40,10 @@ export class Sheet extends BaseElement {
 
   static styles = [base, controls, sheetStyles];
 
-  lighting = new Lighting(() => this.requestUpdate());
+  lighting = new Lighting(() => {
+    this.requestUpdate();
+    this.emit("change");
+  });
   /** The last `current` line that was brought into view. */
   revealed = "";
 
