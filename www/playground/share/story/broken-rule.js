@@ -18,7 +18,9 @@ const MAX_EVENTS = 5_000;
 const BATCH = 32;
 /** The key events that set the scene. */
 const SET_UP = ["elected", "recovered"];
-const INVITATION = 'invite "Restore the line" restore\n';
+
+/** @param {number} lines how many lines are struck out */
+const invitation = (lines) => `invite "Restore the ${lines === 1 ? "line" : "lines"}" restore\n`;
 
 /**
  * @param {Scratch} engine
@@ -27,7 +29,7 @@ const INVITATION = 'invite "Restore the line" restore\n';
  */
 export async function brokenRuleStory(engine, text) {
   const run = withoutStory(text);
-  await engine.open({ text: `${run}${INVITATION}replay\n` });
+  await engine.open({ text: `${run}${invitation(1)}replay\n` });
   const [{ title, struck }] = /** @type {Info[]} */ (await engine.all([["info"]]));
   const keys = struck?.lines.map(({ rule }) => rule) ?? [];
 
@@ -48,7 +50,7 @@ export async function brokenRuleStory(engine, text) {
   ]);
 
   const broken = storyText(await cutAt(engine, run, steps), title, steps);
-  const firstHalf = broken.replace(/stop\n$/, `${expectations(frames[end - 1])}${INVITATION}`);
+  const firstHalf = broken.replace(/stop\n$/, `${expectations(frames[end - 1])}${invitation(keys.length)}`);
   const decisiveNumber = steps.findIndex(({ position }) => position === decisive?.position) + 1;
   return `${firstHalf}\n${await ending(engine, firstHalf, decisiveNumber, keys)}`;
 }
