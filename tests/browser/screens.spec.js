@@ -1,19 +1,24 @@
 // Opens every screen of the main page on a laptop and a phone, and checks that its main controls can be pressed.
 
 import { SCREENS } from "../../www/playground/app/screens.js";
-import { bar, chooseOption, goOn, key, open, openFree, playhead, server } from "./support/cluster.js";
+import { bar, chooseOption, goOn, key, line, open, openFree, playhead, server } from "./support/cluster.js";
 import { playFor, settled } from "./support/playback.js";
 import { expect, test } from "./support/playground.js";
 
-const SIZES = [
-  { width: 1366, height: 650 },
-  { width: 390, height: 800 },
-];
+const LAPTOP = { width: 1366, height: 650 };
+const PHONE = { width: 390, height: 800 };
 const LESSON = "#a-leader-makes-six-messy-logs-its-own/3";
+const RULE_STORY = "#rules/raft/commit-own-term-only/4";
 
 const button = (page, name) => page.getByRole("button", { name }).first();
 const play = (page) => key(page, /^(Play|Pause)/);
 const steps = (page) => page.getByRole("slider", { name: "Steps" });
+/** The first line of Raft's sheet, the last of its longest column, and its last folded box. */
+const corners = (page) => [
+  line(page, "term-survives-crash"),
+  line(page, "compare-term-first"),
+  page.locator("playground-sheet summary").last(),
+];
 const inSandbox = (page) => [
   button(page, /^Submit/),
   button(page, /^Partition/),
@@ -21,7 +26,10 @@ const inSandbox = (page) => [
   play(page),
 ];
 
-/** For each screen, some addresses that show it, with a button to press first and the controls to check. */
+/**
+ * For each screen, some addresses that show it, with a button to press first and the controls to check. `sizes` is for
+ * a screen that doesn't appear at every size.
+ */
 const EXAMPLES = {
   game: [{ address: "#build-raft", controls: (page) => [goOn(page)] }],
   report: [{ address: "#plan", controls: (page) => [goOn(page), page.getByLabel("System")] }],
@@ -39,6 +47,30 @@ const EXAMPLES = {
       controls: (page) => [playhead(page), play(page), button(page, "Message diagram"), goOn(page)],
     },
   ],
+  rules: [
+    {
+      address: "?play=rules",
+      sizes: [LAPTOP],
+      controls: (page) => [button(page, /^Step/), play(page), playhead(page), ...corners(page)],
+    },
+  ],
+  sheet: [
+    { address: "?play=rules", sizes: [PHONE], controls: (page) => [line(page, "term-survives-crash")] },
+    { address: "?present&play=rules", sizes: [LAPTOP], controls: corners },
+  ],
+  "rule story": [
+    {
+      address: RULE_STORY,
+      sizes: [LAPTOP],
+      controls: (page) => [
+        goOn(page),
+        play(page),
+        steps(page),
+        button(page, "Search for another run"),
+        ...corners(page),
+      ],
+    },
+  ],
   sandbox: [
     {
       address: "?play=free",
@@ -48,12 +80,19 @@ const EXAMPLES = {
   ],
   commentary: [
     {
-      address: "?play=drop",
-      press: /^Vote twice/,
+      address: "?play=quiz",
+      press: "Show the answer",
       controls: (page) => [goOn(page), play(page), playhead(page)],
     },
   ],
-  lesson: [{ address: LESSON, controls: (page) => [goOn(page), play(page), steps(page)] }],
+  lesson: [
+    { address: LESSON, controls: (page) => [goOn(page), play(page), steps(page)] },
+    {
+      address: RULE_STORY,
+      sizes: [PHONE],
+      controls: (page) => [goOn(page), steps(page), button(page, "All rules")],
+    },
+  ],
   "first story": [
     { address: "", controls: (page) => [goOn(page), play(page), playhead(page), server(page, "n1")] },
   ],
@@ -61,12 +100,13 @@ const EXAMPLES = {
 
 for (const { name } of SCREENS)
   test(`the main controls of the ${name} screen are in view and uncovered`, async ({ page }) => {
-    for (const { address, press, controls } of EXAMPLES[name]) {
+    for (const { address, press, controls, sizes = [LAPTOP, PHONE] } of EXAMPLES[name]) {
+      await page.setViewportSize(sizes[0]);
       await open(page, address);
       if (press) await button(page, press).click();
       await expect(page.locator("consensus-app")).toHaveAttribute("screen", name);
 
-      for (const size of SIZES) {
+      for (const size of sizes) {
         await page.setViewportSize(size);
         await settled(page);
         for (const control of controls(page)) {

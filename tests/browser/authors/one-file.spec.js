@@ -5,7 +5,16 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { expect } from "@playwright/test";
 import { ONE_FILE, oneFile } from "../../../scripts/site/one-file/build.mjs";
-import { inspect, playToOffer, proceed, server, servers, setProtocol, step } from "../support/cluster.js";
+import {
+  inspect,
+  line,
+  playToOffer,
+  proceed,
+  server,
+  servers,
+  setProtocol,
+  step,
+} from "../support/cluster.js";
 import { loadedFonts } from "../support/fonts.js";
 import { freshTest as test } from "../support/kept-page.js";
 import { controlledContext, playUntil } from "../support/playback.js";
@@ -68,12 +77,10 @@ test("the single file can run a search and switch protocols", { tag: "@full" }, 
   const { page, problems } = await openFile(browser, browserName, `#text2=${text}`);
   await expect(server(page, "n1")).toBeVisible();
   await inspect(page, "Rules");
-  const rule = "at least as up to date as its own";
-  await page.getByRole("textbox", { name: "Find a rule" }).fill(rule);
-  await page.getByRole("switch", { name: new RegExp(rule) }).click();
-  await inspect(page, "Rules");
+  await line(page, "up-to-date-log").click();
   await page.getByRole("tabpanel").getByRole("button", { name: "Show what breaks" }).click();
-  await playUntil(page, page.getByRole("button", { name: "Watch it happen" }));
+  await page.getByRole("button", { name: "Search for another run" }).click();
+  await playUntil(page, page.getByRole("navigation", { name: "Breadcrumb" }), "Raft without up-to-date-log");
   await setProtocol(page, "ZAB");
   await playUntil(page, page.getByRole("button", { name: /^n\d (.*, )?leading[,.]/ }));
   expect(problems).toEqual([]);

@@ -1,4 +1,4 @@
-import { inspect, open } from "../support/cluster.js";
+import { inspect, line, open } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 const ask = "\nrun 1s\nsubmit c1 set x=1\nrun 9s\n";
@@ -29,7 +29,7 @@ test("the stall meter rises while a liveness rule is off and resets when it is b
   // The meter also appears in the Rules tab. Safety isn't affected, but the cluster makes no progress.
   await inspect(page, "Rules");
   await expect(progress(page)).toContainText("No progress for");
-  await page.getByRole("switch", { checked: false }).first().click();
+  await line(page, "random-timeout").click();
   await inspect(page, "Invariants");
   await seek(page, 8);
   await expect(progress(page)).toContainText("Nothing is stalled.");

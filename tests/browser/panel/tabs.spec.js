@@ -4,6 +4,7 @@ import {
   key,
   lead,
   leaders,
+  line,
   open,
   openFree,
   openHeld,
@@ -88,22 +89,11 @@ test("an election can be won in manual mode using the list and the main button",
   await expect(leaders(page)).toHaveAccessibleName(/^n2 /);
 });
 
-test("a rule links to the last time it applied", async ({ page }) => {
-  await openTab(page, "Rules");
-  const rule = page.locator("playground-panel .rule:not(.silent)").first();
-  const clockBefore = await clock(page).textContent();
-  await rule.getByRole("button", { name: /^Previous time/ }).click();
-  await expect(clock(page)).not.toHaveText(clockBefore);
-  await expect(rule).toContainText(/ here/);
-});
-
-test("a rule can be found and switched off, which shows on the stage, in the title and URL", {
+test("a rule can be switched off, which shows on the stage, in the title and URL", {
   tag: "@everyday",
 }, async ({ page }) => {
   await openTab(page, "Rules");
-  await page.getByLabel("Find a rule").fill("votes only once per term");
-  await expect(page.locator("playground-rules .rule")).toHaveCount(1);
-  const knob = page.getByRole("switch", { name: /^Rule: A server votes only once/ });
+  const knob = line(page, "one-vote-per-term");
   await knob.focus();
   await page.keyboard.press("Enter");
   await expect(knob).not.toBeChecked();
@@ -116,25 +106,30 @@ test("a rule can be found and switched off, which shows on the stage, in the tit
 
 test("a rule that isn't part of Raft is hidden by default and can be added", async ({ page }) => {
   await openTab(page, "Rules");
-  const knob = page.getByRole("switch", {
-    name: /^Rule: An entry is only committed once every server has it/,
-  });
-  await expect(page.getByLabel("Find a rule")).toBeVisible();
+  const knob = line(page, "all-must-confirm");
+  await expect(knob).toBeAttached();
   await expect(knob).toBeHidden();
-  await page.getByRole("button", { name: /^Non-standard/ }).click();
+  await page.locator("summary", { hasText: "Not in Raft" }).click();
   await knob.click();
   await expect(knob).toBeChecked();
   await expect(page.getByRole("button", { name: "1 rule added" })).toBeVisible();
   await expect(page).toHaveTitle(/a rule is added/);
 });
 
-test("an inactive rule offers the option that it needs, and the feed marks the change", async ({ page }) => {
+test("pressing an inactive line sets the option that it needs, and the feed marks the change", async ({
+  page,
+}) => {
   await openTab(page, "Rules");
-  await page.getByLabel("Find a rule").fill("refuses a pre-vote");
-  const rule = page.locator("playground-rules .rule");
-  await expect(rule).toContainText("inactive");
-  await rule.getByRole("button", { name: "Set pre-vote to on" }).click();
-  await expect(rule.getByRole("switch")).toBeChecked();
+  await page.locator("summary", { hasText: "Stable leaders" }).click();
+  const rule = line(page, "refusal-carries-term");
+  await expect(rule).toContainClass("inactive");
+  await rule.hover();
+  await expect(page.getByRole("tooltip")).toContainText("Needs the option “pre-vote on”.");
+  await rule.click();
+  await expect(rule).not.toContainClass("inactive");
+  await expect(rule).toBeChecked();
+  await page.locator("summary", { hasText: /^\s*Options/ }).click();
+  await expect(page.getByRole("switch", { name: "Option: pre-vote", exact: true })).toBeChecked();
   await inspect(page, "Events");
   const marks = page.getByRole("list", { name: "Switched for the whole run" });
   await expect(marks).toContainText("Option set: pre-vote on");

@@ -1,4 +1,4 @@
-import { bar, inspect, open } from "../support/cluster.js";
+import { bar, inspect, line, open, stepToOffer } from "../support/cluster.js";
 import { playToStop, playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -51,11 +51,13 @@ test("the quiz switches off a random rule and doesn't reveal it before the answe
   const described = await box.locator(".red").innerText(); // read before any of this run has played
 
   await box.getByRole("button", { name: "Watch it break" }).click();
-  const impact = () =>
-    page.evaluate(async () => {
-      const { page, player, presenter } = document.querySelector("consensus-app");
-      await player.seek(["seek", [page.modes.loaded.get("quiz").end]]);
-      return presenter.impact?.harm;
-    });
-  await expect.poll(impact).toBe(described);
+  await settled(page);
+  await expect(line(page, next.key)).not.toBeChecked();
+  await stepToOffer(page, "Restore the line");
+  expect(await page.locator("consensus-app").evaluate(({ player }) => player.frame.harm.harm)).toBe(
+    described,
+  );
+
+  await page.getByRole("button", { name: "Back to the quiz" }).click();
+  await asks();
 });

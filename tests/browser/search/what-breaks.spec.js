@@ -1,63 +1,79 @@
-import { violations } from "../support/axe.js";
 import {
+  accept,
   bar,
   caption,
   goOn,
   halt,
   inspect,
+  line,
   open,
-  playToOffer,
+  openFree,
+  path,
   proceed,
+  stepToOffer,
   violatedInvariants,
 } from "../support/cluster.js";
-import { playToStop, playUntil } from "../support/playback.js";
+import { playToStop, playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
-const pictures = (page) => page.locator("playground-pictures").getByRole("listitem");
 const press = (page, name) => bar(page).getByRole("button", { name, exact: true }).click();
+const ask = (page, name) => page.getByRole("tabpanel").getByRole("button", { name }).click();
+const searchAgain = (page) => page.getByRole("button", { name: "Search for another run" }).click();
 
-/** Switches a rule off and returns to the Rules tab. */
-async function switchOff(page, words) {
-  await open(page);
+/** Strikes out a line in the Rules tab. */
+async function switchOff(page, rule) {
   await inspect(page, "Rules");
-  await page.getByRole("textbox", { name: "Find a rule" }).fill(words);
-  await page.getByRole("switch", { name: new RegExp(words) }).click();
-  await inspect(page, "Rules");
-  await expect(page.getByRole("tabpanel").getByRole("button", { name: "Show what breaks" })).toBeVisible();
+  await line(page, rule).click();
+  await expect(line(page, rule)).not.toBeChecked();
   await halt(page);
 }
 
-const ask = (page, name) => page.getByRole("tabpanel").getByRole("button", { name }).click();
+/** Waits for the story that a search has drafted, and plays it through its failure to its restored ending. */
+async function expectDraftedStory(page, rules) {
+  await playUntil(page, path(page), "Raft without");
+  await stepToOffer(page, rules.length === 1 ? "Restore the line" : "Restore the lines");
+  for (const rule of rules) await expect(line(page, rule)).not.toBeChecked();
+  expect(await violatedInvariants(page)).not.toEqual([]);
 
-test("a counterexample is summarised in pictures, plays, and is safe with the rule on", async ({ page }) => {
-  await switchOff(page, "when the follower acknowledges it");
+  await stepToOffer(page, "Try another line");
+  for (const rule of rules) await expect(line(page, rule)).toBeChecked();
+  expect(await violatedInvariants(page)).toEqual([]);
+}
+
+test("Search for another run ends in a drafted story", async ({ page }) => {
+  await open(page, "#rules/raft/count-after-confirmation");
+  await searchAgain(page);
+  await expectDraftedStory(page, ["count-after-confirmation"]);
+});
+
+test("a search with two rules off ends in a drafted story, which leads back to the user's run", async ({
+  page,
+}) => {
+  const rules = ["one-vote-per-term", "up-to-date-log"];
+  await openFree(page);
+  for (const rule of rules) await switchOff(page, rule);
   await ask(page, "Show what breaks");
-  await playToOffer(page, "Watch it happen");
-  await expect(caption(page)).toContainText(/ was told .* saved\./);
-  await expect(
-    page.getByText(/ moves, shrunk from \d+\. Found in [\d.]+ s, after [\d,]+ runs/),
-  ).toBeVisible();
-  await expect(pictures(page)).toHaveCount(3);
-  expect(await violations(page)).toEqual([]);
+  await expectDraftedStory(page, rules);
 
-  await proceed(page);
-  await playToStop(page);
-  expect(await violatedInvariants(page)).toContain("Leader Completeness");
-  await expect(caption(page), "the stage shows the same run").toContainText(/ was told .* saved\./);
-  await expect(bar(page).getByRole("button", { name: "When was it too late?" })).toBeVisible();
+  await page.getByRole("button", { name: "Back to your run" }).click();
+  await expect(page.getByRole("tabpanel")).toContainText("2 lines changed");
+});
 
-  await press(page, "Show the summary");
-  await press(page, "Replay with the rule");
-  await playToStop(page);
-  await expect(caption(page)).toContainText("every guarantee is kept");
-  await press(page, "Show the summary");
-  await press(page, "Back");
-  await expect(pictures(page)).toHaveCount(0);
-  await expect(caption(page), "back in the story").toContainText("Make them lose it.");
+test("What breaks? in the first story opens the story of the rule that is off", async ({ page }) => {
+  await open(page);
+  await switchOff(page, "commit-own-term-only");
+  await page.getByRole("button", { name: "Leave the sandbox" }).click();
+  for (const label of ["Let time run", "What breaks\\?"]) await accept(page, label);
+  await expect(page).toHaveURL(/#rules\/raft\/commit-own-term-only$/);
+
+  await page.getByRole("button", { name: "Back to your run" }).click();
+  await settled(page);
+  await expect(page.getByTitle(/^Off: /)).toBeVisible();
 });
 
 test("a user can violate an invariant and compare move counts with the computer", async ({ page }) => {
-  await switchOff(page, "votes only once per term");
+  await open(page);
+  await switchOff(page, "one-vote-per-term");
   await ask(page, "Break it yourself");
   await expect(caption(page)).toContainText("Make the cluster break a guarantee.");
   const lines = [
@@ -96,8 +112,8 @@ test("without workers, the search runs on the main thread and can be cancelled",
     };
   });
   // This search runs for a long time without a result.
-  await switchOff(page, "acknowledgements from an older term");
-  await ask(page, "Show what breaks");
+  await open(page, "#rules/raft/confirmations-of-this-term-only");
+  await searchAgain(page);
   await expect(caption(page)).toContainText(
     /[1-9][\d,]* of 20,000 runs tried · [1-9].*Web workers aren't available here/,
   );

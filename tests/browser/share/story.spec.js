@@ -5,7 +5,7 @@ import path from "node:path";
 import { unzipSync } from "fflate";
 import { foreignSite } from "../figures/third-party-site.js";
 import { violations } from "../support/axe.js";
-import { open, share } from "../support/cluster.js";
+import { line, open, share } from "../support/cluster.js";
 import { playToStop, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
@@ -169,7 +169,7 @@ test("acting on a shared story keeps its captions, and a replay asks before it d
   await dialog.getByRole("button", { name: "Close" }).click();
 
   await page.getByRole("tab", { name: "Rules" }).click();
-  const rule = page.locator("playground-panel").getByRole("switch").first();
+  const rule = line(page, "term-survives-crash");
   for (const [choice, isOn] of [
     ["Cancel", true],
     ["Replay", false],

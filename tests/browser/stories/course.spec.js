@@ -1,8 +1,7 @@
 // Tests the course page, which tracks the user's progress and doesn't load the engine.
 
 import { violations, violationsInAnyLight } from "../support/axe.js";
-import { bar, clock, goOn, open, proceed, step } from "../support/cluster.js";
-import { playUntil } from "../support/playback.js";
+import { bar, clock, goOn, line, open, proceed, step } from "../support/cluster.js";
 import { expect, test } from "../support/playground.js";
 
 const FIGURE_8 = "a-majority-is-not-enough-for-an-entry-of-an-older-term";
@@ -85,7 +84,8 @@ test("an empty search suggests topics, and a rule's result shows what breaks wit
   await expect(page.getByRole("status")).toHaveText(/^\d+ results? for/);
   await page.getByRole("searchbox").fill("one-vote-per-term");
   await page.getByRole("link", { name: /one-vote-per-term/ }).click();
-  await playUntil(page, bar(page), "votes only once per term");
+  await expect(line(page, "one-vote-per-term")).not.toBeChecked();
+  await expect(bar(page)).toContainText("without the line");
 });
 
 test("progress from a newer version gets an error and stays as it is", async ({ page }) => {

@@ -1,7 +1,17 @@
 // Tests what a first-time visitor sees: at first, little more than three servers and one button.
 
-import { accept, bar, caption, choose, goOn, playToOffer, server } from "../support/cluster.js";
-import { playFor, playUntil, playUntilLasting } from "../support/playback.js";
+import {
+  accept,
+  bar,
+  caption,
+  choose,
+  goOn,
+  playToOffer,
+  proceed,
+  server,
+  stepToOffer,
+} from "../support/cluster.js";
+import { playFor, playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 test.use({ isFirstVisit: true });
@@ -45,15 +55,17 @@ test("the main button leads from the first story through the six rules to Build 
   for (const name of ["Crash n1", "Next", "Switch the rule off", "Drop another rule", "Vote twice"])
     await accept(page, name);
   const rules = new Set();
-  for (const name of [...Array(4).fill("Try the next one"), "Build Raft"]) {
-    const rule = bar(page).getByRole("status").filter({ hasText: "The rule:" });
-    const isNew = async () => (await rule.allTextContents()).some((text) => !rules.has(text));
-    await playUntilLasting(page, isNew);
-    rules.add(await rule.textContent());
-    await accept(page, name);
+  for (const name of [...Array(4).fill("Try another line"), "Build Raft"]) {
+    await settled(page);
+    const steps = page.getByLabel("Story step");
+    await steps.selectOption({ index: (await steps.locator("option").count()) - 1 });
+    await playToOffer(page, name);
+    const [rule] = /The rule: .*/.exec(await caption(page).innerText());
+    rules.add(rule);
+    await proceed(page);
   }
+  expect(rules.size).toBe(5);
   await playUntil(page, bar(page), "Round 1 of");
-  await expect(page.locator("playground-pictures")).toHaveCount(0);
 });
 
 test("acting outside the story reveals all controls", async ({ page }) => {

@@ -56,10 +56,19 @@ test("the static pages and the live page have the same header at every width", a
 
 test("a lesson's header fits on either side of its breakpoints", async ({ page }) => {
   await open(page, "#a-majority-is-not-enough-for-an-entry-of-an-older-term");
-  for (const width of [1300, 1200, 1024, 960, 959, 600]) {
+  for (const width of [1340, 1300, 1200, 1100, 1024, 960, 959, 600]) {
     await page.setViewportSize({ width, height: 800 });
     await expect(page.getByRole("button", { name: "Share" }), `${width}`).toBeInViewport({ ratio: 1 });
     expect((await path(page).boundingBox()).width, `${width}`).toBeGreaterThan(120);
+  }
+});
+
+test("the sandbox's header fits on either side of its breakpoints", async ({ page }) => {
+  await open(page, "?sandbox#rules/multi-paxos/promise-higher-only");
+  for (const width of [1400, 1340, 1339, 1240, 1239, 1200, 1100, 1099, 960, 959]) {
+    await page.setViewportSize({ width, height: 800 });
+    await settled(page);
+    await expect(page.getByRole("button", { name: "Share" }), `${width}`).toBeInViewport({ ratio: 1 });
   }
 });
 

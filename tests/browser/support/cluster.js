@@ -1,6 +1,6 @@
 // Locators and actions shared by the browser tests. Most find controls by the names that users see.
 
-import { playUntilLasting, settled } from "./playback.js";
+import { playToStop, playUntilLasting, settled } from "./playback.js";
 import { expect } from "./playground.js";
 
 /**
@@ -45,6 +45,8 @@ export const servers = (page) => page.getByRole("button", { name: /^n\d+ / });
 export const leaders = (page) => page.getByRole("button", { name: /^n\d+ (stale |.*, )?leader[,.]/ });
 export const client = (page, status) =>
   page.getByRole("button", { name: new RegExp(`^client (c1 )?.*${status}`) });
+/** A rule's line on the sheet. */
+export const line = (page, rule) => page.locator(`playground-sheet [data-rule="${rule}"]`);
 export const item = (page, name) =>
   page
     .getByRole("menuitem", { name })
@@ -72,6 +74,16 @@ export async function proceed(scope) {
 export async function accept(scope, label) {
   await playToOffer(scope, label);
   await goOn(scope).click();
+}
+
+/** Steps through a story until its button shows a label. */
+export async function stepToOffer(scope, label) {
+  await playToStop(scope);
+  while ((await goOn(scope).innerText()).trim() !== label) {
+    await expect(goOn(scope), `the way to “${label}”`).toHaveText(/^\s*(Next|Restore the lines?)\s*$/);
+    await proceed(scope);
+    await playToStop(scope);
+  }
 }
 
 /** Opens the page paused at the start of the run. */

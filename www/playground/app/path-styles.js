@@ -51,7 +51,7 @@ const liveHeader = css`
     font-size: var(--s1);
   }
   /* The sandbox's controls leave no room for the run's name. */
-  @media (960px <= width < 1340px) {
+  @media (960px <= width < 1400px) {
     header.site:has(.setup) .path {
       display: none;
     }
