@@ -1,16 +1,6 @@
 // Tests what a first-time visitor sees: at first, little more than three servers and one button.
 
-import {
-  accept,
-  bar,
-  caption,
-  choose,
-  goOn,
-  playToOffer,
-  proceed,
-  server,
-  stepToOffer,
-} from "../support/cluster.js";
+import { accept, bar, caption, choose, goOn, playToOffer, proceed, server } from "../support/cluster.js";
 import { playFor, playUntil, settled } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 

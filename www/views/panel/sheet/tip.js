@@ -21,7 +21,7 @@ export function renderTip(rule) {
 
 /**
  * Shows the tooltip to the left of a line, where it doesn't cover the lines that the pointer moves on to. In a narrow
- * window it goes above the line.
+ * window it goes above the line, and lets the pointer through to the lines that it covers.
  * @param {HTMLElement} tip
  * @param {Element} line
  */
@@ -32,6 +32,7 @@ export function showTip(tip, line) {
   const { left, top } = line.getBoundingClientRect();
   const fitsBeside = left >= WIDTH + GAP;
   const y = fitsBeside ? top : top - tip.offsetHeight;
+  tip.style.pointerEvents = fitsBeside ? "" : "none";
   tip.style.left = `${fitsBeside ? left - WIDTH : GAP}px`;
   tip.style.top = `${Math.max(GAP, Math.min(y, innerHeight - tip.offsetHeight - GAP))}px`;
 }
