@@ -4,7 +4,7 @@
 import { html, nothing } from "../../ui/element.js";
 import { capital } from "../../ui/format.js";
 import { changedRules } from "../../views/player/captions.js";
-import { renderStruckLines, struckState } from "../../views/player/story/struck.js";
+import { isBeforeFailure, renderStruckLines, struckState } from "../../views/player/story/struck.js";
 import { hasPicture } from "./attributes.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
@@ -22,7 +22,8 @@ export function figureMarks(figure, parts, content) {
 
   // The user switched the rule off, and the story bar reports the consequences.
   const { isWithoutRule } = figure.player;
-  const [broken] = isWithoutRule || content?.tone === "failure" ? [] : frame.checks.broken;
+  const leavesOut = isWithoutRule || content?.tone === "failure" || isBeforeFailure(info, frame);
+  const [broken] = leavesOut ? [] : frame.checks.broken;
   const struck = struckState(info, frame);
   const rules = struck || (isWithoutRule && frame.storyWaits) ? [] : changedRules(frame);
 
