@@ -13,7 +13,7 @@ import {
   stepToOffer,
   violatedInvariants,
 } from "../support/cluster.js";
-import { playToStop, playUntil, settled } from "../support/playback.js";
+import { playToStop, playUntil } from "../support/playback.js";
 import { expect, test } from "../support/playground.js";
 
 const press = (page, name) => bar(page).getByRole("button", { name, exact: true }).click();
@@ -61,14 +61,16 @@ test("a search with two rules off ends in a drafted story, which leads back to t
 
 test("What breaks? in the first story opens the story of the rule that is off", async ({ page }) => {
   await open(page);
-  await switchOff(page, "commit-own-term-only");
+  await accept(page, "Crash n1");
+  await playToStop(page);
+  await inspect(page, "Rules");
+  await line(page, "votes-are-a-set").click();
   await page.getByRole("button", { name: "Leave the sandbox" }).click();
-  for (const label of ["Let time run", "What breaks\\?"]) await accept(page, label);
-  await expect(page).toHaveURL(/#rules\/raft\/commit-own-term-only$/);
+  await accept(page, /^What breaks\?$/);
+  await expect(page).toHaveURL(/#rules\/raft\/votes-are-a-set$/);
 
   await page.getByRole("button", { name: "Back to your run" }).click();
-  await settled(page);
-  await expect(page.getByTitle(/^Off: /)).toBeVisible();
+  await expect(page.getByRole("button", { name: "1 rule off" })).toBeVisible();
 });
 
 test("a user can violate an invariant and compare move counts with the computer", async ({ page }) => {

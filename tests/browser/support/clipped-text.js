@@ -48,7 +48,10 @@ function findClippedTexts() {
     range.selectNode(text);
     const box = range.getBoundingClientRect();
     const ancestors = ancestorsOf(text);
-    const isHidden = (element) => element.matches(".sr") || getComputedStyle(element).visibility === "hidden";
+    // The content of a folded box has a size although it isn't shown.
+    const isHidden = (element) =>
+      element.matches(".sr, details:not([open]) > :not(summary)") ||
+      getComputedStyle(element).visibility === "hidden";
     if (box.width === 0 || ancestors.some(isHidden)) return false;
 
     const clips = (element) =>
