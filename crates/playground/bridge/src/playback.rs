@@ -53,7 +53,13 @@ macro_rules! bind_playback {
                 self.run.seek_time($crate::views::micros(at));
             }
 
-            pub fn window(&mut self, from: f64, to: f64, pixels: u32, scale: &str) -> Fallible<JsValue> {
+            pub fn window(
+                &mut self,
+                from: f64,
+                to: f64,
+                pixels: u32,
+                scale: &str,
+            ) -> Fallible<js_sys::Object> {
                 let scale = $crate::views::scale_of(scale)?;
                 let start = $crate::views::micros(from);
                 let end = $crate::views::micros(to);

@@ -176,8 +176,9 @@ macro_rules! bind_run {
                 }
             }
 
-            pub fn partition(&mut self, groups: Vec<JsValue>) -> Fallible<()> {
-                let groups: Vec<String> = groups.iter().map(|group| $crate::join(group, " ")).collect();
+            pub fn partition(&mut self, groups: &js_sys::Array) -> Fallible<()> {
+                let groups: Vec<String> =
+                    groups.iter().map(|group| String::from(js_sys::Array::from(&group).join(" "))).collect();
                 self.act(&format!("partition {}", groups.join(" | ")))
             }
 

@@ -1,7 +1,7 @@
 //! Converts a run's times, frames and timelines to and from their JavaScript forms.
 
-use crate::js::{parse_json, set};
 use crate::{Fallible, fault, to_js};
+use js_sys::{Array, Float64Array, JSON, Object, Reflect};
 use playground::frame::Frame;
 use playground::{PastActionView, Playback, Remark, Scale, Time, Timeline, Verified};
 use serde::Serialize;
@@ -21,9 +21,9 @@ pub fn micros(value: f64) -> Time {
     Time(if value.is_nan() { 0 } else { value.clamp(0.0, MAX_SAFE_INTEGER) as u64 })
 }
 
-/// Converts a frame to a plain JavaScript object.
+/// Converts a frame via JSON, because parsing hundreds of small objects is faster than creating them one by one.
 pub fn frame_to_js(frame: &Frame) -> Fallible<JsValue> {
-    Ok(parse_json(&frame.to_json().map_err(fault)?))
+    JSON::parse(&frame.to_json().map_err(fault)?)
 }
 
 /// Converts an integer to a JavaScript number, which is exact up to 2^53.
@@ -51,17 +51,18 @@ fn action(run: &(impl Playback + ?Sized), action: &PastActionView) -> Fallible<J
     let row = to_js(action)?;
     let groups = run.partition_after(action.position);
     if !groups.is_empty() {
-        set(&row, "groups", to_js(&groups)?);
+        Reflect::set(&row, &"groups".into(), &to_js(&groups)?)?;
     }
     Ok(row)
 }
 
 /// Converts a run's timeline to an object of typed arrays.
-pub fn rows(run: &(impl Playback + ?Sized), from: f64, to: f64, timeline: &Timeline) -> Fallible<JsValue> {
-    let object = parse_json("{}");
-    set(&object, "from", from.into());
-    set(&object, "to", to.into());
-    set(&object, "known", number(timeline.known).into());
+pub fn rows(run: &(impl Playback + ?Sized), from: f64, to: f64, timeline: &Timeline) -> Fallible<Object> {
+    let object = Object::new();
+    let put = |key: &str, value: &JsValue| Reflect::set(&object, &key.into(), value).map(|_| ());
+    put("from", &from.into())?;
+    put("to", &to.into())?;
+    put("known", &number(timeline.known).into())?;
 
     let columns = [
         ("lanes", &timeline.window.lanes),
@@ -72,22 +73,23 @@ pub fn rows(run: &(impl Playback + ?Sized), from: f64, to: f64, timeline: &Timel
     ];
     for (key, column) in columns {
         let numbers: Vec<f64> = column.iter().map(|value| number(*value)).collect();
-        set(&object, key, numbers.into());
+        put(key, &Float64Array::from(numbers.as_slice()))?;
     }
 
-    let mut ops = Vec::new();
+    let ops = Array::new();
     for bar in &timeline.ops {
         let row = to_js(&bar.op)?;
+        let set = |key: &str, value: &JsValue| Reflect::set(&row, &key.into(), value).map(|_| ());
         let (start, end) = bar.stretch;
-        set(&row, "client", f64::from(bar.client).into());
-        set(&row, "from", number(start).into());
-        set(&row, "to", end.map_or(JsValue::NULL, |at| number(at).into()));
-        ops.push(row);
+        set("client", &f64::from(bar.client).into())?;
+        set("from", &number(start).into())?;
+        set("to", &end.map_or(JsValue::NULL, |at| number(at).into()))?;
+        ops.push(&row);
     }
-    set(&object, "ops", ops.into());
+    put("ops", &ops)?;
 
-    let actions: Fallible<Vec<JsValue>> = timeline.actions.iter().map(|one| action(run, one)).collect();
-    set(&object, "actions", actions?.into());
+    let actions: Fallible<Array> = timeline.actions.iter().map(|one| action(run, one)).collect();
+    put("actions", &actions?.into())?;
     Ok(object)
 }
 

@@ -2,6 +2,7 @@
 
 use bridge::views::{frame_to_js, micros, rows};
 use bridge::{Fallible, fault, to_js};
+use js_sys::Object;
 use playground::{FrameLimits, Scale, Time, lay_beside};
 use protocols::PROTOCOLS;
 use wasm_bindgen::prelude::*;
@@ -33,7 +34,7 @@ impl Beside {
         to_js(&playground::info(self.session.run(side as usize).map_err(fault)?, None))
     }
 
-    pub fn window(&mut self, side: u32, from: f64, to: f64, pixels: u32) -> Fallible<JsValue> {
+    pub fn window(&mut self, side: u32, from: f64, to: f64, pixels: u32) -> Fallible<Object> {
         let run = self.session.run(side as usize).map_err(fault)?;
         let timeline = run.window(micros(from).0, micros(to).0, pixels.min(20_000), Scale::Time);
         rows(&*run, from, to, &timeline)
