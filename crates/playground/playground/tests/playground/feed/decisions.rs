@@ -237,10 +237,10 @@ fn the_hint_for_an_untouched_cluster_is_not_part_of_the_headline() {
 
 #[test]
 fn why_answers_each_caption_of_a_rule_card() {
-    let mut run = open(include_str!("../../../../../../www/playground/modes/drop/elect-anyone.scenario"));
+    let mut run = open(include_str!("../../../../../../www/content/rules/raft/up-to-date-log.scenario"));
     run.ahead_to_script_end();
     let story = playground::info(run.as_ref(), None).story;
-    let answers = [0, 1].map(|step| {
+    let answers = [0, 6].map(|step| {
         run.seek_line(story[step].line);
         run.why("caption").expect("a caption").steps.remove(0).text
     });
