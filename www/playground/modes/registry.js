@@ -11,7 +11,7 @@ export const MODES = {
     load: async () => (await track(import("./rules/mode.js"))).RulesMode,
     section: "rules",
     link: /^rules(\/[a-z-]+){0,2}(\/\d+)?$/,
-    suits: ({ struck }) => struck !== undefined,
+    suits: ({ struck }) => Boolean(struck?.lines.length),
   },
   counterexample: {
     load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,

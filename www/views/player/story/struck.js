@@ -45,7 +45,7 @@ export function withVariables(text) {
  * @param {Frame} frame
  */
 export function struckState(info, frame) {
-  if (!info.struck || !frame.onStory) return null;
+  if (!info.struck?.lines.length || !frame.onStory) return null;
 
   const { lines, isAdded } = info.struck;
   const isOn = isRestored(info, frame) !== Boolean(isAdded);
