@@ -131,13 +131,15 @@ export const sheetStyles = css`
       background: var(--press);
     }
     button.line:not(.extra, [aria-current]):hover .words {
-      text-decoration: line-through 1px var(--edge);
+      text-decoration-line: line-through;
+      text-decoration-color: var(--edge);
     }
   }
 
   button.line[aria-checked="false"]:not(.extra) .words {
     color: var(--red);
-    text-decoration: line-through 1px;
+    text-decoration-line: line-through;
+    text-decoration-color: currentColor;
   }
   button.line[data-verdict]:enabled {
     background: var(--votes);
