@@ -190,7 +190,7 @@ fn acting_in_either_half_starts_a_run_without_an_ending_and_keeps_the_story() {
 #[test]
 fn verify_reports_mistakes_in_an_ending_on_their_own_lines() {
     let start = "consensus 1\nprotocol raft\nwithout send-heartbeats\nrun 1s\ncaption \"One.\"\n";
-    let invitation = "invite \"Restore\" restore\n";
+    let invitation = "invite \"Restore\" replay\n";
 
     for (rest, line, said) in [
         ("replay\n".to_owned(), 6, "outside a restored ending"),

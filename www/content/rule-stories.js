@@ -25,8 +25,8 @@ export function openingRun(protocol) {
  * Returns a story for a rule that has no recording. It replays the opening run, which may never need the rule, so its
  * captions only say what the switch does.
  * @param {string} protocol
- * @param {Pick<import("../engine/types").RuleView, "key" | "kind" | "whenOff" | "inactiveWithout">} rule the rule as
- *   the opening run has it
+ * @param {{ key: string, kind: string, whenOff: string, inactiveWithout: { option: string, value: string } | null }} rule
+ *   the rule as the opening run has it
  */
 export function replayedStory(protocol, { key, kind, whenOff, inactiveWithout: setting }) {
   const lines = openingRun(protocol)
@@ -43,7 +43,7 @@ export function replayedStory(protocol, { key, kind, whenOff, inactiveWithout: s
     "stop",
     ...lines.slice(start),
     `caption "This is how the run ends ${changed} the line."`,
-    `invite "${kind === "extra" ? "Remove" : "Restore"} the line" restore`,
+    `invite "${kind === "extra" ? "Remove" : "Restore"} the line" replay`,
     "replay",
     `caption "This is how it ends ${usual} the line."`,
     "stop",

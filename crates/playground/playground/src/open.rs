@@ -90,6 +90,16 @@ impl Protocols {
     /// # Errors
     /// Fails if the protocol is unknown.
     pub fn open(&self, scenario: Scenario) -> Result<Opened, Error> {
+        self.open_checked(scenario, |_| None)
+    }
+
+    /// Opens a scenario, and lets `warning` inspect its run before the cursor moves to where it opens. That may be in a
+    /// restored ending, which is another run.
+    fn open_checked(
+        &self,
+        scenario: Scenario,
+        warning: impl FnOnce(&mut Session) -> Option<String>,
+    ) -> Result<Opened, Error> {
         let moment = scenario.open_at;
         let passed = scenario.passed;
 
@@ -97,6 +107,7 @@ impl Protocols {
         let mut session = Session::new(cluster, scenario);
         session.split_off_ending();
         restore_puzzle(&mut session);
+        let differs = warning(&mut session);
         let mut run: Box<dyn Run> = Box::new(session);
 
         let open_at = moment.map(|moment| {
@@ -106,7 +117,7 @@ impl Protocols {
             OpenAt { position: run.position(), at: run.at().0 }
         });
 
-        Ok(Opened { run, open_at, differs: None, places: Vec::new() })
+        Ok(Opened { run, open_at, differs, places: Vec::new() })
     }
 
     /// Opens a scenario from text.
@@ -137,14 +148,9 @@ impl Protocols {
     pub fn open_link(&self, fragment: &str) -> Result<Opened, Error> {
         match link::from_fragment(fragment, self).map_err(|error| error.to_string())? {
             Fragment::Text(scenario) => self.open(scenario),
-            Fragment::Link(decoded) => {
-                let mut opened = self.open(decoded.scenario)?;
-                let end = opened.run.ahead_to_script_end();
-                if link::short(opened.run.fingerprint(end)) != decoded.fingerprint {
-                    opened.differs = Some(DIFFERS.to_owned());
-                }
-                Ok(opened)
-            }
+            Fragment::Link(decoded) => self.open_checked(decoded.scenario, |session| {
+                (link::short(session.link_fingerprint()) != decoded.fingerprint).then(|| DIFFERS.to_owned())
+            }),
         }
     }
 

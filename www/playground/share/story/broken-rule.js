@@ -20,7 +20,7 @@ const BATCH = 32;
 const SET_UP = ["elected", "recovered"];
 
 /** @param {number} lines how many lines are struck out */
-const invitation = (lines) => `invite "Restore the ${lines === 1 ? "line" : "lines"}" restore\n`;
+const invitation = (lines) => `invite "Restore the ${lines === 1 ? "line" : "lines"}" replay\n`;
 
 /**
  * @param {Scratch} engine

@@ -16,7 +16,7 @@
 const STORY_LINE =
   /^\s*(caption|stop|ask|answer|goal|look|leave|expect|open at|invite "(\\.|[^"\\])*" (back|without))\b.*\n/gm;
 /** Matches a restored ending, which is another run. */
-const RESTORED_ENDING = /^invite "(\\.|[^"\\])*" restore\n[\s\S]*/m;
+const RESTORED_ENDING = /^invite "(\\.|[^"\\])*" replay\n[\s\S]*/m;
 /** Matches the start of an invitation, up to its action. */
 const INVITATION = /^invite "(\\.|[^"\\])*" /gm;
 /** Matches a caption together with the `look` lines next to it. */

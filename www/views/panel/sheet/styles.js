@@ -209,7 +209,6 @@ export const sheetStyles = css`
     flex-wrap: wrap;
     padding: 6px 0;
     background: var(--ground);
-    font-size: 13px;
   }
   .index button {
     min-height: 24px;

@@ -415,7 +415,8 @@ const splitStyles = css`
   }
   :host([split][steady]) .said .text b {
     margin-bottom: 3px;
-    font-size: clamp(18px, 2.6cqh, 24px);
+    --s3: clamp(18px, 2.6cqh, 24px);
+    font-size: var(--s3);
     line-height: 1.28;
   }
   :host([split][steady]) .acts {

@@ -21,10 +21,7 @@ impl Ending {
                 return Err(("a story can only restore its rules once".into(), ""));
             }
             (Line::Replay(_), None) => {
-                return Err((
-                    "`replay` outside a restored ending".into(),
-                    "`invite \"…\" restore` before it",
-                ));
+                return Err(("`replay` outside a restored ending".into(), "`invite \"…\" replay` before it"));
             }
             (Line::Replay(None), Some(_)) => self.replayed = Some(self.steps),
             (Line::Replay(Some(step)), Some(replayed)) => {

@@ -272,15 +272,15 @@ impl Parser<'_> {
         self.cursor.offer(ACTIONS.into_iter().chain([
             ("back", "rewinds to the last turning point"),
             ("without", "replays the same schedule without a rule"),
-            ("restore", "starts again with every rule at its default"),
+            ("replay", "starts again with every rule at its default"),
         ]));
         Ok(match self.cursor.word() {
             Some("back") => Invitation::Back,
-            Some("restore") => Invitation::Restore,
+            Some("replay") => Invitation::Restore,
             Some("without") => Invitation::Without(self.rule(false)?),
             Some(word) => Invitation::Act(self.action(word)?.ok_or_else(|| self.no_action(word, at))?),
             None => {
-                return Err(self.cursor.unexpected("an action, `back`, `restore`, or `without` and a rule"));
+                return Err(self.cursor.unexpected("an action, `back`, `replay`, or `without` and a rule"));
             }
         })
     }

@@ -327,7 +327,7 @@ impl<'a> Printer<'a> {
         match what {
             Invitation::Act(action) => self.action(action),
             Invitation::Back => self.push("back"),
-            Invitation::Restore => self.push("restore"),
+            Invitation::Restore => self.push("replay"),
             Invitation::Without(rule) => self.without(*rule),
         }
     }

@@ -236,11 +236,17 @@ fn the_hint_for_an_untouched_cluster_is_not_part_of_the_headline() {
 }
 
 #[test]
-fn why_answers_each_caption_of_a_rule_card() {
-    let mut run = open(include_str!("../../../../../../www/content/rules/raft/up-to-date-log.scenario"));
+fn why_answers_a_caption_that_comes_before_its_events() {
+    let mut run = open(
+        "consensus 1\nprotocol raft\nseed 10\noption no-op off\nwithout up-to-date-log\n\
+         until leader == n1 within 2s\nrun 10ms\n\
+         caption \"n3 never gets its copy.\"\nsubmit c1 -> n1 set x=1\nuntil n1.last == 1 within 1s\n\
+         drop AppendEntries n1->n3\nuntil c1.last == ok within 1s\n\
+         caption \"n1 crashes.\"\ncrash n1\nuntil n3.role == Leader within 3s\n",
+    );
     run.ahead_to_script_end();
     let story = playground::info(run.as_ref(), None).story;
-    let answers = [0, 6].map(|step| {
+    let answers = [0, 1].map(|step| {
         run.seek_line(story[step].line);
         run.why("caption").expect("a caption").steps.remove(0).text
     });
