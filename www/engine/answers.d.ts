@@ -15,6 +15,13 @@ export type Answer = {
   /** The rules that this answer overlooks. If there are any, the engine can build a what-if scenario without them, in which the answer is correct. */ without: Array<string>,
 };
 
+/** A rule that a server applied in an event. */
+export type AppliedRule = {
+  /** The rule's key. */ key: string,
+  /** The server that applied it. */ server: string,
+  /** The last result on that server. */ verdict: Sentence["verdict"],
+};
+
 /** The user's attempt at a goal. */
 export type Attempt = {
   /** The goal's line in the script. */ line: number,
@@ -373,12 +380,12 @@ export type Harm = {
 
 /** The most important fact about a moment. */
 export type Headline = {
-  dormant: Array<string>,
   /** What the title is about. */ kind: HeadlineKind,
   /** One short sentence. */ title: string,
   /** The title, with the entries that it names. */ titleParts: Array<SentencePart>,
   /** The details, including any change of leader, discarded entry or retry since the last action. */ body: Array<SentencePart>,
   /** What to try first in an untouched cluster, or empty. An interactive view can show it in place of the body. */ hint: string,
+  /** The keys of the switched rules that haven't made a difference yet. */ dormant: Array<string>,
 };
 
 /** The subject of a headline, from the most important to the least. */
@@ -444,7 +451,6 @@ export type HistoryView = {
 
 /** Information that doesn't change during a run. */
 export type Info = {
-  struck?: StruckView,
   /** The scenario's title. */ title: string,
   /** Another run to compare with this one. */ rival: RivalView | null,
   /** A note for a run that starts from preset disks; otherwise empty. */ synthetic: string,
@@ -462,6 +468,7 @@ export type Info = {
   /** True if the script never advances the clock (manual mode). */ byHand: boolean,
   /** The position at which the link opens. */ openAt: OpenAt | null,
   /** The steps of the story. */ story: Array<StoryStep>,
+  /** Present if the story ends by restoring the rules that it switches. */ struck?: StruckView,
   /** The engine's version information. */ engine: EngineInfo,
 };
 
@@ -825,7 +832,7 @@ export type PastActionView = {
 /** A point where the scenario waits for the user. */
 export type Pause = {
   /** The kind of pause. */ kind: "stop" | "ask" | "goal" | "invite",
-  /** What an invitation offers: an action, a step back in time, or a replay without a rule. Empty for other pauses. */ does: "" | "act" | "back" | "without" | "restore",
+  /** What an invitation offers: an action, a step back in time, a replay without a rule, or the story's restored ending. Empty for other pauses. */ does: "" | "act" | "back" | "without" | "restore",
   /** The text shown to the user. */ text: string,
   /** The possible answers. */ answers: Array<Answer>,
   /** The line of the script that is waiting. */ line: number,
@@ -999,6 +1006,29 @@ export type Shared = {
   /** The scenario as text. */ text: string,
 };
 
+/** The lines about one role, message or extension. */
+export type SheetBoxView = {
+  /** The heading. */ title: string,
+  /** A few words after the heading, or an empty string. */ note: string,
+  /** The lines, in order. */ lines: Array<SheetLineView>,
+};
+
+/** A line of a sheet. */
+export type SheetLineView = {
+  /** The words, with the paper's variables between backticks. */ text: string,
+  /** The key of the line's rule, unless the line can't be switched off. */ rule: string | null,
+  /** The number or letter of the paper's step that begins here, or an empty string. */ number: string,
+  /** The words of the line that this one qualifies, or an empty string. */ qualifies: string,
+  /** True if a newcomer can follow the story of this line's rule. */ isGoodStart: boolean,
+};
+
+/** A protocol on one sheet. Every rule has exactly one line. */
+export type SheetView = {
+  /** Where the arrangement comes from, as a citation. */ source: string,
+  /** The boxes of the basic algorithm, in columns. */ columns: Array<Array<SheetBoxView>>,
+  /** The boxes of extensions. */ folded: Array<SheetBoxView>,
+};
+
 /** The moment at which something began, such as the first test of an invariant. */
 export type SinceView = {
   /** The position of that moment. */ position: number,
@@ -1040,6 +1070,13 @@ export type StoryStep = {
   /** The step's line in the script. */ line: number,
   /** The kind of step. */ kind: "caption" | "stop" | "ask" | "goal" | "invite",
   /** The text shown to the user. */ text: string,
+};
+
+/** The lines of the protocol's sheet that a story strikes out, and where it restores them. */
+export type StruckView = {
+  /** The lines, in the sheet's order. */ lines: Array<SheetLineView>,
+  /** True if they aren't part of the protocol, so that the story adds them and its ending removes them. */ isAdded: boolean,
+  /** The script line of the invitation. The steps after it are the restored ending. */ restoresAt: number,
 };
 
 /** A cluster that could make progress but hasn't for a long time. */
@@ -1155,9 +1192,3 @@ export type WordView = {
   /** The concept. */ idea: string,
   /** The names, in protocol order; empty where a protocol has none. */ words: Array<string>,
 };
-
-export type StruckView = { lines: Array<SheetLineView>, isAdded: boolean, restoresAt: number };
-export type SheetLineView = { text: string, rule: string | null, number: string, qualifies: string, isGoodStart: boolean };
-export type SheetBoxView = { title: string, note: string, lines: Array<SheetLineView> };
-export type SheetView = { source: string, columns: Array<Array<SheetBoxView>>, folded: Array<SheetBoxView> };
-export type AppliedRule = { key: string, server: string, verdict: Sentence["verdict"] };
