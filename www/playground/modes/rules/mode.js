@@ -2,6 +2,7 @@
 // plays that rule's story. Which line is struck is read from the run itself, so a shared story opens here too.
 
 import "../../../views/panel/sheet/sheet.js";
+import "../../app/lesson-views.js"; // loaded now, so that the first story opens as quickly as the others
 import { noteCard, RULE_CARDS } from "../../../content/main-path.js";
 import { FIRST, PROTOCOLS } from "../../../content/protocols.js";
 import { openingRun, recordedStory, replayedStory } from "../../../content/rule-stories.js";
