@@ -1,11 +1,11 @@
 //! Checks that every crate starts with docs that explain its purpose, its main idea and what it leaves out.
 
-use crate::crates::{folders, manifests, protocols};
+use crate::crates::{FOLDERS, manifests, protocols};
 use crate::sources::{none, pattern, read};
 
 /// Returns the path of a crate's root file and its leading `//!` lines.
 fn crate_docs(name: &str) -> (String, Vec<String>) {
-    let folder = &folders()[name];
+    let folder = &FOLDERS[name];
     let candidates = ["lib.rs", "main.rs"].map(|file| format!("{folder}/src/{file}"));
     let found = candidates.into_iter().find_map(|path| read(&path).map(|text| (path, text)));
     let (path, text) = found.unwrap_or_else(|| panic!("{folder} has neither lib.rs nor main.rs"));

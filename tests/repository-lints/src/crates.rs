@@ -1,25 +1,33 @@
 //! Discovers and classifies the crates from their folders, so that the lints cover new crates automatically.
 
 use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
-use crate::sources::{is_source_of, paths, pattern, read, sources};
+use crate::sources::{is_in, paths, pattern, read, sources};
 
-/// Returns each crate's folder, by crate name.
-pub(crate) fn folders() -> BTreeMap<String, String> {
+/// Each crate's folder, by the name in its manifest.
+pub(crate) static FOLDERS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
     let folder = |path: String| {
         let folder = path.strip_suffix("/Cargo.toml").filter(|folder| folder.starts_with("crates/"))?;
-        Some((folder.rsplit('/').next()?.to_owned(), folder.to_owned()))
+        Some((manifest(folder)["package"]["name"].as_str()?.to_owned(), folder.to_owned()))
     };
     paths().into_iter().filter_map(folder).collect()
+});
+
+/// Returns true for Rust files under the named crate's `src/`, excluding test files.
+pub(crate) fn is_source_of(path: &str, name: &str) -> bool {
+    let is_test = path.ends_with("/tests.rs") || path.ends_with("_tests.rs") || path.contains("/tests/");
+    is_in(path, &format!("{}/src/", FOLDERS[name]), &[".rs"]) && !is_test
+}
+
+fn manifest(folder: &str) -> toml::Table {
+    let text = read(&format!("{folder}/Cargo.toml")).expect("a crate has a manifest");
+    text.parse().expect("a manifest is TOML")
 }
 
 /// Returns each crate's manifest, by crate name.
 pub(crate) fn manifests() -> BTreeMap<String, toml::Table> {
-    let manifest = |(name, folder): (String, String)| {
-        let text = read(&format!("{folder}/Cargo.toml"))?;
-        Some((name, text.parse().expect("a manifest is TOML")))
-    };
-    folders().into_iter().filter_map(manifest).collect()
+    FOLDERS.iter().map(|(name, folder)| (name.clone(), manifest(folder))).collect()
 }
 
 /// Returns the engine crates, which must be deterministic. A crate opts out with `engine = false` in its
@@ -77,9 +85,8 @@ fn a_crate_without_unit_tests_is_compiled_once() {
         target.get("test")?.as_bool()
     };
     let is_test = pattern(r"^\s*(#\[test\]|proptest! \{)");
-    let folders = folders();
     let wasteful = manifests().into_iter().filter(|(name, manifest)| {
-        let files = sources(|path| path.starts_with(&format!("{}/src/", folders[name])));
+        let files = sources(|path| path.starts_with(&format!("{}/src/", FOLDERS[name])));
         let has_tests = files.iter().any(|source| source.lines().any(|(_, line)| is_test.is_match(line)));
         let kind = if manifest.contains_key("bin") { "bin" } else { "lib" };
         !has_tests && test_setting(manifest, kind) != Some(false)

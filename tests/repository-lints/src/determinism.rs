@@ -1,8 +1,8 @@
 //! A scenario must produce the same trace on every machine, so the engine can't depend on the wall clock,
 //! hash map order or floating-point rounding.
 
-use crate::crates::engine;
-use crate::sources::{Source, is_comment, is_source_of, none, pattern, sources};
+use crate::crates::{engine, is_source_of};
+use crate::sources::{Source, is_comment, none, pattern, sources};
 
 /// A comment that permits a float on the same line or the next one. The reason follows the marker.
 const ALLOWED: &str = "// tidy: float ";

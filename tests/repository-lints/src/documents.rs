@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::crates::folders;
+use crate::crates::FOLDERS;
 use crate::sources::{is_in, none, paths, pattern, read, sources};
 
 #[test]
@@ -18,7 +18,7 @@ fn the_readme_maps_every_folder() {
 #[test]
 fn the_architecture_names_every_crate() {
     let text = read("ARCHITECTURE.md").expect("ARCHITECTURE.md exists");
-    let unnamed = folders().into_values().filter(|folder| !text.contains(&format!("`{folder}`")));
+    let unnamed = FOLDERS.values().filter(|folder| !text.contains(&format!("`{folder}`")));
     let findings: Vec<String> = unnamed.map(|folder| format!("ARCHITECTURE.md:1: no `{folder}`")).collect();
     none(&findings, "add the crate to the code map in ARCHITECTURE.md");
 }

@@ -2,14 +2,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::sources::{Source, is_source_of, none, pattern, read, sources};
+use crate::crates::{FOLDERS, is_source_of};
+use crate::sources::{Source, none, pattern, read, sources};
 
 const CRATE: &str = "playground";
 
 /// Returns the line of `ARCHITECTURE.md` that lists the crate's modules, from the top layer down.
 fn drawn() -> String {
     let text = read("ARCHITECTURE.md").expect("ARCHITECTURE.md exists");
-    let folder = format!("crates/playground/{CRATE}/src");
+    let folder = format!("{}/src", FOLDERS[CRATE]);
     let mut lines = text.lines().skip_while(|line| *line != folder);
     lines.nth(1).unwrap_or_else(|| panic!("ARCHITECTURE.md doesn't list the layers of {folder}")).to_owned()
 }
@@ -59,6 +60,6 @@ fn playground_modules_only_use_lower_layers() {
 
 #[test]
 fn the_playground_docs_list_the_same_layers() {
-    let docs = read(&format!("crates/playground/{CRATE}/src/lib.rs")).expect("the crate has a root");
+    let docs = read(&format!("{}/src/lib.rs", FOLDERS[CRATE])).expect("the crate has a root");
     assert!(docs.contains(&format!("//! {}\n", drawn())), "copy the layers from ARCHITECTURE.md");
 }

@@ -1,6 +1,6 @@
 //! Checks that the playground never uses the workshop or the operator tools, and that neither of those uses the other.
 
-use crate::crates::{folders, manifests};
+use crate::crates::{FOLDERS, manifests};
 use crate::imports::{imported_paths, is_shipped};
 use crate::sources::{none, sources};
 
@@ -39,15 +39,14 @@ fn only_composition_points_import_a_side_product() {
 /// Unlike the arrows in `ARCHITECTURE.md`, this rule covers a crate's tests too.
 #[test]
 fn only_the_cli_depends_on_a_side_product() {
-    let folders = folders();
     let mut findings = Vec::new();
     for (name, manifest) in manifests() {
-        let path = format!("{}/Cargo.toml", folders[&name]);
+        let path = format!("{}/Cargo.toml", FOLDERS[&name]);
         let sections = manifest.iter().filter(|(section, _)| section.ends_with("dependencies"));
         let dependencies = sections.filter_map(|(_, table)| table.as_table()).flat_map(toml::Table::keys);
 
         let forbidden =
-            dependencies.filter_map(|used| folders.get(used)).filter(|used| !may_use(&path, used));
+            dependencies.filter_map(|used| FOLDERS.get(used)).filter(|used| !may_use(&path, used));
         findings.extend(forbidden.map(|used| format!("{path}:1: `{used}`")));
     }
     none(&findings, ADVICE);
@@ -61,5 +60,5 @@ fn a_side_product_may_use_the_playground_but_not_the_reverse() {
     assert!(!may_use("www/playground/app/app.js", "www/workshop/program/address.js"));
     assert!(!may_use("www/engine/run-table.js", "www/operator/logs/files.js"));
     assert!(!may_use("www/workshop/cli/grade.js", "www/operator/logs/files.js"));
-    assert!(!may_use("crates/playground/protocols/Cargo.toml", "crates/operator/plan"));
+    assert!(!may_use("crates/playground/registry/Cargo.toml", "crates/operator/plan"));
 }

@@ -65,14 +65,6 @@ pub(crate) fn is_page(path: &str) -> bool {
     is_in(path, "www/", &[".js", ".html", ".css"]) && !is_other && !path.ends_with(".test.js")
 }
 
-/// Returns true for Rust files under the named crate's `src/`, excluding test files.
-pub(crate) fn is_source_of(path: &str, name: &str) -> bool {
-    let tests = path.ends_with("/tests.rs") || path.ends_with("_tests.rs") || path.contains("/tests/");
-    let is_its =
-        |(folder, _): (&str, &str)| folder.starts_with("crates/") && folder.ends_with(&format!("/{name}"));
-    is_in(path, "crates/", &[".rs"]) && path.split_once("/src/").is_some_and(is_its) && !tests
-}
-
 impl Source {
     /// Returns the numbered lines before the unit tests, which by convention come last in a file.
     pub(crate) fn shipped_lines(&self) -> impl Iterator<Item = (usize, &str)> {

@@ -4,8 +4,8 @@
 
 use regex::Regex;
 
-use crate::crates::neutral;
-use crate::sources::{Source, is_comment, is_page, is_source_of, none, pattern, sources};
+use crate::crates::{is_source_of, neutral};
+use crate::sources::{Source, is_comment, is_page, none, pattern, sources};
 
 /// Protocol-specific terms. Ordinary English words such as prepare, promise and accept only count when
 /// they're used as message names: see [`message_in_rust`] and [`message_in_quotes`].

@@ -225,7 +225,7 @@ pub struct Foundation<D> {
 /// `Hash` must cover all of a node's state, because searches assume that nodes with equal hashes behave identically.
 ///
 /// The registry forwards this trait, [`Message`] and [`Durable`] to the built-in protocols, so a new method also needs a
-/// line in `crates/playground/protocols/src/any.rs`.
+/// line in `crates/playground/registry/src/any.rs`.
 pub trait Protocol: Clone + Debug + Hash {
     /// Messages between servers.
     type Message: Message;
