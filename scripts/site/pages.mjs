@@ -107,7 +107,7 @@ ${body}
 
 /**
  * Draws a link preview image, with a headline above the servers.
- * @param {import("../../www/views/pictures/still.js").Moment} moment
+ * @param {import("../../www/views/pictures/still.js").PictureInput} moment
  * @param {string} claim the headline
  */
 export function previewOf({ frame, info }, claim) {

@@ -1,5 +1,5 @@
 // The main path through the site: the first story, the six rule cards, Build Raft and then the course. This
-// module tracks the stages before the course, so that Learn can resume the path where the user left it.
+// module tracks the parts before the course, so that Learn can resume the path where the user left it.
 
 import { storedText, storeText } from "../ui/storage.js";
 
@@ -17,8 +17,8 @@ const SEEN_CARDS = "consensus-playground.dropped";
 const SAVED_GAME = "consensus-playground.build-raft";
 
 /**
- * A stage of the path. `address` is relative to the playground's URL.
- * @typedef {{ key: string, name: string, address: string, state: "" | "begun" | "done" }} Stage
+ * A part of the path. `address` is relative to the playground's URL.
+ * @typedef {{ key: string, name: string, address: string, state: "" | "begun" | "done" }} PathPart
  */
 
 /** Returns the names of the rule cards that the user has seen. */
@@ -32,8 +32,8 @@ export function noteCard(name) {
 }
 
 /**
- * Returns the stages before the course. The game is long, so starting it is enough to move on.
- * @returns {Stage[]}
+ * Returns the parts before the course. The game is long, so starting it is enough to move on.
+ * @returns {PathPart[]}
  */
 export function pathProgress() {
   const seen = seenCards();

@@ -6,10 +6,10 @@ import { pathProgress } from "../../content/main-path.js";
 import { courseProgress, moveProgress } from "../../content/progress.js";
 import { playgroundAt } from "../../ui/urls.js";
 import { followPictures } from "./card-pictures.js";
+import { planLectures } from "./lecture.js";
 import { markLessons } from "./marks.js";
 import { nextStep } from "./next-lesson.js";
 import { enableSearch } from "./search-field.js";
-import { planSessions } from "./session.js";
 
 const lessons = chapters.flatMap((chapter) => chapter.lessons);
 
@@ -58,7 +58,7 @@ function hideAnswersUntilGuessed() {
 
 moveProgress(moved);
 show();
-planSessions(chapters);
+planLectures(chapters);
 enableSearch();
 hideAnswersUntilGuessed();
 followPictures();

@@ -5,7 +5,7 @@ import { html, nothing } from "../../ui/element.js";
 import { counted } from "../../ui/format.js";
 
 /** @import { Subject } from "./rounds.js" */
-/** @import { Session } from "./session.js" */
+/** @import { GameSession } from "./session.js" */
 
 /**
  * Returns the text of the last card tried in a round.
@@ -20,7 +20,7 @@ export function ruleOf({ rounds }, cards, round) {
 /** @param {Subject} subject */
 const titleOf = ({ name }) => `${name}, as built by you`;
 
-/** @param {Session} session */
+/** @param {GameSession} session */
 export function renderPage({ subject, game, round, given, puzzle }) {
   const { state, solved, card, outcome } = game;
   const isOnTrial = state === "trial" || (state === "verdict" && outcome !== "prevented");
@@ -66,7 +66,7 @@ function keepKeysWhileOpen(event) {
 /**
  * Lists the technical rules that the player doesn't have to find.
  * @param {Subject} subject
- * @param {Session["given"]} given
+ * @param {GameSession["given"]} given
  */
 function renderGiven(subject, given) {
   if (given.length === 0) return nothing;
@@ -79,7 +79,7 @@ function renderGiven(subject, given) {
 
 /**
  * Renders the completed page, on which each rule can be dropped.
- * @param {Session} session
+ * @param {GameSession} session
  * @param {(round: number) => void} drop attacks the servers without a round's rule
  */
 export function renderBuilt({ subject, game }, drop) {

@@ -6,7 +6,7 @@ import { track } from "../../ui/pending.js";
 import { RuleSearch } from "./end/rule-search.js";
 import { challengeLinkOf, linkOf } from "./link.js";
 import { hasNewerGame, saveFoundRules, saveGame } from "./saved-game.js";
-import { Session } from "./session.js";
+import { GameSession } from "./session.js";
 import { mostChosen } from "./votes.js";
 
 /** @import { Page } from "../modes/types" */
@@ -24,7 +24,7 @@ export class Play {
   constructor(subject, page, openQuiz) {
     this.page = page;
     this.openQuiz = openQuiz;
-    this.session = new Session(
+    this.session = new GameSession(
       subject,
       () => this.follow(),
       (error) => page.fail("The game can't continue", error),

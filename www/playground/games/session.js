@@ -42,7 +42,7 @@ function once(known, key, ask) {
   return answer;
 }
 
-export class Session {
+export class GameSession {
   /**
    * @param {Subject} subject the protocol being built
    * @param {() => void} onchange

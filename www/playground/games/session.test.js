@@ -1,10 +1,10 @@
 import { expect, test, vi } from "vitest";
-import { Session } from "./session.js";
+import { GameSession } from "./session.js";
 import { SUBJECTS } from "./subjects.js";
 
 test("a closed game sends no more calls, and closes its engine after the pending one", async () => {
   const onerror = vi.fn();
-  const session = new Session(SUBJECTS[0], () => {}, onerror);
+  const session = new GameSession(SUBJECTS[0], () => {}, onerror);
   const calls = /** @type {string[]} */ ([]);
   let answer = () => {};
   const engine = {
@@ -32,7 +32,7 @@ test("a closed game sends no more calls, and closes its engine after the pending
 });
 
 test("pressing Next doesn't skip an attack that is still being computed", () => {
-  const session = new Session(SUBJECTS[0], () => {}, vi.fn());
+  const session = new GameSession(SUBJECTS[0], () => {}, vi.fn());
   session.engine = /** @type {any} */ ({ open: () => new Promise(() => {}) });
   session.report(session.open([""], false));
   session.step();
@@ -40,7 +40,7 @@ test("pressing Next doesn't skip an attack that is still being computed", () => 
 });
 
 test("a returning player can continue while the engine is still busy", async () => {
-  const session = new Session(SUBJECTS[0], () => {}, vi.fn());
+  const session = new GameSession(SUBJECTS[0], () => {}, vi.fn());
   session.engine = /** @type {any} */ ({ open: () => new Promise(() => {}) });
   session.report(session.open(["2", "3", ""], true));
   expect(session.game).toMatchObject({ round: 2, state: "ready" });

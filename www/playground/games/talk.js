@@ -13,7 +13,7 @@ import { handsFor, mostChosen, renderCounter } from "./votes.js";
 /** @import { Content } from "../../views/player/story/story-bar.js" */
 /** @import { State } from "./game.js" */
 /** @import { Play } from "./play.js" */
-/** @import { Session } from "./session.js" */
+/** @import { GameSession } from "./session.js" */
 
 /**
  * A button or link: its label and handler.
@@ -83,7 +83,7 @@ function linksOf({ links = [] }) {
   return links.filter((link) => link !== false);
 }
 
-/** @param {Session} session */
+/** @param {GameSession} session */
 function headingOf({ game, part, state, subject }) {
   if (state === "network") return "You are the network";
   return ["checkpoint", "end", "doubt", "riddle", "finale"].includes(state)
@@ -159,7 +159,7 @@ const TALKS = {
 
 /**
  * Returns an action that advances the game to its next state.
- * @param {Session} session
+ * @param {GameSession} session
  * @param {string} label
  * @returns {Action}
  */
@@ -169,7 +169,7 @@ function onward(session, label) {
 
 /**
  * Returns the controls for stepping through an attack.
- * @param {Session} session
+ * @param {GameSession} session
  * @returns {Partial<Talk>}
  */
 function stepping(session) {
@@ -181,7 +181,7 @@ function stepping(session) {
 }
 
 /**
- * @param {Session} session
+ * @param {GameSession} session
  * @returns {Action}
  */
 function again(session) {

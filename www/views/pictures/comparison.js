@@ -12,9 +12,9 @@ import { paragraph, TEXT } from "./words.js";
 /** @import { Frame, TimelineWindow } from "../../engine/types" */
 /** @import { Shape } from "../stage/scene.js" */
 /** @import { Colours } from "./paint.js" */
-/** @import { Moment } from "./still.js" */
+/** @import { PictureInput } from "./still.js" */
 
-/** @typedef {Moment & { name: string }} Side one protocol's moment */
+/** @typedef {PictureInput & { name: string }} Side one protocol's moment */
 
 /** Dimensions in pixels. */
 const COLUMN = 380;
@@ -22,7 +22,7 @@ const NAME = 30;
 const STAGE = 290;
 
 /**
- * @param {Moment} moment a moment of a side-by-side comparison
+ * @param {PictureInput} moment a moment of a side-by-side comparison
  * @param {string} text
  * @param {Colours} [colours]
  * @returns {Shape} an `svg`

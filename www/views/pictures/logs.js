@@ -15,7 +15,7 @@ import { ENTRY_RULES, note, SMALL, wrapped } from "./words.js";
 /** @import { GridCell } from "../log-grid/cells.js" */
 /** @import { Grid, GridRow, Input } from "../log-grid/model.js" */
 /** @import { Shape } from "../stage/scene.js" */
-/** @import { Moment } from "./still.js" */
+/** @import { PictureInput } from "./still.js" */
 
 /** Heights in pixels: of the headings, a row, a cell, a struck-out entry and a line of the legend. */
 const HEAD = 22;
@@ -38,7 +38,7 @@ const LOOKED_AT = { fill: "none", stroke: "var(--ink)", "stroke-width": 2 };
 const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke-dasharray": "4 3" };
 
 /**
- * @param {Pick<Moment, "frame" | "info" | "losses" | "headline">} moment
+ * @param {Pick<PictureInput, "frame" | "info" | "losses" | "headline">} moment
  * @param {number} width
  * @param {{ pitch?: number, showsEmpty?: boolean } & Pick<Input, "longest" | "reserve" | "mentions">} [look] the
  *   distance between rows, whether to draw logs that have no entries yet, and what a story needs

@@ -10,7 +10,7 @@ import { rulesOf, styled } from "./cascade.js";
 
 /** @import { Frame } from "../../engine/types" */
 /** @import { Shape } from "../stage/scene.js" */
-/** @import { Moment } from "./still.js" */
+/** @import { PictureInput } from "./still.js" */
 
 /** @type {import("./cascade.js").Rule[] | undefined} */
 let rules;
@@ -26,7 +26,7 @@ export function asOnStage(shapes, { isHarmed } = {}) {
 }
 
 /**
- * @param {Moment} moment
+ * @param {PictureInput} moment
  * @param {number} width
  * @param {number} height
  * @param {boolean} hasLogGrid true if the logs are drawn separately

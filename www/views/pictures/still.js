@@ -26,7 +26,8 @@ import { note, paragraph, SMALL, STRONG } from "./words.js";
 /** @import { Colours } from "./paint.js" */
 
 /**
- * @typedef {object} Moment
+ * What a picture of one moment is drawn from.
+ * @typedef {object} PictureInput
  * @property {Frame} frame
  * @property {Info} info
  * @property {TimelineWindow} [window] covers the range given by `stretchBefore`
@@ -84,7 +85,7 @@ export function partsFor({ servers = true, logs = true, messages = false } = {})
 }
 
 /**
- * @param {Moment} moment
+ * @param {PictureInput} moment
  * @param {Look} [look]
  * @returns {Shape} an `svg`
  */
@@ -149,7 +150,7 @@ const titleOf = ({ title }) => (title === FREE ? "" : title);
 
 /**
  * Returns the image's text description.
- * @param {Moment} moment
+ * @param {PictureInput} moment
  */
 export function nameOf({ frame, info, headline }) {
   const caption = headline?.title || frame.pause?.text || frame.caption?.text || "";
@@ -166,7 +167,7 @@ export const placed = (key, x, y, children) => group(key, movedTo(x, y), childre
 
 /**
  * Draws the caption and the notes about the run.
- * @param {Moment} moment
+ * @param {PictureInput} moment
  * @param {number} width
  * @param {boolean} isTimed true to show the time
  */
@@ -224,7 +225,7 @@ export function heading(info, when, width, stateOf, paragraphs) {
 }
 
 /**
- * @param {Moment} moment
+ * @param {PictureInput} moment
  * @param {number} width
  * @returns {{ shapes: Shape[], height: number }}
  */

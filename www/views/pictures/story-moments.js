@@ -10,13 +10,13 @@ import { sequenceOf } from "../timeline/sequence.js";
 
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Call } from "../../engine/worker-host.js" */
-/** @import { Moment } from "./still.js" */
+/** @import { PictureInput } from "./still.js" */
 
 /**
  * @typedef {object} StepMoments
  * @property {string} caption
- * @property {Moment} moment
- * @property {Moment[]} approach the moments just before it
+ * @property {PictureInput} moment
+ * @property {PictureInput[]} approach the moments just before it
  */
 
 /** An animation shows this much of the time before each step, in microseconds. It's a message's round trip or two. */

@@ -24,7 +24,7 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
 /** @import { Shape } from "../stage/scene.js" */
 /** @import { Sequence } from "../timeline/sequence.js" */
 /** @import { Colours } from "./paint.js" */
-/** @import { Moment } from "./still.js" */
+/** @import { PictureInput } from "./still.js" */
 /** @import { StepMoments } from "./story-moments.js" */
 
 /**
@@ -79,7 +79,7 @@ const END_MS = 1_500;
  */
 export function animationOf(steps, look = {}) {
   const card = cardOf(steps, look);
-  /** @type {(moment: Moment, n: number, isDimmed: boolean) => () => Shape} */
+  /** @type {(moment: PictureInput, n: number, isDimmed: boolean) => () => Shape} */
   const drawing = (moment, n, isDimmed) => () => {
     const band = bandShape(steps, n, card, { isDimmed });
     const shapes = [...pictureShapes({ ...steps[n], moment }, n, card), band];

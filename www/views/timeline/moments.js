@@ -6,7 +6,7 @@ import { LOG_ENDS, lanesOf, UNDATED } from "./window.js";
 
 /** @import { Player } from "../player/player.js" */
 
-/** @typedef {{ at: number, text: string, isFailure: boolean }} Moment */
+/** @typedef {{ at: number, text: string, isFailure: boolean }} Milestone */
 
 /** The number of moments whose labels fit. */
 const MAX_MOMENTS = 5;
@@ -25,7 +25,7 @@ export const PACE = { time: 300_000, steps: 5 };
 /**
  * Returns the latest moments worth labelling: new leaders, crashes, saved writes and false replies.
  * @param {Player} player
- * @returns {Moment[]}
+ * @returns {Milestone[]}
  */
 export function momentsOf({ window, frame, info, cursor = 0 }) {
   if (!window || !frame || !info) return [];
@@ -64,7 +64,7 @@ export const placeOfMoment = (n) => FIRST + STEP * n;
 /**
  * Returns the position of a time as a fraction of the width. The axis is linear between two moments, and from
  * the last moment to `end`, so a bar that ended long ago stops visibly short of the playhead.
- * @param {Moment[]} moments
+ * @param {Milestone[]} moments
  * @param {number} at
  * @param {number} pace
  * @param {number} end how far the run has been played
@@ -83,7 +83,7 @@ export function positionOf(moments, at, pace, end) {
 
 /**
  * Returns the time at a position on the axis, but no later than `latest`.
- * @param {Moment[]} moments
+ * @param {Milestone[]} moments
  * @param {number} place
  * @param {number} pace
  * @param {number} latest

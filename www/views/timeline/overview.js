@@ -17,7 +17,7 @@ import { lanesOf, rankOf, SEEKING, termText } from "./window.js";
 
 /** @import { Info, TimelineWindow } from "../../engine/types" */
 /** @import { Player, Scale } from "../player/player.js" */
-/** @import { Moment } from "./moments.js" */
+/** @import { Milestone } from "./moments.js" */
 
 /**
  * The timeline's geometry. `x` converts a time or event number to pixels, and `y` gives the middle of a lane.
@@ -33,7 +33,7 @@ import { lanesOf, rankOf, SEEKING, termText } from "./window.js";
  * @property {number} right
  * @property {string[]} names each lane's server
  * @property {number} bar the thickness of a leader's bar
- * @property {Moment[]} moments the moments on a compact timeline
+ * @property {Milestone[]} moments the moments on a compact timeline
  * @property {(at: number) => number} x
  * @property {(share: number) => number} at the time or event number at a fraction of the lanes' width
  * @property {(lane: number) => number} y

@@ -22,7 +22,7 @@ import { describeEvent, withEventShown } from "./shown-event.js";
 /** @import { Frame, Info } from "../../engine/types" */
 /** @import { Program } from "../program/types" */
 /** @import { Flag } from "../../views/timeline/track-model.js" */
-/** @import { Moment, Review } from "./review.js" */
+/** @import { RunPosition, Review } from "./review.js" */
 /** @import { ShownEvent } from "./shown-event.js" */
 /** @import { Start } from "./workbench.js" */
 
@@ -234,7 +234,7 @@ export class ProgramCluster extends RunElement {
     this.redraw();
   }
 
-  /** @param {Moment} moment */
+  /** @param {RunPosition} moment */
   visit({ position }) {
     return this.reportErrors(this.player.seek(["seek", [position]]));
   }

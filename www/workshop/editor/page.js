@@ -36,7 +36,7 @@ import { Workbench } from "./workbench.js";
 /** @import { StoryBar } from "../../views/player/story/story-bar.js" */
 /** @import { ProgramEditor } from "./editor.js" */
 /** @import { Item } from "./menus.js" */
-/** @import { Moment } from "./review.js" */
+/** @import { RunPosition } from "./review.js" */
 /** @import { Opening } from "./routes.js" */
 
 /**
@@ -294,7 +294,7 @@ export class WritePage extends BaseElement {
 
   /**
    * Shows the chain of causes of a failure.
-   * @param {Moment} end where it happens
+   * @param {RunPosition} end where it happens
    */
   async explain(end) {
     await this.visit(end);
@@ -312,7 +312,7 @@ export class WritePage extends BaseElement {
 
   /**
    * Goes to a moment of the failing run, reopening that run if the user has changed it.
-   * @param {Moment} moment
+   * @param {RunPosition} moment
    */
   async visit(moment) {
     if (this.cluster.isChanged) await this.workbench.showFailure();

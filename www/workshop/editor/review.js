@@ -8,18 +8,18 @@ import { lastWorkingStep } from "../program/failure.js";
 /** @import { Call } from "../../engine/worker-host.js" */
 /** @import { Mistake, StepNotes } from "../program/types" */
 
-/** @typedef {{ at: number, position: number }} Moment */
+/** @typedef {{ at: number, position: number }} RunPosition */
 
 /**
  * @typedef {object} Review
  * @property {Violation | null} violation the run's first violation
  * @property {Harm | null} impact
  * @property {Violation | null} sign the first sign of trouble, if there is one before the violation
- * @property {Moment | null} lastWorking the last step that worked, if the violation is a stall
+ * @property {RunPosition | null} lastWorking the last step that worked, if the violation is a stall
  * @property {Mistake | null} exception what the program threw, if anything
- * @property {Moment} end where the violation happens, or else where the review stopped
+ * @property {RunPosition} end where the violation happens, or else where the review stopped
  * @property {number} steps how many of the script's steps lead there
- * @property {Moment | null} lastStep the last of those steps, if several more events follow it
+ * @property {RunPosition | null} lastStep the last of those steps, if several more events follow it
  * @property {number} skipped how many steps were impossible, such as delivering a message that was never sent
  */
 
@@ -32,7 +32,7 @@ const SETUP = /^(hold|release) /;
 /**
  * Reviews the open run, and leaves the engine's cursor at the review's end.
  * @param {Engine} engine
- * @param {Moment} [until] where to stop; defaults to the end of the script
+ * @param {RunPosition} [until] where to stop; defaults to the end of the script
  * @returns {Promise<Review>}
  */
 export async function reviewRun(engine, until) {

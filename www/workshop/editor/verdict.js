@@ -14,7 +14,7 @@ import { enterStage, workshopStep } from "./workshop.js";
 /** @import { Violation } from "../../engine/types" */
 /** @import { Draft } from "./drafts.js" */
 /** @import { WritePage } from "./page.js" */
-/** @import { Moment, Review } from "./review.js" */
+/** @import { RunPosition, Review } from "./review.js" */
 /** @import { Pass } from "./workbench.js" */
 
 /**
@@ -136,7 +136,7 @@ function renderFailure(page, review, violation, restore) {
     : withChips(detailsOf(review, violation, frame?.position), states);
 
   const trouble = troubleOf(review);
-  const jump = (/** @type {string} */ label, /** @type {Moment} */ moment) => html`
+  const jump = (/** @type {string} */ label, /** @type {RunPosition} */ moment) => html`
     <button class="moment" aria-pressed=${frame?.position === moment.position}
       @click=${() => page.visit(moment)}>${label}</button>`;
 

@@ -13,7 +13,7 @@ use crate::since::FirstTests;
 use crate::slots::{Acceptance, Proposal};
 use crate::term::{Leadership, Vote};
 use crate::values_by_index::{NONE, ValuesByIndex};
-use crate::violation::{Chosen, Evidence, Moment, Subject, Violation, Witness};
+use crate::violation::{Chosen, EventTime, Evidence, Subject, Violation, Witness};
 use protocol::{
     ClientId, Command, Durable, Fact, Firing, Index, Memo, Message, NodeId, NodeSet, Observer, Protocol,
     ProtocolSpec, Quorums, Requirement, Term, Time,
@@ -28,7 +28,7 @@ pub(crate) struct ServerRecord {
     pub(crate) leads: Option<Term>,
     pub(crate) commit: Index,
     /// When the server last updated its commit index.
-    pub(crate) committed_in: Moment,
+    pub(crate) committed_in: EventTime,
     /// The last index applied since the server booted.
     pub(crate) applied: Index,
     /// The highest index that the server had applied at any crash, and the last entry in its log at that
@@ -41,13 +41,13 @@ pub(crate) struct ServerRecord {
     pub(crate) tip: u32,
     pub(crate) disk_tip: u32,
     /// The first entry lost to disk damage, if any, and when it was lost.
-    pub(crate) lost: Option<(Index, Moment)>,
+    pub(crate) lost: Option<(Index, EventTime)>,
     /// The highest term that the server has entered. `durable_term` is the highest that is binding after a
     /// crash.
-    pub(crate) entered: (Term, Moment),
-    pub(crate) durable_term: (Term, Moment),
+    pub(crate) entered: (Term, EventTime),
+    pub(crate) durable_term: (Term, EventTime),
     /// Terms that the server has entered but neither written to disk nor sent in a message.
-    pub(crate) unsynced_terms: Vec<(Term, Moment)>,
+    pub(crate) unsynced_terms: Vec<(Term, EventTime)>,
     /// The server's binding votes, in order. Votes that a crash could still undo are in `unsynced_votes`.
     pub(crate) votes: AppendOnlyList<Vote>,
     pub(crate) unsynced_votes: Vec<Vote>,
@@ -61,7 +61,7 @@ impl ServerRecord {
         ServerRecord {
             leads: None,
             commit: 0,
-            committed_in: Moment::default(),
+            committed_in: EventTime::default(),
             applied: 0,
             had_applied: Memo::default(),
             snapshot: 0,
@@ -105,7 +105,7 @@ pub(crate) struct Applied {
     /// True if a program skipped the index, which counts as applying a no-op.
     pub(crate) is_skipped: bool,
     pub(crate) node: NodeId,
-    pub(crate) moment: Moment,
+    pub(crate) moment: EventTime,
 }
 
 /// Checks a run's invariants as the run proceeds. Cloning is cheap; see [`AppendOnlyList`].
@@ -113,7 +113,7 @@ pub(crate) struct Applied {
 pub struct Checker {
     pub(crate) spec: &'static ProtocolSpec,
     pub(crate) invariant_keys: InvariantKeys,
-    pub(crate) now: Moment,
+    pub(crate) now: EventTime,
     pub(crate) records: Vec<ServerRecord>,
     /// The servers that booted during the current event. Their logs are read when it ends.
     pub(crate) booted: Vec<NodeId>,
@@ -154,7 +154,7 @@ impl Checker {
         Checker {
             spec,
             invariant_keys: InvariantKeys::by(spec),
-            now: Moment::default(),
+            now: EventTime::default(),
             records: vec![ServerRecord::new(); usize::from(servers)],
             booted: Vec::new(),
             entries: ValuesByIndex::default(),
@@ -286,7 +286,7 @@ impl Checker {
         text: String,
         witnesses: [Witness; 2],
     ) {
-        let Moment { position, at } = self.now;
+        let EventTime { position, at } = self.now;
         let harm = invariant.into();
         let violation =
             Violation { promise: key, harm, position, at, node, other, text, witnesses, evidence };
@@ -330,7 +330,7 @@ impl Checker {
         format!("{} {index}", self.spec.index)
     }
 
-    pub(crate) fn at_event(&mut self, now: Moment) {
+    pub(crate) fn at_event(&mut self, now: EventTime) {
         self.now = now;
     }
 
@@ -489,7 +489,7 @@ impl Observer for Checker {
 
 impl<P: Protocol> Watch<P> for Checker {
     fn begin(&mut self, event: &Event) {
-        self.at_event(Moment { position: event.position, at: event.at });
+        self.at_event(EventTime { position: event.position, at: event.at });
         if P::IS_PROGRAM && event.what == What::Boot {
             self.begin_program::<P>();
         }

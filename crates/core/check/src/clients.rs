@@ -17,7 +17,7 @@ use crate::checker::Checker;
 use crate::history::{Call, Response};
 use crate::invariant::Invariant;
 use crate::sessions::Sessions;
-use crate::violation::{Evidence, Moment, Subject, Witness};
+use crate::violation::{EventTime, Evidence, Subject, Witness};
 use protocol::{Answer, ClientId, Command, Content, Index, NodeId, Op, Reply, StateMachine};
 use sim::{Addr, AppendOnlyList, Operation, Outcome};
 use std::sync::Arc;
@@ -50,18 +50,18 @@ pub(crate) struct Request {
     /// The state of the run when the client first sent the request.
     pub(crate) from: Option<Invocation>,
     /// The tick and moment at which the client learned the outcome.
-    pub(crate) until: Option<(u64, Moment)>,
+    pub(crate) until: Option<(u64, EventTime)>,
     pub(crate) outcome: Outcome,
     /// The command's first index in the log, and its result in the replay.
     pub(crate) found: Option<(Index, Reply)>,
     /// The index, server and moment of the command's first execution.
-    pub(crate) ran: Option<(Index, NodeId, Moment)>,
+    pub(crate) ran: Option<(Index, NodeId, EventTime)>,
 }
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Invocation {
     pub(crate) tick: u64,
-    pub(crate) moment: Moment,
+    pub(crate) moment: EventTime,
     /// The highest log index of any operation that had completed by then. `floor_of` is that operation.
     pub(crate) floor: Index,
     pub(crate) floor_of: Name,
@@ -358,7 +358,7 @@ impl Checker {
         let evidence = Evidence::RanTwice(client);
         self.violate_with(evidence, Invariant::ExactlyOnce, node, who, |checker| {
             let op = checker.named(content);
-            let ran = |who: NodeId, index: Index, moment: Moment| {
+            let ran = |who: NodeId, index: Index, moment: EventTime| {
                 let text = format!("{who} ran it at {} {moment}", checker.index_text(index));
                 Witness::of(text).by(who).on(moment).about(&op)
             };

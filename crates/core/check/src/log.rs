@@ -9,7 +9,7 @@ use crate::clients::registration;
 use crate::invariant::Invariant;
 use crate::term::Leadership;
 use crate::values_by_index::NONE;
-use crate::violation::{Chosen, Evidence, Moment, Witness};
+use crate::violation::{Chosen, EventTime, Evidence, Witness};
 use protocol::{Index, NodeId, Term};
 
 /// A node in the tree of log entries.
@@ -30,7 +30,7 @@ pub(crate) struct Entry {
     pub(crate) configuration: u16,
     /// The first server to have this entry.
     pub(crate) node: NodeId,
-    pub(crate) moment: Moment,
+    pub(crate) moment: EventTime,
 }
 
 impl Checker {
@@ -197,7 +197,7 @@ impl Checker {
         self.violate(Invariant::LogMatching, node, known.node, |checker| {
             let index_text = checker.index_text(entry.index);
             let term_text = checker.term_text(entry.term);
-            let stored = |who: NodeId, content: u64, moment: Moment| {
+            let stored = |who: NodeId, content: u64, moment: EventTime| {
                 let what = checker.named(content);
                 let text = format!("{who} put {what} at {index_text} in {term_text} {moment}");
                 Witness::of(text).by(who).on(moment).in_term(entry.term).about(&what)
@@ -271,7 +271,7 @@ impl Checker {
             let id = self.cut(tip, index);
             let Some(entry) = self.entries.value(id).copied() else { return };
             let by = self.holders(id);
-            let Moment { position, at } = self.now;
+            let EventTime { position, at } = self.now;
             self.chosen.push(Chosen { index, at, position, content: entry.content, term: entry.term, by });
             self.committers.push(Leadership { term, node, entry: id, configuration, moment: self.now });
         }

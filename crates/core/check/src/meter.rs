@@ -6,7 +6,7 @@
 
 use crate::Checker;
 use crate::reach::{Group, Reach};
-use crate::violation::Moment;
+use crate::violation::EventTime;
 use protocol::{ClientId, Protocol, RoleKind, Span, Time};
 use sim::{Event, Operation, Outcome, Sim, What};
 
@@ -41,7 +41,7 @@ pub struct Meter {
     /// Whether a client has given up and there has been no progress since.
     is_owed: bool,
     /// When the current stall began, if there is one.
-    since: Option<Moment>,
+    since: Option<EventTime>,
     longest: Option<Stall>,
 }
 
@@ -102,7 +102,7 @@ impl Meter {
                 return;
             }
             self.end(sim.position(), sim.now());
-            self.since = Some(Moment { position: sim.position(), at: sim.now() });
+            self.since = Some(EventTime { position: sim.position(), at: sim.now() });
         } else {
             self.end(sim.position(), sim.now());
             self.is_owed = false;
@@ -139,8 +139,8 @@ impl Meter {
     }
 }
 
-fn length(since: Moment, position: u32, now: Time) -> Stall {
-    let Moment { position: from, at } = since;
+fn length(since: EventTime, position: u32, now: Time) -> Stall {
+    let EventTime { position: from, at } = since;
     Stall { position: from, at, time: now - at, events: position.saturating_sub(from) }
 }
 

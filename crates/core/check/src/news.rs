@@ -4,7 +4,7 @@
 //! would, in the same order, as [`CheckerEvent`] values.
 
 use crate::checker::Checker;
-use crate::violation::Moment;
+use crate::violation::EventTime;
 use protocol::{Command, Digest, Durable, Fact, Message, NodeId, Protocol, Status, Time};
 use sim::{Addr, Operation};
 use std::hash::Hash as _;
@@ -51,7 +51,7 @@ impl<P: Protocol> CheckerEvent<P> {
 impl Checker {
     /// Sets the position in the run for the events that follow.
     pub fn at(&mut self, position: u32) {
-        self.at_event(Moment { position, at: Time(0) });
+        self.at_event(EventTime { position, at: Time(0) });
     }
 
     /// Checks one event of a node.

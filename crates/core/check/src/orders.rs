@@ -9,7 +9,7 @@ use crate::checker::Checker;
 use crate::invariant::Invariant;
 use crate::log::Entry;
 use crate::values_by_index::ValuesByIndex;
-use crate::violation::{Moment, Witness};
+use crate::violation::{EventTime, Witness};
 use protocol::{Digest, Index, Names, NodeId, Term};
 use sim::AppendOnlyList;
 
@@ -21,7 +21,7 @@ struct Proposed {
     /// The content of the same leader's previous proposal, if any.
     before: Option<u64>,
     node: NodeId,
-    moment: Moment,
+    moment: EventTime,
 }
 
 /// A leader that has made at least one proposal.
@@ -36,7 +36,7 @@ struct Leader {
     knows_from: usize,
     /// The content of the leader's latest proposal.
     last: u64,
-    moment: Moment,
+    moment: EventTime,
 }
 
 /// The records needed to check the ordering invariants.
@@ -45,7 +45,7 @@ pub(crate) struct Orders {
     proposed: ValuesByIndex<Proposed>,
     leaders: AppendOnlyList<Leader>,
     /// The highest entry that any server has applied, with that server and the moment.
-    pub(crate) furthest: Option<(u32, NodeId, Moment)>,
+    pub(crate) furthest: Option<(u32, NodeId, EventTime)>,
     /// Whether two servers have applied different contents at the same index.
     has_conflict: bool,
 }
@@ -147,7 +147,7 @@ impl Checker {
     }
 
     /// Creates a witness for a server applying an entry.
-    fn applied_at(&self, node: NodeId, entry: &Entry, moment: Moment) -> Witness {
+    fn applied_at(&self, node: NodeId, entry: &Entry, moment: EventTime) -> Witness {
         let what = self.named(entry.content);
         let text = format!("{node} applied {what} of {} {moment}", self.term_text(entry.term));
         Witness::of(text).by(node).on(moment).in_term(entry.term).about(&what)
@@ -272,7 +272,13 @@ impl Checker {
     }
 
     /// Reports that a leader proposed without having applied `entry`, which `node` applied at `moment`.
-    fn report_uninformed_proposal(&mut self, leader: &Leader, entry: &Entry, node: NodeId, moment: Moment) {
+    fn report_uninformed_proposal(
+        &mut self,
+        leader: &Leader,
+        entry: &Entry,
+        node: NodeId,
+        moment: EventTime,
+    ) {
         self.violate(Invariant::LeaderKnowsThePast, leader.node, node, |checker| {
             let what = checker.named(entry.content);
             let early = checker.term_text(entry.term);

@@ -24,7 +24,7 @@ mod writes;
 
 use crate::checker::Checker;
 use crate::invariant::{Invariant, InvariantKeys};
-use crate::violation::{Evidence, Moment, Violation, Witness};
+use crate::violation::{EventTime, Evidence, Violation, Witness};
 use catch_up::CatchUp;
 use journey::Journeys;
 use leadership::Elections;
@@ -66,7 +66,7 @@ pub(crate) struct ProgramState {
     /// See [`Protocol::shows_leadership`].
     shows_leadership: bool,
     /// The last action or the last progress, whichever came later.
-    waits_since: Moment,
+    waits_since: EventTime,
     longest_timeout: Span,
     /// Each server's term when the wait began.
     terms_before_wait: Vec<Option<Term>>,

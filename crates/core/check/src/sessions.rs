@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 /// How much of the log a client has seen.
 #[derive(Clone, Copy, Debug)]
-struct Session {
+struct SeenPrefix {
     client: ClientId,
     /// The server, or `None` for the record that covers all servers.
     node: Option<NodeId>,
@@ -29,25 +29,25 @@ struct Session {
 }
 
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Sessions(Arc<Vec<Session>>);
+pub(crate) struct Sessions(Arc<Vec<SeenPrefix>>);
 
 impl Sessions {
-    fn find(&self, client: ClientId, node: Option<NodeId>) -> Option<&Session> {
+    fn find(&self, client: ClientId, node: Option<NodeId>) -> Option<&SeenPrefix> {
         self.0.iter().find(|session| (session.client, session.node) == (client, node))
     }
 
     /// Hashes all sessions. See [`Checker::state_hash`].
     pub(crate) fn state_hash(&self, names: &Names) -> u64 {
-        let known = |known: &Session| {
+        let known = |known: &SeenPrefix| {
             (known.client, known.node.map(|node| names.node(node)), known.index, known.tick)
         };
         Digest::of_set(self.0.iter().map(known))
     }
 
     /// Records that a client has seen a state, unless it has already seen a later one.
-    fn saw(&mut self, session: Session) {
+    fn saw(&mut self, session: SeenPrefix) {
         let sessions = Arc::make_mut(&mut self.0);
-        let same = |known: &&mut Session| (known.client, known.node) == (session.client, session.node);
+        let same = |known: &&mut SeenPrefix| (known.client, known.node) == (session.client, session.node);
         match sessions.iter_mut().find(same) {
             Some(known) if known.index < session.index => *known = session,
             Some(_) => {}
@@ -108,7 +108,7 @@ impl Checker {
             _ => request.found.as_ref().map_or(0, |(index, _)| *index),
         };
 
-        self.clients.sessions.saw(Session { client, node, index, by, tick });
+        self.clients.sessions.saw(SeenPrefix { client, node, index, by, tick });
         Ok(())
     }
 

@@ -5,13 +5,13 @@
 
 use crate::checker::Checker;
 use crate::invariant::{COUNT, Invariant};
-use crate::violation::Moment;
+use crate::violation::EventTime;
 use protocol::{Fact, Time};
 
 /// The moment at which each invariant was first exercised.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct FirstTests {
-    moments: [Option<Moment>; COUNT],
+    moments: [Option<EventTime>; COUNT],
     /// A bit mask of the invariants that have been exercised.
     known: u64,
 }

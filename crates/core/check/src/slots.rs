@@ -5,7 +5,7 @@
 
 use crate::checker::{Applied, Checker};
 use crate::invariant::Invariant;
-use crate::violation::{Chosen, Evidence, Moment, Subject, Witness, with_commas};
+use crate::violation::{Chosen, EventTime, Evidence, Subject, Witness, with_commas};
 use protocol::{Index, NodeId, NodeSet, Requirement, Term};
 
 /// The first proposal for an index in a term.
@@ -14,7 +14,7 @@ pub(crate) struct Proposal {
     pub(crate) term: Term,
     pub(crate) content: u64,
     pub(crate) node: NodeId,
-    pub(crate) moment: Moment,
+    pub(crate) moment: EventTime,
 }
 
 /// A value accepted for an index in a term, and the servers that have it on disk.
@@ -25,7 +25,7 @@ pub(crate) struct Acceptance {
     pub(crate) content: u64,
     pub(crate) by: NodeSet,
     /// When a quorum first had it.
-    chosen: Option<Moment>,
+    chosen: Option<EventTime>,
     /// The highest term among this and all earlier acceptances at the index.
     highest: Term,
 }
@@ -63,7 +63,7 @@ impl Checker {
             let term_text = checker.term_text(term);
             let one = checker.named(first.content);
             let two = checker.named(content);
-            let proposed = |who: NodeId, what: &Subject, moment: Moment| {
+            let proposed = |who: NodeId, what: &Subject, moment: EventTime| {
                 let text = format!("{who} proposed {what} for {index_text} {moment}");
                 Witness::of(text).by(who).on(moment).in_term(term).about(what)
             };

@@ -5,7 +5,7 @@
 
 use crate::checker::Checker;
 use crate::invariant::Invariant;
-use crate::violation::{Moment, Witness};
+use crate::violation::{EventTime, Witness};
 use protocol::{NodeId, Term};
 
 /// A vote that a server cast.
@@ -13,7 +13,7 @@ use protocol::{NodeId, Term};
 pub(crate) struct Vote {
     pub(crate) term: Term,
     pub(crate) candidate: NodeId,
-    pub(crate) moment: Moment,
+    pub(crate) moment: EventTime,
 }
 
 /// The leader of a term, or the leader that committed an entry.
@@ -25,7 +25,7 @@ pub(crate) struct Leadership {
     pub(crate) entry: u32,
     /// The id of the configuration under which it was committed.
     pub(crate) configuration: u16,
-    pub(crate) moment: Moment,
+    pub(crate) moment: EventTime,
 }
 
 impl Checker {
@@ -53,7 +53,7 @@ impl Checker {
         }
     }
 
-    fn report_term_went_back(&mut self, node: NodeId, term: Term, (old_term, entered_in): (Term, Moment)) {
+    fn report_term_went_back(&mut self, node: NodeId, term: Term, (old_term, entered_in): (Term, EventTime)) {
         self.violate(Invariant::TermNeverGoesBack, node, node, |checker| {
             let low = checker.term_text(term);
             let high = checker.term_text(old_term);
@@ -100,7 +100,7 @@ impl Checker {
             Some(vote) => self.violate(Invariant::VoteOnceATerm, node, node, |checker| {
                 let support = checker.spec.support;
                 let term_text = checker.term_text(term);
-                let gave = |to: NodeId, moment: Moment| {
+                let gave = |to: NodeId, moment: EventTime| {
                     let text = format!("{node} gave its {support} for {term_text} to {to} {moment}");
                     Witness::of(text).by(node).on(moment).in_term(term)
                 };
@@ -173,7 +173,7 @@ impl Checker {
         self.leaderships.iter().rev().find(|leadership| leadership.term == term).copied()
     }
 
-    fn became_leader(&self, node: NodeId, term: Term, moment: Moment) -> Witness {
+    fn became_leader(&self, node: NodeId, term: Term, moment: EventTime) -> Witness {
         let text = format!("{node} became leader of {} {moment}", self.term_text(term));
         Witness::of(text).by(node).on(moment).in_term(term)
     }

@@ -9,15 +9,15 @@ use protocol::{ClientId, Index, Members, NodeId, NodeSet, Op, Term, Time};
 use sim::{Addr, Outcome};
 use std::fmt;
 
-/// A point in a run.
+/// When an event happened: its index in the run, and the simulated time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Moment {
+pub(crate) struct EventTime {
     pub(crate) position: u32,
     pub(crate) at: Time,
 }
 
 /// Formats as `at 120ms (event 12)`.
-impl fmt::Display for Moment {
+impl fmt::Display for EventTime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "at {} (event {})", self.at, self.position + 1)
     }
@@ -122,7 +122,7 @@ impl Witness {
         Witness { place: Some(Addr::Server(node)), ..self }
     }
 
-    pub(crate) fn on(self, moment: Moment) -> Witness {
+    pub(crate) fn on(self, moment: EventTime) -> Witness {
         Witness { event: Some((moment.position, moment.at)), ..self }
     }
 

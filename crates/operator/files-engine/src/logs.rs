@@ -1,7 +1,7 @@
 //! Exposes the log analyser to the page, which steps through a real cluster's logs like a simulated run.
 
 use bridge::{Fallible, fault, to_js};
-use logs::page::Recording;
+use logs::display::Recording;
 use playground::{LastSent, Playback};
 use protocol::Protocol;
 use wasm_bindgen::prelude::*;

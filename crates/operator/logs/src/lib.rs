@@ -11,7 +11,7 @@
 //!    `joins` takes back the ZooKeeper leaders that no quorum joined.
 //! 4. `check` tests each line against the [`rules`], using the per-server state that `cluster` tracks.
 //! 5. `diagnosis` works out the cluster's state, the cause and the evidence, as typed data.
-//! 6. `render` puts that into words or a [`Summary`], and [`page`] presents the logs as a run that can be stepped through.
+//! 6. `render` puts that into words or a [`Summary`], and [`display`] presents the logs as a run that can be stepped through.
 //!
 //! Logs are incomplete: they get filtered, rotated and rate-limited, and a killed process logs nothing. So
 //! whatever no line states remains unknown, and a missing line never counts as a violation.
@@ -25,12 +25,12 @@
 mod check;
 mod cluster;
 mod diagnosis;
+pub mod display;
 mod groups;
 mod joins;
 pub mod line;
 mod names;
 mod order;
-pub mod page;
 mod parse;
 mod program;
 mod render;

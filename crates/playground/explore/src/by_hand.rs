@@ -1,22 +1,22 @@
 //! Replays and shrinks a schedule that was found by another search, such as the exhaustive one.
 
+use crate::cluster::Cluster;
 use crate::moves::{MessageKey, Move};
 use crate::search::Counterexample;
 use crate::shape::Setting;
 use crate::shrink::Shrink;
-use crate::stage::Stage;
 use crate::trial::Hit;
 use protocol::{Protocol, ProtocolSpec};
 use sim::{Config, Sim};
 
 /// A cluster in manual mode: the clock is stopped, and nothing happens except the given moves.
 #[derive(Debug)]
-pub struct ByHand<P: Protocol>(Stage<P>);
+pub struct ByHand<P: Protocol>(Cluster<P>);
 
 impl<P: Protocol> ByHand<P> {
     /// Returns a cluster that has just booted.
     pub fn new(protocol: &'static ProtocolSpec, config: &Config) -> ByHand<P> {
-        ByHand(Stage::new(&Setting::by_hand(protocol, config.clone()), false))
+        ByHand(Cluster::new(&Setting::by_hand(protocol, config.clone()), false))
     }
 
     /// Makes a move. Returns false if it isn't possible.

@@ -204,19 +204,19 @@ fn one_run<P: Protocol>(
     let mut walk = Walk::<P>::new(&setting, &mut random, true);
     let mut coverage = RunCoverage::default();
 
-    while walk.stage.sim.position() < min_events && walk.stage.broken(None).is_none() {
+    while walk.cluster.sim.position() < min_events && walk.cluster.broken(None).is_none() {
         let before = walk.moves.len();
         if !walk.advance(&mut random) {
             // Switch to a new mix, so that a long run has some variety.
             walk = walk.fork(&setting, &mut random, u32::MAX);
         }
-        for (node, fact) in std::mem::take(&mut walk.stage.observer.facts) {
+        for (node, fact) in std::mem::take(&mut walk.cluster.observer.facts) {
             coverage.observe(node, fact);
         }
         coverage.scan_moves(&walk, before);
     }
 
-    let clients = || walk.stage.sim.clients().iter().flat_map(|client| client.operations.iter());
+    let clients = || walk.cluster.sim.clients().iter().flat_map(|client| client.operations.iter());
     if clients().any(|operation| operation.tries > 1) {
         coverage.mark(Sometimes::AskedAgain);
     }
@@ -225,8 +225,9 @@ fn one_run<P: Protocol>(
     }
 
     tally.runs += 1;
-    tally.events += u64::from(walk.stage.sim.position());
-    for ([held, refused], [run_held, run_refused]) in tally.rules.iter_mut().zip(&walk.stage.observer.firings)
+    tally.events += u64::from(walk.cluster.sim.position());
+    for ([held, refused], [run_held, run_refused]) in
+        tally.rules.iter_mut().zip(&walk.cluster.observer.firings)
     {
         *held += u64::from(*run_held);
         *refused += u64::from(*run_refused);
@@ -236,7 +237,7 @@ fn one_run<P: Protocol>(
     }
 
     if tally.broken.is_none()
-        && let Some(violation) = walk.stage.broken(None)
+        && let Some(violation) = walk.cluster.broken(None)
     {
         let schedule = write_down::<P>(&setting, &walk.moves, violation.promise);
         tally.broken = schedule.map(|schedule| (run, schedule));

@@ -8,7 +8,7 @@ impl<P: Protocol> Walk<P> {
     /// Returns the servers that still think they lead, although another server is in a higher term.
     pub(crate) fn deposed(&self) -> Vec<NodeId> {
         let term = |node: NodeId| {
-            self.stage.sim.machines()[node.slot()].core.as_deref().map(|core| core.status().term)
+            self.cluster.sim.machines()[node.slot()].core.as_deref().map(|core| core.status().term)
         };
         let newest = self.servers(|node| self.is_up(node)).into_iter().filter_map(term).max();
         self.servers(|node| self.leads(node) && term(node) < newest)

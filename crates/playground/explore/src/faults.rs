@@ -10,7 +10,7 @@ impl<P: Protocol> Walk<P> {
     /// Crashes a server, preferring one with unsaved writes. Half the time, restarts it immediately.
     pub(crate) fn crash(&mut self, random: &mut Random) -> Option<NodeId> {
         let up = self.servers(|node| self.is_up(node));
-        let writes = |node: NodeId| self.stage.sim.machines()[node.slot()].unsynced() > 0;
+        let writes = |node: NodeId| self.cluster.sim.machines()[node.slot()].unsynced() > 0;
         let unsynced = self.servers(writes);
         let candidates = if unsynced.is_empty() || random.percent(30) { &up } else { &unsynced };
         let node = self.focus(random).or_else(|| self.prefer_leader(candidates, random))?;
@@ -47,7 +47,7 @@ impl<P: Protocol> Walk<P> {
 
     /// Partitions the servers, or heals an existing partition.
     pub(crate) fn split(&mut self, random: &mut Random) -> Option<NodeId> {
-        let is_cut = self.stage.sim.cuts().next().is_some();
+        let is_cut = self.cluster.sim.cuts().next().is_some();
         if is_cut && random.percent(60) {
             self.make(Move::Heal);
             return None;
@@ -72,7 +72,7 @@ impl<P: Protocol> Walk<P> {
     /// Damages an entry on a server's disk, usually the last one. The server usually restarts immediately and
     /// finds the damage.
     pub(crate) fn damage(&mut self, random: &mut Random) -> Option<NodeId> {
-        let machines = self.stage.sim.machines();
+        let machines = self.cluster.sim.machines();
         let status = |node: NodeId| machines[node.slot()].core.as_deref().map(P::status);
         let last = |node: NodeId| status(node).map_or(0, |status| status.last);
         let node = *random.pick(&self.servers(|node| last(node) > 0))?;
@@ -101,7 +101,7 @@ impl<P: Protocol> Walk<P> {
     /// Asks a leader to add a server, remove one or switch to a different set of members.
     pub(crate) fn change_members(&mut self, random: &mut Random) -> Option<NodeId> {
         let at = *random.pick(&self.servers(|node| self.is_up(node) && self.leads(node)))?;
-        let core = self.stage.sim.machines()[at.slot()].core.as_deref();
+        let core = self.cluster.sim.machines()[at.slot()].core.as_deref();
         let members = core.and_then(Protocol::members)?.voters;
 
         let all = self.servers(|_| true);
@@ -125,13 +125,13 @@ impl<P: Protocol> Walk<P> {
 
     /// Holds some messages, preferring the kinds that need to arrive late, or releases all held messages.
     pub(crate) fn hold(&mut self, random: &mut Random) -> Option<NodeId> {
-        if !self.stage.sim.held_messages().is_empty() && random.percent(60) {
+        if !self.cluster.sim.held_messages().is_empty() && random.percent(60) {
             self.make(Move::Release);
             return None;
         }
 
         let kinds: Vec<u8> = (0..64).filter(|kind| self.late_kinds >> kind & 1 == 1).collect();
-        let any = u8::try_from(random.below(self.stage.sim.spec().kinds.len())).unwrap_or_default();
+        let any = u8::try_from(random.below(self.cluster.sim.spec().kinds.len())).unwrap_or_default();
         let kind = *random.pick(&kinds).filter(|_| random.percent(80)).unwrap_or(&any);
 
         let all = self.servers(|_| true);
@@ -146,7 +146,7 @@ impl<P: Protocol> Walk<P> {
 
     /// Holds a server's timers, or releases all held timers.
     pub(crate) fn stall(&mut self, random: &mut Random) -> Option<NodeId> {
-        if !self.stage.sim.held_timers().is_empty() && random.percent(60) {
+        if !self.cluster.sim.held_timers().is_empty() && random.percent(60) {
             self.make(Move::Wake);
         } else {
             let up = self.servers(|node| self.is_up(node));

@@ -27,7 +27,7 @@ impl<P: Protocol> Walk<P> {
 
         let ripe = self.any(random, is_ripe);
         let receiver =
-            self.stage.sim.each_flight().find(|flight| Some(flight.id) == ripe).map(|flight| flight.to);
+            self.cluster.sim.each_flight().find(|flight| Some(flight.id) == ripe).map(|flight| flight.to);
         let Some(Addr::Server(node)) = receiver else { return false };
 
         self.with_message(ripe, Move::Deliver);
@@ -36,18 +36,18 @@ impl<P: Protocol> Walk<P> {
         }
 
         self.phase =
-            Phase { group: 1 << node.slot(), deliveries: 2, since: self.stage.fresh, ..Phase::default() };
+            Phase { group: 1 << node.slot(), deliveries: 2, since: self.cluster.fresh, ..Phase::default() };
         true
     }
 
     /// Has an idle client read from a server, and delivers the request.
     fn read_at(&mut self, node: NodeId, random: &mut Random) {
-        let clients = self.stage.sim.clients().iter().filter(|client| client.busy_with().is_none());
+        let clients = self.cluster.sim.clients().iter().filter(|client| client.busy_with().is_none());
         let free: Vec<ClientId> = clients.map(|client| client.id).collect();
         let Some(client) = random.pick(&free).copied() else { return };
         if self.make(Move::Submit(client, node, Op::Get { key: "x".into() })) {
             let request =
-                self.first(|flight| flight.id >= self.stage.fresh && flight.from == Addr::Client(client));
+                self.first(|flight| flight.id >= self.cluster.fresh && flight.from == Addr::Client(client));
             self.with_message(request, Move::Deliver);
         }
     }
@@ -59,6 +59,6 @@ impl<P: Protocol> Walk<P> {
     }
 
     pub(crate) fn status(&self, node: NodeId) -> Option<Status> {
-        self.stage.sim.machines()[node.slot()].core.as_deref().map(P::status)
+        self.cluster.sim.machines()[node.slot()].core.as_deref().map(P::status)
     }
 }

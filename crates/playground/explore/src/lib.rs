@@ -41,6 +41,7 @@
 mod attack;
 mod by_hand;
 mod campaign;
+mod cluster;
 mod deposed;
 mod faults;
 mod late;
@@ -54,7 +55,6 @@ mod running;
 mod search;
 mod shape;
 mod shrink;
-mod stage;
 mod tidy;
 mod trial;
 mod walk;

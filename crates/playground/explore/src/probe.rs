@@ -1,9 +1,9 @@
 //! Looks ahead to see what a server would do if a message arrived now, in order to find messages that trigger
 //! a disabled rule.
 
+use crate::cluster::{Cluster, is_significant};
 use crate::moves::Move;
 use crate::random::Random;
-use crate::stage::{Stage, is_significant};
 use crate::walk::Walk;
 use protocol::{Effects, Fact, Firing, Input, NodeId, Observer, Output, Protocol, Verdict};
 use sim::{Addr, Body, Disk, Flight};
@@ -33,7 +33,7 @@ impl Observer for Report {
     }
 }
 
-impl<P: Protocol> Stage<P> {
+impl<P: Protocol> Cluster<P> {
     /// Predicts what the recipient of a message would report, without changing the real server.
     fn foresee(&self, flight: &Flight<P::Message>) -> Report {
         let mut report = Report::default();
@@ -68,17 +68,19 @@ impl<P: Protocol> Stage<P> {
 impl<P: Protocol> Walk<P> {
     /// Delivers a message that would trigger a disabled rule, preferring one with cluster-wide effects.
     pub(crate) fn probe(&mut self, random: &mut Random) -> Option<NodeId> {
-        if self.stage.observer.overridden > MAX_OVERRIDES {
+        if self.cluster.observer.overridden > MAX_OVERRIDES {
             return None;
         }
 
-        let mut ids: Vec<u32> = self.stage.sim.each_flight().map(|flight| flight.id).collect();
+        let mut ids: Vec<u32> = self.cluster.sim.each_flight().map(|flight| flight.id).collect();
         ids.sort_unstable();
         let mut best = None;
         while !ids.is_empty() {
             let id = ids.swap_remove(random.below(ids.len()));
-            let Some(flight) = self.stage.sim.each_flight().find(|flight| flight.id == id) else { continue };
-            let report = self.stage.foresee(flight);
+            let Some(flight) = self.cluster.sim.each_flight().find(|flight| flight.id == id) else {
+                continue;
+            };
+            let report = self.cluster.foresee(flight);
             if report.overridden {
                 best = Some(id);
             }
@@ -87,7 +89,7 @@ impl<P: Protocol> Walk<P> {
             }
         }
 
-        let step = Move::Deliver(self.stage.message_key(best?)?);
+        let step = Move::Deliver(self.cluster.message_key(best?)?);
         let node = step.node();
         self.make(step);
         node

@@ -1,8 +1,8 @@
 //! Replays a schedule to check whether it violates an invariant, and to convert its moves into actions.
 
+use crate::cluster::{Cluster, holds};
 use crate::moves::{self, Move};
 use crate::shape::{Clock, Setting};
-use crate::stage::{Stage, holds};
 use crate::tidy;
 use check::Violation;
 use protocol::{NodeId, Protocol, Span};
@@ -46,20 +46,20 @@ pub(crate) fn replay<P: Protocol>(
     moves: &[Move],
     invariant: &str,
 ) -> (u32, Option<Broken>) {
-    let mut stage = Stage::<P>::new(setting, false);
+    let mut cluster = Cluster::<P>::new(setting, false);
     let mut made = Vec::with_capacity(moves.len());
 
     for step in moves {
-        let Some(step) = stage.resolve(step).filter(|step| stage.make(step)) else { continue };
+        let Some(step) = cluster.resolve(step).filter(|step| cluster.make(step)) else { continue };
         moves::push(&mut made, step);
-        if stage.broken(Some(invariant)).is_some() {
-            let first_leader = stage.observer.first_leader;
+        if cluster.broken(Some(invariant)).is_some() {
+            let first_leader = cluster.observer.first_leader;
             let broken = Broken { setting: setting.clone(), moves: made, first_leader };
-            return (stage.sim.position(), Some(broken));
+            return (cluster.sim.position(), Some(broken));
         }
     }
 
-    (stage.sim.position(), None)
+    (cluster.sim.position(), None)
 }
 
 /// Converts moves into a [`Schedule`], or returns `None` if they don't produce the violation.
@@ -68,7 +68,7 @@ pub(crate) fn write_down<P: Protocol>(
     moves: &[Move],
     invariant: &str,
 ) -> Option<Schedule> {
-    let mut stage = Stage::<P>::new(setting, false);
+    let mut cluster = Cluster::<P>::new(setting, false);
     let mut steps: Vec<Step> = Vec::new();
     if setting.clock == Clock::Held {
         steps.extend(holds().map(Step::Act));
@@ -76,25 +76,25 @@ pub(crate) fn write_down<P: Protocol>(
 
     let mut fork = None;
     for step in moves {
-        let began = stage.sim.now();
-        let action = moves::action(&stage.sim, step);
-        if !stage.make(step) {
+        let began = cluster.sim.now();
+        let action = moves::action(&cluster.sim, step);
+        if !cluster.make(step) {
             return None;
         }
 
         steps.push(match step {
             Move::Wait(span) => Step::Run(*span),
-            Move::Settle => Step::Run(tidy::round(stage.sim.now() - began)),
+            Move::Settle => Step::Run(tidy::round(cluster.sim.now() - began)),
             _ => Step::Act(action?),
         });
         if fork.is_none() {
-            let first = stage.observer.first_overridden;
+            let first = cluster.observer.first_overridden;
             fork = first.map(|(node, firing)| (steps.len() - 1, firing.sentence(node)));
         }
     }
 
     // Shrinking can bring another violation forward, and a program's run is explained by its first.
-    let wanted = stage.broken(Some(invariant))?;
-    let violation = if setting.protocol.is_program() { stage.broken(None)? } else { wanted }.clone();
+    let wanted = cluster.broken(Some(invariant))?;
+    let violation = if setting.protocol.is_program() { cluster.broken(None)? } else { wanted }.clone();
     Some(Schedule { config: setting.config.clone(), steps, fork, violation })
 }

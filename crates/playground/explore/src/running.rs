@@ -38,7 +38,7 @@ impl<P: Protocol> Walk<P> {
 
         let events = u32::try_from(1 + random.below(MAX_EVENTS)).unwrap_or(1);
         let (events, limit) = if random.percent(40) { (u32::MAX, span) } else { (events, limit) };
-        let passed = self.stage.watch(events, random.percent(70), limit);
+        let passed = self.cluster.watch(events, random.percent(70), limit);
         moves::push(&mut self.moves, Move::Wait(passed));
     }
 }

@@ -106,30 +106,30 @@ impl<P: Protocol> Trial<P> {
 
     /// Makes one move. Returns false once the run is over.
     pub(crate) fn advance(&mut self, aim: &Aim) -> bool {
-        let (overridden_before, significant_before) = self.walk.stage.observer.counters();
-        let position = self.walk.stage.sim.position();
-        let near = self.walk.stage.nearness();
-        let differed = self.walk.stage.differs();
-        let rivalled = self.walk.stage.observer.rivalled;
+        let (overridden_before, significant_before) = self.walk.cluster.observer.counters();
+        let position = self.walk.cluster.sim.position();
+        let near = self.walk.cluster.nearness();
+        let differed = self.walk.cluster.differs();
+        let rivalled = self.walk.cluster.observer.rivalled;
 
         let continues = self.walk.advance(&mut self.random);
-        let (overridden, significant) = self.walk.stage.observer.counters();
-        self.tried.events += u64::from(self.walk.stage.sim.position() - position);
+        let (overridden, significant) = self.walk.cluster.observer.counters();
+        self.tried.events += u64::from(self.walk.cluster.sim.position() - position);
         self.tried.overridden += u64::from(overridden - overridden_before);
 
         if self.note_hit(aim) {
             return false;
         }
 
-        if self.walk.stage.nearness() > near && self.coverage[Worth::Near as usize] < MAX_NEAR_MISSES {
+        if self.walk.cluster.nearness() > near && self.coverage[Worth::Near as usize] < MAX_NEAR_MISSES {
             self.remember(Worth::Near);
         } else if overridden > 0
             && self.coverage[Worth::Split as usize] < MAX_NEAR_MISSES
             && !differed
-            && self.walk.stage.differs()
+            && self.walk.cluster.differs()
         {
             self.remember(Worth::Split);
-        } else if self.first && self.setting.needs_rivals && self.walk.stage.observer.rivalled > rivalled {
+        } else if self.first && self.setting.needs_rivals && self.walk.cluster.observer.rivalled > rivalled {
             self.remember(Worth::Rivalled);
         } else if self.first && overridden > overridden_before {
             self.remember(if significant > significant_before { Worth::Significant } else { Worth::Quiet });
@@ -141,15 +141,15 @@ impl<P: Protocol> Trial<P> {
     /// Returns true if the target has been violated. Until then, the first violation of any invariant is
     /// kept.
     fn note_hit(&mut self, aim: &Aim) -> bool {
-        let stage = &self.walk.stage;
+        let cluster = &self.walk.cluster;
         let target = if aim.invariant.is_some() {
-            stage.broken(aim.invariant)
+            cluster.broken(aim.invariant)
         } else {
-            stage.worst_visible_violation()
+            cluster.worst_visible_violation()
         };
         let aimed = target.is_some();
 
-        if let Some(violation) = target.or_else(|| stage.broken(None).filter(|_| self.hit.is_none())) {
+        if let Some(violation) = target.or_else(|| cluster.broken(None).filter(|_| self.hit.is_none())) {
             let invariant = violation.promise;
             let moves = self.walk.moves.clone();
             // We can only show a violation that replaying the moves reproduces.

@@ -5,11 +5,11 @@
 //! either a few of them or all of them. As a result, elections are won and entries replicated among changing
 //! groups, with old messages still in flight, even though the generator knows nothing about elections.
 
+use crate::cluster::Cluster;
 use crate::mix::{Mix, STARTS, Start};
 use crate::moves::{self, MessageKey, Move};
 use crate::random::Random;
 use crate::shape::{Clock, Setting};
-use crate::stage::Stage;
 use protocol::{ClientId, Message, NodeId, Op, Protocol, RoleKind, Span, TimerId};
 use sim::{Addr, Body, Flight, Kind};
 
@@ -22,7 +22,7 @@ const MAX_PARTIAL_DELIVERIES: usize = 5;
 /// A schedule being generated: the cluster, the moves so far and the plan for the next ones.
 #[derive(Clone, Debug)]
 pub(crate) struct Walk<P: Protocol> {
-    pub(crate) stage: Stage<P>,
+    pub(crate) cluster: Cluster<P>,
     pub(crate) moves: Vec<Move>,
     pub(crate) mix: Mix,
     pub(crate) phase: Phase,
@@ -61,7 +61,7 @@ impl<P: Protocol> Walk<P> {
     pub(crate) fn new(setting: &Setting, random: &mut Random, counts: bool) -> Walk<P> {
         let mix = Mix::draw(random, setting, setting.protocol.is_fifo());
         Walk {
-            stage: Stage::new(setting, counts),
+            cluster: Cluster::new(setting, counts),
             moves: Vec::new(),
             phase: Phase::default(),
             moves_left: mix.moves,
@@ -89,12 +89,12 @@ impl<P: Protocol> Walk<P> {
         }
         self.moves_left -= 1;
 
-        if self.stage.clock == Clock::Running {
+        if self.cluster.clock == Clock::Running {
             self.step_with_clock(random);
             return true;
         }
 
-        if self.stage.sim.in_flight() > MAX_IN_FLIGHT && !self.stage.sim.spec().is_fifo() {
+        if self.cluster.sim.in_flight() > MAX_IN_FLIGHT && !self.cluster.sim.spec().is_fifo() {
             self.lose_one();
         }
         self.step_by_hand(random);
@@ -120,7 +120,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     pub(crate) fn make(&mut self, step: Move) -> bool {
-        let done = self.stage.make(&step);
+        let done = self.cluster.make(&step);
         if done {
             moves::push(&mut self.moves, step);
         }
@@ -129,8 +129,8 @@ impl<P: Protocol> Walk<P> {
 
     pub(crate) fn with_message(&mut self, id: Option<u32>, step: impl Fn(MessageKey) -> Move) -> bool {
         let Some(id) = id else { return false };
-        let Some(step) = self.stage.message_key(id).map(step) else { return false };
-        let done = self.stage.move_message(id, &step);
+        let Some(step) = self.cluster.message_key(id).map(step) else { return false };
+        let done = self.cluster.move_message(id, &step);
         if done {
             self.moves.push(step);
         }
@@ -141,7 +141,7 @@ impl<P: Protocol> Walk<P> {
     fn flush(&mut self, random: &mut Random) -> bool {
         let Phase { group, stalled_disks, stalls_leaders, .. } = self.phase;
         let waits = |node: NodeId| {
-            self.stage.sim.machines()[node.slot()].unsynced() > 0 && !(stalls_leaders && self.leads(node))
+            self.cluster.sim.machines()[node.slot()].unsynced() > 0 && !(stalls_leaders && self.leads(node))
         };
         let ready = self.servers(|node| (group & !stalled_disks) >> node.slot() & 1 == 1 && waits(node));
         let chosen = random.pick(&ready).copied().filter(|_| random.percent(self.mix.sync_disk));
@@ -164,14 +164,14 @@ impl<P: Protocol> Walk<P> {
         self.phase.deliveries = if chosen.is_some() { self.phase.deliveries - 1 } else { 0 };
 
         if let Some(id) = chosen {
-            let wanted = self.stage.sim.each_flight().any(|flight| flight.id == id && self.is_late(flight));
+            let wanted = self.cluster.sim.each_flight().any(|flight| flight.id == id && self.is_late(flight));
             if random.percent(if wanted { self.mix.hold_back_late } else { self.mix.hold_back }) {
                 self.held_back.push(id);
                 return true;
             }
             let needs_copy =
                 |flight: &Flight<P::Message>| flight.id == id && is_of(self.duplicated_kinds, flight);
-            if self.stage.sim.each_flight().any(needs_copy) && random.percent(self.mix.duplicate) {
+            if self.cluster.sim.each_flight().any(needs_copy) && random.percent(self.mix.duplicate) {
                 self.with_message(chosen, Move::Duplicate);
             }
         }
@@ -195,7 +195,7 @@ impl<P: Protocol> Walk<P> {
 
     /// Returns the id of the oldest matching message.
     pub(crate) fn first(&self, wanted: impl Fn(&Flight<P::Message>) -> bool) -> Option<u32> {
-        self.stage.sim.each_flight().filter(|flight| wanted(flight)).map(|flight| flight.id).min()
+        self.cluster.sim.each_flight().filter(|flight| wanted(flight)).map(|flight| flight.id).min()
     }
 
     /// Returns the id of a random matching message.
@@ -205,24 +205,24 @@ impl<P: Protocol> Walk<P> {
         wanted: impl Fn(&Flight<P::Message>) -> bool,
     ) -> Option<u32> {
         let mut ids: Vec<u32> =
-            self.stage.sim.each_flight().filter(|flight| wanted(flight)).map(|flight| flight.id).collect();
+            self.cluster.sim.each_flight().filter(|flight| wanted(flight)).map(|flight| flight.id).collect();
         ids.sort_unstable();
         random.pick(&ids).copied()
     }
 
     pub(crate) fn is_up(&self, node: NodeId) -> bool {
-        self.stage.sim.machines()[node.slot()].is_up()
+        self.cluster.sim.machines()[node.slot()].is_up()
     }
 
     pub(crate) fn leads(&self, node: NodeId) -> bool {
-        let core = self.stage.sim.machines()[node.slot()].core.as_deref();
+        let core = self.cluster.sim.machines()[node.slot()].core.as_deref();
         core.is_some_and(|core| {
-            self.stage.sim.spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading
+            self.cluster.sim.spec().roles[usize::from(core.status().role)].kind == RoleKind::Leading
         })
     }
 
     pub(crate) fn servers(&self, wanted: impl Fn(NodeId) -> bool) -> Vec<NodeId> {
-        self.stage.sim.machines().iter().map(|machine| machine.id).filter(|node| wanted(*node)).collect()
+        self.cluster.sim.machines().iter().map(|machine| machine.id).filter(|node| wanted(*node)).collect()
     }
 
     /// Starts a new phase.
@@ -260,19 +260,19 @@ impl<P: Protocol> Walk<P> {
             stalls_leaders: self.late_kinds != 0 && random.percent(self.mix.stall_disk * 2),
             deliveries: if drains { 40 } else { few },
             shuffle: random.percent(self.mix.shuffle),
-            since: if stale { 0 } else { self.stage.fresh },
+            since: if stale { 0 } else { self.cluster.fresh },
         };
     }
 
     /// Sometimes returns the servers that lack a committed entry, so that they form this phase's group.
     /// Otherwise returns 0.
     fn usurpers(&self, random: &mut Random) -> u32 {
-        if random.percent(self.mix.elect_lagging) { self.stage.lacking() } else { 0 }
+        if random.percent(self.mix.elect_lagging) { self.cluster.lacking() } else { 0 }
     }
 
     /// Draws a random group of servers, which includes `node` if it is given.
     pub(crate) fn draw_group(&self, node: Option<NodeId>, random: &mut Random) -> u32 {
-        let servers = self.stage.sim.machines().len();
+        let servers = self.cluster.sim.machines().len();
         let size = match random.weighted_index(&self.mix.group_sizes) {
             Some(1) => servers / 2 + 1,
             Some(2) => 2,
@@ -336,12 +336,12 @@ impl<P: Protocol> Walk<P> {
             Start::Probe => return self.probe(random),
             Start::Sync => {
                 let node = *random
-                    .pick(&self.servers(|node| self.stage.sim.machines()[node.slot()].unsynced() > 0))?;
+                    .pick(&self.servers(|node| self.cluster.sim.machines()[node.slot()].unsynced() > 0))?;
                 return self.make(Move::Sync(node)).then_some(node);
             }
             Start::Snapshot => {
                 let status =
-                    |node: NodeId| self.stage.sim.machines()[node.slot()].core.as_deref().map(P::status);
+                    |node: NodeId| self.cluster.sim.machines()[node.slot()].core.as_deref().map(P::status);
                 let can_snapshot = |node| status(node).is_some_and(|status| status.applied > status.snapshot);
                 let node = *random.pick(&self.servers(can_snapshot))?;
                 return self.make(Move::Snapshot(node)).then_some(node);
@@ -370,7 +370,7 @@ impl<P: Protocol> Walk<P> {
     /// Sometimes returns the server where a disabled rule would last have applied, to make it the next
     /// target.
     pub(crate) fn focus(&self, random: &mut Random) -> Option<NodeId> {
-        self.stage
+        self.cluster
             .observer
             .last_overridden
             .filter(|node| self.is_up(*node) && random.percent(self.mix.target_disabled_rule))
@@ -392,7 +392,7 @@ impl<P: Protocol> Walk<P> {
     /// otherwise.
     pub(crate) fn fire(&mut self, leading: bool, of: u32, random: &mut Random) -> Option<NodeId> {
         let runs = |node: &NodeId| {
-            let machine = &self.stage.sim.machines()[node.slot()];
+            let machine = &self.cluster.sim.machines()[node.slot()];
             of >> node.slot() & 1 == 1
                 && machine.is_up()
                 && machine.timers.iter().any(|timer| timer.due_at.is_some())
@@ -400,7 +400,7 @@ impl<P: Protocol> Walk<P> {
         let nodes = self.servers(|node| runs(&node) && self.leads(node) == leading);
 
         let led: Vec<NodeId> =
-            nodes.iter().copied().filter(|node| self.stage.observer.led >> node.slot() & 1 == 1).collect();
+            nodes.iter().copied().filter(|node| self.cluster.observer.led >> node.slot() & 1 == 1).collect();
         let again = !leading && random.percent(self.mix.reelect);
         let focus = self.focus(random).filter(|node| nodes.contains(node));
         let node = match focus {
@@ -408,7 +408,7 @@ impl<P: Protocol> Walk<P> {
             None => *random.pick(&led).filter(|_| again).or_else(|| random.pick(&nodes))?,
         };
 
-        let timers = &self.stage.sim.machines()[node.slot()].timers;
+        let timers = &self.cluster.sim.machines()[node.slot()].timers;
         let running: Vec<TimerId> = (0u8..)
             .map(TimerId)
             .zip(timers)
@@ -422,7 +422,7 @@ impl<P: Protocol> Walk<P> {
     /// Picks a client's next operation, usually a write of a unique value.
     fn operation(&self, random: &mut Random) -> Op {
         let key = "x".into();
-        let syncs = self.stage.sim.spec().no_sync.is_empty();
+        let syncs = self.cluster.sim.spec().no_sync.is_empty();
         if self.was_sync && self.needs_reads && random.percent(80) {
             return Op::Get { key }; // a sync is only useful before a read
         }
@@ -448,14 +448,14 @@ impl<P: Protocol> Walk<P> {
         let mut candidates = self.servers(|node| self.is_up(node));
         // If any server can answer reads, a lagging one will show how stale they can be.
         let behind = self.servers(|node| {
-            self.needs_reads && self.stage.sim.spec().no_sync.is_empty() && self.is_behind(node)
+            self.needs_reads && self.cluster.sim.spec().no_sync.is_empty() && self.is_behind(node)
         });
         if !behind.is_empty() && random.percent(60) {
             candidates = behind;
         }
         let node = self.prefer_leader(&candidates, random)?;
 
-        let clients = self.stage.sim.clients();
+        let clients = self.cluster.sim.clients();
         let free: Vec<ClientId> =
             clients.iter().filter(|client| client.busy_with().is_none()).map(|client| client.id).collect();
         let client = *random.pick(&free)?;
@@ -476,9 +476,9 @@ impl<P: Protocol> Walk<P> {
         self.requests += 1;
         self.last_request = Some((client, node));
 
-        if self.stage.clock != Clock::Running && random.percent(90) {
+        if self.cluster.clock != Clock::Running && random.percent(90) {
             let request =
-                self.first(|flight| flight.id >= self.stage.fresh && flight.from == Addr::Client(client));
+                self.first(|flight| flight.id >= self.cluster.fresh && flight.from == Addr::Client(client));
             self.with_message(request, Move::Deliver);
         }
 

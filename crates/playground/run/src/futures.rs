@@ -15,7 +15,7 @@ use crate::play::observers::Recording;
 use crate::play::random_faults::{FaultPattern, draw};
 use crate::play::schedule::actions_of;
 use crate::play::script::{LineProgress, Progress, ScriptRunner};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::views::{Error, NamedBranchView};
 use check::Violation;
 use protocol::{Digest, Grade, Op, Time};
@@ -42,8 +42,8 @@ const RUNS: u32 = 60;
 /// The number of futures between progress reports, which let the page draw the curve as it grows.
 const BATCH: usize = 48;
 
-/// The state of the run just after an event.
-struct Moment {
+/// The state of the run just after an event, from which futures are played.
+struct StartingPoint {
     event: u32,
     runner: ScriptRunner,
 }
@@ -65,14 +65,14 @@ impl Tally {
 
 /// An incremental computation of a run's futures.
 pub struct Futures {
-    session: Session,
+    session: RunSession,
     /// The run's scenario without its script.
     settings: Scenario,
     damage: Damage,
     invariant: &'static str,
     /// The key that clients read and write.
     key: String,
-    moments: Vec<Moment>,
+    moments: Vec<StartingPoint>,
     /// The fault's index in `moments`, if the missing rules would have saved the run.
     fault: Option<usize>,
     /// One tally per moment, plus a last one for the random runs from the start.
@@ -136,7 +136,7 @@ impl Futures {
         let key = key_of(&scenario);
         let settings = Scenario { lines: Vec::new(), ..scenario.clone() };
 
-        let mut session = Session::new(protocols.boot(&scenario)?, scenario);
+        let mut session = RunSession::new(protocols.boot(&scenario)?, scenario);
         let end = match until {
             Some(until) => session.ahead_to(until).min(until),
             None => session.ahead_to_script_end(),
@@ -154,7 +154,8 @@ impl Futures {
 
         let events = moments_of(&session, last, fault);
         let fault = fault.and_then(|fault| events.binary_search(&fault).ok());
-        let moments: Vec<Moment> = events.into_iter().map(|event| moment(&mut session, event)).collect();
+        let moments: Vec<StartingPoint> =
+            events.into_iter().map(|event| starting_point(&mut session, event)).collect();
 
         let count = moments.len();
         let goals = (0..=count).map(|index| if index < count { INITIAL_FUTURES } else { 0 }).collect();
@@ -242,7 +243,7 @@ impl Futures {
     }
 
     /// Generates a future of a moment. The scenario doesn't include the lines that led to the moment.
-    fn future(&self, moment: &Moment, number: u32) -> Scenario {
+    fn future(&self, moment: &StartingPoint, number: u32) -> Scenario {
         let mut digest = Digest::from(u64::from(moment.event));
         digest.word(number.into());
         let fault_pattern = self.damage.fault_pattern(self.session.spec());
@@ -364,7 +365,7 @@ fn key_of(scenario: &Scenario) -> String {
 
 /// Returns the events up to `last` that changed something. If there are too many, it keeps the turning points
 /// and an even sample of the rest.
-fn moments_of(session: &Session, last: u32, fault: Option<u32>) -> Vec<u32> {
+fn moments_of(session: &RunSession, last: u32, fault: Option<u32>) -> Vec<u32> {
     let all: Vec<u32> = session.trace.moments.iter().copied().filter(|event| *event <= last).collect();
     let every = all.len().div_ceil(MOMENTS);
     let is_turning = |event: u32| session.trace.records[event as usize].grade == Grade::Turning;
@@ -381,9 +382,9 @@ fn moments_of(session: &Session, last: u32, fault: Option<u32>) -> Vec<u32> {
     kept.map(|(_, event)| event).collect()
 }
 
-fn moment(session: &mut Session, event: u32) -> Moment {
+fn starting_point(session: &mut RunSession, event: u32) -> StartingPoint {
     session.seek(event + 1);
-    Moment { event, runner: without_script(session.cursor.clone()) }
+    StartingPoint { event, runner: without_script(session.cursor.clone()) }
 }
 
 /// Resets a runner's script progress, so that it can play a new script from its current state.

@@ -1,8 +1,8 @@
 //! Information that doesn't change during a run: its settings, its story, and the protocol's terminology,
 //! rules and options.
 
+use crate::display::sheet::SheetLineView;
 use crate::explain::rules::kind_name;
-use crate::page::sheet::SheetLineView;
 use crate::run::{ENGINE, Run};
 use crate::text::is_by_hand;
 use crate::views::{NetworkView, OpenAt};
@@ -169,7 +169,7 @@ pub fn info(run: &dyn Run, open_at: Option<OpenAt>) -> Info {
         labels: (!scenario.names.is_empty()).then(|| scenario.names.clone()),
         clients: config.clients,
         seed: config.seed.to_string(),
-        network: crate::page::links::view(&config.network),
+        network: crate::display::links::view(&config.network),
         client_timeout: config.client_timeout.0,
         client_retries: config.client_retries,
         by_hand: is_by_hand(scenario),

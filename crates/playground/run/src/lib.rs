@@ -9,7 +9,7 @@
 //!   run has been computed, the user's position, checkpoints for seeking, and the branches created by acting
 //!   in the past.
 //! * `explain` describes what happened, which rule applied, and why.
-//! * `page` turns a moment into a [`frame::Frame`] and lists the available actions.
+//! * `display` turns a moment into a [`frame::Frame`] and lists the available actions.
 //! * `run` combines these behind two traits: [`Playback`] to view a run and [`Run`] to act in it.
 //! * `open` looks up the protocol and starts the run.
 //! * `author` reports mistakes in a scenario, and writes captions for a run played in manual mode.
@@ -21,7 +21,7 @@
 //! A module may only use the modules to its right:
 //!
 //! ```text
-//! author → compare, search, futures, info, puzzle, game → open → run → page → explain → play → views → frame, text
+//! author → compare, search, futures, info, puzzle, game → open → run → display → explain → play → views → frame, text
 //! ```
 //!
 //! Only the scenario is ever saved. Going back replays from a checkpoint, so it costs the same as going
@@ -29,13 +29,13 @@
 
 mod author;
 mod compare;
+mod display;
 mod explain;
 pub mod frame;
 mod futures;
 mod game;
 mod info;
 mod open;
-mod page;
 mod play;
 mod puzzle;
 mod run;
@@ -47,6 +47,16 @@ pub use author::{Checked, OfferView, Remark, Verified};
 pub use compare::{
     Comparison, ComparisonSession, CounterView, DecidedView, FaultView, GapView, PointView, SideView,
     StepView, StoryView, WordView, lay_beside,
+};
+pub use display::events::{EndedMessage, RunEventKind, RunEventView};
+pub use display::inside::{Inside, ProgramCall};
+pub use display::json::LastSent;
+pub use display::links::LinkView;
+pub use display::logs::{LogSegment, ServerLog};
+pub use display::looks::Spotlight;
+pub use display::sheet::{AppliedRule, SheetBoxView, SheetLineView, SheetView};
+pub use display::step_card::{
+    CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
 };
 pub use explain::feed::{
     CauseView, CausesView, EntryState, FeedView, HeadlineKind, HeadlineView, KeyEventKind, KeyEventView,
@@ -63,16 +73,6 @@ pub use info::{
     recorded_info, rule_infos,
 };
 pub use open::{Opened, Playable, Protocols};
-pub use page::events::{EndedMessage, RunEventKind, RunEventView};
-pub use page::inside::{Inside, ProgramCall};
-pub use page::json::LastSent;
-pub use page::links::LinkView;
-pub use page::logs::{LogSegment, ServerLog};
-pub use page::looks::Spotlight;
-pub use page::sheet::{AppliedRule, SheetBoxView, SheetLineView, SheetView};
-pub use page::step_card::{
-    CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
-};
 pub use play::budget::MAX_EVENTS;
 pub use protocol::{CheckOutcome, Time};
 pub use puzzle::{Assignment, Puzzle, Solution, Variant, student_key};

@@ -1,7 +1,7 @@
 //! Opens a run from scenario text or a link, using whichever protocol it names.
 
 use crate::play::cluster::Cluster;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::run::Run;
 use crate::views::{Error, OpenAt};
 use protocol::{Protocol, ProtocolSpec};
@@ -98,13 +98,13 @@ impl Protocols {
     fn open_checked(
         &self,
         scenario: Scenario,
-        warning: impl FnOnce(&mut Session) -> Option<String>,
+        warning: impl FnOnce(&mut RunSession) -> Option<String>,
     ) -> Result<Opened, Error> {
         let moment = scenario.open_at;
         let passed = scenario.passed;
 
         let cluster = self.boot(&scenario)?;
-        let mut session = Session::new(cluster, scenario);
+        let mut session = RunSession::new(cluster, scenario);
         session.split_off_ending();
         restore_puzzle(&mut session);
         let differs = warning(&mut session);
@@ -182,7 +182,7 @@ impl Protocols {
 
 /// If the run is an attempt at a goal, adds the story up to that goal as a branch. A link only holds one
 /// branch, so the user couldn't otherwise try again after reloading the page.
-fn restore_puzzle(session: &mut Session) {
+fn restore_puzzle(session: &mut RunSession) {
     let Some(fork) = session.forks_at else { return };
     let is_goal = |line: &usize| matches!(session.scenario.lines.get(*line), Some(Line::Goal { .. }));
     let Some(goal) = (fork.saturating_sub(1)..=fork).find(is_goal) else { return };

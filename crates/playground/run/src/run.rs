@@ -1,5 +1,12 @@
 //! The protocol-independent interface to a run: [`Playback`] to view it, and [`Run`] to act in it.
 
+use crate::display::draw;
+use crate::display::events::RunEventView;
+use crate::display::inside::{Inside, ProgramCall};
+use crate::display::links::LinkView;
+use crate::display::logs::ServerLog;
+use crate::display::sheet::{AppliedRule, SheetView};
+use crate::display::step_card::StepCard;
 use crate::explain::caption;
 use crate::explain::event::EventSummary;
 use crate::explain::feed::{self, CausesView, FeedView};
@@ -7,15 +14,8 @@ use crate::explain::heard::LastMessageView;
 use crate::explain::rules::RuleView;
 use crate::explain::why::WhyView;
 use crate::frame::{Caption, ClientFrame, Frame, FrameLimits, OpView, ViolationView};
-use crate::page::draw;
-use crate::page::events::RunEventView;
-use crate::page::inside::{Inside, ProgramCall};
-use crate::page::links::LinkView;
-use crate::page::logs::ServerLog;
-use crate::page::sheet::{AppliedRule, SheetView};
-use crate::page::step_card::StepCard;
 use crate::play::script::Failure;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::play::shared::{cut_at, for_sharing};
 use crate::text::{stopped, when};
 use crate::views::{
@@ -255,23 +255,23 @@ pub trait Run: Playback {
     }
 }
 
-impl Playback for Session {
+impl Playback for RunSession {
     fn frame_in(&self, limits: FrameLimits) -> Frame {
         draw::frame(self, limits)
     }
 
     fn step(&mut self) -> bool {
-        Session::step(self)
+        RunSession::step(self)
     }
 
     fn step_back(&mut self) -> bool {
-        let here = Session::position(self);
+        let here = RunSession::position(self);
         if here <= 1 {
             return false;
         }
 
         // Between two events, stepping back returns to the earlier one.
-        Session::seek(self, if self.at > self.cluster().now() { here } else { here - 1 });
+        RunSession::seek(self, if self.at > self.cluster().now() { here } else { here - 1 });
         true
     }
 
@@ -281,20 +281,20 @@ impl Playback for Session {
         }
 
         let Some(position) = self.moment_near(false, turning) else { return false };
-        Session::seek(self, position);
+        RunSession::seek(self, position);
         true
     }
 
     fn run(&mut self, until: Time) -> Time {
-        Session::run(self, until)
+        RunSession::run(self, until)
     }
 
     fn seek(&mut self, position: u32) {
-        Session::seek(self, position);
+        RunSession::seek(self, position);
     }
 
     fn seek_time(&mut self, at: Time) {
-        Session::seek_time(self, at);
+        RunSession::seek_time(self, at);
     }
 
     fn window(&mut self, from: u64, to: u64, pixels: u32, scale: Scale) -> Timeline {
@@ -390,9 +390,9 @@ impl Playback for Session {
     }
 }
 
-impl Run for Session {
+impl Run for RunSession {
     fn spec(&self) -> &'static ProtocolSpec {
-        Session::spec(self)
+        RunSession::spec(self)
     }
 
     fn scenario(&self) -> &Scenario {
@@ -404,7 +404,7 @@ impl Run for Session {
     }
 
     fn inside(&self, node: &str) -> Result<Inside, Error> {
-        crate::page::inside::inside(self, self.server_named(node)?)
+        crate::display::inside::inside(self, self.server_named(node)?)
             .ok_or_else(|| format!("there is no server {node} in this run"))
     }
 
@@ -413,11 +413,11 @@ impl Run for Session {
     }
 
     fn logs(&self, from: u64, count: u64) -> Vec<ServerLog> {
-        crate::page::logs::server_logs(self, from, count)
+        crate::display::logs::server_logs(self, from, count)
     }
 
     fn position(&self) -> u32 {
-        Session::position(self)
+        RunSession::position(self)
     }
 
     fn at(&self) -> Time {
@@ -425,15 +425,15 @@ impl Run for Session {
     }
 
     fn seek_moment(&mut self, moment: Moment) {
-        Session::seek_moment(self, moment);
+        RunSession::seek_moment(self, moment);
     }
 
     fn ahead(&mut self, until: Time) -> Time {
-        Session::ahead(self, until)
+        RunSession::ahead(self, until)
     }
 
     fn ahead_to_script_end(&mut self) -> u32 {
-        Session::ahead_to_script_end(self)
+        RunSession::ahead_to_script_end(self)
     }
 
     fn pass(&mut self, waits: u16) {
@@ -447,20 +447,20 @@ impl Run for Session {
     }
 
     fn proceed(&mut self) {
-        Session::proceed(self);
+        RunSession::proceed(self);
     }
 
     fn leave(&mut self) {
-        Session::leave(self);
+        RunSession::leave(self);
     }
 
     fn seek_line(&mut self, line: usize) {
-        Session::back_to_story(self);
+        RunSession::back_to_story(self);
         self.seek_story_line(line);
     }
 
     fn back_to_story(&mut self) {
-        Session::back_to_story(self);
+        RunSession::back_to_story(self);
     }
 
     fn rules(&mut self) -> Vec<RuleView> {
@@ -468,33 +468,33 @@ impl Run for Session {
     }
 
     fn sheet(&self) -> SheetView {
-        crate::page::sheet::sheet(self.cluster())
+        crate::display::sheet::sheet(self.cluster())
     }
 
     fn applied_rules(&mut self, position: u32) -> Vec<AppliedRule> {
-        crate::page::sheet::applied_rules(self, position)
+        crate::display::sheet::applied_rules(self, position)
     }
 
     fn switch_rule(&mut self, rule: &str, on: bool) -> Result<(), Error> {
-        Session::switch_rule(self, rule, on)
+        RunSession::switch_rule(self, rule, on)
     }
 
     fn set_option(&mut self, option: &str, value: &str) -> Result<(), Error> {
-        Session::set_option(self, option, value)
+        RunSession::set_option(self, option, value)
     }
 
     fn step_card(&mut self, position: u32) -> Result<StepCard, Error> {
-        crate::page::step_card::step_card(self, position)
+        crate::display::step_card::step_card(self, position)
             .ok_or_else(|| format!("there is no event {position} in this run"))
     }
 
     fn skip_heartbeats(&mut self, forward: bool) -> bool {
-        Session::skip_heartbeats(self, forward)
+        RunSession::skip_heartbeats(self, forward)
     }
 
     fn to_firing(&mut self, rule: &str, forward: bool) -> bool {
         let Some(position) = crate::explain::rules::near(self, rule, forward) else { return false };
-        Session::seek(self, position);
+        RunSession::seek(self, position);
         true
     }
 
@@ -509,26 +509,26 @@ impl Run for Session {
     }
 
     fn to_key_event(&mut self, forward: bool) -> bool {
-        feed::nearest(self, forward).map(|position| Session::seek(self, position)).is_some()
+        feed::nearest(self, forward).map(|position| RunSession::seek(self, position)).is_some()
     }
 
     fn links(&self) -> Vec<LinkView> {
-        crate::page::links::links(self.cluster())
+        crate::display::links::links(self.cluster())
     }
 
     fn captions(&self, from: u32) -> Vec<MomentView> {
         let grade = crate::frame::grade_name(protocol::Grade::Turning);
-        let captions = Session::captions(self, from).into_iter();
+        let captions = RunSession::captions(self, from).into_iter();
         captions.map(|(position, at, text)| MomentView { position, at: at.0, grade, text }).collect()
     }
 
     fn actions(&self, target: &str) -> Vec<ActionView> {
-        crate::page::menu::actions(self, target)
+        crate::display::menu::actions(self, target)
     }
 
     fn act(&mut self, line: &str) -> Result<(), Error> {
         let action = parse_action(line, self.spec(), &self.scenario.config).map_err(|error| error.said())?;
-        Session::act(self, with_resolved_target(&action, self))
+        RunSession::act(self, with_resolved_target(&action, self))
             .map_err(|refusal| format!("{line}: {refusal}"))
     }
 
@@ -654,7 +654,7 @@ impl Run for Session {
     }
 
     fn events(&self, from: u32, max_count: u32) -> Vec<RunEventView> {
-        crate::page::events::events(self, from, max_count)
+        crate::display::events::events(self, from, max_count)
     }
 
     fn failures(&self) -> Vec<(usize, String, String)> {
@@ -684,17 +684,17 @@ impl Run for Session {
     }
 
     fn stuck(&self) -> Option<String> {
-        crate::page::liveness::verdict(&self.head.meter, self.head.cluster.now())
+        crate::display::liveness::verdict(&self.head.meter, self.head.cluster.now())
     }
 
     fn program_calls(&self) -> Vec<String> {
-        let position = Session::position(self);
+        let position = RunSession::position(self);
         let calls = self.program_calls_between(position.saturating_sub(1), position);
         calls.into_iter().map(|call| call.request).collect()
     }
 
     fn program_calls_between(&self, from: u32, to: u32) -> Vec<ProgramCall> {
-        crate::page::inside::program_calls(self, from, to)
+        crate::display::inside::program_calls(self, from, to)
     }
 
     fn hint_violations(&self, hints: &[InvariantInfo]) -> Vec<ViolationView> {
@@ -718,7 +718,7 @@ fn extent(scale: Scale, operation: &sim::Operation) -> (u64, Option<u64>) {
 }
 
 /// Replaces a symbolic target such as `leader` with the server it currently refers to, for saving.
-fn with_resolved_target(action: &Action, session: &Session) -> Action {
+fn with_resolved_target(action: &Action, session: &RunSession) -> Action {
     let node = |target: &Target| session.cluster().node(*target).map_or(*target, Target::Node);
     match action {
         Action::Crash(target) => Action::Crash(node(target)),

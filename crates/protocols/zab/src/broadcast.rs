@@ -4,7 +4,7 @@
 //! leader commits it once a quorum has it on disk. Every server then delivers it to its state machine.
 
 use crate::history::{Txn, Zxid};
-use crate::leader::{Leading, Stage};
+use crate::leader::{Handshake, Leading};
 use crate::message::Packet;
 use crate::node::{Fx, Role, Zab};
 use crate::rules::{
@@ -21,7 +21,7 @@ impl Zab {
 
         leading.counter += 1;
         let zxid = Zxid { epoch: epoch.number, counter: leading.counter };
-        let followers = leading.at_least(Stage::Synchronizing);
+        let followers = leading.at_least(Handshake::Synchronizing);
 
         let hash = content.hash();
         let txn = Txn { zxid, content };
@@ -36,8 +36,10 @@ impl Zab {
     /// it.
     pub(crate) fn send_proposal(&self, node: NodeId, epoch: Term, txn: Txn, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
-        let ready =
-            leading.learners.get(node.slot()).is_some_and(|learner| learner.stage == Stage::Synchronized);
+        let ready = leading
+            .learners
+            .get(node.slot())
+            .is_some_and(|learner| learner.handshake == Handshake::Synchronized);
         if ready || fx.obeys(ProposeToAllThatSynchronize { follower: node, zxid: txn.zxid }) {
             fx.send(node, self.to(node, Packet::Proposal { epoch, txn }));
         }
@@ -116,7 +118,7 @@ impl Zab {
         narrate::commit(self, index, acks, fx);
 
         let Role::Leading(leading) = &self.role else { return };
-        let ready = leading.at_least(Stage::Synchronized);
+        let ready = leading.at_least(Handshake::Synchronized);
         for position in self.last_committed + 1..=index {
             let zxid = self.history.zxid_at(position);
             ready.iter().for_each(|node| fx.send(node, self.to(node, Packet::Commit { epoch, zxid })));

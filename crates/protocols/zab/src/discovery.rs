@@ -6,7 +6,7 @@
 
 use crate::election::StateSummary;
 use crate::history::{Txn, Zxid};
-use crate::leader::{Introduction, Learner, Stage};
+use crate::leader::{Handshake, Introduction, Learner};
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::rules::{
@@ -37,9 +37,14 @@ impl Zab {
                 let epoch = leading.epoch;
                 let Some(learner) = leading.learner(from) else { return };
                 let Introduction { connection, accepted_epoch } = introduction;
-                let stage = Stage::Connected;
-                *learner =
-                    Learner { stage, connection, accepted_epoch, last_message_at: now, ..Learner::default() };
+                let handshake = Handshake::Connected;
+                *learner = Learner {
+                    handshake,
+                    connection,
+                    accepted_epoch,
+                    last_message_at: now,
+                    ..Learner::default()
+                };
 
                 match epoch {
                     Some(epoch) => {
@@ -56,7 +61,7 @@ impl Zab {
     /// the highest epoch that any of them has accepted.
     pub(crate) fn propose_epoch(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
-        let connected = leading.at_least(Stage::Connected);
+        let connected = leading.at_least(Handshake::Connected);
         if leading.epoch.is_some() {
             return;
         }
@@ -130,11 +135,11 @@ impl Zab {
         txns: Vec<Txn>,
         fx: &mut Fx,
     ) {
-        let stage = if current_epoch.is_some() { Stage::EpochAcked } else { Stage::Repeated };
+        let handshake = if current_epoch.is_some() { Handshake::EpochAcked } else { Handshake::Repeated };
         if let Role::Leading(leading) = &mut self.role
             && let Some(learner) = leading.learner(from)
         {
-            learner.stage = stage;
+            learner.handshake = handshake;
             learner.last_zxid = last_zxid;
         }
 
@@ -170,7 +175,7 @@ impl Zab {
         let (Phase::Discovery, Some(epoch)) = (leading.phase, leading.epoch) else { return };
 
         // The leader only counts itself once its own `acceptedEpoch` is on disk.
-        let mut acked = leading.at_least(Stage::EpochAcked);
+        let mut acked = leading.at_least(Handshake::EpochAcked);
         if leading.accepted_epoch_write <= self.flushing.done {
             acked = acked.with(self.id);
         }
@@ -190,7 +195,7 @@ impl Zab {
         leading.initial = self.history.last_index();
 
         // A follower whose ACKEPOCH didn't count still needs the history.
-        let followers = leading.at_least(Stage::Repeated);
+        let followers = leading.at_least(Handshake::Repeated);
         self.start_pinging(fx);
         followers.iter().for_each(|node| self.sync_follower(node, fx));
 

@@ -35,7 +35,7 @@ pub(crate) struct Leading {
 /// A leader's record of another server (`LearnerHandler`).
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub(crate) struct Learner {
-    pub(crate) stage: Stage,
+    pub(crate) handshake: Handshake,
     pub(crate) connection: u32,
     pub(crate) accepted_epoch: Term,
     /// The last zxid that the follower reported in ACKEPOCH.
@@ -56,7 +56,7 @@ pub(crate) struct Introduction {
 
 /// How far a follower has progressed with its leader.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum Stage {
+pub(crate) enum Handshake {
     /// Not connected.
     #[default]
     Absent,
@@ -73,10 +73,10 @@ pub(crate) enum Stage {
 }
 
 impl Leading {
-    /// Returns the followers that have reached at least this stage.
-    pub(crate) fn at_least(&self, stage: Stage) -> NodeSet {
+    /// Returns the followers that have got at least this far in the handshake.
+    pub(crate) fn at_least(&self, handshake: Handshake) -> NodeSet {
         let learners = (1u8..).map(NodeId).zip(&self.learners);
-        NodeSet::of(learners.filter(|(_, learner)| learner.stage >= stage).map(|(node, _)| node))
+        NodeSet::of(learners.filter(|(_, learner)| learner.handshake >= handshake).map(|(node, _)| node))
     }
 
     /// Whether this leader accepts writes.
@@ -115,22 +115,22 @@ impl Zab {
         let Role::Leading(leading) = &mut self.role else { return };
         let epoch = leading.epoch;
         let Some(learner) = leading.learner(from) else { return };
-        if learner.stage == Stage::Absent || epoch != Some(packet.epoch()) {
+        if learner.handshake == Handshake::Absent || epoch != Some(packet.epoch()) {
             return;
         }
 
         learner.last_message_at = now;
-        match (packet, learner.stage) {
-            (Packet::AckEpoch { current_epoch, last_zxid, snapshot, txns, .. }, Stage::Connected) => {
+        match (packet, learner.handshake) {
+            (Packet::AckEpoch { current_epoch, last_zxid, snapshot, txns, .. }, Handshake::Connected) => {
                 self.on_ack_epoch(from, current_epoch, last_zxid, snapshot, txns, fx);
             }
             // A counter of 0 acknowledges NEWLEADER rather than a proposal.
-            (Packet::Ack { zxid, .. }, Stage::Synchronizing) if zxid.counter == 0 => {
+            (Packet::Ack { zxid, .. }, Handshake::Synchronizing) if zxid.counter == 0 => {
                 self.on_new_leader_acked(from, fx);
             }
-            (Packet::Ack { zxid, .. }, Stage::Synchronized) => self.on_ack(from, zxid, fx),
-            (Packet::Request { command, .. }, Stage::Synchronized) => self.on_write(command, fx),
-            (Packet::Sync { .. }, Stage::Synchronized) => self.on_sync(from, fx),
+            (Packet::Ack { zxid, .. }, Handshake::Synchronized) => self.on_ack(from, zxid, fx),
+            (Packet::Request { command, .. }, Handshake::Synchronized) => self.on_write(command, fx),
+            (Packet::Sync { .. }, Handshake::Synchronized) => self.on_sync(from, fx),
             _ => {}
         }
     }
@@ -139,7 +139,7 @@ impl Zab {
     pub(crate) fn lose_learner(&mut self, node: NodeId, fx: &mut Fx) {
         if let Role::Leading(leading) = &mut self.role
             && let Some(learner) = leading.learner(node)
-            && learner.stage != Stage::Absent
+            && learner.handshake != Handshake::Absent
         {
             *learner = Learner::default();
             leading.syncs.retain(|(_, request)| *request != SyncRequest::Learner(node));
@@ -150,7 +150,7 @@ impl Zab {
     /// Steps down if an established leader and its followers no longer form a quorum.
     fn check_quorum(&mut self, fx: &mut Fx) {
         let Role::Leading(leading) = &self.role else { return };
-        let have = leading.at_least(Stage::Synchronized).len() + 1;
+        let have = leading.at_least(Handshake::Synchronized).len() + 1;
         if leading.serves() && !is_majority(have, self.servers.len()) {
             self.step_down(Cause::Disconnected, fx);
         }
@@ -170,12 +170,13 @@ impl Zab {
 
         for node in self.others() {
             let Role::Leading(leading) = &mut self.role else { return };
-            let Some(learner) = leading.learner(node).filter(|learner| learner.stage >= Stage::Synchronizing)
+            let Some(learner) =
+                leading.learner(node).filter(|learner| learner.handshake >= Handshake::Synchronizing)
             else {
                 continue;
             };
 
-            let timeout = if learner.stage == Stage::Synchronized {
+            let timeout = if learner.handshake == Handshake::Synchronized {
                 self.options.sync_limit
             } else {
                 self.options.init_limit

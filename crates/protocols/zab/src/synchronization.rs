@@ -5,7 +5,7 @@
 
 use crate::display::spec::LIMIT;
 use crate::history::Zxid;
-use crate::leader::Stage;
+use crate::leader::Handshake;
 use crate::message::Packet;
 use crate::node::{Fx, Phase, Role, Zab};
 use crate::rules::{
@@ -24,7 +24,7 @@ impl Zab {
         let last = leading.initial.max(self.last_committed);
 
         let Some(learner) = leading.learner(node) else { return };
-        learner.stage = Stage::Synchronizing;
+        learner.handshake = Handshake::Synchronizing;
         learner.synchronized_to = last;
         let theirs = learner.last_zxid;
 
@@ -111,7 +111,7 @@ impl Zab {
         let Role::Leading(leading) = &mut self.role else { return };
         let serves = leading.phase == Phase::Broadcast;
         let Some(learner) = leading.learner(from) else { return };
-        learner.stage = Stage::Synchronized;
+        learner.handshake = Handshake::Synchronized;
         learner.acked = learner.synchronized_to;
 
         if !serves {
@@ -128,7 +128,7 @@ impl Zab {
         let Role::Leading(leading) = &self.role else { return };
 
         // The leader only counts itself once its own `currentEpoch` is on disk.
-        let mut acked = leading.at_least(Stage::Synchronized);
+        let mut acked = leading.at_least(Handshake::Synchronized);
         if leading.current_epoch_write <= self.flushing.done {
             acked = acked.with(self.id);
         }
@@ -147,7 +147,7 @@ impl Zab {
         let Role::Leading(leading) = &mut self.role else { return };
         leading.phase = Phase::Broadcast;
         let initial = leading.initial;
-        let ready = leading.at_least(Stage::Synchronized);
+        let ready = leading.at_least(Handshake::Synchronized);
         fx.cancel_timer(LIMIT);
 
         if initial > self.last_committed {

@@ -9,7 +9,7 @@ import { settled } from "../trial.js";
 /** @import { FoundView } from "../../../engine/types" */
 /** @import { Progress } from "../../search/parallel-search.js" */
 /** @import { Card } from "../rounds.js" */
-/** @import { Session } from "../session.js" */
+/** @import { GameSession } from "../session.js" */
 /** @import { Action, Talk } from "../talk.js" */
 
 /** The number of runs that each search tries. There is one search per seed. */
@@ -18,7 +18,7 @@ const SEEDS = [1, 2];
 
 export class RuleSearch {
   /**
-   * @param {Session} session
+   * @param {GameSession} session
    * @param {Card} card the card whose rule is switched off
    * @param {() => void} onchange
    * @param {() => void} leave returns to the closing screen

@@ -2,12 +2,12 @@
 
 import { html, nothing } from "../../../ui/element.js";
 
-/** @import { Session } from "../session.js" */
+/** @import { GameSession } from "../session.js" */
 /** @import { Action, Talk } from "../talk.js" */
 /** @import { Network } from "./network.js" */
 
 /**
- * @param {Session} session
+ * @param {GameSession} session
  * @returns {Talk}
  */
 export function networkTalk(session) {
@@ -54,7 +54,7 @@ export function networkTalk(session) {
 }
 
 /**
- * @param {Session} session
+ * @param {GameSession} session
  * @returns {Action}
  */
 function deliver(session) {
@@ -64,7 +64,7 @@ function deliver(session) {
 /**
  * Returns the main button, which says what happens next unless the player intervenes.
  * @param {Network} network
- * @param {Session} session
+ * @param {GameSession} session
  * @returns {Action}
  */
 function buttonOf({ status, puzzle, cue }, session) {
@@ -76,7 +76,7 @@ function buttonOf({ status, puzzle, cue }, session) {
 
 /**
  * @param {Network} network
- * @param {Session} session
+ * @param {GameSession} session
  * @returns {Talk}
  */
 function wonTalk({ isFound, card, turn }, session) {

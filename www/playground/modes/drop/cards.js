@@ -8,9 +8,9 @@ import { explainViolation } from "../../../views/player/violation.js";
 import { STORY } from "../../../views/stage/presets.js";
 import { draw } from "../../../views/stage/svg.js";
 
-/** @import { Moment } from "../../../views/pictures/still.js" */
+/** @import { PictureInput } from "../../../views/pictures/still.js" */
 
-/** @typedef {{ title: string, text: string, isSeen: boolean, isNext: boolean, moment?: Moment }} Card */
+/** @typedef {{ title: string, text: string, isSeen: boolean, isNext: boolean, moment?: PictureInput }} Card */
 
 /** The size at which a thumbnail is laid out, in pixels. It's scaled to fit its card. */
 const THUMBNAIL = { width: 300, height: 220 };
@@ -113,7 +113,7 @@ export class Cards extends BaseElement {
 
   /**
    * The moment that each thumbnail shows so far.
-   * @type {(Moment | undefined)[]}
+   * @type {(PictureInput | undefined)[]}
    */
   drawn = [];
 
@@ -160,7 +160,7 @@ export class Cards extends BaseElement {
 
 /**
  * Draws the servers and the messages that a step looks at. A thumbnail has no room for clients, timers or groups.
- * @param {Moment} moment
+ * @param {PictureInput} moment
  */
 function thumbnailOf(moment) {
   const frame = explainViolation(moment)?.picture ?? moment.frame;

@@ -12,7 +12,7 @@ import { storyMoments } from "../../../views/pictures/story-moments.js";
 import { ALONE } from "../../../views/player/story/content.js";
 import { copyChallenge } from "../run/copy-links.js";
 
-/** @import { Moment } from "../../../views/pictures/still.js" */
+/** @import { PictureInput } from "../../../views/pictures/still.js" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
 /** @import { Page } from "../types" */
 
@@ -66,7 +66,7 @@ export class DropMode {
   isOpen = false;
   /**
    * The cards' thumbnails.
-   * @type {Moment[]}
+   * @type {PictureInput[]}
    */
   moments = [];
   acts = {

@@ -7,7 +7,7 @@
 use super::calm_majority;
 use crate::checker::Checker;
 use crate::invariant::Invariant;
-use crate::violation::Moment;
+use crate::violation::EventTime;
 use protocol::{Command, Index, NodeId, NodeSet, Protocol, Span, Time};
 use sim::{Event, Sim, What};
 
@@ -21,7 +21,7 @@ pub(super) struct Acknowledged {
     pub(super) command: Command,
     pub(super) index: Index,
     pub(super) node: NodeId,
-    pub(super) moment: Moment,
+    pub(super) moment: EventTime,
 }
 
 /// The wait for all connected servers to apply a write.

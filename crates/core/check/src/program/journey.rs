@@ -1,6 +1,6 @@
 //! Follows each client's current command through a program, so that a stall can say how far it got.
 
-use crate::violation::Moment;
+use crate::violation::EventTime;
 use protocol::{Answer, ClientId, Command, Fact, Index, NodeId, is_majority};
 
 /// The steps that a command takes, in order. A program may leave some out, or keep them where they can't be seen.
@@ -22,7 +22,7 @@ pub(super) enum Milestone {
 pub(super) struct Arrival {
     pub(super) milestone: Milestone,
     pub(super) node: NodeId,
-    pub(super) moment: Moment,
+    pub(super) moment: EventTime,
 }
 
 #[derive(Clone, Debug)]
@@ -34,13 +34,13 @@ struct Journey {
 }
 
 impl Journey {
-    fn reach(&mut self, milestone: Milestone, node: NodeId, moment: Moment) {
+    fn reach(&mut self, milestone: Milestone, node: NodeId, moment: EventTime) {
         if self.furthest.is_none_or(|furthest| milestone > furthest.milestone) {
             self.furthest = Some(Arrival { milestone, node, moment });
         }
     }
 
-    fn note_fact(&mut self, node: NodeId, fact: Fact, servers: usize, now: Moment) {
+    fn note_fact(&mut self, node: NodeId, fact: Fact, servers: usize, now: EventTime) {
         // A log that only lives in memory is rewritten after a restart, without being truncated.
         if let Fact::Truncated { from } | Fact::Appended { index: from, .. } = fact {
             self.copies.retain(|&(holder, index)| holder != node || index < from);
@@ -90,23 +90,23 @@ impl Journeys {
         self.arriving = Some((command.client(), command.seq(), node));
     }
 
-    pub(super) fn note_fact(&mut self, node: NodeId, fact: Fact, servers: usize, now: Moment) {
+    pub(super) fn note_fact(&mut self, node: NodeId, fact: Fact, servers: usize, now: EventTime) {
         self.all.iter_mut().for_each(|journey| journey.note_fact(node, fact, servers, now));
     }
 
-    pub(super) fn note_answer(&mut self, node: NodeId, to: (ClientId, u32), answer: &Answer, now: Moment) {
+    pub(super) fn note_answer(&mut self, node: NodeId, to: (ClientId, u32), answer: &Answer, now: EventTime) {
         let is_done = matches!(answer, Answer::Done(_));
         self.arriving.take_if(|(client, seq, _)| (*client, *seq) == to);
         self.reach(to, if is_done { Milestone::Answered } else { Milestone::Redirected }, node, now);
     }
 
-    pub(super) fn end_event(&mut self, now: Moment) {
+    pub(super) fn end_event(&mut self, now: EventTime) {
         if let Some((client, seq, node)) = self.arriving.take() {
             self.reach((client, seq), Milestone::Received, node, now);
         }
     }
 
-    fn reach(&mut self, name: (ClientId, u32), milestone: Milestone, node: NodeId, now: Moment) {
+    fn reach(&mut self, name: (ClientId, u32), milestone: Milestone, node: NodeId, now: EventTime) {
         let is_named = |journey: &&mut Journey| (journey.command.client(), journey.command.seq()) == name;
         if let Some(journey) = self.all.iter_mut().find(is_named) {
             journey.reach(milestone, node, now);

@@ -3,7 +3,7 @@
 use super::{leads, running, term_of};
 use crate::checker::Checker;
 use crate::invariant::Invariant;
-use crate::violation::{Moment, Witness};
+use crate::violation::{EventTime, Witness};
 use protocol::{NodeId, NodeSet, Protocol, Term, is_majority};
 use sim::{Addr, Sim};
 
@@ -12,7 +12,7 @@ use sim::{Addr, Sim};
 pub(super) struct Tenure {
     pub(super) leader: NodeId,
     pub(super) term: Term,
-    pub(super) since: Moment,
+    pub(super) since: EventTime,
 }
 
 /// How far an election got.
@@ -36,7 +36,7 @@ pub(super) struct Campaign {
     voters: NodeSet,
     pub(super) support: Support,
     /// When the campaign reached that level of support.
-    pub(super) moment: Moment,
+    pub(super) moment: EventTime,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -58,15 +58,15 @@ impl Elections {
         Elections { heard, ..Elections::default() }
     }
 
-    pub(super) fn first_tenure_since(&self, since: Moment) -> Option<Tenure> {
+    pub(super) fn first_tenure_since(&self, since: EventTime) -> Option<Tenure> {
         self.first_tenure.filter(|tenure| tenure.since.position >= since.position)
     }
 
-    pub(super) fn furthest_since(&self, since: Moment) -> Option<Campaign> {
+    pub(super) fn furthest_since(&self, since: EventTime) -> Option<Campaign> {
         self.furthest.filter(|campaign| campaign.moment.position >= since.position)
     }
 
-    pub(super) fn note_delivery(&mut self, from: NodeId, to: NodeId, now: Moment) {
+    pub(super) fn note_delivery(&mut self, from: NodeId, to: NodeId, now: EventTime) {
         self.heard[to.slot()] = self.heard[to.slot()].and(self.heard[from.slot()]);
         if let Some(campaign) = &mut self.furthest
             && (campaign.support, campaign.candidate) == (Support::Majority, to)

@@ -8,7 +8,7 @@ use super::refusals::Request;
 use super::{leads, term_of};
 use crate::checker::Checker;
 use crate::invariant::Invariant;
-use crate::violation::{Moment, Witness};
+use crate::violation::{EventTime, Witness};
 use protocol::{Command, NodeId, NodeSet, Protocol, Span, Term};
 use sim::Sim;
 
@@ -21,7 +21,7 @@ struct Diagnosis {
     missing: String,
     /// A sentence on the last step that worked, without a full stop.
     last_step: String,
-    moment: Moment,
+    moment: EventTime,
 }
 
 impl Checker {
@@ -199,7 +199,7 @@ impl Checker {
     }
 
     /// Records a stall. Its second witness is at `last_step`, where the page opens the run.
-    pub(super) fn stalled(&mut self, what: String, details: String, last_step: Moment) {
+    pub(super) fn stalled(&mut self, what: String, details: String, last_step: EventTime) {
         self.violate(Invariant::Progress, NodeId(0), NodeId(0), |checker| {
             (what.clone(), [Witness::of(what).on(checker.now), Witness::of(details).on(last_step)])
         });

@@ -11,7 +11,7 @@ mod terms;
 
 use crate::checker::Checker;
 use crate::log::Entry;
-use crate::violation::Moment;
+use crate::violation::EventTime;
 use protocol::{
     ClientId, Command, Digest, Fact, Family, Index, InvariantInfo, KindInfo, NodeId, Op, ProtocolSpec,
     Requirement, Term, Time,
@@ -130,7 +130,7 @@ impl Run {
     fn event(&mut self) -> &mut Checker {
         self.position += 1;
         self.checker
-            .at_event(Moment { position: self.position, at: Time(u64::from(self.position) * 10_000) });
+            .at_event(EventTime { position: self.position, at: Time(u64::from(self.position) * 10_000) });
         &mut self.checker
     }
 

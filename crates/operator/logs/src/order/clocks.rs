@@ -33,7 +33,7 @@ pub(crate) struct Clocks {
 
 /// A server's election, or its discovery of a leader.
 #[derive(Clone, Copy)]
-struct Moment {
+struct Sighting {
     clock: usize,
     at: i64,
     is_election: bool,
@@ -41,9 +41,9 @@ struct Moment {
     term: Option<u64>,
 }
 
-impl Moment {
-    /// Returns true if this may be the discovery of the leader that was elected at another moment.
-    fn may_discover(&self, election: &Moment) -> bool {
+impl Sighting {
+    /// Returns true if this may be the discovery of the leader that was elected in another sighting.
+    fn may_discover(&self, election: &Sighting) -> bool {
         !self.is_election
             && election.is_election
             && self.leader.is_none_or(|leader| Some(leader) == election.leader)
@@ -77,9 +77,9 @@ impl Clocks {
         }
 
         let bounds = bounds(streams, constraints, &clock_of);
-        let moments = last_moments(streams, &clock_of);
+        let sightings = last_sightings(streams, &clock_of);
         let mut matcher =
-            Matcher { moments, bounds: &bounds, shifts: vec![0; servers], groups: (0..servers).collect() };
+            Matcher { sightings, bounds: &bounds, shifts: vec![0; servers], groups: (0..servers).collect() };
         while matcher.join_two_groups() {}
         let matched = matcher.shifts.clone();
 
@@ -140,16 +140,16 @@ fn bounds(streams: &[Vec<Line>], constraints: &[Constraint], clock_of: &[usize])
 }
 
 /// Returns the last [`MAX_MOMENTS`] on each clock.
-fn last_moments(streams: &[Vec<Line>], clock_of: &[usize]) -> Vec<Moment> {
-    let mut all: Vec<Moment> = streams.iter().flat_map(|lines| moments(lines, clock_of)).collect();
-    all.sort_by_key(|moment| (moment.clock, moment.at));
+fn last_sightings(streams: &[Vec<Line>], clock_of: &[usize]) -> Vec<Sighting> {
+    let mut all: Vec<Sighting> = streams.iter().flat_map(|lines| sightings(lines, clock_of)).collect();
+    all.sort_by_key(|sighting| (sighting.clock, sighting.at));
     let by_clock = all.chunk_by(|one, next| one.clock == next.clock);
     by_clock.flat_map(|own| &own[own.len().saturating_sub(MAX_MOMENTS)..]).copied().collect()
 }
 
 /// Returns the lines of a text log in which its server takes office or finds a leader.
-fn moments(lines: &[Line], clock_of: &[usize]) -> Vec<Moment> {
-    let mut moments: Vec<Moment> = Vec::new();
+fn sightings(lines: &[Line], clock_of: &[usize]) -> Vec<Sighting> {
+    let mut sightings: Vec<Sighting> = Vec::new();
     let mut is_searching = false;
     let mut is_settled = false;
 
@@ -161,16 +161,23 @@ fn moments(lines: &[Line], clock_of: &[usize]) -> Vec<Moment> {
             is_searching = line.lifecycle.is_none();
             is_settled = false;
         } else if let Some(at) = line.at.filter(|_| leader.is_some() || follows) {
-            let is_new_leader = leader.is_some() && moments.last().is_some_and(|last| last.leader != leader);
+            let is_new_leader =
+                leader.is_some() && sightings.last().is_some_and(|last| last.leader != leader);
             if !is_settled || is_new_leader {
                 let term = line.term.filter(|_| leader.is_some() && !line.is_ambiguous);
-                moments.push(Moment { clock: clock_of[line.server.slot()], at, is_election, leader, term });
+                sightings.push(Sighting {
+                    clock: clock_of[line.server.slot()],
+                    at,
+                    is_election,
+                    leader,
+                    term,
+                });
             }
             is_settled = true;
         }
     }
 
-    moments
+    sightings
 }
 
 /// An election and a discovery in two groups of clocks that may be the same moment.
@@ -189,7 +196,7 @@ struct Pair {
 
 /// Joins groups of clocks that are known to agree once shifted, until nothing links any two groups.
 struct Matcher<'a> {
-    moments: Vec<Moment>,
+    sightings: Vec<Sighting>,
     bounds: &'a [Bound],
     shifts: Vec<i64>,
     /// The group of each clock.
@@ -199,7 +206,8 @@ struct Matcher<'a> {
 impl Matcher<'_> {
     /// Joins the two groups that match best. Agreeing groups go first. Returns false if none match.
     fn join_two_groups(&mut self) -> bool {
-        let groups: BTreeSet<usize> = self.moments.iter().map(|moment| self.groups[moment.clock]).collect();
+        let groups: BTreeSet<usize> =
+            self.sightings.iter().map(|sighting| self.groups[sighting.clock]).collect();
         let pairs = groups.iter().flat_map(|fixed| groups.range(fixed + 1..).map(|moved| (*fixed, *moved)));
         let matches = pairs.filter_map(|(fixed, moved)| Some((self.best_shift(fixed, moved)?, fixed, moved)));
         let best = matches.max_by_key(|((support, shift), ..)| (*shift == 0, *support));
@@ -213,7 +221,7 @@ impl Matcher<'_> {
         true
     }
 
-    /// Returns the number of moments that support the best shift of the group `moved`, and that shift.
+    /// Returns the number of sightings that support the best shift of the group `moved`, and that shift.
     fn best_shift(&self, fixed: usize, moved: usize) -> Option<(usize, i64)> {
         let pairs = self.pairs(fixed, moved);
         let allowed = self.allowed_shifts(fixed, moved);
@@ -232,7 +240,8 @@ impl Matcher<'_> {
             return Some((support(0), 0));
         }
 
-        let count = |group| self.moments.iter().filter(|moment| self.groups[moment.clock] == group).count();
+        let count =
+            |group| self.sightings.iter().filter(|sighting| self.groups[sighting.clock] == group).count();
         let is_named = |shift: i64| pairs.iter().any(|pair| pair.is_named && pair.shift == shift);
         let is_convincing = |&(support, shift): &(usize, i64)| {
             // Long logs match here and there by chance, and one match may be a server that joined late.
@@ -247,21 +256,24 @@ impl Matcher<'_> {
     }
 
     fn pairs(&self, fixed: usize, moved: usize) -> Vec<Pair> {
-        let time = |moment: &Moment| moment.at.saturating_add(self.shifts[moment.clock]);
+        let time = |sighting: &Sighting| sighting.at.saturating_add(self.shifts[sighting.clock]);
         // A discovery that doesn't name its leader is about the election at that time, if there is one.
-        let is_explained = |moment: &Moment| {
-            moment.leader.is_none()
-                && self.moments.iter().any(|election| {
-                    self.groups[election.clock] == self.groups[moment.clock]
-                        && moment.may_discover(election)
-                        && time(moment).abs_diff(time(election)) <= TOLERANCE.unsigned_abs()
+        let is_explained = |sighting: &Sighting| {
+            sighting.leader.is_none()
+                && self.sightings.iter().any(|election| {
+                    self.groups[election.clock] == self.groups[sighting.clock]
+                        && sighting.may_discover(election)
+                        && time(sighting).abs_diff(time(election)) <= TOLERANCE.unsigned_abs()
                 })
         };
-        let unexplained: Vec<&Moment> = self.moments.iter().filter(|moment| !is_explained(moment)).collect();
+        let unexplained: Vec<&Sighting> =
+            self.sightings.iter().filter(|sighting| !is_explained(sighting)).collect();
 
         let mut pairs = Vec::new();
-        for (index, election) in self.moments.iter().enumerate().filter(|(_, moment)| moment.is_election) {
-            for discovery in unexplained.iter().filter(|moment| moment.may_discover(election)) {
+        for (index, election) in
+            self.sightings.iter().enumerate().filter(|(_, sighting)| sighting.is_election)
+        {
+            for discovery in unexplained.iter().filter(|sighting| sighting.may_discover(election)) {
                 let lag = time(discovery).saturating_sub(time(election));
                 let shift = match (self.groups[election.clock], self.groups[discovery.clock]) {
                     groups if groups == (fixed, moved) => lag.saturating_neg(),
@@ -279,9 +291,9 @@ impl Matcher<'_> {
     }
 
     /// Returns true if another clock has the same discovery at the same time, and no election explains them.
-    fn is_corroborated(&self, discovery: &Moment) -> bool {
+    fn is_corroborated(&self, discovery: &Sighting) -> bool {
         let simultaneous = || {
-            self.moments.iter().filter(|other| {
+            self.sightings.iter().filter(|other| {
                 other.leader == discovery.leader
                     && other.at.abs_diff(discovery.at) <= TOLERANCE.unsigned_abs()
             })

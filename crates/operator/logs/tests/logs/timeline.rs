@@ -1,7 +1,7 @@
 //! The timelines of the report and the page, which mustn't claim more than the lines show.
 
 use crate::{analyse, assert_mentions};
-use logs::page::Recording;
+use logs::display::Recording;
 use playground::{Playback, Scale};
 use protocol::ProtocolSpec;
 

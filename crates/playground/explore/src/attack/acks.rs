@@ -34,7 +34,7 @@ impl Acks {
         let Addr::Server(to) = sender else { return };
         let Some(status) = walk.status(node).filter(|after| after.last > before.last) else { return };
 
-        let sim = &walk.stage.sim;
+        let sim = &walk.cluster.sim;
         if sim.sent() == id + 1 && sim.each_flight().any(|one| one.id == id && one.to == sender) {
             self.in_flight.retain(|ack| is_in_flight(walk, ack.id));
             self.in_flight.push(Ack { id, to, status });
@@ -44,7 +44,7 @@ impl Acks {
     /// Returns the ID and the recipient of each acknowledgement of entries that its recipient no longer has.
     pub(super) fn misleading<P: Protocol>(&self, walk: &Walk<P>) -> impl Iterator<Item = (u32, NodeId)> {
         let is_misleading = move |Ack { id, to, status }: &&Ack| {
-            let recipient = walk.stage.sim.machines()[to.slot()].core.as_deref();
+            let recipient = walk.cluster.sim.machines()[to.slot()].core.as_deref();
             recipient.is_some_and(|core| core.prefix_hash(status.last) != Some(status.log_hash))
                 && is_in_flight(walk, *id)
         };
@@ -53,5 +53,5 @@ impl Acks {
 }
 
 fn is_in_flight<P: Protocol>(walk: &Walk<P>, id: u32) -> bool {
-    walk.stage.sim.each_flight().any(|flight| flight.id == id)
+    walk.cluster.sim.each_flight().any(|flight| flight.id == id)
 }

@@ -60,8 +60,8 @@ impl<P: Protocol> Walk<P> {
             }
         }
 
-        let idle = self.stage.sim.clients().iter().find(|client| client.busy_with().is_none());
-        let is_needed = !self.stage.observer.checker.is_waiting(&self.stage.sim);
+        let idle = self.cluster.sim.clients().iter().find(|client| client.busy_with().is_none());
+        let is_needed = !self.cluster.observer.checker.is_waiting(&self.cluster.sim);
         let submits = threats.has_clients && (is_needed || random.percent(EXTRA_COMMAND_PERCENT));
         if let Some(client) = idle.map(|client| client.id).filter(|_| submits) {
             let server = random.pick(&self.servers(|_| true)).copied().unwrap_or(NodeId(1));
@@ -75,28 +75,28 @@ impl<P: Protocol> Walk<P> {
 
     /// Waits for the connected servers to apply the acknowledged writes. Some protocols need further commands for that.
     fn catch_up(&mut self) {
-        let index = self.stage.observer.checker.acknowledged_index();
-        let is_done = |Walk { stage, .. }: &Self| {
-            stage.has_run_away() || stage.observer.checker.servers_behind(&stage.sim, index).is_empty()
+        let index = self.cluster.observer.checker.acknowledged_index();
+        let is_done = |Walk { cluster, .. }: &Self| {
+            cluster.has_run_away() || cluster.observer.checker.servers_behind(&cluster.sim, index).is_empty()
         };
         if !is_done(self) {
             self.make(Move::Wait(SLICE));
         }
 
         for _ in 0..CATCH_UP_WRITES {
-            let idle = self.stage.sim.clients().iter().find(|client| client.busy_with().is_none());
+            let idle = self.cluster.sim.clients().iter().find(|client| client.busy_with().is_none());
             let Some(client) = idle.filter(|_| !is_done(self)) else { return };
             self.make(Move::Submit(client.id, client.leader.unwrap_or(NodeId(1)), self.store()));
             self.requests += 1;
 
-            let end = self.stage.sim.now() + CATCH_UP_WAIT;
-            while !is_done(self) && self.stage.sim.now() < end && self.make(Move::Wait(SLICE)) {}
+            let end = self.cluster.sim.now() + CATCH_UP_WAIT;
+            while !is_done(self) && self.cluster.sim.now() < end && self.make(Move::Wait(SLICE)) {}
         }
     }
 
     /// Waits for progress. If a client gives up instead, it tries again with more commands.
     fn settle(&mut self) {
-        let began = self.stage.sim.now();
+        let began = self.cluster.sim.now();
         self.make(Move::Settle);
 
         let is_abandoned = |operation: &Operation| {
@@ -104,8 +104,8 @@ impl<P: Protocol> Walk<P> {
                 && matches!(operation.outcome, Outcome::Failed | Outcome::Unknown)
         };
         let has_given_up = |client: &&Client| client.operations.last().is_some_and(is_abandoned);
-        let client = self.stage.sim.clients().iter().find(has_given_up).map(|client| client.id);
-        let Some(client) = client.filter(|_| !self.stage.has_run_away()) else { return };
+        let client = self.cluster.sim.clients().iter().find(has_given_up).map(|client| client.id);
+        let Some(client) = client.filter(|_| !self.cluster.has_run_away()) else { return };
 
         for _ in 0..QUEUED_COMMANDS {
             self.make(Move::Submit(client, NodeId(1), self.store()));
@@ -114,7 +114,7 @@ impl<P: Protocol> Walk<P> {
     }
 
     fn largest_minority(&self) -> usize {
-        (self.stage.sim.machines().len() - 1) / 2
+        (self.cluster.sim.machines().len() - 1) / 2
     }
 
     /// Picks the servers that stay down or cut off. It's either none of them or as many as possible.
@@ -122,7 +122,7 @@ impl<P: Protocol> Walk<P> {
         let mut servers = self.servers(|_| true);
         let count = if random.percent(65) { self.largest_minority() } else { 0 };
         // Former leaders have the logs that differ the most, so they are often the ones left to agree.
-        let spared = if random.percent(60) { self.stage.observer.led } else { 0 };
+        let spared = if random.percent(60) { self.cluster.observer.led } else { 0 };
         servers.sort_by_cached_key(|node| (spared >> node.slot() & 1, random.below(1_000)));
         servers.truncate(count);
         servers

@@ -116,7 +116,7 @@ impl<P: Protocol> Frontier<P> {
         message: &P::Message,
         before: Status,
     ) {
-        let Some(core) = path.walk.stage.sim.machines()[node.slot()].core.as_deref() else { return };
+        let Some(core) = path.walk.cluster.sim.machines()[node.slot()].core.as_deref() else { return };
         let after = core.status();
         if after.state_hash == before.state_hash {
             return;
@@ -152,12 +152,12 @@ impl<P: Protocol> Frontier<P> {
     /// Saves a path if its situation is new, or if it gets there in fewer moves.
     pub(super) fn offer(&mut self, path: &Path<P>) {
         let moves = path.walk.moves.len();
-        if moves > MAX_MOVES || path.walk.stage.has_run_away() {
+        if moves > MAX_MOVES || path.walk.cluster.has_run_away() {
             return;
         }
 
         let signs = signs(path);
-        let nearness = path.walk.stage.nearness().min(3);
+        let nearness = path.walk.cluster.nearness().min(3);
         let may_mislead = path.acks.misleading(&path.walk).next().is_some();
         let situation = Digest::of((
             servers(&path.walk),
@@ -181,7 +181,7 @@ impl<P: Protocol> Frontier<P> {
             }
             Some(_) => {}
             None => {
-                if !path.walk.stage.observer.checker.hints().is_empty() {
+                if !path.walk.cluster.observer.checker.hints().is_empty() {
                     self.suspects.push(self.saved.len());
                 }
                 self.situations.insert(situation, self.saved.len());
@@ -222,7 +222,7 @@ impl<P: Protocol> Frontier<P> {
 }
 
 fn cores<P: Protocol>(walk: &Walk<P>) -> impl Iterator<Item = &P> {
-    walk.stage.sim.machines().iter().filter_map(|machine| machine.core.as_deref())
+    walk.cluster.sim.machines().iter().filter_map(|machine| machine.core.as_deref())
 }
 
 /// Whether a server's log has an entry that differs from another server's at the same index.
@@ -250,7 +250,7 @@ fn servers<P: Protocol>(walk: &Walk<P>) -> u64 {
 /// Counts the signs that a path has reached a state in which protocols go wrong.
 fn signs<P: Protocol>(path: &Path<P>) -> [u32; WEIGHTS.len()] {
     let walk = &path.walk;
-    let observer = &path.walk.stage.observer;
+    let observer = &path.walk.cluster.observer;
     let leads_again = walk.servers(|node| walk.leads(node) && path.truncated >> node.slot() & 1 == 1);
     let has_uncommitted = |node: NodeId| walk.status(node).is_some_and(|status| status.commit < status.last);
     [

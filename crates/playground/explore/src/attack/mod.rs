@@ -176,7 +176,7 @@ impl<P: Protocol> Attack<P> {
             None => (Path::new(Walk::new(&self.setting, random, false)), 2 + random.below(3)),
         };
 
-        let began = path.walk.stage.sim.position();
+        let began = path.walk.cluster.sim.position();
         Rounds::new(&mut path, &mut self.frontier, self.threats, &self.setting, self.holds, random)
             .play(rounds);
         self.frontier.finish(&path);
@@ -195,8 +195,8 @@ impl<P: Protocol> Attack<P> {
 
         let walk = path.walk;
         self.tried.schedules += 1;
-        self.tried.events += u64::from(walk.stage.sim.position() - began);
-        if let Some(violation) = walk.stage.broken(None) {
+        self.tried.events += u64::from(walk.cluster.sim.position() - began);
+        if let Some(violation) = walk.cluster.broken(None) {
             self.note_failure(&walk, violation);
         }
     }

@@ -3,9 +3,9 @@
 //! A command often arrives by a detour of redirects, or in an order that the shrinker can't untangle by removing
 //! moves. Here each request that was delivered becomes a new client's direct request, if the run still fails.
 
+use crate::cluster::Cluster;
 use crate::moves::{self, MessageKey, Move};
 use crate::replay::{Broken, replay};
-use crate::stage::Stage;
 use protocol::{ClientId, Protocol};
 use sim::{Addr, Body, Kind};
 
@@ -13,20 +13,20 @@ const MAX_CLIENTS: u8 = 12;
 
 /// Returns the run with direct requests, if that is shorter and violates the same invariant.
 pub(super) fn with_direct_requests<P: Protocol>(run: &Broken, invariant: &str) -> Option<Broken> {
-    let mut stage = Stage::<P>::new(&run.setting, false);
+    let mut cluster = Cluster::<P>::new(&run.setting, false);
     let mut direct = Vec::new();
     let mut clients = 0;
 
     for step in &run.moves {
-        let sent = stage.sim.sent();
-        let id = step.message_key().and_then(|key| moves::find(&stage.sim, key));
-        let request = stage.sim.each_flight().find(|flight| Some(flight.id) == id).and_then(|flight| {
+        let sent = cluster.sim.sent();
+        let id = step.message_key().and_then(|key| moves::find(&cluster.sim, key));
+        let request = cluster.sim.each_flight().find(|flight| Some(flight.id) == id).and_then(|flight| {
             let (Body::Request(command), Addr::Server(node)) = (&flight.body, flight.to) else { return None };
             Some((node, command.op().clone()))
         });
 
-        stage.make(step);
-        let is_redirected = stage.sim.each_flight().any(|flight| {
+        cluster.make(step);
+        let is_redirected = cluster.sim.each_flight().any(|flight| {
             flight.id >= sent
                 && matches!(&flight.body, Body::Reply { answer: protocol::Answer::NotLeader { .. }, .. })
         });

@@ -153,7 +153,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     }
 
     fn begin_round(&mut self) {
-        self.round_began = self.walk().stage.sim.sent();
+        self.round_began = self.walk().cluster.sim.sent();
         self.is_overdue = self.path.held.is_some();
     }
 
@@ -162,7 +162,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     }
 
     fn is_over(&self) -> bool {
-        self.walk().stage.has_run_away() || self.walk().stage.sim.in_flight() > MAX_IN_FLIGHT
+        self.walk().cluster.has_run_away() || self.walk().cluster.sim.in_flight() > MAX_IN_FLIGHT
     }
 
     fn make(&mut self, step: Move) -> bool {
@@ -192,7 +192,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         }
 
         let leaders = self.walk().servers(|node| self.walk().leads(node));
-        let former = self.walk().stage.observer.led;
+        let former = self.walk().cluster.observer.led;
         let stays = self.random.percent(self.style.stay) || may_stay && self.random.percent(35);
         let staying = self.random.pick(&leaders).copied().filter(|_| stays);
         let Some(leader) = staying.or_else(|| self.elect()) else { return };
@@ -205,16 +205,16 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.frontier.offer(self.path);
 
         let weights = if self.threats.has_clients { [3, 5, 3] } else { [1, 0, 0] };
-        let since = self.walk().stage.sim.sent();
+        let since = self.walk().cluster.sim.sent();
         (0..self.random.weighted_index(&weights).unwrap_or_default()).for_each(|_| self.submit(leader));
         self.deliver_late(leader);
-        if self.walk().stage.sim.sent() == since || self.random.percent(25) {
+        if self.walk().cluster.sim.sent() == since || self.random.percent(25) {
             self.fire(leader);
         }
         let mut informed = self.spread(leader, since, 0);
         // Later exchanges carry the news of a commit, often to the servers that were left out.
         for _ in 0..self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
-            let since = self.walk().stage.sim.sent();
+            let since = self.walk().cluster.sim.sent();
             self.fire(leader);
             informed |= self.spread(leader, since, informed);
         }
@@ -254,7 +254,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         for _ in 0..=self.random.weighted_index(&[5, 4, 1]).unwrap_or_default() {
             let size = if self.random.percent(20) { 2 } else { self.quorum_size() };
             let group = self.group_by(node, size, |_, other| is_avoided(other));
-            let began = self.walk().stage.sim.sent();
+            let began = self.walk().cluster.sim.sent();
             self.path.last_group = group;
             let limit = if self.random.percent(15) { 1 } else { MAX_DELIVERIES };
             let is_next_phase = |one: &Flight<P::Message>| one.id >= began && one.from == Addr::Server(node);
@@ -295,7 +295,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let candidate = self.candidate()?;
 
         let servers = usize::from(self.threats.servers);
-        let lacking = self.walk().stage.lacking();
+        let lacking = self.walk().cluster.lacking();
         let quorum = self.quorum_size();
         let mut group = self.group(candidate, quorum);
         if lacking >> candidate.slot() & 1 == 1 && self.random.percent(60) {
@@ -307,7 +307,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         }
 
         for _ in 0..MAX_ATTEMPTS {
-            let since = self.walk().stage.sim.sent();
+            let since = self.walk().cluster.sim.sent();
             let led = self.leaders();
             self.fire(candidate);
             if self.random.percent(self.style.skip) {
@@ -341,7 +341,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             }
         }
 
-        Some(candidate).filter(|node| self.walk().leads(*node) || self.walk().stage.observer.led == 0)
+        Some(candidate).filter(|node| self.walk().leads(*node) || self.walk().cluster.observer.led == 0)
     }
 
     /// Picks a server to campaign, often one that has led before or that lacks a committed entry.
@@ -355,10 +355,11 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             walk.servers(|node| set >> node.slot() & 1 == 1 && walk.is_up(node) && !is_in_office(node))
         };
 
-        let lacking = if self.random.percent(50) { walk.stage.lacking() } else { 0 };
-        let former = if self.random.percent(self.style.former_leader) { walk.stage.observer.led } else { 0 };
+        let lacking = if self.random.percent(50) { walk.cluster.lacking() } else { 0 };
+        let former =
+            if self.random.percent(self.style.former_leader) { walk.cluster.observer.led } else { 0 };
         let overruled =
-            if self.random.percent(40) { self.path.truncated & walk.stage.observer.led } else { 0 };
+            if self.random.percent(40) { self.path.truncated & walk.cluster.observer.led } else { 0 };
 
         let choices =
             [lacking, overruled, former, u32::MAX].into_iter().map(among).find(|nodes| !nodes.is_empty())?;
@@ -386,7 +387,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     /// Draws a group that prefers the servers with the lowest rank. It has at most one copy of a liar.
     fn group_by<R: Ord>(&mut self, node: NodeId, size: usize, rank: impl Fn(&Walk<P>, NodeId) -> R) -> u32 {
         let walk = &self.path.walk;
-        let config = walk.stage.sim.config();
+        let config = walk.cluster.sim.config();
         let mut others = walk.servers(|other| {
             config.name_of(other) == other && other != config.name_of(node) && walk.is_up(other)
         });
@@ -411,14 +412,14 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     }
 
     fn idle_clients(&self) -> impl Iterator<Item = ClientId> {
-        let clients = self.walk().stage.sim.clients().iter();
+        let clients = self.walk().cluster.sim.clients().iter();
         clients.filter(|client| client.busy_with().is_none()).map(|client| client.id)
     }
 
     /// Has the first idle client send a command, and delivers it.
     fn request(&mut self, node: NodeId, op: Op) {
         let Some(client) = self.idle_clients().next() else { return };
-        let id = self.walk().stage.sim.sent();
+        let id = self.walk().cluster.sim.sent();
         if self.make(Move::Submit(client, node, op)) {
             self.path.walk.requests += 1;
             self.hold_request(id);
@@ -435,7 +436,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let up = self.walk().servers(|node| self.walk().is_up(node));
         let Some(node) = self.random.pick(&deposed).or(self.random.pick(&up)).copied() else { return };
 
-        let since = self.walk().stage.sim.sent();
+        let since = self.walk().cluster.sim.sent();
         self.request(node, Op::Get { key: "x".into() });
         let size = 1 + self.random.below(2);
         let group = self.group(node, size);
@@ -449,7 +450,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let size = sizes[self.random.weighted_index(&self.style.reach).unwrap_or(0)];
         // Former leaders are the most likely to have entries that must be replaced.
         let preferred = match self.random.below(10) {
-            0..=3 => self.walk().stage.observer.led,
+            0..=3 => self.walk().cluster.observer.led,
             4..=6 => !informed,
             _ => 0,
         };
@@ -511,7 +512,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
             // Most late messages are of the kind that was broadcast, so choose the kind first.
             let mut kinds: Vec<_> = walk
-                .stage
+                .cluster
                 .sim
                 .each_flight()
                 .filter(|one| is_late(one) && involves(one))
@@ -569,11 +570,11 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
     /// Delivers a message from an earlier round and perhaps the reply to it, noting if that has an effect.
     fn deliver_old(&mut self, id: u32, with_reply: bool) {
-        let reply = self.walk().stage.sim.sent();
+        let reply = self.walk().cluster.sim.sent();
         let is_stale = self.is_stale(id);
         self.deliver(id);
 
-        if with_reply && self.walk().stage.sim.sent() == reply + 1 {
+        if with_reply && self.walk().cluster.sim.sent() == reply + 1 {
             let before = self.states();
             self.deliver(reply);
             self.path.stale_effects += u32::from(is_stale && self.states() != before);
@@ -582,7 +583,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
 
     /// Whether a message is from an earlier term than its sender is in now.
     fn is_stale(&self, id: u32) -> bool {
-        self.walk().stage.sim.each_flight().any(|flight| match (flight.from, &flight.body) {
+        self.walk().cluster.sim.each_flight().any(|flight| match (flight.from, &flight.body) {
             (Addr::Server(from), Body::Protocol(message)) if flight.id == id => {
                 self.walk().status(from).is_some_and(|status| message.term() < status.term)
             }
@@ -610,14 +611,14 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             walk.with_message(Some(id), Move::Duplicate);
         }
 
-        let arrival = walk.stage.sim.each_flight().find(|flight| flight.id == id).and_then(|flight| {
+        let arrival = walk.cluster.sim.each_flight().find(|flight| flight.id == id).and_then(|flight| {
             let (Addr::Server(node), Body::Protocol(message)) = (flight.to, &flight.body) else {
                 return None;
             };
             Some((flight.from, node, message.clone(), walk.status(node)?))
         });
 
-        let reply = walk.stage.sim.sent();
+        let reply = walk.cluster.sim.sent();
         let is_delivered = walk.with_message(Some(id), Move::Deliver);
         if let Some((sender, node, message, before)) = arrival.filter(|_| is_delivered) {
             self.path.acks.note(&self.path.walk, node, sender, before, reply);

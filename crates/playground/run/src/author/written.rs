@@ -9,7 +9,7 @@ use crate::open::Protocols;
 use crate::play::conditions::ConditionContext;
 use crate::play::observers::Recording;
 use crate::play::script::{Progress, ScriptRunner};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::views::Error;
 use protocol::{Span, Time};
 use scenario::{ClientField, Comparison, Expr, Line, Literal, Scenario, Source, holds, print};
@@ -86,7 +86,7 @@ fn is_alike(one: &Scenario, other: &Scenario) -> bool {
 /// Rewrites a run's lines from index `kept` onwards. Returns the run unchanged if no rewrite is equivalent.
 fn rewrite(protocols: &Protocols, run: &Scenario, kept: usize) -> Result<Scenario, Error> {
     let events = |scenario: &Scenario| -> Result<Vec<What>, Error> {
-        let mut session = Session::new(protocols.boot(scenario)?, scenario.clone());
+        let mut session = RunSession::new(protocols.boot(scenario)?, scenario.clone());
         let end = session.ahead_to_script_end() as usize;
         Ok(session.trace.records.iter().take(end).map(|record| record.what).collect())
     };

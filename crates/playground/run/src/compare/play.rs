@@ -1,8 +1,8 @@
 //! Wraps one protocol's run, so that a comparison can advance it and query it without recording a trace.
 
+use crate::display::looks::Spotlight;
+use crate::display::messages::MessageContext;
 use crate::open::Protocols;
-use crate::page::looks::Spotlight;
-use crate::page::messages::MessageContext;
 use crate::play::conditions::ConditionContext;
 use crate::play::observers::Recording;
 use crate::play::past_messages::PastMessages;

@@ -4,8 +4,8 @@
 //! about the scenario's own protocol, so a comparison doesn't show it.
 
 use super::evaluate::{self, Side};
+use crate::display::looks::Spotlight;
 use crate::frame::AnswerView;
-use crate::page::looks::Spotlight;
 use protocol::{ProtocolSpec, Time};
 use scenario::{Answer, Invitation, Line, LookAt, Scenario};
 use serde::Serialize;

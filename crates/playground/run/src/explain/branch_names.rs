@@ -4,7 +4,7 @@
 //! branch is named after the first action that is unique to it.
 
 use crate::explain::words::instant;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::views::NamedBranchView;
 use protocol::{ProtocolSpec, Time};
 use scenario::{Invitation, Line, Scenario, print, print_action};
@@ -14,7 +14,7 @@ use sim::Action;
 type TimedAction<'a> = (&'a Action, Option<Time>);
 
 /// Returns every branch of the run, with the current one last.
-pub(crate) fn ways(session: &Session) -> Vec<NamedBranchView> {
+pub(crate) fn ways(session: &RunSession) -> Vec<NamedBranchView> {
     let stored =
         session.branches.iter().map(|branch| Scenario { left: branch.forks_at, ..branch.scenario.clone() });
     let all: Vec<Scenario> = stored.chain([session.saved()]).collect();

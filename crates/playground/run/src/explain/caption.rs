@@ -5,7 +5,7 @@
 
 use crate::explain::event::{EventSummary, RoleChange};
 use crate::frame::{Caption, RuleCite, grade_name};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::stopped;
 use protocol::{Firing, Grade, NodeId, RuleInfo, RuleSet, Topic, Verdict};
 use scenario::{Line, words_of};
@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 /// Returns the author's caption at the cursor. It stays up until the next caption, or until something happens
 /// that isn't in the script.
-pub(crate) fn authored(session: &Session) -> Option<Caption> {
+pub(crate) fn authored(session: &RunSession) -> Option<Caption> {
     let (line, position, at) = session.cursor.caption?;
     let Some(Line::Caption(caption)) = session.scenario.lines.get(line) else { return None };
 
@@ -35,13 +35,13 @@ pub(crate) fn authored(session: &Session) -> Option<Caption> {
 }
 
 /// Returns a caption's text with its values filled in, or `None` if it has no placeholders.
-fn filled_in(session: &Session, line: usize) -> Option<String> {
+fn filled_in(session: &RunSession, line: usize) -> Option<String> {
     let filled = session.cursor.filled_captions.iter().find(|(caption_line, _)| *caption_line == line);
     filled.map(|(_, text)| text.to_string())
 }
 
 /// Returns a caption explaining why the run ends, if it ends at the cursor.
-pub(crate) fn ending(session: &Session) -> Option<Caption> {
+pub(crate) fn ending(session: &RunSession) -> Option<Caption> {
     let why = session.ends_here()?;
     let position = session.position();
     Some(Caption {
@@ -56,7 +56,7 @@ pub(crate) fn ending(session: &Session) -> Option<Caption> {
 }
 
 /// Returns the generated caption for the most recent moment.
-pub(crate) fn caption(session: &Session) -> Option<Caption> {
+pub(crate) fn caption(session: &RunSession) -> Option<Caption> {
     let moments = moments_by(session, session.position());
     let position = last_moment(session)?;
     let (text, rule) = sentence(session, position);
@@ -74,13 +74,13 @@ pub(crate) fn caption(session: &Session) -> Option<Caption> {
 }
 
 /// Returns the event of the most recent moment at or before the cursor.
-pub(crate) fn last_moment(session: &Session) -> Option<u32> {
+pub(crate) fn last_moment(session: &RunSession) -> Option<u32> {
     let moments = moments_by(session, session.position());
     session.trace.moments.get(moments.checked_sub(1)?).copied()
 }
 
 /// Returns the number of moments among the first `position` events.
-pub(crate) fn moments_by(session: &Session, position: u32) -> usize {
+pub(crate) fn moments_by(session: &RunSession, position: u32) -> usize {
     session.trace.moments.partition_point(|moment| *moment < position)
 }
 
@@ -116,7 +116,7 @@ pub(crate) fn last_words(firings: &[Fired]) -> Vec<&Fired> {
 ///
 /// The caption always mentions a role change and the reason why a client has to wait. Other sentences are
 /// dropped as needed to stay within the word limit.
-pub(crate) fn sentence(session: &Session, position: u32) -> (String, Option<&'static RuleInfo>) {
+pub(crate) fn sentence(session: &RunSession, position: u32) -> (String, Option<&'static RuleInfo>) {
     let summary = EventSummary::of(session, position);
     let firings = last_words(session.trace.firings_of(position));
     let mut draft = Draft { session, head: summary.head(), summary, firings, wait_rule: None };
@@ -190,7 +190,7 @@ fn most_important(
 
 /// The material for one event's caption.
 struct Draft<'a> {
-    session: &'a Session,
+    session: &'a RunSession,
     summary: EventSummary<'a>,
     /// The opening sentence; may be empty.
     head: String,

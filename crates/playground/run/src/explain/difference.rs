@@ -4,7 +4,7 @@
 //! number of terms, and finally the committed entries.
 
 use crate::explain::words::{capitalise, instant, stored, subject};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::is_by_hand;
 use crate::views::{DifferenceView, Error};
 use check::Subject;
@@ -14,13 +14,13 @@ use sim::{Operation, Outcome};
 
 /// A run at the point of comparison, with a label such as `in A`.
 struct End<'a> {
-    run: &'a Session,
+    run: &'a RunSession,
     name: &'static str,
 }
 
 /// Compares the run up to the cursor with the scenario `other` up to the same point. If `other` is empty, the
 /// run is compared with the original story, up to where the user left it.
-pub(crate) fn difference(session: &Session, other: &str) -> Result<DifferenceView, Error> {
+pub(crate) fn difference(session: &RunSession, other: &str) -> Result<DifferenceView, Error> {
     let story = session.branches.iter().find(|branch| branch.forks_at.is_none());
     let (run, [own_name, other_name], has_times) = match story.filter(|_| other.is_empty()) {
         Some(story) => {
@@ -57,7 +57,7 @@ pub(crate) fn difference(session: &Session, other: &str) -> Result<DifferenceVie
 
 /// Describes the first unanswered operation. Used when the run merely continues from where the user left the
 /// story, so there is nothing to compare it with yet.
-fn unanswered(session: &Session) -> String {
+fn unanswered(session: &RunSession) -> String {
     let mut operations = session.cluster().clients().iter().flat_map(|client| client.operations.iter());
     let open = operations.find(|operation| operation.ended_at.is_none());
     open.map_or_else(String::new, |operation| {

@@ -8,7 +8,7 @@ mod client;
 
 use crate::explain::words;
 use crate::play::action_text::{ActionText, timer_name};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::{listed, role_words};
 use protocol::{Family, NodeId, ProtocolSpec, RoleKind, TimerId};
 use sim::{Fate, LaneRow, Loss, Mark, MarkKind, MessageRow, Record, What};
@@ -22,7 +22,7 @@ pub(super) const LEADING: u8 = 2;
 
 /// One event of the trace, with the context needed to describe it.
 pub(crate) struct EventSummary<'a> {
-    session: &'a Session,
+    session: &'a RunSession,
     position: u32,
     record: Record,
     /// The name of the server or client where the event happened; empty if there isn't exactly one.
@@ -44,7 +44,7 @@ pub(super) struct RoleChange {
 }
 
 impl<'a> EventSummary<'a> {
-    pub(crate) fn of(session: &'a Session, position: u32) -> EventSummary<'a> {
+    pub(crate) fn of(session: &'a RunSession, position: u32) -> EventSummary<'a> {
         let record = session.trace.records[position as usize];
         let found = session.past_actions.binary_search_by_key(&position, |past| past.position);
         // The deliveries of a `deliver all` have no lines of their own, but are described in the same way.
@@ -456,7 +456,7 @@ impl<'a> EventSummary<'a> {
 }
 
 /// Returns the name of a lane's server or client, such as `n1` or `c2`.
-pub(crate) fn lane_name(session: &Session, lane: u8) -> String {
+pub(crate) fn lane_name(session: &RunSession, lane: u8) -> String {
     match lane.checked_sub(session.trace.servers) {
         None => format!("n{}", lane + 1),
         Some(client) => format!("c{}", client + 1),

@@ -9,7 +9,7 @@ use crate::explain::why::at;
 use crate::play::observers::Recording;
 use crate::play::random_faults::FaultPattern;
 use crate::play::script::Progress;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::stopped;
 use check::Violation;
 use protocol::{Firing, NodeId, ProtocolSpec, RuleInfo, Verdict};
@@ -157,25 +157,25 @@ const MAX_DEPARTURES: usize = 64;
 
 /// Returns an event's first firing that departs from the protocol: its rule is either switched off or an
 /// extra.
-fn departing(session: &Session, event: u32) -> Option<&(NodeId, Firing)> {
+fn departing(session: &RunSession, event: u32) -> Option<&(NodeId, Firing)> {
     let extra = session.scenario.config.extra;
     let mut firings = session.trace.firings_of(event).iter();
     firings.find(|(_, firing)| firing.verdict == Verdict::Overridden || extra.has(firing.rule))
 }
 
 /// Returns the server, rule and sentence of an event's first departure from the protocol.
-pub(crate) fn departure(session: &Session, event: u32) -> Option<(NodeId, &'static RuleInfo, String)> {
+pub(crate) fn departure(session: &RunSession, event: u32) -> Option<(NodeId, &'static RuleInfo, String)> {
     let (node, firing) = departing(session, event)?;
     Some((*node, session.spec().rule(firing.rule), stopped(firing.sentence(*node))))
 }
 
 /// Returns the events up to and including `last` that depart from the protocol, latest first.
-pub(crate) fn departures(session: &Session, last: u32) -> Vec<u32> {
+pub(crate) fn departures(session: &RunSession, last: u32) -> Vec<u32> {
     (0..=last).rev().filter(|event| departing(session, *event).is_some()).take(MAX_DEPARTURES).collect()
 }
 
 /// Returns true if restoring the rules just before an event would have prevented a violation.
-pub(crate) fn is_saved_from(session: &Session, event: u32, broken: &Violation) -> bool {
+pub(crate) fn is_saved_from(session: &RunSession, event: u32, broken: &Violation) -> bool {
     let end = session.trace.records[broken.position as usize].at;
     let mut runner = at(session, event);
     runner.cluster.keep_rules();
@@ -187,12 +187,12 @@ pub(crate) fn is_saved_from(session: &Session, event: u32, broken: &Violation) -
 }
 
 /// Describes an event in plain words.
-pub(crate) fn event(session: &Session, event: u32) -> String {
+pub(crate) fn event(session: &RunSession, event: u32) -> String {
     EventSummary::of(session, event).plain()
 }
 
 /// Describes a rescue, meaning an event after which far fewer futures fail.
-pub(crate) fn rescue(session: &Session, event: u32) -> String {
+pub(crate) fn rescue(session: &RunSession, event: u32) -> String {
     let done = session.past_actions.binary_search_by_key(&event, |done| done.position);
     let line = done.map_or("", |index| &session.past_actions[index].text);
     match line.split_once(' ').unwrap_or((line, "")) {

@@ -2,7 +2,7 @@
 //!
 //! A server can't see the rest of the cluster. Apart from its own state, these messages are all it knows.
 
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::Term;
 use serde::Serialize;
 use sim::{Fate, Mark, MarkKind};
@@ -27,7 +27,7 @@ pub struct LastMessageView {
 }
 
 /// Returns the last message that `endpoint` has received from each sender, between its last crash and the cursor.
-pub(crate) fn heard(session: &Session, endpoint: &str) -> Vec<LastMessageView> {
+pub(crate) fn heard(session: &RunSession, endpoint: &str) -> Vec<LastMessageView> {
     let cluster = session.cluster();
     let servers = cluster.servers().map(|server| server.id().to_string());
     let names: Vec<String> =

@@ -9,7 +9,7 @@ mod next;
 use crate::explain::feed::{HeadlineKind, HeadlineView, SentencePart, current_headline, event_text};
 use crate::frame::{Consequence, Frame, NodeFrame, OutcomeView};
 use crate::play::journal::{Happening, KeyEvent, UserAction};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use health::ClusterHealth;
 use scenario::Line;
 use sim::{Action, Place, Target};
@@ -18,7 +18,7 @@ use sim::{Action, Place, Target};
 const MAX_EVENTS: usize = 100;
 
 /// Returns the outcome at the cursor.
-pub(crate) fn outcome(session: &Session, frame: &Frame) -> OutcomeView {
+pub(crate) fn outcome(session: &RunSession, frame: &Frame) -> OutcomeView {
     let journal = session.journal();
     let report = Outcome {
         session,
@@ -47,7 +47,7 @@ pub(crate) fn outcome(session: &Session, frame: &Frame) -> OutcomeView {
 }
 
 struct Outcome<'a> {
-    session: &'a Session,
+    session: &'a RunSession,
     headline: HeadlineView,
     health: ClusterHealth<'a>,
 }
@@ -168,7 +168,7 @@ impl Outcome<'_> {
 }
 
 /// Returns the user's actions up to the cursor.
-fn actions(session: &Session) -> impl DoubleEndedIterator<Item = &Action> {
+fn actions(session: &RunSession) -> impl DoubleEndedIterator<Item = &Action> {
     let from = session.forks_at.unwrap_or(0).min(session.cursor.line);
     session.scenario.lines[from..session.cursor.line].iter().filter_map(|line| match line {
         Line::Act { action, .. } => Some(action),

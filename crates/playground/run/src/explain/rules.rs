@@ -3,7 +3,7 @@
 //! A front end can show how often a rule has applied, and jump to its previous or next firing.
 
 use crate::explain::caption::moments_by;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::{Enabler, Firing, NodeId, RuleId, RuleInfo, RuleKind, Verdict};
 use serde::Serialize;
 
@@ -62,7 +62,7 @@ pub struct OptionSetting {
 }
 
 /// Returns every rule with its counts up to the cursor.
-pub(crate) fn rules(session: &mut Session) -> Vec<RuleView> {
+pub(crate) fn rules(session: &mut RunSession) -> Vec<RuleView> {
     let here = session.position();
     session.ahead_to(here.saturating_add(HORIZON));
 
@@ -107,7 +107,7 @@ pub(crate) fn rules(session: &mut Session) -> Vec<RuleView> {
 }
 
 /// Returns the option setting that a rule needs, unless the run has one that brings the rule into use.
-pub(super) fn missing_setting(session: &Session, rule: &RuleInfo) -> Option<OptionSetting> {
+pub(super) fn missing_setting(session: &RunSession, rule: &RuleInfo) -> Option<OptionSetting> {
     let spec = session.spec();
     let is_set = |enabler: &Enabler| {
         let value = spec.option_named(enabler.option).map(|index| session.scenario.config.options[index]);
@@ -120,23 +120,23 @@ pub(super) fn missing_setting(session: &Session, rule: &RuleInfo) -> Option<Opti
 }
 
 /// Returns the first event on display, which is the start of the most recent moment.
-pub(crate) fn shown_from(session: &Session) -> u32 {
+pub(crate) fn shown_from(session: &RunSession) -> u32 {
     let moments = moments_by(session, session.position());
     moments.checked_sub(1).map_or(0, |last| session.trace.moments[last])
 }
 
 /// Returns the index of an event's first firing.
-fn firings_before(session: &Session, event: u32) -> usize {
+fn firings_before(session: &RunSession, event: u32) -> usize {
     let record = session.trace.records.get(event as usize);
     record.map_or(session.trace.firings.len(), |record| record.firings_from as usize)
 }
 
 /// Returns the position after the next (or previous) event in which a rule fired.
-pub(crate) fn near(session: &mut Session, rule: &str, forward: bool) -> Option<u32> {
+pub(crate) fn near(session: &mut RunSession, rule: &str, forward: bool) -> Option<u32> {
     let rule = session.spec().rules.iter().position(|info| info.key == rule)?;
     let rule = RuleId(u8::try_from(rule).ok()?);
     let here = session.position();
-    let fires = |session: &Session, event: u32| {
+    let fires = |session: &RunSession, event: u32| {
         session.trace.firings_of(event).iter().any(|(_, firing)| firing.rule == rule)
     };
 

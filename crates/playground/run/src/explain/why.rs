@@ -24,7 +24,7 @@ use crate::play::cluster::Server;
 use crate::play::conditions::ConditionContext;
 use crate::play::observers::Recording;
 use crate::play::script::{Progress, ScriptRunner};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::views::Error;
 use protocol::{NodeId, Time, TimerId};
 use scenario::{Expr, Field, Monitor, Part, Piece, World, eval, parse_caption};
@@ -97,7 +97,7 @@ enum About {
 /// # Errors
 ///
 /// Fails if the run has no such subject.
-pub(crate) fn why(session: &Session, about: &str) -> Result<WhyView, Error> {
+pub(crate) fn why(session: &RunSession, about: &str) -> Result<WhyView, Error> {
     if about == "violation" {
         return chain::explain(session, about);
     }
@@ -128,7 +128,7 @@ pub(crate) fn why(session: &Session, about: &str) -> Result<WhyView, Error> {
     ))
 }
 
-fn parse_subject(session: &Session, about: &str) -> Result<About, Error> {
+fn parse_subject(session: &RunSession, about: &str) -> Result<About, Error> {
     if about == "caption" {
         return decisive::event(session)
             .map(About::Event)
@@ -155,7 +155,7 @@ fn parse_subject(session: &Session, about: &str) -> Result<About, Error> {
 }
 
 /// Replaces `leader` with the current leader, so that the search ignores earlier leaders.
-fn resolved(session: &Session, expr: Expr) -> Expr {
+fn resolved(session: &RunSession, expr: Expr) -> Expr {
     let node = |of| ConditionContext::of(&session.cursor).server(of).map_or(of, sim::Target::Node);
     match expr {
         Expr::Field { of, field } => Expr::Field { of: node(of), field },
@@ -204,7 +204,7 @@ fn timer_of(runner: &ScriptRunner, node: NodeId, timer: TimerId) -> Option<Timer
 
 /// Returns the last event before `position` that changed the result of `read`, or `None` if it never changed.
 fn last_change<T: PartialEq>(
-    session: &Session,
+    session: &RunSession,
     position: u32,
     read: &dyn Fn(&ScriptRunner) -> T,
 ) -> Option<u32> {
@@ -230,19 +230,19 @@ fn last_change<T: PartialEq>(
 }
 
 /// Replays the run up to a position.
-pub(crate) fn at(session: &Session, position: u32) -> ScriptRunner {
+pub(crate) fn at(session: &RunSession, position: u32) -> ScriptRunner {
     let near = session.checkpoints.partition_point(|known| known.cluster.position() <= position);
     let mut probe = session.checkpoints[near.saturating_sub(1)].clone();
     while probe.cluster.position() < position && advanced(session, &mut probe) {}
     probe
 }
 
-fn advanced(session: &Session, probe: &mut ScriptRunner) -> bool {
+fn advanced(session: &RunSession, probe: &mut ScriptRunner) -> bool {
     probe.advance(&session.scenario, Time(u64::MAX), usize::MAX, Recording::None) == Progress::Event
 }
 
 /// Returns an event followed by its causes, nearest first.
-fn chain(session: &Session, event: u32) -> Vec<WhyStep> {
+fn chain(session: &RunSession, event: u32) -> Vec<WhyStep> {
     let mut steps = vec![step(session, event, String::new())];
     let mut last = event;
     while steps.len() < MAX_STEPS {
@@ -253,7 +253,7 @@ fn chain(session: &Session, event: u32) -> Vec<WhyStep> {
     steps
 }
 
-fn step(session: &Session, event: u32, because: String) -> WhyStep {
+fn step(session: &RunSession, event: u32, because: String) -> WhyStep {
     let record = session.trace.records[event as usize];
     let (text, rule) = caption::sentence(session, event);
     let name = |lane| lane_name(session, lane);
@@ -277,7 +277,7 @@ fn step(session: &Session, event: u32, because: String) -> WhyStep {
 }
 
 /// Returns the message that was delivered or lost in an event.
-fn arrived(session: &Session, event: u32) -> Option<&MessageRow> {
+fn arrived(session: &RunSession, event: u32) -> Option<&MessageRow> {
     let messages = &session.trace.messages;
     match session.trace.records[event as usize].what {
         What::Delivered(id) | What::Lost(id) => messages.get(id as usize),
@@ -291,7 +291,7 @@ fn arrived(session: &Session, event: u32) -> Option<&MessageRow> {
 }
 
 /// Returns an event's direct cause, and a phrase that links the two.
-fn cause(session: &Session, event: u32) -> Option<(u32, String)> {
+fn cause(session: &RunSession, event: u32) -> Option<(u32, String)> {
     if let Some(row) = arrived(session, event) {
         let from = lane_name(session, row.from);
         let to = lane_name(session, row.to);

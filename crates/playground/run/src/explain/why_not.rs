@@ -6,14 +6,14 @@
 
 use crate::play::cluster::{Cluster, InFlight, Server};
 use crate::play::journal::Journal;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::{role_words, stopped};
 use protocol::{Cell, Index, NodeId, NodeSet, ProtocolSpec, RoleKind, Tally, Verdict};
 use scenario::{ClientField, Expr, Field, Part};
 use sim::{Addr, Disk, Kind, Operation, Outcome, Target};
 
 /// Returns the reasons why an expression doesn't have the expected value yet, one sentence each.
-pub(crate) fn lacks(session: &Session, expr: &Expr) -> Vec<String> {
+pub(crate) fn lacks(session: &RunSession, expr: &Expr) -> Vec<String> {
     let journal = session.journal();
     let cluster_view = ClusterView { session, cluster: session.cluster(), journal: &journal };
 
@@ -40,7 +40,7 @@ pub(crate) fn lacks(session: &Session, expr: &Expr) -> Vec<String> {
 }
 
 struct ClusterView<'a> {
-    session: &'a Session,
+    session: &'a RunSession,
     cluster: &'a dyn Cluster,
     journal: &'a Journal,
 }

@@ -5,7 +5,7 @@
 
 use crate::play::schedule::{action_of, keep_times, times};
 use crate::play::script::{ScriptRunner, waits};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::{RuleSet, Time};
 use scenario::{Invitation, Line, Moment, Scenario};
 use std::rc::Rc;
@@ -71,7 +71,7 @@ pub(crate) fn without_ending(line: &Line) -> Line {
     }
 }
 
-impl Session {
+impl RunSession {
     /// Sets aside the restored ending of a scenario that has just been opened, if it has one.
     pub(crate) fn split_off_ending(&mut self) {
         let Some(invitation) = self.scenario.restores_at().filter(|_| self.forks_at.is_none()) else {
@@ -84,7 +84,7 @@ impl Session {
     fn play_half(&mut self, story: TwoRunStory) {
         let half = if story.is_restored { &story.runs.restored } else { &story.runs.broken };
         let other = self.for_scenario(half.clone());
-        *self = Session { two_runs: Some(story), branches: std::mem::take(&mut self.branches), ..other };
+        *self = RunSession { two_runs: Some(story), branches: std::mem::take(&mut self.branches), ..other };
 
         // A frame has to know which messages never arrive.
         self.ahead_to_script_end();

@@ -2,14 +2,14 @@
 
 use crate::play::observers::Recording;
 use crate::play::script::Progress;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::{Grade, Time};
 use sim::What;
 
 /// How many events to search for one that isn't a heartbeat.
 const HORIZON: u32 = 5_000;
 
-impl Session {
+impl RunSession {
     /// Moves to the next or previous event that isn't a heartbeat, or to where the story waits. Returns false
     /// and stays put if there is none nearby.
     pub(crate) fn skip_heartbeats(&mut self, forward: bool) -> bool {

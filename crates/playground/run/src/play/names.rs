@@ -1,12 +1,12 @@
 //! Resolves the names that callers give to servers, so that every call accepts the same ones as a scenario does.
 
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::views::Error;
 use protocol::NodeId;
 use scenario::parse_endpoint;
 use sim::Place;
 
-impl Session {
+impl RunSession {
     /// Returns the server that a name such as `n1`, `leader` or `follower.2` refers to at the cursor.
     ///
     /// # Errors

@@ -1,12 +1,12 @@
 //! Switches a rule or an option by replaying the same schedule with the new setting.
 
 use crate::play::schedule::{with_config, with_rule};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::views::Error;
 use protocol::RuleId;
 use scenario::Scenario;
 
-impl Session {
+impl RunSession {
     /// Replays the schedule with a rule switched on or off, keeping the current run as a branch.
     pub(crate) fn switch_rule(&mut self, key: &str, on: bool) -> Result<(), Error> {
         let Some((rule, info)) = (0u8..).map(RuleId).zip(self.spec().rules).find(|(_, info)| info.key == key)

@@ -37,16 +37,16 @@ pub(crate) struct Branch {
     /// The user's position when they left the branch.
     pub(crate) position: u32,
     pub(crate) at: Time,
-    /// The branch's [`Session::waits_from`].
+    /// The branch's [`RunSession::waits_from`].
     pub(crate) waits_from: usize,
-    /// The branch's [`Session::forks_at`].
+    /// The branch's [`RunSession::forks_at`].
     pub(crate) forks_at: Option<usize>,
-    /// The branch's [`Session::two_runs`].
+    /// The branch's [`RunSession::two_runs`].
     pub(crate) two_runs: Option<TwoRunStory>,
 }
 
 /// A run with its past, its computed future and its branches.
-pub(crate) struct Session {
+pub(crate) struct RunSession {
     pub(crate) scenario: Scenario,
     pub(crate) head: ScriptRunner,
     pub(crate) trace: Trace,
@@ -69,14 +69,14 @@ pub(crate) struct Session {
     pub(crate) narrates: bool,
 }
 
-impl Session {
+impl RunSession {
     /// Starts a session, with the cursor just after the cluster has booted.
-    pub(crate) fn new(cluster: Box<dyn Cluster>, mut scenario: Scenario) -> Session {
+    pub(crate) fn new(cluster: Box<dyn Cluster>, mut scenario: Scenario) -> RunSession {
         let forks_at = scenario.left.take();
         let spec = cluster.spec();
         let start = ScriptRunner::new(cluster, &scenario);
 
-        let mut session = Session {
+        let mut session = RunSession {
             trace: Trace::new(spec, scenario.config.servers),
             head: start.clone(),
             cursor: start.clone(),
@@ -98,8 +98,8 @@ impl Session {
     }
 
     /// Starts a session for another scenario of the same protocol.
-    pub(crate) fn for_scenario(&self, scenario: Scenario) -> Session {
-        let mut session = Session::new(self.cluster().fresh(scenario.config.clone()), scenario);
+    pub(crate) fn for_scenario(&self, scenario: Scenario) -> RunSession {
+        let mut session = RunSession::new(self.cluster().fresh(scenario.config.clone()), scenario);
         session.narrates = self.narrates;
         if session.narrates {
             session.start_journal();
@@ -497,7 +497,7 @@ impl Session {
         let taken = std::mem::replace(other, current);
         let branches = std::mem::take(&mut self.branches);
         let Branch { forks_at, two_runs, .. } = taken;
-        *self = Session { branches, forks_at, two_runs, ..self.for_scenario(taken.scenario) };
+        *self = RunSession { branches, forks_at, two_runs, ..self.for_scenario(taken.scenario) };
         if self.two_runs.is_some() {
             self.ahead_to_script_end();
         }

@@ -2,7 +2,7 @@
 //! scenario into the steps of a story.
 
 use crate::play::ending::without_ending;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::{as_caption, cut};
 use protocol::{Span, Time};
 use scenario::{Line, Scenario, print};
@@ -16,7 +16,7 @@ const MARKER: &str = "step";
 ///
 /// # Errors
 /// Fails if the result would exceed the scenario size limits.
-pub(crate) fn for_sharing(session: &Session, title: &str, sentence: &str) -> Result<Scenario, Refusal> {
+pub(crate) fn for_sharing(session: &RunSession, title: &str, sentence: &str) -> Result<Scenario, Refusal> {
     let mut scenario = Scenario { title: cut(&one_line(title)), ..session.saved() };
     let sentence = one_line(sentence);
     if !sentence.is_empty() {
@@ -28,7 +28,7 @@ pub(crate) fn for_sharing(session: &Session, title: &str, sentence: &str) -> Res
 
 /// Cuts the printed scenario at some moments, each given as a time and a position, in order. Returns the text that
 /// leads up to each one, and leaves the cursor at the last. The scenario mustn't have a story.
-pub(crate) fn cut_at(session: &mut Session, moments: &[(Time, u32)]) -> Vec<String> {
+pub(crate) fn cut_at(session: &mut RunSession, moments: &[(Time, u32)]) -> Vec<String> {
     let mut lines = Vec::new();
     // The line at which the previous cut was made, its deliveries before the cut, and what remains of it.
     let (mut line, mut deliveries, mut remainder) = (0, 0, session.scenario.lines.first().cloned());
@@ -56,7 +56,7 @@ pub(crate) fn cut_at(session: &mut Session, moments: &[(Time, u32)]) -> Vec<Stri
 }
 
 /// Adds a caption at the cursor.
-fn add_caption(session: &Session, scenario: &mut Scenario, sentence: &str) {
+fn add_caption(session: &RunSession, scenario: &mut Scenario, sentence: &str) {
     let line = session.cursor.line;
     let rest = lines_from_here(session);
 
@@ -75,7 +75,7 @@ fn add_caption(session: &Session, scenario: &mut Scenario, sentence: &str) {
 }
 
 /// Returns the rest of the script. A wait in progress is shortened to its remaining time.
-fn lines_from_here(session: &Session) -> Vec<Line> {
+fn lines_from_here(session: &RunSession) -> Vec<Line> {
     let Some((now, later)) = session.scenario.lines[session.cursor.line..].split_first() else {
         return Vec::new();
     };

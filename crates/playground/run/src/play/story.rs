@@ -4,11 +4,11 @@
 use crate::play::observers::Recording;
 use crate::play::schedule::without_rule;
 use crate::play::script::{Progress, waits};
-use crate::play::session::{Branch, Session};
+use crate::play::session::{Branch, RunSession};
 use protocol::{RuleId, Time};
 use scenario::{Invitation, Line, Moment};
 
-impl Session {
+impl RunSession {
     /// Continues past the line where the scenario is waiting, and accepts its invitation if it has one.
     pub(crate) fn proceed(&mut self) {
         let line = self.waits_at();

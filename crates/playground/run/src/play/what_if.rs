@@ -9,7 +9,7 @@ use crate::play::observers::Recording;
 use crate::play::schedule::describe_violation;
 use crate::play::schedule::{keep_times, times};
 use crate::play::script::{Progress, ScriptRunner};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::{as_caption, cut};
 use crate::views::Error;
 use check::Violation;
@@ -21,7 +21,7 @@ use scenario::{Answer, Invitation, Line, Moment, Scenario, print};
 /// # Errors
 /// Fails if there is no such answer, if the answer doesn't omit a rule, or if omitting it doesn't cause a
 /// violation.
-pub(crate) fn scenario_for_answer(session: &Session, line: usize, number: usize) -> Result<String, Error> {
+pub(crate) fn scenario_for_answer(session: &RunSession, line: usize, number: usize) -> Result<String, Error> {
     let scenario = &session.scenario;
     let spec = session.spec();
     let Some(Line::Ask { answers, .. }) = scenario.lines.get(line) else {
@@ -72,7 +72,7 @@ struct Variant {
     belief: usize,
 }
 
-fn variant(session: &Session, line: usize, answer: &Answer) -> Variant {
+fn variant(session: &RunSession, line: usize, answer: &Answer) -> Variant {
     let scenario = &session.scenario;
     let spec = session.spec();
     let mut what_if = scenario.clone();

@@ -2,7 +2,7 @@
 
 use crate::display::spec::ZAB;
 use crate::durable::Durable;
-use crate::leader::{Leading, Stage};
+use crate::leader::{Handshake, Leading};
 use crate::node::{Phase, Role, Zab};
 use protocol::{Cell, Content, FactView, Index, NodeId, NodeSet, NodeView, Op, PeerView, Tally};
 use std::fmt::Display;
@@ -18,15 +18,15 @@ impl Phase {
     }
 }
 
-impl Stage {
+impl Handshake {
     fn name(self) -> &'static str {
         match self {
-            Stage::Absent => "absent",
-            Stage::Connected => "FOLLOWERINFO",
-            Stage::Repeated => "ACKEPOCH, not counted",
-            Stage::EpochAcked => "ACKEPOCH",
-            Stage::Synchronizing => "was sent NEWLEADER",
-            Stage::Synchronized => "synchronized",
+            Handshake::Absent => "absent",
+            Handshake::Connected => "FOLLOWERINFO",
+            Handshake::Repeated => "ACKEPOCH, not counted",
+            Handshake::EpochAcked => "ACKEPOCH",
+            Handshake::Synchronizing => "was sent NEWLEADER",
+            Handshake::Synchronized => "synchronized",
         }
     }
 }
@@ -154,14 +154,14 @@ impl Zab {
 
         match (leading.phase, leading.epoch) {
             (Phase::Discovery, None) => {
-                Some(("FOLLOWERINFO", leading.at_least(Stage::Connected).with(self.id)))
+                Some(("FOLLOWERINFO", leading.at_least(Handshake::Connected).with(self.id)))
             }
             (Phase::Discovery, Some(_)) => {
-                let acked = leading.at_least(Stage::EpochAcked);
+                let acked = leading.at_least(Handshake::EpochAcked);
                 Some(("ACKEPOCH", with_me(acked, leading.accepted_epoch_write <= done)))
             }
             (Phase::Synchronization, _) => {
-                let acked = leading.at_least(Stage::Synchronized);
+                let acked = leading.at_least(Handshake::Synchronized);
                 Some(("ACK of NEWLEADER", with_me(acked, leading.current_epoch_write <= done)))
             }
             (Phase::Broadcast, _) if last > self.last_committed => Some(("newest logged", self.acks(last))),
@@ -183,7 +183,7 @@ impl Zab {
         let view = |node: NodeId| {
             let learner = leading.learners.get(node.slot()).copied().unwrap_or_default();
             let facts = vec![
-                ("stage", learner.stage.name().to_owned()),
+                ("stage", learner.handshake.name().to_owned()),
                 ("accepted_epoch", learner.accepted_epoch.to_string()),
                 ("acked", self.acked_text(learner.acked)),
             ];

@@ -64,7 +64,7 @@ impl<P: Protocol> Rounds<'_, P> {
         let straggler = if self.random.percent(35) { leader } else { *self.random.pick(&up)? };
         self.build_backlog(leader, straggler);
 
-        let began = self.walk().stage.sim.sent();
+        let began = self.walk().cluster.sim.sent();
         let others = self.group(leader, usize::from(self.threats.servers)) & !(1 << straggler.slot());
         let successor = self.replace_leader(leader, others)?;
         let client = self.idle_clients().next()?;
@@ -87,7 +87,7 @@ impl<P: Protocol> Rounds<'_, P> {
         if straggler == leader {
             // The first heartbeat is answered, because a new leader may not serve clients until it has committed.
             for deaf in [None, Some(leader)] {
-                let since = self.walk().stage.sim.sent();
+                let since = self.walk().cluster.sim.sent();
                 self.fire(leader);
                 self.exchange(Exchange { group: u32::MAX, since, deaf, limit: MAX_DELIVERIES }, |_| false);
             }
@@ -107,7 +107,7 @@ impl<P: Protocol> Rounds<'_, P> {
 
         for _ in 0..servers {
             let candidate = *self.random.pick(&candidates)?;
-            let since = self.walk().stage.sim.sent();
+            let since = self.walk().cluster.sim.sent();
             self.fire(candidate);
             self.exchange(Exchange { group: voters, since, deaf: None, limit: MAX_DELIVERIES }, |_| false);
 
@@ -128,7 +128,7 @@ impl<P: Protocol> Rounds<'_, P> {
                 && matches!(&one.body, Body::Protocol(message) if message.term() <= status.term)
                 && self.path.may_deliver(u32::MAX, one)
         };
-        let flights = self.walk().stage.sim.each_flight().filter(is_missed);
+        let flights = self.walk().cluster.sim.each_flight().filter(is_missed);
         let mut missed: Vec<_> = flights.map(|one| (one.from == Addr::Server(straggler), one.id)).collect();
 
         // If there are too many, the newest are kept.
@@ -137,7 +137,7 @@ impl<P: Protocol> Rounds<'_, P> {
         missed.sort_unstable();
 
         for (_, id) in missed {
-            let since = self.walk().stage.sim.sent();
+            let since = self.walk().cluster.sim.sent();
             if !self.random.percent(LOSS_PERCENT) && self.deliver(id) {
                 self.exchange(
                     Exchange { group: u32::MAX, since, deaf: None, limit: MAX_CONSEQUENCES },
@@ -150,7 +150,7 @@ impl<P: Protocol> Rounds<'_, P> {
     /// Sends a command to the leader and sees it through within a group, with one retry. If the client gets its
     /// reply, returns the ID of a copy of the request that is still in flight.
     fn complete(&mut self, client: ClientId, op: Op, leader: NodeId, group: u32) -> Option<u32> {
-        let request = self.walk().stage.sim.sent();
+        let request = self.walk().cluster.sim.sent();
         self.make(Move::Submit(client, leader, op)).then_some(())?;
         self.path.walk.requests += 1;
 
@@ -167,7 +167,7 @@ impl<P: Protocol> Rounds<'_, P> {
     /// Delivers a request and everything that follows within a group, including the leader's next heartbeat.
     fn deliver_and_replicate(&mut self, request: u32, leader: NodeId, group: u32) {
         let exchange =
-            Exchange { group, since: self.walk().stage.sim.sent(), deaf: None, limit: MAX_DELIVERIES };
+            Exchange { group, since: self.walk().cluster.sim.sent(), deaf: None, limit: MAX_DELIVERIES };
         self.deliver(request);
         self.exchange(exchange, |_| false);
 

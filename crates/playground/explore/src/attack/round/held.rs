@@ -25,7 +25,7 @@ impl<P: Protocol> Path<P> {
     }
 
     fn flight(&self, id: u32) -> Option<&Flight<P::Message>> {
-        self.walk.stage.sim.each_flight().find(|flight| flight.id == id)
+        self.walk.cluster.sim.each_flight().find(|flight| flight.id == id)
     }
 
     /// Whether a message is a request whose client has since finished a later command.
@@ -33,12 +33,12 @@ impl<P: Protocol> Path<P> {
         let Some(Flight { body: Body::Request(command), .. }) = self.flight(id) else { return false };
         let is_later =
             |operation: &Operation| operation.command.seq() > command.seq() && operation.ended_at.is_some();
-        self.walk.stage.sim.clients()[command.client().slot()].operations.iter().any(is_later)
+        self.walk.cluster.sim.clients()[command.client().slot()].operations.iter().any(is_later)
     }
 
     /// Duplicates a message, and returns the copy's ID.
     pub(super) fn copy(&mut self, id: u32) -> Option<u32> {
-        let copy = self.walk.stage.sim.sent();
+        let copy = self.walk.cluster.sim.sent();
         self.walk.with_message(Some(id), Move::Duplicate).then_some(copy)
     }
 }
@@ -90,7 +90,7 @@ impl<P: Protocol> Rounds<'_, P> {
     fn release(&mut self, id: u32) {
         let Some(&Flight { to: Addr::Server(node), .. }) = self.path.flight(id) else { return };
 
-        let since = self.walk().stage.sim.sent();
+        let since = self.walk().cluster.sim.sent();
         let before = self.states();
         self.deliver(id);
         self.path.stale_effects += u32::from(self.states() != before);

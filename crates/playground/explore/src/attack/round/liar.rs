@@ -6,7 +6,7 @@ use protocol::{NodeId, Protocol};
 impl<P: Protocol> Rounds<'_, P> {
     /// Gives each copy of the liar a command, and lets it talk to a group that avoids the other copy's.
     pub(super) fn equivocate(&mut self) {
-        let mut copies: Vec<NodeId> = self.walk().stage.sim.config().liars().iter().collect();
+        let mut copies: Vec<NodeId> = self.walk().cluster.sim.config().liars().iter().collect();
         if self.random.percent(50) {
             copies.reverse();
         }

@@ -15,7 +15,7 @@ use crate::explain::caption::{self, cite};
 use crate::explain::event::lane_name;
 use crate::explain::rules::OptionSetting;
 use crate::play::journal::{
-    Entry, Happening, KeyEvent, Moment, Reach, Retry, Start, StepDown, Style, UserAction,
+    Entry, Happening, KeyEvent, Reach, Retry, RunPosition, Start, StepDown, Style, UserAction,
 };
 use crate::text::stopped;
 use protocol::{Denial, Firing, NodeId, NodeSet, Quorums, RuleId, Term, Topic, Verdict};
@@ -173,7 +173,7 @@ impl<'a> Why<'a> {
     }
 
     /// Adds a cause in chronological order, unless there are enough already.
-    fn add(&mut self, Moment { position, at }: Moment, sentence: Sentence) {
+    fn add(&mut self, RunPosition { position, at }: RunPosition, sentence: Sentence) {
         let cause = CauseView { position, at: at.0, sentence: unemphasised(sentence) };
         if self.causes.len() < MAX_CAUSES && !self.causes.contains(&cause) {
             // Causes are added from the most immediate to the most remote, so a tie goes to the newcomer.
@@ -282,8 +282,8 @@ impl<'a> Why<'a> {
     }
 
     /// Returns the moment just after an event of the trace.
-    fn after(&self, event: u32) -> Moment {
-        Moment { position: event + 1, at: self.narrator.session.trace.records[event as usize].at }
+    fn after(&self, event: u32) -> RunPosition {
+        RunPosition { position: event + 1, at: self.narrator.session.trace.records[event as usize].at }
     }
 
     /// Returns the messages that were sent before the event, newest first.
@@ -293,9 +293,9 @@ impl<'a> Why<'a> {
     }
 
     /// Returns when and how a message ended, if it had by the time of the event.
-    fn end_of(&self, row: &MessageRow) -> Option<(Moment, Fate)> {
+    fn end_of(&self, row: &MessageRow) -> Option<(RunPosition, Fate)> {
         let (at, event, fate) = row.end.filter(|(_, event, _)| *event < self.event.moment.position)?;
-        Some((Moment { position: event + 1, at }, fate))
+        Some((RunPosition { position: event + 1, at }, fate))
     }
 
     fn recovered(&mut self, node: NodeId, entry: &Entry, found_on: NodeSet) {
@@ -340,7 +340,7 @@ impl<'a> Why<'a> {
         let Narrator { session, spec, runner, .. } = self.narrator;
         let violation = &runner.checker.violations()[number];
         for witness in &violation.witnesses {
-            let moment = witness.event.map(|(event, at)| Moment { position: event + 1, at });
+            let moment = witness.event.map(|(event, at)| RunPosition { position: event + 1, at });
             self.add(moment.unwrap_or(self.event.moment), say("{0}", &[&stopped(witness.text.clone())]));
         }
 

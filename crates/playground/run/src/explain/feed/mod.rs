@@ -19,7 +19,7 @@ use super::rules::{OptionSetting, missing_setting};
 use crate::frame::ImpactView;
 use crate::play::journal::{CommitStatus, Entry, Journal, KeyEvent, Style};
 use crate::play::script::ScriptRunner;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::{Index, ProtocolSpec, Term, Topic};
 use sentence::Chip;
 
@@ -31,7 +31,7 @@ const HORIZON: u32 = 5_000;
 /// Describes a run as it was at one position.
 #[derive(Clone, Copy)]
 struct Narrator<'a> {
-    session: &'a Session,
+    session: &'a RunSession,
     /// A runner that has reached at least `position`, and its journal.
     runner: &'a ScriptRunner,
     journal: &'a Journal,
@@ -42,7 +42,7 @@ struct Narrator<'a> {
 }
 
 impl<'a> Narrator<'a> {
-    fn new(session: &'a Session, runner: &'a ScriptRunner) -> Narrator<'a> {
+    fn new(session: &'a RunSession, runner: &'a ScriptRunner) -> Narrator<'a> {
         let journal = runner.journal.as_deref().expect("the session has started its journal");
         let position = runner.cluster.position();
         Narrator { session, runner, journal, spec: journal.spec, style: journal.style(), position }
@@ -98,7 +98,12 @@ impl<'a> Narrator<'a> {
 }
 
 /// Returns the headline and the key events at the cursor. `impact` describes the violations so far, if any.
-pub(crate) fn feed(session: &mut Session, until: u32, limit: usize, impact: Option<&ImpactView>) -> FeedView {
+pub(crate) fn feed(
+    session: &mut RunSession,
+    until: u32,
+    limit: usize,
+    impact: Option<&ImpactView>,
+) -> FeedView {
     session.start_journal();
     let here = session.position();
     let known = session.ahead_to(here.saturating_add(LOOK_AHEAD));
@@ -134,12 +139,12 @@ pub(crate) fn feed(session: &mut Session, until: u32, limit: usize, impact: Opti
 }
 
 /// Returns the headline at the cursor. The session must have started its journal.
-pub(super) fn current_headline(session: &Session, impact: Option<&ImpactView>) -> HeadlineView {
+pub(super) fn current_headline(session: &RunSession, impact: Option<&ImpactView>) -> HeadlineView {
     headline::headline(Narrator::new(session, &session.cursor), impact)
 }
 
 /// Returns a key event's sentence in the feed, as plain text. The session must have started its journal.
-pub(super) fn event_text(session: &Session, event: &KeyEvent) -> String {
+pub(super) fn event_text(session: &RunSession, event: &KeyEvent) -> String {
     sentence::text_of(&Narrator::new(session, &session.cursor).sentence(event))
 }
 
@@ -160,7 +165,7 @@ fn newest_of_each_series<'a>(
 }
 
 /// Explains a key event, or returns `None` if the run has no event with that ID.
-pub(crate) fn causes(session: &mut Session, id: usize) -> Option<CausesView> {
+pub(crate) fn causes(session: &mut RunSession, id: usize) -> Option<CausesView> {
     session.start_journal();
     let head = Narrator::new(session, &session.head);
     let event = head.journal.events.get(id)?;
@@ -168,7 +173,7 @@ pub(crate) fn causes(session: &mut Session, id: usize) -> Option<CausesView> {
 }
 
 /// Returns the position of the next or previous key event.
-pub(crate) fn nearest(session: &mut Session, forward: bool) -> Option<u32> {
+pub(crate) fn nearest(session: &mut RunSession, forward: bool) -> Option<u32> {
     session.start_journal();
     let here = session.position();
     let past = &session.cursor.journal.as_ref()?.events;

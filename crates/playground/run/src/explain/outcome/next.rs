@@ -3,12 +3,12 @@
 use super::actions;
 use super::health::ClusterHealth;
 use crate::frame::{Frame, NextAct, NodeFrame};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::{NodeId, Op};
 use scenario::print_action;
 use sim::{Action, Place, Target};
 
-pub(super) fn next_action(session: &Session, health: &ClusterHealth<'_>) -> Option<NextAct> {
+pub(super) fn next_action(session: &RunSession, health: &ClusterHealth<'_>) -> Option<NextAct> {
     let frame = health.frame;
     if let Some(rule) = frame.off.first().filter(|_| !frame.checks.broken.is_empty()) {
         let words = "Switch it on again".to_owned();
@@ -79,7 +79,7 @@ fn target(node: &NodeFrame) -> Target {
 }
 
 /// Returns a value for x that hasn't been used yet, so that every write is distinguishable.
-fn next_value(session: &Session, frame: &Frame) -> u64 {
+fn next_value(session: &RunSession, frame: &Frame) -> u64 {
     let operations = session.cluster().clients().iter().flat_map(|client| client.operations.iter());
     let asked = operations.filter_map(|operation| match operation.command.op() {
         Op::Set { key, value } if **key == *"x" => value.parse().ok(),

@@ -13,7 +13,7 @@ use crate::explain::event::{EventSummary, lane_name};
 use crate::explain::futures::{departure, departures, is_saved_from};
 use crate::explain::impact::{SEEN_BY_CLIENTS, fill, in_order};
 use crate::explain::words::capitalise;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::stopped;
 use crate::views::Error;
 use check::{Evidence, Violation};
@@ -141,7 +141,7 @@ pub(super) struct Chain<'a> {
 /// # Errors
 ///
 /// Fails if all invariants hold.
-pub(super) fn explain(session: &Session, about: &str) -> Result<WhyView, Error> {
+pub(super) fn explain(session: &RunSession, about: &str) -> Result<WhyView, Error> {
     let violations = in_order(&session.cursor.checker, session.spec());
     let worst = *violations.first().ok_or("no invariant has been violated so far")?;
 

@@ -6,7 +6,7 @@
 use super::{arrived, at};
 use crate::explain::futures::departure;
 use crate::play::script::waits;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::Grade;
 use scenario::Line;
 use sim::{Fate, Loss, MarkKind};
@@ -14,7 +14,7 @@ use std::ops::Range;
 
 /// Returns the most telling event of the caption at the cursor: the first step that a switched rule allowed,
 /// or else the first injected fault, or else the last turning point. Returns `None` if there is no caption.
-pub(super) fn event(session: &Session) -> Option<u32> {
+pub(super) fn event(session: &RunSession) -> Option<u32> {
     let (line, position, _) = session.cursor.caption?;
     let events = announced(session, line, position);
     let departs = |event: &u32| departure(session, *event).is_some();
@@ -26,7 +26,7 @@ pub(super) fn event(session: &Session) -> Option<u32> {
 }
 
 /// Returns the events between the caption on `line` and the story's next step, as far as they are computed.
-fn announced(session: &Session, line: usize, position: u32) -> Range<u32> {
+fn announced(session: &RunSession, line: usize, position: u32) -> Range<u32> {
     let lines = &session.scenario.lines;
     let is_step = |next: &usize| matches!(lines[*next], Line::Caption(_)) || waits(&lines[*next]);
     let mut runner = at(session, position);
@@ -35,7 +35,7 @@ fn announced(session: &Session, line: usize, position: u32) -> Range<u32> {
 }
 
 /// Whether the script crashed a server or dropped a message in an event.
-fn is_fault(session: &Session, event: u32) -> bool {
+fn is_fault(session: &RunSession, event: u32) -> bool {
     let is_drop =
         arrived(session, event).is_some_and(|row| matches!(row.end, Some((.., Fate::Lost(Loss::Dropped)))));
     is_drop || session.trace.marks.iter().any(|mark| mark.position == event && mark.kind == MarkKind::Crashed)

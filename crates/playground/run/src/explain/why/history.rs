@@ -11,7 +11,7 @@ use crate::play::cluster::Server;
 use crate::play::journal::{Count, Happening, Journal};
 use crate::play::observers::{Recorder, Recording};
 use crate::play::script::{Progress, ScriptRunner};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use check::{Chosen, Subject, Witness};
 use protocol::{Content, Fact, Index, NodeId, NodeSet, Term, Time};
 use scenario::{Invitation, Line};
@@ -90,7 +90,7 @@ impl Recorder for Collector {
 
 /// A run's past, up to the cursor.
 pub(super) struct History<'a> {
-    pub(super) session: &'a Session,
+    pub(super) session: &'a RunSession,
     journal: Cow<'a, Journal>,
     reports: Vec<Report>,
     /// The events in which a disk or a clock misbehaved, which protocols assume never happens.
@@ -98,7 +98,7 @@ pub(super) struct History<'a> {
 }
 
 impl<'a> History<'a> {
-    pub(super) fn of(session: &'a Session) -> History<'a> {
+    pub(super) fn of(session: &'a RunSession) -> History<'a> {
         let mut runner = at(session, 0);
         let mut collector = Collector::default();
         let mut hardware_faults = Vec::new();

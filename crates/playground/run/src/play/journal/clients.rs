@@ -1,6 +1,6 @@
 //! Follows the clients' requests, to report retries and outcomes.
 
-use super::event::{Happening, Moment, Retry};
+use super::event::{Happening, Retry, RunPosition};
 use super::log::Entry;
 use super::{Context, Journal};
 use protocol::{Answer, NodeId};
@@ -12,7 +12,7 @@ pub(super) struct Attempt {
     /// The sequence number of the request's command.
     seq: u32,
     server: NodeId,
-    sent: Moment,
+    sent: RunPosition,
     /// True if the server has rejected the request, so the client is only backing off.
     is_rejected: bool,
     /// The position at which the client first sent the command again without knowing its outcome.

@@ -8,7 +8,7 @@ use sim::{Addr, Outcome};
 
 /// The position just after an event, and the event's time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Moment {
+pub(crate) struct RunPosition {
     pub(crate) position: u32,
     pub(crate) at: Time,
 }
@@ -20,7 +20,7 @@ pub(crate) struct KeyEvent {
     pub(crate) id: usize,
     /// The ID of the first event that this one repeats, or its own ID. A feed shows one row per series.
     pub(crate) series: usize,
-    pub(crate) moment: Moment,
+    pub(crate) moment: RunPosition,
     /// The ID of the message that was delivered or dropped at that moment.
     pub(crate) message: Option<u32>,
     pub(crate) what: Happening,
@@ -112,14 +112,14 @@ pub(crate) enum Happening {
     /// A server removed or replaced entries.
     Discarded(Discard),
     /// A client sent its request again. `sent` is the moment of the previous attempt.
-    Retried { command: Command, from: NodeId, to: NodeId, sent: Moment, attempt: u32, reason: Retry },
+    Retried { command: Command, from: NodeId, to: NodeId, sent: RunPosition, attempt: u32, reason: Retry },
     /// A client got the result of a read, or an operation ended without success. `is_timeout` is set if the
     /// client stopped waiting for a reply to the request that it `sent`.
-    Answered { command: Command, server: NodeId, outcome: Outcome, sent: Moment, is_timeout: bool },
+    Answered { command: Command, server: NodeId, outcome: Outcome, sent: RunPosition, is_timeout: bool },
     /// No member can reach a majority any more.
     Stalled { running: Count },
     /// A server that was down or cut off has learned everything that has been committed.
-    CaughtUp { node: NodeId, index: Index, returned: Moment, restarted: bool },
+    CaughtUp { node: NodeId, index: Index, returned: RunPosition, restarted: bool },
     /// An invariant was violated. The number is an index into the checker's violations.
     Violated(usize),
 }

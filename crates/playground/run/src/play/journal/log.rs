@@ -3,7 +3,7 @@
 //! A discarded entry is gone by the time its event ends, so the journal keeps a copy of the tail of each log
 //! and compares it with the real one.
 
-use super::event::{Count, Discard, Happening, Moment};
+use super::event::{Count, Discard, Happening, RunPosition};
 use super::{Context, Journal, LOOK_BACK, ServerState, Style};
 use crate::play::cluster::Server;
 use check::{Checker, Chosen};
@@ -22,9 +22,9 @@ pub(crate) struct Entry {
     pub(crate) content: Content,
     /// The first server that stored the entry, and when it did.
     pub(crate) author: NodeId,
-    pub(crate) created: Moment,
+    pub(crate) created: RunPosition,
     /// When the server that holds this copy stored it.
-    pub(crate) stored: Moment,
+    pub(crate) stored: RunPosition,
 }
 
 /// How an entry relates to the one that is committed at its index.

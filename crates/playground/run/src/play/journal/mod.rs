@@ -17,14 +17,15 @@ mod log;
 mod settings;
 
 pub(crate) use event::{
-    Count, Discard, Happening, KeyEvent, Mandate, Moment, Reach, Retry, Setting, Start, StepDown, UserAction,
+    Count, Discard, Happening, KeyEvent, Mandate, Reach, Retry, RunPosition, Setting, Start, StepDown,
+    UserAction,
 };
 pub(crate) use log::{CommitStatus, Entry};
 
 use crate::play::cluster::{Cluster, Server};
 use crate::play::observers::Recording;
 use crate::play::script::{Progress, ScriptRunner};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use check::{Checker, Group, LONG, Meter};
 use clients::Attempt;
 use elections::{Before, Election};
@@ -166,7 +167,7 @@ pub(crate) struct ServerState {
 
 #[derive(Clone, Copy, Debug)]
 struct Behind {
-    returned: Moment,
+    returned: RunPosition,
     restarted: bool,
 }
 
@@ -231,7 +232,7 @@ pub(crate) struct Journal {
     ever_members: NodeSet,
     /// False for a user's program, and if a rule about [`Topic::Counting`] is off.
     needs_majority: bool,
-    now: Moment,
+    now: RunPosition,
     message: Option<u32>,
     has_changed: bool,
 }
@@ -263,7 +264,7 @@ impl Journal {
             highest_commit: 0,
             ever_members: NodeSet::default(),
             needs_majority: !spec.is_program() && !off.any(|rule| spec.is_about(rule, Topic::Counting)),
-            now: Moment::default(),
+            now: RunPosition::default(),
             message: None,
             has_changed: false,
         }
@@ -322,7 +323,7 @@ impl Journal {
         let cx = Context { cluster, checker, seen: &seen, is_timeout };
         let first_new = self.events.len();
 
-        self.now = Moment { position: cluster.position(), at: cluster.now() };
+        self.now = RunPosition { position: cluster.position(), at: cluster.now() };
         self.message = seen.message;
         self.ever_members = self.ever_members.and(checker.members().all());
 
@@ -490,7 +491,7 @@ impl Journal {
     }
 }
 
-impl Session {
+impl RunSession {
     /// Gives every runner a journal by replaying the run once. Later calls do nothing.
     pub(crate) fn start_journal(&mut self) {
         if self.head.journal.is_some() {

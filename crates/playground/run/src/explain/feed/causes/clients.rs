@@ -5,12 +5,12 @@ use crate::explain::feed::Narrator;
 use crate::explain::feed::sentence::{op_label, say};
 use crate::explain::why::at;
 use crate::play::cluster::Server;
-use crate::play::journal::{Entry, Happening, Moment, Retry, Style, UserAction};
+use crate::play::journal::{Entry, Happening, Retry, RunPosition, Style, UserAction};
 use protocol::{Command, NodeId, Topic, Verdict};
 use sim::{Fate, Loss, MessageRow, Outcome};
 
 impl<'a> Why<'a> {
-    pub(super) fn retry(&mut self, command: &Command, server: NodeId, sent: Moment, reason: Retry) {
+    pub(super) fn retry(&mut self, command: &Command, server: NodeId, sent: RunPosition, reason: Retry) {
         match reason {
             Retry::Unknown => self.unknown(command, server),
             Retry::Redirect | Retry::Refused => self.rejection(command, server),
@@ -24,7 +24,7 @@ impl<'a> Why<'a> {
         command: &Command,
         server: NodeId,
         outcome: &Outcome,
-        sent: Moment,
+        sent: RunPosition,
         is_timeout: bool,
     ) {
         let narrator = self.narrator;
@@ -52,7 +52,7 @@ impl<'a> Why<'a> {
     }
 
     /// Adds the sending of a request, unless the reply is a late one to an earlier attempt.
-    fn request(&mut self, command: &Command, server: NodeId, sent: Moment) {
+    fn request(&mut self, command: &Command, server: NodeId, sent: RunPosition) {
         if self.request_sent_at(sent).is_some_and(|row| row.to + 1 == server.0) {
             self.add(
                 sent,
@@ -61,7 +61,7 @@ impl<'a> Why<'a> {
         }
     }
 
-    fn request_sent_at(&self, sent: Moment) -> Option<&'a MessageRow> {
+    fn request_sent_at(&self, sent: RunPosition) -> Option<&'a MessageRow> {
         self.messages().find(|row| row.sent_in + 1 == sent.position)
     }
 
@@ -156,7 +156,7 @@ impl<'a> Why<'a> {
         }
     }
 
-    fn timeout(&mut self, command: &Command, server: NodeId, sent: Moment) {
+    fn timeout(&mut self, command: &Command, server: NodeId, sent: RunPosition) {
         let timeout = self.narrator.session.scenario.config.client_timeout;
         self.add(self.event.moment, say("{0} had no result after {1}.", &[&command.client(), &timeout]));
         self.note = "A client that times out can't know whether its command took effect.";

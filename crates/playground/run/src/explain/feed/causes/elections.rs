@@ -5,7 +5,7 @@ use crate::explain::feed::Narrator;
 use crate::explain::feed::rows::names;
 use crate::explain::feed::sentence::say;
 use crate::play::action_text::timer_name;
-use crate::play::journal::{Count, Happening, KeyEvent, Moment, Start, StepDown, Style, UserAction};
+use crate::play::journal::{Count, Happening, KeyEvent, RunPosition, Start, StepDown, Style, UserAction};
 use protocol::{Family, NodeId, NodeSet, Term, Topic, Verdict};
 use sim::{Fate, MessageRow, What};
 
@@ -56,20 +56,20 @@ impl<'a> Why<'a> {
                 self.faults(NodeSet::of([leader]));
             }
             (None, None) => {
-                let start = Moment { position: 1, ..Moment::default() };
+                let start = RunPosition { position: 1, ..RunPosition::default() };
                 self.add(start, say("{0} hasn't heard from a leader since the cluster started.", &[&node]));
             }
         }
     }
 
     /// Whether a message was answered with a newer term when it arrived. Such a message doesn't reset any timer.
-    fn was_outdated(&self, row: &MessageRow, arrival: Moment) -> bool {
+    fn was_outdated(&self, row: &MessageRow, arrival: RunPosition) -> bool {
         let mut since = self.messages().take_while(|reply| reply.sent_in + 1 >= arrival.position);
         since.any(|reply| reply.sent_in + 1 == arrival.position && reply.refusal && reply.term > row.term)
     }
 
     /// Returns the last message that a server got from a leader, and when it arrived.
-    fn last_heard(&self, node: NodeId) -> Option<(Moment, &'a MessageRow)> {
+    fn last_heard(&self, node: NodeId) -> Option<(RunPosition, &'a MessageRow)> {
         let is_from_leader = |row: &&MessageRow| {
             let family = self.narrator.spec.kinds.get(usize::from(row.kind)).map(|kind| kind.family);
             row.to + 1 == node.0 && matches!(family, Some(Family::Propose | Family::Commit))

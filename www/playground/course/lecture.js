@@ -10,15 +10,15 @@ import { playgroundAt } from "../../ui/urls.js";
 
 /**
  * A planned lecture. `address` opens the first lesson, and each lesson leads to the next.
- * @typedef {{ count: number, minutes: number, address: string }} Session
+ * @typedef {{ count: number, minutes: number, address: string }} Lecture
  */
 
 /**
  * @param {Chapter[]} chapters
  * @param {Set<string>} chosen the keys of the ticked lessons
- * @returns {Session | null} null if no lesson is ticked
+ * @returns {Lecture | null} null if no lesson is ticked
  */
-export function sessionOf(chapters, chosen) {
+export function lectureOf(chapters, chosen) {
   const lessons = chapters.flatMap((chapter) => chapter.lessons).filter(({ key }) => chosen.has(key));
   if (lessons.length === 0) return null;
   const keys = lessons.map(({ key }) => key);
@@ -31,7 +31,7 @@ export function sessionOf(chapters, chosen) {
 
 /**
  * Returns the URL that opens the lecture in presentation mode.
- * @param {Session} session
+ * @param {Lecture} lecture
  */
 export function presented({ address }) {
   return address.replace("?", "?present&");
@@ -41,7 +41,7 @@ export function presented({ address }) {
  * Sets up the lesson checkboxes and the footer that summarises the selection.
  * @param {Chapter[]} chapters
  */
-export function planSessions(chapters) {
+export function planLectures(chapters) {
   const button = /** @type {HTMLButtonElement} */ (document.querySelector("#plan"));
   const bar = /** @type {HTMLElement} */ (document.querySelector("#session"));
   const [present, begin] = /** @type {HTMLAnchorElement[]} */ ([...bar.querySelectorAll("a")]);
@@ -52,15 +52,15 @@ export function planSessions(chapters) {
   const chosen = new Set();
 
   const show = () => {
-    const session = sessionOf(chapters, chosen);
-    summary.textContent = session
-      ? `${counted(session.count, "lesson")}, ${session.minutes} min to read`
+    const lecture = lectureOf(chapters, chosen);
+    summary.textContent = lecture
+      ? `${counted(lecture.count, "lesson")}, ${lecture.minutes} min to read`
       : "Tick the lessons for your lecture.";
-    for (const one of [begin, present, copy]) one.hidden = !session;
-    if (!session) return;
+    for (const one of [begin, present, copy]) one.hidden = !lecture;
+    if (!lecture) return;
 
-    begin.href = playgroundAt(session.address);
-    present.href = playgroundAt(presented(session));
+    begin.href = playgroundAt(lecture.address);
+    present.href = playgroundAt(presented(lecture));
     copy.textContent = "Copy link";
   };
 

@@ -1,10 +1,10 @@
 //! The sheet of a protocol's rules, and the lines of it that an event lights up.
 
+use crate::display::inside::replay_to;
 use crate::explain::rules::verdict_name;
-use crate::page::inside::replay_to;
 use crate::play::cluster::Cluster;
 use crate::play::observers::{Recorder, Recording};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::{Firing, NodeId, ProtocolSpec, RuleId, SheetBox, Time, Verdict};
 use serde::Serialize;
 
@@ -94,7 +94,7 @@ fn box_view(spec: &ProtocolSpec, sheet_box: &SheetBox) -> SheetBoxView {
 }
 
 /// Returns the rules that applied in the event that leads to `position`, in the order in which they first did.
-pub(crate) fn applied_rules(session: &mut Session, position: u32) -> Vec<AppliedRule> {
+pub(crate) fn applied_rules(session: &mut RunSession, position: u32) -> Vec<AppliedRule> {
     // Every server starts in the first event, so no line would be about any one of them.
     if position <= 1 || session.ahead_to(position) < position {
         return Vec::new();

@@ -1,7 +1,7 @@
 //! Lists a run's events as data, for transcripts and other tools that would otherwise have to parse the trace.
 
 use crate::frame::TermView;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::Term;
 use serde::Serialize;
 use sim::{Fate, Loss, What};
@@ -65,7 +65,7 @@ pub struct EndedMessage {
 }
 
 /// Returns up to `limit` computed events, starting at `from`.
-pub(crate) fn events(session: &Session, from: u32, limit: u32) -> Vec<RunEventView> {
+pub(crate) fn events(session: &RunSession, from: u32, limit: u32) -> Vec<RunEventView> {
     let to = session.head.cluster.position().min(from.saturating_add(limit));
     let mut events: Vec<RunEventView> = (from..to).map(|position| event(session, position)).collect();
 
@@ -86,7 +86,7 @@ pub(crate) fn events(session: &Session, from: u32, limit: u32) -> Vec<RunEventVi
 }
 
 /// Describes an event as far as its own record does.
-fn event(session: &Session, position: u32) -> RunEventView {
+fn event(session: &RunSession, position: u32) -> RunEventView {
     let record = &session.trace.records[position as usize];
     let action = session.past_actions.binary_search_by_key(&position, |action| action.position).ok();
     let place = record.lane.and_then(|lane| session.head.cluster.places().get(usize::from(lane)));

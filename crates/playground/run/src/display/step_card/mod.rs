@@ -13,21 +13,21 @@ pub use views::{
     CardEntry, CheckView, DiskWrite, MessageField, SentMessages, StepCard, TimerChange, VariableChange,
 };
 
+use crate::display::inside::replay_to;
+use crate::display::messages::MessageContext;
 use crate::explain::caption;
 use crate::explain::event::EventSummary;
-use crate::page::inside::replay_to;
-use crate::page::messages::MessageContext;
 use crate::play::action_text::{ActionText, timer_name};
 use crate::play::cluster::{Cluster, Server};
 use crate::play::observers::Recording;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use entries::Aftermath;
 use protocol::{ProtocolSpec, Time, TimerId};
 use recorder::{Departure, StepRecorder, add_sent};
 use sim::{Addr, Fate, What};
 
 /// Returns the card for the event that leads to `position`, or `None` if the run has no such event.
-pub(crate) fn step_card(session: &mut Session, position: u32) -> Option<StepCard> {
+pub(crate) fn step_card(session: &mut RunSession, position: u32) -> Option<StepCard> {
     let event = position.checked_sub(1)?;
     if session.ahead_to(position) < position {
         return None;
@@ -116,12 +116,12 @@ fn add_changes(
 }
 
 /// Returns the description of the scenario's action in an event, if the event is one.
-fn action_in(session: &Session, event: u32) -> Option<&ActionText> {
+fn action_in(session: &RunSession, event: u32) -> Option<&ActionText> {
     let index = session.past_actions.binary_search_by_key(&event, |action| action.position).ok()?;
     Some(&session.past_actions[index].description)
 }
 
-fn title(session: &Session, event: u32, recorder: &StepRecorder, fired: Option<TimerId>) -> String {
+fn title(session: &RunSession, event: u32, recorder: &StepRecorder, fired: Option<TimerId>) -> String {
     match (&recorder.arrival, recorder.place, fired) {
         (Some(arrival), Some(Addr::Server(node)), _) if arrival.fate == Fate::Delivered => {
             format!("{node} receives {} from {}.", arrival.kind, arrival.from)

@@ -1,7 +1,7 @@
 //! Describes messages for a frame or a step's card.
 
+use crate::display::logs::message_entry;
 use crate::frame::{MessageFrame, NodeFrame, TermView};
-use crate::page::logs::message_entry;
 use crate::play::cluster::{InFlight, Message, MessageBody};
 use crate::play::script::ScriptRunner;
 use protocol::{Family, ProtocolSpec, Term, Time};

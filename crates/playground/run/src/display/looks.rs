@@ -1,9 +1,9 @@
 //! Resolves a story's `look` lines to the servers, entries and messages that they name.
 
+use crate::display::messages::MessageContext;
 use crate::frame::{LookView, MessageFrame};
-use crate::page::messages::MessageContext;
 use crate::play::cluster::{Cluster, Message};
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::NodeSet;
 use scenario::{Line, LookAt};
 use serde::Serialize;
@@ -24,7 +24,7 @@ pub struct Spotlight {
 impl Spotlight {
     /// Returns what the story looks at, at the cursor. A spotlight dims everything else, so it goes out when the
     /// story continues, and when the run goes on without the story.
-    pub(crate) fn of_story(session: &Session, context: MessageContext<'_>) -> Spotlight {
+    pub(crate) fn of_story(session: &RunSession, context: MessageContext<'_>) -> Spotlight {
         let cursor = &session.cursor;
         let is_resting = session.waits_at().is_some() || cursor.script_done(&session.scenario);
         let is_beyond_script = cursor.script_end.is_some_and(|end| session.position() > end);

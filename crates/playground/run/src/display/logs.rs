@@ -3,11 +3,11 @@
 //! A frame holds only the tail of each log, so that its size doesn't grow with the run. The log grid
 //! asks for the rest separately, as an outline of each whole log and the few cells that are scrolled into view.
 
+use crate::display::draw::ServerFacts;
 use crate::frame::{CellView, ContentKind, FrameLimits, LogSpan, MessageEntry, NodeFrame, TermView, chip};
-use crate::page::draw::ServerFacts;
 use crate::play::cluster::{Cluster, Server};
 use crate::play::script::ScriptRunner;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use check::{Checker, Chosen};
 use protocol::{Cell, Content, Index, Members, NodeSet, SentEntry, Table, Term};
 use serde::Serialize;
@@ -20,7 +20,7 @@ pub(crate) struct LogTail {
 }
 
 impl LogTail {
-    pub(crate) fn of(session: &Session, facts: &[ServerFacts<'_>], limits: FrameLimits) -> LogTail {
+    pub(crate) fn of(session: &RunSession, facts: &[ServerFacts<'_>], limits: FrameLimits) -> LogTail {
         let held = facts.iter().map(|facts| facts.status().last);
         let chosen = session.cursor.checker.chosen();
         let last = held.chain(chosen.iter().map(|chosen| chosen.index)).max().unwrap_or_default();
@@ -110,7 +110,7 @@ pub(super) fn is_doomed(cluster: &dyn Cluster, checker: &Checker, index: Index, 
 }
 
 /// Returns a server's cells in the frame's index range.
-pub(crate) fn cells(session: &Session, facts: &ServerFacts<'_>, tail: &LogTail) -> Vec<CellView> {
+pub(crate) fn cells(session: &RunSession, facts: &ServerFacts<'_>, tail: &LogTail) -> Vec<CellView> {
     let server = facts.running();
     let view = |cell: Cell| {
         let content = server.content_at(cell.index).filter(|_| cell.snapshot_from.is_none());
@@ -120,7 +120,7 @@ pub(crate) fn cells(session: &Session, facts: &ServerFacts<'_>, tail: &LogTail) 
 }
 
 /// Returns the proposal that a server has accepted, in a protocol that decides a single value.
-pub(crate) fn accepted(session: &Session, facts: &ServerFacts<'_>, tail: &LogTail) -> Option<CellView> {
+pub(crate) fn accepted(session: &RunSession, facts: &ServerFacts<'_>, tail: &LogTail) -> Option<CellView> {
     let server = facts.running();
     let (cell, content) = server.accepted()?;
 
@@ -130,7 +130,7 @@ pub(crate) fn accepted(session: &Session, facts: &ServerFacts<'_>, tail: &LogTai
 }
 
 fn cell_view(
-    session: &Session,
+    session: &RunSession,
     server: &dyn Server,
     tail: &LogTail,
     cell: Cell,
@@ -241,7 +241,7 @@ pub struct LogSegment {
 const MAX_CELLS: Index = 1_000;
 
 /// Returns the outline of every server's log, with the cells for `count` indexes starting at `from`.
-pub(crate) fn server_logs(session: &Session, from: Index, count: Index) -> Vec<ServerLog> {
+pub(crate) fn server_logs(session: &RunSession, from: Index, count: Index) -> Vec<ServerLog> {
     let cluster = session.cluster();
     let facts: Vec<ServerFacts<'_>> =
         cluster.servers().map(|server| ServerFacts::new(cluster, server)).collect();

@@ -3,17 +3,17 @@
 //! Each item carries the scenario line that performs it, so the page needs no knowledge of actions. A
 //! disabled item also carries the reason.
 
-use crate::page::draw::holds;
+use crate::display::draw::holds;
 use crate::play::cluster::Server;
 use crate::play::partition::is_partitioned;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::views::ActionView;
 use scenario::{Line, parse_action};
 use sim::{Addr, Disk, Place, Target};
 
 /// Returns the actions for a target such as `n1`, `leader`, `c1`, `m17` or `n1-n2`. An empty target means the
 /// network.
-pub(crate) fn actions(session: &Session, target: &str) -> Vec<ActionView> {
+pub(crate) fn actions(session: &RunSession, target: &str) -> Vec<ActionView> {
     let menu = Menu { session };
     if let Ok(node) = session.server_named(target) {
         return menu.server(&node.to_string());
@@ -47,7 +47,7 @@ fn request_label(op: &str) -> String {
 }
 
 struct Menu<'a> {
-    session: &'a Session,
+    session: &'a RunSession,
 }
 
 impl Menu<'_> {
@@ -166,7 +166,7 @@ impl Menu<'_> {
 
     /// Returns the writes that the current goal asks for.
     fn wanted_writes(&self) -> Vec<String> {
-        let Session { cursor, scenario, .. } = self.session;
+        let RunSession { cursor, scenario, .. } = self.session;
         let line = cursor.attempt.as_ref().map_or(cursor.line, |attempt| attempt.line);
         let Some(Line::Goal { condition, .. }) = scenario.lines.get(line) else { return Vec::new() };
         condition.wanted_values().iter().map(|(key, value)| format!("set {key}={value}")).collect()

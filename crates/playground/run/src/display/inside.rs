@@ -1,11 +1,11 @@
 //! A server's internal state for the inspector, with the values that have just changed.
 
+use crate::display::draw::ServerFacts;
 use crate::explain::rules::shown_from;
-use crate::page::draw::ServerFacts;
 use crate::play::cluster::Cluster;
 use crate::play::observers::Recording;
 use crate::play::script::ScriptRunner;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use protocol::{FactView, NodeId, NodeView, PeerView, Tally, Time};
 use serde::Serialize;
 
@@ -49,7 +49,7 @@ pub struct PeerInside {
 }
 
 /// Returns a server's internal state at the cursor, compared with its state before the current moment.
-pub(crate) fn inside(session: &Session, node: NodeId) -> Option<Inside> {
+pub(crate) fn inside(session: &RunSession, node: NodeId) -> Option<Inside> {
     let now = inspect(session.cluster(), node)?;
     let before = inspect(&*replay_to(session, shown_from(session)).cluster, node)?;
 
@@ -110,7 +110,7 @@ pub struct ProgramCall {
 }
 
 /// Returns the requests that the computed events between two positions made to a user's program.
-pub(crate) fn program_calls(session: &Session, from: u32, to: u32) -> Vec<ProgramCall> {
+pub(crate) fn program_calls(session: &RunSession, from: u32, to: u32) -> Vec<ProgramCall> {
     let to = to.min(session.head.cluster.position());
     let mut replay = replay_to(session, from.min(to));
     let mut last_calls: Vec<_> = replay.cluster.servers().map(|server| server.last_call()).collect();
@@ -136,7 +136,7 @@ pub(crate) fn program_calls(session: &Session, from: u32, to: u32) -> Vec<Progra
 }
 
 /// Replays the run from the nearest checkpoint up to a position.
-pub(super) fn replay_to(session: &Session, position: u32) -> ScriptRunner {
+pub(super) fn replay_to(session: &RunSession, position: u32) -> ScriptRunner {
     let near = session.checkpoints.partition_point(|checkpoint| checkpoint.cluster.position() <= position);
     let mut replay = session.checkpoints[near.saturating_sub(1)].clone();
     while replay.cluster.position() < position {

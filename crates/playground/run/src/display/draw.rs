@@ -3,20 +3,20 @@
 //! Everything that the page draws is decided here, from the cluster, the checker and the trace.
 //! `tests/playground/picture.rs` checks the result against the simulator.
 
+use crate::display::logs::{LogTail, cells};
+use crate::display::looks::Spotlight;
+use crate::display::messages::MessageContext;
+use crate::display::{disk, liveness, members};
 use crate::frame::{
     AnswerView, AttemptView, Caption, Checks, ChosenView, ClientFrame, CutView, Frame, FrameLimits,
     InvariantView, LeaseView, LogSpan, LookView, Majority, NodeFrame, OpView, PauseView, QuestionView,
     QuorumSizes, SaidView, SinceView, TermView, TimerView, ViolationView, WitnessView,
 };
-use crate::page::logs::{LogTail, cells};
-use crate::page::looks::Spotlight;
-use crate::page::messages::MessageContext;
-use crate::page::{disk, liveness, members};
 use crate::play::cluster::{Cluster, InFlight, Server};
 use crate::play::conditions::no_member;
 use crate::play::journal::Style;
 use crate::play::partition::groups;
-use crate::play::session::Session;
+use crate::play::session::RunSession;
 use crate::text::role_words;
 use check::{Violation, Witness};
 use protocol::{
@@ -27,7 +27,7 @@ use scenario::{Answer, Invitation, Line, print_action};
 use sim::{Action, Client};
 
 /// Returns the frame at the cursor.
-pub(crate) fn frame(session: &Session, limits: FrameLimits) -> Frame {
+pub(crate) fn frame(session: &RunSession, limits: FrameLimits) -> Frame {
     let cluster = session.cluster();
     let facts: Vec<ServerFacts<'_>> =
         cluster.servers().map(|server| ServerFacts::new(cluster, server)).collect();
@@ -135,7 +135,7 @@ impl<'a> ServerFacts<'a> {
 
 /// Builds a server's part of the frame.
 fn node(
-    session: &Session,
+    session: &RunSession,
     facts: &ServerFacts<'_>,
     tail: &LogTail,
     limits: FrameLimits,
@@ -210,13 +210,13 @@ fn pairs(state: &[(String, String)], limits: FrameLimits) -> String {
 }
 
 /// Returns the clients with their operations, up to [`FrameLimits::LIST`].
-pub(crate) fn clients(session: &Session) -> Vec<ClientFrame> {
+pub(crate) fn clients(session: &RunSession) -> Vec<ClientFrame> {
     session.cluster().clients().iter().map(|one| client(one, FrameLimits::LIST)).collect()
 }
 
 /// Returns the next time at which anything other than the clock can change: an event is due, a script line
 /// completes, or a held message reaches its recipient. When the run ends, the clock stops too.
-fn next_at(session: &Session) -> Option<u64> {
+fn next_at(session: &RunSession) -> Option<u64> {
     if session.ends_here().is_some() {
         return Some(session.at.0);
     }
@@ -289,7 +289,11 @@ pub(crate) fn holds(cluster: &dyn Cluster) -> Vec<String> {
 /// * the one being counted in the highest term.
 ///
 /// A leader's count is ignored once it has a successor.
-fn majority(session: &Session, facts: &[ServerFacts<'_>], narration: Option<&Caption>) -> Option<Majority> {
+fn majority(
+    session: &RunSession,
+    facts: &[ServerFacts<'_>],
+    narration: Option<&Caption>,
+) -> Option<Majority> {
     let now = narration.and_then(|narration| reached(session, narration.position - 1, narration.position));
     let counted = || counting(session.spec(), facts);
     let newest = facts.iter().filter_map(|facts| Some(facts.server.status()?.term)).max();
@@ -312,7 +316,7 @@ fn newest_led(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<Term> {
 }
 
 /// Returns the last majority reached in the events `from..to`.
-fn reached(session: &Session, from: u32, to: u32) -> Option<Majority> {
+fn reached(session: &RunSession, from: u32, to: u32) -> Option<Majority> {
     let spec = session.spec();
     let quorums = &session.trace.quorums;
     let known = quorums.partition_point(|quorum| quorum.position < to);
@@ -373,7 +377,7 @@ fn format_count(
 }
 
 /// Whether all counted servers have the entry on disk. They may not if a rule is switched off.
-fn is_stored(session: &Session, counted: NodeSet, index: Index) -> bool {
+fn is_stored(session: &RunSession, counted: NodeSet, index: Index) -> bool {
     let cell = |node: NodeId| session.cluster().server(node)?.cells(index, index).pop();
     counted.iter().filter_map(cell).all(|cell| cell.durable)
 }
@@ -398,7 +402,7 @@ fn counting(spec: &ProtocolSpec, facts: &[ServerFacts<'_>]) -> Option<((Term, bo
     Some((rank, Majority { what: what.to_owned(), data: leads, need, of, groups, text, reached, nodes }))
 }
 
-fn chosen(session: &Session, log: LogSpan) -> Vec<ChosenView> {
+fn chosen(session: &RunSession, log: LogSpan) -> Vec<ChosenView> {
     let chosen = session.cursor.checker.chosen().iter().filter(|chosen| chosen.index >= log.from);
     chosen.map(|chosen| ChosenView { index: chosen.index, at: chosen.at.0, by: numbers(chosen.by) }).collect()
 }
@@ -420,7 +424,7 @@ pub(crate) fn violation_view(
     }
 }
 
-fn checks(session: &Session, violations: &[&Violation]) -> Checks {
+fn checks(session: &RunSession, violations: &[&Violation]) -> Checks {
     let spec = session.spec();
     let checker = &session.cursor.checker;
     let invariant = |key: &str| spec.promises.iter().find(|invariant| invariant.key == key);
@@ -450,11 +454,11 @@ fn checks(session: &Session, violations: &[&Violation]) -> Checks {
 
 /// Whether the story is asking what happens next. Counts are hidden meanwhile, so as not to give away the
 /// answer.
-fn is_asking(session: &Session) -> bool {
+fn is_asking(session: &RunSession) -> bool {
     session.waits_at().is_some_and(|line| matches!(session.scenario.lines[line], Line::Ask { .. }))
 }
 
-fn pause(session: &Session) -> Option<PauseView> {
+fn pause(session: &RunSession) -> Option<PauseView> {
     let waiting = session.waits_at()?;
     let line = session.story_line(waiting);
     let pause = |kind, does, text: &str| {
@@ -480,14 +484,14 @@ fn pause(session: &Session) -> Option<PauseView> {
 }
 
 /// Returns the server where the latest moment happened.
-fn last_server(session: &Session) -> Option<String> {
+fn last_server(session: &RunSession) -> Option<String> {
     let event = crate::explain::caption::last_moment(session)?;
     let lane = session.trace.records[event as usize].lane?;
     (lane < session.trace.servers).then(|| NodeId(lane + 1).to_string())
 }
 
 /// Returns the user's attempt at a goal. The story's own solution doesn't count as an attempt.
-fn attempt(session: &Session) -> Option<AttemptView> {
+fn attempt(session: &RunSession) -> Option<AttemptView> {
     let attempt = session.cursor.attempt.as_ref().filter(|_| session.forks_at.is_some())?;
     let Some(Line::Goal { words, .. }) = session.scenario.lines.get(attempt.line) else { return None };
     Some(AttemptView {
@@ -500,7 +504,7 @@ fn attempt(session: &Session) -> Option<AttemptView> {
     })
 }
 
-fn question(session: &Session) -> Option<QuestionView> {
+fn question(session: &RunSession) -> Option<QuestionView> {
     let (line, right) = session.cursor.question.as_ref()?;
     let Some(Line::Ask { question, answers }) = session.scenario.lines.get(*line) else { return None };
     Some(QuestionView {
@@ -511,7 +515,7 @@ fn question(session: &Session) -> Option<QuestionView> {
     })
 }
 
-fn answer_views(session: &Session, answers: &[Answer]) -> Vec<AnswerView> {
+fn answer_views(session: &RunSession, answers: &[Answer]) -> Vec<AnswerView> {
     let servers: Vec<String> = session.cluster().servers().map(|server| server.id().to_string()).collect();
     let view = |answer: &Answer| AnswerView {
         text: answer.words.clone(),
@@ -527,7 +531,7 @@ fn is_server(words: &str, server: &str) -> bool {
 }
 
 /// Returns the captions with `{…}` placeholders that have been shown up to the cursor.
-fn filled_captions(session: &Session) -> Vec<SaidView> {
+fn filled_captions(session: &RunSession) -> Vec<SaidView> {
     let captions = session.cursor.filled_captions.iter();
     captions
         .map(|(line, text)| SaidView { line: session.story_line(*line), text: text.to_string() })

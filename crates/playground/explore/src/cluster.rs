@@ -9,7 +9,7 @@ use sim::{Action, Event, Fate, Filter, Flight, Operation, Sim, Watch};
 
 /// Watches a schedule and collects the signals that guide the search.
 #[derive(Clone, Debug)]
-pub(crate) struct StageObserver {
+pub(crate) struct ClusterObserver {
     pub(crate) checker: Checker,
     /// The number of times a disabled rule would have applied.
     pub(crate) overridden: u32,
@@ -37,7 +37,7 @@ pub(crate) struct StageObserver {
     pub(crate) facts: Vec<(NodeId, Fact)>,
 }
 
-impl StageObserver {
+impl ClusterObserver {
     /// Returns the number of times a disabled rule would have applied, and the number of cluster-wide events.
     pub(crate) fn counters(&self) -> (u32, u32) {
         (self.overridden, self.significant)
@@ -60,7 +60,7 @@ pub(crate) fn is_significant(fact: &Fact) -> bool {
     }
 }
 
-impl Observer for StageObserver {
+impl Observer for ClusterObserver {
     const RULES: bool = true;
     const FACTS: bool = true;
 
@@ -106,7 +106,7 @@ impl Observer for StageObserver {
     }
 }
 
-impl<P: Protocol> Watch<P> for StageObserver {
+impl<P: Protocol> Watch<P> for ClusterObserver {
     fn begin(&mut self, event: &Event) {
         Watch::<P>::begin(&mut self.checker, event);
     }
@@ -142,20 +142,20 @@ impl<P: Protocol> Watch<P> for StageObserver {
 
 /// A cluster driven by a schedule. Clones share their history.
 #[derive(Clone, Debug)]
-pub(crate) struct Stage<P: Protocol> {
+pub(crate) struct Cluster<P: Protocol> {
     pub(crate) sim: Sim<P>,
-    pub(crate) observer: StageObserver,
+    pub(crate) observer: ClusterObserver,
     pub(crate) clock: Clock,
     /// The number of messages sent before the last move. Messages with this ID or higher are new.
     pub(crate) fresh: u32,
 }
 
-impl<P: Protocol> Stage<P> {
+impl<P: Protocol> Cluster<P> {
     /// Returns a cluster that has just booted.
-    pub(crate) fn new(setting: &Setting, counts: bool) -> Stage<P> {
+    pub(crate) fn new(setting: &Setting, counts: bool) -> Cluster<P> {
         let Setting { protocol, ref config, clock, .. } = *setting;
         let rules = if counts { protocol.rules.len() } else { 0 };
-        let observer = StageObserver {
+        let observer = ClusterObserver {
             checker: Checker::new(protocol, config.servers)
                 .of_engine(config.engine)
                 .with_liars(config.liars()),
@@ -173,16 +173,17 @@ impl<P: Protocol> Stage<P> {
             facts: Vec::new(),
         };
 
-        let mut stage = Stage { sim: Sim::with_spec(protocol, config.clone()), observer, clock, fresh: 0 };
-        stage.sim.step(&mut stage.observer);
+        let mut cluster =
+            Cluster { sim: Sim::with_spec(protocol, config.clone()), observer, clock, fresh: 0 };
+        cluster.sim.step(&mut cluster.observer);
         if clock == Clock::Held {
             for action in holds() {
                 // Holding messages or timers can't fail.
-                let _ = stage.sim.act(&action, &mut stage.observer);
+                let _ = cluster.sim.act(&action, &mut cluster.observer);
             }
         }
 
-        stage
+        cluster
     }
 
     /// Makes a move. Returns false, without changing anything, if it isn't possible.
@@ -249,7 +250,7 @@ impl<P: Protocol> Stage<P> {
         let wanted = self.observer.notable.saturating_add(events);
         let end = begin + limit;
         let overridden = self.observer.overridden;
-        let is_over = |observer: &StageObserver| {
+        let is_over = |observer: &ClusterObserver| {
             observer.notable >= wanted || stop_at_override && observer.overridden > overridden
         };
 

@@ -2,9 +2,9 @@
 
 use super::recorder::Field;
 use super::views::{CardEntry, MessageField};
+use crate::display::logs::{Match, compare, is_doomed};
 use crate::explain::feed::EntryState;
 use crate::frame::{TermView, chip};
-use crate::page::logs::{Match, compare, is_doomed};
 use crate::play::cluster::Cluster;
 use check::Checker;
 use protocol::{Cell, Content, Index, SentEntry, Term};

@@ -1,12 +1,12 @@
 //! Decides which servers a frame shows as voters.
 
-use crate::page::draw::ServerFacts;
-use crate::play::session::Session;
+use crate::display::draw::ServerFacts;
+use crate::play::session::RunSession;
 use protocol::{Content, Members};
 
 /// Returns a server's membership status if it doesn't vote. A server is a voter from the moment that its own log
 /// makes it one, because it votes from then on. It only stops being one when its removal is committed.
-pub(crate) fn membership(session: &Session, facts: &ServerFacts<'_>) -> Option<&'static str> {
+pub(crate) fn membership(session: &RunSession, facts: &ServerFacts<'_>) -> Option<&'static str> {
     let id = facts.server.id();
     let committed = session.cursor.checker.members();
     let votes = |members: Members| members.counted().has(id);
@@ -21,14 +21,14 @@ pub(crate) fn membership(session: &Session, facts: &ServerFacts<'_>) -> Option<&
 }
 
 /// Whether a change to the set of voters has started and hasn't finished.
-pub(crate) fn is_changing(session: &Session, facts: &[ServerFacts<'_>]) -> bool {
+pub(crate) fn is_changing(session: &RunSession, facts: &[ServerFacts<'_>]) -> bool {
     let committed = session.cursor.checker.members();
     let differs = |members: Members| members.is_joint() || members.voters != committed.voters;
     committed.is_joint() || facts.iter().filter_map(|facts| proposed(session, facts)).any(differs)
 }
 
 /// Returns the latest configuration in a server's log, if it comes after the last committed entry.
-fn proposed(session: &Session, facts: &ServerFacts<'_>) -> Option<Members> {
+fn proposed(session: &RunSession, facts: &ServerFacts<'_>) -> Option<Members> {
     let server = facts.running();
     server.members()?;
 
