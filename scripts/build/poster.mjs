@@ -15,7 +15,7 @@ import { chipClasses } from "../../www/views/player/chips.js";
 import { commandStates, partsOf } from "../../www/views/player/commands.js";
 import { stepsOf } from "../../www/views/player/story/story.js";
 import { barStyles } from "../../www/views/player/story/story-bar-styles.js";
-import { boxOf, layout } from "../../www/views/stage/layout.js";
+import { boxOf, computeLayout } from "../../www/views/stage/layout.js";
 import { picture } from "../../www/views/stage/picture.js";
 import { WITHOUT_TERMS } from "../../www/views/stage/presets.js";
 import { at } from "../tools.mjs";
@@ -110,10 +110,10 @@ ${DRAWINGS.map((drawing, n) => drawStage(frame, info, drawing, n)).join("")}</ma
  */
 function drawStage(frame, info, { width, height, type }, n) {
   const [servers, clients] = [frame.nodes, frame.clients].map((list) => list.map(({ name }) => name));
-  const plan = layout(frame, WITHOUT_TERMS, width, height, { type: SIZES[type] });
-  const scene = { frame, info, at: frame.at, plan, still: true, focus: null, hintsAtCuts: true };
+  const layout = computeLayout(frame, WITHOUT_TERMS, width, height, { type: SIZES[type] });
+  const scene = { frame, info, at: frame.at, layout, still: true, pointedAt: null, hintsAtCuts: true };
   const targets = [...servers, ...clients].map((name) => {
-    const { x, y, w, h } = boxOf(plan, name);
+    const { x, y, w, h } = boxOf(layout, name);
     const box = Object.entries({ x, y, width: w, height: h, rx: servers.includes(name) ? w / 2 : 12 });
     const attrs = Object.fromEntries(box.map(([key, value]) => [key, Math.round(value)]));
     return { key: name, tag: "rect", attrs: { ...attrs, "data-press": name } };

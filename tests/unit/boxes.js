@@ -45,10 +45,10 @@ export function wordsOf(shapes) {
  * Returns the boxes of servers and clients, plus arrowheads in a static image. A server's log sits on its
  * edge.
  */
-export function thingsOf(shapes, plan, still) {
+export function thingsOf(shapes, layout, still) {
   return shapes.flatMap(({ key, attrs, children = [] }) => {
     const kind = /^(server|client|flight)\b/.exec(attrs.class)?.[1];
-    if (kind === "server") return [{ key, round: true, ...around(...positionOf(attrs), plan.radius) }];
+    if (kind === "server") return [{ key, round: true, ...around(...positionOf(attrs), layout.radius) }];
     if (kind === "client") {
       const [left, top] = positionOf(attrs);
       const { x, y, width: w, height: h } = children.find(({ key }) => key === "box").attrs;
@@ -71,7 +71,7 @@ export function lostIn(shapes, path = "") {
 }
 
 /** Lists text that overflows a server's circle or touches its log. */
-export function tight(shapes, plan) {
+export function tight(shapes, layout) {
   return shapes.flatMap(({ key, attrs, children = [] }) => {
     if (!/^server\b/.test(attrs.class)) return [];
     const log = wordsOf(shapes.filter((shape) => shape.key === `${key} log`));
@@ -80,7 +80,7 @@ export function tight(shapes, plan) {
     return texts.flatMap((text) => {
       const box = boxOfText({ ...text, attrs: { ...text.attrs, "text-anchor": "middle" } }, spot);
       const far = Math.hypot(Math.min(box.w * 0.94, text.attrs.textLength ?? box.w) / 2, text.attrs.y * 0.8);
-      if (far > plan.radius) return [`“${text.text}” leaves ${key}`];
+      if (far > layout.radius) return [`“${text.text}” leaves ${key}`];
       return log.some((tray) => touch(tray, { ...box, h: box.h * 0.78 }))
         ? [`“${text.text}” touches its log`]
         : [];

@@ -4,7 +4,7 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { layout, layoutKey } from "../../www/views/stage/layout.js";
+import { computeLayout, layoutKey } from "../../www/views/stage/layout.js";
 import { picture } from "../../www/views/stage/picture.js";
 import { STORY } from "../../www/views/stage/presets.js";
 import { clashes, lostIn, thingsOf, tight, unnamedLeaders, wordsOf } from "./boxes.js";
@@ -33,11 +33,11 @@ const STRIDE = 4;
 const kinds = (texts) => new Set(texts).size;
 
 /** Layouts are cached for each stage, as on the page, because they remember where labels were placed. */
-const plans = new Map();
-function planFor(frame, width, height) {
+const layouts = new Map();
+function layoutFor(frame, width, height) {
   const key = `${width} ${height} ${layoutKey(frame, STORY)}`;
-  if (!plans.has(key)) plans.set(key, layout(frame, STORY, width, height));
-  return plans.get(key);
+  if (!layouts.has(key)) layouts.set(key, computeLayout(frame, STORY, width, height));
+  return layouts.get(key);
 }
 
 /** Checks a frame at the sampled stage sizes, and adds any problems to `seen`. */
@@ -45,17 +45,17 @@ function look(frame, info, still, where, seen, stages = STAGES) {
   seen.moments += 1;
   if (!ALL && seen.moments % STRIDE !== 1) return;
   for (const [width, height] of ALL ? stages : [stages[seen.pictures % stages.length]]) {
-    const plan = planFor(frame, width, height);
-    const focus = seen.pictures % 3 ? null : frame.nodes[seen.pictures % frame.nodes.length].name;
-    const shapes = picture({ frame, info, at: frame.at, plan, still, focus });
+    const layout = layoutFor(frame, width, height);
+    const pointedAt = seen.pictures % 3 ? null : frame.nodes[seen.pictures % frame.nodes.length].name;
+    const shapes = picture({ frame, info, at: frame.at, layout, still, pointedAt });
     const words = wordsOf(shapes);
     seen.pictures += 1;
     if (frame.nodes.length >= 7) seen.many += 1;
     seen.words += words.length;
     const wrong = [
-      ...clashes(words, thingsOf(shapes, plan, still), plan),
-      ...tight(shapes, plan),
-      ...unnamedLeaders(shapes, frame, plan),
+      ...clashes(words, thingsOf(shapes, layout, still), layout),
+      ...tight(shapes, layout),
+      ...unnamedLeaders(shapes, frame, layout),
       ...lostIn(shapes),
     ];
     seen.flights += kinds(frame.messages.filter(({ routine }) => !routine).map(({ label }) => label));

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import * as paxosGame from "../../../www/playground/games/paxos/picture.js";
 import * as raftGame from "../../../www/playground/games/raft/picture.js";
 import { explainViolation } from "../../../www/views/player/violation.js";
-import { layout, layoutKey } from "../../../www/views/stage/layout.js";
+import { computeLayout, layoutKey } from "../../../www/views/stage/layout.js";
 import { picture } from "../../../www/views/stage/picture.js";
 import { SANDBOX, STORY } from "../../../www/views/stage/presets.js";
 import { open, playTo, scenarios } from "../engines.js";
@@ -50,13 +50,13 @@ const shapesIn = (shape) => [shape, ...(shape.children ?? []).flatMap(shapesIn)]
 /** Describes a shape without its text. The key of a message's label contains its text. */
 const describe = ({ key, tag, attrs }) => `${key.replace(/^label .*/, "label")} ${tag} ${attrs?.class ?? ""}`;
 
-const plans = new Map();
+const layouts = new Map();
 
 /** Returns a layout. It is a fresh copy, because the picture remembers where it has put each layout's labels. */
-function planOf(frame, preset) {
+function layoutOf(frame, preset) {
   const key = layoutKey(frame, preset);
-  if (!plans.has(key)) plans.set(key, layout(frame, preset, 900, 600));
-  return { ...plans.get(key) };
+  if (!layouts.has(key)) layouts.set(key, computeLayout(frame, preset, 900, 600));
+  return { ...layouts.get(key) };
 }
 
 /** Returns what the page decides to show for a frame. */
@@ -65,7 +65,7 @@ function decisions(frame, info) {
   const shown = impact?.picture ?? frame;
   const shapes = [STORY, SANDBOX].flatMap((preset) =>
     [frame, shown].flatMap((one) =>
-      picture({ frame: one, info, at: one.at, plan: planOf(one, preset), still: true, focus: null }),
+      picture({ frame: one, info, at: one.at, layout: layoutOf(one, preset), still: true, pointedAt: null }),
     ),
   );
   return {

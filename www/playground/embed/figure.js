@@ -70,7 +70,7 @@ const TAB_EVENTS = [
   "rewrite",
 ];
 /** Internal events between a figure's parts. They don't reach the host page. */
-const INTERNAL_EVENTS = ["ask", "press", "lift", "slice", "scrub", "choose", "dismiss", ...TAB_EVENTS];
+const INTERNAL_EVENTS = ["ask", "press", "lift", "cut-links", "scrub", "choose", "dismiss", ...TAB_EVENTS];
 
 export class Figure extends RunElement {
   static properties = {

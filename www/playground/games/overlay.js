@@ -40,7 +40,7 @@ const GAP = 4;
  */
 export function overlayOf(scene, { notes, groups = [] }, messages) {
   const taken = [...fixedParts(scene).taken];
-  const room = { width: scene.plan.width, height: scene.plan.height + FOOT };
+  const room = { width: scene.layout.width, height: scene.layout.height + FOOT };
 
   /**
    * Takes the first free position on the board, or else the one that covers the fewest things.
@@ -57,11 +57,11 @@ export function overlayOf(scene, { notes, groups = [] }, messages) {
     return box;
   };
 
-  const { small, text: body } = scene.plan.sizes;
+  const { small, text: body } = scene.layout.sizes;
   return {
     labels: groups.map(({ label, servers }) => {
       const size = { w: textWidth(label, small) * 1.06 + small * 1.3, h: small * 1.75 };
-      const [a, b] = servers.map((name) => positionOf(scene.plan, name));
+      const [a, b] = servers.map((name) => positionOf(scene.layout, name));
       const between = b ? [0.5, 0.4, 0.6].map((t) => lerp(a, b, t)) : [];
       return { text: label, box: take(size, [...between, ...around(servers[0], size, scene)]) };
     }),
@@ -71,7 +71,7 @@ export function overlayOf(scene, { notes, groups = [] }, messages) {
       return text ? [{ text, box: take(size, around(name, size, scene)) }] : [];
     }),
     tokens: messages.map((message) => {
-      const { path } = linkOf(message.from, message.to, scene.plan);
+      const { path } = linkOf(message.from, message.to, scene.layout);
       const size = { w: textWidth(message.label, small) * 1.06 + small * 3 + GAP, h: body * 2.2 + GAP };
       const { x, y } = directionAt(path, 0.5);
       const candidates = ASIDE.flatMap((aside) =>
@@ -101,9 +101,9 @@ function movedInto({ width, height }, { x, y, w, h }) {
  * @param {{ w: number, h: number }} size
  * @param {Scene} scene
  */
-function around(name, { w, h }, { plan }) {
-  const { x, y } = positionOf(plan, name);
-  const reach = plan.radius * 1.3 + 2; // clears the band around a majority
+function around(name, { w, h }, { layout }) {
+  const { x, y } = positionOf(layout, name);
+  const reach = layout.radius * 1.3 + 2; // clears the band around a majority
   const spots = DIRECTIONS.map((eighth) => {
     const dx = Math.cos((eighth * Math.PI) / 4);
     const dy = Math.sin((eighth * Math.PI) / 4);
@@ -112,9 +112,9 @@ function around(name, { w, h }, { plan }) {
 
   const above = { x, y: y - reach - h / 2 };
   const remoteness = (/** @type {Point} */ spot) =>
-    [...plan.positions.values()].reduce((sum, other) => sum + distance(spot, other), 0);
-  const belowLog = Math.max(reach, plan.radius + plan.sizes.strong * 0.8 + 4);
+    [...layout.positions.values()].reduce((sum, other) => sum + distance(spot, other), 0);
+  const belowLog = Math.max(reach, layout.radius + layout.sizes.strong * 0.8 + 4);
   const below = { x, y: y + belowLog + h / 2 };
   const others = [...spots, above].sort((a, b) => remoteness(b) - remoteness(a));
-  return y > plan.centre.y ? [below, ...others] : [...others, below, { x, y: below.y + h / 2 }];
+  return y > layout.centre.y ? [below, ...others] : [...others, below, { x, y: below.y + h / 2 }];
 }

@@ -1,7 +1,7 @@
 // Draws the page's stage as shapes that don't need a stylesheet.
 
 import { explainViolation } from "../player/violation.js";
-import { layout } from "../stage/layout.js";
+import { computeLayout } from "../stage/layout.js";
 import { picture } from "../stage/picture.js";
 import { SANDBOX } from "../stage/presets.js";
 import { isIdleClient } from "../stage/quiet.js";
@@ -34,10 +34,10 @@ export function asOnStage(shapes, { isHarmed } = {}) {
 export function stageShapes(moment, width, height, hasLogGrid) {
   const { frame: original, info, preset = SANDBOX, isQuiet } = moment;
   const frame = explainViolation({ frame: original })?.picture ?? original;
-  const plan = layout(frame, { ...preset, logs: !hasLogGrid }, width, height, {
+  const layout = computeLayout(frame, { ...preset, logs: !hasLogGrid }, width, height, {
     seats: info.seats,
   });
-  const scene = { frame, info, at: frame.at, plan, still: true, focus: null, isFixed: true };
+  const scene = { frame, info, at: frame.at, layout, still: true, pointedAt: null, isFixed: true };
   const drawn = picture(scene).filter((shape) => !isQuiet || !isIdleClient(shape));
   /** @type {Shape[]} */
   const shapes = [{ key: "floor", tag: "rect", attrs: { width, height, class: "floor" } }, ...drawn];

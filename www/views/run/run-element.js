@@ -148,7 +148,7 @@ export class RunElement extends BaseElement {
       press: () => player.clock.hold("press"),
       lift: () => player.clock.release("press"),
       action: (line) => this.act(["act", [line]]),
-      slice: (links) => this.cut(links),
+      "cut-links": (links) => this.cut(links),
       scrub: (to) => this.reportErrors(player.scrub(to)),
     };
 

@@ -62,7 +62,7 @@ export function arrowsOn(routes, scene, labels = []) {
     const gap = still ? STILL_BEHIND / length : WAITING_BEHIND;
     const reached = Math.max(first, first + progress(message, at, still) * (last - first) - ahead * gap);
 
-    const clear = scene.isMoving ? null : clearOf(labels, path, reached, [first, last], headOf(scene.plan));
+    const clear = scene.isMoving ? null : clearOf(labels, path, reached, [first, last], headOf(scene.layout));
     const t = clear ?? reached;
     const head = pointAt(path, t);
     return { message, path, end, tone, emphasis, disc, t, head, hasHead: hasHead(route, scene) };
@@ -79,7 +79,7 @@ export function leavesRoomForHeads(routes, scene, labels) {
   return routes.every((route) => {
     const range = rangeOf(route, routes);
     return (
-      !hasHead(route, scene) || clearOf(labels, route.path, range[0], range, headOf(scene.plan)) !== null
+      !hasHead(route, scene) || clearOf(labels, route.path, range[0], range, headOf(scene.layout)) !== null
     );
   });
 }

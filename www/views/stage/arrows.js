@@ -57,7 +57,7 @@ function falseAnswerShapes(scene) {
     const { name, leader } = client;
     if (!currentOp(client)?.isWrong || !leader) return [];
 
-    const { path } = linkOf(leader, name, scene.plan);
+    const { path } = linkOf(leader, name, scene.layout);
     const points = cornersAt(PLAIN_HEAD, path, 1, path.b, scene);
     const children = [
       part("trail", "path", { d: curvePart(path, 0, 1) }),
@@ -72,9 +72,9 @@ function falseAnswerShapes(scene) {
  * @param {Arrow} arrow
  * @param {Scene} scene
  */
-function sharesPath({ message: { id, lost, waiting }, emphasis, hasHead }, { held }) {
+function sharesPath({ message: { id, lost, waiting }, emphasis, hasHead }, { focused }) {
   const isMarked = lost || waiting || emphasis === "looked";
-  return hasHead && !isMarked && (!held || held !== `m${id}`);
+  return hasHead && !isMarked && (!focused || focused !== `m${id}`);
 }
 
 /**
@@ -148,7 +148,7 @@ function arrowShape(arrow, scene, trail) {
   const key = `m${message.id}`;
 
   const children = [...trail, part("head", "polygon", { points, class: hasHead ? "head" : "head hidden" })];
-  if (scene.focus === key || scene.held === key)
+  if (scene.pointedAt === key || scene.focused === key)
     children.unshift(part("ring", "circle", { cx: head.x, cy: head.y, r: 15 }));
   if (message.waiting) children.push(part("outline", "polygon", { points }));
   if (message.lost && !scene.pointOfView) children.push(...lostShapes(path, t, end));
@@ -165,9 +165,9 @@ function arrowShape(arrow, scene, trail) {
  * @param {import("../draw/geometry.js").Point} head the point at `t`
  * @param {Scene} scene
  */
-function cornersAt(corners, path, t, head, { plan }) {
+function cornersAt(corners, path, t, head, { layout }) {
   const { x, y } = directionAt(path, t);
-  const size = headOf(plan) / 8;
+  const size = headOf(layout) / 8;
   const along = x * size;
   const across = y * size;
 

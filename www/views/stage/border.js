@@ -16,7 +16,7 @@ import { enclosure } from "./enclosure.js";
  * @property {Point[] | null} enclosure the closed line around them, if there is one
  */
 /** @typedef {{ home: Point, sides: number[] }} Client a client's position, and the sides that it can reach */
-/** @typedef {Pick<Layout, "centre" | "radius" | "halo" | "shore" | "client" | "width" | "height">} Plan */
+/** @typedef {Pick<Layout, "centre" | "radius" | "halo" | "shore" | "client" | "width" | "height">} RingLayout */
 
 /** Where a straight line may pass through a gap between two servers, as a fraction of the gap. */
 const THROUGH = [0.5, 0.58, 0.42, 0.65, 0.35];
@@ -36,10 +36,10 @@ const INSET = 4;
  * @param {string[][]} groups
  * @param {string[]} order the servers, clockwise
  * @param {Point[]} points their positions
- * @param {Plan} plan
+ * @param {RingLayout} layout
  * @returns {Side[]}
  */
-export function sidesOf(groups, order, points, plan) {
+export function sidesOf(groups, order, points, layout) {
   const starts = groups.map((group) =>
     order.flatMap((name, n) => (group.includes(name) && !group.includes(order.at(n - 1) ?? "") ? [n] : [])),
   );
@@ -51,7 +51,7 @@ export function sidesOf(groups, order, points, plan) {
     const [start = 0] = starts[side];
     const servers = [...order.slice(start), ...order.slice(0, start)].filter((name) => group.includes(name));
     const isInside = order.map((name) => group.includes(name));
-    return { servers, enclosure: isScattered && group !== open ? enclosure(points, isInside, plan) : null };
+    return { servers, enclosure: isScattered && group !== open ? enclosure(points, isInside, layout) : null };
   });
 }
 
@@ -60,10 +60,10 @@ export function sidesOf(groups, order, points, plan) {
  * @param {string[]} order the servers, clockwise
  * @param {Point[]} points their positions
  * @param {Client[]} clients
- * @param {Plan} plan
+ * @param {RingLayout} layout
  * @returns {Border}
  */
-export function borderOf(sides, order, points, clients, plan) {
+export function borderOf(sides, order, points, clients, layout) {
   const enclosures = sides.flatMap((side) => (side.enclosure ? [side.enclosure] : []));
   if (sides.length < 2 || enclosures.length > 0) return enclosures;
 
@@ -80,20 +80,20 @@ export function borderOf(sides, order, points, clients, plan) {
     const lines = TILTS.map(([s, t]) => {
       const a = inGap(starts[0], s);
       const b = count === 2 ? { x: a.x, y: a.y + 1 } : inGap(starts[1], t);
-      return [toEdge(b, a, plan), toEdge(a, b, plan)];
-    }).filter(([a, b]) => points.every((point) => distanceToSegment(point, a, b) >= plan.halo + 2));
-    const costs = lines.map((line) => costOf([line], clients, members, plan));
+      return [toEdge(b, a, layout), toEdge(a, b, layout)];
+    }).filter(([a, b]) => points.every((point) => distanceToSegment(point, a, b) >= layout.halo + 2));
+    const costs = lines.map((line) => costOf([line], clients, members, layout));
     if (lines.length > 0) return [lines[costs.indexOf(Math.min(...costs))]];
   }
 
   // A joint that lay exactly on the link between two neighbours wouldn't count as crossing it.
-  const gapBefore = (/** @type {number} */ seat) => lerp(inGap(seat, 0.5), plan.centre, 0.01);
-  const rays = starts.map(gapBefore).map((gap) => [gap, toEdge(plan.centre, gap, plan)]);
+  const gapBefore = (/** @type {number} */ seat) => lerp(inGap(seat, 0.5), layout.centre, 0.01);
+  const rays = starts.map(gapBefore).map((gap) => [gap, toEdge(layout.centre, gap, layout)]);
   const largest = members.reduce((a, b) => (b.length > a.length ? b : a));
   const curves = members.flatMap((group, n) =>
     group === largest
       ? []
-      : [curveRound(hull(group), gapBefore(starts[n]), gapBefore(starts[n] + group.length), plan)],
+      : [curveRound(hull(group), gapBefore(starts[n]), gapBefore(starts[n] + group.length), layout)],
   );
   return [...rays, ...curves];
 }
@@ -103,7 +103,7 @@ export function borderOf(sides, order, points, clients, plan) {
  * @param {Border} border
  * @param {Client[]} clients
  * @param {Point[][]} members the positions of each side's servers
- * @param {Plan} plan
+ * @param {RingLayout} layout
  */
 function costOf(border, clients, members, { client }) {
   const strays = clients.filter(
@@ -130,7 +130,7 @@ export function isOnSide(border, point, servers) {
  * @param {Point[]} corners the hull of those servers
  * @param {Point} from
  * @param {Point} to
- * @param {{ centre: Point, halo: number }} plan
+ * @param {{ centre: Point, halo: number }} layout
  */
 function curveRound(corners, from, to, { centre, halo }) {
   const curves = DEPTHS.map((depth) => {

@@ -45,9 +45,9 @@ export function chipOf(entry, { pointOfView }) {
 export function cargoShapes(arrows, scene, fixed) {
   if (isFull(scene)) return [];
 
-  const { plan, pointOfView = null } = scene;
-  const { small } = plan.sizes;
-  const boxOfHead = (/** @type {Arrow} */ { head }) => squareAround(head, headOf(plan));
+  const { layout, pointOfView = null } = scene;
+  const { small } = layout.sizes;
+  const boxOfHead = (/** @type {Arrow} */ { head }) => squareAround(head, headOf(layout));
   // Moving arrowheads may pass under other messages' commands.
   const heads = scene.still ? arrows.filter(({ message }) => !message.routine).map(boxOfHead) : [];
   const taken = [...fixed, ...heads];
@@ -62,7 +62,7 @@ export function cargoShapes(arrows, scene, fixed) {
     const widths = entries.map((entry) => entryWidth(entry, small));
     const size = { w: widths.reduce((a, b) => a + GAP + b), h: entryHeight(small) };
     const box = boxAt(size, pointAt(arrow.path, arrow.t / 2));
-    if (overlap(box, boxOfHead(arrow)) || !isFree(box, taken, plan)) return [];
+    if (overlap(box, boxOfHead(arrow)) || !isFree(box, taken, layout)) return [];
 
     taken.push(box);
     const look = `label cargo${unseenClass(knowsMessage(pointOfView, message))}`;

@@ -30,9 +30,9 @@ const RETRY_WIDTH = 3.5;
  * @returns {Shape[]}
  */
 export function clientShapes(client, scene) {
-  const { plan, frame, info, pointOfView } = scene;
+  const { layout, frame, info, pointOfView } = scene;
   const { name } = client;
-  const { x, y } = positionOf(plan, name);
+  const { x, y } = positionOf(layout, name);
   const ops = shownOps(client, scene);
   const op = ops.at(-1);
   const states = statesOf(op, frame, info);
@@ -45,18 +45,18 @@ export function clientShapes(client, scene) {
 
   // A step that looks at a client is about its outcome, which the button would crowd out.
   const retry = scene.isFixed || pointOfView || isSubject(name, scene) ? undefined : client.retry;
-  const reserved = retry ? plan.sizes.small * RETRY_WIDTH : 0;
-  const listsReplies = !isFull(scene) && !retry && plan.client.lines === 3;
+  const reserved = retry ? layout.sizes.small * RETRY_WIDTH : 0;
+  const listsReplies = !isFull(scene) && !retry && layout.client.lines === 3;
   const summary = listsReplies
     ? ops.map((one) => answerText(one) || `${one.text} is pending`)
     : [op?.text, states[0]];
 
   const parts =
-    plan.client.lines < 3
-      ? chipParts(name, op, states, lists, reserved, plan)
+    layout.client.lines < 3
+      ? chipParts(name, op, states, lists, reserved, layout)
       : [
-          ...titleParts(titles, plan),
-          ...(listsReplies ? replyParts(ops, plan) : cardParts(op, states, reserved, plan)),
+          ...titleParts(titles, layout),
+          ...(listsReplies ? replyParts(ops, layout) : cardParts(op, states, reserved, layout)),
         ];
 
   const outcome = ops.some(({ isWrong }) => isWrong) ? "wrong" : (op?.outcome ?? "unused");
@@ -68,7 +68,7 @@ export function clientShapes(client, scene) {
 
   return [
     group(name, { ...movedTo(x, y), ...attrs }, parts),
-    ...(retry ? [retryShape(name, retry, plan)] : []),
+    ...(retry ? [retryShape(name, retry, layout)] : []),
   ];
 }
 
@@ -97,7 +97,7 @@ function shownOps(client, scene) {
   const isFalse = (op) =>
     falseAnswers.some((answer) => answer.client === client.name && answer.seq === op.seq);
   return startedOps(client)
-    .slice(isFull(scene) || scene.plan.client.lines < 3 ? -1 : -MAX_REPLIES)
+    .slice(isFull(scene) || scene.layout.client.lines < 3 ? -1 : -MAX_REPLIES)
     .map((op) => (isFalse(op) ? { ...op, isWrong: true } : op));
 }
 
@@ -106,13 +106,13 @@ function shownOps(client, scene) {
  * @param {string} name
  * @param {Scene} scene
  */
-function distantSide(name, { frame, plan, pointOfView }) {
+function distantSide(name, { frame, layout, pointOfView }) {
   const reached = sidesReached(name, frame);
   if (reached.length !== 1 || pointOfView) return null;
 
   const servers = frame.groups[reached[0]];
-  const points = servers.map((server) => positionOf(plan, server));
-  return isOnSide(plan.border, positionOf(plan, name), points) ? null : servers;
+  const points = servers.map((server) => positionOf(layout, server));
+  return isOnSide(layout.border, positionOf(layout, name), points) ? null : servers;
 }
 
 /**
@@ -144,7 +144,7 @@ function reachOf(name, scene) {
 /**
  * Draws the icon and the name above a card.
  * @param {string[]} titles longest first
- * @param {Layout} plan
+ * @param {Layout} layout
  */
 function titleParts(titles, { client: { w, h }, sizes: { small } }) {
   const left = -w / 2;
@@ -169,7 +169,7 @@ function titleParts(titles, { client: { w, h }, sizes: { small } }) {
 /**
  * Returns the geometry of a card with one or two lines.
  * @param {number} lines
- * @param {Layout} plan
+ * @param {Layout} layout
  */
 function cardOf(lines, { client: { w, h }, sizes: { small, text } }) {
   const fullHeight = h - small * HEAD;
@@ -189,10 +189,10 @@ function cardOf(lines, { client: { w, h }, sizes: { small, text } }) {
 /**
  * Draws a card with the latest replies, one per line.
  * @param {OpView[]} ops
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-function replyParts(ops, plan) {
-  const { box, left, room, size, middleOf } = cardOf(ops.length, plan);
+function replyParts(ops, layout) {
+  const { box, left, room, size, middleOf } = cardOf(ops.length, layout);
   const lines = ops.flatMap((op, n) => {
     const y = middleOf(n) + size * 0.36;
     const sign = signOf(op);
@@ -212,11 +212,11 @@ function replyParts(ops, plan) {
  * @param {OpView | undefined} op
  * @param {string[]} states
  * @param {number} reserved the width to leave free for the Retry button
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-function cardParts(op, states, reserved, plan) {
-  const { small } = plan.sizes;
-  const { box, left, room, size, middleOf } = cardOf(op ? 2 : 1, plan);
+function cardParts(op, states, reserved, layout) {
+  const { small } = layout.sizes;
+  const { box, left, room, size, middleOf } = cardOf(op ? 2 : 1, layout);
   const state = words(
     "state",
     fitted(states, room + 4, small),
@@ -238,7 +238,7 @@ function cardParts(op, states, reserved, plan) {
  * @param {string[]} states
  * @param {string[]} lists the servers that a distant client reaches, longest first
  * @param {number} reserved the width to leave free for the Retry button
- * @param {Layout} plan
+ * @param {Layout} layout
  */
 function chipParts(name, op, states, lists, reserved, { client: { w, h, lines }, sizes: { small } }) {
   const padding = small * 0.5;
@@ -293,15 +293,15 @@ function chipParts(name, op, states, lists, reserved, { client: { w, h, lines },
  * Draws the button that sends a request again.
  * @param {string} name
  * @param {string} line the action, as a line of a scenario
- * @param {Layout} plan
+ * @param {Layout} layout
  * @returns {Shape}
  */
-function retryShape(name, line, plan) {
-  const { client, sizes } = plan;
-  const { x, y } = positionOf(plan, name);
+function retryShape(name, line, layout) {
+  const { client, sizes } = layout;
+  const { x, y } = positionOf(layout, name);
   const w = sizes.small * RETRY_WIDTH;
   const h = sizes.small * (client.lines === 3 ? 1.6 : 1.4);
-  const inCard = cardOf(2, plan).middleOf(0) + 1;
+  const inCard = cardOf(2, layout).middleOf(0) + 1;
   const middle = [0, -client.h / 2 + h / 2 + 2, inCard][client.lines - 1];
 
   const attrs = { class: "retry", tabindex: 0, role: "button", "aria-label": `Retry ${name}'s request` };

@@ -22,7 +22,7 @@ const MIN_COSINE = 0.25;
  * each group of neighbours is an arm that reaches out from a hub inside the ring.
  * @param {Point[]} points all the servers, clockwise
  * @param {boolean[]} isInside for each server
- * @param {{ centre: Point, radius: number, shore: number }} plan
+ * @param {{ centre: Point, radius: number, shore: number }} layout
  * @returns {Point[]}
  */
 export function enclosure(points, isInside, { centre, radius, shore }) {

@@ -7,7 +7,7 @@ import { pointAt } from "../draw/geometry.js";
 import { distanceToBorder } from "./border.js";
 import { serverLists, statesOf } from "./client-text.js";
 import { quorumOf } from "./islands.js";
-import { layout, layoutKey } from "./layout.js";
+import { computeLayout, layoutKey } from "./layout.js";
 import { nextTimer } from "./notes.js";
 import { picture } from "./picture.js";
 import { SANDBOX } from "./presets.js";
@@ -27,9 +27,9 @@ function sceneAt(text, at, [width, height] = SIZES[0]) {
     frame,
     info: run.info(),
     at,
-    plan: layout(frame, SANDBOX, width, height),
+    layout: computeLayout(frame, SANDBOX, width, height),
     still: false,
-    focus: null,
+    pointedAt: null,
   };
 }
 
@@ -62,7 +62,7 @@ describe("with a leader on each side of a partition", () => {
 
   test("a timer only counts down for the server under the pointer", () => {
     expect(find(shapes, "timeout")).toBeUndefined();
-    expect(textOf(find(picture({ ...scene, focus: "n4" }), "timeout"))).toMatch(
+    expect(textOf(find(picture({ ...scene, pointedAt: "n4" }), "timeout"))).toMatch(
       /^election timeout in \d+ ms$/,
     );
   });
@@ -70,7 +70,7 @@ describe("with a leader on each side of a partition", () => {
   test("a heartbeat is only named while it is under the pointer or has the focus", () => {
     const { id } = scene.frame.messages.find(({ routine, reply, lost }) => routine && !reply && !lost);
     expect(labelsOf(shapes)).toEqual([]);
-    for (const picked of [{ focus: `m${id}` }, { held: `m${id}` }])
+    for (const picked of [{ pointedAt: `m${id}` }, { focused: `m${id}` }])
       expect(labelsOf(picture({ ...scene, ...picked }))).toContain("AppendEntries");
   });
 
@@ -97,7 +97,7 @@ describe("with a leader on each side of a partition", () => {
 
   test("a dropped message ends on the red line", () => {
     const { path, end } = routesOf(scene, termsOf(scene.frame)).find(({ message }) => message.lost);
-    expect(distanceToBorder(scene.plan.border, pointAt(path, end))).toBeLessThan(1);
+    expect(distanceToBorder(scene.layout.border, pointAt(path, end))).toBeLessThan(1);
   });
 
   test("the sides aren't labelled during a question or a membership change", () => {
@@ -127,9 +127,9 @@ test("a step names the heartbeats that it sends, and counts down a timer that is
     do run.step();
     while (!isThere(run.frame()));
     const frame = run.frame();
-    const plan = layout(frame, SANDBOX, ...SIZES[0]);
+    const layout = computeLayout(frame, SANDBOX, ...SIZES[0]);
     const looks = [{ kind: "place", place: "n5" }];
-    return picture({ frame: { ...frame, looks }, info: run.info(), at: frame.at, plan, focus: null });
+    return picture({ frame: { ...frame, looks }, info: run.info(), at: frame.at, layout, pointedAt: null });
   };
 
   const sent = stepUntil(({ at, messages }) =>
@@ -167,8 +167,8 @@ test("a candidate has a mark for each vote", () => {
   const run = Run.fromText("consensus 1\nprotocol raft\nservers 5\nfire n1 election\nrun 100ms\n");
   while ((run.frame().nodes[0].supporters?.length ?? 0) < 2) run.step();
   const frame = run.frame();
-  const plan = layout(frame, SANDBOX, ...SIZES[0]);
-  const { children } = find(picture({ frame, info: run.info(), at: frame.at, plan }), "n1");
+  const layout = computeLayout(frame, SANDBOX, ...SIZES[0]);
+  const { children } = find(picture({ frame, info: run.info(), at: frame.at, layout }), "n1");
   expect(children.filter(({ attrs }) => attrs.class === "vote")).toHaveLength(2);
 });
 
@@ -176,7 +176,7 @@ test("a voter says whom it voted for until the election is won, although its own
   const run = Run.fromText("consensus 1\nprotocol raft\nservers 5\nfire n1 election\nrun 100ms\n");
   while (run.frame().nodes[1].votedFor !== "n1") run.step();
   const frame = run.frame();
-  const scene = { frame, info: run.info(), at: frame.at, plan: layout(frame, SANDBOX, ...SIZES[0]) };
+  const scene = { frame, info: run.info(), at: frame.at, layout: computeLayout(frame, SANDBOX, ...SIZES[0]) };
   expect(textOf(find(picture(scene), "n2"))).toBe("n2 voted n1 term 1");
 
   const nodes = frame.nodes.with(0, { ...frame.nodes[0], kind: "leading" });
@@ -213,20 +213,20 @@ describe.each(["raft", "paxos", "multi-paxos", "zab"])("in %s", (protocol) => {
 at 900ms submit c1 -> n1 set x=1\nat 1200ms partition n1 n3 c1\nat 1300ms submit c2 -> n2 set x=2
 at 1600ms partition n2 c2\nat 1900ms crash n2\nat 2200ms heal\nrun 500ms\n`);
       const info = run.info();
-      const plans = new Map();
-      const starts = SIZES.map((size) => layout(run.frame(), SANDBOX, ...size));
+      const layouts = new Map();
+      const starts = SIZES.map((size) => computeLayout(run.frame(), SANDBOX, ...size));
       for (let at = 0; at < 2_700_000; at += 47_000) {
         run.seekTime(at);
         const frame = run.frame();
         for (const [n, size] of SIZES.entries()) {
           const key = `${size} ${layoutKey(frame, SANDBOX)}`;
-          const plan = plans.get(key) ?? layout(frame, SANDBOX, ...size);
-          plans.set(key, plan);
-          expect([plan.positions, plan.radius]).toEqual([starts[n].positions, starts[n].radius]);
+          const layout = layouts.get(key) ?? computeLayout(frame, SANDBOX, ...size);
+          layouts.set(key, layout);
+          expect([layout.positions, layout.radius]).toEqual([starts[n].positions, starts[n].radius]);
 
-          const shapes = picture({ frame, info, at, plan, still: false, focus: null });
+          const shapes = picture({ frame, info, at, layout, still: false, pointedAt: null });
           expect(
-            [...lostIn(shapes), ...clashes(wordsOf(shapes), thingsOf(shapes, plan, false), plan)],
+            [...lostIn(shapes), ...clashes(wordsOf(shapes), thingsOf(shapes, layout, false), layout)],
             `${key} at ${at}`,
           ).toEqual([]);
           expect(new Set(shapes.map((shape) => shape.key)).size).toBe(shapes.length);

@@ -46,7 +46,7 @@ const MAX_AVOIDED = 24;
 function bandOf(scene) {
   const { majority } = scene.frame;
   if (!majority || majority.nodes.length < 2 || isFull(scene)) return null;
-  return scene.plan.sides.length === 0 || (majority.data && isEnough(majority)) ? majority : null;
+  return scene.layout.sides.length === 0 || (majority.data && isEnough(majority)) ? majority : null;
 }
 
 /**
@@ -108,7 +108,7 @@ const namesOf = ({ nodes }) => nodes.map((id) => `n${id}`);
  * @param {number} [pad] extra padding, in pixels
  */
 function bandShape(key, look, members, scene, pad = 0) {
-  const d = outlineOf(members, scene, Math.min(scene.plan.shore, scene.plan.radius * BAND + pad));
+  const d = outlineOf(members, scene, Math.min(scene.layout.shore, scene.layout.radius * BAND + pad));
   return group(key, silent(look), [part("body", "path", { d })]);
 }
 
@@ -121,7 +121,7 @@ function bandShape(key, look, members, scene, pad = 0) {
 function doCross(a, b, scene) {
   const [one, other] = [a, b].map((members) => hullOf(members, scene));
   const areWhole = one.room > 0 && other.room > 0;
-  return areWhole && distanceBetween(one.corners, other.corners) < 2 * BAND * scene.plan.radius;
+  return areWhole && distanceBetween(one.corners, other.corners) < 2 * BAND * scene.layout.radius;
 }
 
 /**
@@ -142,7 +142,7 @@ function namedGroups({ looks }) {
 function outlineOf(members, scene, pad) {
   const { corners, room } = hullOf(members, scene);
   if (room) return outline(corners, Math.min(pad, room));
-  return members.map((name) => outline([positionOf(scene.plan, name)], scene.plan.halo + RIM)).join("");
+  return members.map((name) => outline([positionOf(scene.layout, name)], scene.layout.halo + RIM)).join("");
 }
 
 /**
@@ -151,12 +151,12 @@ function outlineOf(members, scene, pad) {
  * @param {string[]} members
  * @param {Scene} scene
  */
-function hullOf(members, { frame, plan }) {
-  const corners = hull(members.map((name) => positionOf(plan, name)));
+function hullOf(members, { frame, layout }) {
+  const corners = hull(members.map((name) => positionOf(layout, name)));
   const others = frame.nodes.filter(({ name }) => !members.includes(name));
-  const away = others.map(({ name }) => distanceOutside(positionOf(plan, name), corners));
-  const room = Math.min(...away) - plan.radius - 4;
-  return { corners, room: room > plan.radius + 3 ? room : 0 };
+  const away = others.map(({ name }) => distanceOutside(positionOf(layout, name), corners));
+  const room = Math.min(...away) - layout.radius - 4;
+  return { corners, room: room > layout.radius + 3 ? room : 0 };
 }
 
 /**
@@ -175,25 +175,25 @@ const lastSpots = new WeakMap();
  * @returns {Shape[]}
  */
 export function groupLabels(scene, routes, taken) {
-  const { plan } = scene;
-  const last = lastSpots.get(plan);
+  const { layout } = scene;
+  const last = lastSpots.get(layout);
   const spots = new Map();
-  lastSpots.set(plan, spots);
+  lastSpots.set(layout, spots);
 
   const labels = labelsOf(scene);
   const avoided = labels.length > 0 && routes.length <= MAX_AVOIDED ? routes : [];
   const busy = avoided
     .filter(({ message, emphasis }) => emphasis === "looked" || (!emphasis && !message.routine))
-    .flatMap(({ path }) => pointsAlong(path).map((point) => squareAround(point, headOf(plan))));
+    .flatMap(({ path }) => pointsAlong(path).map((point) => squareAround(point, headOf(layout))));
 
   return labels.flatMap((label) => {
     // The first candidate changes when the label belongs to different servers.
     const key = `${label.key} ${label.candidates[0]?.x} ${label.candidates[0]?.y}`;
     const candidates = [last?.get(key) ?? [], label.candidates].flat();
     const free = candidates.filter(
-      (spot) => isFree(boxAt(label, spot), taken, plan) && !crosses(plan.border, boxAt(label, spot)),
+      (spot) => isFree(boxAt(label, spot), taken, layout) && !crosses(layout.border, boxAt(label, spot)),
     );
-    const spot = free.find((one) => isFree(boxAt(label, one), busy, plan)) ?? free[0];
+    const spot = free.find((one) => isFree(boxAt(label, one), busy, layout)) ?? free[0];
     if (!spot) return [];
 
     spots.set(key, spot);
@@ -208,8 +208,8 @@ export function groupLabels(scene, routes, taken) {
  * @returns {GroupLabel[]}
  */
 function labelsOf(scene) {
-  const { frame, plan, pointOfView = null } = scene;
-  const { small, text } = plan.sizes;
+  const { frame, layout, pointOfView = null } = scene;
+  const { small, text } = layout.sizes;
 
   const names = namedGroups(frame).map((one, n, all) => {
     /** @param {string} place */
@@ -241,13 +241,13 @@ function labelsOf(scene) {
  * @param {Label} label
  * @returns {GroupLabel}
  */
-function labelAt(members, { plan }, label) {
-  const { small } = plan.sizes;
+function labelAt(members, { layout }, label) {
+  const { small } = layout.sizes;
   const w = Math.max(textWidth(label.text, label.size), textWidth(label.more ?? "", small)) * 1.08 + 6;
   const h = label.size * 1.25 + (label.more ? small * 1.25 : 4);
 
-  const spots = members.map((name) => positionOf(plan, name));
-  const away = headOf(plan) + 8;
+  const spots = members.map((name) => positionOf(layout, name));
+  const away = headOf(layout) + 8;
   const inside = spots.flatMap((a, n) =>
     spots.slice(n + 1).flatMap((b) => {
       const length = distance(a, b) || 1;
@@ -264,13 +264,13 @@ function labelAt(members, { plan }, label) {
   );
 
   const outside = spots.flatMap(({ x, y }) => [
-    ...[1, -1].map((side) => ({ x: x + side * (plan.halo + 8 + w / 2), y })),
-    { x, y: y - plan.halo - h / 2 - 4 },
+    ...[1, -1].map((side) => ({ x: x + side * (layout.halo + 8 + w / 2), y })),
+    { x, y: y - layout.halo - h / 2 - 4 },
   ]);
 
   const middle = { x: average(spots.map(({ x }) => x)), y: average(spots.map(({ y }) => y)) };
   const candidates = [...(spots.length > 2 ? [middle] : []), ...inside, ...outside];
-  return { ...label, small, w, h, candidates: candidates.map(({ x, y }) => onStage({ x, y }, w, h, plan)) };
+  return { ...label, small, w, h, candidates: candidates.map(({ x, y }) => onStage({ x, y }, w, h, layout)) };
 }
 
 /** @param {number[]} values */
@@ -281,7 +281,7 @@ const average = (values) => values.reduce((sum, value) => sum + value, 0) / valu
  * @param {Point} centre
  * @param {number} w
  * @param {number} h
- * @param {Layout} plan
+ * @param {Layout} layout
  * @returns {Point}
  */
 function onStage({ x, y }, w, h, { width, height }) {

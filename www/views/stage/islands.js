@@ -55,28 +55,28 @@ const through = (points) => `M${points.map(({ x, y }) => `${round(x)} ${round(y)
  * @param {Scene} scene
  * @returns {Shape[]}
  */
-export function islandShapes({ frame, plan, pointOfView }) {
-  if (plan.sides.length === 0) return [];
+export function islandShapes({ frame, layout, pointOfView }) {
+  if (layout.sides.length === 0) return [];
 
-  const isEnclosed = plan.sides.some(({ enclosure }) => enclosure);
-  const islands = plan.sides.map(({ servers, enclosure }, n) => {
+  const isEnclosed = layout.sides.some(({ enclosure }) => enclosure);
+  const islands = layout.sides.map(({ servers, enclosure }, n) => {
     const hasQuorum = showsQuorums(frame) && quorumOf(servers, frame).status === "quorum";
     const look = { class: hasQuorum ? "island quorum" : "island" };
     if (enclosure) return part(`island ${n}`, "path", { ...look, d: `${through(enclosure)}Z` });
 
-    const points = servers.map((name) => positionOf(plan, name));
+    const points = servers.map((name) => positionOf(layout, name));
     // An island that wraps round a curved border is drawn in towards the centre.
-    const isDented = !isEnclosed && plan.border.length > 1 && servers.length * 2 > frame.nodes.length;
+    const isDented = !isEnclosed && layout.border.length > 1 && servers.length * 2 > frame.nodes.length;
     const mouth = lerp(points[0], points[points.length - 1], 0.5);
-    const corners = isDented ? [...points, lerp(plan.centre, mouth, 0.2)] : points;
+    const corners = isDented ? [...points, lerp(layout.centre, mouth, 0.2)] : points;
     const d = `${through([...corners, corners[0]])}Z`;
-    return part(`island ${n}`, "path", { ...look, d, "stroke-width": 2 * plan.shore });
+    return part(`island ${n}`, "path", { ...look, d, "stroke-width": 2 * layout.shore });
   });
   // An enclosed island lies on top of the one that it crosses.
-  const below = islands.filter((_, n) => !plan.sides[n].enclosure);
-  const above = islands.filter((_, n) => plan.sides[n].enclosure);
+  const below = islands.filter((_, n) => !layout.sides[n].enclosure);
+  const above = islands.filter((_, n) => layout.sides[n].enclosure);
 
-  const d = plan.border.map(through).join("");
+  const d = layout.border.map(through).join("");
   const shapes = [...below, part("channel", "path", { d }), ...above, part("border", "path", { d })];
   return [group("partition", silent(`partition${unseenClass(!pointOfView)}`), shapes)];
 }
@@ -88,20 +88,20 @@ export function islandShapes({ frame, plan, pointOfView }) {
  * @returns {Shape[]}
  */
 export function islandLabels(scene, taken) {
-  const { frame, plan, pointOfView } = scene;
+  const { frame, layout, pointOfView } = scene;
   if (!showsQuorums(frame)) return [];
 
-  const boxes = labelBoxes.get(plan) ?? placeLabels(plan);
-  labelBoxes.set(plan, boxes);
+  const boxes = labelBoxes.get(layout) ?? placeLabels(layout);
+  labelBoxes.set(layout, boxes);
 
-  return plan.sides.flatMap(({ servers: side }, n) => {
+  return layout.sides.flatMap(({ servers: side }, n) => {
     const box = boxes[n];
-    if (!box || pointOfView || isCounted(side, scene) || !isFree(box, taken, plan)) return [];
+    if (!box || pointOfView || isCounted(side, scene) || !isFree(box, taken, layout)) return [];
 
     taken.push(box);
     const { count: text, status: more } = quorumOf(side, frame);
-    const { small } = plan.sizes;
-    const size = plan.isCompact ? small : plan.sizes.text;
+    const { small } = layout.sizes;
+    const size = layout.isCompact ? small : layout.sizes.text;
     const label = { key: `side ${n}`, class: "plain side", text, more, size, small };
     return [labelShape(label, box)];
   });
@@ -123,32 +123,32 @@ const labelBoxes = new WeakMap();
 
 /**
  * Finds a free place for each side's label: near the border and its own servers, and away from their links.
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-function placeLabels(plan) {
-  const { small, text } = plan.sizes;
+function placeLabels(layout) {
+  const { small, text } = layout.sizes;
   const size = {
     w: textWidth("no quorum", small) + 4,
-    h: (plan.isCompact ? small : text) * 1.25 + small * 1.2,
+    h: (layout.isCompact ? small : text) * 1.25 + small * 1.2,
   };
-  const taken = [...plan.taken];
-  const isEnclosed = plan.sides.some(({ enclosure }) => enclosure);
+  const taken = [...layout.taken];
+  const isEnclosed = layout.sides.some(({ enclosure }) => enclosure);
 
   /** @type {{ spot: Point, toBorder: number }[]} */
   const spots = [];
-  for (let x = size.w / 2 + 2; plan.sides.length > 0 && x < plan.width; x += STEP)
-    for (let y = size.h / 2 + 2; y < plan.height; y += STEP)
-      if (isFree(boxAt(size, { x, y }), taken, plan))
-        spots.push({ spot: { x, y }, toBorder: isEnclosed ? 0 : distanceToBorder(plan.border, { x, y }) });
+  for (let x = size.w / 2 + 2; layout.sides.length > 0 && x < layout.width; x += STEP)
+    for (let y = size.h / 2 + 2; y < layout.height; y += STEP)
+      if (isFree(boxAt(size, { x, y }), taken, layout))
+        spots.push({ spot: { x, y }, toBorder: isEnclosed ? 0 : distanceToBorder(layout.border, { x, y }) });
 
   /** @type {Point | null} */
   let previous = null;
-  const everyone = plan.sides.flatMap(({ servers }) => servers.map((name) => positionOf(plan, name)));
-  const open = plan.sides.flatMap(({ servers, enclosure }) => (enclosure ? [] : servers));
-  const mainland = hull(open.map((name) => positionOf(plan, name)));
+  const everyone = layout.sides.flatMap(({ servers }) => servers.map((name) => positionOf(layout, name)));
+  const open = layout.sides.flatMap(({ servers, enclosure }) => (enclosure ? [] : servers));
+  const mainland = hull(open.map((name) => positionOf(layout, name)));
 
-  return plan.sides.map((side) => {
-    const servers = side.servers.map((name) => positionOf(plan, name));
+  return layout.sides.map((side) => {
+    const servers = side.servers.map((name) => positionOf(layout, name));
     const others = everyone.filter((server) => !servers.includes(server));
 
     /**
@@ -157,9 +157,9 @@ function placeLabels(plan) {
      */
     const isOwn = (spot) => {
       const isNearest = nearest(spot, servers) * 1.15 < nearest(spot, others);
-      const isOffshore = isNearest && distanceOutside(spot, mainland) > plan.radius;
-      if (side.enclosure) return isOffshore || isOnSide(plan.border, spot, servers);
-      return isOnSide(plan.border, spot, servers) && (isNearest || !isEnclosed);
+      const isOffshore = isNearest && distanceOutside(spot, mainland) > layout.radius;
+      if (side.enclosure) return isOffshore || isOnSide(layout.border, spot, servers);
+      return isOnSide(layout.border, spot, servers) && (isNearest || !isEnclosed);
     };
 
     /** @param {(typeof spots)[number]} candidate */
@@ -169,19 +169,19 @@ function placeLabels(plan) {
         servers.slice(n + 1).some((b) => distanceToSegment(spot, a, b) < size.w * 0.6),
       );
       // Two labels are easiest to compare if they face each other across the line.
-      const toOther = previous && plan.sides.length === 2 ? distance(spot, previous) : 0;
+      const toOther = previous && layout.sides.length === 2 ? distance(spot, previous) : 0;
       const cost = isEnclosed ? toServer : toBorder + toServer * 0.5 + toOther * 0.4;
       return cost + (isOnLink ? 120 : 0) - spot.y * 0.05;
     };
 
     // A label that is far from its servers wouldn't seem to be about them.
-    const nearby = spots.filter(({ spot }) => nearest(spot, servers) < plan.shore + MAX_GAP);
+    const nearby = spots.filter(({ spot }) => nearest(spot, servers) < layout.shore + MAX_GAP);
     const ranked = nearby.map((one) => ({ ...one, cost: cost(one) })).sort((a, b) => a.cost - b.cost);
     const best = ranked.find(
       ({ spot }) =>
-        isFree(boxAt(size, spot), taken, plan) &&
+        isFree(boxAt(size, spot), taken, layout) &&
         isOwn(spot) &&
-        !crosses(plan.border, boxAt({ w: size.w + 8, h: size.h + 6 }, spot)),
+        !crosses(layout.border, boxAt({ w: size.w + 8, h: size.h + 6 }, spot)),
     );
     if (!best) return undefined;
 

@@ -82,7 +82,7 @@ export function sidesReached(client, { groups, cuts }) {
  *   run's seats if it has its own
  * @returns {Layout}
  */
-export function layout(frame, preset, width, height, { type, seats = usualSeats(frame) } = {}) {
+export function computeLayout(frame, preset, width, height, { type, seats = usualSeats(frame) } = {}) {
   const [small, text, strong, title] = type ?? SIZES[Math.min(width, height) < LARGE ? "small" : "page"];
   const counts = {
     servers: frame.nodes.length,
@@ -109,26 +109,26 @@ export const isServer = (place) => place.startsWith("n");
 
 /**
  * Returns the bounding box of a server or client.
- * @param {Layout} plan
+ * @param {Layout} layout
  * @param {string} place
  * @returns {Box}
  */
-export function boxOf(plan, place) {
-  const side = 2 * plan.radius + 12;
-  return boxAt(isServer(place) ? { w: side, h: side } : plan.client, positionOf(plan, place));
+export function boxOf(layout, place) {
+  const side = 2 * layout.radius + 12;
+  return boxAt(isServer(place) ? { w: side, h: side } : layout.client, positionOf(layout, place));
 }
 
 /**
- * @param {Pick<Layout, "positions" | "centre">} plan
+ * @param {Pick<Layout, "positions" | "centre">} layout
  * @param {string} place
  * @returns {Point}
  */
-export function positionOf(plan, place) {
-  return plan.positions.get(place) ?? plan.centre;
+export function positionOf(layout, place) {
+  return layout.positions.get(place) ?? layout.centre;
 }
 
 /**
  * Returns half the size of an arrowhead, with a small margin.
- * @param {Pick<Layout, "radius">} plan
+ * @param {Pick<Layout, "radius">} layout
  */
 export const headOf = ({ radius }) => Math.max(8, Math.min(14, radius * 0.17 + 2));

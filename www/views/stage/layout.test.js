@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { distance, overlap, segmentsCross } from "../draw/geometry.js";
 import { boxAt } from "../draw/labels.js";
 import { distanceToBorder } from "./border.js";
-import { layout } from "./layout.js";
+import { computeLayout } from "./layout.js";
 import { SANDBOX, STORY, WITHOUT_TERMS } from "./presets.js";
 import { RADIUS } from "./ring-fit.js";
 
@@ -44,16 +44,16 @@ function crossings(border, a, b) {
 describe.each(SIZES)("at %i × %i", (width, height) => {
   test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])("%i servers and their clients fit without touching", (count) => {
     for (const clients of [0, 1, 2, 3, 4]) {
-      const plan = layout(cluster(count, [], clients), SANDBOX, width, height);
-      const servers = named("n", count).map((name) => plan.positions.get(name));
+      const layout = computeLayout(cluster(count, [], clients), SANDBOX, width, height);
+      const servers = named("n", count).map((name) => layout.positions.get(name));
       for (const [n, a] of servers.entries())
-        for (const b of servers.slice(n + 1)) expect(distance(a, b)).toBeGreaterThan(2 * plan.halo);
+        for (const b of servers.slice(n + 1)) expect(distance(a, b)).toBeGreaterThan(2 * layout.halo);
       const inside = ({ x, y, w, h }) => x >= 0 && y >= 0 && x + w <= width && y + h <= height;
-      expect(plan.taken.filter((box) => !inside(box))).toEqual([]);
+      expect(layout.taken.filter((box) => !inside(box))).toEqual([]);
       for (const name of named("c", clients)) {
-        const card = boxAt(plan.client, plan.positions.get(name));
+        const card = boxAt(layout.client, layout.positions.get(name));
         expect(
-          plan.taken.filter((box) => overlap(card, box)),
+          layout.taken.filter((box) => overlap(card, box)),
           "only its own area",
         ).toHaveLength(1);
       }
@@ -63,12 +63,12 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
   test.each([2, 3, 4, 5, 7, 9])(
     "the border separates any two sides of %i servers, and moves nobody",
     (count) => {
-      const whole = layout(cluster(count), SANDBOX, width, height);
+      const whole = computeLayout(cluster(count), SANDBOX, width, height);
       // A sample of the larger clusters' splits keeps the test quick.
       const splits = splitsOf(count).filter((_, n, all) => all.length < 20 || n % 7 === 4);
 
       for (const groups of splits) {
-        const { positions, border, radius } = layout(cluster(count, groups), SANDBOX, width, height);
+        const { positions, border, radius } = computeLayout(cluster(count, groups), SANDBOX, width, height);
         const what = groups.join(" | ");
         expect([positions, radius], what).toEqual([whole.positions, whole.radius]);
 
@@ -84,8 +84,8 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
   );
 
   test("neighbours are cut off by one straight line, and other sides are enclosed", () => {
-    const planOf = (...groups) =>
-      layout(
+    const layoutOf = (...groups) =>
+      computeLayout(
         cluster(
           5,
           groups.map((group) => group.split(" ")),
@@ -94,9 +94,9 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
         width,
         height,
       );
-    const enclosed = (...groups) => planOf(...groups).sides.map(({ enclosure }) => enclosure !== null);
+    const enclosed = (...groups) => layoutOf(...groups).sides.map(({ enclosure }) => enclosure !== null);
 
-    expect(planOf("n4 n5", "n1 n2 n3").border.map(({ length }) => length)).toEqual([2]);
+    expect(layoutOf("n4 n5", "n1 n2 n3").border.map(({ length }) => length)).toEqual([2]);
     expect(enclosed("n1 n3", "n2 n4 n5")).toEqual([true, false]);
     expect(enclosed("n1", "n2 n4 n5", "n3")).toEqual([true, false, true]);
   });
@@ -104,7 +104,7 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
   test("servers don't move when a story introduces terms", () => {
     for (const count of [3, 4, 5]) {
       const [before, after] = [WITHOUT_TERMS, STORY].map((preset) =>
-        layout(cluster(count), preset, width, height),
+        computeLayout(cluster(count), preset, width, height),
       );
       expect([after.positions, after.radius]).toEqual([before.positions, before.radius]);
     }
@@ -112,15 +112,15 @@ describe.each(SIZES)("at %i × %i", (width, height) => {
 });
 
 test("nine servers on a phone keep their roles and terms", () => {
-  const { radius, term } = layout(cluster(9), SANDBOX, 390, 236);
+  const { radius, term } = computeLayout(cluster(9), SANDBOX, 390, 236);
   expect(radius).toBeGreaterThanOrEqual(RADIUS.role);
   expect(term).not.toBeNull();
 });
 
 test("a stage that is too small for the logs leaves them out, and still fits its servers", () => {
-  const plan = layout(cluster(9), STORY, 240, 140);
-  expect(plan.log).toBeNull();
-  expect(plan.apart).toBeGreaterThan(2 * plan.radius);
+  const layout = computeLayout(cluster(9), STORY, 240, 140);
+  expect(layout.log).toBeNull();
+  expect(layout.apart).toBeGreaterThan(2 * layout.radius);
 });
 
 test("servers grow with the stage, and a ring of three fills it", () => {
@@ -129,7 +129,7 @@ test("servers grow with the stage, and a ring of three fills it", () => {
     [700, 560],
     [390, 456],
   ]) {
-    const { positions, radius } = layout(cluster(3, [], 1), STORY, width, height);
+    const { positions, radius } = computeLayout(cluster(3, [], 1), STORY, width, height);
     expect(positions.get("n2").y - positions.get("n1").y + 2 * radius).toBeGreaterThan(height * 0.8);
     expect(2 * radius).toBeGreaterThan(height * 0.18);
   }
@@ -137,7 +137,7 @@ test("servers grow with the stage, and a ring of three fills it", () => {
 
 test.each(SIZES)("at %i × %i, clients keep their corners, and one may stay empty", (width, height) => {
   const seats = { servers: named("n", 3), clients: ["c3", "", "c1", "c2"] };
-  const { positions } = layout(cluster(3, [], 3), SANDBOX, width, height, { seats });
+  const { positions } = computeLayout(cluster(3, [], 3), SANDBOX, width, height, { seats });
   const cornerOf = ({ x, y }) => `${y < height / 2 ? "top" : "bottom"} ${x < width / 2 ? "left" : "right"}`;
   expect(named("c", 3).map((name) => cornerOf(positions.get(name)))).toEqual([
     "bottom left",
@@ -148,7 +148,7 @@ test.each(SIZES)("at %i × %i, clients keep their corners, and one may stay empt
 
 test("four servers are placed in reading order", () => {
   const [n1, n2, n3, n4] = named("n", 4).map((name) =>
-    layout(cluster(4), STORY, 700, 560).positions.get(name),
+    computeLayout(cluster(4), STORY, 700, 560).positions.get(name),
   );
   expect([n1.y, n3.y, n1.x, n2.x]).toEqual([n2.y, n4.y, n3.x, n4.x]);
   expect([n1.x < n2.x, n1.y < n3.y]).toEqual([true, true]);

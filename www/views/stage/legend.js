@@ -70,9 +70,9 @@ function sampleScene(preset, protocol) {
   const [small, text, strong, title] = SIZES.small;
   const term = preset.terms ? { w: SIGN.width, h: 20, y: 1 - RADIUS, size: small } : null;
   const ring = { radius: RADIUS, halo: RADIUS + 6, centre: CENTRE, positions: new Map() };
-  const plan = { ...ring, preset, term, log: null, sizes: { small, text, strong, title } };
+  const layout = { ...ring, preset, term, log: null, sizes: { small, text, strong, title } };
   const frame = { nodes: [], clients: [], groups: [], looks: [] };
-  const scene = { frame, info: { protocol }, plan, at: 0, still: false, focus: null };
+  const scene = { frame, info: { protocol }, layout, at: 0, still: false, pointedAt: null };
   return /** @type {Scene} */ (/** @type {unknown} */ (scene));
 }
 
@@ -83,7 +83,7 @@ function sampleScene(preset, protocol) {
  */
 function serverSigns(scene, nodes) {
   const { term } = scene.info.protocol;
-  const { terms } = scene.plan.preset;
+  const { terms } = scene.layout.preset;
 
   /**
    * @param {string} text
@@ -114,7 +114,7 @@ function serverSigns(scene, nodes) {
  * @param {Scene} scene
  * @returns {Sign[]}
  */
-function entrySigns({ info, plan: { preset } }) {
+function entrySigns({ info, layout: { preset } }) {
   const names = stateWords(info, {});
   const { committed, term } = info.protocol;
   /**
@@ -195,7 +195,7 @@ function messageSigns(scene) {
  * @param {Scene} scene
  * @returns {Sign[]}
  */
-function groupSigns({ info, plan }) {
+function groupSigns({ info, layout }) {
   const corners = [CENTRE.x - 20, CENTRE.x + 20].map((x) => ({ x, y: CENTRE.y }));
   /**
    * @param {string} text
@@ -214,7 +214,7 @@ function groupSigns({ info, plan }) {
   return [
     sign("A quorum: enough servers to decide.", 3),
     sign("Too few for a quorum.", 5),
-    ...(plan.preset.detail === "plain" ? [sign(holders, 3, true)] : []),
+    ...(layout.preset.detail === "plain" ? [sign(holders, 3, true)] : []),
     { text: "A partition. No message crosses the line.", shapes: [border] },
   ];
 }

@@ -29,9 +29,9 @@ const cache = new WeakMap();
  * @returns {Shape}
  */
 export function linksShape(scene) {
-  const { frame, plan, pointOfView, crossed = "" } = scene;
+  const { frame, layout, pointOfView, crossed = "" } = scene;
   const cuts = `${!pointOfView} ${crossed} ${frame.cuts.map(({ from, to }) => `${from}-${to}`)}`;
-  const last = cache.get(plan);
+  const last = cache.get(layout);
   if (last?.cuts === cuts) return last.shape;
 
   const servers = frame.nodes.map((node) => node.name);
@@ -40,7 +40,7 @@ export function linksShape(scene) {
     servers.slice(n + 1).map((b) => {
       const isCutThere = cut.has(`${a}-${b}`);
       const isCutBack = cut.has(`${b}-${a}`);
-      const shape = linkShape(a, b, isCutThere, isCutBack, plan, !pointOfView);
+      const shape = linkShape(a, b, isCutThere, isCutBack, layout, !pointOfView);
       if (crossed.split(" ").includes(shape.key)) shape.attrs.class += " crossed";
       if (servers.length > MAX_REACHABLE && !isCutThere && !isCutBack) shape.attrs.tabindex = -1;
       return shape;
@@ -51,10 +51,10 @@ export function linksShape(scene) {
     "links",
     isFull(scene) && "faint",
     servers.length > DENSE && "dense",
-    plan.sides.length > 0 && "parted",
+    layout.sides.length > 0 && "parted",
   ];
   const shape = group("links", { class: looks.filter(Boolean).join(" ") }, shapes);
-  cache.set(plan, { cuts, shape });
+  cache.set(layout, { cuts, shape });
   return shape;
 }
 
@@ -63,15 +63,15 @@ export function linksShape(scene) {
  * @param {string} b
  * @param {boolean} isCutThere true if a cannot reach b
  * @param {boolean} isCutBack true if b cannot reach a
- * @param {Layout} plan
+ * @param {Layout} layout
  * @param {boolean} isKnown false if the current point of view can't see cuts
  * @returns {Shape}
  */
-function linkShape(a, b, isCutThere, isCutBack, plan, isKnown) {
+function linkShape(a, b, isCutThere, isCutBack, layout, isKnown) {
   const isOpen = !isCutThere && !isCutBack;
   const isOneWay = isCutThere !== isCutBack;
 
-  const path = straightBetween(a, b, plan);
+  const path = straightBetween(a, b, layout);
   const d = curvePart(path, 0, 1);
   const line = part("line", "path", { d, class: isOpen ? "open" : isOneWay ? "open half" : "cut" });
   const children = [line, part("hit", "path", { d })];
@@ -87,12 +87,12 @@ function linkShape(a, b, isCutThere, isCutBack, plan, isKnown) {
 /**
  * @param {string} a
  * @param {string} b
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-function straightBetween(a, b, plan) {
-  const p = positionOf(plan, a);
-  const q = positionOf(plan, b);
-  const off = (plan.halo + 2) / (distance(p, q) || 1);
+function straightBetween(a, b, layout) {
+  const p = positionOf(layout, a);
+  const q = positionOf(layout, b);
+  const off = (layout.halo + 2) / (distance(p, q) || 1);
   return { a: lerp(p, q, off), c: lerp(p, q, 0.5), b: lerp(p, q, 1 - off) };
 }
 

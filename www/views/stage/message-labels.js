@@ -35,14 +35,14 @@ const BOLD = 1.04;
  * @returns {MessageLabel[]}
  */
 export function messageLabels(routes, scene, taken) {
-  const { plan } = scene;
+  const { layout } = scene;
   /** @type {MessageLabel[]} */
   const labels = [];
 
   // The user has asked for these, so they keep their words even if they cover something.
   for (const route of routes.filter((one) => isPicked(one, scene))) {
     const forms = formsOf(route, scene).filter(({ text }) => text);
-    labels.push(forms.find((label) => fits(label, plan.taken, scene)) ?? forms[forms.length - 1]);
+    labels.push(forms.find((label) => fits(label, layout.taken, scene)) ?? forms[forms.length - 1]);
   }
   taken.push(...labels.map(({ box }) => box));
 
@@ -52,7 +52,7 @@ export function messageLabels(routes, scene, taken) {
     // Only the layout decides the arrow and the wording, so other traffic can hide a label but never move it. The
     // messages in a still or a spotlight don't come and go, so their labels can make way for each other.
     const isStopped = scene.still || broadcast[0].emphasis === "looked";
-    const label = labelFor(broadcast, isStopped ? taken : plan.taken, scene);
+    const label = labelFor(broadcast, isStopped ? taken : layout.taken, scene);
     if (!label || taken.some((box) => overlap(box, label.box))) continue;
 
     // An arrowhead in a still never moves on, so a label may not leave it without a free spot.
@@ -105,8 +105,8 @@ function isLabelled({ message, emphasis }, scene) {
  * @param {Route} route
  * @param {Scene} scene
  */
-function isPicked({ message }, { focus, held }) {
-  return Boolean(focus || held) && (focus === `m${message.id}` || held === `m${message.id}`);
+function isPicked({ message }, { pointedAt, focused }) {
+  return Boolean(pointedAt || focused) && (pointedAt === `m${message.id}` || focused === `m${message.id}`);
 }
 
 /**
@@ -129,9 +129,9 @@ function labelFor(broadcast, obstacles, scene) {
  * @param {Box[]} obstacles
  * @param {Scene} scene
  */
-function fits({ route: { path, end }, box }, obstacles, { plan }) {
-  const coversEnd = [0, end].some((t) => overlap(box, squareAround(pointAt(path, t), discRadius(plan))));
-  return !coversEnd && isFree(box, obstacles, plan);
+function fits({ route: { path, end }, box }, obstacles, { layout }) {
+  const coversEnd = [0, end].some((t) => overlap(box, squareAround(pointAt(path, t), discRadius(layout))));
+  return !coversEnd && isFree(box, obstacles, layout);
 }
 
 /**
@@ -141,7 +141,7 @@ function fits({ route: { path, end }, box }, obstacles, { plan }) {
  * @returns {MessageLabel[]}
  */
 function formsOf(route, scene) {
-  const { small } = scene.plan.sizes;
+  const { small } = scene.layout.sizes;
   // A message can be lost in mid-flight. Its label mustn't jump then, so only a stopped picture moves it up.
   const isStopped = scene.still || route.emphasis === "looked" || isPicked(route, scene);
   const along = isStopped ? ALONG * route.end : ALONG;
@@ -166,9 +166,12 @@ function formsOf(route, scene) {
  * @param {Scene} scene
  * @returns {Shape}
  */
-export function messageLabelShape({ route, text, chip, box: { x, y, w, h } }, { plan, pointOfView = null }) {
+export function messageLabelShape(
+  { route, text, chip, box: { x, y, w, h } },
+  { layout, pointOfView = null },
+) {
   const { message, tone } = route;
-  const { small } = plan.sizes;
+  const { small } = layout.sizes;
   const look = `label message ${tone}${unseenClass(knowsMessage(pointOfView, message))}`;
   const chipWidth = chip ? entryWidth(chip, small) : 0;
   const chipPlace = { x: w - chipWidth - PADDING.entry, y: PADDING.entry, w: chipWidth };

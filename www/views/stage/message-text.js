@@ -45,11 +45,11 @@ const storiesWithNames = new WeakMap();
 /**
  * Whether messages go by the protocol's names. They do in the full picture, and throughout a story that uses one of
  * those names itself.
- * @param {Pick<Scene, "plan" | "info">} scene
+ * @param {Pick<Scene, "layout" | "info">} scene
  */
 export function usesProtocolNames(scene) {
-  const { plan, info } = scene;
-  if (isFull(scene) || plan.preset.isAlwaysPlain) return isFull(scene);
+  const { layout, info } = scene;
+  if (isFull(scene) || layout.preset.isAlwaysPlain) return isFull(scene);
 
   if (!storiesWithNames.has(info)) {
     const words = new Set(info.story.flatMap(({ text }) => text.split(/\W+/)));
@@ -64,7 +64,7 @@ export function usesProtocolNames(scene) {
 /**
  * Whether a message's commands travel with its arrow, in place of a label.
  * @param {MessageFrame} message
- * @param {Pick<Scene, "plan" | "info">} scene
+ * @param {Pick<Scene, "layout" | "info">} scene
  */
 export function showsCargo(message, scene) {
   if (isFull(scene) || cargoOf(message).length === 0) return false;
@@ -74,7 +74,7 @@ export function showsCargo(message, scene) {
 /**
  * Returns what a message's label says, followed by shorter forms for when that doesn't fit. The entry goes last.
  * @param {MessageFrame} message
- * @param {Pick<Scene, "plan" | "info">} scene
+ * @param {Pick<Scene, "layout" | "info">} scene
  * @returns {Wording[]}
  */
 export function wordingsOf(message, scene) {

@@ -42,8 +42,8 @@ test("only messages that take a write to a server carry it", () => {
 });
 
 const FULL = { preset: SANDBOX };
-const wordings = (plan) => (message, info) =>
-  wordingsOf(message, { plan, info }).map(({ text, entry }) => `${text} ${entry?.chip ?? ""}`.trim());
+const wordings = (layout) => (message, info) =>
+  wordingsOf(message, { layout, info }).map(({ text, entry }) => `${text} ${entry?.chip ?? ""}`.trim());
 
 test("a label shows the entry that is carried, and loses its name first", () => {
   expect(saidIn("raft", wordings(FULL)).AppendEntries).toEqual(["AppendEntries x=1", "x=1"]);
@@ -60,7 +60,7 @@ test("a reply's label says what it answers", () => {
 test("a story that names one kind of message uses the protocol's names throughout", () => {
   const isNamed = (caption, preset = STORY) => {
     const info = Run.fromText(`consensus 1\nprotocol raft\ncaption "${caption}"\n`).info();
-    return usesProtocolNames({ plan: { preset }, info });
+    return usesProtocolNames({ layout: { preset }, info });
   };
   expect(isNamed("n1 asks for votes.")).toBe(false);
   expect(isNamed("n1 sends RequestVote.")).toBe(true);

@@ -5,7 +5,7 @@ import { wordsOf } from "../../../tests/unit/boxes.js";
 import { Run } from "../../../tests/unit/engines.js";
 import { changedNothing, withEventMarked } from "../../playground/sandbox/step-event.js";
 import { distance, pointAt } from "../draw/geometry.js";
-import { layout, layoutKey } from "./layout.js";
+import { computeLayout, layoutKey } from "./layout.js";
 import { fixedParts, picture } from "./picture.js";
 import { SANDBOX } from "./presets.js";
 
@@ -23,12 +23,12 @@ submit c1 -> n1 set x=1\nsubmit c2 -> n2 set x=2\nrun 150ms\ncrash n3\n`);
 /** Steps through a run, and yields a scene after each event. */
 function* scenesOf(run) {
   const info = run.info();
-  const plans = new Map();
+  const layouts = new Map();
   for (let n = 0; n < EVENTS && run.step(); n += 1) {
     const frame = run.frame();
     const key = layoutKey(frame, SANDBOX);
-    if (!plans.has(key)) plans.set(key, layout(frame, SANDBOX, ...SIZE));
-    yield { frame, info, at: frame.at, plan: plans.get(key), still: false, focus: null };
+    if (!layouts.has(key)) layouts.set(key, computeLayout(frame, SANDBOX, ...SIZE));
+    yield { frame, info, at: frame.at, layout: layouts.get(key), still: false, pointedAt: null };
   }
 }
 
@@ -110,7 +110,7 @@ test("a step that looks at a server fades and unlabels the messages of the other
     frame,
     info: run.info(),
     at: 0,
-    plan: layout(frame, SANDBOX, ...SIZE),
+    layout: computeLayout(frame, SANDBOX, ...SIZE),
     still: true,
   });
   const senderOf = ({ key }) => frame.messages.find(({ id }) => key.endsWith(`m${id}`)).from;

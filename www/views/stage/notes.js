@@ -36,16 +36,16 @@ const isCandidate = ({ up, kind }) => up && kind === "seeking";
  * @returns {Shape[]}
  */
 export function noteShapes(scene, taken) {
-  const { frame, plan } = scene;
+  const { frame, layout } = scene;
   return frame.nodes.flatMap((node) => {
     const note = noteOf(node, scene);
     if (!note?.text) return [];
     const lines = note.more ? [note.text, note.more] : twoLines(note.text);
     const [text, more] = lines.map((line) => withNames(line, scene.info));
-    const box = boxNextTo(node.name, text, more, plan, taken, note.isRed);
+    const box = boxNextTo(node.name, text, more, layout, taken, note.isRed);
     if (!box) return [];
     const look = note.isRed ? "plain remark red" : "plain remark";
-    return [labelShape({ key: `${node.name} note`, class: look, text, more, size: plan.sizes.small }, box)];
+    return [labelShape({ key: `${node.name} note`, class: look, text, more, size: layout.sizes.small }, box)];
   });
 }
 
@@ -55,21 +55,21 @@ export function noteShapes(scene, taken) {
  * @returns {{ text: string, more?: string, isRed?: boolean } | null}
  */
 function noteOf(node, scene) {
-  const { frame, info, still, plan, focus, pointOfView } = scene;
+  const { frame, info, still, layout, pointedAt, pointOfView } = scene;
   if (pointOfView && pointOfView.place !== node.name) {
     /** @param {import("../../engine/types").Heard} heard */
     const when = ({ sentAt, sentIn }) =>
       formatMoment({ position: sentIn, at: Math.floor(sentAt / 1000) * 1000 }, still && info.byHand);
     const { role, note } = lastHeardFrom(pointOfView, node.name, info.protocol.term, when);
-    return { text: role, more: plan.isCompact ? "" : note };
+    return { text: role, more: layout.isCompact ? "" : note };
   }
 
-  if (node.fault) return showsLack(node, plan) ? null : { text: node.fault.text, isRed: true };
+  if (node.fault) return showsLack(node, layout) ? null : { text: node.fault.text, isRed: true };
   if (node.twinOf) return { text: `poses as ${node.twinOf}`, isRed: true };
-  if (focus === node.name || node.disk?.faulty)
+  if (pointedAt === node.name || node.disk?.faulty)
     return { text: lossWords(node, frame) || node.note, isRed: node.lost !== undefined };
 
-  if (!isCandidate(node) || !isFull(scene) || plan.isCompact || pointOfView) return null;
+  if (!isCandidate(node) || !isFull(scene) || layout.isCompact || pointOfView) return null;
   return frame.nodes.filter(isCandidate).length <= MAX_COUNTS ? { text: node.note } : null;
 }
 
@@ -103,8 +103,8 @@ export function nextTimer({ nodes }) {
  * the one that will expire in the next step.
  * @param {Scene} scene
  */
-function countedTimer({ frame, focus }) {
-  const pointedAt = frame.nodes.filter(({ name }) => name === focus);
+function countedTimer({ frame, pointedAt }) {
+  const underPointer = frame.nodes.filter(({ name }) => name === pointedAt);
   if (pointedAt.length > 0) return nextTimer({ nodes: pointedAt });
   if (!frame.looks.some(({ kind }) => kind === "place")) return undefined;
 
@@ -119,7 +119,7 @@ function countedTimer({ frame, focus }) {
  * @returns {(at: number) => Shape[]} draws the label at a given time
  */
 export function timerLabel(scene, taken) {
-  const { frame, info, plan, pointOfView } = scene;
+  const { frame, info, layout, pointOfView } = scene;
   const next = isFull(scene) ? countedTimer(scene) : undefined;
   if (!next || pointOfView || info.byHand || isManual(frame)) return () => [];
 
@@ -130,9 +130,9 @@ export function timerLabel(scene, taken) {
 
   // The short form is for stages that have little room between the servers.
   for (const text of [timer.name.replace(/timer$/, "timeout"), "timeout"]) {
-    const box = boxNextTo(node.name, text, longest, plan, taken, true);
+    const box = boxNextTo(node.name, text, longest, layout, taken, true);
     if (!box) continue;
-    const label = { key: "timeout", class: "plain remark", text, size: plan.sizes.small };
+    const label = { key: "timeout", class: "plain remark", text, size: layout.sizes.small };
     return (at) => [labelShape({ ...label, more: `in ${remaining(at)}` }, box)];
   }
   return () => [];
@@ -144,40 +144,42 @@ export function timerLabel(scene, taken) {
  * @param {string} name
  * @param {string} text
  * @param {string} more
- * @param {Layout} plan
+ * @param {Layout} layout
  * @param {Box[]} taken
  * @param {boolean} [isUrgent] true if it may cover the paths of messages and the border
  */
-function boxNextTo(name, text, more, plan, taken, isUrgent = false) {
-  const { small } = plan.sizes;
+function boxNextTo(name, text, more, layout, taken, isUrgent = false) {
+  const { small } = layout.sizes;
   const size = { w: Math.max(textWidth(text, small), textWidth(more, small)), h: small * (more ? 2.5 : 1.3) };
-  const centre = positionOf(plan, name);
+  const centre = positionOf(layout, name);
 
   const spots = Array.from({ length: DIRECTIONS }, (_, n) => {
     const angle = (2 * Math.PI * n) / DIRECTIONS;
     const x = Math.cos(angle);
     const y = Math.sin(angle);
     const offset =
-      plan.halo * (1 + 0.2 * Math.abs(2 * x * y)) + 5 + (Math.abs(x) * size.w + Math.abs(y) * size.h) / 2;
+      layout.halo * (1 + 0.2 * Math.abs(2 * x * y)) + 5 + (Math.abs(x) * size.w + Math.abs(y) * size.h) / 2;
     return { x: centre.x + x * offset, y: centre.y + y * offset };
   });
 
   // A note can also go beyond the server's log or term.
-  for (const { y, h } of [plan.log, plan.term].flatMap((space) => space ?? []))
+  for (const { y, h } of [layout.log, layout.term].flatMap((space) => space ?? []))
     spots.push({ x: centre.x, y: centre.y + y + Math.sign(y) * (h / 2 + size.h / 2 + 5) });
 
-  const others = [...plan.positions].filter(([other]) => other !== name && isServer(other));
+  const others = [...layout.positions].filter(([other]) => other !== name && isServer(other));
   const box = spots
     // A note that is nearer to another server would seem to be about that one.
     .filter((spot) => others.every(([, other]) => distance(spot, other) > distance(spot, centre) * 1.15))
     // On a phone, the inside of the ring is needed for arrows.
     .filter(
       (spot) =>
-        isUrgent || !plan.isCompact || distance(spot, plan.centre) > distance(centre, plan.centre) * 0.8,
+        isUrgent ||
+        !layout.isCompact ||
+        distance(spot, layout.centre) > distance(centre, layout.centre) * 0.8,
     )
-    .sort((a, b) => distance(b, plan.centre) - distance(a, plan.centre))
+    .sort((a, b) => distance(b, layout.centre) - distance(a, layout.centre))
     .map((spot) => boxAt(size, spot))
-    .find((one) => isFree(one, taken, plan) && (isUrgent || !crosses(plan.border, one)));
+    .find((one) => isFree(one, taken, layout) && (isUrgent || !crosses(layout.border, one)));
 
   if (box) taken.push(box);
   return box;

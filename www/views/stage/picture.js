@@ -75,11 +75,11 @@ function withNamedLabel(shape, info) {
  * @param {Scene} scene
  */
 export function fixedParts(scene) {
-  const last = lastParts.get(scene.plan);
+  const last = lastParts.get(scene.layout);
   if (last && sameButClock(last.scene, scene)) return last;
 
   const parts = buildFixedParts(scene, last && sameButFrame(last.scene, scene) ? last : undefined);
-  lastParts.set(scene.plan, parts);
+  lastParts.set(scene.layout, parts);
   return parts;
 }
 
@@ -106,7 +106,7 @@ function hasSameContext(last, frame, terms) {
  * @param {{ scene: Scene, terms: Terms, servers: Shape[] }} [last] the previous frame's parts
  */
 function buildFixedParts(scene, last) {
-  const { frame, plan } = scene;
+  const { frame, layout } = scene;
   const terms = termsOf(frame);
 
   // An event changes one server at most, and the frame keeps the objects of the others.
@@ -114,7 +114,7 @@ function buildFixedParts(scene, last) {
 
   const routes = routesOf(scene, terms);
   const logs = serverLogs(scene);
-  const taken = [...plan.taken, ...logs.boxes];
+  const taken = [...layout.taken, ...logs.boxes];
   const above = [
     ...logs.shapes,
     ...islandLabels(scene, taken),

@@ -4,7 +4,7 @@ import { pointOfView } from "../../engine/point-of-view.js";
 import { sampleRun } from "../../engine/testing/sample-run.js";
 import { distanceOutside, hull } from "../draw/geometry.js";
 import { arrowsOn, progress } from "./arrow-progress.js";
-import { layout } from "./layout.js";
+import { computeLayout } from "./layout.js";
 import { fixedParts, picture } from "./picture.js";
 import { STORY, WITHOUT_TERMS } from "./presets.js";
 import { cutOff } from "./servers.js";
@@ -30,8 +30,8 @@ function scene(ms, [width, height] = SIZES[0], servers = 5) {
   frame.messages = frame.messages.filter(({ from, to }) => here.has(from) && here.has(to));
   frame.groups = frame.groups.map((group) => group.filter((place) => here.has(place)));
   if (servers < 4) frame.groups = [];
-  const plan = layout(frame, STORY, width, height);
-  return { frame, info: run.info(), at: frame.at, plan, still: false, focus: null };
+  const layout = computeLayout(frame, STORY, width, height);
+  return { frame, info: run.info(), at: frame.at, layout, still: false, pointedAt: null };
 }
 
 const keys = (shapes) => shapes.map(({ key }) => key);
@@ -83,7 +83,8 @@ test("a server's fault is written in red, and a false reply has a red arrow", ()
 
 test("a preset can leave out the logs or the terms, and all text stays legible on a small stage", () => {
   const one = scene(1262, SIZES[0], 3);
-  const drawn = (preset, size = SIZES[0]) => picture({ ...one, plan: layout(one.frame, preset, ...size) });
+  const drawn = (preset, size = SIZES[0]) =>
+    picture({ ...one, layout: computeLayout(one.frame, preset, ...size) });
   const parts = (preset) => [keys(drawn(preset)).includes("n1 log"), textOf(find(drawn(preset), "n1"))];
   expect(parts(STORY)).toEqual([true, "n1 leader term 1"]);
   expect(parts(WITHOUT_TERMS)).toEqual([true, "n1 leader"]);
@@ -233,7 +234,9 @@ describe.each(SIZES)("on a stage of %i × %i", (width, height) => {
         const one = scene(ms, [width, height], servers);
         const shapes = picture(one);
         const words = wordsOf(shapes);
-        expect(clashes(words, thingsOf(shapes, one.plan, false), one.plan), `${servers} servers`).toEqual([]);
+        expect(clashes(words, thingsOf(shapes, one.layout, false), one.layout), `${servers} servers`).toEqual(
+          [],
+        );
       }
     },
   );

@@ -276,7 +276,7 @@ function doAttachmentsTouch(points, attachments, radius) {
  * Returns a client's usual position. Unless they are in rows, clients fill the top corners and then the bottom
  * ones.
  * @param {number} n
- * @param {Pick<Layout, "width" | "height" | "client" | "perRow" | "inset">} plan
+ * @param {Pick<Layout, "width" | "height" | "client" | "perRow" | "inset">} layout
  * @returns {Point}
  */
 export function homeOf(n, { width, height, client: { w, h }, perRow, inset }) {

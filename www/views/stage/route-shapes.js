@@ -17,7 +17,7 @@ const DISC = 10;
 
 /**
  * Returns the radius of a reply's disc, in pixels.
- * @param {Pick<Layout, "radius">} plan
+ * @param {Pick<Layout, "radius">} layout
  */
 export const discRadius = ({ radius }) => DISC * Math.min(1.15, Math.max(0.7, radius / 36));
 
@@ -53,8 +53,8 @@ export function routesShape(routes, scene) {
  * @param {Scene} scene
  * @returns {Shape[]}
  */
-export function discShapes(routes, { plan, pointOfView = null }) {
-  const radius = discRadius(plan);
+export function discShapes(routes, { layout, pointOfView = null }) {
+  const radius = discRadius(layout);
   const latestFirst = routes.filter(({ disc }) => disc).reverse();
   const replies = latestFirst.sort((a, b) => Number(a.emphasis === "aside") - Number(b.emphasis === "aside"));
 

@@ -56,17 +56,17 @@ const linksByLayout = new WeakMap();
  * @param {Terms} terms
  * @returns {Route[]}
  */
-export function routesOf({ frame, plan }, terms) {
+export function routesOf({ frame, layout }, terms) {
   const cut = new Set(frame.cuts.map(({ from, to }) => `${from}-${to}`));
   // A picture without clients has no place for the past messages that they sent or received.
   const isPlaced = (/** @type {MessageFrame} */ { isPast, from, to }) =>
-    !isPast || (plan.positions.has(from) && plan.positions.has(to));
+    !isPast || (layout.positions.has(from) && layout.positions.has(to));
 
   return drawnMessages(frame)
     .filter(isPlaced)
     .map((message) => {
       const { from, to, lost, family, term } = message;
-      const { path, border } = linkOf(from, to, plan);
+      const { path, border } = linkOf(from, to, layout);
       const lostAt = lost && cut.has(`${from}-${to}`) ? (border ?? LOST_AT.cut) : LOST_AT.loss;
       const tone = family === "client" ? "request" : terms.current.has(term) ? "current" : "old";
       const emphasis = isLookedAt(message, frame) ? "looked" : isAside(message, frame) ? "aside" : "";
@@ -78,15 +78,15 @@ export function routesOf({ frame, plan }, terms) {
  * Returns the path between two servers or clients, and how far along it the border is.
  * @param {string} from
  * @param {string} to
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-export function linkOf(from, to, plan) {
-  const links = linksByLayout.get(plan) ?? new Map();
-  if (links.size === 0) linksByLayout.set(plan, links);
+export function linkOf(from, to, layout) {
+  const links = linksByLayout.get(layout) ?? new Map();
+  if (links.size === 0) linksByLayout.set(layout, links);
 
   const key = `${from}-${to}`;
   /** @type {ReturnType<typeof newLink>} */
-  const link = links.get(key) ?? newLink(from, to, plan);
+  const link = links.get(key) ?? newLink(from, to, layout);
   links.set(key, link);
   return link;
 }
@@ -94,19 +94,19 @@ export function linkOf(from, to, plan) {
 /**
  * @param {string} from
  * @param {string} to
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-function newLink(from, to, plan) {
+function newLink(from, to, layout) {
   const attached = [from, to].filter(isServer).flatMap((name) => {
-    const { x, y } = positionOf(plan, name);
-    const spaces = [plan.term, plan.log].flatMap((space) => space ?? []);
+    const { x, y } = positionOf(layout, name);
+    const spaces = [layout.term, layout.log].flatMap((space) => space ?? []);
     return spaces.map((space) =>
       boxAt({ w: Math.min(space.w * 0.8, space.size * 5), h: space.h }, { x, y: y + space.y }),
     );
   });
 
   const whole =
-    isServer(from) && isServer(to) ? pathPastServers(from, to, plan) : pathOfClient(from, to, plan);
+    isServer(from) && isServer(to) ? pathPastServers(from, to, layout) : pathOfClient(from, to, layout);
   const steps = Array.from({ length: PIECES + 1 }, (_, n) => n / PIECES);
   const clear = steps.filter(
     (t) => !attached.some((box) => overlap(squareAround(pointAt(whole, t), CLEARANCE), box)),
@@ -114,7 +114,7 @@ function newLink(from, to, plan) {
   const path = clear.length > PIECES / 3 ? section(whole, clear[0], clear[clear.length - 1]) : whole;
 
   for (const t of steps.slice(1)) {
-    const share = crossingAt(plan.border, pointAt(path, t - 1 / PIECES), pointAt(path, t));
+    const share = crossingAt(layout.border, pointAt(path, t - 1 / PIECES), pointAt(path, t));
     if (share !== null) return { path, border: Math.max(t - (1 - share) / PIECES, MIN_FLIGHT) };
   }
   return { path, border: null };
@@ -124,17 +124,17 @@ function newLink(from, to, plan) {
  * Returns the path between two servers. On a crowded ring it bends inwards, to get past the servers between.
  * @param {string} from
  * @param {string} to
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-function pathPastServers(from, to, plan) {
-  const gap = plan.halo + CLEARANCE;
-  const straight = curveBetween(positionOf(plan, from), positionOf(plan, to), gap, gap);
-  const others = [...plan.positions].filter(([name]) => isServer(name) && name !== from && name !== to);
+function pathPastServers(from, to, layout) {
+  const gap = layout.halo + CLEARANCE;
+  const straight = curveBetween(positionOf(layout, from), positionOf(layout, to), gap, gap);
+  const others = [...layout.positions].filter(([name]) => isServer(name) && name !== from && name !== to);
   /** @param {Curve} path */
   const isClear = (path) =>
-    pointsAlong(path).every((point) => others.every(([, server]) => distance(point, server) > plan.halo));
+    pointsAlong(path).every((point) => others.every(([, server]) => distance(point, server) > layout.halo));
 
-  const bent = BENDS.map((bend) => ({ ...straight, c: lerp(straight.c, plan.centre, bend) }));
+  const bent = BENDS.map((bend) => ({ ...straight, c: lerp(straight.c, layout.centre, bend) }));
   return bent.find(isClear) ?? straight;
 }
 
@@ -142,18 +142,18 @@ function pathPastServers(from, to, plan) {
  * Returns the path to or from a client. It curves around the other servers and clients.
  * @param {string} from
  * @param {string} to
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-function pathOfClient(from, to, plan) {
-  const head = headOf(plan);
-  const others = [...plan.positions.keys()].filter((name) => name !== from && name !== to);
-  const obstacles = others.map((name) => boxOf(plan, name));
-  const isHit = (/** @type {Point} */ point) => !isFree(squareAround(point, head), obstacles, plan);
+function pathOfClient(from, to, layout) {
+  const head = headOf(layout);
+  const others = [...layout.positions.keys()].filter((name) => name !== from && name !== to);
+  const obstacles = others.map((name) => boxOf(layout, name));
+  const isHit = (/** @type {Point} */ point) => !isFree(squareAround(point, head), obstacles, layout);
 
-  const start = positionOf(plan, from);
-  const end = positionOf(plan, to);
+  const start = positionOf(layout, from);
+  const end = positionOf(layout, to);
   const paths = BOWS.map((bow) =>
-    curveBetween(start, end, gapAt(from, to, plan), gapAt(to, from, plan), bow),
+    curveBetween(start, end, gapAt(from, to, layout), gapAt(to, from, layout), bow),
   );
 
   const hits = paths.map((path) => pointsAlong(path).filter(isHit).length);
@@ -164,15 +164,15 @@ function pathOfClient(from, to, plan) {
  * Returns the distance from the centre of a server or client to where a path starts or ends.
  * @param {string} place
  * @param {string} other
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-function gapAt(place, other, plan) {
-  if (isServer(place)) return plan.halo + CLEARANCE;
-  const here = positionOf(plan, place);
-  const there = positionOf(plan, other);
+function gapAt(place, other, layout) {
+  if (isServer(place)) return layout.halo + CLEARANCE;
+  const here = positionOf(layout, place);
+  const there = positionOf(layout, other);
   const length = distance(here, there) || 1;
-  const across = ((plan.client.w / 2 + 6) * length) / Math.abs(there.x - here.x);
-  const down = ((plan.client.h / 2 + 6) * length) / Math.abs(there.y - here.y);
+  const across = ((layout.client.w / 2 + 6) * length) / Math.abs(there.x - here.x);
+  const down = ((layout.client.h / 2 + 6) * length) / Math.abs(there.y - here.y);
   return Math.min(across, down, length / 2.5);
 }
 

@@ -20,14 +20,14 @@ import { round } from "../draw/geometry.js";
  * @property {Frame} frame
  * @property {Info} info
  * @property {number} at
- * @property {Layout} plan
+ * @property {Layout} layout
  * @property {boolean} still true if messages aren't animated: at a story's stop, with reduced motion or
  *   without a clock
  * @property {import("../../engine/point-of-view.js").PointOfView | null} [pointOfView] limits the picture to
  *   what one server or client knows
- * @property {string | null} focus the server, client or message under the pointer
+ * @property {string | null} pointedAt the server, client or message under the pointer
  * @property {string | null} [won] the server that a solved puzzle is about
- * @property {string | null} [held] the target with keyboard focus
+ * @property {string | null} [focused] the target with keyboard focus
  * @property {Point[]} [stroke] the line that the user is drawing to cut the network
  * @property {string} [crossed] the links that the stroke crosses
  * @property {boolean} [isMoving] true during playback
@@ -37,9 +37,9 @@ import { round } from "../draw/geometry.js";
 
 /**
  * Whether a scene shows everything that the sandbox does.
- * @param {Pick<Scene, "plan">} scene
+ * @param {Pick<Scene, "layout">} scene
  */
-export const isFull = ({ plan }) => plan.preset.detail === "full";
+export const isFull = ({ layout }) => layout.preset.detail === "full";
 
 /**
  * Whether the current step is about a server or a client.
@@ -66,9 +66,9 @@ export function sameButClock(a, b) {
 export function sameButFrame(a, b) {
   return (
     a.info === b.info &&
-    a.plan === b.plan &&
-    a.focus === b.focus &&
-    a.held === b.held &&
+    a.layout === b.layout &&
+    a.pointedAt === b.pointedAt &&
+    a.focused === b.focused &&
     a.won === b.won &&
     a.isFixed === b.isFixed &&
     a.crossed === b.crossed &&

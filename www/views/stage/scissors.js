@@ -14,7 +14,7 @@ const BLADES = "M-4 -3.2L10 5M-4 3.2L10 -5";
  * @param {Scene} scene
  * @returns {Shape[]}
  */
-export function strokeShapes({ stroke = [], hintsAtCuts, plan, frame }) {
+export function strokeShapes({ stroke = [], hintsAtCuts, layout, frame }) {
   if (stroke.length > 1) {
     const before = stroke[Math.max(0, stroke.length - 4)];
     const end = stroke[stroke.length - 1];
@@ -25,16 +25,16 @@ export function strokeShapes({ stroke = [], hintsAtCuts, plan, frame }) {
   const [, a, b] = frame.nodes;
   if (!hintsAtCuts || !b || frame.cuts.length) return [];
 
-  const from = positionOf(plan, a.name);
-  const to = positionOf(plan, b.name);
+  const from = positionOf(layout, a.name);
+  const to = positionOf(layout, b.name);
   const middle = lerp(from, to, 0.5);
   const { x, y } = directionAt({ a: from, c: middle, b: to }, 0.5);
-  const arm = Math.max(20, Math.min(40, plan.radius * 0.46));
+  const arm = Math.max(20, Math.min(40, layout.radius * 0.46));
   const at = (/** @type {number} */ offset) => ({ x: middle.x - y * offset, y: middle.y + x * offset });
   const top = at(arm);
   const foot = at(-arm);
 
-  const { small } = plan.sizes;
+  const { small } = layout.sizes;
   const look = { "text-anchor": "middle", class: "note" };
   const hint = group("hint", { ...silent("hint"), "data-target": `${a.name}-${b.name}` }, [
     part("area", "circle", { cx: round(top.x), cy: round(top.y), r: 24 }),

@@ -26,16 +26,16 @@ const MAX_WIDTH = 14;
  * @returns {{ shapes: Shape[], boxes: Box[] }}
  */
 export function serverLogs(scene) {
-  const { frame, plan, pointOfView } = scene;
-  if (!plan.log) return { shapes: [], boxes: [] };
+  const { frame, layout, pointOfView } = scene;
+  if (!layout.log) return { shapes: [], boxes: [] };
 
-  const { size } = plan.log;
+  const { size } = layout.log;
   const seen = frame.nodes.filter(({ name }) => !pointOfView || pointOfView.place === name);
   const logs = seen.flatMap((node) => {
-    const { parts, w } = showsLack(node, plan) ? lackParts(node, size) : entryParts(node, size, scene);
+    const { parts, w } = showsLack(node, layout) ? lackParts(node, size) : entryParts(node, size, scene);
     if (parts.length === 0) return [];
 
-    const box = boxOfLog(node.name, w, size, plan);
+    const box = boxOfLog(node.name, w, size, layout);
     const attrs = { ...movedTo(box.x, box.y), ...silent(node.up ? "log" : "log down") };
     return { box, shape: group(`${node.name} log`, attrs, [outline("moat", w, size), ...parts]) };
   });
@@ -49,10 +49,10 @@ export function serverLogs(scene) {
 /**
  * Whether a server's fault is that its empty log lacks some data, which is then written in the log's place.
  * @param {NodeFrame} node
- * @param {Layout} plan
+ * @param {Layout} layout
  */
-export function showsLack({ fault, cells, lost }, plan) {
-  return Boolean(plan.log && fault?.lacks) && [...cells, ...(lost?.cells ?? [])].every(isRead);
+export function showsLack({ fault, cells, lost }, layout) {
+  return Boolean(layout.log && fault?.lacks) && [...cells, ...(lost?.cells ?? [])].every(isRead);
 }
 
 /**
@@ -116,19 +116,19 @@ function entryParts(node, size, scene) {
  * @param {number} size the font size
  * @param {Scene} scene
  */
-function roomFor(name, size, { plan, frame }) {
-  const { x, y } = positionOf(plan, name);
+function roomFor(name, size, { layout, frame }) {
+  const { x, y } = positionOf(layout, name);
   const h = entryHeight(size);
-  const row = { x: 0, y: y + (plan.log?.y ?? 0) - h / 2, w: plan.width, h };
+  const row = { x: 0, y: y + (layout.log?.y ?? 0) - h / 2, w: layout.width, h };
 
   // A log at the stage's edge is pushed inwards, towards its neighbour.
-  const besideEdge = Math.min(x, plan.width - x) + plan.apart / 2;
-  const clients = frame.clients.filter((client) => plan.positions.has(client.name));
+  const besideEdge = Math.min(x, layout.width - x) + layout.apart / 2;
+  const clients = frame.clients.filter((client) => layout.positions.has(client.name));
   const besideClients = clients
-    .map((client) => boxOf(plan, client.name))
+    .map((client) => boxOf(layout, client.name))
     .filter((box) => overlap(box, row))
-    .map((box) => 2 * Math.max(box.x - x, x - box.x - box.w, plan.radius + SPACE));
-  return Math.min(Math.min(plan.apart, besideEdge, ...besideClients) - SPACE, MAX_WIDTH * size);
+    .map((box) => 2 * Math.max(box.x - x, x - box.x - box.w, layout.radius + SPACE));
+  return Math.min(Math.min(layout.apart, besideEdge, ...besideClients) - SPACE, MAX_WIDTH * size);
 }
 
 /**
@@ -163,21 +163,21 @@ function stateOf(cell, node, scene) {
  * @param {string} name
  * @param {number} w its width
  * @param {number} size the font size
- * @param {Layout} plan
+ * @param {Layout} layout
  * @returns {Box}
  */
-function boxOfLog(name, w, size, plan) {
-  const { x, y } = positionOf(plan, name);
+function boxOfLog(name, w, size, layout) {
+  const { x, y } = positionOf(layout, name);
   const h = entryHeight(size);
-  const centred = { x: x - w / 2, y: y + (plan.log?.y ?? 0) - h / 2, w, h };
+  const centred = { x: x - w / 2, y: y + (layout.log?.y ?? 0) - h / 2, w, h };
 
-  const others = [...plan.positions.keys()].filter((other) => other !== name);
-  const obstacle = others.map((other) => boxOf(plan, other)).find((box) => overlap(box, centred));
+  const others = [...layout.positions.keys()].filter((other) => other !== name);
+  const obstacle = others.map((other) => boxOf(layout, other)).find((box) => overlap(box, centred));
   let left = centred.x;
   if (obstacle) {
     const clear = obstacle.x < x ? obstacle.x + obstacle.w + 1 : obstacle.x - w - 1;
-    if (Math.abs(clear - left) <= plan.radius) left = clear;
+    if (Math.abs(clear - left) <= layout.radius) left = clear;
   }
 
-  return { ...centred, x: Math.max(SPACE / 2, Math.min(plan.width - w - SPACE / 2, left)) };
+  return { ...centred, x: Math.max(SPACE / 2, Math.min(layout.width - w - SPACE / 2, left)) };
 }

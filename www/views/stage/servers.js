@@ -40,21 +40,21 @@ const LARGE_RADIUS = 54;
  * @returns {Shape}
  */
 export function serverShape(node, scene, terms) {
-  const { plan, pointOfView, info, won } = scene;
-  const { x, y } = positionOf(plan, node.name);
+  const { layout, pointOfView, info, won } = scene;
+  const { x, y } = positionOf(layout, node.name);
   const form = node.up ? node.kind : "down";
   const isOrdinary = form === "idle" && !node.paused && !node.membership && !node.isLiar;
   const vote = isOrdinary ? shownVote(node, scene) : undefined;
   const roles = vote ? [`voted ${vote}`, `for ${vote}`] : rolesOf(node, isStale(node, scene, terms));
-  const showsRole = vote || !isOrdinary || (isFull(scene) && plan.radius >= TIGHT_RADIUS);
+  const showsRole = vote || !isOrdinary || (isFull(scene) && layout.radius >= TIGHT_RADIUS);
 
   const children = [
-    part("halo", "circle", { r: plan.halo + 2 }),
-    part("body", "circle", { r: form === "leading" ? plan.radius : plan.radius - 1.5 }),
-    ...textShapes(nameOf(node, scene), showsRole ? roles : [], plan),
-    ...(plan.term && node.term !== "?" ? [termShape(node.term, info.protocol.term, plan.term)] : []),
-    ...(pointOfView && pointOfView.place !== node.name ? [] : voteShapes(node, plan)),
-    ...diskShapes(node, plan.radius),
+    part("halo", "circle", { r: layout.halo + 2 }),
+    part("body", "circle", { r: form === "leading" ? layout.radius : layout.radius - 1.5 }),
+    ...textShapes(nameOf(node, scene), showsRole ? roles : [], layout),
+    ...(layout.term && node.term !== "?" ? [termShape(node.term, info.protocol.term, layout.term)] : []),
+    ...(pointOfView && pointOfView.place !== node.name ? [] : voteShapes(node, layout)),
+    ...diskShapes(node, layout.radius),
   ];
 
   const kinds = [
@@ -75,8 +75,8 @@ export function serverShape(node, scene, terms) {
  * @param {Scene} scene
  */
 function shownVote(node, scene) {
-  const { frame, plan, pointOfView } = scene;
-  const vote = plan.preset.terms && !pointOfView ? openVoteOf(node, frame) : undefined;
+  const { frame, layout, pointOfView } = scene;
+  const vote = layout.preset.terms && !pointOfView ? openVoteOf(node, frame) : undefined;
   const candidate = frame.nodes.find(({ name }) => name === vote);
   return candidate && nameOf(candidate, scene);
 }
@@ -135,16 +135,16 @@ function rolesOf({ up, sealed, silent, paused, role, kind, membership, isLiar },
  * Draws a server's name, and its role if there is room.
  * @param {string} name
  * @param {string[]} roles the words for its role, longest first; empty to leave it out
- * @param {Layout} plan
+ * @param {Layout} layout
  * @returns {Shape[]}
  */
-function textShapes(name, roles, plan) {
-  const { radius, sizes } = plan;
+function textShapes(name, roles, layout) {
+  const { radius, sizes } = layout;
   const largest = [sizes.title, sizes.strong, sizes.text].find((one) => one <= radius * MAX_NAME_SIZE);
   const nameSize = largest ?? sizes.small;
   if (!roles[0] || radius < RADIUS.role) {
-    const lift = plan.log ? radius * 0.05 : 0;
-    return [nameShape(name, nameSize * 0.35 - lift, nameSize, plan)];
+    const lift = layout.log ? radius * 0.05 : 0;
+    return [nameShape(name, nameSize * 0.35 - lift, nameSize, layout)];
   }
 
   const roleSize = radius >= LARGE_RADIUS ? sizes.text : sizes.small;
@@ -152,7 +152,7 @@ function textShapes(name, roles, plan) {
   // On a small server, both lines move down to clear the term.
   const baseline = isTight ? radius * 0.44 : radius * 0.14 + roleSize * 0.62;
   return [
-    nameShape(name, baseline - roleSize * (isTight ? 1 : 1.22), nameSize, plan),
+    nameShape(name, baseline - roleSize * (isTight ? 1 : 1.22), nameSize, layout),
     roleShape(roles, baseline, roleSize, radius),
   ];
 }
@@ -162,7 +162,7 @@ function textShapes(name, roles, plan) {
  * @param {string} name
  * @param {number} y
  * @param {number} largest
- * @param {Layout} plan
+ * @param {Layout} layout
  */
 function nameShape(name, y, largest, { radius, sizes }) {
   if (name.length <= MAX_NUMBERED) return words("name", `${name} `, 0, y, largest);
@@ -217,7 +217,7 @@ function termShape(term, word, { w: room, h, y, size }) {
 /**
  * Draws a tick on a candidate's right edge for each vote that it has counted.
  * @param {NodeFrame} node
- * @param {Layout} plan
+ * @param {Layout} layout
  * @returns {Shape[]}
  */
 function voteShapes({ up, supporters = [] }, { radius }) {
@@ -272,13 +272,13 @@ function diskShapes({ up, disk }, radius) {
  * @returns {((at: number) => Shape) | null} draws the ring at a given time; null if there is none
  */
 export function timerRing(node, scene, terms) {
-  const { frame, info, plan, still } = scene;
+  const { frame, info, layout, still } = scene;
   const timer = node.timers.find(({ ring, dueAt, setAt }) => ring && dueAt > setAt);
   const shown = timer ?? node.lease;
   if (!node.up || node.paused || !shown || (still && (info.byHand || isManual(frame)))) return null;
 
-  const { x, y } = positionOf(plan, node.name);
-  const r = round(Math.min(plan.radius + Math.max(5, plan.radius * 0.1), plan.halo - 1));
+  const { x, y } = positionOf(layout, node.name);
+  const r = round(Math.min(layout.radius + Math.max(5, layout.radius * 0.1), layout.halo - 1));
   const kind = timer ? (timer.held ? "timer held" : "timer") : `timer lease ${toneOf(node, scene, terms)}`;
   const attrs = { ...movedTo(x, y), ...silent(kind + seenClass(node, scene)) };
 

@@ -6,7 +6,7 @@ import { base } from "../../ui/styles.js";
 import { isEqual } from "../draw/equal.js";
 import { distance, segmentsCross } from "../draw/geometry.js";
 import { isAnswer } from "../player/story/picture-answers.js";
-import { layout, layoutKey, positionOf } from "./layout.js";
+import { computeLayout, layoutKey, positionOf } from "./layout.js";
 import { picture } from "./picture.js";
 import { STORY } from "./presets.js";
 import { stageStyles } from "./stage-styles.js";
@@ -68,9 +68,9 @@ export class Stage extends BaseElement {
   /** @type {Scene | null} what was drawn last */
   scene = null;
   /** @type {Layout | null} */
-  plan = null;
-  /** What `plan` depends on, other than the size. */
-  planKey = "";
+  layout = null;
+  /** What `layout` depends on, other than the size. */
+  cachedKey = "";
   size = { width: 0, height: 0 };
   /** True if the run is read-only, so that links can't be cut. */
   fixed = false;
@@ -111,7 +111,7 @@ export class Stage extends BaseElement {
   }
 
   measure() {
-    this.plan = null;
+    this.layout = null;
     this.size = { width: this.clientWidth, height: this.clientHeight };
 
     const style = getComputedStyle(this);
@@ -139,23 +139,23 @@ export class Stage extends BaseElement {
     const { width, height } = this.size;
     if (!container || !view || width < 40 || height < 40) return;
 
-    const plan = this.planFor(view);
-    this.plan = plan;
+    const layout = this.layoutFor(view);
+    this.layout = layout;
 
     // Removing the focused shape fires an event that would re-enter this method.
     if (this.isDrawing) return;
     this.isDrawing = true;
 
     const { activeElement } = this.renderRoot;
-    const held = activeElement?.getAttribute("data-target") ?? null;
-    const { pointedAt: focus } = this;
+    const focused = activeElement?.getAttribute("data-target") ?? null;
+    const { pointedAt } = this;
     const stroke = this.isStroke ? this.stroke : [];
-    const crossed = linksCrossed(plan, view.frame, stroke);
+    const crossed = linksCrossed(layout, view.frame, stroke);
     const scene = {
       ...view,
-      plan,
-      focus,
-      held,
+      layout,
+      pointedAt,
+      focused,
       stroke,
       crossed: crossed.join(" "),
       isFixed: this.fixed || this.inert,
@@ -171,7 +171,7 @@ export class Stage extends BaseElement {
     // The focus passes from a message that has arrived to its recipient, and from Retry to its client.
     if (activeElement?.isConnected === false)
       this.focusOn(
-        activeElement.getAttribute("data-client") ?? messages.find(({ id }) => `m${id}` === held)?.to,
+        activeElement.getAttribute("data-client") ?? messages.find(({ id }) => `m${id}` === focused)?.to,
       );
   }
 
@@ -179,12 +179,15 @@ export class Stage extends BaseElement {
    * @param {StageView} view
    * @returns {Layout}
    */
-  planFor({ frame, info: { seats } }) {
+  layoutFor({ frame, info: { seats } }) {
     const key = layoutKey(frame, this.preset, seats);
-    if (this.plan && key === this.planKey) return this.plan;
+    if (this.layout && key === this.cachedKey) return this.layout;
 
-    this.planKey = key;
-    return layout(frame, this.preset, this.size.width, this.size.height, { type: this.fontSizes, seats });
+    this.cachedKey = key;
+    return computeLayout(frame, this.preset, this.size.width, this.size.height, {
+      type: this.fontSizes,
+      seats,
+    });
   }
 
   /** @param {string} [endpoint] a server or a client */
@@ -228,8 +231,8 @@ export class Stage extends BaseElement {
     const isOnHint = event.target instanceof Element && event.target.closest(".hint");
     // A click that comes from the keyboard or a screen reader has no position.
     const point = event.detail === 0 ? null : { x: event.clientX, y: event.clientY };
-    if (isOnHint) this.slice([target]);
-    else this.ask(target, event.target, point);
+    if (isOnHint) this.requestCuts([target]);
+    else this.requestMenu(target, event.target, point);
   }
 
   /** @param {MouseEvent} event */
@@ -238,7 +241,7 @@ export class Stage extends BaseElement {
     const target = this.targetOf(event) ?? "";
     // Log entries don't have a menu.
     const place = isAnswer(target) ? "" : target;
-    this.ask(place, event.target, { x: event.clientX, y: event.clientY }, true);
+    this.requestMenu(place, event.target, { x: event.clientX, y: event.clientY }, true);
   }
 
   /** @param {KeyboardEvent} event */
@@ -254,8 +257,8 @@ export class Stage extends BaseElement {
       [`${from}-${to}`, `${to}-${from}`].includes(target),
     );
     // The keyboard can't draw a stroke, so pressing a working link cuts it.
-    if (target.includes("-") && !isCut && !this.fixed) this.slice([target]);
-    else this.ask(target, event.target, null);
+    if (target.includes("-") && !isCut && !this.fixed) this.requestCuts([target]);
+    else this.requestMenu(target, event.target, null);
   }
 
   /**
@@ -265,7 +268,7 @@ export class Stage extends BaseElement {
    * @param {Point | null} point null for the keyboard, which opens the menu below the element
    * @param {boolean} [menu] true to open the menu even if the target is an answer
    */
-  ask(target, origin, point, menu = false) {
+  requestMenu(target, origin, point, menu = false) {
     const element = origin instanceof Element ? (origin.closest("[data-target]") ?? origin) : this;
     const box = element.getBoundingClientRect();
     const at = point ?? { x: box.x + box.width / 2, y: box.y + box.height * 0.8 };
@@ -317,11 +320,11 @@ export class Stage extends BaseElement {
   /** @param {PointerEvent} event */
   onRelease(event) {
     if (this.stroke.length) this.stroke.push(this.pointOf(event));
-    const { plan, view } = this;
-    const links = plan && view && this.isStroke ? linksCrossed(plan, view.frame, this.stroke) : [];
+    const { layout, view } = this;
+    const links = layout && view && this.isStroke ? linksCrossed(layout, view.frame, this.stroke) : [];
 
     this.onCancel();
-    this.slice(links);
+    this.requestCuts(links);
   }
 
   onCancel() {
@@ -335,9 +338,9 @@ export class Stage extends BaseElement {
    * Requests that links be cut.
    * @param {string[]} links
    */
-  slice(links) {
+  requestCuts(links) {
     const detail = links.map((link) => link.split("-"));
-    if (links.length) this.bubble("slice", detail);
+    if (links.length) this.bubble("cut-links", detail);
   }
 }
 
@@ -353,11 +356,11 @@ function isSameView(a, b) {
 
 /**
  * Returns the links that a stroke crosses, such as `n1-n2`.
- * @param {Layout} plan
+ * @param {Layout} layout
  * @param {Pick<Frame, "nodes">} frame
  * @param {Point[]} stroke
  */
-export function linksCrossed(plan, { nodes }, stroke) {
+export function linksCrossed(layout, { nodes }, stroke) {
   /**
    * @param {Point} a
    * @param {Point} b
@@ -367,7 +370,7 @@ export function linksCrossed(plan, { nodes }, stroke) {
   return nodes.flatMap(({ name: a }, n) =>
     nodes
       .slice(n + 1)
-      .filter(({ name: b }) => isCut(positionOf(plan, a), positionOf(plan, b)))
+      .filter(({ name: b }) => isCut(positionOf(layout, a), positionOf(layout, b)))
       .map(({ name: b }) => `${a}-${b}`),
   );
 }

@@ -6,7 +6,7 @@ import { Run } from "../../../tests/unit/engines.js";
 import { momentOf } from "../../package/cli/picture.js";
 import { PALETTE } from "../../ui/colour.js";
 import { still } from "../pictures/still.js";
-import { layout, layoutKey } from "./layout.js";
+import { computeLayout, layoutKey } from "./layout.js";
 import { picture } from "./picture.js";
 import { SANDBOX, STORY } from "./presets.js";
 
@@ -61,14 +61,14 @@ test.each([
 ])("in %s with seed %i, gold commands are committed and each arc shows the time left", (protocol, seed) => {
   const run = Run.fromText(scenarioOf(protocol, seed));
   const info = run.info();
-  const plans = new Map();
+  const layouts = new Map();
   const everGold = new Set();
   for (let at = 0; at < END_MS * 1000; at += STRIDE_MS * 1000) {
     run.seekTime(at);
     const frame = run.frame();
     const key = layoutKey(frame, STORY);
-    if (!plans.has(key)) plans.set(key, layout(frame, STORY, 1400, 900));
-    const shapes = picture({ frame, info, at, plan: plans.get(key), still: true, focus: null });
+    if (!layouts.has(key)) layouts.set(key, computeLayout(frame, STORY, 1400, 900));
+    const shapes = picture({ frame, info, at, layout: layouts.get(key), still: true, pointedAt: null });
     const holders = (chip) => frame.nodes.filter(({ cells }) => cells.some((cell) => cell.chip === chip));
     for (const chip of goldIn(shapes)) {
       expect(holders(chip).length, `${chip} at ${at}`).toBeGreaterThanOrEqual(3);
@@ -94,7 +94,7 @@ test("a ZAB server only has ticks for the votes that name it", () => {
   for (let at = 0; at < 300_000; at += 5_000) {
     run.seekTime(at);
     const frame = run.frame();
-    const shapes = picture({ frame, info, at, plan: layout(frame, SANDBOX, 900, 600), still: true });
+    const shapes = picture({ frame, info, at, layout: computeLayout(frame, SANDBOX, 900, 600), still: true });
 
     for (const { name, votedFor } of frame.nodes.filter((node) => node.votedFor)) {
       const parts = shapesIn(shapes.find(({ key }) => key === name));
@@ -126,7 +126,7 @@ test.each(["raft", "multi-paxos", "zab"])(
         frame,
         info,
         at: frame.at,
-        plan: layout(frame, SANDBOX, 900, 320),
+        layout: computeLayout(frame, SANDBOX, 900, 320),
         still: true,
       });
       const { children } = exported.children.find(({ key }) => key === "stage");
