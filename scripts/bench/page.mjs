@@ -110,7 +110,7 @@ async function playEvents({ count, at, crowd }) {
     const asked = performance.now();
     player.setFrame(frame);
     player.window = window;
-    player.edition += 1;
+    player.revision += 1;
     app.draw(asked);
     for (let depth = 0; depth < 4; depth += 1) await null; // let nested components render
     document.body.getBoundingClientRect();

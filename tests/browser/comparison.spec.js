@@ -152,7 +152,7 @@ test("answers are reachable on a phone, and the layout fits every screen size", 
   await playUntil(page, caption(page), comparison.story.steps[0].text);
   const question = comparison.story.steps.find(({ kind }) => kind === "ask");
   await page.evaluate(
-    (line) => document.querySelector("consensus-app").page.run.do("step", line),
+    (line) => document.querySelector("consensus-app").page.runMode.do("step", line),
     question.line,
   );
   await expect(caption(page)).toContainText(question.text);

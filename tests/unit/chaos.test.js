@@ -23,7 +23,7 @@ async function playWith(protocol, seed) {
     moving: true,
     at: 0,
     frame: run.frame(),
-    act: async ([method, args]) => run[method](...args),
+    changeRun: async ([method, args]) => run[method](...args),
   };
   const chaos = new Chaos(player, seed);
   while (player.at < MINUTE) {
@@ -58,7 +58,7 @@ test("ending chaos mode while a fault is being injected clears the player's dead
     clients: [],
     cuts: [],
   };
-  const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, act: async () => {} };
+  const player = { setSpeed() {}, setDeadline, moving: true, at: 0, frame, changeRun: async () => {} };
   const chaos = new Chaos(player, 1);
   player.at = player.deadline;
   const fault = chaos.follow();

@@ -87,7 +87,7 @@ test("an action between two events happens at the time shown", async () => {
   await between(one);
   const { player, engine } = one;
   const { at, position } = player.frame;
-  await player.act(["crash", ["n1"]]);
+  await player.changeRun(["crash", ["n1"]]);
   expect(player.frame).toMatchObject({ at, position: position + 1 });
   const text = await engine.do("text");
   const again = await open(text);

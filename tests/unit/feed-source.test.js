@@ -32,7 +32,7 @@ test("heartbeats don't make the feed stale", async () => {
 
 test("the feed matches the engine's after every step of an election", async () => {
   const { player, source } = await elected();
-  await player.act(["act", ["crash n5"]]);
+  await player.changeRun(["act", ["crash n5"]]);
   for (let n = 0; n < 60; n++) {
     await source.refresh();
     const { headline, events } = await player.engine.do("feed", 0, source.limit);
@@ -44,13 +44,13 @@ test("the feed matches the engine's after every step of an election", async () =
 
 test("later events stay in the feed after seeking, until the user branches off", async () => {
   const { player, source } = await elected();
-  await player.act(["act", ["crash n5"]]);
+  await player.changeRun(["act", ["crash n5"]]);
   const { position } = player.frame;
   await player.seek(["seek", [position - 1]]);
   await source.refresh();
   expect(source.feed.later).toMatchObject([{ kind: "action", position, servers: ["n5"] }]);
 
-  await player.act(["act", ["crash n1"]]);
+  await player.changeRun(["act", ["crash n1"]]);
   await source.refresh();
   expect(source.feed.later).toEqual([]);
   expect(source.feed.events[0]).toMatchObject({ kind: "action", position, servers: ["n1"] });

@@ -182,7 +182,7 @@ export class Engine {
 
       await this.recover(closeCount, error);
       // Another run crashed the engine, so try this source again.
-      if (!error.byThis) return this.open(source);
+      if (!error.isCausedByCall) return this.open(source);
       throw error.cause ?? new Error(`The engine stopped: ${error.message}.`);
     }
 
@@ -293,7 +293,7 @@ export class Engine {
       if (this.stopped) throw new Error(this.stopped);
 
       // Another run crashed the engine before it reached these calls.
-      if (!error.byThis) return this.all(calls);
+      if (!error.isCausedByCall) return this.all(calls);
       const undone = mayChangeRun ? " while doing that, so nothing was changed" : "";
       throw new Error(`The engine stopped${undone}: ${error.message}. The run is back where it was.`);
     }
@@ -403,8 +403,8 @@ export class Engine {
    * @param {number} closeCount the value of `this.closeCount` when the call was made
    * @param {EngineDied} error
    */
-  async recover(closeCount, { byThis }) {
-    if (byThis) this.needsOwnHost = true;
+  async recover(closeCount, { isCausedByCall }) {
+    if (isCausedByCall) this.needsOwnHost = true;
     if (this.closeCount === closeCount) {
       this.close();
       this.revival = this.revive();

@@ -7,11 +7,11 @@
 export class EngineDied extends Error {
   /**
    * @param {string} why
-   * @param {boolean} [byThis] true if this call caused the crash, rather than another one
+   * @param {boolean} [isCausedByCall] true if this call caused the crash, rather than another one
    */
-  constructor(why, byThis = false) {
+  constructor(why, isCausedByCall = false) {
     super(why);
-    this.byThis = byThis;
+    this.isCausedByCall = isCausedByCall;
   }
 }
 

@@ -5,7 +5,7 @@ import { shareEngineWorker } from "../workers.js";
 import { EngineDied } from "./errors.js";
 import { connectHost, startHost } from "./worker-host.js";
 
-/** @import { Line } from "./worker/remote.js" */
+/** @import { WorkerHandle } from "./worker/remote.js" */
 /** @import { Call, Host } from "./worker-host.js" */
 
 /**
@@ -85,7 +85,7 @@ class SharedHost {
     } catch (error) {
       if (!(error instanceof EngineDied)) throw error;
       engine.close(error.message); // the other figures will also move to a new engine
-      throw new EngineDied(engine.why, error.byThis);
+      throw new EngineDied(engine.why, error.isCausedByCall);
     }
   }
 
@@ -112,7 +112,7 @@ function startFrameHost() {
 
 /**
  * Connects to a shared worker and wraps it in the interface of a dedicated one.
- * @returns {Line}
+ * @returns {WorkerHandle}
  */
 function connectShared() {
   const worker = shareEngineWorker();

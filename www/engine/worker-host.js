@@ -4,7 +4,7 @@ import { startEngineWorker } from "../workers.js";
 import { prefetchEngine } from "./load-wasm.js";
 import { Remote } from "./worker/remote.js";
 
-/** @import { Line } from "./worker/remote.js" */
+/** @import { WorkerHandle } from "./worker/remote.js" */
 
 /** @typedef {[method: string, args?: unknown[]]} Call */
 
@@ -18,7 +18,7 @@ import { Remote } from "./worker/remote.js";
 const inPage = async () => (await import("./main-thread-host.js")).startInPage();
 
 /**
- * @param {() => Line} [connect] starts the worker
+ * @param {() => WorkerHandle} [connect] starts the worker
  * @param {() => Promise<Host>} [fallback] starts a host if the worker can't
  * @returns {Host}
  */

@@ -36,7 +36,7 @@ const SIZES = [
 async function showStep(page, step) {
   await page.evaluate((step) => {
     const { page, story } = document.querySelector("consensus-app");
-    return page.run.do("step", story.steps[step].line);
+    return page.runMode.do("step", story.steps[step].line);
   }, step);
   await settled(page);
 }

@@ -41,7 +41,7 @@ const shownCaption = (page) => caption(page).evaluate((element) => element.textC
 /** Returns the caption that the story bar should be showing. */
 const expectedCaption = (page) =>
   page.evaluate(() => {
-    const { text, headline } = document.querySelector("consensus-app").page.run.content;
+    const { text, headline } = document.querySelector("consensus-app").page.runMode.content;
     return [text, headline].filter(Boolean).join(" ");
   });
 
@@ -67,6 +67,6 @@ test("unchanged text stays translated after a re-render", async ({ page }) => {
   await halt(page);
   await page.evaluate(translate, { ignoresOptOut: false, WORD });
   const words = await shownCaption(page);
-  await page.evaluate(() => document.querySelector("consensus-app").page.run.bar.renderNow());
+  await page.evaluate(() => document.querySelector("consensus-app").page.runMode.bar.renderNow());
   expect(await shownCaption(page)).toBe(words);
 });

@@ -75,7 +75,7 @@ fn only_the_clock_owners_control_playback() {
     }
     none(
         &findings,
-        "use `presenter.act` to act, `player.playTo` to play up to a position, or `clock.hold` to pause",
+        "use `presenter.actAndPlay` to act, `player.playTo` to play up to a position, or `clock.hold` to pause",
     );
 }
 

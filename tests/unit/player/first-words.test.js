@@ -33,7 +33,7 @@ test("after the first story, the headline follows the user's crash to a new lead
   story.endsFree = true;
   await screen.wait(player.resetTo(["seekLine", [player.info.story.at(-1).line]]));
   await screen.pass(16);
-  await screen.wait(presenter.act(["crash", ["leader"]]));
+  await screen.wait(presenter.actAndPlay(["crash", ["leader"]]));
 
   const titles = new Set();
   await passWhile(screen, () => {

@@ -10,10 +10,10 @@ const frame = /** @type {any} */ ({ position: 3, holds: [], checks: { broken: [{
 test("an action isn't narrated if the user has since opened another run", async () => {
   const player = /** @type {any} */ ({ frame, info: {}, clock: CLOCK });
   const presenter = new Presenter(player, new Story(), () => {});
-  player.act = async () => {
+  player.changeRun = async () => {
     player.info = {}; // another run is opened
   };
-  await presenter.act(["crash", ["n1"]]);
+  await presenter.actAndPlay(["crash", ["n1"]]);
   expect(presenter.reaction?.phase).toBe("");
   expect(presenter.tries).toBe(0);
 });
@@ -38,12 +38,12 @@ test("the previous action isn't reported as having no effect while a new one is 
   const presenter = new Presenter(player, new Story(), () => {});
   const follow = vi.fn();
   presenter.reaction = /** @type {any} */ ({ phase: "awaits", follow, begin: () => {}, acts: [] });
-  player.act = async () => {
+  player.changeRun = async () => {
     player.clock = { ...CLOCK, holds: ["answer"] };
     presenter.follow(player.frame, 16);
     player.clock = CLOCK;
   };
-  await presenter.act(["crash", ["n1"]]);
+  await presenter.actAndPlay(["crash", ["n1"]]);
   expect(follow).not.toHaveBeenCalled();
   presenter.follow(player.frame, 32);
   expect(follow).toHaveBeenCalledTimes(1);

@@ -55,7 +55,7 @@ function lineOf(act, { nodes }) {
 async function react({ player, reaction }, act) {
   const line = lineOf(act, player.frame);
   const before = player.frame;
-  await player.act(["narrate"], ["act", [line]]);
+  await player.changeRun(["narrate"], ["act", [line]]);
   reaction.begin(before, [["act", [line]]]);
   let ms = 0;
   for (; reaction.phase === "awaits" && ms < 2 * MAX_MS; ms += FRAME_MS) {
@@ -88,7 +88,7 @@ test("skipping ahead reaches the action's result, and pausing interrupts the ski
   const crash = async () => {
     const before = player.frame;
     const line = lineOf("crash $", before);
-    await player.act(["narrate"], ["act", [line]]);
+    await player.changeRun(["narrate"], ["act", [line]]);
     reaction.begin(before, [["act", [line]]]);
   };
   await crash();

@@ -16,11 +16,11 @@ async function withoutRule(text, toBegin) {
   story.endsFree = true;
   await screen.wait(toBegin(player));
   for (const act of ACTIONS) {
-    await screen.wait(presenter.act(act));
+    await screen.wait(presenter.actAndPlay(act));
     await screen.pass(5_000);
   }
   const { position } = player.frame;
-  await screen.wait(presenter.act(["switchRule", ["up-to-date-log", false]]));
+  await screen.wait(presenter.actAndPlay(["switchRule", ["up-to-date-log", false]]));
   await screen.pass(50);
   expect(player.moving).toBe(true);
   expect(screen.content).toMatchObject({

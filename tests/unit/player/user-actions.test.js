@@ -76,7 +76,7 @@ async function tryStop(presenter, act) {
   const leader = (up.find(({ kind }) => kind === "leading") ?? up[0]).name;
   const follower = up.at(-1).name;
   const others = nodes.flatMap(({ name }) => (name === leader ? [] : [name]));
-  await presenter.act(ACTIONS[act % ACTIONS.length]({ leader, follower, others, clients }));
+  await presenter.actAndPlay(ACTIONS[act % ACTIONS.length]({ leader, follower, others, clients }));
   const lit = await watch(presenter, ({ offer }) => offer.lit);
   if (!lit) return `${here}: no button is highlighted`;
   const { kind, words } = lit.offer;

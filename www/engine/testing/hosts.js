@@ -5,16 +5,16 @@ import { RunTable } from "../run-table.js";
 import { answerCalls, Remote } from "../worker/remote.js";
 
 /** @import { RunConstructor } from "../types" */
-/** @import { Line, Make } from "../worker/remote.js" */
+/** @import { WorkerHandle, ServiceFactory } from "../worker/remote.js" */
 
 /**
  * Returns a fake worker that runs on the current thread but uses real messages.
- * @param {Make} make
- * @returns {Line}
+ * @param {ServiceFactory} createService
+ * @returns {WorkerHandle}
  */
-export function nearWorker(make) {
+export function nearWorker(createService) {
   const { port1, port2 } = new MessageChannel();
-  answerCalls(port2, make);
+  answerCalls(port2, createService);
   return Object.assign(port1, { terminate: () => port1.close() });
 }
 
@@ -23,12 +23,12 @@ export function nearWorker(make) {
  * @param {RunConstructor} maker
  */
 export function transports(maker) {
-  const make = async () => new RunTable(maker);
+  const createService = async () => new RunTable(maker);
   return {
     "in the page": () => new MainThreadHost(maker),
     "in a worker": () =>
       new Remote(
-        () => nearWorker(make),
+        () => nearWorker(createService),
         async () => new MainThreadHost(maker),
       ),
   };

@@ -9,21 +9,21 @@ import { reportLoading } from "./loading.js";
 
 /** @import { Loading } from "./loading.js" */
 
-/** @typedef {{ ticket: number, method: string, args: unknown[] }} Request a single method call */
+/** @typedef {{ id: number, method: string, args: unknown[] }} Request a single method call */
 /**
- * @typedef {{ ticket: number, result?: unknown, error?: { message: string, fatal: boolean,
- *   byThis: boolean } }} Answer
+ * @typedef {{ id: number, result?: unknown, error?: { message: string, fatal: boolean,
+ *   isCausedByCall: boolean } }} Reply
  */
 /**
  * A message from the worker: a response, progress on a long call, download progress, the name of the lock it
  * holds while alive, or notice that a shared engine has crashed.
- * @typedef {Answer | { progress: unknown } | { loading: Loading | null } | { lock: string } |
+ * @typedef {Reply | { progress: unknown } | { loading: Loading | null } | { lock: string } |
  *   { dead: string }} Message
  */
 
 /**
  * @typedef {{ postMessage: (request: Request) => void, terminate: () => void,
- *   onmessage: ((event: MessageEvent) => void) | null, onerror?: ((event: ErrorEvent) => void) | null }} Line
+ *   onmessage: ((event: MessageEvent) => void) | null, onerror?: ((event: ErrorEvent) => void) | null }} WorkerHandle
  *   the page's view of a worker
  */
 /**
@@ -34,7 +34,7 @@ import { reportLoading } from "./loading.js";
 /**
  * Creates the service object for each page that connects. `report` reports progress on a long call. If the
  * object has a `close` method, it is called when the page disconnects.
- * @typedef {(report: (progress: any) => void) => Promise<any>} Make
+ * @typedef {(report: (progress: any) => void) => Promise<any>} ServiceFactory
  */
 
 const ENDED = "its worker ended";
@@ -42,15 +42,14 @@ const ENDED = "its worker ended";
 /** The page's side of the connection. */
 export class Remote {
   /**
-   * @param {() => Line} connect starts the worker
-   * @param {Make} fallback creates the same object on the main thread, as a fallback
+   * @param {() => WorkerHandle} connect starts the worker
+   * @param {ServiceFactory} fallback creates the same object on the main thread, as a fallback
    * @param {{ onprogress?: (progress: any) => void }} [events] receives the progress of long calls
    */
   constructor(connect, fallback, events = {}) {
     this.fallback = fallback;
-
     this.events = events;
-    this.tickets = 0;
+    this.lastId = 0;
     /** @type {Map<number, Request & { resolve: (result: any) => void, reject: (error: Error) => void }>} */
     this.pending = new Map();
     /** True once the worker has responded. If it fails before that, the main thread takes over. */
@@ -67,13 +66,13 @@ export class Remote {
      * @type {Promise<any> | null}
      */
     this.local = null;
-    /** @type {Line | null} */
-    this.line = null;
+    /** @type {WorkerHandle | null} */
+    this.worker = null;
 
     try {
-      this.line = connect();
-      this.line.onmessage = ({ data }) => this.receive(data);
-      this.line.onerror = (event) => this.lose(event.message || ENDED, true);
+      this.worker = connect();
+      this.worker.onmessage = ({ data }) => this.receive(data);
+      this.worker.onerror = (event) => this.onWorkerFailure(event.message || ENDED, true);
     } catch {
       this.takeOver();
     }
@@ -89,35 +88,38 @@ export class Remote {
   call(target, ...rest) {
     if (this.died) return Promise.reject(this.died);
 
-    this.tickets += 1;
+    this.lastId += 1;
     const [method, args] = typeof target === "string" ? [target, rest] : ["call", [target, ...rest]];
-    const request = { ticket: this.tickets, method, args };
+    const request = { id: this.lastId, method, args };
 
     const response = new Promise((resolve, reject) => {
-      this.pending.set(request.ticket, { ...request, resolve, reject });
+      this.pending.set(request.id, { ...request, resolve, reject });
       if (this.loading) this.followLoading(this.loading);
-      this.line?.postMessage(request);
+      this.worker?.postMessage(request);
     });
     return track(response);
   }
 
   /** @param {Message} message */
   receive(message) {
-    if ("dead" in message) return this.lose(message.dead);
+    if ("dead" in message) return this.onWorkerFailure(message.dead);
     if ("lock" in message) return this.watch(message.lock);
     if ("loading" in message) return this.followLoading(message.loading);
 
     this.hasResponded = true;
     if ("progress" in message) return this.events.onprogress?.(message.progress);
 
-    const { ticket, result, error } = message;
+    const { id, result, error } = message;
     // Browsers retain an event's data for a long time, along with everything it references.
     delete message.result;
 
-    const call = this.pending.get(ticket);
-    this.pending.delete(ticket);
+    const call = this.pending.get(id);
+    this.pending.delete(id);
     if (!error) call?.resolve(result);
-    else call?.reject(error.fatal ? new EngineDied(error.message, error.byThis) : new Error(error.message));
+    else
+      call?.reject(
+        error.fatal ? new EngineDied(error.message, error.isCausedByCall) : new Error(error.message),
+      );
   }
 
   /**
@@ -134,21 +136,21 @@ export class Remote {
    * @param {string} lock
    */
   watch(lock) {
-    const { line } = this;
-    awaitEnd(lock, () => line === this.line && this.lose(ENDED, true));
+    const { worker } = this;
+    awaitEnd(lock, () => worker === this.worker && this.onWorkerFailure(ENDED, true));
   }
 
   /**
    * Handles a worker failure. If the worker never responded, the main thread takes over its calls.
    * @param {string} why
-   * @param {boolean} [byThis] true if this page's oldest pending call caused the failure
+   * @param {boolean} [isCausedByCall] true if this page's oldest pending call caused the failure
    */
-  lose(why, byThis = false) {
+  onWorkerFailure(why, isCausedByCall = false) {
     this.disconnect();
 
     if (!this.hasResponded) return this.takeOver();
     const [first] = this.pending.values();
-    if (byThis) first?.reject(new EngineDied(why, true));
+    if (isCausedByCall) first?.reject(new EngineDied(why, true));
     this.fail(new EngineDied(why));
   }
 
@@ -159,7 +161,7 @@ export class Remote {
     const postMessage = (/** @type {Request} */ data) => port.onmessage?.({ data });
 
     this.local = answerCalls(port, this.fallback);
-    this.line = { onmessage: null, postMessage, terminate() {} };
+    this.worker = { onmessage: null, postMessage, terminate() {} };
     for (const request of this.pending.values()) postMessage(request);
   }
 
@@ -171,8 +173,8 @@ export class Remote {
   }
 
   disconnect() {
-    this.line?.terminate();
-    this.line = null;
+    this.worker?.terminate();
+    this.worker = null;
     if (this.loading) this.followLoading(null);
   }
 
@@ -186,23 +188,23 @@ export class Remote {
 /**
  * The worker's side of the connection. Executes a page's calls one at a time.
  * @param {Port} port
- * @param {Make} make
+ * @param {ServiceFactory} createService
  * @param {{ onfatal?: (why: string) => void, onclose?: () => void }} [events]
  * @returns {Promise<any>} the service object
  */
-export function answerCalls(port, make, { onfatal, onclose } = {}) {
-  const service = make((progress) => port.postMessage({ progress }));
+export function answerCalls(port, createService, { onfatal, onclose } = {}) {
+  const service = createService((progress) => port.postMessage({ progress }));
   service.catch(() => {}); // each call reports the error
 
   /** @param {Request} request */
-  const answer = async ({ ticket, method, args }) => {
+  const answer = async ({ id, method, args }) => {
     try {
       const result = await (await service)[method](...args);
-      port.postMessage({ ticket, result }, { transfer: buffersIn(result) });
+      port.postMessage({ id, result }, { transfer: buffersIn(result) });
     } catch (error) {
       const fatal = isFatal(error) || error instanceof EngineDied;
-      const byThis = !(error instanceof EngineDied) || error.byThis;
-      port.postMessage({ ticket, error: { message: messageOf(error), fatal, byThis } });
+      const isCausedByCall = !(error instanceof EngineDied) || error.isCausedByCall;
+      port.postMessage({ id, error: { message: messageOf(error), fatal, isCausedByCall } });
       if (fatal) onfatal?.(messageOf(error));
     }
   };

@@ -67,7 +67,7 @@ test("pending and later calls fail if a working worker crashes", async () => {
   const worker = silentWorker();
   const remote = new Remote(() => worker, adder);
   const first = remote.call("add", 1, 1);
-  worker.onmessage({ data: { ticket: 1, result: 2 } });
+  worker.onmessage({ data: { id: 1, result: 2 } });
   expect(await first).toBe(2);
   const second = remote.call("add", 2, 2);
   worker.onerror({ message: "out of memory" });
@@ -87,7 +87,7 @@ test("a crash in a shared worker is reported to all its users, including later c
   const worker = silentWorker();
   const remote = new Remote(() => worker, adder);
   remote.call("add", 1, 1);
-  worker.onmessage({ data: { ticket: 1, result: 2 } });
+  worker.onmessage({ data: { id: 1, result: 2 } });
   const asked = remote.call("add", 2, 2);
   worker.onmessage({ data: { dead: "unreachable" } });
   await expect(asked).rejects.toThrow(EngineDied);

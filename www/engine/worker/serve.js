@@ -5,13 +5,13 @@ import { holdLock } from "./lifetime.js";
 import { listeners } from "./loading.js";
 import { answerCalls } from "./remote.js";
 
-/** @import { Make, Port } from "./remote.js" */
+/** @import { ServiceFactory, Port } from "./remote.js" */
 
 /**
  * Serves the page that started this worker, or every page that connects to it if it is shared.
- * @param {Make} make
+ * @param {ServiceFactory} createService
  */
-export function serve(make) {
+export function serve(createService) {
   const holding = holdLock();
   /**
    * Sends a page the lock it can use to watch this worker.
@@ -29,7 +29,7 @@ export function serve(make) {
     const port = /** @type {*} */ (globalThis);
     ports.add(port);
     sendLock(port);
-    answerCalls(port, make);
+    answerCalls(port, createService);
     return;
   }
 
@@ -45,6 +45,6 @@ export function serve(make) {
   /** @type {*} */ (globalThis).onconnect = (/** @type {MessageEvent} */ { ports: [port] }) => {
     ports.add(port);
     sendLock(port);
-    answerCalls(port, make, { onfatal: end, onclose: () => ports.delete(port) });
+    answerCalls(port, createService, { onfatal: end, onclose: () => ports.delete(port) });
   };
 }

@@ -15,7 +15,7 @@ const SUPPORTED =
 class LogDetails extends BaseElement {
   static properties = {
     mode: { attribute: false },
-    stamp: { attribute: false },
+    renderKey: { attribute: false },
     leaders: { attribute: false },
   };
 
@@ -163,7 +163,7 @@ class LogDetails extends BaseElement {
     super();
     /** @type {LogsMode | null} */
     this.mode = null;
-    this.stamp = "";
+    this.renderKey = "";
     /** How many leaders are listed. */
     this.leaders = LEADERS;
   }

@@ -191,8 +191,8 @@ export class LogsMode extends VisitingMode {
   }
 
   renderDetails() {
-    const stamp = `${this.page.player.edition} ${this.showsAll} ${this.isAsking}`;
-    return html`<playground-observed slot="under" .mode=${this} .stamp=${stamp}></playground-observed>`;
+    const renderKey = `${this.page.player.revision} ${this.showsAll} ${this.isAsking}`;
+    return html`<playground-observed slot="under" .mode=${this} .renderKey=${renderKey}></playground-observed>`;
   }
 
   close() {

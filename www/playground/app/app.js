@@ -32,7 +32,7 @@ import { screenStyles } from "./screen-styles.js";
 import { screenOf } from "./screens.js";
 import { sheetScreenStyles } from "./sheet-screen-styles.js";
 import { renderPage } from "./template.js";
-import { openStyles } from "./tools/open-styles.js";
+import { popupStyles } from "./tools/popup-styles.js";
 import { Working, workingStyles } from "./tools/working.js";
 import { openMenu } from "./top-bar.js";
 import { UserActivity } from "./user-activity.js";
@@ -59,7 +59,7 @@ export class App extends RunElement {
     pathStyles,
     workingStyles,
     printed,
-    openStyles,
+    popupStyles,
     iconStyles,
     playbackStyles,
     screenStyles,
@@ -94,8 +94,8 @@ export class App extends RunElement {
      * @type {import("../../ui/pending.js").Delay | null}
      */
     this.titleTimer = null;
-    /** The player edition that was last drawn. */
-    this.edition = -1;
+    /** The player revision that was last drawn. */
+    this.drawnRevision = -1;
   }
 
   startHost() {
@@ -106,7 +106,7 @@ export class App extends RunElement {
     super.connectedCallback();
     addEventListener("keydown", this.onKey);
     addEventListener("resize", this.onResize);
-    this.page.written.listen();
+    this.page.scenarioText.listen();
     watchParts((error) => this.fail("", error));
     printAsPicture(this);
     this.begin();
@@ -114,8 +114,8 @@ export class App extends RunElement {
   }
 
   /** The mode that replaces the run, if any. It is printed as it appears on screen. */
-  get cover() {
-    return this.page.modes.cover;
+  get replacingMode() {
+    return this.page.modes.replacingMode;
   }
 
   /** The steps of the current story, for printing. */
@@ -164,7 +164,7 @@ export class App extends RunElement {
     if (fragment) await this.openLink(fragment);
     if (route) await this.enter(route, false);
     // This leaves any error message about a bad link on screen.
-    if (!this.wanted && !this.cover) await this.openText(start(), true, false);
+    if (!this.wanted && !this.replacingMode) await this.openText(start(), true, false);
 
     if (!poster) return;
     await this.reportErrors(track(replacePoster(poster, this)));
@@ -235,7 +235,7 @@ export class App extends RunElement {
    */
   async openNow(source, addsHistory, plays) {
     const { player, address } = this;
-    const { modes, lesson, lessonPicture, sandbox, run, written, firstScreen } = this.page;
+    const { modes, lesson, lessonPicture, sandbox, runMode, scenarioText, firstScreen } = this.page;
     player.clock.send("leave");
     firstScreen.stop();
     const waiting = setTimeout(() => player.frame && this.notify(SLOW_OPEN, true), SLOW_OPEN_MS);
@@ -249,7 +249,7 @@ export class App extends RunElement {
 
       modes.leave();
       await this.beginRun(async () => {
-        for (const part of [run, lesson, written]) part.arrive(source);
+        for (const part of [runMode, lesson, scenarioText]) part.arrive(source);
         if (this.diagram.isChosen && !lesson.isFirst) await loadDiagram();
         await sandbox.enter(addsHistory);
         this.story.endsFree = lesson.isFirst;
@@ -348,7 +348,7 @@ export class App extends RunElement {
     modes.onFrame(frame);
     if (sandbox.follow(frame, now)) this.requestUpdate();
 
-    if ((this.activity.acted || lesson.key) && !modes.cover)
+    if ((this.activity.acted || lesson.key) && !modes.replacingMode)
       this.address.writeSoon(async () => (await lesson.linkHere()) ?? "", moving);
   }
 
@@ -359,10 +359,10 @@ export class App extends RunElement {
   drawAround(frame, info) {
     const { modes, firstScreen } = this.page;
     const { text = "", headline = "" } = this.hasStoryBar
-      ? (this.page.run.content ?? {})
+      ? (this.page.runMode.content ?? {})
       : { text: this.screen.hasSheet ? "Rules" : "Sandbox" };
     const documentTitle = pageTitle(
-      modes.cover?.title || text || plainText(headline),
+      modes.replacingMode?.title || text || plainText(headline),
       info,
       frame.off.length > 0 || this.engine.hideAnswer !== null,
       frame.extra.length > 0,
@@ -373,12 +373,12 @@ export class App extends RunElement {
     this.documentTitle = documentTitle;
 
     const isViolated = this.pictureOf(frame).isHarmed === true && this.screen.picture !== "mode";
-    if (!modes.cover) this.toggleAttribute("violated", isViolated);
+    if (!modes.replacingMode) this.toggleAttribute("violated", isViolated);
 
-    const { edition, pointOfView } = this.player;
-    if (edition !== this.edition) this.stamp += 1;
+    const { revision, pointOfView } = this.player;
+    if (revision !== this.drawnRevision) this.renderKey += 1;
     else for (const part of this.clocks) part.requestUpdate();
-    this.edition = edition;
+    this.drawnRevision = revision;
 
     if (!this.showsStage) return null;
     return { pointOfView, hintsAtCuts: firstScreen.hintsAtCuts };
@@ -423,14 +423,14 @@ export class App extends RunElement {
 
   /** Opens or closes the explanation of the current caption. */
   toggleWhy() {
-    const about = this.why?.why ? "" : this.page.run.content?.about;
+    const about = this.why?.why ? "" : this.page.runMode.content?.about;
     if (about) this.askWhy(about);
     else this.why?.close();
   }
 
   /** @param {import("../../views/run/action-menus.js").Question} question */
   askOfFixed(question) {
-    return this.page.run.do("ask", question);
+    return this.page.runMode.do("ask", question);
   }
 
   async loadOwnItems() {
@@ -462,7 +462,7 @@ export class App extends RunElement {
     this.toggleAttribute("steady", text === "steady");
     this.toggleAttribute("projected", projector !== undefined);
     this.toggleAttribute("still", projector === "still");
-    if (this.cover) this.toggleAttribute("violated", isFailure);
+    if (this.replacingMode) this.toggleAttribute("violated", isFailure);
     super.willUpdate();
   }
 

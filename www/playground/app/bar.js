@@ -35,15 +35,16 @@ export function renderBar(app, screen) {
  * @param {App} app
  * @param {Screen["bar"]} bar
  */
-function renderTime({ page, player, story, stamp }, bar) {
+function renderTime({ page, player, story, renderKey }, bar) {
   if (bar === "timeline")
-    return html`<playground-overview compact labelled .player=${player} .stamp=${stamp}></playground-overview>`;
+    return html`<playground-overview compact labelled .player=${player} .renderKey=${renderKey}></playground-overview>`;
   if (bar === "lanes")
-    return html`<playground-lane-track .player=${player} .stamp=${stamp}></playground-lane-track>`;
-  if (bar === "track") return html`<playground-track .player=${player} .stamp=${stamp}></playground-track>`;
+    return html`<playground-lane-track .player=${player} .renderKey=${renderKey}></playground-lane-track>`;
+  if (bar === "track")
+    return html`<playground-track .player=${player} .renderKey=${renderKey}></playground-track>`;
 
   const toStep = (/** @type {CustomEvent<number>} */ { detail }) =>
-    page.reportErrors(page.run.do("step", detail));
+    page.reportErrors(page.runMode.do("step", detail));
   return html`<playground-steps .steps=${story.steps} .now=${story.now} @step=${toStep}></playground-steps>`;
 }
 

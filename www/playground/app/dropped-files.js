@@ -12,6 +12,6 @@ export async function openDropped(page, files) {
 
   const text = await readScenario(files[0]);
   await page.modes.uncover();
-  page.written.handed = { text };
+  page.scenarioText.dropped = { text };
   await page.sandbox.reveal("text");
 }

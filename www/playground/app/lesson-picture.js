@@ -41,12 +41,12 @@ export class LessonPicture {
   /** The text on screen, whose entries the log grid keeps in view. */
   get caption() {
     const { page, player } = this.app;
-    return withAnswers(spokenOf(page.run.content), player.frame);
+    return withAnswers(spokenOf(page.runMode.content), player.frame);
   }
 
   /** @param {unknown} diagram the message diagram, if it takes the ring's place */
   render(diagram) {
-    const { player, page, stamp } = this.app;
+    const { player, page, renderKey } = this.app;
     const { frame } = player;
     const { survey, views, box } = this;
     if (!survey || !views || !frame) return nothing;
@@ -66,7 +66,7 @@ export class LessonPicture {
     const stage = html`
       <playground-stage .preset=${{ ...preset, logs: arrangement === "ring" }}></playground-stage>`;
     const grid = html`
-      <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey} .caption=${this.caption}
+      <playground-log-grid .player=${player} .renderKey=${renderKey} .survey=${survey} .caption=${this.caption}
         ?compact=${!hasLegend} ?servers=${arrangement === "logs"}
         .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
     const intervals = html`

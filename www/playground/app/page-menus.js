@@ -36,7 +36,7 @@ export function ownItems(target, page) {
   }
 
   if (/^\w+-\w+$/.test(target))
-    return [menuItem("Latency and loss…", () => page.sandbox.reveal("network", { ends: target }))];
+    return [menuItem("Latency and loss…", () => page.sandbox.reveal("network", { selectedLink: target }))];
 
   const client = frame.clients.find(({ name }) => name === target);
   if (client) {
@@ -45,7 +45,9 @@ export function ownItems(target, page) {
     const why = last ? [question(what, `${target}.op[${last.seq}].outcome`)] : [];
     return [
       ...why,
-      menuItem("Requests and commands…", () => page.sandbox.reveal("clients", { asked: { client: target } })),
+      menuItem("Requests and commands…", () =>
+        page.sandbox.reveal("clients", { focusRequest: { client: target } }),
+      ),
     ];
   }
   return [];

@@ -28,7 +28,7 @@ export class PageSandbox extends Sandbox {
       exit: () => (this.canClose ? () => this.close() : null),
       tools: async () => (await track(import("./tools/sandbox-tools.js"))).sandboxTools(app),
       loadEditor: async () => (await track(import("../../views/panel/editor/tab.js"))).textTab,
-      written: () => app.page.written,
+      scenarioText: () => app.page.scenarioText,
     });
 
     this.app = app;

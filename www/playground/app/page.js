@@ -45,7 +45,7 @@ export function pageOf(app) {
   page.lessonPicture = new LessonPicture(app);
   page.firstScreen = new FirstScreen(page);
   page.sandbox = new PageSandbox(app);
-  page.written = new TextOfRun(page);
-  page.run = new RunMode(page);
+  page.scenarioText = new TextOfRun(page);
+  page.runMode = new RunMode(page);
   return page;
 }

@@ -54,8 +54,8 @@ export function renderPath(page) {
  * Returns the title of the current view and its lesson, or the lesson in the URL until a run has opened.
  * @param {Page} page
  */
-function currentView({ player: { info }, modes: { cover }, address }) {
-  if (cover) return { title: cover.title ?? "" };
+function currentView({ player: { info }, modes: { replacingMode }, address }) {
+  if (replacingMode) return { title: replacingMode.title ?? "" };
   const lesson = lessonWith(info ? { title: info.title } : { key: address.fragment.split("/")[0] });
   return { lesson, title: info?.title ?? "" };
 }

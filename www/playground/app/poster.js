@@ -33,12 +33,12 @@ export async function replacePoster(poster, app) {
   if (hadFocus) app.bar?.focusButton();
   if (hadMenu) app.renderRoot.getElementById("sections")?.showPopover();
 
-  const { firstScreen, run } = app.page;
+  const { firstScreen, runMode } = app.page;
   if (!pressed || !firstScreen.invitation) return;
   app.activity.record();
   await firstScreen.ended;
   const button = app.renderRoot.querySelector(`header > [data-press="${pressed}"]`);
-  if (pressed === "go") await run.do("proceed");
+  if (pressed === "go") await runMode.do("proceed");
   else if (button instanceof HTMLElement) button.click();
   else app.stage?.ask(pressed, app.stage.renderRoot.querySelector(`[data-target="${pressed}"]`), null);
 }

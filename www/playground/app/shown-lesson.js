@@ -43,7 +43,7 @@ export class ShownLesson {
    */
   get isOwn() {
     const { modes, story, player } = this.page;
-    return !modes.cover && !player.frame?.attempt && (!story.onStory || story.isContinued);
+    return !modes.replacingMode && !player.frame?.attempt && (!story.onStory || story.isContinued);
   }
 
   /** The short URL fragment for the current step, or an empty string if the user has left the story. */
@@ -81,13 +81,13 @@ export class ShownLesson {
    * in.
    */
   get shortAddress() {
-    return this.key || (this.isFirst && !this.page.modes.cover ? "" : null);
+    return this.key || (this.isFirst && !this.page.modes.replacingMode ? "" : null);
   }
 
   /** True if the user hasn't changed the built-in run. */
   get isUnchanged() {
     const { modes, story, player } = this.page;
-    return modes.cover ? this.key !== "" : story.onStory && !this.isOwn && !player.frame?.off.length;
+    return modes.replacingMode ? this.key !== "" : story.onStory && !this.isOwn && !player.frame?.off.length;
   }
 
   /**
@@ -121,8 +121,8 @@ export class ShownLesson {
       const short = this.address || modes.wants.link?.here;
       if (short) return short;
       // During playback the link will soon be replaced, so use the faster call.
-      if (player.isPlaying && !modes.cover) return await engine.do("link", true);
-      return (player.frame || modes.cover) && ((await this.links())[0] ?? null);
+      if (player.isPlaying && !modes.replacingMode) return await engine.do("link", true);
+      return (player.frame || modes.replacingMode) && ((await this.links())[0] ?? null);
     } catch {
       return null; // links are unavailable while the quiz is hiding its answer
     }

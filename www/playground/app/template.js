@@ -54,7 +54,7 @@ function renderSandbox(app) {
   return html`
     <main class="sandboxed" aria-label="Sandbox"
       @rewrite=${() => page.address.onAct()}
-      @write=${handle((text) => page.written.play(text))}
+      @write=${handle((text) => page.scenarioText.play(text))}
       @breaks=${handle((request) => page.modes.open("counterexample", request))}>
       ${page.sandbox.isOpen ? page.sandbox.render() : app.renderNotice()}
     </main>`;
@@ -67,7 +67,7 @@ function renderSandbox(app) {
  */
 function renderColumns(app, screen) {
   const { modes } = app.page;
-  const status = app.player.frame || modes.cover || !app.busy ? nothing : "Starting the engine…";
+  const status = app.player.frame || modes.replacingMode || !app.busy ? nothing : "Starting the engine…";
 
   return html`
     ${renderStory(app)}
@@ -102,18 +102,18 @@ function renderPicture(app, { picture, hasDiagram }) {
  * @param {App} app
  */
 export function renderStory(app) {
-  const { run, modes } = app.page;
-  const { content } = run;
+  const { runMode, modes } = app.page;
+  const { content } = runMode;
   const { screen } = app;
   const { info } = app.player;
   const glossary = info?.comparison ? SHARED : (info?.protocol.key ?? "");
   // In a diagnosis, “log” means a log file, so the glossary's definitions would mislead.
-  const hasGlossary = !modes.cover && !(app.player.isFixed && !info?.comparison);
+  const hasGlossary = !modes.replacingMode && !(app.player.isFixed && !info?.comparison);
 
   /** @param {CustomEvent} event */
   const handle = ({ type, detail }) => {
     app.reportErrors(
-      type === "whatif" ? run.showWhatIf(detail) : run.do(type === "go" ? detail : type, detail),
+      type === "whatif" ? runMode.showWhatIf(detail) : runMode.do(type === "go" ? detail : type, detail),
     );
   };
 
@@ -160,7 +160,7 @@ function renderWhy(app, content) {
  */
 function renderMarks(app) {
   const { synthetic = "" } = app.player.info ?? {};
-  if (!synthetic || app.cover) return nothing;
+  if (!synthetic || app.replacingMode) return nothing;
 
   // Beside the sheet, the whole sentence would take two lines from the picture.
   const words = app.screen.hasSheet ? synthetic.split(":")[0] : synthetic;

@@ -12,12 +12,12 @@ export class TextOfRun {
   constructor(page) {
     this.page = page;
     /** The text that was opened. Empty if the run came from a link. */
-    this.own = "";
+    this.openedText = "";
     /**
      * A scenario that was dropped on the page.
      * @type {{ text: string } | null}
      */
-    this.handed = null;
+    this.dropped = null;
   }
 
   /**
@@ -25,7 +25,7 @@ export class TextOfRun {
    * @param {Source} source
    */
   arrive(source) {
-    this.own = "text" in source ? source.text : "";
+    this.openedText = "text" in source ? source.text : "";
   }
 
   /**

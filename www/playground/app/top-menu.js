@@ -36,7 +36,7 @@ export function renderOptions(page) {
   const { modes, player } = page;
   const choose = chooser(page);
   const showsRun =
-    !modes.cover &&
+    !modes.replacingMode &&
     !modes.wants.sheet &&
     !isInSandbox(page) &&
     (!modes.wants.picture || player.info?.comparison);
@@ -84,7 +84,7 @@ function changesOf({ off, extra }) {
 function otherStories(page) {
   const choose = chooser(page);
   const open = (/** @type {string} */ key) => {
-    page.run.bar?.focusButton(); // so that key presses go to the player
+    page.runMode.bar?.focusButton(); // so that key presses go to the player
     page.enter(key);
   };
 

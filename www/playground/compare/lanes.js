@@ -29,7 +29,7 @@ import { laneStyles } from "./lane-styles.js";
 export class Lanes extends BaseElement {
   static properties = {
     player: { attribute: false },
-    stamp: { attribute: false },
+    renderKey: { attribute: false },
     headings: { attribute: false },
     survey: { attribute: false },
     caption: { attribute: false },
@@ -50,7 +50,7 @@ export class Lanes extends BaseElement {
     super();
     /** @type {Player | null} */
     this.player = null;
-    this.stamp = 0;
+    this.renderKey = 0;
     /**
      * Renders custom headings instead of the runs' names.
      * @type {((side: number) => unknown) | null}
@@ -102,7 +102,7 @@ export class Lanes extends BaseElement {
     const columns =
       showsLogs && arrangement === "columns" ? widths.map((width) => `${width}fr`).join(" ") : "";
     const track = html`
-      <playground-lane-track .player=${this.player} .stamp=${this.player?.cursor}></playground-lane-track>`;
+      <playground-lane-track .player=${this.player} .renderKey=${this.player?.cursor}></playground-lane-track>`;
 
     const lanes = html`
       <div class="room ${showsLogs ? "logs" : "rings"} ${arrangement}"

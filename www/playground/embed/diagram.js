@@ -27,7 +27,7 @@ export async function storySequence({ engine, survey, player: { info } }) {
 export class SequenceDiagram extends BaseElement {
   static properties = {
     player: { attribute: false },
-    stamp: { attribute: false },
+    renderKey: { attribute: false },
     story: { attribute: false },
   };
 
@@ -61,7 +61,7 @@ export class SequenceDiagram extends BaseElement {
     super();
     /** @type {Figure["player"] | null} */
     this.player = null;
-    this.stamp = 0;
+    this.renderKey = 0;
     /** @type {Sequence | null} */
     this.story = null;
   }

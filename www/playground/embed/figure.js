@@ -21,11 +21,11 @@ import { answerKey, isTaken, keepKeys, moveOf } from "../../views/player/keys.js
 import { spokenOf } from "../../views/player/story/content.js";
 import { noticeStyles, RunElement } from "../../views/run/run-element.js";
 import { hasPicture, partsOf, runOf, sourceOf, unknownText } from "./attributes.js";
-import { figureMarks, figureOrigin } from "./caption.js";
 import { bandContent, figureBar, figureContent, showsHeadline } from "./controls.js";
 import { EventReporter } from "./events.js";
 import { looksOf, withServerNames } from "./highlight.js";
 import { fragmentOf, inlineSource } from "./inline.js";
+import { figureNotes, figureOrigin } from "./notes.js";
 import { FigurePicture } from "./picture.js";
 import { PlaygroundLink } from "./playground-link.js";
 import { preparePrint } from "./printing.js";
@@ -63,7 +63,7 @@ const TAB_EVENTS = [
   "line",
   "rule",
   "command",
-  "ends",
+  "select-link",
   "server",
   "jump",
   "why",
@@ -557,7 +557,7 @@ export class Figure extends RunElement {
     if (kind === "go") return this.player.seek(call);
     if (method === "proceed") return this.proceed(args);
     if (kind === "jump") return this.player.resetTo(call);
-    if (kind === "act") return this.player.act(call);
+    if (kind === "act") return this.player.changeRun(call);
 
     const [result] = await this.engine.all([call]);
     if (this.program) return structuredClone(this.program.withProgram(method, result));
@@ -630,7 +630,7 @@ export class Figure extends RunElement {
       this.built += 1;
       this.requestFrame();
     }
-    this.stamp += 1;
+    this.renderKey += 1;
     return this.built >= STAGE_FRAME ? {} : null;
   }
 
@@ -769,7 +769,7 @@ export class Figure extends RunElement {
     const hasRows = this.hasTimeline && !player.info?.comparison && this.hasWords;
 
     const timeline = html`
-      <playground-overview compact .player=${player} .stamp=${this.stamp}></playground-overview>`;
+      <playground-overview compact .player=${player} .renderKey=${this.renderKey}></playground-overview>`;
     const loading = html`
       <playground-loading class="wait" role="status">Starting the engine…</playground-loading>`;
 
@@ -778,7 +778,7 @@ export class Figure extends RunElement {
         ?data-violated=${this.showsFailure} role="group"
         aria-label=${player.info?.title ?? "Consensus Playground"} tabindex="-1"
         @keydown=${this.onKey} ${this.box.target}>
-        ${parts.has("caption") ? figureMarks(this, parts, content) : nothing}
+        ${parts.has("caption") ? figureNotes(this, parts, content) : nothing}
         ${this.hasWords ? this.renderPicture(parts, withAnswers(spokenOf(content), player.frame)) : nothing}
         ${hasRows ? timeline : nothing}
         ${player.frame || this.notice ? nothing : loading}
@@ -794,12 +794,12 @@ export class Figure extends RunElement {
    * @param {string} caption the text on screen
    */
   renderPicture(parts, caption) {
-    const { player, survey, stamp } = this;
+    const { player, survey, renderKey } = this;
     const { frame, info } = player;
     if (info?.comparison && (hasPicture(parts) || parts.has("rows")))
       return html`
         <playground-lanes ?trackless=${survey !== null && !this.hasTimeline} .survey=${survey}
-          .caption=${caption} .player=${player} .stamp=${stamp}
+          .caption=${caption} .player=${player} .renderKey=${renderKey}
           @answer=${(/** @type {CustomEvent} */ { detail }) => this.answer(detail)}></playground-lanes>`;
     if (!hasPicture(parts)) return nothing;
 

@@ -138,7 +138,7 @@ export class FigurePicture {
    * @param {string} caption the text on screen
    */
   render(parts, caption) {
-    const { player, survey, stamp } = this.figure;
+    const { player, survey, renderKey } = this.figure;
     const { frame, info } = player;
     const { box, looks } = this;
     if (!frame || !info) return nothing;
@@ -155,9 +155,9 @@ export class FigurePicture {
       <playground-stage .preset=${preset} ?inert=${isInert} ?quiet=${this.isQuiet}
         ?dims=${looks !== null}></playground-stage>`;
     const diagram = html`
-      <playground-sequence .player=${player} .stamp=${stamp} .story=${this.sequence}></playground-sequence>`;
+      <playground-sequence .player=${player} .renderKey=${renderKey} .story=${this.sequence}></playground-sequence>`;
     const grid = html`
-      <playground-log-grid .player=${player} .stamp=${stamp} .survey=${survey}
+      <playground-log-grid .player=${player} .renderKey=${renderKey} .survey=${survey}
         .caption=${survey ? caption : ""} .looks=${looks} titleless ?compact=${!hasLegend}
         ?servers=${showsServers} ?passive=${isInert} .style=${`--pitch:${pitch}px`}></playground-log-grid>`;
 

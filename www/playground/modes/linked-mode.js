@@ -25,13 +25,13 @@ export class LinkedMode {
    * @param {boolean} addsHistory true to add a history entry, so that Back returns to the previous view
    */
   async replaceScreen(addsHistory) {
-    const { firstScreen, modes, address, lesson, sandbox, run } = this.page;
+    const { firstScreen, modes, address, lesson, sandbox, runMode } = this.page;
     firstScreen.end();
     await modes.uncover();
     if (addsHistory) address.step(await lesson.linkHere());
     address.cancelWrite();
     sandbox.close();
-    if (run.bar) addStyles(run.bar.renderRoot, this.styles);
+    if (runMode.bar) addStyles(runMode.bar.renderRoot, this.styles);
   }
 
   /** Sets the document title, even if no run has been opened yet. */

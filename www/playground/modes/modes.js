@@ -50,7 +50,7 @@ export class Modes {
   }
 
   /** The open mode that replaces the run, or null. */
-  get cover() {
+  get replacingMode() {
     return this.on.find(({ covers }) => covers) ?? null;
   }
 
@@ -164,8 +164,8 @@ export class Modes {
    * @param {Content | null} content the run's own content, if any
    */
   words(content) {
-    const { cover } = this;
-    if (cover) return cover.words?.(ALONE) ?? null;
+    const { replacingMode } = this;
+    if (replacingMode) return replacingMode.words?.(ALONE) ?? null;
     return content && this.on.reduce((current, mode) => mode.words?.(current) ?? current, content);
   }
 
@@ -187,6 +187,6 @@ export class Modes {
 
     const opened = Object.keys(this.registry).find((name) => this.registry[name].key?.(event));
     if (opened) this.open(opened);
-    return !!opened || this.page.run.onKey(event);
+    return !!opened || this.page.runMode.onKey(event);
   }
 }

@@ -111,11 +111,11 @@ export interface Page {
   presenter: Presenter;
   address: Address;
   modes: Modes;
-  run: RunMode;
+  runMode: RunMode;
   lesson: ShownLesson;
   firstScreen: FirstScreen;
   sandbox: PageSandbox;
-  written: TextOfRun;
+  scenarioText: TextOfRun;
   open: App["open"];
   openText: App["openText"];
   openLink: App["openLink"];

@@ -18,7 +18,7 @@ export class VisitingMode {
   async visit(source) {
     this.isOpening = true;
     try {
-      return await this.page.run.visit(source, { keepsBranch: this.keepsBranch });
+      return await this.page.runMode.visit(source, { keepsBranch: this.keepsBranch });
     } finally {
       this.isOpening = false;
     }
@@ -36,8 +36,8 @@ export class VisitingMode {
 
   /** Returns to the user's original run. */
   async dismiss() {
-    const { run } = this.page;
+    const { runMode } = this.page;
     this.leave();
-    if (run.returnPoint) await run.restore(run.returnPoint);
+    if (runMode.returnPoint) await runMode.restore(runMode.returnPoint);
   }
 }

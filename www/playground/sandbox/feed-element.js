@@ -6,10 +6,14 @@ import { FeedSource } from "../../views/player/feed-source.js";
 /** @import { Feed } from "../../engine/types" */
 /** @import { Player } from "../../views/player/player.js" */
 
-/** Loads the feed when its stamp changes, and only renders again if the feed is different. */
+/** Loads the feed when `renderKey` changes, and only renders again if the feed is different. */
 export class FeedElement extends BaseElement {
   /** @type {import("lit").PropertyDeclarations} */
-  static properties = { player: { attribute: false }, stamp: { attribute: false }, feed: { state: true } };
+  static properties = {
+    player: { attribute: false },
+    renderKey: { attribute: false },
+    feed: { state: true },
+  };
 
   constructor() {
     super();
@@ -19,15 +23,15 @@ export class FeedElement extends BaseElement {
      * Any value that changes whenever the run or the moment does.
      * @type {unknown}
      */
-    this.stamp = null;
+    this.renderKey = null;
     /** @type {Feed | null} */
     this.feed = null;
   }
 
   /** @param {import("lit").PropertyValues} changed */
   shouldUpdate(changed) {
-    if (changed.has("player") || changed.has("stamp")) this.load();
-    return !this.hasUpdated || changed.size !== 1 || !changed.has("stamp");
+    if (changed.has("player") || changed.has("renderKey")) this.load();
+    return !this.hasUpdated || changed.size !== 1 || !changed.has("renderKey");
   }
 
   async load() {

@@ -42,13 +42,17 @@ import { Stepper } from "./stepper.js";
  * @property {(position: number) => StepCard["changes"]} [changesAt] returns the variables that a program
  *   changed in an event
  * @property {PanelView["loadEditor"]} [loadEditor]
- * @property {() => Pick<PanelView, "own" | "handed">} [written] returns the text for the Scenario tab
+ * @property {() => Pick<PanelView, "openedText" | "dropped">} [scenarioText] returns the text for the Scenario tab
  */
 
 /**
- * The selection in the tabs: the tab, the server or client to inspect, the link shown in the Network tab
- * (such as "n1-n2", or empty for all links), the line to show on the sheet, and a request to focus a client's command field.
- * @typedef {{ tab?: string, server?: string, ends?: string, rule?: string, asked?: { client: string } | null }} Choice
+ * The selection in the tabs.
+ * @typedef {object} Choice
+ * @property {string} [tab]
+ * @property {string} [server] the server or client to inspect
+ * @property {string} [selectedLink] the link in the Network tab, such as "n1-n2", or empty for all links
+ * @property {string} [rule] the line to show on the sheet
+ * @property {{ client: string } | null} [focusRequest] the client whose command field should get the focus
  */
 
 /**
@@ -72,10 +76,10 @@ const TABS_WITH_CARD = ["step", "hand"];
 export class Sandbox {
   tab = "events";
   server = "n1";
-  ends = "";
+  selectedLink = "";
   rule = "";
   /** @type {{ client: string } | null} */
-  asked = null;
+  focusRequest = null;
   /** @type {Picture} */
   picture = "ring";
   /** The optional parts of the log grid. The legend is only optional where the grid is small. */
@@ -192,7 +196,7 @@ export class Sandbox {
 
     const firstTab = this.host.renderTask ? "task" : "events";
     if (this.tab !== "text") this.select({ tab: frame && isManual(frame) ? "hand" : firstTab });
-    this.select({ server: "n1", ends: "", rule: "" });
+    this.select({ server: "n1", selectedLink: "", rule: "" });
 
     if (this.hasExperiment) await scoutPauses(player);
     this.experimentStops = info && this.hasExperiment ? stopsOf(info.story, player.storyPace.marks) : [];
@@ -203,7 +207,7 @@ export class Sandbox {
   /** @param {Choice} choice */
   select(choice) {
     const alias = TAB_ALIASES[choice.tab ?? ""];
-    const client = choice.asked?.client ?? "c1";
+    const client = choice.focusRequest?.client ?? "c1";
     Object.assign(this, choice, alias && { tab: alias, server: client }, { cachedView: null });
     this.owner.redraw();
   }
@@ -215,7 +219,7 @@ export class Sandbox {
   openTab(tab) {
     const { owner, stepper } = this;
     owner.why?.close();
-    this.select({ tab, rule: "", asked: null });
+    this.select({ tab, rule: "", focusRequest: null });
 
     if (tab === "events") stepper.closeCard();
     if (tab !== "step") return;
@@ -268,7 +272,7 @@ export class Sandbox {
     await this.load();
     this.host.open?.();
     this.data.refreshSoon();
-    this.select({ asked: null, ...choice, tab });
+    this.select({ focusRequest: null, ...choice, tab });
     await new Promise(requestAnimationFrame);
     this.screen?.focusTabs(this);
   }
@@ -317,10 +321,10 @@ export class Sandbox {
    * The data for the tabs. The same object is returned until something changes, so that they don't re-render.
    */
   get view() {
-    const { server, ends, rule, asked, data, host } = this;
+    const { server, selectedLink, rule, focusRequest, data, host } = this;
     const { player, story } = this.owner;
     const { frame, info } = player;
-    const { own, handed } = host.written?.() ?? { own: "", handed: null };
+    const { openedText, dropped } = host.scenarioText?.() ?? { openedText: "", dropped: null };
 
     const features = {
       hasTools: host.tools !== undefined,
@@ -335,12 +339,12 @@ export class Sandbox {
         frame,
         info,
         server,
-        ends,
+        selectedLink,
         rule,
-        asked,
+        focusRequest,
         story,
-        own,
-        handed,
+        openedText,
+        dropped,
         ...features,
         ...data.details,
       };

@@ -100,9 +100,9 @@ function renderTools(sandbox, frame) {
  * @param {Info} info
  */
 function renderHeadline(sandbox, info) {
-  const { player, stamp } = sandbox.owner;
+  const { player, renderKey } = sandbox.owner;
   return html`
-    <playground-headline .player=${player} .stamp=${stamp} .caption=${sandbox.caption}
+    <playground-headline .player=${player} .renderKey=${renderKey} .caption=${sandbox.caption}
       ?linksRules=${sandbox.host.tools !== undefined}>
       ${renderExperimentProgress(sandbox, info)}
     </playground-headline>`;
@@ -122,22 +122,22 @@ function renderCluster(sandbox, { synthetic }) {
 
 /** @param {Sandbox} sandbox */
 function renderPicture({ owner, picture }) {
-  const { player, stamp } = owner;
+  const { player, renderKey } = owner;
   if (picture === "diagram") return owner.renderDiagram();
   if (picture === "timeline")
-    return html`<playground-overview .player=${player} .stamp=${stamp}></playground-overview>`;
+    return html`<playground-overview .player=${player} .renderKey=${renderKey}></playground-overview>`;
   return html`<playground-stage .preset=${SANDBOX}></playground-stage>`;
 }
 
 /** @param {Sandbox} sandbox */
 function renderLogs(sandbox) {
-  const { player, stamp } = sandbox.owner;
+  const { player, renderKey } = sandbox.owner;
   const { showsLegend, showsProgress } = sandbox.logs;
   /** @param {CustomEvent<boolean>} event */
   const onProgress = ({ detail }) => sandbox.showInLogs({ showsProgress: detail });
 
   return html`
-    <playground-log-grid .player=${player} .stamp=${stamp} .card=${sandbox.card} .caption=${sandbox.caption}
+    <playground-log-grid .player=${player} .renderKey=${renderKey} .card=${sandbox.card} .caption=${sandbox.caption}
       .compact=${sandbox.hasSmallLogs && !showsLegend} .showsProgress=${showsProgress} @progress=${onProgress}>
     </playground-log-grid>`;
 }

@@ -12,7 +12,7 @@ import { radioItem, section, submenu } from "../../ui/menu-item.js";
 /** @param {Sandbox} sandbox */
 export function renderTabs(sandbox) {
   const { owner, host } = sandbox;
-  const { player, stamp } = owner;
+  const { player, renderKey } = owner;
 
   /** @type {(handler: (detail: any) => unknown) => (event: CustomEvent) => unknown} */
   const handle = (handler) => (event) => owner.reportErrors(Promise.resolve(handler(event.detail)));
@@ -34,11 +34,11 @@ export function renderTabs(sandbox) {
         @line=${handle((rule) => sandbox.reveal("rules", { rule }))}
         @rule=${handle((detail) => act([["switchRule", detail]]))}
         @command=${handle(({ client, target, command }) => act([["submit", [client, target, command]]]))}
-        @ends=${handle((ends) => sandbox.select({ ends }))}
-        @server=${handle((server) => sandbox.select({ server, asked: null }))}
+        @select-link=${handle((selectedLink) => sandbox.select({ selectedLink }))}
+        @server=${handle((server) => sandbox.select({ server, focusRequest: null }))}
         @jump=${handle((position) => player.seek(["seek", [position]]))}>
         ${host.renderTask ? html`<div slot="task">${host.renderTask()}</div>` : nothing}
-        <playground-feed slot="events" .player=${player} .stamp=${stamp}></playground-feed>
+        <playground-feed slot="events" .player=${player} .renderKey=${renderKey}></playground-feed>
         ${renderCard(sandbox)} ${owner.renderWhy()}
       </playground-panel>
     </section>`;

@@ -15,7 +15,7 @@ import { RATES, rateOf, setPaced, setRate } from "./speed.js";
 /** @param {Sandbox} sandbox */
 export function renderTimeBar(sandbox) {
   const { owner, host, size } = sandbox;
-  const { player, stamp } = owner;
+  const { player, renderKey } = owner;
 
   /** @param {Event} event */
   const offerSpeeds = (event) => owner.openMenu("Speed", speedItems(sandbox), event);
@@ -30,7 +30,7 @@ export function renderTimeBar(sandbox) {
 
   return html`
     <div class="time">
-      <playground-track .player=${player} .stamp=${stamp} .flags=${host.flags?.()} .stops=${sandbox.stops}>
+      <playground-track .player=${player} .renderKey=${renderKey} .flags=${host.flags?.()} .stops=${sandbox.stops}>
       </playground-track>
       ${size === "short" ? nothing : speedButton}
       <button class="options" aria-haspopup="menu" aria-label="Options" title="Options" @click=${offerOptions}>
@@ -85,7 +85,8 @@ function actionItems(sandbox) {
   const partitions = submenu("Other partitions", toolbar.partitionItems());
   if (!client) return [partitions];
 
-  const typeCommand = () => owner.reportErrors(sandbox.reveal("clients", { asked: { client: client.name } }));
+  const typeCommand = () =>
+    owner.reportErrors(sandbox.reveal("clients", { focusRequest: { client: client.name } }));
   return [
     submenu(`Submit ${toolbar.shortCommand} to`, toolbar.serverItems()),
     menuItem("Type a command…", typeCommand),

@@ -55,7 +55,7 @@ export class LogGrid extends BaseElement {
   /** @type {import("lit").PropertyDeclarations} */
   static properties = {
     player: { attribute: false },
-    stamp: { attribute: false },
+    renderKey: { attribute: false },
     card: { attribute: false },
     caption: { attribute: false },
     showsProgress: { attribute: false },
@@ -130,7 +130,7 @@ export class LogGrid extends BaseElement {
     /** @type {Player | null} */
     this.player = null;
     /** Changes whenever the run or the moment does. */
-    this.stamp = 0;
+    this.renderKey = 0;
 
     /**
      * The step card on screen, if any.

@@ -12,7 +12,7 @@ import { opText } from "../stage/client-text.js";
  * @param {PanelView} view
  * @param {Sender} send
  */
-export function clientState({ frame, info, clients, server, asked }, send) {
+export function clientState({ frame, info, clients, server, focusRequest }, send) {
   const servers = frame.nodes.map(({ name }) => name);
   // The frame only holds the last few operations, so show those until the full list has loaded.
   const client = (clients.length ? clients : frame.clients).find(({ name }) => name === server);
@@ -25,7 +25,7 @@ export function clientState({ frame, info, clients, server, asked }, send) {
   const toggleRetry = send("do", ["act", [`switch auto-retry ${retriesManually ? "on" : "off"}`]]);
 
   return html`
-    ${clientTemplate(client, servers, info, asked, send)}
+    ${clientTemplate(client, servers, info, focusRequest, send)}
     <div class="switch-row">
       <label>
         Retry automatically
@@ -42,10 +42,10 @@ export function clientState({ frame, info, clients, server, asked }, send) {
  * @param {ClientFrame} client
  * @param {string[]} servers
  * @param {Info} info
- * @param {PanelView["asked"]} asked
+ * @param {PanelView["focusRequest"]} focusRequest
  * @param {Sender} send
  */
-function clientTemplate({ name, leader, session, ops }, servers, info, asked, send) {
+function clientTemplate({ name, leader, session, ops }, servers, info, focusRequest, send) {
   const { protocol, byHand } = info;
   const earlier = (ops[0]?.seq ?? 1) - 1;
   const target = leader ? `Will ask ${leader} first.` : "Will ask any server.";
@@ -57,7 +57,7 @@ function clientTemplate({ name, leader, session, ops }, servers, info, asked, se
     <section aria-label="Client ${name}">
       <p class="hint">${target}${session ? ` Its session started at entry ${session}.` : ""}</p>
       <playground-command .client=${name} .servers=${servers} .finds=${protocol.findsLeader}
-        .naming=${info} .asked=${asked?.client === name ? asked : null}></playground-command>
+        .naming=${info} .focusRequest=${focusRequest?.client === name ? focusRequest : null}></playground-command>
       <ol class="ops" reversed>${rows}</ol>
       ${ops.length ? nothing : html`<p class="hint">No requests yet.</p>`}
       ${earlier > 0 ? html`<p class="hint">Plus ${counted(earlier, "earlier command")}.</p>` : nothing}

@@ -11,7 +11,7 @@ export class CommandBox extends BaseElement {
     servers: { attribute: false },
     naming: { attribute: false },
     finds: { attribute: false },
-    asked: { attribute: false },
+    focusRequest: { attribute: false },
   };
 
   static styles = [
@@ -49,7 +49,7 @@ export class CommandBox extends BaseElement {
      * Setting this to a new object selects the field.
      * @type {object | null}
      */
-    this.asked = null;
+    this.focusRequest = null;
   }
 
   render() {
@@ -67,7 +67,7 @@ export class CommandBox extends BaseElement {
 
   /** @param {Map<string, unknown>} changed */
   updated(changed) {
-    if (this.asked && changed.has("asked")) this.renderRoot.querySelector("input")?.select();
+    if (this.focusRequest && changed.has("focusRequest")) this.renderRoot.querySelector("input")?.select();
   }
 
   send() {

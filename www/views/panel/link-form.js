@@ -24,7 +24,7 @@ const FIELDS = [
  * @param {PanelView} view
  * @param {Sender} send
  */
-export function linkForm({ frame, links: [usual, ...own], ends }, send) {
+export function linkForm({ frame, links: [usual, ...own], selectedLink }, send) {
   if (!usual) return nothing;
 
   const [servers, clients] = [frame.nodes, frame.clients].map((endpoints) =>
@@ -34,14 +34,14 @@ export function linkForm({ frame, links: [usual, ...own], ends }, send) {
 
   /** @param {string[]} pair */
   const ownOf = (pair) => own.find((link) => pair.every((endpoint) => link.ends.includes(endpoint)))?.network;
-  const chosen = pairs.find((pair) => pair.join("-") === ends);
+  const chosen = pairs.find((pair) => pair.join("-") === selectedLink);
   const settings = (chosen && ownOf(chosen)) ?? usual.network;
 
   /** @param {Event} event */
   const choose = (event) => {
     const { value, form } = /** @type {HTMLSelectElement} */ (event.target);
     form?.reset(); // show the newly selected link's settings
-    send("ends", value)();
+    send("select-link", value)();
   };
   /** @param {HTMLFormElement} form */
   const apply = (form) => {

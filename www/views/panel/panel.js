@@ -24,7 +24,7 @@ import { renderSwitchMarks } from "./switch-marks.js";
  * @property {import("../../engine/types").Inside | null} inside the state of the server that was selected when
  *   it was requested
  * @property {LinkView[]} links
- * @property {string} ends the selected link, such as "n1-n2", or empty for all links
+ * @property {string} selectedLink the selected link, such as "n1-n2", or empty for all links
  * @property {string} rule the rule whose line the sheet marks, or an empty string
  * @property {ClientFrame[]} clients the clients, with their full request history
  * @property {string} server the selected server or client
@@ -32,10 +32,10 @@ import { renderSwitchMarks } from "./switch-marks.js";
  * @property {boolean} hasTools false in an embedded figure, which can't search for counterexamples
  * @property {boolean} hasTask true if the host has a tab of its own
  * @property {boolean} hasRules false for a user's program
- * @property {{ client: string } | null} asked the client whose command field has the focus
+ * @property {{ client: string } | null} focusRequest the client whose command field should get the focus
  * @property {string} text the whole run as scenario text
- * @property {string} own the text that was opened, as its author wrote it; empty if the run came from a link
- * @property {{ text: string } | null} handed a scenario that was dropped on the page
+ * @property {string} openedText the text that was opened, as its author wrote it; empty if the run came from a link
+ * @property {{ text: string } | null} dropped a scenario that was dropped on the page
  * @property {import("../player/story/story.js").Story} story
  */
 

@@ -26,7 +26,7 @@ export function rulesTab(view, send) {
   };
 
   return html`
-    <playground-sheet greysInactive .player=${player} .frame=${frame} .stamp=${options} .current=${rule}
+    <playground-sheet greysInactive .player=${player} .frame=${frame} .renderKey=${options} .current=${rule}
       @strike=${strike}>
       <details class="options">
         <summary>Options <span class="dim">${options.length}</span></summary>

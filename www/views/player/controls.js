@@ -102,7 +102,7 @@ async function next(player) {
 
   const { dueCall } = await track(import("../../engine/due-next.js"));
   const call = dueCall(frame);
-  if (call) await player.act(call);
+  if (call) await player.changeRun(call);
 }
 
 /**

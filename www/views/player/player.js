@@ -101,7 +101,7 @@ export class Player {
     this.isWhatIf = false;
 
     /** Incremented whenever anything other than the clock changes. */
-    this.edition = 0;
+    this.revision = 0;
 
     /** The server or client whose point of view is shown, or an empty string for the overview. */
     this.seenAs = "";
@@ -117,7 +117,7 @@ export class Player {
 
   /** Reports that there is something new to draw. */
   changed() {
-    this.edition += 1;
+    this.revision += 1;
     this.onchange(this);
   }
 
@@ -353,7 +353,7 @@ export class Player {
    * screen.
    * @param {Call[]} calls
    */
-  async act(...calls) {
+  async changeRun(...calls) {
     const { visited, storyPausedAt } = this;
     const { position = 0 } = this.frame ?? {};
     // The action replaces the old future, so nothing after it has been visited.

@@ -221,12 +221,12 @@ export class Presenter {
    * Performs an action and plays until it has a result.
    * @param {Call[]} calls
    */
-  async act(...calls) {
+  async actAndPlay(...calls) {
     const { player } = this;
     const { frame: before, info } = player;
     const isAct = calls.every(([method]) => method !== "switchBranch");
 
-    await player.act(
+    await player.changeRun(
       ["narrate"],
       ...calls,
       ...(isAct && player.clock.state !== "paused" ? releaseOf(before) : []),
@@ -247,7 +247,7 @@ export class Presenter {
     if (kind === "return" && player.frame?.attempt?.reached === false) this.restarts += 1;
 
     if (kind === "act" && act)
-      await this.act(act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]]);
+      await this.actAndPlay(act.rule ? ["switchRule", [act.rule, true]] : ["act", [act.line]]);
     else if (kind === "rewatch") {
       await player.seek(["seek", [this.without ?? 0]]);
       player.clock.send("play");

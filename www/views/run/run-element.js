@@ -102,7 +102,7 @@ function withCode(message, info) {
 export class RunElement extends BaseElement {
   /** @type {import("lit").PropertyDeclarations} */
   static properties = {
-    stamp: { attribute: false },
+    renderKey: { attribute: false },
     notice: { attribute: false },
   };
 
@@ -129,8 +129,8 @@ export class RunElement extends BaseElement {
 
   constructor() {
     super();
-    /** Changes whenever the element needs to be redrawn. */
-    this.stamp = 0;
+    /** Changes whenever the views need to render again. Lit can't notice that itself, as the player changes in place. */
+    this.renderKey = 0;
     /** @type {string | import("lit").TemplateResult} */
     this.notice = "";
     /** @type {Sandbox | null} */
@@ -410,7 +410,7 @@ export class RunElement extends BaseElement {
   async act(...calls) {
     // This must be asked first, because acting changes the answer.
     const isBranching = this.sandbox?.wouldBranch(calls) ?? false;
-    const acting = this.presenter.act(...calls).then(() => {
+    const acting = this.presenter.actAndPlay(...calls).then(() => {
       if (!this.quiet) this.notify("");
       this.sandbox?.noteBranch(isBranching);
     });
@@ -451,13 +451,13 @@ export class RunElement extends BaseElement {
 
   /** Renders the message diagram. Whoever offers it must load its element first. */
   renderDiagram() {
-    const { player, stamp, why } = this;
-    return html`<playground-rows .player=${player} .stamp=${stamp} .why=${why?.step ?? null}></playground-rows>`;
+    const { player, renderKey, why } = this;
+    return html`<playground-rows .player=${player} .renderKey=${renderKey} .why=${why?.step ?? null}></playground-rows>`;
   }
 
   /** Redraws the element even though the run hasn't changed. */
   redraw() {
-    this.stamp += 1;
+    this.renderKey += 1;
     this.onChange();
   }
 

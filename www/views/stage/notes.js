@@ -105,7 +105,7 @@ export function nextTimer({ nodes }) {
  */
 function countedTimer({ frame, pointedAt }) {
   const underPointer = frame.nodes.filter(({ name }) => name === pointedAt);
-  if (pointedAt.length > 0) return nextTimer({ nodes: pointedAt });
+  if (underPointer.length > 0) return nextTimer({ nodes: underPointer });
   if (!frame.looks.some(({ kind }) => kind === "place")) return undefined;
 
   const next = nextTimer(frame);

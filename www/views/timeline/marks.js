@@ -69,7 +69,7 @@ export function renderCommits(commits, size) {
  * @param {unknown[]} inputs anything else that the history depends on
  * @param {() => unknown} render
  */
-export function whenChanged({ moving, edition, window }, endX, inputs, render) {
-  const version = moving ? `${Math.round(endX)} ${window?.actions.length}` : edition;
+export function whenChanged({ moving, revision, window }, endX, inputs, render) {
+  const version = moving ? `${Math.round(endX)} ${window?.actions.length}` : revision;
   return guard([version, ...inputs], render);
 }

@@ -27,7 +27,7 @@ export const scrubberStyles = css`
 
 export class Scrubber extends BaseElement {
   /** @type {import("lit").PropertyDeclarations} */
-  static properties = { player: { attribute: false }, stamp: { attribute: false } };
+  static properties = { player: { attribute: false }, renderKey: { attribute: false } };
 
   /** The size of the slider. */
   box = new BoxWatcher(() => this.requestUpdate());
@@ -36,7 +36,7 @@ export class Scrubber extends BaseElement {
     super();
     /** @type {Player | null} */
     this.player = null;
-    this.stamp = 0;
+    this.renderKey = 0;
   }
 
   /**

@@ -3,19 +3,19 @@
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
 
-/** @returns {import("../../engine/worker/remote.js").Line} */
+/** @returns {import("../../engine/worker/remote.js").WorkerHandle} */
 function connect() {
   const thread = new Worker(new URL("./program-worker.js", import.meta.url));
-  const line = {
+  const handle = {
     onmessage: null,
     onerror: null,
     postMessage: (request) => thread.postMessage(request),
     terminate: () => thread.terminate(),
   };
 
-  thread.on("message", (data) => line.onmessage?.({ data }));
-  thread.on("error", (error) => line.onerror?.(error));
-  return line;
+  thread.on("message", (data) => handle.onmessage?.({ data }));
+  thread.on("error", (error) => handle.onerror?.(error));
+  return handle;
 }
 
 /** @type {import("../program/coordinator.js").Pool} */

@@ -78,8 +78,8 @@ export class ProgramCluster extends RunElement {
    * @type {unknown}
    */
   compared = null;
-  /** The player's edition at the last draw. */
-  edition = -1;
+  /** The player's revision at the last draw. */
+  drawnRevision = -1;
 
   sandbox = new EditorSandbox(this, {
     start: (text) => this.start(text),
@@ -306,9 +306,9 @@ export class ProgramCluster extends RunElement {
     const { event, player } = this;
     if (!this.program) return null;
 
-    this.stamp += 1;
-    if (player.edition !== this.edition) this.emit("change");
-    this.edition = player.edition;
+    this.renderKey += 1;
+    if (player.revision !== this.drawnRevision) this.emit("change");
+    this.drawnRevision = player.revision;
 
     if (this.isDescribing && this.isFailure) return null; // every message would flash up for a moment
     const picture = this.pictureOf(frame);

@@ -7,12 +7,12 @@
 import { ProgramError } from "./mistake.js";
 import { WatchedWorker } from "./watchdog.js";
 
-/** @import { Line } from "../../engine/worker/remote.js" */
+/** @import { WorkerHandle } from "../../engine/worker/remote.js" */
 /** @import { AttackOptions, AttackResult, BatchView, Failure, Inspection, Mistake, Program } from "./types" */
 
 /**
  * @typedef {object} Pool
- * @property {() => Line} connect starts a worker
+ * @property {() => WorkerHandle} connect starts a worker
  * @property {number} size the maximum number of workers
  */
 

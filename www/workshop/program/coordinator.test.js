@@ -34,8 +34,7 @@ function fakePool(size, outcomes = {}, duration = () => 10) {
       },
     };
     const line = {
-      postMessage: async ({ ticket, method, args }) =>
-        post({ ticket, result: await methods[method](...args) }),
+      postMessage: async ({ id, method, args }) => post({ id, result: await methods[method](...args) }),
       terminate: () => pool.alive.delete(line),
     };
     pool.alive.add(line);

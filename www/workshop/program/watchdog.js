@@ -7,7 +7,7 @@ import { Remote } from "../../engine/worker/remote.js";
 import { PAUSE } from "./heartbeat.js";
 import { ProgramError } from "./mistake.js";
 
-/** @import { Line, Message } from "../../engine/worker/remote.js" */
+/** @import { WorkerHandle, Message } from "../../engine/worker/remote.js" */
 /** @import { BatchView } from "./types" */
 
 /** How long a worker may be silent while a call is pending, in milliseconds. */
@@ -36,7 +36,7 @@ async function refuse() {
 /** A `Remote` for a `ProgramSession`. Calls reject with a `ProgramError` if the program doesn't load. */
 export class WatchedWorker extends Remote {
   /**
-   * @param {() => Line} connect starts the worker
+   * @param {() => WorkerHandle} connect starts the worker
    * @param {(view: BatchView) => void} [onBatch] receives the progress of a batch
    */
   constructor(connect, onBatch) {

@@ -14,7 +14,7 @@ function fakeLine(answer = () => undefined) {
     post: (data) => line.onmessage({ data }),
     async postMessage(request) {
       const result = await answer(request, line);
-      if (result !== undefined) line.post({ ticket: request.ticket, result });
+      if (result !== undefined) line.post({ id: request.id, result });
     },
   };
   return line;

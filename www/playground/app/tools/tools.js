@@ -12,12 +12,12 @@ import { renderSmallPlayback } from "../bar.js";
  * @param {import("../screens.js").Screen} screen
  */
 export function renderTools(page, { bar, hasTools }) {
-  const { player, run, firstScreen } = page;
+  const { player, runMode, firstScreen } = page;
   if (!player.frame) return nothing;
   if (!hasTools) return html`<span slot="tools">${renderPause(page)}</span>`;
 
   // Show at most three items below the main button.
-  const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (run.content?.links.length ?? 0);
+  const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (runMode.content?.links.length ?? 0);
 
   return html`
     <span slot="tools">
@@ -32,14 +32,14 @@ export function renderTools(page, { bar, hasTools }) {
  * Renders Pause while the run advances by itself.
  * @param {Page} page
  */
-function renderPause({ player, story, run, firstScreen, reportErrors }) {
+function renderPause({ player, story, runMode, firstScreen, reportErrors }) {
   const isAdvancing = firstScreen.isReplaying || player.isPlaying || story.waiting !== "";
-  if (!isAdvancing || run.content?.offer.kind === "halt") return nothing;
+  if (!isAdvancing || runMode.content?.offer.kind === "halt") return nothing;
 
   const pause = () => {
     if (firstScreen.invitation) return firstScreen.end();
     story.autoplay = false;
-    return reportErrors(run.do("halt"));
+    return reportErrors(runMode.do("halt"));
   };
   return html`<button class="plain" @click=${pause}>Pause</button>`;
 }

@@ -61,7 +61,7 @@ export class Chaos {
 
     this.busy = true;
     try {
-      for (const line of linesOf(frame, (end) => this.draw(end))) await player.act(["act", [line]]);
+      for (const line of linesOf(frame, (end) => this.draw(end))) await player.changeRun(["act", [line]]);
     } finally {
       this.busy = false;
       if (!this.hasEnded) this.wait(); // without a new deadline, playback would stall

@@ -78,7 +78,7 @@ export class ComparisonMode extends VisitingMode {
     if (!isBuiltInComparison && !this.own)
       this.own = { title, source: { text: await this.page.engine.do("text") } };
     this.page.redraw();
-    queueMicrotask(() => this.page.run.bar?.focusButton()); // wait for it to render
+    queueMicrotask(() => this.page.runMode.bar?.focusButton()); // wait for it to render
   }
 
   /**
@@ -89,7 +89,7 @@ export class ComparisonMode extends VisitingMode {
   async show(all, shown) {
     const [here, other] = [...all].sort((a, b) => Number(b.current) - Number(a.current) || b.id - a.id);
     const ids = shown ?? [other.id, here.id];
-    const { returnPoint } = this.page.run;
+    const { returnPoint } = this.page.runMode;
     const seen = returnPoint && this.branches ? returnPoint.visited : this.page.player.visited;
     this.branches = { all, shown: ids };
     await this.visit({ branches: ids.map((id) => all[id]), seen });
@@ -162,12 +162,12 @@ export class ComparisonMode extends VisitingMode {
         (id) => page.reportErrors(this.take(id)),
       );
     /** @param {CustomEvent} event */
-    const answer = ({ detail }) => page.reportErrors(page.run.do("answer", detail));
+    const answer = ({ detail }) => page.reportErrors(page.runMode.do("answer", detail));
 
     const { survey, caption } = page.lessonPicture;
     return html`
       <playground-lanes trackless .survey=${survey} .caption=${caption} .player=${page.player}
-        .stamp=${page.player.edition} .headings=${branches ? heading : null}
+        .renderKey=${page.player.revision} .headings=${branches ? heading : null}
         @answer=${answer}></playground-lanes>`;
   }
 
@@ -181,7 +181,7 @@ export class ComparisonMode extends VisitingMode {
     const { page } = this;
     await this.dismiss();
     if (all.some(({ current }) => current)) await page.act(["switchBranch", [id]]);
-    else await page.run.visit({ text: all[id].text }, { plays: true });
+    else await page.runMode.visit({ text: all[id].text }, { plays: true });
   }
 
   /**
@@ -189,10 +189,10 @@ export class ComparisonMode extends VisitingMode {
    * protocol.
    */
   async dismiss() {
-    const { run, engine, open } = this.page;
-    if (run.returnPoint) await super.dismiss();
+    const { runMode, engine, open } = this.page;
+    if (runMode.returnPoint) await super.dismiss();
     else await open({ text: await engine.do("text"), beside: [] }, false);
-    run.bar?.focusButton();
+    runMode.bar?.focusButton();
   }
 
   close() {

@@ -26,7 +26,7 @@ import { foundWords, ownWords, searchWords } from "./words.js";
  * @property {"search" | "own" | "watch" | "mine"} shows what's on screen: the search, the challenge, or a replay of
  *   the search's solution or the user's
  * @property {{ moves: number, impact: string } | null} mine the user's solution
- * @property {boolean} handed true if both runs came from a link
+ * @property {boolean} isFromLink true if both runs came from a link
  */
 
 /** The number of parallel searches, and the number of runs that each one tries. */
@@ -76,7 +76,7 @@ export class Counterexample extends VisitingMode {
     // Asking for another run continues with new seeds, or it would find the same one.
     if (!searches) this.seed = 1;
     this.settings = hasOwnSettings ? await page.engine.do("text") : undefined;
-    this.view = { rules, progress: null, found: null, shows: "search", mine: null, handed: false };
+    this.view = { rules, progress: null, found: null, shows: "search", mine: null, isFromLink: false };
 
     page.sandbox.close();
     if (own) await this.tryOwn();
@@ -194,7 +194,7 @@ export class Counterexample extends VisitingMode {
     const found = /** @type {FoundView} */ ({ promise: "", after: rival.moves, text: rival.text });
     const mine = { moves: rival.own, impact: "" };
     const off = rules.filter(({ on }) => !on);
-    this.view = { rules: off, progress: null, found, shows: "own", mine, handed: true };
+    this.view = { rules: off, progress: null, found, shows: "own", mine, isFromLink: true };
     page.redraw();
   }
 

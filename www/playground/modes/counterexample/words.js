@@ -65,7 +65,7 @@ function describeProgress({ stand, runs, of, events, ms, inPage }) {
  * @param {Content} content
  * @returns {Partial<Content>}
  */
-export function ownWords({ mine, found, handed }, { text, headline, offer, links }) {
+export function ownWords({ mine, found, isFromLink }, { text, headline, offer, links }) {
   const computerMoves = found ? found.after : null;
   if (!mine) {
     const rival =
@@ -82,7 +82,7 @@ export function ownWords({ mine, found, handed }, { text, headline, offer, links
   const both = { kind: "both", words: "Share both runs" };
   const rivalScore = computerMoves === null ? "" : `, and the computer took ${computerMoves}`;
   const score = `You did it in ${counted(mine.moves, "move")}${rivalScore}.`;
-  if (!handed)
+  if (!isFromLink)
     return {
       heading: "Break it yourself",
       tone: "failure",

@@ -117,8 +117,8 @@ export class Presentation {
     return [
       menuItem("Full screen (F)", () => this.enterFullScreen()),
       menuItem("Blank screen (B)", () => this.show("blank")),
-      ...(modes.cover ? [] : [menuItem("QR code (Q)", () => this.showCode())]),
-      ...(modes.cover || story.steps.length === 0 ? [] : [autoplayItem]),
+      ...(modes.replacingMode ? [] : [menuItem("QR code (Q)", () => this.showCode())]),
+      ...(modes.replacingMode || story.steps.length === 0 ? [] : [autoplayItem]),
       menuItem("Stop presenting", () => this.leave()),
     ];
   }
@@ -140,7 +140,7 @@ export class Presentation {
     const key = event.key.toLowerCase();
     if (this.shown && (key === "escape" || moveOf(event))) return () => this.show("");
     if (key === "b") return () => this.show("blank");
-    if (key === "q" && !this.page.modes.cover) return () => this.showCode();
+    if (key === "q" && !this.page.modes.replacingMode) return () => this.showCode();
     if (key === "f") return () => this.enterFullScreen();
     return key === "escape" && !this.page.root.querySelector(".notice") ? () => this.leave() : null;
   }

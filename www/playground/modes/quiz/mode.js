@@ -100,7 +100,7 @@ export class RuleQuiz extends VisitingMode {
   async ask(story) {
     const { page, view } = this;
     this.end = Number.POSITIVE_INFINITY;
-    await page.run.remember(); // links are unavailable once the answer is hidden
+    await page.runMode.remember(); // links are unavailable once the answer is hidden
     page.engine.hideAnswer = hideAnswer;
     if (!(await this.visit({ text: disguised(story) }))) return this.close();
 

@@ -83,13 +83,13 @@ export class RulesMode extends VisitingMode {
       typeof request === "string" ? { protocol, rule, step: Number(step ?? 1), addsHistory: false } : request;
 
     this.from = wanted.from;
-    if (this.from === "run") await this.page.run.remember(true);
+    if (this.from === "run") await this.page.runMode.remember(true);
     await this.show(wanted);
   }
 
   /** Called when a story with a restored ending has opened. */
   receive() {
-    if (this.page.run.source !== this.source) this.from = undefined;
+    if (this.page.runMode.source !== this.source) this.from = undefined;
     this.isOpen = true;
     this.page.redraw();
   }
@@ -110,7 +110,7 @@ export class RulesMode extends VisitingMode {
 
     const card = RULE_CARDS.find((one) => one.rule === rule && protocol === FIRST);
     if (card) noteCard(card.name);
-    if (rule && !this.page.screen().hasSheet) this.page.run.bar?.focusButton();
+    if (rule && !this.page.screen().hasSheet) this.page.runMode.bar?.focusButton();
   }
 
   /**
@@ -151,7 +151,7 @@ export class RulesMode extends VisitingMode {
    */
   async rulesOf(protocol) {
     if (!this.rules.has(protocol)) {
-      const isShown = this.links.get(this.page.run.source) === `rules/${protocol}`;
+      const isShown = this.links.get(this.page.runMode.source) === `rules/${protocol}`;
       if (!isShown) await this.openRun({ text: openingRun(protocol) }, false);
       this.rules.set(protocol, await this.page.engine.do("rules"));
     }
@@ -184,8 +184,8 @@ export class RulesMode extends VisitingMode {
 
   /** The short links to the run on screen, unless the user has changed it. */
   get link() {
-    const { run, story, player } = this.page;
-    const whole = this.links.get(run.source);
+    const { runMode, story, player } = this.page;
+    const whole = this.links.get(runMode.source);
     if (!whole || !player.frame?.onStory || this.page.presenter.tries > 0) return undefined;
     return { whole, here: story.now > 0 ? `${whole}/${story.now + 1}` : whole };
   }
@@ -210,7 +210,7 @@ export class RulesMode extends VisitingMode {
     const strike = (/** @type {CustomEvent<RuleView>} */ { detail }) => reportErrors(this.strike(detail));
     return html`
       <playground-sheet role="region" aria-label="Rules" .player=${player} .frame=${player.frame}
-        .stamp=${player.isPlaying} .current=${this.keys[0] ?? ""} ?unlit=${this.page.screen().name === "sheet"}
+        .renderKey=${player.isPlaying} .current=${this.keys[0] ?? ""} ?unlit=${this.page.screen().name === "sheet"}
         @strike=${strike} @change=${redraw}></playground-sheet>`;
   }
 
@@ -229,7 +229,7 @@ export class RulesMode extends VisitingMode {
     const { page } = this;
     const links = storyLinks(this).map(
       ({ kind, words }) =>
-        html`<button class="plain" @click=${() => page.reportErrors(page.run.do(kind))}>${words}</button>`,
+        html`<button class="plain" @click=${() => page.reportErrors(page.runMode.do(kind))}>${words}</button>`,
     );
     return html`<span class="rule-links">${links}</span>`;
   }

@@ -57,7 +57,7 @@ export class RunMode {
   get content() {
     const { player, modes, story, presenter, firstScreen, lesson } = this.page;
     const { info } = player;
-    if (modes.cover || !info) return modes.words(null);
+    if (modes.replacingMode || !info) return modes.words(null);
 
     const { next, ending } = lessonAfter(info.title);
     const { offer, showsViolation } = modes.wants;
@@ -220,7 +220,7 @@ export class RunMode {
     const move = moveOf(event);
     // During a story, a digit may be an early answer to the next question.
     const isPlayingStory = story.onStory && player.isPlaying;
-    const pointOfView = isPlayingStory || modes.cover ? null : pointOfViewKey(event);
+    const pointOfView = isPlayingStory || modes.replacingMode ? null : pointOfViewKey(event);
     const isPointOfView = pointOfView === "" || player.frame?.nodes.some(({ name }) => name === pointOfView);
     if (answer < 0 && !move && !isPointOfView) return false;
 

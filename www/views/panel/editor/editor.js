@@ -100,10 +100,10 @@ const styles = css`
 
 class TextEditor extends BaseElement {
   static properties = {
-    own: { attribute: false },
-    now: { attribute: false },
+    openedText: { attribute: false },
+    currentText: { attribute: false },
     at: { attribute: false },
-    handed: { attribute: false },
+    dropped: { attribute: false },
     remarks: { attribute: false },
     line: { attribute: false },
     newest: { attribute: false },
@@ -135,16 +135,16 @@ class TextEditor extends BaseElement {
   constructor() {
     super();
     /** The text that was opened, as its author wrote it. */
-    this.own = "";
+    this.openedText = "";
     /** The whole run, as formatted by the engine. */
-    this.now = "";
+    this.currentText = "";
     /** The script line that the run has reached. */
     this.at = 0;
     /**
      * Text supplied from outside, such as a dropped file.
      * @type {{ text: string } | null}
      */
-    this.handed = null;
+    this.dropped = null;
 
     /** @type {Remark[]} */
     this.remarks = [];
@@ -188,8 +188,8 @@ class TextEditor extends BaseElement {
 
   /** @param {Map<string, unknown>} changed */
   updated(changed) {
-    if (changed.has("handed") && this.handed) this.receive(this.handed.text);
-    else if (changed.has("own") || changed.has("now")) this.follow();
+    if (changed.has("dropped") && this.dropped) this.receive(this.dropped.text);
+    else if (changed.has("openedText") || changed.has("currentText")) this.follow();
     if (changed.has("at")) this.markCurrentLine();
   }
 
@@ -201,12 +201,12 @@ class TextEditor extends BaseElement {
 
   /** Copies the run's latest text into the editor, unless the user has unplayed edits. */
   async follow() {
-    const { own, now, played } = this;
-    if (!now) return;
+    const { openedText, currentText, played } = this;
+    if (!currentText) return;
 
-    const text = await this.author.do("written", own, now).catch(() => now);
+    const text = await this.author.do("written", openedText, currentText).catch(() => currentText);
     // Don't overwrite text that was played in the meantime with the previous run.
-    if (own !== this.own || now !== this.now || played !== this.played) return;
+    if (openedText !== this.openedText || currentText !== this.currentText || played !== this.played) return;
 
     const hasEdits = this.text !== this.taken && this.text !== text;
     if (hasEdits) this.newest = text;

@@ -5,7 +5,7 @@ import { html } from "../../../ui/element.js";
 import "./editor.js";
 
 /** @param {import("../panel.js").PanelView} view */
-export function textTab({ text, own, handed, frame }) {
+export function textTab({ text, openedText, dropped, frame }) {
   return html`
-    <playground-text .own=${own} .now=${text} .at=${frame.line} .handed=${handed}></playground-text>`;
+    <playground-text .openedText=${openedText} .currentText=${text} .at=${frame.line} .dropped=${dropped}></playground-text>`;
 }

@@ -30,7 +30,7 @@ export class Sheet extends BaseElement {
   static properties = {
     player: { attribute: false },
     frame: { attribute: false },
-    stamp: { attribute: false },
+    renderKey: { attribute: false },
     current: { attribute: false },
     greysInactive: { type: Boolean },
     unlit: { type: Boolean },
@@ -53,7 +53,7 @@ export class Sheet extends BaseElement {
     this.player = null;
     /** @type {Frame | null} */
     this.frame = null;
-    this.stamp = 0;
+    this.renderKey = 0;
     /** The rule whose line is marked, because the screen is about it. */
     this.current = "";
     /** True to grey the rules that the run's options don't use. */

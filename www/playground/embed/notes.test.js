@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { highlightedEntries } from "./caption.js";
+import { highlightedEntries } from "./notes.js";
 
 test("a highlighted entry is described by what each server holds", () => {
   const cell = (index, text, term) => ({ index, text, term });

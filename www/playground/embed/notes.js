@@ -16,7 +16,7 @@ import { hasPicture } from "./attributes.js";
  * @param {import("../../views/player/story/story-bar.js").Content | null} content the story bar's content;
  *   anything it already says isn't repeated here
  */
-export function figureMarks(figure, parts, content) {
+export function figureNotes(figure, parts, content) {
   const { frame, info } = figure.player;
   if (!frame || !info) return nothing;
 

@@ -68,4 +68,4 @@ const small = css`
   }
 `;
 
-export const openStyles = [anySize, media(`${PORTRAIT}, ${LOW}`, small)];
+export const popupStyles = [anySize, media(`${PORTRAIT}, ${LOW}`, small)];
