@@ -20,10 +20,10 @@ export function figureNotes(figure, parts, content) {
   const { frame, info } = figure.player;
   if (!frame || !info) return nothing;
 
-  // The user switched the rule off, and the story bar reports the consequences.
+  // A violation isn't repeated if the story bar reports it, or given away before a rule's story reaches it.
   const { isWithoutRule } = figure.player;
-  const leavesOut = isWithoutRule || content?.tone === "failure" || isBeforeFailure(info, frame);
-  const [broken] = leavesOut ? [] : frame.checks.broken;
+  const omitsViolation = isWithoutRule || content?.tone === "failure" || isBeforeFailure(info, frame);
+  const [broken] = omitsViolation ? [] : frame.checks.broken;
   const struck = struckState(info, frame);
   const rules = struck || (isWithoutRule && frame.storyWaits) ? [] : changedRules(frame);
 
@@ -69,11 +69,8 @@ export function highlightedEntries({ looks, nodes }, { protocol }) {
       const cell = cells.find(
         ({ index, snapshotFrom = index }) => snapshotFrom <= look.index && look.index <= index,
       );
-      const what = cell?.snapshotFrom
-        ? "a snapshot"
-        : cell
-          ? `${cell.text} (${protocol.term} ${cell.term})`
-          : "nothing";
+      const entry = cell ? `${cell.text} (${protocol.term} ${cell.term})` : "nothing";
+      const what = cell?.snapshotFrom ? "a snapshot" : entry;
       holders.set(what, [...(holders.get(what) ?? []), name]);
     }
 

@@ -51,10 +51,10 @@ export class TranscriptBox extends BaseElement {
 
   /** @param {Map<string, unknown>} changed */
   updated(changed) {
-    if (this.open && ["write", "form", "open"].some((name) => changed.has(name))) this.fill();
+    if (this.open && ["write", "form", "open"].some((name) => changed.has(name))) this.loadText();
   }
 
-  async fill() {
+  async loadText() {
     const { write, form } = this;
     const text = await write?.(form).catch((error) => `${error instanceof Error ? error.message : error}`);
     if (write === this.write && form === this.form) this.text = text ?? "";

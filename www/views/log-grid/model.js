@@ -11,7 +11,7 @@ import { fitColumns } from "./fit.js";
 import { NO_MENTIONS, pinsOf } from "./mentions.js";
 import { progressOf, variableName } from "./progress.js";
 import { PROPOSAL_TITLES, proposalCells } from "./proposals.js";
-import { removalOf, worded } from "./removed.js";
+import { fitRemoval, removalOf } from "./removed.js";
 import { rowsOf } from "./rows.js";
 import { namesWidth, sum, valueWidth } from "./widths.js";
 
@@ -249,7 +249,7 @@ function logGrid(rows, pins, input) {
     rows: rows.map((row, n) =>
       Object.assign(headOf(row, positionsOf(row), input), {
         cells: cells[n],
-        removed: removals[n] ? worded(removals[n], sideWidth) : undefined,
+        removed: removals[n] ? fitRemoval(removals[n], sideWidth) : undefined,
         values: values.map(({ labels }) => labels[n]),
       }),
     ),

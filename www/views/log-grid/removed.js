@@ -33,14 +33,16 @@ export const NOTE_GAP = 8;
 const MAX_LISTED = 2;
 
 /**
+ * Returns the note about the entries that a row's server has just lost, or null if there are none.
  * @param {Row} row
  * @param {Pick<Context, "info" | "losses" | "size" | "isTerse" | "mentions">} context
  * @returns {Removal | null}
  */
 export function removalOf({ node, isSeen }, { info, losses, size, isTerse, mentions }) {
-  const { by, cells = [] } = (isSeen && losses.get(node.name)) || {};
+  const { by: removedBy, cells = [] } = (isSeen && losses.get(node.name)) || {};
   if (cells.length === 0) return null;
 
+  // A long list keeps the entries that the caption names, and counts the rest: "x=2 +3".
   const named = cells.filter(({ chip }) => mentions?.commands.includes(chip));
   const listed = cells.length <= MAX_LISTED ? cells : named;
   const nameOf = (/** @type {Cell} */ cell) => (isTerse && isBlank(cell) ? markOf(cell, info) : cell.chip);
@@ -51,7 +53,8 @@ export function removalOf({ node, isSeen }, { info, losses, size, isTerse, menti
   const range = from === to ? `${from}` : `${from}–${to}`;
   const text = listed.length > 0 ? list : `${cells.length} entries`;
   const brief = named.length > 0 || cells.length === 1 ? list : `${nameOf(cells[0])}…`;
-  const how = !by ? "lost" : info.protocol.slots ? "overwritten" : "truncated";
+  const removal = info.protocol.slots ? "overwritten" : "truncated";
+  const how = removedBy ? removal : "lost";
 
   /**
    * @param {string} text
@@ -75,7 +78,7 @@ export function removalOf({ node, isSeen }, { info, losses, size, isTerse, menti
  * @param {number} room
  * @returns {Removed}
  */
-export function worded({ full, short, label, isPinned }, room) {
+export function fitRemoval({ full, short, label, isPinned }, room) {
   const { text = "", where = "" } = [full, short].find(({ width }) => width <= room) ?? {};
   return { text, where, label, isPinned };
 }

@@ -98,17 +98,33 @@ export function instrument(syntax, isTraced) {
     ...state.map((name) => `${name}=$$memory.${name}`),
     ...names(disks).map((name) => `${name}=$$disk`),
   ];
+  const hooks = HOOKS.map((name) => `${name}: $$${name}`);
+  const api = API.map(({ name }) => name.split(".")[0]);
+  const getters = names(fixed).map((name) => `["${name}", () => ${name}]`);
+  const saved = [...state, "$store: $$store", "$applied: $$applied"];
 
-  // Only arrow functions surround the program, so it can't reach them through `this` or `arguments`.
+  // Only arrow functions surround the program, so it can't reach them through `this` or `arguments`. No line break
+  // comes before it, so that its lines keep their numbers.
   return [
-    `($$hooks)=>{"use strict";const{${HOOKS.map((name) => `${name}:$$${name}`)}}=$$hooks;`,
-    "let $$fuel=0,$$isBooting=false;",
-    `return{begin:(isBooting)=>{$$fuel=${LIMITS.fuel};$$isBooting=isBooting},`,
-    `boot:($$api,$$declare)=>{const{${API.map(({ name }) => name.split(".")[0])}}=$$api;return(()=>{`,
-    `$$declare([${names(fixed).map((name) => `["${name}",()=>${name}]`)}]);`,
-    insertions.applyTo(withoutConstants(syntax)),
-    `\n;return{save:($$store,$$applied)=>({${[...state, "$store:$$store", "$applied:$$applied"]}}),`,
-    `load:($$memory,$$disk)=>{${assignments.join(";")}}}})()}}}`,
+    "($$hooks) => {",
+    '  "use strict";',
+    `  const { ${hooks} } = $$hooks;`,
+    "  let $$fuel = 0, $$isBooting = false;",
+    "  return {",
+    `    begin: (isBooting) => { $$fuel = ${LIMITS.fuel}; $$isBooting = isBooting; },`,
+    "    boot: ($$api, $$declare) => {",
+    `      const { ${api} } = $$api;`,
+    "      return (() => {",
+    `        $$declare([${getters}]);`,
+    `        ${insertions.applyTo(withoutConstants(syntax))}\n;`,
+    "        return {",
+    `          save: ($$store, $$applied) => ({ ${saved} }),`,
+    `          load: ($$memory, $$disk) => { ${assignments.join(";")} },`,
+    "        };",
+    "      })();",
+    "    },",
+    "  };",
+    "}",
   ].join("");
 }
 

@@ -18,10 +18,11 @@ pub(crate) enum Timed {
     Hold(Filter),
 }
 
-/// The time at which a fault ends, and the order of the queue ticket that ends it.
+/// When a fault ends.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Expiry {
     at: Time,
+    /// The sequence number of the queue's ticket that ends the fault. No other ticket has the same one.
     order: u64,
 }
 

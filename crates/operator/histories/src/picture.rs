@@ -219,7 +219,7 @@ fn window_start(indexes: &[usize], bad_response: &BadResponse) -> usize {
 /// Returns the roles of the operations involved in a contradiction, keyed by operation index.
 fn roles(indexes: &[usize], bad_response: &BadResponse) -> BTreeMap<usize, &'static str> {
     let witnesses = match bad_response.conflict {
-        Some(Conflict::Twice(one, other) | Conflict::Stale(one, other)) => vec![one, other],
+        Some(Conflict::ReplacedTwice(one, other) | Conflict::Stale(one, other)) => vec![one, other],
         Some(Conflict::NeverWritten) | None => Vec::new(),
     };
     let known = witnesses.into_iter().filter_map(|call| indexes.get(call));

@@ -15,39 +15,46 @@ pub(crate) fn why(history: &History, key: &KeyHistory, calls: &Calls, bad_respon
     let who = |call: usize| who(history, request(call));
     let culprit = who(bad_response.call);
     let call = &calls[bad_response.call];
-    let what = found(call).flatten().map(value);
+    let observed = found(call).flatten().map(value);
 
     match bad_response.conflict {
         Some(Conflict::NeverWritten) => {
-            let Some(what) = what else {
+            let Some(observed) = observed else {
                 return format!("{culprit} found no value, but the key had one from the start");
             };
             let mut failed = key.operations.iter().filter(|other| matches!(other.end, End::Failed(_)));
-            let nobody = match failed.find(|other| writes(other) == found(call).flatten()) {
+            let objection = match failed.find(|other| written_value(other) == found(call).flatten()) {
                 Some(failed) => {
-                    format!("even though {}'s write of {what} had failed", self::who(history, failed))
+                    format!("even though {}'s write of {observed} had failed", self::who(history, failed))
                 }
-                None => format!("but nobody had written {what}"),
+                None => format!("but nobody had written {observed}"),
             };
-            format!("{culprit} {}, {nobody}", did(call))
+            format!("{culprit} {}, {objection}", past_tense(call))
         }
-        Some(Conflict::Twice(one, other)) if one == bad_response.call || other == bad_response.call => {
+        Some(Conflict::ReplacedTwice(one, other))
+            if one == bad_response.call || other == bad_response.call =>
+        {
             let before = if one == bad_response.call { other } else { one };
-            let what = what.unwrap_or_default();
+            let observed = observed.unwrap_or_default();
             format!(
-                "{culprit} {}, even though {} had already replaced {what}; nobody wrote {what} again",
-                did(call),
+                "{culprit} {}, even though {} had already replaced {observed}; nobody wrote {observed} again",
+                past_tense(call),
                 who(before)
             )
         }
         Some(Conflict::Stale(late, known)) if late == bad_response.call && known < calls.len() => {
-            let again = match what {
-                Some(what) => format!("nobody wrote {what} again"),
+            let objection = match observed {
+                Some(observed) => format!("nobody wrote {observed} again"),
                 None => "no operation deletes a value".to_owned(),
             };
-            format!("{culprit} {} after {} had {}; {again}", did(call), who(known), had(&calls[known]))
+            format!(
+                "{culprit} {} after {} had {}; {objection}",
+                past_tense(call),
+                who(known),
+                past_participle(&calls[known])
+            )
         }
-        _ => format!("{culprit} {}, which no order of the earlier operations can explain", did(call)),
+        _ => format!("{culprit} {}, which no order of the earlier operations can explain", past_tense(call)),
     }
 }
 
@@ -56,7 +63,7 @@ pub(crate) fn who(history: &History, request: &Request) -> String {
     named(&history.processes[request.process as usize])
 }
 
-fn writes(request: &Request) -> Option<&str> {
+fn written_value(request: &Request) -> Option<&str> {
     match &request.op {
         Op::Set { value, .. } | Op::Cas { new: value, .. } => Some(value),
         _ => None,
@@ -64,7 +71,7 @@ fn writes(request: &Request) -> Option<&str> {
 }
 
 /// Describes what an operation did according to its response: `read 7`.
-fn did(call: &Call) -> String {
+fn past_tense(call: &Call) -> String {
     match (&call.op, call.response.as_ref().map(|(_, response)| response)) {
         (Op::Get { .. }, Some(Response::Reply(Reply::Value(Some(text))))) => format!("read {}", value(text)),
         (Op::Get { .. }, _) => "read no value".to_owned(),
@@ -83,10 +90,10 @@ fn did(call: &Call) -> String {
     }
 }
 
-/// Like [`did`], but worded to follow "had".
-fn had(call: &Call) -> String {
+/// Like [`past_tense`], but worded to follow "had".
+fn past_participle(call: &Call) -> String {
     match &call.op {
         Op::Set { value: text, .. } => format!("successfully written {}", value(text)),
-        _ => did(call),
+        _ => past_tense(call),
     }
 }

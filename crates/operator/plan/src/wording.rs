@@ -102,8 +102,7 @@ pub(crate) fn verdict(study: &Study, advice: Advice) -> String {
     let text = match advice {
         Advice::Undecided => return String::new(),
         Advice::AddServers => {
-            "run at least three servers. With fewer, a crash leaves no quorum, so no timeout \
-                               can help."
+            "run at least three servers. With fewer, a crash leaves no quorum, so no timeout can help."
                 .to_owned()
         }
         Advice::Keep(value) if system.setting == Setting::Fixed => {

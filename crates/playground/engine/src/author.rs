@@ -10,18 +10,22 @@ pub struct Author;
 
 #[wasm_bindgen]
 impl Author {
+    /// Returns the mistakes and hints for a scenario, without running it.
     pub fn check(text: &str) -> Fallible<JsValue> {
         to_js(&PROTOCOLS.check(text))
     }
 
+    /// Returns the completions for the word at the end of `text`.
     pub fn offers(text: &str) -> Fallible<JsValue> {
         to_js(&PROTOCOLS.offers(text))
     }
 
+    /// Runs a scenario and checks its expectations.
     pub fn verify(text: &str) -> Fallible<JsValue> {
         bridge::views::verdict(PROTOCOLS.verify(text))
     }
 
+    /// Returns a run's `text`, keeping the author's wording and comments wherever its `source` still applies.
     pub fn written(source: &str, text: &str) -> Fallible<String> {
         PROTOCOLS.written(source, text).map_err(fault)
     }

@@ -13,8 +13,8 @@ pub(crate) fn moves<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>,
 }
 
 /// Performs these steps in a simulator of `R`, which is `P` or a type that stands for it.
-pub(crate) fn play<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Made<R> {
-    let mut path = Made { cluster: ByHand::new(P::SPEC, config), moves: Vec::new() };
+pub(crate) fn play<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>, route: &[u32]) -> Replay<R> {
+    let mut path = Replay { cluster: ByHand::new(P::SPEC, config), moves: Vec::new() };
 
     for (position, step) in route.iter().enumerate() {
         let (node, step_input) = steps.cause(*step);
@@ -53,12 +53,12 @@ pub(crate) fn play<P: Protocol, R: Protocol>(config: &Config, steps: &Steps<P>, 
 }
 
 /// The moves made so far, and the cluster after them.
-pub(crate) struct Made<P: Protocol> {
+pub(crate) struct Replay<P: Protocol> {
     pub(crate) cluster: ByHand<P>,
     moves: Vec<Move>,
 }
 
-impl<P: Protocol> Made<P> {
+impl<P: Protocol> Replay<P> {
     fn make(&mut self, step: Move) {
         if self.cluster.make(&step) {
             self.moves.push(step);

@@ -31,7 +31,7 @@ impl<P: Protocol> Walk<P> {
 
         let new = self.servers(|node| self.leads(node) && !deposed.contains(&node));
         Some(match random.pick(&new) {
-            Some(new) if random.percent(50) => (*new, self.store()),
+            Some(new) if random.percent(50) => (*new, self.next_write()),
             _ => (old, Op::Get { key: "x".into() }),
         })
     }

@@ -433,12 +433,12 @@ impl<P: Protocol> Walk<P> {
             2 if syncs => Op::Sync { key },
             3..=5 if self.needs_reads => Op::Get { key },
             6..=7 if self.needs_reads && syncs => Op::Sync { key },
-            _ => self.store(),
+            _ => self.next_write(),
         }
     }
 
     /// Returns a write with a new value.
-    pub(crate) fn store(&self) -> Op {
+    pub(crate) fn next_write(&self) -> Op {
         let key = char::from(b'a' + u8::try_from(self.requests % 26).unwrap_or_default());
         Op::Set { key: "x".into(), value: key.to_string().into() }
     }

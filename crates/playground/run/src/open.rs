@@ -149,7 +149,8 @@ impl Protocols {
         match link::from_fragment(fragment, self).map_err(|error| error.to_string())? {
             Fragment::Text(scenario) => self.open(scenario),
             Fragment::Link(decoded) => self.open_checked(decoded.scenario, |session| {
-                (link::short(session.link_fingerprint()) != decoded.fingerprint).then(|| DIFFERS.to_owned())
+                (link::short(session.link_fingerprint()) != decoded.fingerprint)
+                    .then(|| FINGERPRINT_WARNING.to_owned())
             }),
         }
     }
@@ -194,4 +195,4 @@ fn restore_puzzle(session: &mut RunSession) {
     session.keep(puzzle.to_branch());
 }
 
-const DIFFERS: &str = "This link was made by an engine that played the run differently, so you may not see what the sender saw.";
+const FINGERPRINT_WARNING: &str = "This link was made by an engine that played the run differently, so you may not see what the sender saw.";

@@ -15,7 +15,7 @@ use crate::explain::rules::RuleView;
 use crate::explain::why::WhyView;
 use crate::frame::{Caption, ClientFrame, Frame, FrameLimits, OpView, ViolationView};
 use crate::play::script::Failure;
-use crate::play::session::RunSession;
+use crate::play::session::{Moments, RunSession};
 use crate::play::shared::{cut_at, for_sharing};
 use crate::text::{stopped, when};
 use crate::views::{
@@ -276,11 +276,12 @@ impl Playback for RunSession {
     }
 
     fn to_moment(&mut self, forward: bool, turning: bool) -> bool {
+        let wanted = if turning { Moments::TurningPoints } else { Moments::All };
         if forward {
-            return self.next_moment(turning);
+            return self.next_moment(wanted);
         }
 
-        let Some(position) = self.moment_near(false, turning) else { return false };
+        let Some(position) = self.moment_before(wanted) else { return false };
         RunSession::seek(self, position);
         true
     }

@@ -45,7 +45,7 @@ impl Raft {
     }
 }
 
-/// Its leader.
+/// The leader of a server that has lost entries.
 impl Raft {
     /// Handles a follower that reports that its disk has lost the entries after `last`.
     pub(crate) fn on_lost(&mut self, follower: NodeId, prev_log_index: Index, last: Index, fx: &mut Fx) {

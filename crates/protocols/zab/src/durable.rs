@@ -3,7 +3,7 @@
 //! A server updates its in-memory copy first and then issues a write. It tracks which writes are complete,
 //! because a leader can't count its own copy of a transaction until it is on disk.
 
-use crate::follower::Plan;
+use crate::follower::SyncPlan;
 use crate::history::{History, Txn};
 use crate::node::{Fx, Zab};
 use crate::rules::DropTornTransactions;
@@ -177,12 +177,12 @@ impl Zab {
     }
 
     /// Applies a synchronization plan to the history and writes the result to disk.
-    pub(crate) fn synchronize(&mut self, plan: Plan, fx: &mut Fx) {
+    pub(crate) fn synchronize(&mut self, plan: SyncPlan, fx: &mut Fx) {
         if !plan.changes(&self.history) {
             return;
         }
 
-        let Plan { snapshot, keep, txns } = plan;
+        let SyncPlan { snapshot, keep, txns } = plan;
         if let Some(snapshot) = &snapshot {
             self.install_snapshot(snapshot.clone(), fx);
         } else if keep < self.history.last_index() {

@@ -22,7 +22,7 @@ pub(crate) struct Following {
     /// The leader's epoch, once LEADERINFO has arrived.
     pub(crate) epoch: Option<Term>,
     /// The changes that synchronization will make. They are applied when NEWLEADER arrives.
-    pub(crate) plan: Plan,
+    pub(crate) plan: SyncPlan,
     /// Whether the follower has accepted NEWLEADER.
     pub(crate) synchronized: bool,
     /// Whether it is serving clients before UPTODATE, which only happens with `serve-after-uptodate` off.
@@ -34,13 +34,13 @@ pub(crate) struct Following {
 /// The changes requested by DIFF, TRUNC or SNAP: keep the first `keep` transactions or install a snapshot,
 /// and then append `txns`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(crate) struct Plan {
+pub(crate) struct SyncPlan {
     pub(crate) snapshot: Option<Arc<Snapshot>>,
     pub(crate) keep: Index,
     pub(crate) txns: Vec<Txn>,
 }
 
-impl Plan {
+impl SyncPlan {
     /// Whether applying the plan would change `history`.
     pub(crate) fn changes(&self, history: &History) -> bool {
         self.snapshot.is_some() || self.keep < history.last_index() || !self.txns.is_empty()
@@ -56,7 +56,7 @@ impl Plan {
 impl Zab {
     /// Starts following the winner of an election, beginning with discovery.
     pub(crate) fn follow(&mut self, leader: NodeId, fx: &mut Fx) {
-        let plan = Plan { keep: self.history.last_index(), ..Plan::default() };
+        let plan = SyncPlan { keep: self.history.last_index(), ..SyncPlan::default() };
         self.connections += 1;
         self.role = Role::Following(Following {
             leader,
@@ -103,13 +103,13 @@ impl Zab {
 
         match packet {
             Packet::Diff { txns, .. } => {
-                self.set_plan(Plan { keep: self.history.last_index(), txns, ..Plan::default() });
+                self.set_plan(SyncPlan { keep: self.history.last_index(), txns, ..SyncPlan::default() });
             }
             Packet::Trunc { zxid, txns, .. } => {
                 // A snapshot can't be truncated, and never needs to be because it only covers committed
                 // transactions.
                 let keep = self.history.floor(zxid).max(self.snapshot_index());
-                self.set_plan(Plan { keep, txns, ..Plan::default() });
+                self.set_plan(SyncPlan { keep, txns, ..SyncPlan::default() });
             }
             Packet::Snap { snapshot, txns, .. } => self.set_plan(self.plan_to_adopt(snapshot, txns)),
             Packet::NewLeader { epoch } if !synchronized => self.on_new_leader(leader, epoch, fx),
@@ -122,7 +122,7 @@ impl Zab {
         }
     }
 
-    fn set_plan(&mut self, plan: Plan) {
+    fn set_plan(&mut self, plan: SyncPlan) {
         if let Role::Following(following) = &mut self.role {
             following.plan = plan;
         }
@@ -131,11 +131,11 @@ impl Zab {
     /// Returns the plan that turns this server's history into another one, given as a snapshot and the
     /// transactions after it. The common prefix is kept. Anything in this server's own snapshot is committed,
     /// so it is always part of that prefix.
-    pub(crate) fn plan_to_adopt(&self, snapshot: Option<Arc<Snapshot>>, mut txns: Vec<Txn>) -> Plan {
+    pub(crate) fn plan_to_adopt(&self, snapshot: Option<Arc<Snapshot>>, mut txns: Vec<Txn>) -> SyncPlan {
         let last = snapshot.as_ref().map_or_else(Prefix::default, |snapshot| snapshot.last);
         let dropped = self.snapshot_index();
         if last.index > dropped && self.history.hash_at(last.index) != Some(last.hash) {
-            return Plan { snapshot, keep: last.index, txns };
+            return SyncPlan { snapshot, keep: last.index, txns };
         }
 
         let is_shared = |(index, txn): &(Index, &Txn)| {
@@ -143,7 +143,7 @@ impl Zab {
         };
         let shared = (last.index + 1..).zip(&txns).take_while(is_shared).count();
         let keep = (last.index + shared as Index).max(dropped);
-        Plan { snapshot: None, keep, txns: txns.split_off(shared) }
+        SyncPlan { snapshot: None, keep, txns: txns.split_off(shared) }
     }
 
     /// Restarts the timeout after hearing from the leader.

@@ -6,7 +6,7 @@
 use crate::display::spec::FINALIZE;
 use crate::durable::Durable;
 use crate::election::StateSummary;
-use crate::follower::Plan;
+use crate::follower::SyncPlan;
 use crate::history::{Txn, Zxid};
 use crate::leader::Leading;
 use crate::narrate;
@@ -81,7 +81,7 @@ pub(crate) fn newleader_quorum_first(zab: &mut Zab, fx: &mut Fx) {
 }
 
 /// Writes the new epoch before the synchronized history.
-pub(crate) fn history_before_epoch(zab: &mut Zab, epoch: Term, plan: Plan, fx: &mut Fx) {
+pub(crate) fn history_before_epoch(zab: &mut Zab, epoch: Term, plan: SyncPlan, fx: &mut Fx) {
     zab.enter_epoch(epoch, fx);
     zab.synchronize(plan, fx);
 }

@@ -20,6 +20,11 @@
  */
 
 /**
+ * A value that the program can reach, with the path to it and the line that declares the path's variable.
+ * @typedef {[value: any, path: string, line: number]} Reference
+ */
+
+/**
  * The program's top-level variables.
  * @typedef {object} Variables
  * @property {(store: object, applied: number) => Record<string, any>} save
@@ -74,10 +79,11 @@ export class Boot {
      * What the last event left in the runtime, if the next one may continue from there.
      * @type {{ values: Record<string, string>, applied: number, needsPacking: boolean, hasCollections: boolean } | null}
      */
-    this.left = null;
+    this.lastEvent = null;
   }
 
   /**
+   * Records a local variable that a closure has captured.
    * @param {string} name
    * @param {number} line
    * @param {() => unknown} get
@@ -91,7 +97,7 @@ export class Boot {
 
   /** Makes the boot safe to reuse. Throws if a closure hides an object that can't be frozen. */
   seal() {
-    /** @type {[unknown, string, number][]} */
+    /** @type {Reference[]} */
     const roots = [];
     for (const [name, get] of this.fixed) {
       const value = get();
@@ -109,9 +115,11 @@ export class Boot {
       } catch {
         return false; // Its declaration never ran, so it can't ever be used.
       }
-      return roots.push([variable.value, variable.id, variable.line]);
+      return true;
     });
+    for (const { value, id, line } of this.captured) roots.push([value, id, line]);
 
+    // Freezing adds everything that it reaches to `roots`. Any data among that has an identity that saving would lose.
     this.freeze(roots, state);
     this.isResumable = roots.every(
       ([value, path]) => value === handlers || path.endsWith(".prototype") || !this.isData(value),
@@ -120,13 +128,13 @@ export class Boot {
 
   /**
    * Returns the objects in the variables and on the disk, and adds the code that they refer to to `roots`.
-   * @param {[unknown, string, number][]} roots
+   * @param {Reference[]} roots
    */
   findState(roots) {
     const { lines, diskName } = this.runtime.outline;
     const state = new Set();
 
-    /** @type {[any, string, number][]} */
+    /** @type {Reference[]} */
     const queue = Object.entries(this.variables.save({}, 0)).map(([name, value]) => [
       value,
       name,
@@ -149,7 +157,7 @@ export class Boot {
 
   /**
    * Freezes everything that `queue` refers to, stopping at objects in the state.
-   * @param {[any, string, number][]} queue
+   * @param {Reference[]} queue
    * @param {Set<unknown>} state
    */
   freeze(queue, state) {
@@ -176,7 +184,7 @@ export class Boot {
         continue;
       }
       if (stateful.some((type) => Object.prototype.isPrototypeOf.call(type, value))) {
-        throw this.hidden(path.replace(/@\d+#\d+/, ""), line);
+        throw this.hiddenStateError(path.replace(/@\d+#\d+/, ""), line);
       }
 
       Object.freeze(value);
@@ -203,7 +211,7 @@ export class Boot {
   checkCaptured() {
     for (let i = 0; i < this.captured.length; i++) {
       const { name, line, get, value } = this.captured[i];
-      if (!Object.is(get(), value)) throw this.hidden(name, line);
+      if (!Object.is(get(), value)) throw this.hiddenStateError(name, line);
     }
   }
 
@@ -211,7 +219,7 @@ export class Boot {
    * @param {string} name
    * @param {number} line
    */
-  hidden(name, line) {
+  hiddenStateError(name, line) {
     return this.runtime.errorAt(
       line,
       `\`${name}\` is inside a function, class or block, where it can't be saved between events. ` +

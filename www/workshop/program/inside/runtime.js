@@ -311,6 +311,7 @@ export class Runtime {
     this.isCollecting = true;
 
     for (let turn = 0; turn < this.limits.servers; turn++) {
+      // Three servers are tried first, and one or two last.
       const count = ((turn + 2) % this.limits.servers) + 1;
       try {
         for (let server = 1; server <= count; server++) this.runTop(`n${server}`, count, null);
@@ -375,8 +376,8 @@ export class Runtime {
    */
   resume(key) {
     const boot = this.boots.get(key);
-    if (!boot?.left) return false;
-    const { values, applied, needsPacking, hasCollections } = boot.left;
+    if (!boot?.lastEvent) return false;
+    const { values, applied, needsPacking, hasCollections } = boot.lastEvent;
 
     this.boot = boot;
     this.begin(false, values, applied);
@@ -394,7 +395,7 @@ export class Runtime {
 
     if (this.outline.isResumable && boot.isResumable) {
       const { needsPacking, hasCollections } = this;
-      boot.left = { values: store.values, applied: store.applied, needsPacking, hasCollections };
+      boot.lastEvent = { values: store.values, applied: store.applied, needsPacking, hasCollections };
     }
     return this.effects.text + this.effects.assertion;
   }
@@ -457,7 +458,7 @@ export class Runtime {
   }
 
   /**
-   * @param {any[]} event
+   * @param {any[]} event `["message", kind, from, message]`, `["timer", timer]` or a request with its command
    * @param {Tracer | null} tracer
    */
   dispatch(event, tracer) {

@@ -1,4 +1,6 @@
-// Finds a program's log, the term in each of its entries, and its commit index.
+// Finds a program's log, the term in each of its entries, and its commit index. A program may call them anything, so
+// they are recognised by how they changed during the probe, a short trial run (see ../probe.js). `best` ranks the
+// candidates by a list of criteria, of which the first matters most.
 
 import { best, changesOf, totalOf, wordOf } from "./fields.js";
 import { termWordIn } from "./term.js";

@@ -22,7 +22,7 @@ pub(crate) enum Conflict {
     /// An operation observed a value that can't have been written yet.
     NeverWritten,
     /// Both operations replaced the same value, which was only written once.
-    Twice(usize, usize),
+    ReplacedTwice(usize, usize),
     /// The first operation observed a value even though the second, which had already ended, shows a newer
     /// one.
     Stale(usize, usize),
@@ -170,7 +170,7 @@ impl Blocks<'_> {
             if parts[call].wrote.is_none() {
                 self.reads.push((writer, self.calls[call].from, call));
             } else if let Some(other) = self.next[writer].replace(call) {
-                conflict = conflict.or(Some(Conflict::Twice(call, other)));
+                conflict = conflict.or(Some(Conflict::ReplacedTwice(call, other)));
             }
         }
 

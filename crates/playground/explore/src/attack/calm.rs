@@ -65,7 +65,7 @@ impl<P: Protocol> Walk<P> {
         let submits = threats.has_clients && (is_needed || random.percent(EXTRA_COMMAND_PERCENT));
         if let Some(client) = idle.map(|client| client.id).filter(|_| submits) {
             let server = random.pick(&self.servers(|_| true)).copied().unwrap_or(NodeId(1));
-            let op = if random.percent(60) { Op::Get { key: "x".into() } } else { self.store() };
+            let op = if random.percent(60) { Op::Get { key: "x".into() } } else { self.next_write() };
             self.make(Move::Submit(client, server, op));
         }
 
@@ -86,7 +86,7 @@ impl<P: Protocol> Walk<P> {
         for _ in 0..CATCH_UP_WRITES {
             let idle = self.cluster.sim.clients().iter().find(|client| client.busy_with().is_none());
             let Some(client) = idle.filter(|_| !is_done(self)) else { return };
-            self.make(Move::Submit(client.id, client.leader.unwrap_or(NodeId(1)), self.store()));
+            self.make(Move::Submit(client.id, client.leader.unwrap_or(NodeId(1)), self.next_write()));
             self.requests += 1;
 
             let end = self.cluster.sim.now() + CATCH_UP_WAIT;
@@ -108,7 +108,7 @@ impl<P: Protocol> Walk<P> {
         let Some(client) = client.filter(|_| !self.cluster.has_run_away()) else { return };
 
         for _ in 0..QUEUED_COMMANDS {
-            self.make(Move::Submit(client, NodeId(1), self.store()));
+            self.make(Move::Submit(client, NodeId(1), self.next_write()));
         }
         self.make(Move::Settle);
     }

@@ -94,6 +94,9 @@ impl Style {
     }
 }
 
+/// The group that contains every server.
+const ALL_SERVERS: u32 = u32::MAX;
+
 /// The messages that an exchange delivers.
 #[derive(Clone, Copy)]
 struct Exchange {
@@ -102,7 +105,7 @@ struct Exchange {
     /// Only messages with this ID or higher are delivered.
     since: u32,
     /// A server that only hears refusals, so that its acknowledgements stay in flight.
-    deaf: Option<NodeId>,
+    holds_acks_for: Option<NodeId>,
     limit: usize,
 }
 
@@ -157,6 +160,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.is_overdue = self.path.held.is_some();
     }
 
+    /// The random walk that these rounds extend: the cluster, and the moves that led to its state.
     fn walk(&self) -> &Walk<P> {
         &self.path.walk
     }
@@ -258,7 +262,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             self.path.last_group = group;
             let limit = if self.random.percent(15) { 1 } else { MAX_DELIVERIES };
             let is_next_phase = |one: &Flight<P::Message>| one.id >= began && one.from == Addr::Server(node);
-            self.exchange(Exchange { group, since, deaf: None, limit }, |rounds| {
+            self.exchange(Exchange { group, since, holds_acks_for: None, limit }, |rounds| {
                 rounds.walk().first(is_next_phase).is_some()
             });
 
@@ -320,7 +324,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             }
 
             self.deliver_late(candidate);
-            let mut exchange = Exchange { group, since, deaf: None, limit: MAX_DELIVERIES };
+            let mut exchange = Exchange { group, since, holds_acks_for: None, limit: MAX_DELIVERIES };
             if self.random.percent(self.style.abandon) {
                 exchange.limit = self.random.below(servers);
                 self.exchange(exchange, |_| false);
@@ -406,7 +410,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let op = if self.random.percent(self.style.read) {
             Op::Get { key: "x".into() }
         } else {
-            self.walk().store()
+            self.walk().next_write()
         };
         self.request(node, op);
     }
@@ -440,7 +444,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         self.request(node, Op::Get { key: "x".into() });
         let size = 1 + self.random.below(2);
         let group = self.group(node, size);
-        self.exchange(Exchange { group, since, deaf: None, limit: 6 }, |_| false);
+        self.exchange(Exchange { group, since, holds_acks_for: None, limit: 6 }, |_| false);
     }
 
     /// Lets a leader talk to some of the servers, and returns that group. Messages from before `since` are
@@ -458,7 +462,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         let exchange = Exchange {
             group: self.group_by(leader, size, |_, node| preferred >> node.slot() & 1 == 0),
             since: if self.random.percent(25) { self.round_began } else { since },
-            deaf: Some(leader).filter(|_| self.random.percent(30)),
+            holds_acks_for: Some(leader).filter(|_| self.random.percent(30)),
             limit: if self.random.percent(20) { 1 + self.random.below(6) } else { MAX_DELIVERIES },
         };
         self.exchange(exchange, |_| false);
@@ -468,7 +472,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
     /// Delivers messages within a group until there are none left or `is_done` returns true.
     fn exchange(
         &mut self,
-        Exchange { group, since, deaf, limit }: Exchange,
+        Exchange { group, since, holds_acks_for, limit }: Exchange,
         is_done: impl Fn(&Self) -> bool,
     ) {
         let shuffles = self.random.percent(40);
@@ -477,7 +481,9 @@ impl<'a, P: Protocol> Rounds<'a, P> {
         for _ in 0..limit {
             let walk = &self.path.walk;
             let is_unheard = |flight: &Flight<P::Message>| match &flight.body {
-                Body::Protocol(message) => deaf.map(Addr::Server) == Some(flight.to) && !message.refuses(),
+                Body::Protocol(message) => {
+                    holds_acks_for.map(Addr::Server) == Some(flight.to) && !message.refuses()
+                }
                 Body::Reply { .. } => loses_replies,
                 Body::Request(_) | Body::Register(_) => false,
             };
@@ -505,7 +511,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             let walk = &self.path.walk;
             let began = self.round_began;
             let is_late =
-                |flight: &Flight<P::Message>| flight.id < began && self.path.may_deliver(u32::MAX, flight);
+                |flight: &Flight<P::Message>| flight.id < began && self.path.may_deliver(ALL_SERVERS, flight);
             let involves = |flight: &Flight<P::Message>| {
                 (if is_to_node { flight.to } else { flight.from }) == Addr::Server(node)
             };
@@ -561,7 +567,7 @@ impl<'a, P: Protocol> Rounds<'a, P> {
             let is_old = |one: &Flight<P::Message>| {
                 one.id < began
                     && [one.from, one.to].contains(&endpoint)
-                    && self.path.may_deliver(u32::MAX, one)
+                    && self.path.may_deliver(ALL_SERVERS, one)
             };
             let Some(id) = walk.any(self.random, is_old) else { return };
             self.deliver_old(id, true);

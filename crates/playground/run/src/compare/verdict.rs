@@ -6,11 +6,11 @@ use protocol::{ProtocolSpec, Time};
 /// A period in which no leader could reach a majority.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Gap {
-    pub(super) lost: Time,
+    pub(super) lost_at: Time,
     /// When there was a leader again.
-    pub(super) again: Option<Time>,
+    pub(super) recovered_at: Option<Time>,
     /// When a client first received a result that was sent after the leader was lost.
-    pub(super) answer: Option<Time>,
+    pub(super) answered_at: Option<Time>,
     /// The name of the fault that caused the gap; empty if there wasn't one.
     pub(super) fault: &'static str,
 }
@@ -20,12 +20,12 @@ pub(super) fn gaps(tally: &Tally) -> Vec<Gap> {
     let leader_changes = &tally.leader_changes;
     let lost = leader_changes.iter().enumerate().filter(|(_, change)| change.leader.is_none());
     let gaps = lost.map(|(i, change)| Gap {
-        lost: change.at,
-        again: leader_changes.get(i + 1).map(|next| next.at),
-        answer: first_answer(&tally.answers, change.at),
+        lost_at: change.at,
+        recovered_at: leader_changes.get(i + 1).map(|next| next.at),
+        answered_at: first_answer(&tally.answers, change.at),
         fault: change.action,
     });
-    gaps.filter(|gap| gap.again != Some(gap.lost)).collect()
+    gaps.filter(|gap| gap.recovered_at != Some(gap.lost_at)).collect()
 }
 
 fn first_answer(answers: &[ClientAnswer], since: Time) -> Option<Time> {
@@ -34,8 +34,8 @@ fn first_answer(answers: &[ClientAnswer], since: Time) -> Option<Time> {
 }
 
 /// Returns the total time without a leader up to `until`, in microseconds.
-pub(super) fn without(gaps: &[Gap], until: Time) -> u64 {
-    gaps.iter().map(|gap| (gap.again.unwrap_or(until) - gap.lost).0).sum()
+pub(super) fn leaderless_micros(gaps: &[Gap], until: Time) -> u64 {
+    gaps.iter().map(|gap| (gap.recovered_at.unwrap_or(until) - gap.lost_at).0).sum()
 }
 
 /// When and how the runs diverge.
@@ -52,13 +52,13 @@ pub(super) fn difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<D
     let renumbered = ["gives", "give"].map(|verb| format!("{verb} a stored entry a new {term}"));
 
     let parts = [
-        answered(specs, tallies),
-        fate(specs, tallies, &overwritten, |tally| tally.overwritten.at),
-        fate(specs, tallies, &renumbered, |tally| tally.renumbered.at),
+        result_difference(specs, tallies),
+        entry_difference(specs, tallies, &overwritten, |tally| tally.overwritten.at),
+        entry_difference(specs, tallies, &renumbered, |tally| tally.renumbered.at),
     ];
 
     let first = parts.into_iter().flatten().min_by_key(|difference| difference.at);
-    first.or_else(|| sooner(specs, tallies))
+    first.or_else(|| election_difference(specs, tallies))
 }
 
 /// Returns the word for a term in the first protocol that renumbers an entry.
@@ -69,7 +69,7 @@ fn renumbering_term(specs: &[&ProtocolSpec], tallies: &[Tally]) -> &'static str 
 }
 
 /// Finds the first operation whose result differs between protocols.
-fn answered(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
+fn result_difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
     let mut first: Option<Difference> = None;
     for answers in tallies.iter().flat_map(|tally| &tally.answers) {
         let ends = tallies.iter().map(|tally| {
@@ -80,8 +80,8 @@ fn answered(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
         });
         let ends: Vec<Option<&ClientAnswer>> = ends.collect();
 
-        let say = |end: &Option<&ClientAnswer>| end.map(|end| (end.op.outcome, end.op.reply.clone()));
-        if ends.iter().all(|end| say(end) == say(&ends[0])) {
+        let result_of = |end: &Option<&ClientAnswer>| end.map(|end| (end.op.outcome, end.op.reply.clone()));
+        if ends.iter().all(|end| result_of(end) == result_of(&ends[0])) {
             continue;
         }
 
@@ -106,7 +106,7 @@ fn answered(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
 }
 
 /// Describes something that only some of the protocols do to an entry, given its singular and plural wording.
-fn fate(
+fn entry_difference(
     specs: &[&ProtocolSpec],
     tallies: &[Tally],
     [one, several]: &[String; 2],
@@ -119,8 +119,9 @@ fn fate(
         .partition(|(at, _)| at.is_some());
     let at = does.iter().filter_map(|(at, _)| *at).min()?;
 
-    let names =
-        |list: &[(Option<Time>, &'static str)]| and(&list.iter().map(|(_, name)| *name).collect::<Vec<_>>());
+    let names = |list: &[(Option<Time>, &'static str)]| {
+        join_names(&list.iter().map(|(_, name)| *name).collect::<Vec<_>>())
+    };
     let what = if does.len() > 1 { several } else { one };
     let verb = if does_not.len() > 1 { "don't" } else { "doesn't" };
     let words = format!("{} {what}, but {} {verb}.", names(&does), names(&does_not));
@@ -128,8 +129,8 @@ fn fate(
 }
 
 /// Finds the protocol that replaces a lost leader soonest or, failing that, elects its first leader soonest.
-fn sooner(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
-    let again = tallies.iter().map(|tally| gaps(tally).first().and_then(|gap| gap.again));
+fn election_difference(specs: &[&ProtocolSpec], tallies: &[Tally]) -> Option<Difference> {
+    let again = tallies.iter().map(|tally| gaps(tally).first().and_then(|gap| gap.recovered_at));
     let again: Vec<Option<Time>> = again.collect();
     let first = again.iter().zip(specs).filter_map(|(at, spec)| at.map(|at| (at, spec.name)));
     if let Some((at, name)) = first.min().filter(|(at, _)| again.iter().any(|other| *other != Some(*at))) {
@@ -149,7 +150,7 @@ pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time) 
     let faults: Vec<&str> = all.iter().filter_map(|gaps| gaps.first()).map(|gap| gap.fault).collect();
     let Some(fault) = faults.first() else {
         let each = tallies.iter().zip(specs).map(|(tally, spec)| {
-            format!("{} {} and sends {} messages", spec.name, commits(tally), tally.messages)
+            format!("{} {} and sends {} messages", spec.name, describe_commits(tally), tally.messages)
         });
         return format!("No protocol loses its leader: {}.", each.collect::<Vec<_>>().join("; "));
     };
@@ -160,21 +161,21 @@ pub(super) fn sentence(specs: &[&ProtocolSpec], tallies: &[Tally], until: Time) 
     let each = all.iter().zip(tallies).zip(specs).map(|((gaps, tally), spec)| {
         let service = match gaps.last() {
             None => "never loses its leader".to_owned(),
-            Some(Gap { again: None, .. }) => "ends without a leader".to_owned(),
-            Some(_) => format!("has no leader for {}", ms(without(gaps, until))),
+            Some(Gap { recovered_at: None, .. }) => "ends without a leader".to_owned(),
+            Some(_) => format!("has no leader for {}", format_ms(leaderless_micros(gaps, until))),
         };
-        format!("{} {service} and {}", spec.name, entries(tally, spec))
+        format!("{} {service} and {}", spec.name, describe_entries(tally, spec))
     });
     format!("{head}: {}.", each.collect::<Vec<_>>().join("; "))
 }
 
-fn commits(tally: &Tally) -> String {
-    trips(tally).map_or("commits nothing".to_owned(), |trips| {
+fn describe_commits(tally: &Tally) -> String {
+    median_round_trips(tally).map_or("commits nothing".to_owned(), |trips| {
         format!("commits in {trips} round {}", if trips == "1" { "trip" } else { "trips" })
     })
 }
 
-fn entries(tally: &Tally, spec: &ProtocolSpec) -> String {
+fn describe_entries(tally: &Tally, spec: &ProtocolSpec) -> String {
     let lost = tally.overwritten.count();
     let renumbered = tally.renumbered.count();
 
@@ -193,7 +194,7 @@ fn entries(tally: &Tally, spec: &ProtocolSpec) -> String {
 }
 
 /// Formats the median number of round trips between servers that a command takes.
-pub(super) fn trips(tally: &Tally) -> Option<String> {
+pub(super) fn median_round_trips(tally: &Tally) -> Option<String> {
     let mut hops = tally.hops.clone();
     protocol::sort_by_key(&mut hops, |count| *count);
     let usual = *hops.get(hops.len() / 2)?;
@@ -205,12 +206,12 @@ pub(super) fn trips(tally: &Tally) -> Option<String> {
 }
 
 /// Formats a duration, rounded to whole milliseconds.
-pub(super) fn ms(micros: u64) -> String {
+pub(super) fn format_ms(micros: u64) -> String {
     format!("{} ms", (micros + 500) / 1_000)
 }
 
 /// Joins names as `a`, `a and b` or `a, b and c`.
-fn and(names: &[&str]) -> String {
+fn join_names(names: &[&str]) -> String {
     match names {
         [] => String::new(),
         [one] => (*one).to_owned(),

@@ -129,7 +129,7 @@ pub(super) fn comparison(
             }
         }
 
-        let without = verdict::without(&gaps, until);
+        let without = verdict::leaderless_micros(&gaps, until);
         let gaps = gaps.iter().map(gap).collect();
         sides.push(SideView { key: spec.key, name: spec.name, gaps, without, lacks });
     }
@@ -152,7 +152,11 @@ pub(super) fn comparison(
 }
 
 fn gap(gap: &Gap) -> GapView {
-    GapView { lost: gap.lost.0, again: gap.again.map(|at| at.0), answer: gap.answer.map(|at| at.0) }
+    GapView {
+        lost: gap.lost_at.0,
+        again: gap.recovered_at.map(|at| at.0),
+        answer: gap.answered_at.map(|at| at.0),
+    }
 }
 
 fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
@@ -167,7 +171,7 @@ fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
         counter(
             "Without service",
             "The total time from losing a leader until there is one that can reach a majority.",
-            &|tally| verdict::ms(verdict::without(&verdict::gaps(tally), until)),
+            &|tally| verdict::format_ms(verdict::leaderless_micros(&verdict::gaps(tally), until)),
         ),
         counter("Answered", "Client operations that got a result, out of all those submitted.", &|tally| {
             format!("{} of {}", answered(tally), tally.requests)
@@ -175,7 +179,7 @@ fn counters(tallies: &[Tally], until: Time) -> Vec<CounterView> {
         counter(
             "Round trips to commit",
             "The median number of round trips between servers from a command’s arrival to its answer. A command that a follower forwards to the leader takes one more.",
-            &|tally| verdict::trips(tally).unwrap_or_else(|| "–".to_owned()),
+            &|tally| verdict::median_round_trips(tally).unwrap_or_else(|| "–".to_owned()),
         ),
         counter("Messages", "Messages sent between servers during the whole comparison.", &|tally| {
             tally.messages.to_string()

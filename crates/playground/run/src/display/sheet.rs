@@ -109,7 +109,7 @@ pub(crate) fn applied_rules(session: &mut RunSession, position: u32) -> Vec<Appl
     let switched = session.scenario.config.switched();
     let mut applied = Vec::new();
     for (node, rule, verdict) in verdicts.0 {
-        // A rule that is off is still evaluated, but only an objection of it is news.
+        // A rule that is off is still evaluated, but its line only lights up if it would have changed the outcome.
         let is_on = switched.has(rule) == spec.rule(rule).is_extra();
         if is_on || verdict == Verdict::Overridden {
             let key = spec.rule(rule).key;

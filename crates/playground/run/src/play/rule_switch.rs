@@ -1,7 +1,7 @@
 //! Switches a rule or an option by replaying the same schedule with the new setting.
 
 use crate::play::schedule::{with_config, with_rule};
-use crate::play::session::RunSession;
+use crate::play::session::{Moments, RunSession};
 use crate::views::Error;
 use protocol::RuleId;
 use scenario::Scenario;
@@ -62,7 +62,7 @@ impl RunSession {
         match fork.filter(|fork| *fork <= here) {
             Some(fork) => {
                 other.seek(fork);
-                let before = other.moment_near(false, true).unwrap_or(1);
+                let before = other.moment_before(Moments::TurningPoints).unwrap_or(1);
                 other.seek(before);
             }
             None => other.seek(here),

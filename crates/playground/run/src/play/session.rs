@@ -30,6 +30,19 @@ const MOMENT_HORIZON: u32 = 50_000;
 /// How many events that search computes at a time.
 const MOMENT_BATCH: u32 = 64;
 
+/// The notable moments that a move through a run stops at.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Moments {
+    All,
+    TurningPoints,
+}
+
+impl Moments {
+    fn include(self, trace: &Trace, moment: u32) -> bool {
+        self == Moments::All || trace.records[moment as usize].grade == protocol::Grade::Turning
+    }
+}
+
 /// A continuation that the user left by acting in the past.
 #[derive(Clone, Debug)]
 pub(crate) struct Branch {
@@ -328,24 +341,22 @@ impl RunSession {
         true
     }
 
-    /// Returns the position of the next or previous moment, or turning point if `turning` is set.
-    pub(crate) fn moment_near(&mut self, forward: bool, turning: bool) -> Option<u32> {
+    /// Returns the position of the last of these moments before the cursor.
+    pub(crate) fn moment_before(&self, wanted: Moments) -> Option<u32> {
         // The trace stores a moment as its event's index. The cursor position after that event is one higher.
         let here = self.position();
-        let wanted = |trace: &Trace, moment: u32| {
-            !turning || trace.records[moment as usize].grade == protocol::Grade::Turning
-        };
+        let earlier = self.trace.moments.partition_point(|moment| moment + 1 < here);
+        let mut moments = self.trace.moments[..earlier].iter().rev();
+        moments.find(|moment| wanted.include(&self.trace, **moment)).map(|moment| moment + 1)
+    }
 
-        if !forward {
-            let earlier = self.trace.moments.partition_point(|moment| moment + 1 < here);
-            let mut moments = self.trace.moments[..earlier].iter().rev();
-            return moments.find(|moment| wanted(&self.trace, **moment)).map(|moment| moment + 1);
-        }
-
+    /// Returns the position of the first of these moments after the cursor, computing more of the run if necessary.
+    pub(crate) fn moment_after(&mut self, wanted: Moments) -> Option<u32> {
+        let here = self.position();
         let mut from = self.trace.moments.partition_point(|moment| *moment < here);
         loop {
             while let Some(moment) = self.trace.moments.get(from) {
-                if wanted(&self.trace, *moment) {
+                if wanted.include(&self.trace, *moment) {
                     return Some(moment + 1);
                 }
                 from += 1;

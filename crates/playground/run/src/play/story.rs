@@ -4,7 +4,7 @@
 use crate::play::observers::Recording;
 use crate::play::schedule::without_rule;
 use crate::play::script::{Progress, waits};
-use crate::play::session::{Branch, RunSession};
+use crate::play::session::{Branch, Moments, RunSession};
 use protocol::{RuleId, Time};
 use scenario::{Invitation, Line, Moment};
 
@@ -30,8 +30,8 @@ impl RunSession {
 
     /// Moves to the next moment or turning point, stopping earlier if the story waits or ends. This may only
     /// advance the clock, if the script waits while nothing happens. Returns false if there is nowhere to go.
-    pub(crate) fn next_moment(&mut self, turning: bool) -> bool {
-        let moment = self.moment_near(true, turning);
+    pub(crate) fn next_moment(&mut self, wanted: Moments) -> bool {
+        let moment = self.moment_after(wanted);
         if self.cursor.script_done(&self.scenario) {
             return moment.map(|position| self.seek(position)).is_some();
         }
@@ -56,7 +56,7 @@ impl RunSession {
     /// Goes back to the last turning point. The invitation isn't shown again when the user returns here.
     fn look_back(&mut self) {
         let waits_from = self.cursor.line + 1;
-        match self.moment_near(false, true) {
+        match self.moment_before(Moments::TurningPoints) {
             Some(position) => {
                 self.seek(position);
                 self.waits_from = waits_from;
@@ -77,7 +77,7 @@ impl RunSession {
 
         if let Some(fork) = fork {
             other.seek(fork);
-            let before = other.moment_near(false, false).unwrap_or(1);
+            let before = other.moment_before(Moments::All).unwrap_or(1);
             other.seek(before);
         } else {
             other = without(self.scenario.lines.len());

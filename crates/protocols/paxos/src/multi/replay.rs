@@ -60,16 +60,17 @@ impl MultiPaxos {
     /// decided.
     pub(crate) fn replay_from_cache(&mut self, from: NodeId, ballot: Ballot, decided: Slot, fx: &mut Fx) {
         let memo = self.acceptor.decided.clone();
-        let Some(known) = memo.get().filter(|known| known.ballot == ballot && known.last <= decided) else {
+        let Some(cached) = memo.get().filter(|cached| cached.ballot == ballot && cached.last <= decided)
+        else {
             return;
         };
-        if self.decisions.last() > 0 || !fx.is_known(known.last) {
+        if self.decisions.last() > 0 || !fx.is_known(cached.last) {
             return;
         }
 
         // The rules still fire as if each slot were learned and executed.
         let mut repeats = Repeats::default();
-        for (slot, proposal) in known.decisions.from(1) {
+        for (slot, proposal) in cached.decisions.from(1) {
             fx.note(DecidedInLeadersBallot { slot, accepted: ballot, leader: from });
             if let Some(command) = proposal.value.command()
                 && let Some(repeated) = repeats.next(command)
@@ -78,12 +79,12 @@ impl MultiPaxos {
             }
         }
 
-        fx.fact(|| Fact::Committed { index: known.last, leading: false });
-        self.counts.clear_up_to(known.last, |_, _| {});
-        self.decisions = known.decisions.clone();
-        self.decisions_hash = known.hash;
-        self.decided_up_to = known.last;
-        self.slot_out = known.last + 1;
-        self.state_machine = known.state_machine.clone();
+        fx.fact(|| Fact::Committed { index: cached.last, leading: false });
+        self.counts.clear_up_to(cached.last, |_, _| {});
+        self.decisions = cached.decisions.clone();
+        self.decisions_hash = cached.hash;
+        self.decided_up_to = cached.last;
+        self.slot_out = cached.last + 1;
+        self.state_machine = cached.state_machine.clone();
     }
 }

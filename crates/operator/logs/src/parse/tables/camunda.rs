@@ -1,4 +1,6 @@
 //! Camunda's log phrases.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{
     NO_LEADER_WITH_ERROR, PRE_VOTE, PRE_VOTE_REPLY, STEPPED_DOWN_WITH_ERROR, VOTE, VOTE_REPLY,

@@ -1,4 +1,6 @@
 //! CockroachDB's log phrases.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{NO_LEADER_WITH_ERROR, QUORUM_DOWN};
 use crate::line::Ineligibility;

@@ -1,4 +1,6 @@
 //! Phrases that any program, its runtime or the operating system may log.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use crate::parse::phrases::{Meaning, Rows};
 use Meaning::{Crashed, DiskProblem, Error, Ignored, Stalled};

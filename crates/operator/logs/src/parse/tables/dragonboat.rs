@@ -1,4 +1,6 @@
 //! Dragonboat's log phrases.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{PRE_VOTE, VOTE, VOTE_REPLY};
 use crate::line::{Ineligibility, Rejection};

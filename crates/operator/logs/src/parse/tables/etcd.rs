@@ -1,4 +1,6 @@
 //! The phrases that etcd, and other programs that use its Raft library, log around the library's own lines.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{
     LEADER_ERROR, NO_CLUSTER, NO_LEADER_WITH_ERROR, PRE_VOTE_REPLY, REMOVED, STEPPED_DOWN_WITH_ERROR,

@@ -1,4 +1,6 @@
 //! The fixed phrases of HashiCorp's Raft library, and of Consul, Nomad, Vault, rqlite and its other users.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{
     LEADER_ERROR, NO_CLUSTER, NO_LEADER_WITH_ERROR, PRE_VOTE_REPLY, STEPPED_DOWN_WITH_ERROR,

@@ -1,4 +1,6 @@
 //! Kafka's log phrases in KRaft mode.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{
     PRE_VOTE_REPLY, RETRIED_ELECTION, STEPPED_DOWN_WITH_ERROR, UNANSWERED, VOTE_REPLY, VOTE_REQUEST_FAILED,

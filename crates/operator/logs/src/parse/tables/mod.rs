@@ -1,4 +1,4 @@
-//! The phrases of each supported program, one file per program. [`super::pattern`] explains the syntax.
+//! The phrases of each supported program, one file per program.
 
 mod camunda;
 mod cockroachdb;

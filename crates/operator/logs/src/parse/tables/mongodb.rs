@@ -1,4 +1,6 @@
 //! MongoDB's log phrases.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{
     HAS_LEADER, HAS_VOTED, LEADER_ERROR, NO_LEADER_WITH_ERROR, OLDER_LOG, PRE_VOTE_REPLY, REMOVED,

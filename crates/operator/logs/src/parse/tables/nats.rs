@@ -1,4 +1,6 @@
 //! The log phrases of NATS JetStream.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{STEPPED_DOWN_WITH_ERROR, VOTE_REPLY, WRONG_CERTIFICATE, WRONG_CLUSTER, WRONG_CREDENTIALS};
 use crate::line::Ineligibility;

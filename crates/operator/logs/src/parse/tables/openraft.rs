@@ -1,4 +1,6 @@
 //! openraft's log phrases.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use crate::line::{Ineligibility, Rejection};
 use crate::parse::phrases::{Meaning, Rows, Vocabulary};

@@ -1,4 +1,6 @@
 //! RabbitMQ's log phrases.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{NO_LEADER_WITH_ERROR, STEPPED_DOWN_WITH_ERROR, TIMEOUT_WITH_ERROR};
 use crate::line::{Ineligibility, Rejection};

@@ -1,4 +1,6 @@
 //! The log phrases of Apache Ratis.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{PRE_VOTE_REPLY, TIMEOUT_WITH_ERROR};
 use crate::line::{Ineligibility, Rejection};

@@ -1,4 +1,6 @@
 //! Redpanda's log phrases.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{
     LEADER_ERROR, NO_LEADER_WITH_ERROR, OLDER_LOG, PRE_VOTE, PRE_VOTE_REPLY, STEPPED_DOWN_WITH_ERROR, VOTE,

@@ -1,4 +1,6 @@
 //! The phrases that TiKV and Qdrant log around the lines of raft-rs.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use crate::line::Ineligibility;
 use crate::parse::phrases::{Meaning, Rows};

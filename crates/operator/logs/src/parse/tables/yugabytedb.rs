@@ -1,4 +1,6 @@
 //! The log phrases of YugabyteDB and Kudu.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{
     HAS_LEADER, HAS_VOTED, NO_LEADER_WITH_ERROR, OLDER_LOG, PRE_VOTE, PRE_VOTE_REPLY, VOTE, VOTE_REPLY,

@@ -1,4 +1,6 @@
 //! ZooKeeper's log phrases.
+//!
+//! In a [pattern](crate::parse::pattern), `$` is a server, `#` a term, `%` a list of servers, `*` anything and `&` "and".
 
 use super::{
     LEADER_ERROR, NO_CLUSTER, NO_LEADER_WITH_ERROR, STEPPED_DOWN_WITH_ERROR, TIMEOUT_WITH_ERROR, VOTE,

@@ -2,9 +2,10 @@
 //!
 //! Some bugs only show if a whole command has completed between the sending of a message and its arrival. Rounds
 //! leave most things half done, so they rarely get there. An ending starts from wherever a schedule has got to,
-//! completes what is needed, and then delivers the old messages.
+//! completes what is needed, and then delivers the old messages. The schedule so far is a random walk through the
+//! cluster's states ([`crate::walk::Walk`]), and a group of servers is a bit set in which bit 0 is n1.
 
-use super::{Exchange, MAX_DELIVERIES, Rounds, Style};
+use super::{ALL_SERVERS, Exchange, MAX_DELIVERIES, Rounds, Style};
 use crate::moves::Move;
 use protocol::{Answer, ClientId, Message, NodeId, Op, Protocol, is_majority};
 use sim::{Addr, Body, Flight};
@@ -27,7 +28,9 @@ impl<P: Protocol> Rounds<'_, P> {
         (self.path.held, self.path.held_request) = (None, None);
 
         // Clients that are waiting for a reply can't send the ending's commands.
-        while let Some(id) = self.walk().first(|one| is_result(one) && self.path.may_deliver(u32::MAX, one)) {
+        while let Some(id) =
+            self.walk().first(|one| is_result(one) && self.path.may_deliver(ALL_SERVERS, one))
+        {
             if !self.deliver(id) {
                 return;
             }
@@ -45,7 +48,7 @@ impl<P: Protocol> Rounds<'_, P> {
     fn replay_request(&mut self, leader: NodeId) -> Option<()> {
         let client = self.idle_clients().next()?;
         let group = self.group(leader, usize::from(self.threats.servers));
-        let mut ops = [self.walk().store(), Op::Get { key: "x".into() }];
+        let mut ops = [self.walk().next_write(), Op::Get { key: "x".into() }];
         if self.random.percent(30) {
             ops.reverse();
         }
@@ -68,7 +71,7 @@ impl<P: Protocol> Rounds<'_, P> {
         let others = self.group(leader, usize::from(self.threats.servers)) & !(1 << straggler.slot());
         let successor = self.replace_leader(leader, others)?;
         let client = self.idle_clients().next()?;
-        self.complete(client, self.walk().store(), successor, others)?;
+        self.complete(client, self.walk().next_write(), successor, others)?;
 
         if self.walk().leads(straggler) || self.random.percent(30) {
             self.request(straggler, Op::Get { key: "x".into() });
@@ -76,8 +79,12 @@ impl<P: Protocol> Rounds<'_, P> {
         self.deliver_missed(straggler, began);
 
         // The straggler may have answered the read without hearing from anyone.
-        let replies =
-            Exchange { group: 1 << straggler.slot(), since: began, deaf: None, limit: MAX_CONSEQUENCES };
+        let replies = Exchange {
+            group: 1 << straggler.slot(),
+            since: began,
+            holds_acks_for: None,
+            limit: MAX_CONSEQUENCES,
+        };
         self.exchange(replies, |_| false);
         Some(())
     }
@@ -86,15 +93,18 @@ impl<P: Protocol> Rounds<'_, P> {
     fn build_backlog(&mut self, leader: NodeId, straggler: NodeId) {
         if straggler == leader {
             // The first heartbeat is answered, because a new leader may not serve clients until it has committed.
-            for deaf in [None, Some(leader)] {
+            for holds_acks_for in [None, Some(leader)] {
                 let since = self.walk().cluster.sim.sent();
                 self.fire(leader);
-                self.exchange(Exchange { group: u32::MAX, since, deaf, limit: MAX_DELIVERIES }, |_| false);
+                self.exchange(
+                    Exchange { group: ALL_SERVERS, since, holds_acks_for, limit: MAX_DELIVERIES },
+                    |_| false,
+                );
             }
         } else {
             // One client has to stay free for the write that follows.
             let spare = self.idle_clients().count().saturating_sub(1);
-            (0..spare.min(BACKLOG)).for_each(|_| self.request(leader, self.walk().store()));
+            (0..spare.min(BACKLOG)).for_each(|_| self.request(leader, self.walk().next_write()));
         }
     }
 
@@ -109,7 +119,10 @@ impl<P: Protocol> Rounds<'_, P> {
             let candidate = *self.random.pick(&candidates)?;
             let since = self.walk().cluster.sim.sent();
             self.fire(candidate);
-            self.exchange(Exchange { group: voters, since, deaf: None, limit: MAX_DELIVERIES }, |_| false);
+            self.exchange(
+                Exchange { group: voters, since, holds_acks_for: None, limit: MAX_DELIVERIES },
+                |_| false,
+            );
 
             if let Some(successor) = self.newest_leader().filter(|node| candidates.contains(node)) {
                 return Some(successor);
@@ -126,7 +139,7 @@ impl<P: Protocol> Rounds<'_, P> {
             one.id < began
                 && [one.from, one.to].contains(&Addr::Server(straggler))
                 && matches!(&one.body, Body::Protocol(message) if message.term() <= status.term)
-                && self.path.may_deliver(u32::MAX, one)
+                && self.path.may_deliver(ALL_SERVERS, one)
         };
         let flights = self.walk().cluster.sim.each_flight().filter(is_missed);
         let mut missed: Vec<_> = flights.map(|one| (one.from == Addr::Server(straggler), one.id)).collect();
@@ -140,7 +153,7 @@ impl<P: Protocol> Rounds<'_, P> {
             let since = self.walk().cluster.sim.sent();
             if !self.random.percent(LOSS_PERCENT) && self.deliver(id) {
                 self.exchange(
-                    Exchange { group: u32::MAX, since, deaf: None, limit: MAX_CONSEQUENCES },
+                    Exchange { group: ALL_SERVERS, since, holds_acks_for: None, limit: MAX_CONSEQUENCES },
                     |_| false,
                 );
             }
@@ -166,8 +179,12 @@ impl<P: Protocol> Rounds<'_, P> {
 
     /// Delivers a request and everything that follows within a group, including the leader's next heartbeat.
     fn deliver_and_replicate(&mut self, request: u32, leader: NodeId, group: u32) {
-        let exchange =
-            Exchange { group, since: self.walk().cluster.sim.sent(), deaf: None, limit: MAX_DELIVERIES };
+        let exchange = Exchange {
+            group,
+            since: self.walk().cluster.sim.sent(),
+            holds_acks_for: None,
+            limit: MAX_DELIVERIES,
+        };
         self.deliver(request);
         self.exchange(exchange, |_| false);
 

@@ -99,7 +99,7 @@ impl<P: Protocol> Rounds<'_, P> {
         if self.random.percent(FOLLOW_UP_PERCENT) {
             let size = self.quorum_size();
             let group = self.group(node, size);
-            self.exchange(Exchange { group, since, deaf: None, limit: MAX_DELIVERIES }, |_| false);
+            self.exchange(Exchange { group, since, holds_acks_for: None, limit: MAX_DELIVERIES }, |_| false);
         }
     }
 }

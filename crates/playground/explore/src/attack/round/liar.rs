@@ -23,7 +23,8 @@ impl<P: Protocol> Rounds<'_, P> {
     /// Lets a copy take the lead in a group if it can, and get a command as far as it will go there.
     fn lead_group(&mut self, copy: NodeId, group: u32) {
         // The second copy also gets the messages that the honest servers sent during the first one's turn.
-        let exchange = Exchange { group, since: self.round_began, deaf: None, limit: MAX_DELIVERIES };
+        let exchange =
+            Exchange { group, since: self.round_began, holds_acks_for: None, limit: MAX_DELIVERIES };
         for _ in 0..MAX_ATTEMPTS {
             if !self.walk().leads(copy) {
                 self.fire(copy);
