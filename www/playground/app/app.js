@@ -196,7 +196,10 @@ export class App extends RunElement {
     return openLink(this.page, fragment);
   }
 
-  /** @param {import("../../engine/worker-host.js").Call[]} calls */
+  /**
+   * Adds what only the main page needs: a warning before an author's captions are lost, and a history entry.
+   * @param {import("../../engine/worker-host.js").Call[]} calls
+   */
   async act(...calls) {
     if (isReplay(calls) && !(await mayReplay(this.page))) return false;
     this.address.onAct();

@@ -226,6 +226,7 @@ export class Presenter {
     const { frame: before, info } = player;
     const isAct = calls.every(([method]) => method !== "switchBranch");
 
+    // `narrate` makes later frames report the action's consequences, which tell the reaction when to stop.
     await player.changeRun(
       ["narrate"],
       ...calls,

@@ -182,7 +182,7 @@ impl<P: Protocol> Sim<P> {
     }
 
     /// Stores a ticket that was removed from the queue because it had nothing to report.
-    pub(crate) fn put_notice_aside(&mut self, a: NodeId, b: NodeId, ticket: Ticket) {
+    pub(crate) fn put_channel_ticket_aside(&mut self, a: NodeId, b: NodeId, ticket: Ticket) {
         if self.channels.tickets[self.channels.pair(a, b)] == ticket.order {
             self.channels.aside.push(ticket);
         }
@@ -190,7 +190,7 @@ impl<P: Protocol> Sim<P> {
 
     /// Discards the set-aside tickets that are due before the next event. Called just before the run
     /// advances.
-    pub(crate) fn forget_notices(&mut self) {
+    pub(crate) fn discard_passed_channel_tickets(&mut self) {
         if !self.spec.is_fifo() || self.channels.aside.is_empty() {
             return;
         }

@@ -65,7 +65,7 @@ impl<P: Protocol> Sim<P> {
                     machine.parked_write = Some(ticket.at);
                 }
             }
-            Due::Channel(a, b) => self.put_notice_aside(a, b, ticket),
+            Due::Channel(a, b) => self.put_channel_ticket_aside(a, b, ticket),
             Due::Client(_) | Due::Expiry => {}
         }
     }

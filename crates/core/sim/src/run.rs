@@ -1,7 +1,17 @@
 //! The simulator's state and event loop.
 //!
-//! [`Sim::step`] takes the next ticket from the queue, advances the clock and passes the event to the node or
-//! client that it concerns. Any messages, writes and timers that result become new tickets.
+//! Everything that is going to happen has a *ticket* in one queue, ordered by time. [`Sim::step`] takes the next
+//! ticket, advances the clock and passes the event to the node or client that it concerns. Any messages, writes and
+//! timers that result become new tickets.
+//!
+//! A message reaches its handler through these functions:
+//!
+//! 1. `step_until` takes its ticket from the queue, and `run_event` sees what kind of ticket it is.
+//! 2. `arrive` decides whether the message is lost. That has to wait until now, because its recipient may have
+//!    crashed while it was in flight.
+//! 3. `deliver` turns it into an [`Input`].
+//! 4. [`Sim::give`] calls [`Protocol::step`] through a `Port`, which carries out the node's outputs. Timers, writes
+//!    and client requests reach a node through `give` too.
 
 use crate::channel::Channels;
 use crate::client::Client;
@@ -282,7 +292,7 @@ impl<P: Protocol> Sim<P> {
     pub fn advance(&mut self, to: Time) {
         let stops_short = self.earlier.stops_short_of_events;
         if to > self.now && self.next_at().is_none_or(|next| next > to || (next == to && !stops_short)) {
-            self.forget_notices();
+            self.discard_passed_channel_tickets();
             self.now = to;
             self.events_now = 0;
         }
@@ -303,7 +313,9 @@ impl<P: Protocol> Sim<P> {
 
         let Some(ticket) = self.next_ticket().filter(|ticket| ticket.at <= end) else { return false };
         self.queue.pop();
-        self.forget_notices();
+        // Looking for the next ticket sets aside those of idle connections, in case an action still gives them something
+        // to report. Once the run moves on, it is too late for that. Only protocols with FIFO channels have any.
+        self.discard_passed_channel_tickets();
 
         self.run_event(ticket, watch);
         true
