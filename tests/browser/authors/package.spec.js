@@ -334,28 +334,24 @@ export default function Page() { return <Figure text={"consensus 1\\nprotocol ra
   "app/figure.tsx": figure,
 });
 
-if (process.env.CAMPAIGN === "full")
-  test("the README's component builds and runs in Next.js", async ({ page, site }) => {
-    test.setTimeout(600_000);
-    const types = ["typescript@5.9.3", "@types/react@19.3.4", "@types/node@22.20.8"];
-    install({ npm: ["next@16.5.2", "react@19.2.0", "react-dom@19.2.0", ...types] });
-    execFileSync("npm", ["install", "--no-audit", "--no-fund", packed], { cwd: folder });
-    const directory = path.join(folder, "sites", "next");
-    rmSync(directory, { recursive: true, force: true });
-    const readme = readFileSync(
-      path.join(folder, "node_modules", "consensus-playground", "README.md"),
-      "utf8",
-    );
-    const [, figure] = /```tsx\n([\s\S]*?)```/.exec(readme);
-    write(nextSite(figure), directory);
-    const next = path.join(folder, "node_modules", "next", "dist", "bin", "next");
-    execFileSync(process.execPath, [next, "build"], {
-      cwd: directory,
-      stdio: "pipe",
-      env: { ...process.env, CI: "true" },
-    });
-    serve(site, filesIn(path.join(directory, "out")));
-    await page.goto(`${site.origin}/`);
-    await page.getByRole("link", { name: "To the figure" }).click();
-    await expect(servers(page)).toHaveCount(4);
+test("the README's component builds and runs in Next.js", async ({ page, site }) => {
+  test.setTimeout(600_000);
+  const types = ["typescript@5.9.3", "@types/react@19.3.4", "@types/node@22.20.8"];
+  install({ npm: ["next@16.5.2", "react@19.2.0", "react-dom@19.2.0", ...types] });
+  execFileSync("npm", ["install", "--no-audit", "--no-fund", packed], { cwd: folder });
+  const directory = path.join(folder, "sites", "next");
+  rmSync(directory, { recursive: true, force: true });
+  const readme = readFileSync(path.join(folder, "node_modules", "consensus-playground", "README.md"), "utf8");
+  const [, figure] = /```tsx\n([\s\S]*?)```/.exec(readme);
+  write(nextSite(figure), directory);
+  const next = path.join(folder, "node_modules", "next", "dist", "bin", "next");
+  execFileSync(process.execPath, [next, "build"], {
+    cwd: directory,
+    stdio: "pipe",
+    env: { ...process.env, CI: "true" },
   });
+  serve(site, filesIn(path.join(directory, "out")));
+  await page.goto(`${site.origin}/`);
+  await page.getByRole("link", { name: "To the figure" }).click();
+  await expect(servers(page)).toHaveCount(4);
+});
