@@ -1,8 +1,8 @@
 //! Feeds simulator traces to the log analyser. It must find nothing in a correct run, and must name the right
 //! invariant in a run that has a rule switched off.
 
+use logs::display::Recording;
 use logs::line::Kind;
-use logs::page::Recording;
 use logs::rules::RuleId;
 use logs::{File, Observed};
 use playground::frame::Frame;
