@@ -30,7 +30,7 @@ const BACK = { kind: "cancel", words: "Back to the playground" };
 const checkOnMainThread = async () => (await track(import("./session.js"))).openSession();
 
 export class HistoryMode {
-  covers = true;
+  replacesRun = true;
   title = "A client history";
   styles = dropStyles;
 
@@ -76,7 +76,7 @@ export class HistoryMode {
   async open([file] = []) {
     const { modes, sandbox, redraw } = this.page;
     if (!this.session) {
-      await modes.uncover();
+      await modes.revealRun();
       this.session = new Remote(startHistoryWorker, checkOnMainThread);
       sandbox.close();
       redraw();

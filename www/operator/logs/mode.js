@@ -61,7 +61,7 @@ export class LogsMode extends VisitingMode {
     return this.isAsking || this.observed !== null;
   }
 
-  get covers() {
+  get replacesRun() {
     return this.isAsking;
   }
 
@@ -74,7 +74,7 @@ export class LogsMode extends VisitingMode {
   /** Asks for logs. */
   async question() {
     const { modes, sandbox, redraw } = this.page;
-    await modes.cover?.dismiss?.();
+    await modes.replacingMode?.dismiss?.();
     this.isAsking = true;
     sandbox.close();
     redraw();

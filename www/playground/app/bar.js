@@ -53,7 +53,7 @@ function renderTime({ page, player, story, renderKey }, bar) {
  * @param {Page} page
  * @param {boolean} [isSteady] true to disable the step buttons instead of hiding them, so that nothing moves
  */
-export function renderSmallPlayback({ player, run, firstScreen }, isSteady = false) {
+export function renderSmallPlayback({ player, runMode, firstScreen }, isSteady = false) {
   const { frame, clock } = player;
   if (!frame) return nothing;
 
@@ -63,7 +63,7 @@ export function renderSmallPlayback({ player, run, firstScreen }, isSteady = fal
   // At a story pause, the story's own button continues.
   const canStep = !isPlaying && !isReplaying && (clock.state === "paused" || !frame.pause);
   const steps = canStep ? "enabled" : isSteady ? "disabled" : "hidden";
-  return renderPlayback((move) => run.move(move), { isPlaying, isSmall: true, steps });
+  return renderPlayback((move) => runMode.move(move), { isPlaying, isSmall: true, steps });
 }
 
 /**

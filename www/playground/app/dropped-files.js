@@ -11,7 +11,7 @@ export async function openDropped(page, files) {
   for (const handle of FILE_HANDLERS) if (await handle(page, files)) return;
 
   const text = await readScenario(files[0]);
-  await page.modes.uncover();
+  await page.modes.revealRun();
   page.scenarioText.dropped = { text };
   await page.sandbox.reveal("text");
 }

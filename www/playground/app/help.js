@@ -103,8 +103,8 @@ export class HelpDialog extends Dialog {
   }
 
   get legend() {
-    const { plan, frame } = this.scene ?? {};
-    return legendOf(plan?.preset ?? WITH_GRID, this.protocol ?? SHARED_TERMS, frame?.nodes ?? []);
+    const { layout, frame } = this.scene ?? {};
+    return legendOf(layout?.preset ?? WITH_GRID, this.protocol ?? SHARED_TERMS, frame?.nodes ?? []);
   }
 
   updated() {

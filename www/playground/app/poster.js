@@ -40,5 +40,6 @@ export async function replacePoster(poster, app) {
   const button = app.renderRoot.querySelector(`header > [data-press="${pressed}"]`);
   if (pressed === "go") await runMode.do("proceed");
   else if (button instanceof HTMLElement) button.click();
-  else app.stage?.ask(pressed, app.stage.renderRoot.querySelector(`[data-target="${pressed}"]`), null);
+  else
+    app.stage?.requestMenu(pressed, app.stage.renderRoot.querySelector(`[data-target="${pressed}"]`), null);
 }

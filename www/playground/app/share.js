@@ -293,6 +293,6 @@ function renamedAside(shared, names) {
  * which the image already describes.
  * @param {Page} page
  */
-function ownWords({ story, run, player }) {
-  return story.isFree && !player.frame?.harm ? spokenOf(run.content) : "";
+function ownWords({ story, runMode, player }) {
+  return story.isFree && !player.frame?.harm ? spokenOf(runMode.content) : "";
 }

@@ -7,7 +7,7 @@ import { NAME } from "../../views/player/captions.js";
 /** @import { Page } from "./types" */
 
 export class LinkedMode {
-  covers = true;
+  replacesRun = true;
 
   /**
    * @param {Page} page
@@ -27,7 +27,7 @@ export class LinkedMode {
   async replaceScreen(addsHistory) {
     const { firstScreen, modes, address, lesson, sandbox, runMode } = this.page;
     firstScreen.end();
-    await modes.uncover();
+    await modes.revealRun();
     if (addsHistory) address.step(await lesson.linkHere());
     address.cancelWrite();
     sandbox.close();

@@ -51,7 +51,7 @@ export class Modes {
 
   /** The open mode that replaces the run, or null. */
   get replacingMode() {
-    return this.on.find(({ covers }) => covers) ?? null;
+    return this.on.find(({ replacesRun }) => replacesRun) ?? null;
   }
 
   /** The name of the open activity, such as a game or the planner, or an empty string. */
@@ -128,9 +128,9 @@ export class Modes {
   }
 
   /** Dismisses the modes that hide the interactive run. */
-  async uncover() {
+  async revealRun() {
     const { isFixed } = this.page.player;
-    for (const mode of this.on) if (mode.covers || (isFixed && !mode.stays)) await mode.dismiss?.();
+    for (const mode of this.on) if (mode.replacesRun || (isFixed && !mode.stays)) await mode.dismiss?.();
   }
 
   /**
@@ -151,7 +151,7 @@ export class Modes {
 
   /** Dismisses the last open mode that is shown alongside the run. */
   dismiss() {
-    return this.on.findLast(({ covers, dismiss }) => dismiss && !covers)?.dismiss?.();
+    return this.on.findLast(({ replacesRun, dismiss }) => dismiss && !replacesRun)?.dismiss?.();
   }
 
   /** @param {Frame} frame */

@@ -31,7 +31,7 @@ export interface Mode {
   receive?(): unknown;
 
   /** True if the mode replaces the run instead of adding to it. `words` then receives empty content. */
-  covers?: boolean;
+  replacesRun?: boolean;
   /** True if the mode stays open when another run opens. */
   stays?: boolean;
   /** The mode's name in the breadcrumb and the document title. */

@@ -82,6 +82,6 @@ export class WatchedWorker extends Remote {
     error.cause = new ProgramError({ message: HUNG });
     const [oldest] = this.pending.values();
     oldest?.reject(error);
-    this.lose(HUNG);
+    this.onWorkerFailure(HUNG);
   }
 }

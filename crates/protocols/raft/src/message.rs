@@ -342,7 +342,7 @@ impl protocol::Message for Message {
             // Only the term: a leader may send entries while it is still writing them (dissertation §10.2.1).
             Message::AppendEntries(_) | Message::InstallSnapshot(_) => term,
             // A zero hash means that the sender is acknowledging entries it doesn't have. That only happens
-            // with a rule switched off, and no disk write could make it true.
+            // with a rule switched off, and waiting for the disk wouldn't help, because it will never have them.
             Message::AppendEntriesReply(AppendEntriesReply {
                 outcome: Outcome::Success { match_index, match_hash },
                 ..

@@ -9,18 +9,18 @@ import { COMPARISON_FORMS, comparisonTranscript } from "../../share/transcript/c
 /** @import { Page } from "../types" */
 
 /**
- * @param {Pick<Page, "player" | "run">} page
+ * @param {Pick<Page, "player" | "runMode">} page
  * @param {string} address a link to this moment
  * @param {string} whole a link to the start of the run
  */
-export async function sharedComparison({ player, run }, address, whole) {
+export async function sharedComparison({ player, runMode }, address, whole) {
   const { at, window } = player;
   const frame = /** @type {Frame} */ (player.frame);
   const info = /** @type {Info} */ (player.info);
   const { comparison, sides = [], windows = [] } = info;
   const { title = "", story, sides: named = [] } = comparison ?? {};
 
-  const said = spokenOf(run.content);
+  const said = spokenOf(runMode.content);
   const draw = async () => pictureFile(comparisonStill({ frame, info, ...(window && { window }) }, said));
   const written = named.map(({ name }, n) => {
     return { name, info: sides[n], window: windows[n], broken: frame.sides?.[n].checks.broken ?? [] };
