@@ -38,6 +38,9 @@ const anySize = css`
     min-height: 0;
     color: inherit;
   }
+  .why button:not(:last-child) {
+    margin-inline-end: 0.5em;
+  }
   .mark {
     padding: 0 20px 4px;
     color: var(--dim);

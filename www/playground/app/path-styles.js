@@ -18,8 +18,9 @@ const liveHeader = css`
     overflow: hidden;
     text-overflow: ellipsis;
   }
+  /* The lesson's name only shrinks once the chapter has no more room to give. */
   .path .chapter {
-    flex-shrink: 9;
+    flex-shrink: 99999;
     min-width: 2.2em;
   }
   .path .chapter + span::before {

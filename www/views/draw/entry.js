@@ -59,6 +59,12 @@ export const ENTRY_CSS = `
     background-image: ${hatching("color-mix(in srgb, var(--red) 22%, transparent)")};
   }
   @media (forced-colors: active) {
+    .entry.committed {
+      forced-color-adjust: none;
+      border-color: CanvasText;
+      background: Mark;
+      color: MarkText;
+    }
     .entry.conflicts {
       forced-color-adjust: none;
       border-color: CanvasText;
