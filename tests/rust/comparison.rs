@@ -234,6 +234,18 @@ fn story_steps_are_timed_to_match_the_actions() {
 }
 
 #[test]
+fn a_look_between_a_stop_and_a_question_belongs_to_the_question() {
+    let session = compared(
+        "consensus 1\nprotocol raft\nbeside zab\n\ncaption \"It begins.\"\nlook n1\nstop\nlook n2\n\
+         ask \"Is n2 up?\"\n  answer \"Yes\" if zab(n2.up)\n  answer \"No\" if not zab(n2.up)\ncaption \"It is.\"\n",
+    );
+
+    let steps = session.comparison().story.steps.iter();
+    let looks = steps.flat_map(|step| step.looks.iter().map(|look| (step.kind, look.places[0].as_deref())));
+    assert_eq!(looks.collect::<Vec<_>>(), [("caption", Some("n1")), ("ask", Some("n2"))]);
+}
+
+#[test]
 fn a_single_protocol_story_is_not_shown_in_a_comparison() {
     let text = "consensus 1\nprotocol raft\n\ncaption \"It begins.\"\nuntil leader within 5s\nexpect leader == n1\nstop\n";
     let laid = lay_beside(&PROTOCOLS, text, &["zab".to_owned()]).expect("the protocols exist");

@@ -74,6 +74,8 @@ pub(super) struct Story<'a> {
     spec: &'static ProtocolSpec,
     /// The step whose question hasn't been decided yet.
     open: Option<usize>,
+    /// What the coming question looks at.
+    question_looks: Vec<&'a LookAt>,
     pub(super) view: StoryView,
     /// The failed expectations, each with its line.
     pub(super) failures: Vec<(usize, String)>,
@@ -87,7 +89,7 @@ pub(super) fn waits(line: &Line) -> bool {
 impl<'a> Story<'a> {
     pub(super) fn new(scenario: &'a Scenario, spec: &'static ProtocolSpec) -> Story<'a> {
         let view = StoryView { lines: scenario.lines.len(), ..StoryView::default() };
-        Story { scenario, spec, open: None, view, failures: Vec::new() }
+        Story { scenario, spec, open: None, question_looks: Vec::new(), view, failures: Vec::new() }
     }
 
     /// Processes a line once all runs have reached it.
@@ -111,11 +113,13 @@ impl<'a> Story<'a> {
                 self.open = self.view.steps.len().checked_sub(1);
                 if let Some(step) = self.view.steps.last_mut() {
                     step.answers = answers.iter().map(answer).collect();
+                    self.question_looks.drain(..).for_each(|what| look(step, what, sides));
                 }
             }
             Line::Invite { words, what: Invitation::Act(_) } => {
                 self.step(index, at, "invite", words.clone());
             }
+            Line::Look(what) if self.introduces_question(index) => self.question_looks.push(what),
             Line::Look(what) => {
                 if let Some(step) = self.view.steps.iter_mut().rfind(|step| step.kind != "stop") {
                     look(step, what, sides);
@@ -126,6 +130,14 @@ impl<'a> Story<'a> {
             }
             _ => {}
         }
+    }
+
+    /// Returns true if a line is between a stop and a question, where that question's `look` lines go.
+    fn introduces_question(&self, index: usize) -> bool {
+        let is_step = |line: &&Line| waits(line) || matches!(line, Line::Caption(_));
+        let next_step = self.scenario.lines[index..].iter().find(is_step);
+        self.view.steps.last().is_none_or(|step| step.kind == "stop")
+            && matches!(next_step, Some(Line::Ask { .. }))
     }
 
     fn step(&mut self, line: usize, at: Time, kind: &'static str, text: String) {
