@@ -72,8 +72,8 @@ test.each([
   ["the engine refuses an action", false, [["Random faults stopped", "too many actions"]]],
 ])("random faults switch themselves off when %s", async (_, ended, failures) => {
   const frame = { nodes: [{ name: "n1", up: true }], clients: [], cuts: [], ended };
-  const act = () => Promise.reject("too many actions");
-  const player = { setSpeed() {}, setDeadline, clock: { send() {} }, moving: true, at: 0, frame, act };
+  const changeRun = () => Promise.reject("too many actions");
+  const player = { setSpeed() {}, setDeadline, clock: { send() {} }, moving: true, at: 0, frame, changeRun };
   const page = { player, fail: vi.fn(), redraw() {} };
   const mode = new ChaosMode(page);
   mode.open();

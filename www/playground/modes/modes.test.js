@@ -44,7 +44,7 @@ function modes() {
     player,
 
     reportErrors: (doing) => doing,
-    run: { onKey: () => false },
+    runMode: { onKey: () => false },
   };
   return new Modes(page, registry);
 }

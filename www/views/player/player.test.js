@@ -77,7 +77,7 @@ test("an action keeps playback running and discards the visited future", async (
   await one.seek(["seekTime", [300_000]]);
   expect(one.visited.time).toBe(900_000);
   one.clock.send("play");
-  await one.act(["crash", ["n1"]]);
+  await one.changeRun(["crash", ["n1"]]);
   expect(one.isPlaying).toBe(true);
   expect(one.visited.time).toBe(300_000);
 });
