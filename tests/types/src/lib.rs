@@ -4,7 +4,7 @@
 #![cfg(test)]
 
 use histories::{HistoryPicture, HistoryView};
-use logs::page::views::ObservedView;
+use logs::display::views::ObservedView;
 use playground::frame::Frame;
 use playground::{
     ActionView, BranchView, Checked, Comparison, Explanation, Info, Inside, LastMessageView, LinkView,
