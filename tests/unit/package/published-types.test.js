@@ -29,7 +29,8 @@ const current = filesFrom((file) => (file === ELEMENT ? elementTypes() : read(SO
 
 /**
  * `Promised<T>` is what a published type guarantees. A union of strings may gain members. Methods become
- * function properties, because TypeScript only checks the parameters of those strictly.
+ * function properties, because TypeScript only checks the parameters of those strictly. `Passed<T>` is an argument, which
+ * stays as it is, except that a listener receives its event with the same guarantees as a result.
  */
 const PROMISED = `
   type Promised<T> =
@@ -38,11 +39,12 @@ const PROMISED = `
     T extends ArrayBufferView ? T :
     T extends CustomEvent<infer Detail> ? { detail: Promised<Detail> } :
     T extends Promise<infer Result> ? Promise<Promised<Result>> :
-    T extends (...args: infer Args) => infer Result ? (...args: Args) => Promised<Result> :
+    T extends (...args: infer Args) => infer Result ? (...args: { [N in keyof Args]: Passed<Args[N]> }) => Promised<Result> :
     T extends new (...args: infer Args) => infer Result ?
       (new (...args: Args) => Promised<Result>) & { [Key in keyof T]: Promised<T[Key]> } :
     T extends object ? { [Key in keyof T]: Promised<T[Key]> } :
-    T;`;
+    T;
+  type Passed<T> = T extends (event: infer Event) => infer Result ? (event: Promised<Event>) => Result : T;`;
 
 /** Returns the checks for every type that a file exports. Optional fields need a check of their own. */
 function checksOf(text, module) {
@@ -109,7 +111,8 @@ test.each([
 test("new fields and new members of a string union are allowed", () => {
   const withField = edited(published, ENGINE, "known: number", "known: number; extra: number");
   const withKind = edited(withField, ENGINE, '"log" | "other"', '"log" | "plan" | "other"');
-  expect(incompatibilities(published, withKind)).toBe("");
+  const withPause = edited(withKind, ANSWERS, '"back" | "without"', '"back" | "without" | "skip"');
+  expect(incompatibilities(published, withPause)).toBe("");
 });
 
 test("the type of loadEngine() declares everything that the engine offers", async () => {
