@@ -26,7 +26,7 @@ const EXPERIMENTS = readdirSync(FOLDER, { recursive: true })
 /** Each size, with the lessons that are visited at it by default. Each also gets one of the experiments. */
 const SIZES = [
   { width: 1440, height: 900, sample: ["a-hole-is-filled-before-anything-behind-it-can-run"] },
-  { width: 1366, height: 650, sample: [LOG_REPAIR, THREE_PROTOCOLS] },
+  { width: 1366, height: 650, sample: [LOG_REPAIR, THREE_PROTOCOLS, "a-lock-does-not-stop-a-late-write"] },
   { width: 820, height: 1180, sample: ["linearizability-and-stale-reads"] },
   { width: 390, height: 800, sample: [LOG_REPAIR, THREE_PROTOCOLS] },
   { width: 844, height: 390, sample: [FIGURE_8] },

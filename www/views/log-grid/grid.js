@@ -404,10 +404,13 @@ export class LogGrid extends BaseElement {
     const lastHead = scroll && !hasHeading ? this.renderLatest("latest") : undefined;
     const renderName = ring ? this.serverRenderer(ring) : renderPill;
 
+    // Logs that have to be folded have another width at each step, so centring them would make the rows jump.
+    const isFolded = survey?.hasLogs && !this.reserved.reserve;
+    const tableWidth = isFolded ? "100%" : `${widthOf(grid, names)}px`;
     const style = [
       `--long-name:${shown.longName}px`,
       ring ? `--margin:${ring.margin}px;--diameter:${ring.diameter}px` : "",
-      survey ? `--table:${widthOf(grid, names)}px` : "",
+      survey ? `--table:${tableWidth}` : "",
     ];
     const barName = hasHeading && !shown.isNarrow ? "" : shown.barName;
     const legend = shown.isAsked
