@@ -9,6 +9,9 @@ export { expect };
 /** Matches the WebAssembly files of all engines but the main one. */
 const OTHER_ENGINE = /\/(?!engine_)\w+_bg\b[^/]*\.wasm$/;
 
+/** Firefox reports this (NS_BINDING_ABORTED) if a page navigates away while its font is still downloading. */
+const CANCELLED_FONT = /^download failed \(font-family.*status=2152398850/;
+
 /** @typedef {{ expectError: (pattern: RegExp) => void }} Watch */
 
 export const test = base.extend({
@@ -53,7 +56,7 @@ function watchPage(page, origin, isEveryday) {
   const seen = [];
   const stop = listen(page, {
     console: (message) => message.type() === "error" && seen.push(`console: ${message.text()}`),
-    pageerror: (error) => seen.push(`thrown: ${error.message}`),
+    pageerror: (error) => CANCELLED_FONT.test(error.message) || seen.push(`thrown: ${error.message}`),
     request: (request) => {
       const url = request.url();
       if (isForeign(url, origin)) seen.push(`cross-origin request: ${url}`);
