@@ -2,7 +2,7 @@
 
 import { lessonAfter } from "../../content/scenarios.js";
 import { withNames } from "../../ui/names.js";
-import { offerAt } from "../../views/player/story/offer.js";
+import { offerAt, WITHOUT_RULE } from "../../views/player/story/offer.js";
 import { Story } from "../../views/player/story/story.js";
 
 /** @import { Info } from "../../engine/types" */
@@ -48,7 +48,10 @@ export function samplesOf(info, survey) {
       button: pause ? offerAt(pause).words : "",
     };
   });
-  return [EMPTY, ...samples];
+
+  const dropsRule = survey.steps.some(({ frame }) => frame.pause?.does === "without");
+  const replayed = dropsRule ? Object.values(WITHOUT_RULE).map((button) => ({ ...EMPTY, button })) : [];
+  return [EMPTY, ...samples, ...replayed];
 }
 
 /** @param {import("../../engine/types").Answer[]} [answers] those of the previous step's question */

@@ -34,6 +34,9 @@
  * @property {boolean} [searches] true if a search for violations is available
  */
 
+/** The button's labels while a run is replayed without a rule. */
+export const WITHOUT_RULE = { skip: "Skip to the damage", restore: "Switch it on again" };
+
 /**
  * @param {Place} context
  * @returns {Offer}
@@ -46,7 +49,7 @@ export function offerOf(context) {
   if (!away && frame.attempt) return offerInPuzzle(context, frame.attempt);
   if (away) return offer("return", away, !moving);
   if (!onStory && frame.storyWaits && frame.off.length > 0 && !context.reaction?.phase)
-    return moving ? offer("ahead", "Skip to the damage", false) : offer("return", "Switch it on again", true);
+    return moving ? offer("ahead", WITHOUT_RULE.skip, false) : offer("return", WITHOUT_RULE.restore, true);
 
   if (isOver && next && !story.isFree)
     return offer("lesson", next.words ?? (next.isQuestion ? "Go to the question" : "Next lesson"), true);
@@ -80,7 +83,7 @@ function offerInOwnRun({ frame, moving, byHand, paused, reaction, searches }) {
   if (!act || paused) return moving ? offer("halt", "Pause", false) : offer("play", "Let time run", true);
 
   const { phase, seeksHarm } = reaction ?? {};
-  if (phase === "awaits") return offer("ahead", seeksHarm ? "Skip to the damage" : "Skip ahead", false);
+  if (phase === "awaits") return offer("ahead", seeksHarm ? WITHOUT_RULE.skip : "Skip ahead", false);
   if (seeksHarm && searches) return offer("breaks", "What breaks?", true);
   return { ...offer("act", act.words, true), isDestructive: act.harms };
 }
