@@ -38,10 +38,15 @@ after(async () => {
   await site?.close();
 });
 
-/** Returns the play/pause button's label and the run's time. Runs in the page. */
+/** Returns the play/pause button's label and the state of playback. Runs in the page. */
 function transport() {
-  const { shadowRoot, player } = document.querySelector("consensus-app");
-  return { name: shadowRoot.querySelector(".playback button").getAttribute("aria-label"), clock: player.at };
+  const { shadowRoot, player, page } = document.querySelector("consensus-app");
+  return {
+    name: shadowRoot.querySelector(".playback button").getAttribute("aria-label"),
+    clock: player.at,
+    isPlaying: player.isPlaying,
+    isReplaying: page.firstScreen.isReplaying,
+  };
 }
 
 function mainKey() {
@@ -51,7 +56,7 @@ function mainKey() {
 test("the page opens and the cluster starts automatically", async () => {
   const first = await patiently(() => webkit.run(transport), "the page to be drawn");
   // The first scene rests between its replays, so it may not be playing at this very moment.
-  await patiently(async () => /^Pause/.test((await webkit.run(transport)).name), "it to play");
+  await patiently(async () => (await webkit.run(transport)).isPlaying, "it to play");
   await patiently(async () => (await webkit.run(transport)).clock !== first.clock, "time to pass");
   const leads = () =>
     document.querySelector("consensus-app").player.frame.nodes.some(({ role }) => role === "Leader");
@@ -62,7 +67,9 @@ test("the page opens and the cluster starts automatically", async () => {
 test("at a story stop, one click resumes playback and another pauses it", async () => {
   const says = (wanted) =>
     patiently(async () => wanted.test((await webkit.run(transport)).name), `the button to say ${wanted}`);
-  await says(/^Play/); // the story's prompt moves the button, so an earlier click could miss
+  // The story's prompt moves the button, so an earlier click could miss.
+  await patiently(async () => !(await webkit.run(transport)).isReplaying, "the opening replay to end");
+  await says(/^Play/);
   for (const wanted of [/^Pause/, /^Play/]) {
     await webkit.click(mainKey);
     await says(wanted);
