@@ -384,6 +384,7 @@ export class App extends RunElement {
     this.drawnRevision = revision;
 
     if (!this.showsStage) return null;
+    firstScreen.noteCuts();
     return { pointOfView, hintsAtCuts: firstScreen.hintsAtCuts };
   }
 

@@ -43,10 +43,15 @@ export class FirstScreen {
    * story, until the user has cut a link.
    */
   get hintsAtCuts() {
-    const { player, story, lesson } = this.page;
+    const { story, lesson } = this.page;
     if (!lesson.isFirst || storedText(CUT)) return false;
-    if (player.frame?.cuts.length) storeText(CUT, "yes");
     return (story.onStory && story.isOver) || this.invitation !== null;
+  }
+
+  /** Remembers that the user has cut a link in the first story, and no longer needs the hint. */
+  noteCuts() {
+    const { player, lesson } = this.page;
+    if (lesson.isFirst && player.frame?.cuts.length && !storedText(CUT)) storeText(CUT, "yes");
   }
 
   /** True until the replay has finished or the user has ended it. */
