@@ -24,7 +24,7 @@ test("stage labels don't overlap at any screen size", async ({ page }) => {
     for (const servers of COUNTS.filter((_, count) => isSampled(size, count))) {
       await page.evaluate(openCluster, servers);
       const seen = await page.evaluate(measure);
-      expect(seen.words).toBeGreaterThanOrEqual(10);
+      expect.soft(seen.words, `${servers} servers at ${width} × ${height}`).toBeGreaterThan(10);
       expect(seen.clashes, `${servers} servers at ${width} × ${height}`).toEqual([]);
     }
   }
