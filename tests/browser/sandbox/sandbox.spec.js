@@ -243,7 +243,9 @@ test("acting before a later action says that it starts a branch", async ({ page 
   await openLed(page);
   const notice = page.getByText("You acted in the past, so this is a new branch.");
   await button(page, "Partition").click();
+  await expect(feed(page)).toContainText("were partitioned");
   await button(page, "Back").click();
+  await settled(page);
   await expect(notice).toBeHidden();
   await page.getByLabel("Command to submit").fill("x=5");
   await page.keyboard.press("Enter");
