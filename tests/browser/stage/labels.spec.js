@@ -22,7 +22,7 @@ test("stage labels don't overlap at any screen size", async ({ page }) => {
   for (const [size, [width, height]] of SIZES.entries()) {
     await page.setViewportSize({ width, height });
     for (const servers of COUNTS.filter((_, count) => isSampled(size, count))) {
-      await page.evaluate(openCluster, servers);
+      expect(await page.evaluate(openCluster, servers)).toBe("plain");
       const seen = await page.evaluate(measure);
       expect.soft(seen.words, `${servers} servers at ${width} × ${height}`).toBeGreaterThan(10);
       expect(seen.clashes, `${servers} servers at ${width} × ${height}`).toEqual([]);
@@ -49,14 +49,19 @@ test("no shape on the stage falls back to the default black fill", async ({ page
   }
 });
 
-/** Opens a cluster in the stories' preset, which is the one that the headless test covers. Runs in the page. */
+/**
+ * Opens a cluster under the first story's title, which gives it the preset that the headless test covers. Returns
+ * that preset's level of detail. Runs in the page.
+ */
 async function openCluster(servers) {
   const app = document.querySelector("consensus-app");
-  app.page.sandbox.isHidden = true;
-  const setup = `consensus 1\nprotocol raft\nservers ${servers}\nseed 10\noption no-op off\n`;
-  await app.openText(`${setup}\nuntil leader within 2s\nrun 10ms\n`, false);
+  const { title } = app.player.info;
+  const setup = `consensus 1\ntitle "${title}"\nprotocol raft\nservers ${servers}\nseed 10\noption no-op off\n`;
+  const story = 'caption "An election."\nuntil leader within 2s\nrun 10ms\ncaption "A leader."\nstop\n';
+  await app.openText(`${setup}\n${story}`, false);
   await app.player.first();
-  await app.updateComplete;
+  await app.settled();
+  return app.stage.layout.preset.detail;
 }
 
 /** Steps through several moments and measures the labels. Runs in the page. */
