@@ -185,8 +185,8 @@ impl Trace {
 
     /// Whether a message is keep-alive traffic. The first of its kind on a link in each term doesn't count.
     fn is_routine<M: Message>(&self, message: &M, from: u8, to: u8) -> bool {
-        let term = message.term();
-        let same = |row: &&MessageRow| (row.from, row.to, row.kind) == (from, to, message.kind());
+        let (kind, term) = (message.kind(), message.term());
+        let same = |row: &&MessageRow| (row.from, row.to, row.kind) == (from, to, kind);
         message.is_routine()
             && self.messages.iter().rev().take(LOOK_BACK).find(same).is_some_and(|row| row.term == term)
     }
