@@ -65,7 +65,8 @@ impl Journal {
         }
 
         // A server that is receiving a snapshot has nothing to show for it until the last chunk.
-        let chunks = cx.seen.firings.iter().map(|(_, firing)| firing).filter(|firing| {
+        let of_leader = cx.seen.firings.iter().filter(|(node, _)| *node == leader.id);
+        let chunks = of_leader.map(|(_, firing)| firing).filter(|firing| {
             self.spec.is_about(firing.rule, Topic::SnapshotChunk)
                 && firing.field("follower") == Some(server.id)
         });

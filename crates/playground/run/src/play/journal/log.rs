@@ -140,6 +140,14 @@ impl Journal {
         copies.find(|entry| entry.content.hash() == content && (self.spec.slots || entry.term == term))
     }
 
+    /// Returns the index at which the copy of a restarted server's log starts. The server may have forgotten its
+    /// commit index, but reading its whole log again would make a run with many restarts quadratic.
+    fn tail_after_restart(&self, node: NodeId, status: Status) -> Index {
+        let old_tail = self.server(node).log.first().map_or(0, |first| first.index);
+        let surviving_tail = old_tail.min(status.last.saturating_sub(COMMITTED_TAIL));
+        surviving_tail.max(status.commit.saturating_sub(COMMITTED_TAIL)).max(1)
+    }
+
     /// Returns the indexes at which the current event may have changed a server's log, if any.
     fn changed_range(
         &self,
@@ -149,7 +157,7 @@ impl Journal {
         after: Status,
     ) -> Option<RangeInclusive<Index>> {
         let Some(before) = before else {
-            return Some(after.commit.saturating_sub(COMMITTED_TAIL).max(1)..=Index::MAX);
+            return Some(self.tail_after_restart(node, after)..=Index::MAX);
         };
 
         let reported = cx.facts_of(node).filter_map(|fact| match fact {

@@ -88,6 +88,16 @@ pub(crate) struct Seen {
     pub(crate) concluded: Option<Operation>,
 }
 
+impl Seen {
+    /// Returns an empty record for the next event, which reuses this one's memory.
+    fn emptied(self) -> Seen {
+        let Seen { mut firings, mut facts, .. } = self;
+        firings.clear();
+        facts.clear();
+        Seen { firings, facts, ..Seen::default() }
+    }
+}
+
 /// A message that was delivered.
 #[derive(Clone, Debug)]
 pub(crate) struct Arrival {
@@ -366,6 +376,7 @@ impl Journal {
         if cfg!(debug_assertions) {
             self.assert_invariants(&cx, first_new);
         }
+        self.seen = seen.emptied();
     }
 
     fn follow_server(&mut self, cx: &Context<'_>, server: &dyn Server) {

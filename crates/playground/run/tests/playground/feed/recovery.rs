@@ -1,7 +1,7 @@
 //! Checks what the headline and the feed say about clusters that don't recover, and about runs that reach a limit.
 
 use super::{headline, open, played, text_of};
-use playground::{Run, Time};
+use playground::{KeyEventKind, Run, Time};
 
 /// Returns the rows of the feed, newest first.
 fn rows(run: &mut dyn Run) -> Vec<String> {
@@ -97,4 +97,19 @@ fn the_headline_says_when_a_run_has_reached_a_limit() {
 
     run.seek(end - 1);
     assert_eq!(run.feed(0, 0).valid_until, end, "the page has to fetch that headline");
+}
+
+#[test]
+fn a_server_that_restarts_with_a_long_log_is_still_seen_to_discard_its_end() {
+    let writes = "submit c1 -> n1 set x=1\nrun 100ms\n".repeat(40);
+    let script = format!(
+        "fire n1 election\nrun 100ms\n{writes}partition n1 c1 | n2 n3\nsubmit c1 -> n1 set x=2\nrun 50ms\ncrash n1
+        heal\nrun 1s\nrestart n1\nrun 1s"
+    );
+    let mut run = played("raft\nauto-retry off", &script);
+
+    let events = run.feed(0, usize::MAX).events;
+    let discards = events.iter().filter(|event| event.kind == KeyEventKind::Truncated);
+    let sentences: Vec<String> = discards.map(|event| text_of(&event.sentence)).collect();
+    assert!(matches!(&sentences[..], [only] if only.contains("x=2") && only.contains("42")), "{sentences:?}");
 }
