@@ -221,6 +221,11 @@ const columnStyles = css`
       scrollbar-width: none;
       mask: linear-gradient(270deg, #0000, #000 20px);
     }
+    /* Three links only fit across a phone in small print. */
+    .links:has(.link + .link + .link) {
+      gap: 14px;
+      font-size: var(--s1);
+    }
     /* The note would push these links off the screen. */
     .note:has(~ .link + .link) {
       display: none;
