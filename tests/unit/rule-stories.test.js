@@ -1,4 +1,4 @@
-// The stories that the Rules page makes for itself, and the promise that the six cards make about theirs.
+// The stories that the Rules page makes for itself, and what the six cards claim about theirs.
 
 import { expect, test } from "vitest";
 import { RULE_CARDS } from "../../www/content/main-path.js";

@@ -4,6 +4,8 @@
 import { SIZES } from "../../ui/colour.js";
 import { neededWidth, wholeStateWidth } from "./reserve.js";
 
+/** @typedef {{ width: number, height: number }} Box the size of the picture, in pixels */
+
 /**
  * @typedef {object} Needs
  * @property {boolean} servers true to show the ring of servers, if it fits
@@ -41,6 +43,10 @@ const FIGURE = {
 const MARGINS = 20;
 const HEAD = 24;
 const LEGEND = 62;
+/** Stacked logs only get a legend if that leaves the ring this high, in pixels. */
+const MIN_RING_ABOVE_LEGEND = 300;
+/** The logs can go next to the ring if the picture's width exceeds its height by this factor. */
+const WIDE = 1.2;
 
 /**
  * Measures the logs of a run, which needs no particular width unless it has a story.
@@ -59,37 +65,63 @@ export function logNeedsOf(survey, info) {
 }
 
 /**
+ * Returns the first arrangement that fits. The ring is only left out if none of them does.
  * @param {Needs} needs
- * @param {{ width: number, height: number }} box the size of the picture
+ * @param {Box} box
  * @param {Sizes} [sizes]
  * @returns {PictureLayout}
  */
-export function pictureLayout(needs, { width, height }, { ring, pitch, beside } = FIGURE) {
-  const { servers, logs, logsWidth, stateWidth, rows } = needs;
-  const hasLegend = height - HEAD - LEGEND >= rows * pitch.usual;
+export function pictureLayout(needs, box, sizes = FIGURE) {
+  const hasLegend = box.height - HEAD - LEGEND >= needs.rows * sizes.pitch.usual;
   /** @type {PictureLayout} */
-  const alone = { arrangement: "logs", logsWidth: width, pitch: pitch.alone, hasLegend };
-  if (!logs) return { ...alone, arrangement: "ring" };
-  if (!servers) return alone;
+  const alone = { arrangement: "logs", logsWidth: box.width, pitch: sizes.pitch.alone, hasLegend };
+  if (!needs.logs) return { ...alone, arrangement: "ring" };
+  if (!needs.servers) return alone;
 
-  const spare = width - ring.width - MARGINS;
-  const content = logsWidth + stateWidth <= spare ? logsWidth + stateWidth : logsWidth;
-  const wanted = Math.max(beside.width, content, Math.min(spare, Math.round(width * beside.share) - MARGINS));
-  const isWide = spare >= beside.width && width > height * 1.2 && height < beside.maxHeight;
-  /** @type {PictureLayout} */
-  const sideBySide = {
-    arrangement: "beside",
-    logsWidth: Math.min(wanted, spare),
-    pitch: pitch.beside,
-    hasLegend,
-  };
-  if (isWide && wanted <= spare) return sideBySide;
+  const { wanted, available } = widthsBesideRing(needs, box, sizes);
+  const isWide =
+    available >= sizes.beside.width && box.width > box.height * WIDE && box.height < sizes.beside.maxHeight;
+  /** @type {(logsWidth: number) => PictureLayout | null} */
+  const beside = (logsWidth) =>
+    isWide && logsWidth <= available
+      ? { arrangement: "beside", logsWidth, pitch: sizes.pitch.beside, hasLegend }
+      : null;
 
-  /** @type {(size: "roomy" | "usual" | "tight") => PictureLayout | null} */
-  const stacked = (size) => {
-    const above = height - HEAD - rows * pitch[size];
-    const hasLegend = size === "roomy" && above - LEGEND >= FIGURE.ring.roomy;
-    return above < ring[size] ? null : { ...alone, arrangement: "stacked", pitch: pitch[size], hasLegend };
-  };
-  return stacked("roomy") ?? stacked("usual") ?? (isWide ? sideBySide : (stacked("tight") ?? alone));
+  return (
+    beside(wanted) ??
+    stacked("roomy", needs, box, sizes) ??
+    stacked("usual", needs, box, sizes) ??
+    beside(available) ?? // the logs are folded to fit
+    stacked("tight", needs, box, sizes) ??
+    alone
+  );
+}
+
+/**
+ * Returns the width that the logs want next to the ring, and the width that the ring leaves them.
+ * @param {Needs} needs
+ * @param {Box} box
+ * @param {Sizes} sizes
+ */
+function widthsBesideRing({ logsWidth, stateWidth }, { width }, { ring, beside }) {
+  const available = width - ring.width - MARGINS;
+  const content = logsWidth + stateWidth <= available ? logsWidth + stateWidth : logsWidth;
+  const share = Math.min(available, Math.round(width * beside.share) - MARGINS);
+  return { wanted: Math.max(beside.width, content, share), available };
+}
+
+/**
+ * Puts the logs below the ring, or returns null if rows of this pitch leave the ring too little height.
+ * @param {"roomy" | "usual" | "tight"} spacing
+ * @param {Needs} needs
+ * @param {Box} box
+ * @param {Sizes} sizes
+ * @returns {PictureLayout | null}
+ */
+function stacked(spacing, { rows }, { width, height }, { ring, pitch }) {
+  const ringHeight = height - HEAD - rows * pitch[spacing];
+  if (ringHeight < ring[spacing]) return null;
+
+  const hasLegend = spacing === "roomy" && ringHeight - LEGEND >= MIN_RING_ABOVE_LEGEND;
+  return { arrangement: "stacked", logsWidth: width, pitch: pitch[spacing], hasLegend };
 }

@@ -45,8 +45,8 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {number} width
  * @property {number} height
  * @property {number} picture the height above the caption
- * @property {Box | null} stage the place of the servers or the message diagram
- * @property {Box | null} logs the place of the logs
+ * @property {Box | null} stage the area for the servers or the message diagram
+ * @property {Box | null} logs the area for the logs
  * @property {number} pitch the distance between log rows
  * @property {import("../log-grid/survey.js").Survey} survey
  * @property {import("../log-grid/reserve.js").Reserve | null} reserve

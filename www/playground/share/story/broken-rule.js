@@ -76,7 +76,7 @@ async function framesOf(engine) {
 }
 
 /**
- * Returns what a reader can see of each server and client.
+ * Returns what the user can see of each server and client.
  * @param {Frame} [frame]
  */
 function appearanceOf(frame) {
@@ -146,10 +146,10 @@ async function ruleAt(engine, position, keys) {
  * @returns {Step[]}
  */
 function failureSteps(frames, from) {
-  const told = new Set();
+  const described = new Set();
   return frames.flatMap(({ at, position, harm }) => {
-    if (!harm || position < from || told.has(harm.harm)) return [];
-    told.add(harm.harm);
+    if (!harm || position < from || described.has(harm.harm)) return [];
+    described.add(harm.harm);
     return [{ at, position, caption: harm.harm, looks: [] }];
   });
 }
@@ -194,7 +194,7 @@ async function setUpSteps(engine, frames, end) {
 }
 
 /**
- * Puts steps in order, with one for each event. No caption is told twice.
+ * Puts steps in order, with one for each event. No caption appears twice.
  * @param {Step[]} steps the most important first
  */
 function inOrder(steps) {

@@ -107,7 +107,7 @@ export class StoryBar extends BaseElement {
      * @type {import("./band.js").Band | null}
      */
     this.band = null;
-    /** True if the headline keeps its size and its place, however long the text is. */
+    /** True if the headline keeps its size and its position, however long the text is. */
     this.steady = false;
   }
 

@@ -458,6 +458,7 @@ export class Runtime {
   }
 
   /**
+   * Calls the handler for an event, or warns that there isn't one.
    * @param {any[]} event `["message", kind, from, message]`, `["timer", timer]` or a request with its command
    * @param {Tracer | null} tracer
    */
@@ -465,13 +466,25 @@ export class Runtime {
     this.tracer = tracer;
     const type = event[0];
     const { on, onTimer, onRequest } = this.boot.handlers;
-    const handler = type === "message" ? on[event[1]] : type === "timer" ? onTimer[event[1]] : onRequest[0];
-    if (type === "message") tracer?.receive(this.names.on[event[1]], event[3]);
 
-    if (!handler) tracer?.warn(0, `${this.boot.me} ignores this ${type}, because it has no handler for it.`);
-    else if (type === "message") handler(event[3], event[2]);
-    else if (type === "timer") handler();
-    else handler(event[1]);
+    if (type === "message") {
+      const kind = event[1];
+      const from = event[2];
+      const message = event[3];
+      tracer?.receive(this.names.on[kind], message);
+      const handler = on[kind];
+      if (handler) return handler(message, from);
+    } else if (type === "timer") {
+      const timer = event[1];
+      const handler = onTimer[timer];
+      if (handler) return handler();
+    } else {
+      const command = event[1];
+      const handler = onRequest[0];
+      if (handler) return handler(command);
+    }
+
+    tracer?.warn(0, `${this.boot.me} ignores this ${type}, because it has no handler for it.`);
   }
 
   /**

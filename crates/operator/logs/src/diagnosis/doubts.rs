@@ -14,7 +14,8 @@ use super::{Doubt, Position, Servers, State};
 use crate::line::{Join, Line, Rejection, Role, Symptom};
 use protocol::NodeId;
 
-/// Returns a more cautious state if the evidence doesn't support `state`.
+/// Returns a more cautious state if the evidence doesn't support `state`. `open` is the outage that hasn't ended, if
+/// there is one.
 pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) -> Option<State> {
     if let State::UnidentifiedLeader { witness, at, .. } = *state
         && is_pending(context, at)
@@ -22,6 +23,7 @@ pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) ->
         return Some(State::WinnerUnknown { candidates: [witness].into(), at });
     }
 
+    // The timestamps may have put the wrong leadership last.
     let last = context.leaderships.last()?;
     let last_seen = |leadership: &Leadership, doubt| {
         let Leadership { leader, term, .. } = *leadership;
@@ -40,6 +42,7 @@ pub(super) fn weaken(context: &Context, state: &State, open: Option<&Outage>) ->
         return Some(last_seen(last, Doubt::Clocks));
     }
 
+    // The last leadership is the right one, but it may not have a quorum yet, or any more.
     if !matches!(state, State::Leader { .. }) {
         return None;
     }
@@ -86,7 +89,8 @@ fn absent_quorum(context: &Context, leadership: &Leadership, absent: &Servers) -
     context.voters.are_needed(leadership.leader, &voters).then_some(Doubt::NoQuorum(voters))
 }
 
-/// Detects a leader that only has its own word, against logs that only the timestamps put earlier.
+/// Detects a leader that no other server confirms, while some voters' logs end without it. Those logs seem to end
+/// before its election, but their clocks can't be compared with the leader's, so they may be the later ones.
 fn disputed(context: &Context, leadership: &Leadership, absent: &Servers) -> Option<Doubt> {
     let leader = leadership.leader;
     let is_comparable = |server: NodeId| context.input.clocks.agree(server, leader);
@@ -164,6 +168,8 @@ fn is_absent(context: &Context, leadership: &Leadership, server: NodeId) -> bool
 /// that the logs show when a leader is killed and the others haven't noticed yet.
 fn lost_since(context: &Context, leadership: &Leadership, open: Option<&Outage>) -> Option<Doubt> {
     let Leadership { leader, from, .. } = *leadership;
+
+    // A server has lost the leader if it is searching for a new one, or if its link to the leader keeps failing.
     let misses_leader = |(_, search): &(&NodeId, &Search)| {
         // A search that began before the election may go on for a moment.
         let is_new = search.lost == Some(leader) || context.between(from, search.first) > 3 * LOG_LAG;

@@ -144,7 +144,7 @@ impl RunSession {
         Some((broken.moment(), broken.passed().saturating_add(passed)))
     }
 
-    /// Returns the fingerprint that a link carries, which is that of the first run in its scenario.
+    /// Returns the fingerprint that a link carries. It only covers the first run in the scenario.
     pub(crate) fn link_fingerprint(&mut self) -> u64 {
         if let Some(runs) = self.restored() {
             return self.for_scenario(runs.broken.clone()).link_fingerprint();
