@@ -51,6 +51,7 @@ test("a syntax error is reported while typing, and the text is kept", { tag: "@e
   await fill(page, "consensus 1\nprotocol raft\nservers 5\nwait 2s\n");
   await expect(status(page)).toHaveText("Line 4: unknown keyword `wait`; did you mean `run`?");
   await run(page).click();
+  await settled(page);
   await expect(servers(page)).toHaveCount(3);
   expect(await written(page)).toContain("wait 2s");
   await page.keyboard.press("Delete"); // the error is selected
