@@ -7,7 +7,9 @@ use super::event::{Count, Discard, Happening, RunPosition};
 use super::{Context, Journal, LOOK_BACK, ServerState, Style};
 use crate::play::cluster::Server;
 use check::{Checker, Chosen};
-use protocol::{Cell, Command, Content, Fact, Index, NodeId, NodeSet, RoleKind, Status, Term, Verdict};
+use protocol::{
+    Cell, Command, Content, Fact, Index, NodeId, NodeSet, RoleKind, Status, Term, Topic, Verdict,
+};
 use sim::Addr;
 use std::ops::RangeInclusive;
 
@@ -315,13 +317,21 @@ impl Journal {
         }
     }
 
-    /// Reports what a new leader proposes because of the promises it got, rather than for a client.
+    /// Reports what a new leader proposes because of the promises it got, rather than for a client. Old slots
+    /// that are below the tail of every voter's log are left out.
     pub(super) fn note_recovery(&mut self, cx: &Context<'_>, node: NodeId, voters: NodeSet) {
+        // A no-op doesn't prove that there was a gap, because a promise may have reported an earlier leader's no-op.
+        let firings = cx.seen.firings.iter().map(|(_, firing)| firing);
+        let gaps: Vec<Index> = firings
+            .filter(|firing| self.spec.is_about(firing.rule, Topic::FilledGap))
+            .filter_map(|firing| firing.field("slot"))
+            .collect();
+
         for fact in cx.facts_of(node) {
             let Fact::Proposed { term, index, content } = fact else { continue };
             let Some(entry) = self.look_up(node, index, content, term) else { continue };
             let found_on = self.holders(&entry).common(voters);
-            if !found_on.is_empty() || entry.content == Content::Noop {
+            if !found_on.is_empty() || gaps.contains(&index) {
                 self.push(Happening::Recovered { node, entry, found_on });
             }
         }

@@ -113,3 +113,31 @@ fn a_server_that_restarts_with_a_long_log_is_still_seen_to_discard_its_end() {
     let sentences: Vec<String> = discards.map(|event| text_of(&event.sentence)).collect();
     assert!(matches!(&sentences[..], [only] if only.contains("x=2") && only.contains("42")), "{sentences:?}");
 }
+
+/// Returns the rows that say that a new leader filled a gap.
+fn filled_gaps(run: &mut dyn Run) -> Vec<String> {
+    rows(run).into_iter().filter(|row| row.contains("filled the gap")).collect()
+}
+
+#[test]
+fn proposing_an_old_no_op_again_is_not_called_filling_a_gap() {
+    let gap = "fire n1 election\nrun 100ms\nsubmit c1 -> n1 set x=1\nuntil n1.last == 1 within 100ms
+        drop Accept n1->n2\ndrop Accept n1->n3\nsubmit c2 -> n1 set y=2\nuntil n1.last == 2 within 100ms
+        crash n1\nrun 50ms\nfire n2 election\nrun 1s";
+    let writes = "submit c1 -> n2 set x=3\nrun 100ms\n".repeat(40);
+    let script =
+        format!("{gap}\n{writes}crash n2\nrestart n2\nfire n2 election\nrun 100ms\nexpect leader == n2");
+    let mut run = played("multi-paxos\nclients 2\nauto-retry off", &script);
+
+    assert_eq!(filled_gaps(run.as_mut()), ["n2 filled the gap in slot 1 with a no-op."]);
+}
+
+#[test]
+fn replacing_a_reported_value_with_a_no_op_is_not_called_filling_a_gap() {
+    let script = "fire n1 election\ndeliver Prepare n1->n2\ndeliver Promise n2->n1\nsubmit c1 -> n1 set x=1
+        deliver ClientRequest c1->n1\ndeliver Accept n1->n2
+        fire n3 election\ndeliver Prepare n3->n2\ndeliver Promise n2->n3\nexpect n3.log[1] == \"no-op\"";
+    let mut run = played("multi-paxos\nwithout minority-report-counts", script);
+
+    assert_eq!(filled_gaps(run.as_mut()), [""; 0]);
+}
