@@ -5,7 +5,7 @@
 //! the key's history is still linearizable.
 
 use crate::checker::Checker;
-use crate::clients::{Invocation, Name, Request};
+use crate::clients::{CommandId, Invocation, Request};
 use crate::history::{Call, Partial, Response, Verdict, is_witness, judge, judge_within};
 use crate::invariant::Invariant;
 use crate::violation::Witness;
@@ -62,7 +62,7 @@ impl Searches {
 impl Checker {
     /// Checks whether a read returned a value that some client already knew was overwritten when the read
     /// began.
-    pub(crate) fn check_freshness(&mut self, request: &Request, from: Invocation) {
+    pub(crate) fn check_freshness(&mut self, request: &Request, invocation: Invocation) {
         let (Op::Get { key }, Outcome::Done(Reply::Value(value))) = (request.command.op(), &request.outcome)
         else {
             return;
@@ -74,13 +74,13 @@ impl Checker {
         let end = |slot: usize| versions.get(slot + 1).map(|next| (next.index, next.by));
         let same = versions.iter().enumerate().filter(|(_, version)| version.value == *value);
         let ends: Vec<_> = same.map(|(slot, _)| end(slot)).collect();
-        let is_old = ends.iter().all(|end| end.is_some_and(|(index, _)| index <= from.floor));
+        let is_old = ends.iter().all(|end| end.is_some_and(|(index, _)| index <= invocation.floor));
         let Some(Some((index, by))) = ends.last().filter(|_| is_old) else { return };
 
-        let is_new = |slot: &usize| end(*slot).is_none_or(|(index, _)| index > from.floor);
+        let is_new = |slot: &usize| end(*slot).is_none_or(|(index, _)| index > invocation.floor);
         let new = (0..versions.len()).filter(is_new).map(|slot| versions[slot].value.clone());
         if !self.may_result_from_open_writes(request, new.collect()) {
-            self.report_stale_read(request, from, *index, *by);
+            self.report_stale_read(request, invocation, *index, *by);
         }
     }
 
@@ -88,7 +88,7 @@ impl Checker {
     /// was read.
     fn may_result_from_open_writes(&self, read: &Request, values: Vec<Option<Arc<str>>>) -> bool {
         let (Outcome::Done(reply), op) = (&read.outcome, read.command.op()) else { return false };
-        let open = |other: &Request| other.found.is_none() && other.command.op().writes();
+        let open = |other: &Request| other.in_log.is_none() && other.command.op().writes();
         let writes = self.clients.on_key(op.key()).filter(|(other, _)| open(other));
         let mut calls: Vec<Call> = writes
             .map(|(other, _)| Call { op: other.command.op().clone(), from: 0, response: None })
@@ -102,7 +102,7 @@ impl Checker {
         values.into_iter().any(|value| !matches!(judge_within(value, &calls, &mut budget), Verdict::Not(_)))
     }
 
-    fn report_stale_read(&mut self, request: &Request, from: Invocation, index: Index, by: Name) {
+    fn report_stale_read(&mut self, request: &Request, invocation: Invocation, index: Index, by: CommandId) {
         let node = self.clients.answered_by;
         self.violate(Invariant::NoStaleReads, node, node, |checker| {
             let op = request.command.op();
@@ -110,8 +110,8 @@ impl Checker {
             let index_text = checker.index_text(index);
             // The client that overwrote the value may not have had a reply. If so, cite a later operation
             // that did.
-            let named = checker.clients.get(by).filter(|other| other.until.is_some());
-            let known = named.or_else(|| checker.clients.get(from.floor_of));
+            let named = checker.clients.get(by).filter(|other| other.completion.is_some());
+            let known = named.or_else(|| checker.clients.get(invocation.floor_of));
             let new = known
                 .map_or_else(|| Witness::of(format!("{index_text} had overwritten it")), Request::witness);
 
@@ -175,7 +175,7 @@ impl Checker {
 
         let log_index = |call: &usize| {
             let (request, _) = &operations[*call];
-            request.found.as_ref().map(|(index, _)| *index)
+            request.in_log.as_ref().map(|(index, _)| *index)
         };
         let is_applied_write = |call: &usize| calls[*call].op.writes() && log_index(call).is_some();
         let mut writes: Vec<usize> = (0..calls.len()).filter(is_applied_write).collect();
@@ -185,11 +185,12 @@ impl Checker {
 
     /// Returns the operations on a key that need checking, in invocation order.
     fn history(&self, suspect: &Suspect) -> (Vec<(Request, Invocation)>, Vec<Call>) {
-        let on_key = self.clients.on_key(&suspect.key).filter(|(_, from)| from.tick > suspect.since);
+        let on_key =
+            self.clients.on_key(&suspect.key).filter(|(_, invocation)| invocation.tick > suspect.since);
         let mut operations: Vec<(Request, Invocation)> =
-            on_key.map(|(request, from)| (request.clone(), from)).collect();
-        protocol::sort_by_key(&mut operations, |(_, from)| from.tick);
-        let calls = operations.iter().map(|(request, from)| request.call(*from)).collect();
+            on_key.map(|(request, invocation)| (request.clone(), invocation)).collect();
+        protocol::sort_by_key(&mut operations, |(_, invocation)| invocation.tick);
+        let calls = operations.iter().map(|(request, invocation)| request.call(*invocation)).collect();
         (operations, calls)
     }
 
@@ -225,10 +226,10 @@ impl Checker {
     /// Discards the history before `request` if it didn't overlap any other operation and its result reveals
     /// the key's value.
     fn settle(&mut self, slot: usize, request: &Request, operations: &[(Request, Invocation)]) {
-        let (Some(from), Some((until, _))) = (request.from, request.until) else { return };
+        let (Some(invocation), Some((until, _))) = (request.invocation, request.completion) else { return };
 
         let is_finished = |other: &Request| {
-            let ended_before = other.until.is_some_and(|(until, _)| until < from.tick);
+            let ended_before = other.completion.is_some_and(|(until, _)| until < invocation.tick);
             other.command == request.command || ended_before && matches!(other.outcome, Outcome::Done(_))
         };
 

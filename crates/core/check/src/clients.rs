@@ -24,14 +24,14 @@ use std::sync::Arc;
 
 /// Identifies a command by its client and sequence number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Name {
+pub(crate) struct CommandId {
     pub(crate) client: ClientId,
     pub(crate) seq: u32,
 }
 
-impl Name {
-    pub(crate) fn of(command: &Command) -> Name {
-        Name { client: command.client(), seq: command.seq() }
+impl CommandId {
+    pub(crate) fn of(command: &Command) -> CommandId {
+        CommandId { client: command.client(), seq: command.seq() }
     }
 }
 
@@ -40,7 +40,7 @@ pub(crate) struct Version {
     pub(crate) value: Option<Arc<str>>,
     /// The index at which the value was written. `by` is the command that wrote it.
     pub(crate) index: Index,
-    pub(crate) by: Name,
+    pub(crate) by: CommandId,
 }
 
 /// A client operation, combining the client's view with its position in the log.
@@ -48,12 +48,12 @@ pub(crate) struct Version {
 pub(crate) struct Request {
     pub(crate) command: Command,
     /// The state of the run when the client first sent the request.
-    pub(crate) from: Option<Invocation>,
+    pub(crate) invocation: Option<Invocation>,
     /// The tick and moment at which the client learned the outcome.
-    pub(crate) until: Option<(u64, EventTime)>,
+    pub(crate) completion: Option<(u64, EventTime)>,
     pub(crate) outcome: Outcome,
     /// The command's first index in the log, and its result in the replay.
-    pub(crate) found: Option<(Index, Reply)>,
+    pub(crate) in_log: Option<(Index, Reply)>,
     /// The index, server and moment of the command's first execution.
     pub(crate) ran: Option<(Index, NodeId, EventTime)>,
 }
@@ -64,7 +64,7 @@ pub(crate) struct Invocation {
     pub(crate) moment: EventTime,
     /// The highest log index of any operation that had completed by then. `floor_of` is that operation.
     pub(crate) floor: Index,
-    pub(crate) floor_of: Name,
+    pub(crate) floor_of: CommandId,
     /// The number of entries that were committed by then.
     pub(crate) committed: usize,
 }
@@ -77,9 +77,9 @@ pub(crate) struct Clients {
     pub(crate) ticks: u64,
     /// The highest log index of any completed operation. `floor_of` is that operation.
     pub(crate) floor: Index,
-    pub(crate) floor_of: Name,
+    pub(crate) floor_of: CommandId,
     /// The command at each replayed index, starting from index 1.
-    pub(crate) replayed: AppendOnlyList<Option<Name>>,
+    pub(crate) replayed: AppendOnlyList<Option<CommandId>>,
     pub(crate) store: StateMachine,
     /// The last index whose command a server reported as skipped.
     pub(crate) skipped: Index,
@@ -97,7 +97,7 @@ impl Default for Clients {
             requests: Vec::new(),
             ticks: 0,
             floor: 0,
-            floor_of: Name { client: ClientId(1), seq: 0 },
+            floor_of: CommandId { client: ClientId(1), seq: 0 },
             replayed: AppendOnlyList::default(),
             store: StateMachine::default(),
             skipped: 0,
@@ -115,12 +115,12 @@ impl Clients {
         self.ticks
     }
 
-    pub(crate) fn get(&self, name: Name) -> Option<&Request> {
-        self.requests.get(name.client.slot())?.get(slot(name.seq))
+    pub(crate) fn get(&self, id: CommandId) -> Option<&Request> {
+        self.requests.get(id.client.slot())?.get(slot(id.seq))
     }
 
-    pub(crate) fn get_mut(&mut self, name: Name) -> Option<&mut Request> {
-        self.requests.get_mut(name.client.slot())?.get_mut(slot(name.seq))
+    pub(crate) fn get_mut(&mut self, id: CommandId) -> Option<&mut Request> {
+        self.requests.get_mut(id.client.slot())?.get_mut(slot(id.seq))
     }
 
     /// Marks a key as having a result that the log doesn't explain.
@@ -132,28 +132,28 @@ impl Clients {
 
     /// Applies the command at `index` to the replay, unless it is a duplicate.
     pub(crate) fn replay(&mut self, index: Index, command: Command) {
-        let name = Name::of(&command);
+        let id = CommandId::of(&command);
         let key = command.op().key().clone();
         // A command has no effect once a later one from the same client has run.
         let Some(Answer::Done(reply)) = self.store.apply(&Content::Command(command)) else { return };
 
-        let Some(request) = self.get_mut(name) else { return };
-        if request.found.is_some() {
+        let Some(request) = self.get_mut(id) else { return };
+        if request.in_log.is_some() {
             return;
         }
-        request.found = Some((index, reply));
+        request.in_log = Some((index, reply));
 
         match request.outcome {
             Outcome::Failed => self.suspect(&key),
             // The client got its reply before any server applied the command.
-            Outcome::Done(_) => (self.floor, self.floor_of) = (index, name),
+            Outcome::Done(_) => (self.floor, self.floor_of) = (index, id),
             Outcome::Pending | Outcome::Unknown => {}
         }
     }
 
     /// Finds an operation on `key` that is in the log although its client was told that it failed.
     pub(crate) fn failed_but_applied(&self, key: &Arc<str>) -> Option<&Request> {
-        let denied = |request: &&Request| request.outcome == Outcome::Failed && request.found.is_some();
+        let denied = |request: &&Request| request.outcome == Outcome::Failed && request.in_log.is_some();
         let mut all = self.requests.iter().flat_map(AppendOnlyList::iter).filter(denied);
         all.find(|request| request.command.op().key() == key)
     }
@@ -161,16 +161,16 @@ impl Clients {
     /// Returns the successive values of a key, in log order.
     pub(crate) fn versions(&self, key: &Arc<str>) -> Vec<Version> {
         let mut versions = vec![Version { value: None, index: 0, by: self.floor_of }];
-        for (index, name) in (1..).zip(self.replayed.iter()) {
-            let Some(request) = name.and_then(|name| self.get(name)) else { continue };
-            let is_first = request.found.as_ref().is_some_and(|(first, _)| *first == index);
+        for (index, id) in (1..).zip(self.replayed.iter()) {
+            let Some(request) = id.and_then(|id| self.get(id)) else { continue };
+            let is_first = request.in_log.as_ref().is_some_and(|(first, _)| *first == index);
             if !is_first || request.command.op().key() != key {
                 continue;
             }
 
             let before = versions.last().and_then(|version| version.value.as_ref());
             if let (_, Some(value)) = request.command.op().run(before) {
-                versions.push(Version { value: Some(value), index, by: Name::of(&request.command) });
+                versions.push(Version { value: Some(value), index, by: CommandId::of(&request.command) });
             }
         }
         versions
@@ -182,7 +182,7 @@ impl Clients {
         let concerned = all.filter(move |request| request.command.op().key() == key);
         concerned
             .filter(|request| request.outcome != Outcome::Failed)
-            .filter_map(|request| Some((request, request.from?)))
+            .filter_map(|request| Some((request, request.invocation?)))
     }
 }
 
@@ -199,12 +199,12 @@ fn slot(seq: u32) -> usize {
 
 impl Request {
     /// Converts the operation to the form that the linearizability search takes.
-    pub(crate) fn call(&self, from: Invocation) -> Call {
-        let response = match (&self.outcome, self.until) {
+    pub(crate) fn call(&self, invocation: Invocation) -> Call {
+        let response = match (&self.outcome, self.completion) {
             (Outcome::Done(reply), Some((tick, _))) => Some((tick, Response::Reply(reply.clone()))),
             _ => None,
         };
-        Call { op: self.command.op().clone(), from: from.tick, response }
+        Call { op: self.command.op().clone(), from: invocation.tick, response }
     }
 
     pub(crate) fn who(&self) -> ClientId {
@@ -217,12 +217,12 @@ impl Request {
         let who = self.who();
         let op = self.command.op();
         let mut text = format!("{who} asked for {op}");
-        if let Some(from) = self.from {
-            text += &format!(" {}", from.moment);
+        if let Some(invocation) = self.invocation {
+            text += &format!(" {}", invocation.moment);
         }
 
         let mut witness = Witness { place: Some(Addr::Client(who)), ..Witness::default() };
-        match (&self.outcome, self.until) {
+        match (&self.outcome, self.completion) {
             (Outcome::Done(reply), Some((_, moment))) => {
                 text += &format!(" and was told \"{reply}\" {moment}");
                 witness = witness.on(moment);
@@ -233,8 +233,8 @@ impl Request {
             }
             (_, _) => {
                 text += " and was never answered";
-                if let Some(from) = self.from {
-                    witness = witness.on(from.moment);
+                if let Some(invocation) = self.invocation {
+                    witness = witness.on(invocation.moment);
                 }
             }
         }
@@ -284,10 +284,10 @@ impl Checker {
 
         self.clients.requests[slot].push(Request {
             command: command.clone(),
-            from: None,
-            until: None,
+            invocation: None,
+            completion: None,
             outcome: Outcome::Pending,
-            found: None,
+            in_log: None,
             ran: None,
         });
     }
@@ -298,14 +298,14 @@ impl Checker {
         let committed = self.chosen.len();
         let floor = self.clients.floor;
         let floor_of = self.clients.floor_of;
-        let name = Name::of(command);
-        if self.clients.get(name).is_none_or(|request| request.from.is_some()) {
+        let id = CommandId::of(command);
+        if self.clients.get(id).is_none_or(|request| request.invocation.is_some()) {
             return;
         }
 
         let tick = self.clients.tick();
-        if let Some(request) = self.clients.get_mut(name) {
-            request.from = Some(Invocation { tick, moment, floor, floor_of, committed });
+        if let Some(request) = self.clients.get_mut(id) {
+            request.invocation = Some(Invocation { tick, moment, floor, floor_of, committed });
         }
     }
 
@@ -325,7 +325,7 @@ impl Checker {
             let mut commands = self.submitted.iter().rev();
             let command = commands.find(|command| command.hash() == applied.content).cloned();
 
-            self.clients.replayed.push(command.as_ref().map(Name::of));
+            self.clients.replayed.push(command.as_ref().map(CommandId::of));
             if let Some(command) = command.filter(|_| self.clients.skipped != next as Index) {
                 self.clients.replay(next as Index, command);
             }
@@ -335,10 +335,10 @@ impl Checker {
     /// Checks that a command that was just executed hasn't also been executed at another index.
     pub(crate) fn on_ran(&mut self, node: NodeId, index: Index, client: ClientId, seq: u32) {
         let moment = self.now;
-        let name = Name { client, seq };
-        let Some(request) = self.clients.get(name) else { return };
+        let id = CommandId { client, seq };
+        let Some(request) = self.clients.get(id) else { return };
         let Some((first, who, when)) = request.ran else {
-            if let Some(request) = self.clients.get_mut(name) {
+            if let Some(request) = self.clients.get_mut(id) {
                 request.ran = Some((index, node, moment));
             }
             return;
@@ -379,14 +379,14 @@ impl Checker {
             return;
         }
 
-        let name = Name::of(&operation.command);
+        let id = CommandId::of(&operation.command);
         let tick = self.clients.tick();
         let moment = self.now;
-        let Some(request) = self.clients.get_mut(name) else { return };
-        request.until = Some((tick, moment));
+        let Some(request) = self.clients.get_mut(id) else { return };
+        request.completion = Some((tick, moment));
         request.outcome = operation.outcome.clone();
         let request = request.clone();
-        let Some(from) = request.from else { return };
+        let Some(invocation) = request.invocation else { return };
 
         self.note_tested(&[Invariant::Linearizability]);
         if matches!(request.command.op(), Op::Get { .. }) {
@@ -397,26 +397,26 @@ impl Checker {
             // A sync returns no data, so it is valid at any point.
             Outcome::Done(Reply::Synced) => true,
             Outcome::Done(reply) => request
-                .found
+                .in_log
                 .as_ref()
-                .is_some_and(|(index, expected)| *index > from.floor && expected == reply),
+                .is_some_and(|(index, expected)| *index > invocation.floor && expected == reply),
             // A failed operation must not be in the log. If it is, the search decides whether any client saw
             // it.
-            Outcome::Failed => request.found.is_none(),
+            Outcome::Failed => request.in_log.is_none(),
             Outcome::Pending | Outcome::Unknown => true,
         };
         if !explained {
-            self.check_freshness(&request, from);
+            self.check_freshness(&request, invocation);
         }
 
         if matches!(request.outcome, Outcome::Done(_))
-            && let Some((index, _)) = request.found
+            && let Some((index, _)) = request.in_log
             && index > self.clients.floor
         {
-            (self.clients.floor, self.clients.floor_of) = (index, name);
+            (self.clients.floor, self.clients.floor_of) = (index, id);
         }
 
-        self.check_session(&request, from);
+        self.check_session(&request, invocation);
         self.check_history(&request, explained);
     }
 }

@@ -8,7 +8,7 @@
 //! by a leader of a later term don't count, because the server may not know about that leader yet.
 
 use crate::checker::Checker;
-use crate::clients::{Invocation, Name, Request};
+use crate::clients::{CommandId, Invocation, Request};
 use crate::invariant::Invariant;
 use crate::violation::{Evidence, Witness};
 use protocol::{ClientId, Digest, Index, Names, NodeId, Op, Reply};
@@ -24,7 +24,7 @@ struct SeenPrefix {
     /// The client has seen a state that includes this index.
     index: Index,
     /// The operation that saw it. `tick` is the time of its reply.
-    by: Name,
+    by: CommandId,
     tick: u64,
 }
 
@@ -58,7 +58,7 @@ impl Sessions {
 
 impl Checker {
     /// Checks a completed operation against what its client had seen before sending it.
-    pub(crate) fn check_session(&mut self, request: &Request, from: Invocation) {
+    pub(crate) fn check_session(&mut self, request: &Request, invocation: Invocation) {
         if !self.invariant_keys.has(Invariant::SessionConsistency)
             || !matches!(request.outcome, Outcome::Done(_))
         {
@@ -66,7 +66,7 @@ impl Checker {
         }
 
         self.note_tested(&[Invariant::SessionConsistency]);
-        if let Err(newer) = self.advance_session(request, from, Some(self.clients.answered_by)) {
+        if let Err(newer) = self.advance_session(request, invocation, Some(self.clients.answered_by)) {
             return self.report_stale_state(Invariant::SessionConsistency, request, newer);
         }
 
@@ -74,7 +74,7 @@ impl Checker {
         let is_sync = matches!(request.command.op(), Op::Sync { .. });
         if self.invariant_keys.has(Invariant::SingleSystemImage) && !is_sync {
             self.note_tested(&[Invariant::SingleSystemImage]);
-            if let Err(newer) = self.advance_session(request, from, None) {
+            if let Err(newer) = self.advance_session(request, invocation, None) {
                 self.report_stale_state(Invariant::SingleSystemImage, request, newer);
             }
         }
@@ -85,18 +85,19 @@ impl Checker {
     fn advance_session(
         &mut self,
         request: &Request,
-        from: Invocation,
+        invocation: Invocation,
         node: Option<NodeId>,
-    ) -> Result<(), Name> {
-        let (Outcome::Done(reply), Some((tick, _))) = (&request.outcome, request.until) else {
+    ) -> Result<(), CommandId> {
+        let (Outcome::Done(reply), Some((tick, _))) = (&request.outcome, request.completion) else {
             return Ok(());
         };
 
         let client = request.who();
-        let by = Name::of(&request.command);
+        let by = CommandId::of(&request.command);
         let index = match (request.command.op(), reply) {
             (Op::Get { key }, Reply::Value(value)) => {
-                let known = self.clients.sessions.find(client, node).filter(|known| known.tick < from.tick);
+                let known =
+                    self.clients.sessions.find(client, node).filter(|known| known.tick < invocation.tick);
                 let (floor, floor_of) = known.map_or((0, by), |known| (known.index, known.by));
                 match self.read_from(key, value.as_ref(), floor) {
                     Read::From(index) => index,
@@ -104,8 +105,8 @@ impl Checker {
                     Read::Nowhere => return Ok(()),
                 }
             }
-            (Op::Sync { .. }, _) => self.committed_for(self.clients.answered_by, from.committed),
-            _ => request.found.as_ref().map_or(0, |(index, _)| *index),
+            (Op::Sync { .. }, _) => self.committed_for(self.clients.answered_by, invocation.committed),
+            _ => request.in_log.as_ref().map_or(0, |(index, _)| *index),
         };
 
         self.clients.sessions.saw(SeenPrefix { client, node, index, by, tick });
@@ -136,7 +137,7 @@ impl Checker {
         read
     }
 
-    fn report_stale_state(&mut self, invariant: Invariant, request: &Request, floor_of: Name) {
+    fn report_stale_state(&mut self, invariant: Invariant, request: &Request, floor_of: CommandId) {
         let node = self.clients.answered_by;
         let evidence = Evidence::OldAnswer(node);
         self.violate_with(evidence, invariant, node, node, |checker| {

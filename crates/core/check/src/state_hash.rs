@@ -165,7 +165,7 @@ fn clients_state_hash(clients: &Clients, names: &Names) -> u64 {
     } = clients;
 
     let requests = requests.iter().flat_map(|request| request.iter()).map(|request| {
-        let Request { command, from, until, outcome, found, ran } = request;
+        let Request { command, invocation, completion, outcome, in_log, ran } = request;
         let outcome = match outcome {
             Outcome::Pending => (0, None),
             Outcome::Done(reply) => (1, Some(reply)),
@@ -174,8 +174,10 @@ fn clients_state_hash(clients: &Clients, names: &Names) -> u64 {
         };
         // The number of commits at invocation only matters for a sync.
         let syncs = matches!(command.op(), Op::Sync { .. });
-        let from = from.map(|from| (from.tick, from.floor, if syncs { from.committed } else { 0 }));
-        (command, from, until.map(|(tick, _)| tick), outcome, found, ran.map(|(index, ..)| index))
+        let invocation = invocation.map(|invocation| {
+            (invocation.tick, invocation.floor, if syncs { invocation.committed } else { 0 })
+        });
+        (command, invocation, completion.map(|(tick, _)| tick), outcome, in_log, ran.map(|(index, ..)| index))
     });
 
     let replayed: Vec<_> = replayed.iter().map(|name| name.map(|name| (name.client, name.seq))).collect();

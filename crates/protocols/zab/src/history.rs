@@ -63,22 +63,22 @@ pub struct Txn {
 
 /// The transactions that a server has accepted, in order. A prefix may have been compacted into a snapshot.
 ///
-/// Zxids are stored as runs of consecutive values. Unless a rule is off, there is one run for each epoch in
+/// Zxids are stored as segments of consecutive values. Unless a rule is off, there is one segment for each epoch in
 /// the history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     log: Log,
-    runs: Vec<Run>,
+    segments: Vec<Segment>,
 }
 
 /// Transactions with consecutive zxids, starting with `zxid` at index `first`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-struct Run {
+struct Segment {
     first: Index,
     zxid: Zxid,
 }
 
-impl Run {
+impl Segment {
     fn zxid_at(&self, index: Index) -> Zxid {
         let offset = u32::try_from(index - self.first).unwrap_or(u32::MAX);
         Zxid { counter: self.zxid.counter.wrapping_add(offset), ..self.zxid }
@@ -98,7 +98,7 @@ impl History {
 
     /// The zxid of the last transaction, or (0,0) if there is none.
     pub fn last_zxid(&self) -> Zxid {
-        self.runs.last().map_or_else(Zxid::default, |run| run.zxid_at(self.last_index()))
+        self.segments.last().map_or_else(Zxid::default, |segment| segment.zxid_at(self.last_index()))
     }
 
     /// Returns the zxid at `index`. Returns (0,0) for index 0, past the end, and for all compacted
@@ -108,21 +108,24 @@ impl History {
             return Zxid::default();
         }
 
-        let before = self.runs.partition_point(|run| run.first <= index);
-        before.checked_sub(1).map_or_else(Zxid::default, |run| self.runs[run].zxid_at(index))
+        let before = self.segments.partition_point(|segment| segment.first <= index);
+        before.checked_sub(1).map_or_else(Zxid::default, |segment| self.segments[segment].zxid_at(index))
     }
 
     /// Returns the last index whose zxid is at most `zxid`, or 0 if there is none or it has been compacted.
     pub fn floor(&self, zxid: Zxid) -> Index {
         let mut end = self.last_index();
-        for run in self.runs.iter().rev() {
-            if run.zxid <= zxid {
-                // A run from an earlier epoch precedes the zxid entirely.
-                let steps =
-                    if run.zxid.epoch < zxid.epoch { u32::MAX } else { zxid.counter - run.zxid.counter };
-                return end.min(run.first + Index::from(steps));
+        for segment in self.segments.iter().rev() {
+            if segment.zxid <= zxid {
+                // A segment from an earlier epoch precedes the zxid entirely.
+                let steps = if segment.zxid.epoch < zxid.epoch {
+                    u32::MAX
+                } else {
+                    zxid.counter - segment.zxid.counter
+                };
+                return end.min(segment.first + Index::from(steps));
             }
-            end = run.first - 1;
+            end = segment.first - 1;
         }
         0
     }
@@ -170,10 +173,10 @@ impl History {
 
     /// Appends a transaction and returns its index.
     pub fn push(&mut self, txn: Txn) -> Index {
-        let follows = !self.runs.is_empty() && self.last_zxid().next() == txn.zxid;
+        let follows = !self.segments.is_empty() && self.last_zxid().next() == txn.zxid;
         let index = self.log.push(Entry { term: Term::new(txn.zxid.epoch), content: txn.content });
         if !follows {
-            self.runs.push(Run { first: index, zxid: txn.zxid });
+            self.segments.push(Segment { first: index, zxid: txn.zxid });
         }
         index
     }
@@ -183,20 +186,20 @@ impl History {
     pub fn compact_to(&mut self, snapshot: &Snapshot) {
         let Snapshot { last, zxid, .. } = *snapshot;
         if self.hash_at(last.index) == Some(last.hash) {
-            self.runs.retain(|run| run.first > last.index);
+            self.segments.retain(|segment| segment.first > last.index);
         } else {
             *self = History::default();
         }
 
         self.log.compact(last);
-        self.runs.insert(0, Run { first: last.index, zxid });
+        self.segments.insert(0, Segment { first: last.index, zxid });
     }
 
     /// Truncates the history after index `last`, but never into the snapshot.
     pub fn keep(&mut self, last: Index) {
         let last = last.max(self.compacted().index);
         self.log.truncate_from(last + 1);
-        while self.runs.pop_if(|run| run.first > last).is_some() {}
+        while self.segments.pop_if(|segment| segment.first > last).is_some() {}
     }
 }
 
@@ -226,7 +229,7 @@ mod tests {
         }
         assert_eq!(history.last_zxid(), zxid(7, 1));
         assert_eq!((history.zxid_at(0), history.zxid_at(7)), (Zxid::default(), Zxid::default()));
-        assert_eq!(history.runs.len(), 3);
+        assert_eq!(history.segments.len(), 3);
     }
 
     #[test]

@@ -60,7 +60,8 @@ pub(crate) struct Variables {
     pub(crate) log: Option<Vec<Entry>>,
     pub(crate) applied: Index,
     pub(crate) store: Vec<(String, String)>,
-    /// The readings for fingerprints. An attack doesn't need `named`, so it's filled on demand.
+    /// The variables as a fingerprint reads them: by their names, whatever the layout says. An attack doesn't need
+    /// `named`, so it's filled on demand.
     pub(crate) named_commit: Option<i64>,
     named: OnceCell<NamedVariables>,
 }

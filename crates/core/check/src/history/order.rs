@@ -5,9 +5,9 @@
 
 use super::Call;
 
-/// An invocation or a response.
+/// The start or the end of a call: its invocation or its response.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Step {
+pub(super) struct Boundary {
     pub(super) call: usize,
     pub(super) is_response: bool,
 }
@@ -15,7 +15,7 @@ pub(super) struct Step {
 /// A circular list with a node for each invocation and response. Node 0 is the sentinel.
 #[derive(Clone, Debug)]
 pub(super) struct Order {
-    steps: Vec<Step>,
+    boundaries: Vec<Boundary>,
     next: Vec<usize>,
     previous: Vec<usize>,
     /// The invocation and response nodes of each call. The response is 0 for an open call.
@@ -24,31 +24,31 @@ pub(super) struct Order {
 
 impl Order {
     pub(super) fn of(calls: &[Call]) -> Order {
-        let step = |call, is_response| Step { call, is_response };
-        let mut timed: Vec<(u64, Step)> = Vec::with_capacity(calls.len() * 2);
+        let boundary = |call, is_response| Boundary { call, is_response };
+        let mut timed: Vec<(u64, Boundary)> = Vec::with_capacity(calls.len() * 2);
         for (number, call) in calls.iter().enumerate() {
-            timed.push((call.from, step(number, false)));
-            timed.extend(call.response.iter().map(|(at, _)| (*at, step(number, true))));
+            timed.push((call.from, boundary(number, false)));
+            timed.extend(call.response.iter().map(|(at, _)| (*at, boundary(number, true))));
         }
         // At equal times invocations come first, so that the operations count as overlapping.
-        timed.sort_by_key(|(at, step)| (*at, step.is_response));
+        timed.sort_by_key(|(at, boundary)| (*at, boundary.is_response));
 
         let mut slots = vec![(0, 0); calls.len()];
-        let mut steps = vec![step(0, false)];
-        for (_, step) in timed {
-            let (invocation, response) = &mut slots[step.call];
-            if step.is_response {
-                *response = steps.len();
+        let mut boundaries = vec![boundary(0, false)];
+        for (_, boundary) in timed {
+            let (invocation, response) = &mut slots[boundary.call];
+            if boundary.is_response {
+                *response = boundaries.len();
             } else {
-                *invocation = steps.len();
+                *invocation = boundaries.len();
             }
-            steps.push(step);
+            boundaries.push(boundary);
         }
 
-        let count = steps.len();
+        let count = boundaries.len();
         let next = (0..count).map(|slot| (slot + 1) % count).collect();
         let previous = (0..count).map(|slot| (slot + count - 1) % count).collect();
-        Order { steps, next, previous, slots }
+        Order { boundaries, next, previous, slots }
     }
 
     /// Returns the next node, or 0 at the end of the list.
@@ -56,8 +56,8 @@ impl Order {
         self.next[slot]
     }
 
-    pub(super) fn step(&self, slot: usize) -> Step {
-        self.steps[slot]
+    pub(super) fn boundary(&self, slot: usize) -> Boundary {
+        self.boundaries[slot]
     }
 
     /// Removes a call from the list.

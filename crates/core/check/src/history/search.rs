@@ -78,9 +78,9 @@ impl Search<'_> {
                 return Verdict::Linearizable(self.done.iter().map(|(call, _)| *call).collect());
             }
 
-            let step = self.order.step(slot);
-            slot = if !step.is_response {
-                if self.calls[step.call].only_reads() == reads && self.attempt(step.call) {
+            let boundary = self.order.boundary(slot);
+            slot = if !boundary.is_response {
+                if self.calls[boundary.call].only_reads() == reads && self.attempt(boundary.call) {
                     reads = true;
                     self.order.after(0)
                 } else {
@@ -91,7 +91,7 @@ impl Search<'_> {
                 self.order.after(0)
             } else {
                 // We reached the response of a call that hasn't been linearized, so this is a dead end.
-                self.note_dead_end(step.call);
+                self.note_dead_end(boundary.call);
                 match self.undo() {
                     Some(invocation) => self.order.after(invocation),
                     None => {

@@ -1,6 +1,6 @@
 //! Commitment (§5.3, §5.4): an entry is committed on a majority, in the leader's own term, and permanently.
 
-use super::{Checker, Facts, LogDetail, Step, minority};
+use super::{Checker, Facts, LogDetail, Transition, minority};
 use crate::line::{EntryId, Kind};
 use crate::rules::RuleId;
 use protocol::NodeId;
@@ -28,66 +28,83 @@ pub(super) struct LastCommit {
 }
 
 impl Checker {
-    pub(super) fn check_commits(&mut self, step: &Step) {
-        let server = step.server;
-        if let Some(reply) = step.line.received().filter(|message| message.kind == Kind::AppendEntriesReply)
+    pub(super) fn check_commits(&mut self, transition: &Transition) {
+        let server = transition.server;
+        if let Some(reply) =
+            transition.line.received().filter(|message| message.kind == Kind::AppendEntriesReply)
             && let (Some(term), Some(index), Some(true)) = (reply.term, reply.match_index, reply.granted)
         {
             let highest =
                 self.commits.acknowledged.entry((server, term)).or_default().entry(reply.from).or_default();
             *highest = index.max(*highest);
         }
-        if step.becomes_leader() && step.before.role.is_some() {
-            self.commits.complete.extend(step.after.term.map(|term| (server, term)));
+        if transition.becomes_leader() && transition.before.role.is_some() {
+            self.commits.complete.extend(transition.after.term.map(|term| (server, term)));
         }
 
-        self.check_deletion(step);
-        let Some(commit) = step.line.commit else { return };
-        if let Some(from) = step.before.commit {
+        self.check_deletion(transition);
+        let Some(commit) = transition.line.commit else { return };
+        if let Some(from) = transition.before.commit {
             let detail = (commit < from).then_some(LogDetail::CommitDecreased { server, from, to: commit });
-            self.record(RuleId::CommitNeverFalls, step.position, None, detail);
+            self.record(RuleId::CommitNeverFalls, transition.position, None, detail);
         }
 
-        let previous = step.before.commit.unwrap_or(0);
+        let previous = transition.before.commit.unwrap_or(0);
         if commit > previous {
-            if step.remains_leader() {
-                self.check_leader_commit(step, commit);
+            if transition.remains_leader() {
+                self.check_leader_commit(transition, commit);
             }
-            self.check_follower_commit(step, commit);
-            self.check_agreement(step, previous, commit);
+            self.check_follower_commit(transition, commit);
+            self.check_agreement(transition, previous, commit);
         }
     }
 
     /// A follower may only commit as far as the request has verified its log.
-    fn check_follower_commit(&mut self, step: &Step, index: u64) {
-        let is_applied = !step.line.shows_prior_state && step.line.lifecycle.is_none();
+    fn check_follower_commit(&mut self, transition: &Transition, index: u64) {
+        let is_applied = !transition.line.shows_prior_state && transition.line.lifecycle.is_none();
         let Some(request) =
-            step.line.received().filter(|message| is_applied && message.kind == Kind::AppendEntries)
+            transition.line.received().filter(|message| is_applied && message.kind == Kind::AppendEntries)
         else {
             return;
         };
         let (Some(entries), Some(previous)) = (&request.entries, request.after) else { return };
 
         let verified = entries.last().map_or(previous.index, |last| last.index);
-        let detail =
-            LogDetail::CommittedUnverified { server: step.server, index, verified, sender: request.from };
-        self.record(RuleId::CommitWhatWasChecked, step.position, None, (index > verified).then_some(detail));
+        let detail = LogDetail::CommittedUnverified {
+            server: transition.server,
+            index,
+            verified,
+            sender: request.from,
+        };
+        self.record(
+            RuleId::CommitWhatWasChecked,
+            transition.position,
+            None,
+            (index > verified).then_some(detail),
+        );
     }
 
     /// A server must not delete an entry that it knows to be committed.
-    fn check_deletion(&mut self, step: &Step) {
-        let (Some(entry), Some(commit)) = (step.before.deleted, step.before.commit) else { return };
-        if entry.index <= commit && entry.index > step.after.snapshot {
-            let detail = LogDetail::DeletedCommittedEntry { server: step.server, entry };
-            self.record(RuleId::CommittedStays, step.position, None, Some(detail));
+    fn check_deletion(&mut self, transition: &Transition) {
+        let (Some(entry), Some(commit)) = (transition.before.deleted, transition.before.commit) else {
+            return;
+        };
+        if entry.index <= commit && entry.index > transition.after.snapshot {
+            let detail = LogDetail::DeletedCommittedEntry { server: transition.server, entry };
+            self.record(RuleId::CommittedStays, transition.position, None, Some(detail));
         }
     }
 
-    fn check_leader_commit(&mut self, step: &Step, index: u64) {
-        let (leader, Some(term)) = (step.server, step.after.term) else { return };
-        if let Some(entry_term) = step.after.log.term(index) {
+    fn check_leader_commit(&mut self, transition: &Transition, index: u64) {
+        let (leader, Some(term)) = (transition.server, transition.after.term) else { return };
+        if let Some(entry_term) = transition.after.log.term(index) {
             let detail = LogDetail::CommittedOldTerm { leader, term, entry: EntryId::new(index, entry_term) };
-            self.record(RuleId::CommitOwnTerm, step.position, None, (entry_term != term).then_some(detail));
+            self.record(
+                RuleId::CommitOwnTerm,
+                transition.position,
+                None,
+                (entry_term != term).then_some(detail),
+            );
         }
 
         if !self.coverage.acknowledgements.contains(&leader)
@@ -95,33 +112,33 @@ impl Checker {
         {
             return;
         }
-        let Some(members) = self.members(step.after) else { return };
+        let Some(members) = self.members(transition.after) else { return };
 
         let acknowledged = self.commits.acknowledged.get(&(leader, term)).into_iter().flatten();
         let followers = acknowledged.filter(|(_, up_to)| **up_to >= index).map(|(follower, _)| *follower);
         let replicas = minority(members, followers.chain([leader]).collect());
         let detail = replicas.map(|replicas| LogDetail::CommittedByMinority { leader, index, replicas });
-        self.record(RuleId::CommitOnMajority, step.position, None, detail);
+        self.record(RuleId::CommitOnMajority, transition.position, None, detail);
     }
 
     /// Compares the newly committed entries with those that other servers committed.
-    fn check_agreement(&mut self, step: &Step, previous: u64, commit: u64) {
+    fn check_agreement(&mut self, transition: &Transition, previous: u64, commit: u64) {
         for (&index, entry) in
-            step.after.log.entries.range(previous + 1..=commit).filter(|(_, entry)| entry.is_confirmed)
+            transition.after.log.entries.range(previous + 1..=commit).filter(|(_, entry)| entry.is_confirmed)
         {
-            let own = (step.server, entry.term);
-            let (first, earlier) = *self.commits.entries.entry(index).or_insert((own, step.position));
+            let own = (transition.server, entry.term);
+            let (first, earlier) = *self.commits.entries.entry(index).or_insert((own, transition.position));
             if first != own {
                 let (_, first_term) = first;
                 let detail = (first_term != entry.term)
                     .then_some(LogDetail::ConflictingCommits { index, commits: [first, own] });
-                self.record(RuleId::CommittedStays, step.position, Some(earlier), detail);
+                self.record(RuleId::CommittedStays, transition.position, Some(earlier), detail);
             }
 
             if self.commits.last.is_none_or(|last| last.index < index) {
-                let reported_in = step.after.term.unwrap_or(entry.term);
+                let reported_in = transition.after.term.unwrap_or(entry.term);
                 self.commits.last =
-                    Some(LastCommit { index, term: entry.term, reported_in, position: step.position });
+                    Some(LastCommit { index, term: entry.term, reported_in, position: transition.position });
             }
         }
     }

@@ -4,7 +4,7 @@
 //! server that crashes in between hasn't told anyone yet, so it may legitimately restart with its older
 //! state.
 
-use super::{Checker, Step};
+use super::{Checker, Transition};
 use crate::cluster::Change;
 use crate::line::{Lifecycle, Line};
 use protocol::NodeId;
@@ -22,19 +22,19 @@ pub(super) struct Disks {
 }
 
 impl Disks {
-    pub(super) fn apply(&mut self, step: &Step) {
-        let server = step.server;
-        if !step.line.is_sparse {
-            self.mark_saved(server, step.line.term);
+    pub(super) fn apply(&mut self, transition: &Transition) {
+        let server = transition.server;
+        if !transition.line.is_sparse {
+            self.mark_saved(server, transition.line.term);
         }
 
         // A server persists its term before it sends a message, and a reply shows that a request was sent.
-        if let Some(message) = step.line.received().filter(|message| message.from != message.to) {
+        if let Some(message) = transition.line.received().filter(|message| message.from != message.to) {
             self.mark_saved(message.from, message.term);
             self.mark_saved(server, message.term.filter(|_| message.granted.is_some()));
         }
 
-        match (step.after.term, step.after.leader, step.line.at) {
+        match (transition.after.term, transition.after.leader, transition.line.at) {
             (Some(term), Some(leader), Some(at)) if leader != server => {
                 if self.following.get(&server).is_none_or(|(followed, _)| *followed != term) {
                     self.following.insert(server, (term, at));

@@ -1,7 +1,7 @@
 //! Elections (§5.2): each term has at most one leader, elected by a majority, that holds every committed
 //! entry (§5.4.3).
 
-use super::{Checker, ElectionDetail, Facts, Step, minority};
+use super::{Checker, ElectionDetail, Facts, Transition, minority};
 use crate::line::EntryId;
 use crate::rules::RuleId;
 use protocol::NodeId;
@@ -16,22 +16,24 @@ pub(super) struct Elections {
 }
 
 impl Checker {
-    pub(super) fn check_elections(&mut self, step: &Step) {
-        let Some(term) = step.after.term.filter(|_| !step.line.is_ambiguous) else { return };
-        if step.before.starts_election {
-            self.elections.started.insert((step.server, term));
+    pub(super) fn check_elections(&mut self, transition: &Transition) {
+        let Some(term) = transition.after.term.filter(|_| !transition.line.is_ambiguous) else { return };
+        if transition.before.starts_election {
+            self.elections.started.insert((transition.server, term));
         }
 
         // A text log may name a leader without its term, while the last term it mentioned is out of date.
-        let is_term_current = step.line.term.is_some() || !step.line.is_sparse;
-        if let Some(leader) = step.line.leader.filter(|leader| *leader != step.server && is_term_current) {
-            self.check_single_leader(leader, term, step.position);
+        let is_term_current = transition.line.term.is_some() || !transition.line.is_sparse;
+        if let Some(leader) =
+            transition.line.leader.filter(|leader| *leader != transition.server && is_term_current)
+        {
+            self.check_single_leader(leader, term, transition.position);
         }
 
-        if step.becomes_leader() {
-            self.check_single_leader(step.server, term, step.position);
-            self.check_majority(step, term);
-            self.check_completeness(step, term);
+        if transition.becomes_leader() {
+            self.check_single_leader(transition.server, term, transition.position);
+            self.check_majority(transition, term);
+            self.check_completeness(transition, term);
         }
     }
 
@@ -42,24 +44,24 @@ impl Checker {
         self.record(RuleId::OneLeader, position, Some(earlier), detail);
     }
 
-    fn check_majority(&mut self, step: &Step, term: u64) {
-        let leader = step.server;
+    fn check_majority(&mut self, transition: &Transition, term: u64) {
+        let leader = transition.server;
         if !self.coverage.votes.contains(&leader) || !self.elections.started.contains(&(leader, term)) {
             return;
         }
 
-        let Some(members) = self.members(step.after) else { return };
+        let Some(members) = self.members(transition.after) else { return };
         let voters = minority(members, self.voters(leader, term).chain([leader]).collect());
         // Lines get dropped from text logs, so a vote that is missing there proves nothing.
-        if voters.is_none() || !step.line.is_sparse {
+        if voters.is_none() || !transition.line.is_sparse {
             let detail = voters.map(|voters| ElectionDetail::ElectedByMinority { leader, term, voters });
-            self.record(RuleId::Majority, step.position, None, detail);
+            self.record(RuleId::Majority, transition.position, None, detail);
         }
     }
 
-    fn check_completeness(&mut self, step: &Step, term: u64) {
+    fn check_completeness(&mut self, transition: &Transition, term: u64) {
         let Some(last) = self.commits.last.filter(|last| last.reported_in < term) else { return };
-        let log = &step.after.log;
+        let log = &transition.after.log;
         let is_missing = match (log.term(last.index), log.end) {
             (Some(found), _) => found != last.term,
             (None, Some(end)) => end < last.index,
@@ -67,13 +69,13 @@ impl Checker {
         };
 
         let detail = ElectionDetail::LeaderLacksEntry {
-            leader: step.server,
+            leader: transition.server,
             term,
             entry: EntryId::new(last.index, last.term),
         };
         self.record(
             RuleId::LeaderCompleteness,
-            step.position,
+            transition.position,
             Some(last.position),
             is_missing.then_some(detail),
         );

@@ -1,7 +1,7 @@
 //! Log replication (§5.3): leaders only append, followers only accept entries that fit, and logs that share
 //! an entry are identical up to it.
 
-use super::{Checker, Facts, LogDetail, Step};
+use super::{Checker, Facts, LogDetail, Transition};
 use crate::line::{Entry, EntryId, Kind, Message};
 use crate::rules::RuleId;
 use protocol::NodeId;
@@ -15,17 +15,19 @@ pub(super) struct Logs {
 }
 
 impl Checker {
-    pub(super) fn check_logs(&mut self, step: &Step) {
-        if step.remains_leader() && step.line.last.is_some() && !step.line.is_sparse {
-            let detail =
-                step.before.deleted.map(|entry| LogDetail::LeaderDeletedEntry { leader: step.server, entry });
-            self.record(RuleId::AppendOnly, step.position, None, detail);
+    pub(super) fn check_logs(&mut self, transition: &Transition) {
+        if transition.remains_leader() && transition.line.last.is_some() && !transition.line.is_sparse {
+            let detail = transition
+                .before
+                .deleted
+                .map(|entry| LogDetail::LeaderDeletedEntry { leader: transition.server, entry });
+            self.record(RuleId::AppendOnly, transition.position, None, detail);
         }
 
-        if let Some(message) = step.line.received() {
-            if message.kind == Kind::AppendEntries && !step.line.shows_prior_state {
-                self.check_consistency(step, message);
-                self.check_truncation(step, message);
+        if let Some(message) = transition.line.received() {
+            if message.kind == Kind::AppendEntries && !transition.line.shows_prior_state {
+                self.check_consistency(transition, message);
+                self.check_truncation(transition, message);
             }
             let mut previous = message.after;
             for entry in message.entries.iter().flatten() {
@@ -34,18 +36,18 @@ impl Checker {
                     message.from,
                     entry,
                     adjacent.and_then(|previous| previous.term),
-                    step.position,
+                    transition.position,
                 );
                 previous = Some(EntryId::new(entry.index, entry.term));
             }
         }
 
         // Writing an entry also changes the predecessor of the next one.
-        let log = &step.after.log;
-        for index in step.before.written.iter().flat_map(|index| [*index, index + 1]) {
+        let log = &transition.after.log;
+        for index in transition.before.written.iter().flat_map(|index| [*index, index + 1]) {
             let Some(stored) = log.entries.get(&index).filter(|stored| stored.is_confirmed) else { continue };
             let entry = Entry { index, term: stored.term, command: stored.command.clone() };
-            self.check_matching(step.server, &entry, log.term(index - 1), step.position);
+            self.check_matching(transition.server, &entry, log.term(index - 1), transition.position);
         }
     }
 
@@ -75,34 +77,35 @@ impl Checker {
     }
 
     /// Entries beyond the end of a request can't conflict with it, so they must not be the first to go.
-    fn check_truncation(&mut self, step: &Step, request: &Message) {
+    fn check_truncation(&mut self, transition: &Transition, request: &Message) {
         let last = request.entries.as_ref().and_then(|entries| entries.last());
-        let Some(last) = last.filter(|_| step.line.snapshot.is_none()) else { return };
-        let deleted = step.before.deleted.filter(|entry| entry.index > last.index);
+        let Some(last) = last.filter(|_| transition.line.snapshot.is_none()) else { return };
+        let deleted = transition.before.deleted.filter(|entry| entry.index > last.index);
         let detail = deleted.map(|entry| LogDetail::DeletedMatchingEntry {
-            server: step.server,
+            server: transition.server,
             entry,
             sender: request.from,
         });
-        self.record(RuleId::KeepWhatMatches, step.position, None, detail);
+        self.record(RuleId::KeepWhatMatches, transition.position, None, detail);
     }
 
     /// A follower that accepts entries must have the one that precedes them.
-    fn check_consistency(&mut self, step: &Step, request: &Message) {
-        let has_grown = step.line.last.is_some() && step.after.log.end > step.before.end;
-        let is_accepted = has_grown || !step.before.written.is_empty();
+    fn check_consistency(&mut self, transition: &Transition, request: &Message) {
+        let has_grown = transition.line.last.is_some() && transition.after.log.end > transition.before.end;
+        let is_accepted = has_grown || !transition.before.written.is_empty();
         let Some(previous) = request.after.filter(|previous| is_accepted && previous.term.is_some()) else {
             return;
         };
-        if step.before.written.contains(&previous.index) || previous.index <= step.after.snapshot {
+        if transition.before.written.contains(&previous.index) || previous.index <= transition.after.snapshot
+        {
             return;
         }
 
-        let own = step.after.log.term(previous.index);
-        if own.is_some() || step.before.end.is_some_and(|end| end < previous.index) {
+        let own = transition.after.log.term(previous.index);
+        if own.is_some() || transition.before.end.is_some_and(|end| end < previous.index) {
             let detail = (own != previous.term)
-                .then_some(LogDetail::AppendedWithoutMatch { server: step.server, previous });
-            self.record(RuleId::FitsBefore, step.position, None, detail);
+                .then_some(LogDetail::AppendedWithoutMatch { server: transition.server, previous });
+            self.record(RuleId::FitsBefore, transition.position, None, detail);
         }
     }
 }

@@ -55,13 +55,13 @@ pub(crate) fn check(lines: &[Line], servers: usize, members: Option<&Members>) -
         let server = &mut cluster[line.server.slot()];
         let before = checker.allow_for_unsaved_state(line, server.apply(line, position));
         checker.is_membership_unknown |= line.members.as_ref().is_some_and(Vec::is_empty);
-        let step = Step { position, server: line.server, line, before: &before, after: server };
-        checker.check_terms(&step);
-        checker.check_votes(&step);
-        checker.check_elections(&step);
-        checker.check_logs(&step);
-        checker.check_commits(&step);
-        checker.disks.apply(&step);
+        let transition = Transition { position, server: line.server, line, before: &before, after: server };
+        checker.check_terms(&transition);
+        checker.check_votes(&transition);
+        checker.check_elections(&transition);
+        checker.check_logs(&transition);
+        checker.check_commits(&transition);
+        checker.disks.apply(&transition);
     }
 
     checker.verdict.violations.sort_by_key(|violation| (violation.position, violation.rule));
@@ -96,7 +96,7 @@ impl Coverage {
 }
 
 /// One line, with its server's state before and after it.
-struct Step<'a> {
+struct Transition<'a> {
     position: usize,
     server: NodeId,
     line: &'a Line,
@@ -104,7 +104,7 @@ struct Step<'a> {
     after: &'a Server,
 }
 
-impl Step<'_> {
+impl Transition<'_> {
     /// Returns true if the server is now the leader, and wasn't in this term before.
     fn becomes_leader(&self) -> bool {
         self.after.role == Some(Role::Leader)

@@ -1,7 +1,7 @@
 //! Votes (§5.2, §5.4.1): a server votes once per term, and only for an up-to-date log. A vote may be logged
 //! by the voter, by the candidate, or by both.
 
-use super::{Checker, ElectionDetail, Facts, Step};
+use super::{Checker, ElectionDetail, Facts, Transition};
 use crate::line::{EntryId, Kind, Message};
 use crate::rules::RuleId;
 use protocol::NodeId;
@@ -26,20 +26,20 @@ struct VoteRequest {
 }
 
 impl Checker {
-    pub(super) fn check_votes(&mut self, step: &Step) {
-        let voter = step.server;
-        let message = step.line.received();
+    pub(super) fn check_votes(&mut self, transition: &Transition) {
+        let voter = transition.server;
+        let message = transition.line.received();
         match message {
-            Some(request) if request.kind == Kind::RequestVote => self.note_request(step, request),
-            Some(reply) if reply.kind == Kind::RequestVoteReply => self.check_reply(step, reply),
+            Some(request) if request.kind == Kind::RequestVote => self.note_request(transition, request),
+            Some(reply) if reply.kind == Kind::RequestVoteReply => self.check_reply(transition, reply),
             _ => {}
         }
 
-        let Some(term) = step.after.term else { return };
+        let Some(term) = transition.after.term else { return };
         // A candidate votes for itself, unless its line says otherwise.
-        let implied = step.before.starts_election.then_some(voter);
-        let Some(candidate) = step.line.voted_for.unwrap_or(implied) else { return };
-        self.check_single_vote(voter, candidate, term, step.position);
+        let implied = transition.before.starts_election.then_some(voter);
+        let Some(candidate) = transition.line.voted_for.unwrap_or(implied) else { return };
+        self.check_single_vote(voter, candidate, term, transition.position);
 
         if let Some(request) =
             message.filter(|message| message.kind == Kind::RequestVote && message.from == candidate)
@@ -48,25 +48,26 @@ impl Checker {
         }
     }
 
-    fn note_request(&mut self, step: &Step, message: &Message) {
+    fn note_request(&mut self, transition: &Transition, message: &Message) {
         let Some(term) = message.term else { return };
-        let log = &step.after.log;
+        let log = &transition.after.log;
         let tracked = log.end.map(|index| EntryId { index, term: log.last_term() });
         let request = VoteRequest {
             candidates_last: message.after,
-            voters_last: step.line.last.filter(|last| last.term.is_some()).or(tracked),
-            voters_term: step.before.term,
+            voters_last: transition.line.last.filter(|last| last.term.is_some()).or(tracked),
+            voters_term: transition.before.term,
         };
-        self.votes.requests.insert((step.server, message.from, term), (request, step.position));
+        self.votes.requests.insert((transition.server, message.from, term), (request, transition.position));
     }
 
     /// A vote that arrives was cast when the voter handled the request.
-    fn check_reply(&mut self, step: &Step, reply: &Message) {
+    fn check_reply(&mut self, transition: &Transition, reply: &Message) {
         let voter = reply.from;
         let candidate = reply.to;
         let Some(term) = reply.term.filter(|_| reply.granted == Some(true)) else { return };
 
-        let cast_at = self.votes.requests.get(&(voter, candidate, term)).map_or(step.position, |(_, at)| *at);
+        let cast_at =
+            self.votes.requests.get(&(voter, candidate, term)).map_or(transition.position, |(_, at)| *at);
         self.votes.received.insert((term, candidate, voter));
         self.check_single_vote(voter, candidate, term, cast_at);
         self.check_eligibility(voter, candidate, term);

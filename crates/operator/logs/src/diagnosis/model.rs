@@ -30,7 +30,7 @@ pub(crate) struct Diagnosis {
     /// The line at which the cluster is in the diagnosed state. The page opens there.
     pub(crate) decided: Position,
     /// The events of the last few outages, in order.
-    pub(crate) timeline: Vec<(Position, Step)>,
+    pub(crate) timeline: Vec<(Position, Milestone)>,
     /// The logs that would help to complete the diagnosis.
     pub(crate) missing_logs: Option<MissingLogs>,
     /// Each server's most frequent recent warnings and errors.
@@ -513,7 +513,7 @@ impl Finding {
 
 /// An entry in the timeline.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Step {
+pub(crate) enum Milestone {
     /// The first line that shows a leadership. `voters` are the others known to have voted for it.
     Leader {
         leader: NodeId,

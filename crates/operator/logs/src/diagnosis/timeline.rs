@@ -1,20 +1,20 @@
-//! Condenses outages into a short timeline, with one step for each distinct thing that happened.
+//! Condenses outages into a short timeline, with one milestone for each distinct thing that happened.
 
 use super::context::Context;
 use super::leadership::Leadership;
 use super::outage::Outage;
 use super::symptoms::Search;
-use super::{Campaign, Position, Rejected, Servers, Step};
+use super::{Campaign, Milestone, Position, Rejected, Servers};
 use protocol::NodeId;
 
-/// Returns the steps of the given outages and of the leaderships around them, in order. `unjoined` is the
+/// Returns the milestones of the given outages and of the leaderships around them, in order. `unjoined` is the
 /// start of a leadership that no quorum has joined.
 pub(super) fn build(
     context: &Context,
     outages: &[&Outage],
     unjoined: Option<Position>,
-) -> Vec<(Position, Step)> {
-    let mut steps: Vec<(Position, Step)> =
+) -> Vec<(Position, Milestone)> {
+    let mut milestones: Vec<(Position, Milestone)> =
         outages.iter().flat_map(|outage| symptoms(context, outage)).collect();
 
     let first = outages.first().map(|outage| outage.previous.map_or(0, |previous| previous.from));
@@ -35,56 +35,60 @@ pub(super) fn build(
             })
             .map(|((_, voter), _)| *voter)
             .collect();
-        let step = if unjoined == Some(from) {
-            Step::Elected(leader)
+        let milestone = if unjoined == Some(from) {
+            Milestone::Elected(leader)
         } else {
-            Step::Leader { leader, term, voters }
+            Milestone::Leader { leader, term, voters }
         };
-        steps.push((from, step));
-        steps.extend(end.map(|(at, how)| (at, Step::Departure { leader, how })));
+        milestones.push((from, milestone));
+        milestones.extend(end.map(|(at, how)| (at, Milestone::Departure { leader, how })));
     }
 
-    steps.sort_by_key(|(position, _)| *position);
+    milestones.sort_by_key(|(position, _)| *position);
     // Consecutive outages can share symptoms.
-    let mut distinct: Vec<(Position, Step)> = Vec::new();
-    for step in steps {
-        if !distinct.contains(&step) {
-            distinct.push(step);
+    let mut distinct: Vec<(Position, Milestone)> = Vec::new();
+    for milestone in milestones {
+        if !distinct.contains(&milestone) {
+            distinct.push(milestone);
         }
     }
     distinct
 }
 
-fn symptoms(context: &Context, Outage { symptoms, .. }: &Outage) -> Vec<(Position, Step)> {
-    let mut steps = Vec::new();
+fn symptoms(context: &Context, Outage { symptoms, .. }: &Outage) -> Vec<(Position, Milestone)> {
+    let mut milestones = Vec::new();
     for (&server, search) in &symptoms.searches {
         if symptoms.lost_data.get(&server) != Some(&search.first) {
-            steps.push((search.first, search_step(context, server, search)));
+            milestones.push((search.first, search_milestone(context, server, search)));
         }
     }
 
     for ((voter, candidate, reason), (first, _)) in symptoms.distinct_rejections() {
-        steps.push((first, Step::Rejected(Rejected { voters: Servers::from([voter]), candidate, reason })));
+        milestones.push((
+            first,
+            Milestone::Rejected(Rejected { voters: Servers::from([voter]), candidate, reason }),
+        ));
     }
     for (&server, links) in &symptoms.failed_links {
         for (&peer, link) in links {
-            steps.push((link.error_at, Step::Unreachable { server, peer, error: link.error.clone() }));
+            milestones
+                .push((link.error_at, Milestone::Unreachable { server, peer, error: link.error.clone() }));
         }
     }
 
     for (&server, peers) in &symptoms.mismatches {
-        steps.extend(peers.iter().map(|(&peer, &at)| (at, Step::ClusterMismatch { server, peer })));
+        milestones.extend(peers.iter().map(|(&peer, &at)| (at, Milestone::ClusterMismatch { server, peer })));
     }
 
     let warnings = symptoms.disks.values().map(|(_, quote)| quote).chain(symptoms.stalls.values());
-    steps.extend(warnings.map(|quote| (quote.at, Step::Warning(quote.clone()))));
-    steps.extend(symptoms.lost_data.iter().map(|(&server, &at)| (at, Step::LostData(server))));
-    steps
+    milestones.extend(warnings.map(|quote| (quote.at, Milestone::Warning(quote.clone()))));
+    milestones.extend(symptoms.lost_data.iter().map(|(&server, &at)| (at, Milestone::LostData(server))));
+    milestones
 }
 
-fn search_step(context: &Context, server: NodeId, search: &Search) -> Step {
+fn search_milestone(context: &Context, server: NodeId, search: &Search) -> Milestone {
     if let Some(reason) = search.ineligible.filter(|_| !search.has_campaigned() && search.lost.is_none()) {
-        return Step::Ineligible { server, reason };
+        return Milestone::Ineligible { server, reason };
     }
 
     let first = &context.lines[search.first];
@@ -94,5 +98,5 @@ fn search_step(context: &Context, server: NodeId, search: &Search) -> Step {
         is_repeated: search.elections.max(search.pre_votes) > 1,
         terms: search.terms.first().copied().zip(search.terms.last().copied()),
     });
-    Step::Search { server, lost: search.lost.filter(|lost| *lost != server), campaign }
+    Milestone::Search { server, lost: search.lost.filter(|lost| *lost != server), campaign }
 }

@@ -29,18 +29,18 @@ pub(super) fn describe(
     }
 
     let line = &observed.lines[position];
-    let step = Step { observed, line, before, after };
+    let transition = Transition { observed, line, before, after };
     let aspects = [
-        Step::lifecycle,
-        Step::role,
-        Step::vote,
-        Step::message,
-        Step::leader,
-        Step::log,
-        Step::commit,
-        Step::term,
+        Transition::lifecycle,
+        Transition::role,
+        Transition::vote,
+        Transition::message,
+        Transition::leader,
+        Transition::log,
+        Transition::commit,
+        Transition::term,
     ];
-    let action = aspects.into_iter().find_map(|aspect| aspect(&step))?;
+    let action = aspects.into_iter().find_map(|aspect| aspect(&transition))?;
 
     let is_elected = after.role == Some(Role::Leader) && before.role != Some(Role::Leader);
     let grade = if is_elected || line.lifecycle == Some(Lifecycle::Stopped) {
@@ -53,14 +53,14 @@ pub(super) fn describe(
 }
 
 /// A line and its server's state. Each method returns a verb phrase if that part of the state has changed.
-struct Step<'a> {
+struct Transition<'a> {
     observed: &'a Observed,
     line: &'a Line,
     before: &'a Change,
     after: &'a Server,
 }
 
-impl Step<'_> {
+impl Transition<'_> {
     fn name(&self, server: NodeId) -> &str {
         if server == self.line.server { "itself" } else { self.observed.name(server) }
     }
@@ -78,7 +78,7 @@ impl Step<'_> {
     }
 
     fn role(&self) -> Option<String> {
-        let Step { line, before, after, .. } = *self;
+        let Transition { line, before, after, .. } = *self;
         let is_new_role = after.role != before.role;
         let is_new_term = after.term != before.term;
         match after.role? {

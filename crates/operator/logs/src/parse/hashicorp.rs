@@ -16,8 +16,8 @@ use std::borrow::Cow;
 use std::net::SocketAddr;
 use std::sync::LazyLock;
 
-type Event = Result<Option<Line>, String>;
-type Handler = fn(&mut Parser) -> Event;
+type ParsedLine = Result<Option<Line>, String>;
+type Handler = fn(&mut Parser) -> ParsedLine;
 
 /// Lower-case phrases and their handlers.
 const HANDLERS: &[(&str, Handler)] = &[
@@ -122,7 +122,7 @@ impl<'a> Parser<'a> {
 
 /// Parses `entering follower state: follower="Node at … [Follower]" leader-address=10.0.0.1:8300
 /// leader-id=1f44…`.
-fn became_follower(parser: &mut Parser) -> Event {
+fn became_follower(parser: &mut Parser) -> ParsedLine {
     let Parser { text, rest, .. } = *parser;
     parser.names.state().is_leader = Some(false);
     let mut line = Line { role: Some(Role::Follower), is_ambiguous: true, ..parser.line()? };
@@ -145,7 +145,7 @@ fn became_follower(parser: &mut Parser) -> Event {
     Ok(Some(line))
 }
 
-fn became_candidate(parser: &mut Parser) -> Event {
+fn became_candidate(parser: &mut Parser) -> ParsedLine {
     parser.names.state().is_leader = Some(false);
     let term = parser.term();
     Ok(Some(Line {
@@ -157,14 +157,14 @@ fn became_candidate(parser: &mut Parser) -> Event {
     }))
 }
 
-fn became_leader(parser: &mut Parser) -> Event {
+fn became_leader(parser: &mut Parser) -> ParsedLine {
     parser.names.state().is_leader = Some(true);
     let term = field(parser.text, "term").and_then(number);
     Ok(Some(Line { role: Some(Role::Leader), term, ..parser.line()? }))
 }
 
 /// The application logs this after the library has stepped down, and perhaps started another election.
-fn lost_leadership(parser: &mut Parser) -> Event {
+fn lost_leadership(parser: &mut Parser) -> ParsedLine {
     let line = parser.line()?;
     if parser.names.state().is_leader == Some(false) {
         return Ok(None);
@@ -173,7 +173,7 @@ fn lost_leadership(parser: &mut Parser) -> Event {
 }
 
 /// Parses `New leader elected: payload=consul-1`, which gives the node name rather than the Raft address.
-fn leader_announced(parser: &mut Parser) -> Event {
+fn leader_announced(parser: &mut Parser) -> ParsedLine {
     let name = text_field(parser.text, "payload").or(parser.rest.strip_prefix(": "));
     let Some(name) = name.and_then(|name| name.split_whitespace().next()) else { return Ok(None) };
 
@@ -195,7 +195,7 @@ fn leader_announced(parser: &mut Parser) -> Event {
 
 /// Parses `Adding LAN server consul-1 (Addr: tcp/10.0.0.1:8300) (DC: dc1)`, or Nomad's
 /// `adding server: name=nomad-1.global addr=10.0.0.1:4647`, whose address is an object in JSON.
-fn server_joined(parser: &mut Parser) -> Event {
+fn server_joined(parser: &mut Parser) -> ParsedLine {
     let Parser { text, rest, .. } = *parser;
     let (before, after) = rest.split_once(" (Addr: ").unwrap_or_default();
     let name =
@@ -222,7 +222,7 @@ fn server_joined(parser: &mut Parser) -> Event {
 }
 
 /// The server is already a candidate at this point, unless the log begins here.
-fn won_pre_vote(parser: &mut Parser) -> Event {
+fn won_pre_vote(parser: &mut Parser) -> ParsedLine {
     if parser.names.state().is_leader.is_none() {
         return became_candidate(parser);
     }
@@ -230,7 +230,7 @@ fn won_pre_vote(parser: &mut Parser) -> Event {
 }
 
 /// Parses `vote granted: from=1f44… term=3 tally=2` and `pre-vote granted: …`.
-fn vote_granted(parser: &mut Parser) -> Event {
+fn vote_granted(parser: &mut Parser) -> ParsedLine {
     let Parser { text, rest, .. } = *parser;
     let is_pre_vote = text.contains("pre-vote granted");
     let mut line = parser.line()?;
@@ -262,7 +262,7 @@ fn vote_granted(parser: &mut Parser) -> Event {
 
 /// Parses `asking for pre-vote: term=3 from=1f44… address=10.0.0.2:8300`. Only pre-vote requests are
 /// recorded: the rejection of a real vote isn't logged, so it would look like a missing reply.
-fn requested_vote(parser: &mut Parser) -> Event {
+fn requested_vote(parser: &mut Parser) -> ParsedLine {
     let Some((id, address)) = text_field(parser.text, "from").zip(text_field(parser.text, "address")) else {
         return Ok(None);
     };
@@ -279,7 +279,7 @@ fn requested_vote(parser: &mut Parser) -> Event {
 }
 
 /// Parses `voting for self: term=3 id=1f44…` and `pre-voting for self: …`.
-fn voted_for_self(parser: &mut Parser) -> Event {
+fn voted_for_self(parser: &mut Parser) -> ParsedLine {
     if let Some(id) = text_field(parser.text, "id") {
         parser.names.add_writer_alias(id);
     }
@@ -294,13 +294,13 @@ fn voted_for_self(parser: &mut Parser) -> Event {
 
 /// Parses `pre-vote denied: found newer term, falling back to follower: term=4`. Older versions omit the
 /// term.
-fn changed_term(parser: &mut Parser) -> Event {
+fn changed_term(parser: &mut Parser) -> ParsedLine {
     let term = parser.term();
     Ok(Some(Line { term, is_ambiguous: term.is_none(), ..parser.line()? }))
 }
 
 /// Parses `initial configuration: index=1 servers="[…]"`, which the library logs when it starts.
-fn initial_configuration(parser: &mut Parser) -> Event {
+fn initial_configuration(parser: &mut Parser) -> ParsedLine {
     let (mut line, members) = parser.configuration()?;
 
     // While Vault is being initialised, it elects itself with a temporary Raft instance and then replaces
@@ -314,7 +314,7 @@ fn initial_configuration(parser: &mut Parser) -> Event {
 
 /// Parses `updating configuration: command=RemoveServer server-id=1f44… servers="[…]"`, which only a leader
 /// logs.
-fn configuration_changed(parser: &mut Parser) -> Event {
+fn configuration_changed(parser: &mut Parser) -> ParsedLine {
     let (mut line, _) = parser.configuration()?;
     line.is_leader_only = true;
     if matches!(field(parser.text, "command"), Some("RemoveServer" | "DemoteVoter")) {

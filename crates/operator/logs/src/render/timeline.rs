@@ -3,22 +3,22 @@
 use super::answer::link_error;
 use super::cause::Tense;
 use super::{Writer, in_term};
-use crate::diagnosis::{Campaign, Departure, Position, Step};
+use crate::diagnosis::{Campaign, Departure, Milestone, Position};
 
 impl Writer<'_> {
     pub(super) fn timeline(&self) -> Vec<(Position, String)> {
-        let steps = self.logs.diagnosis.timeline.iter();
-        let sentence = |position: Position, step: &Step| {
+        let milestones = self.logs.diagnosis.timeline.iter();
+        let sentence = |position: Position, milestone: &Milestone| {
             let suffix =
                 if self.logs.lines[position].is_time_borrowed { " some time after this" } else { "" };
-            self.sentence(&(self.step(step) + suffix))
+            self.sentence(&(self.milestone(milestone) + suffix))
         };
-        steps.map(|(position, step)| (*position, sentence(*position, step))).collect()
+        milestones.map(|(position, milestone)| (*position, sentence(*position, milestone))).collect()
     }
 
-    fn step(&self, step: &Step) -> String {
-        match step {
-            Step::Leader { leader, term, voters } => {
+    fn milestone(&self, milestone: &Milestone) -> String {
+        match milestone {
+            Milestone::Leader { leader, term, voters } => {
                 let votes = match voters.len() {
                     0 => String::new(),
                     1 => format!(", with a vote from {}", self.all(voters)),
@@ -26,28 +26,30 @@ impl Writer<'_> {
                 };
                 format!("{} is the leader{}{votes}", self.name(*leader), in_term(*term))
             }
-            Step::Elected(winner) => format!("{} wins an election", self.name(*winner)),
-            Step::Departure { leader, how } => format!("{} {}", self.name(*leader), self.departs(*how)),
-            Step::Search { server, lost, campaign } => {
+            Milestone::Elected(winner) => format!("{} wins an election", self.name(*winner)),
+            Milestone::Departure { leader, how } => format!("{} {}", self.name(*leader), self.departs(*how)),
+            Milestone::Search { server, lost, campaign } => {
                 let loss = lost.map(|leader| format!("stops following {}", self.name(leader)));
                 let actions: Vec<String> = loss.into_iter().chain(campaign.map(campaigns)).collect();
                 let actions =
                     if actions.is_empty() { "has no leader".to_owned() } else { actions.join(" and ") };
                 format!("{} {actions}", self.name(*server))
             }
-            Step::Ineligible { server, reason } => {
+            Milestone::Ineligible { server, reason } => {
                 self.ineligible(&[*server].into(), *reason, Tense::Present)
             }
-            Step::Rejected(rejected) => self.rejected(rejected, Tense::Present),
-            Step::Unreachable { server, peer, error } => {
+            Milestone::Rejected(rejected) => self.rejected(rejected, Tense::Present),
+            Milestone::Unreachable { server, peer, error } => {
                 let error = link_error(error.as_ref());
                 format!("{} can't reach {}{error}", self.name(*server), self.name(*peer))
             }
-            Step::ClusterMismatch { server, peer } => {
+            Milestone::ClusterMismatch { server, peer } => {
                 format!("{} reports a cluster mismatch with {}", self.name(*server), self.name(*peer))
             }
-            Step::LostData(server) => format!("{} {}", self.name(*server), self.departs(Departure::LostData)),
-            Step::Warning(quote) => format!("{} logs “{}”", self.name(quote.server), quote.message),
+            Milestone::LostData(server) => {
+                format!("{} {}", self.name(*server), self.departs(Departure::LostData))
+            }
+            Milestone::Warning(quote) => format!("{} logs “{}”", self.name(quote.server), quote.message),
         }
     }
 

@@ -26,14 +26,14 @@ const WIDTH: usize = 128;
 /// The cap on each model's sample count after training. A lower cap adapts to the real scenario faster.
 const MAX_TRAINING_SAMPLES: u8 = 10;
 
-pub(super) enum Mode<'a> {
+pub(super) enum Task<'a> {
     Train,
     Write(Encoder),
     Read(Decoder<'a>),
 }
 
 pub(super) struct Coder<'a> {
-    mode: Mode<'a>,
+    task: Task<'a>,
     bits: Vec<Bit>,
     pub(super) prose: super::prose::TextModel,
     /// State carried between values, such as the clock and the previous message's receiver.
@@ -53,7 +53,7 @@ impl<'a> Coder<'a> {
 
         let context: Vec<Bit> = context.collect();
         Coder {
-            mode: Mode::Train,
+            task: Task::Train,
             bits: context.repeat(usize::from(contexts)),
             prose: super::prose::TextModel::new(),
             memory: super::lines::Memory::default(),
@@ -61,30 +61,30 @@ impl<'a> Coder<'a> {
     }
 
     /// Ends training and starts encoding or decoding.
-    pub(super) fn begin(&mut self, mode: Mode<'a>) {
+    pub(super) fn begin(&mut self, task: Task<'a>) {
         self.bits.iter_mut().for_each(|bit| bit.cap_samples(MAX_TRAINING_SAMPLES));
         self.prose.cap_samples();
         self.memory = super::lines::Memory::default();
-        self.mode = mode;
+        self.task = task;
     }
 
     /// Returns the encoded bytes.
     pub(super) fn finish(self) -> Vec<u8> {
-        match self.mode {
-            Mode::Write(encoder) => encoder.finish(),
+        match self.task {
+            Task::Write(encoder) => encoder.finish(),
             _ => Vec::new(),
         }
     }
 
     /// Codes a bit whose probability of being 1 is `one` / 32,768.
     pub(super) fn bit(&mut self, one: u32, bit: bool) -> bool {
-        match &mut self.mode {
-            Mode::Train => bit,
-            Mode::Write(encoder) => {
+        match &mut self.task {
+            Task::Train => bit,
+            Task::Write(encoder) => {
                 encoder.bit(one, bit);
                 bit
             }
-            Mode::Read(decoder) => decoder.bit(one),
+            Task::Read(decoder) => decoder.bit(one),
         }
     }
 

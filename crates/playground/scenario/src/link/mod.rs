@@ -43,7 +43,7 @@ pub use fragment::{Fragment, FragmentError, from_fragment, text_fragment};
 pub use slug::slug;
 
 use crate::{ProtocolSpecs, Scenario, limits, text};
-use coder::{Coder, Mode};
+use coder::{Coder, Task};
 use envelope::Envelope;
 use prose::TextKind;
 use protocol::{ENGINE, ProtocolSpec};
@@ -123,7 +123,7 @@ impl From<Invalid> for LinkError {
 /// Returns [`LinkError::TooLong`] if the scenario doesn't fit in a link. It can still be saved as text.
 pub fn encode(scenario: &Scenario, spec: &ProtocolSpec, fingerprint: u64) -> Result<String, LinkError> {
     let mut coder = primer::primed();
-    coder.begin(Mode::Write(Encoder::new()));
+    coder.begin(Task::Write(Encoder::new()));
     coder.put_protocol(&scenario.protocol);
     coder.put_scenario(scenario, spec);
 
@@ -146,7 +146,7 @@ pub fn decode(link: &str, specs: &dyn ProtocolSpecs) -> Result<Decoded, LinkErro
     let Envelope { engine, data, fingerprint } = Envelope::open(payload)?;
 
     let mut coder = primer::primed();
-    coder.begin(Mode::Read(Decoder::new(&data)));
+    coder.begin(Task::Read(Decoder::new(&data)));
     let protocol = coder.take_protocol()?;
     let Some(spec) = specs.named(&protocol).filter(|spec| spec.key == protocol) else {
         return Err(LinkError::Protocol(echo(&protocol)));
