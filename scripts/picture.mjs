@@ -17,13 +17,13 @@ await main(async (args) => {
   await installPackages();
   const { readPicture } = await import("../www/package/cli/picture.js");
   const { gifOf, here, momentOf, openRun, pngOf, sourceOf, svgOf } = await import("./picture/stills.mjs");
-  const { run, file, where, look } = readPicture(args);
+  const { run, file, where, appearance } = readPicture(args);
   await buildEngines(["engine"]);
 
   const opened = await openRun(sourceOf(run));
-  if (file.endsWith(".gif")) return writeFileSync(here(file), await gifOf(opened, look));
+  if (file.endsWith(".gif")) return writeFileSync(here(file), await gifOf(opened, appearance));
 
-  const svg = svgOf(momentOf(opened, where), look);
+  const svg = svgOf(momentOf(opened, where), appearance);
   if (!file) process.stdout.write(svg);
   else writeFileSync(here(file), file.endsWith(".png") ? await pngOf(svg) : svg);
 });

@@ -74,10 +74,10 @@ export async function pngOf(svg, scale) {
 /**
  * Renders a run's story as a GIF.
  * @param {import("../../www/engine/types").Run} run
- * @param {import("../../www/views/pictures/story.js").Look} look
+ * @param {import("../../www/views/pictures/story.js").Appearance} appearance
  */
-export async function gifOf(run, look) {
+export async function gifOf(run, appearance) {
   const [{ Run }, { Resvg }] = await Promise.all([loadEngine(), import("@resvg/resvg-js")]);
   const rasteriser = new Rasteriser(Resvg, fontFiles);
-  return animationOf(Run, run, look, (svg) => rasteriser.bitmap(svg));
+  return animationOf(Run, run, appearance, (svg) => rasteriser.bitmap(svg));
 }

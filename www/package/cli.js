@@ -44,17 +44,17 @@ const loadDrawing = () => import("./cli/picture.js");
 
 async function picture(args) {
   const { animationOf, momentOf, readPicture, svgOf } = await loadDrawing();
-  const { run: what, file, where, look } = readPicture(args);
+  const { run: what, file, where, appearance } = readPicture(args);
   const { Run } = await loadEngine();
   const run = /#|:\/\//.test(what) ? Run.fromLink(what) : await open(what);
 
   if (file.endsWith(".gif")) {
     const rasteriser = await loadRasteriser();
-    writeFileSync(file, await animationOf(Run, run, look, (svg) => rasteriser.bitmap(svg)));
+    writeFileSync(file, await animationOf(Run, run, appearance, (svg) => rasteriser.bitmap(svg)));
     return 0;
   }
 
-  const svg = svgOf(momentOf(run, where), look);
+  const svg = svgOf(momentOf(run, where), appearance);
   if (file) writeFileSync(file, file.endsWith(".png") ? (await loadRasteriser()).png(svg) : svg);
   else process.stdout.write(svg);
   return 0;

@@ -16,7 +16,7 @@ async function openedAt(step) {
   const lesson = new ShownLesson(/** @type {any} */ ({ modes: { replacingMode: null }, story, player }));
   const source = { text: "", step };
   lesson.keys.set(source, "a");
-  lesson.arrive(source);
+  lesson.onRunOpened(source);
   await lesson.toFirstStep(source);
   lesson.noteStep();
   return { lesson, goTo };

@@ -106,7 +106,7 @@ export class HistoryMode {
     this.page.notify("");
     /** @type {HistoryView} */
     const history = await this.session?.call(method, input);
-    await this.look(history.keys[0].number);
+    await this.showKey(history.keys[0].number);
     this.set({ history });
   }
 
@@ -115,7 +115,7 @@ export class HistoryMode {
    * @param {number} key
    * @param {number} [from]
    */
-  async look(key, from) {
+  async showKey(key, from) {
     this.set({ key, shown: await this.session?.call("picture", key, from), step: null });
   }
 

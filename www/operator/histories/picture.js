@@ -144,13 +144,13 @@ class HistoryElement extends BaseElement {
    * @param {number} key
    * @param {number} [from]
    */
-  look(key, from) {
-    this.mode?.page.reportErrors(this.mode.look(key, from));
+  showKey(key, from) {
+    this.mode?.page.reportErrors(this.mode.showKey(key, from));
   }
 
   /** @param {HistoryView} history */
   renderKeys({ keys, more }) {
-    const choose = (/** @type {Event} */ event) => this.look(Number(chosen(event)));
+    const choose = (/** @type {Event} */ event) => this.showKey(Number(chosen(event)));
     const options = keys.map(({ number, name, operations, verdict }) => {
       const label = `${name} (${grouped(operations)}${verdict === "linearizable" ? "" : `, ${verdict}`})`;
       return html`<option value=${number} ?selected=${number === this.mode?.key}>${label}</option>`;
@@ -163,7 +163,8 @@ class HistoryElement extends BaseElement {
 
   /** @param {HistoryPicture} shown */
   renderMoves({ before, after, bars }) {
-    const move = (/** @type {number} */ by) => () => this.look(this.mode?.key ?? 0, Math.max(0, before + by));
+    const move = (/** @type {number} */ by) => () =>
+      this.showKey(this.mode?.key ?? 0, Math.max(0, before + by));
     return html`<span class="moves">
       <button ?disabled=${!before} @click=${move(-STEP)}>Earlier</button>
       <button ?disabled=${!after} @click=${move(STEP)}>Later</button>

@@ -50,7 +50,7 @@ export function readPicture(args) {
   if (values.colours === "auto" && /\.(png|gif)$/.test(file))
     console.error("warning: --colours auto has no effect on a PNG or GIF, which gets the light colours");
 
-  return { run, file, where: values.at, look: { colours, width: Math.round(Number(width)) } };
+  return { run, file, where: values.at, appearance: { colours, width: Math.round(Number(width)) } };
 }
 
 /**
@@ -136,15 +136,15 @@ export function svgOf(...args) {
  * Returns the animation of a run's story. A run without one gets the steps that the Share dialog would propose.
  * @param {RunConstructor} maker
  * @param {Run} run
- * @param {import("../../views/pictures/story.js").Look} look
+ * @param {import("../../views/pictures/story.js").Appearance} appearance
  * @param {Parameters<typeof storyGif>[2]} rasterise
  */
-export async function animationOf(maker, run, look, rasterise) {
+export async function animationOf(maker, run, appearance, rasterise) {
   const engine = new DirectEngine(maker, run);
   if (stepsOf(run.info()).length === 0) {
     goTo(run);
     const draft = await Draft.propose(engine, run.text(), run.frame());
     await engine.open({ text: await draft.text(engine) });
   }
-  return storyGif(engine, look, rasterise);
+  return storyGif(engine, appearance, rasterise);
 }

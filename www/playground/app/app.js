@@ -252,11 +252,11 @@ export class App extends RunElement {
 
       modes.leave();
       await this.beginRun(async () => {
-        for (const part of [runMode, lesson, scenarioText]) part.arrive(source);
+        for (const part of [runMode, lesson, scenarioText]) part.onRunOpened(source);
         if (this.diagram.isChosen && !lesson.isFirst) await loadDiagram();
         await sandbox.enter(addsHistory);
         this.story.endsFree = lesson.isFirst;
-        await lessonPicture.arrive();
+        await lessonPicture.onRunOpened();
         if (lesson.isFirst && !this.activity.acted) await firstScreen.begin();
         else if (!isBack) await this.startStory(plays);
         if (!isBack) await lesson.toFirstStep(source);

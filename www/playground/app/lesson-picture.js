@@ -28,7 +28,7 @@ export class LessonPicture {
   }
 
   /** Surveys a run that is opening, and loads the views that its story needs. */
-  async arrive() {
+  async onRunOpened() {
     const { player, engine, page } = this.app;
     this.survey = null;
     if (page.lesson.isFirst || page.sandbox.hasExperiment || engine.hideAnswer) return;

@@ -81,6 +81,6 @@ export class PageSandbox extends Sandbox {
       this.setChosen(isEditingStory);
     }
 
-    return this.arrive();
+    return this.onRunOpened();
   }
 }

@@ -23,7 +23,7 @@ import { linkTo, phoneLink, SAME } from "./phone-link.js";
 /** @import { Caption, Frame, Headline, Info } from "../../engine/types" */
 /** @import { Shareable, SharedRun } from "../share/sharing.js" */
 /** @import { StorySource } from "../share/story/shared-story.js" */
-/** @import { Look } from "../../views/pictures/story.js" */
+/** @import { Appearance } from "../../views/pictures/story.js" */
 /** @import { Use } from "../share/uses.js" */
 /** @import { App } from "./app.js" */
 /** @import { Page } from "../modes/types" */
@@ -213,8 +213,9 @@ async function singleRun(page, address, whole, title, sentence = "", labels = pa
   const caption = sentence || ownWords(page);
 
   return {
-    /** @param {Look} look */
-    picture: (look) => pictureOf(page, { title, labels }, caption, headline, look).catch(() => ""),
+    /** @param {Appearance} appearance */
+    picture: (appearance) =>
+      pictureOf(page, { title, labels }, caption, headline, appearance).catch(() => ""),
     write: (/** @type {string} */ form) => transcript((calls) => page.engine.all(calls), form, words),
     forms: Object.keys(FORMS),
   };
@@ -235,9 +236,9 @@ async function headlineOnScreen({ root, engine, player: { frame } }) {
  * @param {Pick<Info, "title" | "labels">} naming
  * @param {string} sentence
  * @param {Headline | null} headline replaces the caption
- * @param {Look} look
+ * @param {Appearance} appearance
  */
-async function pictureOf({ player, engine, modes, stage }, naming, sentence, headline, look) {
+async function pictureOf({ player, engine, modes, stage }, naming, sentence, headline, appearance) {
   const { frame, info } = player;
   if (!frame || !info) return "";
 
@@ -247,7 +248,7 @@ async function pictureOf({ player, engine, modes, stage }, naming, sentence, hea
   const losses = player.losses.recent(frame, player.window?.actions);
   const moment = { frame: { ...frame, caption }, info: { ...info, ...naming }, window, futures, losses };
 
-  const shown = { colours: look.colours, parts: partsFor(look) };
+  const shown = { colours: appearance.colours, parts: partsFor(appearance) };
   return pictureFile(still({ ...moment, headline, preset: stage()?.preset }, shown));
 }
 

@@ -182,7 +182,7 @@ export class ShownLesson {
    * Called when another run has opened.
    * @param {Source} source
    */
-  arrive(source) {
+  onRunOpened(source) {
     this.key = this.keys.get(source) ?? "";
     this.isFirst = "text" in source && source.text === start();
     this.jumpedTo = "";

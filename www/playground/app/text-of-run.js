@@ -24,7 +24,7 @@ export class TextOfRun {
    * Called when another run has opened.
    * @param {Source} source
    */
-  arrive(source) {
+  onRunOpened(source) {
     this.openedText = "text" in source ? source.text : "";
   }
 

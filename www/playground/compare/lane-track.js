@@ -106,7 +106,7 @@ function renderSide(geometry, info, { sides, until }, row) {
 function renderFaults(geometry, { faults }) {
   const { end, height, x } = geometry;
   const ticks = groupedFaults(faults.filter(({ at }) => at <= end)).map(({ at, isFailure, text }) =>
-    isFailure ? { x: x(at), label: text, look: "fault" } : { x: x(at), label: "", look: "" },
+    isFailure ? { x: x(at), label: text, className: "fault" } : { x: x(at), label: "", className: "" },
   );
   return renderTicks(geometry, ticks, height);
 }

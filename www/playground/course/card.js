@@ -93,10 +93,10 @@ const toneOf = (term, frame) => (termsOf(frame).current.has(term) ? "current" : 
 /**
  * Groups shapes under some of the stage's CSS classes.
  * @param {string} key
- * @param {string} look
+ * @param {string} className
  * @param {Shape[]} shapes
  */
-const styled = (key, look, ...shapes) => group(key, { class: look }, shapes);
+const styled = (key, className, ...shapes) => group(key, { class: className }, shapes);
 
 /**
  * Outlines the groups that the story highlights, or else the current majority.
@@ -106,10 +106,10 @@ const styled = (key, look, ...shapes) => group(key, { class: look }, shapes);
 function bands({ frame: { majority, looks }, at, r }) {
   const named = looks.flatMap((look) => (look.kind === "group" ? [look.places] : []));
   const counted = majority && majority.nodes.length > 1 ? [majority.nodes.map((id) => `n${id}`)] : [];
-  const look = majority && !named.length ? bandClass(majority) : "named";
+  const className = majority && !named.length ? bandClass(majority) : "named";
   return (named.length ? named : counted).map((members, n) => {
     const d = outline(hull(members.map((name) => at[name])), r * 1.22);
-    return styled(`band ${n}`, look, part("band", "path", { d }));
+    return styled(`band ${n}`, className, part("band", "path", { d }));
   });
 }
 

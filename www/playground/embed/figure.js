@@ -212,8 +212,8 @@ export class Figure extends RunElement {
   }
 
   /** How the figure's story is printed. */
-  get look() {
-    return this.sandbox?.isOpen ? {} : this.picture.look;
+  get appearance() {
+    return this.sandbox?.isOpen ? {} : this.picture.appearance;
   }
 
   /** Loads the sandbox if the element asks for it, and prepares it for the current run. */
@@ -221,7 +221,7 @@ export class Figure extends RunElement {
     if (!this.host.hasAttribute("sandbox")) return;
     const { FigureSandbox } = await track(import("./figure-sandbox.js"));
     this.sandbox ??= new FigureSandbox(this);
-    await this.sandbox.arrive();
+    await this.sandbox.onRunOpened();
   }
 
   get hasStoryBar() {
@@ -355,8 +355,8 @@ export class Figure extends RunElement {
 
     this.survey = survey;
     this.samples = player.info ? samplesOf(player.info, survey) : [];
-    await this.picture.arrive();
-    await this.steps.arrive();
+    await this.picture.onRunOpened();
+    await this.steps.onRunOpened();
   }
 
   /** @param {unknown} error */

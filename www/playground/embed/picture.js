@@ -40,7 +40,7 @@ export class FigurePicture {
   }
 
   /** Measures the logs of a run that has just been surveyed. */
-  async arrive() {
+  async onRunOpened() {
     const { survey, player } = this.figure;
     this.looks = null;
     this.sequence = null;
@@ -55,7 +55,7 @@ export class FigurePicture {
 
   /** Loads the log grid if the figure shows it. */
   async loadGrid() {
-    if (this.look.logs) await track(import("../../views/log-grid/grid.js"));
+    if (this.appearance.logs) await track(import("../../views/log-grid/grid.js"));
   }
 
   /** Loads the message diagram if the figure shows it. */
@@ -71,9 +71,9 @@ export class FigurePicture {
 
   /**
    * What a printout needs in order to look like the figure.
-   * @returns {import("../../views/pictures/story.js").Look}
+   * @returns {import("../../views/pictures/story.js").Appearance}
    */
-  get look() {
+  get appearance() {
     const { shown, player } = this.figure;
     if (!player.info || !hasPicture(shown.parts)) return {};
 
@@ -111,15 +111,15 @@ export class FigurePicture {
    */
   needsOf(parts, info) {
     const { survey } = this.figure;
-    const isChosen = parts.has("stage");
+    const isAutomatic = parts.has("stage"); // this part lets the figure choose its picture
     // The course's lessons were written for the entries next to the servers, and a single value always fits
     // there.
     const wantsLogs = survey
       ? survey.needsLogs || (!this.isPlain(info) && namesEntries(survey) && !decidesOneValue(info))
       : true;
     return {
-      servers: parts.has("servers") || parts.has("messages") || (isChosen && (survey?.needsRing ?? true)),
-      logs: parts.has("logs") || (isChosen && wantsLogs),
+      servers: parts.has("servers") || parts.has("messages") || (isAutomatic && (survey?.needsRing ?? true)),
+      logs: parts.has("logs") || (isAutomatic && wantsLogs),
       ...this.logNeeds,
     };
   }

@@ -42,7 +42,7 @@ export class FigureSteps {
   }
 
   /** Finds the steps of a run that is opening. */
-  async arrive() {
+  async onRunOpened() {
     const { engine } = this.figure;
     Object.assign(this, new FigureSteps(this.figure));
     this.opened = engine.source;

@@ -187,7 +187,7 @@ export class Sandbox {
   }
 
   /** Called when another run has opened, before it is drawn. */
-  async arrive() {
+  async onRunOpened() {
     const { player } = this.owner;
     const { frame, info } = player;
     this.stepper.closeCard();

@@ -167,11 +167,16 @@ export class Toolbar extends BaseElement {
       this.owner?.openMenu(`Submit ${this.command} to`, this.serverItems(), event);
 
     const { stale } = termsOf({ nodes, quorums });
-    const buttons = nodes.map(({ name, up }) => {
-      const look = !up ? "down" : !leader ? "" : stale.has(name) ? "stale" : name === leader ? "leader" : "";
-      return html`<button class=${look} aria-label="Submit to ${name}"
-        @click=${() => this.submit(name)}>${name}</button>`;
-    });
+    /** @param {Frame["nodes"][number]} node */
+    const classOf = ({ name, up }) => {
+      if (!up) return "down";
+      if (leader && stale.has(name)) return "stale";
+      return name === leader ? "leader" : "";
+    };
+    const buttons = nodes.map(
+      (node) => html`<button class=${classOf(node)} aria-label="Submit to ${node.name}"
+        @click=${() => this.submit(node.name)}>${node.name}</button>`,
+    );
 
     return html`
       <form class="group">

@@ -7,14 +7,14 @@ import { gifOf } from "./gif.js";
 
 /**
  * @param {Pick<import("./story/script.js").Scratch, "all">} engine an engine with the story open
- * @param {import("../../views/pictures/story.js").Look} look
+ * @param {import("../../views/pictures/story.js").Appearance} appearance
  * @param {(svg: string) => import("./gif.js").Bitmap | Promise<import("./gif.js").Bitmap>} rasterise
  * @param {Parameters<typeof gifOf>[2]} [watch]
  */
-export async function storyGif(engine, look, rasterise, watch) {
+export async function storyGif(engine, appearance, rasterise, watch) {
   const steps = await storyMoments(engine, APPROACH_FRAMES);
   // A GIF can't follow the viewer's theme.
-  const colours = look.colours === "dark" ? "dark" : "light";
-  const frames = animationOf(steps, await withSequence({ ...look, colours }, engine, steps));
+  const colours = appearance.colours === "dark" ? "dark" : "light";
+  const frames = animationOf(steps, await withSequence({ ...appearance, colours }, engine, steps));
   return gifOf(frames, ({ draw }) => rasterise(pictureFile(draw())), watch);
 }

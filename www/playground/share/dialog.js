@@ -17,7 +17,7 @@ import { Sharing } from "./sharing.js";
 import { standaloneOptionsOf } from "./snippets.js";
 
 /** @import { KeyEvent } from "../../engine/types" */
-/** @import { Mode } from "./sharing.js" */
+/** @import { Scope } from "./sharing.js" */
 
 /** The maximum lengths of the title, the list of names and a moment's caption, in characters. */
 const MAX_LENGTH = { title: 80, names: 120, sentence: 200 };
@@ -75,23 +75,23 @@ export class ShareDialog extends Dialog {
         <div class="preview">
           ${this.renderPreview()} ${renderOptions(sharing.options, (change) => sharing.setOptions(change))}
         </div>
-        <div class="words">${sharing.mode === "steps" ? this.renderSteps() : this.renderMoment()}</div>
+        <div class="words">${sharing.scope === "steps" ? this.renderSteps() : this.renderMoment()}</div>
       </div>
       ${outputs.render()}`;
   }
 
   renderTop() {
     const { sharing } = this;
-    /** @type {(mode: Mode, label: string) => unknown} */
-    const tab = (mode, label) =>
-      html`<button aria-pressed=${sharing.mode === mode} @click=${() => this.setMode(mode)}>${label}</button>`;
+    /** @type {(scope: Scope, label: string) => unknown} */
+    const tab = (scope, label) =>
+      html`<button aria-pressed=${sharing.scope === scope} @click=${() => this.setScope(scope)}>${label}</button>`;
 
-    const modes = html`<span class="switch">${tab("steps", "Steps")}${tab("moment", "This moment")}</span>`;
+    const scopes = html`<span class="switch">${tab("steps", "Steps")}${tab("moment", "This moment")}</span>`;
     const shortcut = html`<button class="plain" @click=${this.copyMoment}>Copy this moment's link</button>`;
 
     return html`
       <div class="top">
-        ${sharing.story?.isEditable ? modes : nothing} ${sharing.mode === "steps" ? shortcut : nothing}
+        ${sharing.story?.isEditable ? scopes : nothing} ${sharing.scope === "steps" ? shortcut : nothing}
         <button class="close" aria-label="Close" @click=${() => this.box.close()}>
           <svg class="icon" viewBox="0 0 16 16" aria-hidden="true"><path d="M2 2l12 12m0-12L2 14"></path></svg>
         </button>
@@ -159,13 +159,13 @@ export class ShareDialog extends Dialog {
 
   /** Moves the preview to the step that is being edited, also after an edit has reopened it. */
   updated() {
-    const { run, mode, selected } = this.sharing;
+    const { run, scope, selected } = this.sharing;
     const wanted = `${run?.fragment} ${selected}`;
     if (wanted === this.previewed) return;
     this.previewed = wanted;
 
     // The figure shows its own failures.
-    if (mode === "steps" && selected >= 0 && this.preview)
+    if (scope === "steps" && selected >= 0 && this.preview)
       track(this.preview.goToStep(selected + 1).catch(() => {}));
   }
 
@@ -193,17 +193,17 @@ export class ShareDialog extends Dialog {
     }
   };
 
-  /** @param {Mode} mode */
-  setMode(mode) {
+  /** @param {Scope} scope */
+  setScope(scope) {
     this.outputs.open(null);
-    this.sharing.setMode(mode);
+    this.sharing.setScope(scope);
   }
 
   async copyMoment() {
     const { here } = this.sharing.moment;
     if (await copyText(here)) return this.showStatus(`Copied. ${linkNote(here)}`);
 
-    this.setMode("moment");
+    this.setScope("moment");
     await this.copy("here");
   }
 

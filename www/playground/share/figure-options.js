@@ -53,9 +53,9 @@ export function attributesOf(options) {
 /**
  * Returns the look of a story's pictures for some options.
  * @param {FigureOptions} options
- * @returns {import("../../views/pictures/story.js").Look}
+ * @returns {import("../../views/pictures/story.js").Appearance}
  */
-export function lookOf({ servers, logs, messages, theme }) {
+export function appearanceOf({ servers, logs, messages, theme }) {
   return { servers, logs, messages, colours: theme };
 }
 

@@ -55,8 +55,18 @@ export async function gifOf(frames, draw, { signal, onProgress } = {}) {
     const pixels = new Uint8Array(new Uint32Array(data.buffer).map(indexOf));
     const changes = pixels.map((colour, at) => (before?.[at] === colour ? UNCHANGED : colour));
 
-    const look = { transparent: true, transparentIndex: UNCHANGED, dispose: KEEP, delay: frame.delay };
-    gif.writeFrame(changes, width, height, before ? look : { ...look, palette: padded(palette) });
+    const frameOptions = {
+      transparent: true,
+      transparentIndex: UNCHANGED,
+      dispose: KEEP,
+      delay: frame.delay,
+    };
+    gif.writeFrame(
+      changes,
+      width,
+      height,
+      before ? frameOptions : { ...frameOptions, palette: padded(palette) },
+    );
     before = pixels;
   }
 

@@ -7,7 +7,7 @@ import { copyText } from "../../ui/copy.js";
 import { html, nothing } from "../../ui/element.js";
 import { errorMessage } from "../../ui/failure.js";
 import { download } from "./download.js";
-import { lookOf } from "./figure-options.js";
+import { appearanceOf } from "./figure-options.js";
 import { linkNote, renderLinkField } from "./link-field.js";
 import { renderCode } from "./qr-code.js";
 import { hasSite, isLocal } from "./site-address.js";
@@ -97,7 +97,7 @@ export class Outputs {
 
   renderPicture() {
     const { sharing, showsAllSteps, picture } = this;
-    const one = sharing.mode === "steps" ? "this step" : "this moment";
+    const one = sharing.scope === "steps" ? "this step" : "this moment";
     /** @param {boolean} isAll */
     const choose = (isAll) => () => {
       this.showsAllSteps = isAll;
@@ -123,7 +123,7 @@ export class Outputs {
 
     return html`
       <div class="uses">${renderUses(dialog.uses, () => dialog.box.close())}</div>
-      ${sharing.mode === "steps" ? renderLinkField("story", "Opens this story", here, dialog.copy) : nothing}
+      ${sharing.scope === "steps" ? renderLinkField("story", "Opens this story", here, dialog.copy) : nothing}
       ${phone ? html`<div class="phone">${code}<p>${phone.message}</p></div>` : nothing}
       <playground-transcript .write=${write} .forms=${forms}></playground-transcript>
       <details>
@@ -153,13 +153,13 @@ export class Outputs {
 
   async drawPicture() {
     const { sharing, showsAllSteps, dialog } = this;
-    const { story, mode, options, moment } = sharing;
+    const { story, scope, options, moment } = sharing;
     try {
       const step = showsAllSteps ? "all" : await dialog.previewedStep();
-      const isMoment = !story || (mode === "moment" && !showsAllSteps);
+      const isMoment = !story || (scope === "moment" && !showsAllSteps);
       const picture = await (isMoment
-        ? moment.picture(lookOf(options))
-        : story.picture(step, lookOf(options)));
+        ? moment.picture(appearanceOf(options))
+        : story.picture(step, appearanceOf(options)));
       if (showsAllSteps === this.showsAllSteps) this.picture = picture;
       dialog.requestUpdate();
     } catch (error) {
@@ -174,8 +174,8 @@ export class Outputs {
     if (await copyText(run.here)) return dialog.showStatus(`Copied. ${linkNote(run.here)}`);
 
     // The browser didn't allow it, so the user has to copy the link from its field.
-    if (sharing.mode === "steps") await this.open("more");
-    await dialog.copy(sharing.mode === "steps" ? "story" : "here");
+    if (sharing.scope === "steps") await this.open("more");
+    await dialog.copy(sharing.scope === "steps" ? "story" : "here");
   }
 
   /** Copies the iframe snippet if it would work for other people, and otherwise shows the alternatives. */
@@ -204,7 +204,7 @@ export class Outputs {
     };
 
     try {
-      const gif = await sharing.story.animation(lookOf(sharing.options), {
+      const gif = await sharing.story.animation(appearanceOf(sharing.options), {
         signal: encoding.stop.signal,
         onProgress,
       });

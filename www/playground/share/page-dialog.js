@@ -11,7 +11,7 @@ import { attributesOf, DEFAULT_OPTIONS, renderOptions } from "./figure-options.j
 import { renderLinkField } from "./link-field.js";
 import { renderUses } from "./uses.js";
 
-/** @typedef {{ root: string, link: string, title: string }} Figure */
+/** @typedef {{ root: string, link: string, title: string }} FigureSource */
 
 export class PageDialog extends Dialog {
   static properties = {
@@ -26,14 +26,14 @@ export class PageDialog extends Dialog {
   address = "";
   /** @type {import("./uses.js").Use[]} */
   uses = [];
-  /** @type {{ name: string, load: () => Promise<Figure> } | null} */
+  /** @type {{ name: string, load: () => Promise<FigureSource> } | null} */
   embeddable = null;
 
   constructor() {
     super();
     /**
      * Null until the user asks to embed it.
-     * @type {Figure | null}
+     * @type {FigureSource | null}
      */
     this.figure = null;
     this.options = DEFAULT_OPTIONS;
@@ -65,7 +65,7 @@ export class PageDialog extends Dialog {
       </div>`;
   }
 
-  /** @param {Figure} figure */
+  /** @param {FigureSource} figure */
   renderEmbed(figure) {
     const { options } = this;
     return html`

@@ -16,7 +16,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {string} whole the URL that opens at the start
  * @property {string} fragment the link that an embedded figure opens
  * @property {string} text the scenario
- * @property {(look: import("../../views/pictures/story.js").Look) => Promise<string>} picture returns an SVG file
+ * @property {(appearance: import("../../views/pictures/story.js").Appearance) => Promise<string>} picture returns an SVG file
  *   of the moment, or an empty string
  * @property {import("./transcript-box.js").Write | null} write
  * @property {string[]} forms the transcript's formats
@@ -39,7 +39,7 @@ import { FORMS } from "./transcript/transcript.js";
  * @property {(fragment: string) => Pick<SharedRun, "here" | "phone">} locate turns a link into a URL
  */
 
-/** @typedef {"steps" | "moment"} Mode */
+/** @typedef {"steps" | "moment"} Scope */
 
 /** The links follow the author's typing after this pause, in milliseconds. */
 const TYPING_MS = 350;
@@ -78,11 +78,11 @@ export class Sharing {
     this.momentTitle = shareable.title;
     this.story = shareable.story && new SharedStory(shareable.story);
     if (this.story) this.story.names = this.names;
-    /** @type {Mode} */
-    this.mode = shareable.prefersSteps ? "steps" : "moment";
+    /** @type {Scope} */
+    this.scope = shareable.prefersSteps ? "steps" : "moment";
     // A scenario may name only some of its servers, which the field wouldn't accept.
     if (this.names.length === 0) this.readNames();
-    if (this.mode === "steps") this.update();
+    if (this.scope === "steps") this.update();
   }
 
   get draft() {
@@ -94,12 +94,12 @@ export class Sharing {
   }
 
   get title() {
-    return this.mode === "steps" ? (this.draft?.title ?? "") : this.momentTitle;
+    return this.scope === "steps" ? (this.draft?.title ?? "") : this.momentTitle;
   }
 
   /** What the dialog's outputs are made from. */
   get run() {
-    return this.mode === "steps" ? this.steps : this.moment;
+    return this.scope === "steps" ? this.steps : this.moment;
   }
 
   /** @returns {import("./snippets.js").Embedding | null} null if there's no site that a figure could load from */
@@ -122,11 +122,11 @@ export class Sharing {
     return this.error ? null : this.run;
   }
 
-  /** @param {Mode} mode */
-  setMode(mode) {
+  /** @param {Scope} scope */
+  setScope(scope) {
     this.typing?.run();
-    this.mode = mode;
-    this.update(); // the names may have changed in the other mode
+    this.scope = scope;
+    this.update(); // the names may have changed in the other scope
   }
 
   /** @param {Partial<import("./figure-options.js").FigureOptions>} change */
@@ -137,7 +137,7 @@ export class Sharing {
 
   /** @param {string} title */
   rename(title) {
-    if (this.mode === "steps") this.draft?.rename(title);
+    if (this.scope === "steps") this.draft?.rename(title);
     else this.momentTitle = title;
     this.updateSoon();
   }
@@ -162,7 +162,7 @@ export class Sharing {
   /** @param {string} caption of the selected step, or of the moment */
   reword(caption) {
     if (this.hasNewNames) this.readNames();
-    if (this.mode === "steps") this.draft?.reword(this.selected, caption);
+    if (this.scope === "steps") this.draft?.reword(this.selected, caption);
     else this.sentence = caption;
     this.updateSoon();
   }
@@ -195,7 +195,7 @@ export class Sharing {
 
   /** Makes the links again, after any update that is still in flight. */
   update() {
-    const { mode } = this;
+    const { scope } = this;
     this.typing?.cancel();
     this.typing = null;
     if (this.hasNewNames) this.readNames();
@@ -203,7 +203,7 @@ export class Sharing {
     this.updating = track(
       this.updating.then(async () => {
         try {
-          await (mode === "steps" ? this.writeStory() : this.writeMoment());
+          await (scope === "steps" ? this.writeStory() : this.writeMoment());
           this.error = "";
         } catch (error) {
           this.error = errorMessage(error);

@@ -5,7 +5,7 @@ import { looksLike } from "./strokes.js";
 /** @import { Box, Dot, Line, Stroke, Text } from "./strokes.js" */
 
 /**
- * @typedef {object} Look
+ * @typedef {object} Surface
  * @property {number} width in CSS pixels
  * @property {number} height in CSS pixels
  * @property {Record<string, string>} colours
@@ -16,12 +16,12 @@ import { looksLike } from "./strokes.js";
  * Paints a whole canvas.
  * @param {HTMLCanvasElement} canvas
  * @param {Stroke[]} strokes
- * @param {Look} look
+ * @param {Surface} surface
  */
-export function paint(canvas, strokes, look) {
+export function paint(canvas, strokes, surface) {
   const scale = globalThis.devicePixelRatio || 1;
-  const w = Math.round(look.width * scale);
-  const h = Math.round(look.height * scale);
+  const w = Math.round(surface.width * scale);
+  const h = Math.round(surface.height * scale);
   if (canvas.width !== w || canvas.height !== h) [canvas.width, canvas.height] = [w, h];
 
   const pen = canvas.getContext("2d");
@@ -29,8 +29,8 @@ export function paint(canvas, strokes, look) {
 
   const brush = new Brush(pen);
   pen.setTransform(scale, 0, 0, scale, 0, 0);
-  pen.clearRect(0, 0, look.width, look.height);
-  for (const batch of batchesOf(strokes)) paintBatch(brush, batch, look);
+  pen.clearRect(0, 0, surface.width, surface.height);
+  for (const batch of batchesOf(strokes)) paintBatch(brush, batch, surface);
 }
 
 /**
@@ -91,7 +91,7 @@ const NO_DASH = [];
  * Paints strokes that look alike as one path.
  * @param {Brush} brush
  * @param {Stroke[]} strokes
- * @param {Look} look
+ * @param {Surface} surface
  */
 function paintBatch(brush, strokes, { colours, font }) {
   const [stroke] = strokes;

@@ -20,11 +20,11 @@ import { round } from "./geometry.js";
 
 /**
  * The colours are names in the palette.
- * @typedef {{ fill: string, edge: string, ink: string, isDashed?: boolean, isStruck?: boolean }} EntryLook
+ * @typedef {{ fill: string, edge: string, ink: string, isDashed?: boolean, isStruck?: boolean }} EntryStyle
  */
 
-/** @type {Record<EntryState, EntryLook>} */
-const LOOKS = {
+/** @type {Record<EntryState, EntryStyle>} */
+const STYLE_OF_STATE = {
   committed: { fill: "data", edge: "data-edge", ink: "on-data" },
   unlearned: { fill: "data-pale", edge: "data-edge", ink: "ink" },
   uncommitted: { fill: "raised", edge: "data-edge", ink: "ink", isDashed: true },
@@ -95,10 +95,10 @@ export const ENTRY_SVG_CSS = `
     stroke-opacity: 0.22;
   }`;
 
-/** @param {(selector: string, look: EntryLook) => string} rule */
+/** @param {(selector: string, style: EntryStyle) => string} rule */
 function rules(rule) {
-  return Object.entries(LOOKS)
-    .map(([state, look]) => rule(`.entry.${state}`, look))
+  return Object.entries(STYLE_OF_STATE)
+    .map(([state, style]) => rule(`.entry.${state}`, style))
     .join("\n");
 }
 

@@ -17,7 +17,7 @@
  * @param {number} y1
  * @param {number} x2
  * @param {number} y2
- * @param {Pick<Line, "colour" | "width" | "alpha" | "dash">} look
+ * @param {Pick<Line, "colour" | "width" | "alpha" | "dash">} style
  * @returns {Line}
  */
 export function line(x1, y1, x2, y2, { colour, width, alpha, dash }) {
@@ -33,8 +33,8 @@ export function line(x1, y1, x2, y2, { colour, width, alpha, dash }) {
  * @returns {Stroke[]}
  */
 export function cross(x, y, arm, alpha = 1) {
-  const look = { colour: "red", width: arm / 2, alpha };
-  return [line(x - arm, y - arm, x + arm, y + arm, look), line(x - arm, y + arm, x + arm, y - arm, look)];
+  const style = { colour: "red", width: arm / 2, alpha };
+  return [line(x - arm, y - arm, x + arm, y + arm, style), line(x - arm, y + arm, x + arm, y - arm, style)];
 }
 
 /**
@@ -64,7 +64,7 @@ function sameDash(a = NONE, b = NONE) {
  * so that the picture is stable. Only use this for strokes whose stacking order doesn't matter.
  * @param {Stroke[]} strokes
  */
-export function groupedByLook(strokes) {
+export function groupedByStyle(strokes) {
   /** @type {Stroke[][]} */
   const groups = [];
   /** @type {Stroke[]} */
@@ -87,8 +87,8 @@ export function groupedByLook(strokes) {
   }
 
   const sorted = groups
-    .map((list) => ({ look: lookOf(list[0]), list }))
-    .sort((a, b) => (a.look < b.look ? -1 : 1));
+    .map((list) => ({ style: styleOf(list[0]), list }))
+    .sort((a, b) => (a.style < b.style ? -1 : 1));
   return strokesOf([...sorted.map(({ list }) => list), others]);
 }
 
@@ -96,7 +96,7 @@ export function groupedByLook(strokes) {
  * Returns the sort key for a line or dot. Lines come first, with lost messages drawn on top of the others.
  * @param {Stroke} stroke
  */
-function lookOf(stroke) {
+function styleOf(stroke) {
   if (stroke.kind === "line") {
     const { colour, width, alpha, dash } = stroke;
     return `${colour === "red" ? 2 : 1} ${colour} ${width} ${alpha} ${dash}`;

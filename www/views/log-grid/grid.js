@@ -392,7 +392,7 @@ export class LogGrid extends BaseElement {
 
     const { grid, title, names, scroll, leader } = shown;
     const hasHeading = !compact && !survey && !this.titleless;
-    const look = classes(
+    const className = classes(
       hasHeading && "titled",
       !compact && "explained",
       grid.rows.length >= MANY_SERVERS && "crowded",
@@ -418,7 +418,7 @@ export class LogGrid extends BaseElement {
       : renderLegend(grid, { barName, leader, note: ring?.note });
 
     return html`
-      <div class="box ${look}" .style=${style.join(";")}>
+      <div class="box ${className}" .style=${style.join(";")}>
         <i class="ruler" ${this.ruler.target}></i>
         ${hasHeading ? this.renderHeading(shown) : nothing}
         <div class="logs">

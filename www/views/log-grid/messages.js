@@ -17,7 +17,7 @@ import { classes } from "./table.js";
  * The messages of one kind from one server, or the replies to it.
  * @typedef {object} Bundle
  * @property {string} label
- * @property {string} look its classes
+ * @property {string} className
  * @property {Route[]} routes
  */
 
@@ -51,9 +51,9 @@ export function bundlesOf(frame, info, margin) {
     // A refusal may be another kind of message than an acceptance, but both answer the same request.
     const key = reply ? `${family} to ${to}` : `${kind} from ${from}`;
     const isFaint = routine && !hasSpotlight(frame);
-    const look = classes(current.has(term) ? "current" : "old", reply && "reply", isFaint && "routine");
+    const className = classes(current.has(term) ? "current" : "old", reply && "reply", isFaint && "routine");
     const label = margin === MARGINS.wide ? labelOf(message, info) : "";
-    const bundle = bundles.get(key) ?? { label, look, routes: [] };
+    const bundle = bundles.get(key) ?? { label, className, routes: [] };
     if (!bundle.routes.some((one) => one.from === route.from && one.to === route.to))
       bundle.routes.push(route);
     bundles.set(key, bundle);
@@ -76,8 +76,8 @@ function labelOf({ kind, reply, family }, { protocol }) {
  * @param {number} margin
  */
 export function renderBundles(bundles, margin) {
-  const look = classes("messages", margin === 0 && "marginless");
-  return html`<div class=${look} aria-hidden="true">${bundles.map(renderBundle)}</div>`;
+  const className = classes("messages", margin === 0 && "marginless");
+  return html`<div class=${className} aria-hidden="true">${bundles.map(renderBundle)}</div>`;
 }
 
 /** @param {number[]} rows */
@@ -87,7 +87,7 @@ const spanning = (rows) => `--top:${Math.min(...rows)};--bottom:${Math.max(...ro
  * @param {Bundle} bundle
  * @param {number} lane 0 for the lane next to the servers
  */
-function renderBundle({ label, look, routes }, lane) {
+function renderBundle({ label, className, routes }, lane) {
   const arrows = routes.map(({ from, to, isLost }) => {
     const isInner = routes.some((other) => (to > from ? other.from < from : other.from > from));
     const classNames = classes(to > from ? "downwards" : "upwards", isInner && "inner", isLost && "lost");
@@ -95,7 +95,7 @@ function renderBundle({ label, look, routes }, lane) {
   });
 
   return html`
-    <div class="bundle ${look}" .style=${`--reach:${(lane + 1) * LANE}px`}>
+    <div class="bundle ${className}" .style=${`--reach:${(lane + 1) * LANE}px`}>
       ${arrows}
       ${routes.map(renderDisc)}
       <b .style=${spanning(routes.flatMap(({ from, to }) => [from, to]))}>${label}</b>

@@ -17,7 +17,7 @@ import { classes } from "./table.js";
 
 /**
  * @typedef {object} ServerHead
- * @property {string} look its classes
+ * @property {string} className
  * @property {string} role
  * @property {string} term such as "term 2", or empty if it is hidden
  * @property {boolean} isAnswer true if pressing it answers the story's question
@@ -75,10 +75,10 @@ export function serverHeads(frame, info, rows, seenAs) {
   return frame.nodes.map((node, n) => {
     const { name, up, kind, term, paused, membership } = node;
     const isAnswer = openAnswers(frame).some(({ place }) => place === name);
-    if (seenAs && seenAs !== name) return { look: "old", role: "", term: "", isAnswer };
+    if (seenAs && seenAs !== name) return { className: "old", role: "", term: "", isAnswer };
 
     const { badge, role } = rows[n];
-    const look = classes(
+    const className = classes(
       up ? kind : "down",
       current.has(term) && badge !== "stale" ? "current" : "old",
       membership,
@@ -88,7 +88,7 @@ export function serverHeads(frame, info, rows, seenAs) {
     const status = !up ? "down" : paused ? "paused" : kind === "leading" ? role : (membership ?? role);
     const vote = membership ? undefined : openVoteOf(node, frame);
     const word = vote ? `voted ${withNames(vote, info)}` : (status.split(" ").at(-1) ?? "");
-    return { look, role: word, term: `${info.protocol.term} ${term}`, isAnswer };
+    return { className, role: word, term: `${info.protocol.term} ${term}`, isAnswer };
   });
 }
 
@@ -111,7 +111,7 @@ export function sharedTerm({ nodes: [first, ...others] }, { protocol }) {
  */
 export function renderServer(
   { name, label: shown, description },
-  { look, role, term, isAnswer },
+  { className, role, term, isAnswer },
   hasDetails,
   press,
 ) {
@@ -123,7 +123,7 @@ export function renderServer(
     : html`<span class="body" role="img" aria-label=${about}>${shown}</span>`;
   const details = html`<span class="details" aria-hidden="true"><span>${role}</span><b>${term}</b></span>`;
 
-  return html`<span class="server ${look}">${body}${hasDetails ? details : nothing}</span>`;
+  return html`<span class="server ${className}">${body}${hasDetails ? details : nothing}</span>`;
 }
 
 /**

@@ -135,7 +135,7 @@ function renderRemoved({ text, where, label, isPinned }) {
  */
 function renderCell(cell, { press }) {
   const { kind, state, flags = [], mark, tab, text, label, span, fold, about, bar, pointers } = cell;
-  const look = classes(
+  const className = classes(
     kind !== "entry" && kind,
     state && entryClasses({ state, term: cell.term }),
     ...flags,
@@ -153,7 +153,7 @@ function renderCell(cell, { press }) {
 
   return html`
     <td colspan=${span ?? nothing} class=${edges}>
-      <div class="cell ${look}" ?data-pinned=${cell.isPinned} title=${label || nothing} aria-hidden="true"
+      <div class="cell ${className}" ?data-pinned=${cell.isPinned} title=${label || nothing} aria-hidden="true"
         @click=${() => press(cell)}>${term}${command}</div>
       ${label ? html`<span class="sr">${label}</span>` : nothing}
       ${markers ? html`<span class="pointers">${markers}</span>` : nothing}

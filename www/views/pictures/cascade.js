@@ -6,7 +6,7 @@ import { PALETTE } from "../../ui/colour.js";
 /** @import { Shape } from "../stage/scene.js" */
 
 /** @typedef {{ tag: string, classes: string[] }} Part one element in a selector */
-/** @typedef {{ parts: Part[], weight: number, values: [string, string][] }} Rule */
+/** @typedef {{ parts: Part[], weight: number, values: [string, string][] }} CssRule */
 /** @typedef {Record<string, string>} Variables */
 
 /** The CSS properties used by the page's shapes that are also SVG attributes. */
@@ -22,7 +22,7 @@ const CLEAR = ["none", "transparent"];
 /**
  * Parses the static rules in a stylesheet, skipping those that depend on hover or focus.
  * @param {string} text
- * @returns {Rule[]}
+ * @returns {CssRule[]}
  */
 export function rulesOf(text) {
   const uncommented = text.replace(/\/\*.*?\*\//gs, "");
@@ -51,7 +51,7 @@ function valuesOf(body) {
 /**
  * @param {string} selector
  * @param {[string, string][]} values
- * @returns {Rule | null}
+ * @returns {CssRule | null}
  */
 function ruleOf(selector, values) {
   if (!/^[\w\s.-]+$/.test(selector) || values.length === 0) return null;
@@ -66,7 +66,7 @@ function ruleOf(selector, values) {
 /**
  * Returns the shapes with the rules applied. Invisible shapes are omitted.
  * @param {Shape[]} shapes
- * @param {Rule[]} rules
+ * @param {CssRule[]} rules
  * @param {Part[]} [ancestors] the shapes' ancestors
  * @param {Variables} [variables]
  * @returns {Shape[]}
@@ -81,10 +81,10 @@ export function styled(shapes, rules, ancestors = [], variables = {}) {
     const here = own.length ? { ...variables, ...Object.fromEntries(own) } : variables;
 
     const plain = Object.entries(shape.attrs).filter(([name]) => !INTERACTIVE.test(name));
-    const look = values.filter(([name]) => !name.startsWith("--"));
+    const properties = values.filter(([name]) => !name.startsWith("--"));
     const attrs = Object.fromEntries([
       ...plain,
-      ...look.map(([name, value]) => [name, resolve(value, here)]),
+      ...properties.map(([name, value]) => [name, resolve(value, here)]),
     ]);
     if (isInvisible(shape, attrs)) return [];
 

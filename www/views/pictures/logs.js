@@ -40,23 +40,23 @@ const DAMAGED = { fill: "none", stroke: "var(--red)", "stroke-width": 2, "stroke
 /**
  * @param {Pick<PictureInput, "frame" | "info" | "losses" | "headline">} moment
  * @param {number} width
- * @param {{ pitch?: number, showsEmpty?: boolean } & Pick<Input, "longest" | "reserve" | "mentions">} [look] the
+ * @param {{ pitch?: number, showsEmpty?: boolean } & Pick<Input, "longest" | "reserve" | "mentions">} [options] the
  *   distance between rows, whether to draw logs that have no entries yet, and what a story needs
  * @returns {{ shapes: Shape[], height: number }}
  */
-export function logShapes({ frame, info, losses = new Map(), headline }, width, look = {}) {
-  const { pitch = ROW, showsEmpty = false, reserve } = look;
-  const longest = look.longest ?? (info.story.length > 0 ? frame.log.last : undefined);
+export function logShapes({ frame, info, losses = new Map(), headline }, width, options = {}) {
+  const { pitch = ROW, showsEmpty = false, reserve } = options;
+  const longest = options.longest ?? (info.story.length > 0 ? frame.log.last : undefined);
   const isEmpty = frame.nodes.every(({ cells }) => cells.length === 0);
   if (isEmpty && !showsEmpty) return { shapes: [], height: 0 };
 
   const caption = frame.caption?.authored ? frame.caption.text : "";
   const named = headline ? mentionsInHeadline(headline) : mentionsInText(caption);
-  const mentions = merged(look.mentions ?? named, mentionsInLooks(frame));
+  const mentions = merged(options.mentions ?? named, mentionsInLooks(frame));
   // A picture only has the entries in the frame.
   mentions.indexes = mentions.indexes.filter((index) => index >= frame.log.from);
 
-  const story = { longest, reserve, repeatsTerms: look.mentions !== undefined };
+  const story = { longest, reserve, repeatsTerms: options.mentions !== undefined };
   const grid = gridOf({ frame, info, width, size: SMALL, losses, mentions, ...story });
   const widths = grid.columns.map((column) => column.width);
   const edges = [...widths, 0].map((_, n) => namesWidth({ info, size: SMALL }) + sum(widths.slice(0, n)));
@@ -220,8 +220,8 @@ function tintSamples() {
  * @returns {Shape}
  */
 function divider(name, y, width) {
-  const look = { stroke: "var(--red)", "stroke-width": 1.5, "stroke-dasharray": "5 5" };
-  return { key: `above ${name}`, tag: "line", attrs: { x1: 0, x2: width, y1: y, y2: y, ...look } };
+  const style = { stroke: "var(--red)", "stroke-width": 1.5, "stroke-dasharray": "5 5" };
+  return { key: `above ${name}`, tag: "line", attrs: { x1: 0, x2: width, y1: y, y2: y, ...style } };
 }
 
 /**
@@ -237,11 +237,11 @@ const commitBar = (x, y, height) => box("bar", x, y, BAR, height, { rx: BAR / 2,
  * @param {number} y
  * @param {number} width
  * @param {number} height
- * @param {Shape["attrs"]} look
+ * @param {Shape["attrs"]} style
  * @returns {Shape}
  */
-function box(key, x, y, width, height, look) {
-  return { key, tag: "rect", attrs: { x: round(x), y: round(y), width: round(width), height, ...look } };
+function box(key, x, y, width, height, style) {
+  return { key, tag: "rect", attrs: { x: round(x), y: round(y), width: round(width), height, ...style } };
 }
 
 /** @param {string} colour */

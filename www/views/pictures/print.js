@@ -23,7 +23,7 @@ import { captionOf } from "./story-moments.js";
  * @property {Player} player
  * @property {import("../log-grid/survey.js").Survey | null} survey the frames of its story's steps
  * @property {import("../stage/stage.js").Stage | null} stage
- * @property {import("./story.js").Look} [look] the parts that it shows, if it has a choice
+ * @property {import("./story.js").Appearance} [appearance] the parts that it shows, if it has a choice
  * @property {unknown} [cover] if this hides the run, the element is printed as it appears on screen
  */
 
@@ -45,7 +45,7 @@ export function printAsPicture(element) {
  * steps would give away its solution.
  * @param {Shows} element
  */
-function stripOf({ player: { frame, info }, survey, stage, cover, look }) {
+function stripOf({ player: { frame, info }, survey, stage, cover, appearance }) {
   const steps = info ? stepsOf(info) : [];
   if (cover || !info || !frame?.onStory || frame.sides || survey?.steps.length !== steps.length) return null;
   if (steps.some(({ kind }) => kind === "goal")) return null;
@@ -56,7 +56,7 @@ function stripOf({ player: { frame, info }, survey, stage, cover, look }) {
     approach: [],
   }));
   try {
-    return cardsOf(moments, { ...look, colours: "light", preset: stage?.preset });
+    return cardsOf(moments, { ...appearance, colours: "light", preset: stage?.preset });
   } catch {
     return null;
   }
@@ -67,7 +67,7 @@ function stripOf({ player: { frame, info }, survey, stage, cover, look }) {
  * case the element is printed as it appears on screen.
  * @param {Shows} element
  */
-function pictureOf({ player, stage, cover, look }) {
+function pictureOf({ player, stage, cover, appearance }) {
   const { frame, info, window } = player;
   if (cover || !frame || !info) return null;
 
@@ -76,7 +76,7 @@ function pictureOf({ player, stage, cover, look }) {
   const moment = { frame, info, headline, losses, preset: stage?.preset, ...(window && { window }) };
 
   try {
-    if (!frame.sides) return still(moment, { colours: "light", parts: partsFor(look) });
+    if (!frame.sides) return still(moment, { colours: "light", parts: partsFor(appearance) });
     return comparisonStill(moment, frame.pause?.text || (frame.caption?.text ?? ""), "light");
   } catch {
     return null;

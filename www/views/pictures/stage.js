@@ -12,7 +12,7 @@ import { rulesOf, styled } from "./cascade.js";
 /** @import { Shape } from "../stage/scene.js" */
 /** @import { PictureInput } from "./still.js" */
 
-/** @type {import("./cascade.js").Rule[] | undefined} */
+/** @type {import("./cascade.js").CssRule[] | undefined} */
 let rules;
 
 /**

@@ -40,7 +40,7 @@ import { note, paragraph, SMALL, STRONG } from "./words.js";
  */
 /** @typedef {"caption" | "stage" | "logs" | "lanes"} Part */
 /**
- * @typedef {{ width?: number, height?: number, colours?: Colours, parts?: readonly Part[] }} Look if `height`
+ * @typedef {{ width?: number, height?: number, colours?: Colours, parts?: readonly Part[] }} Appearance if `height`
  *   is set, the stage takes the space that the other parts leave
  */
 
@@ -86,7 +86,7 @@ export function partsFor({ servers = true, logs = true, messages = false } = {})
 
 /**
  * @param {PictureInput} moment
- * @param {Look} [look]
+ * @param {Appearance} [appearance]
  * @returns {Shape} an `svg`
  */
 export function still(moment, { width = 640, height, colours = "auto", parts = PARTS } = {}) {

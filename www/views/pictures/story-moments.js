@@ -63,13 +63,13 @@ export async function storyMoments(engine, approachFrames = 0) {
 }
 
 /**
- * Adds the story's sequence to a look that shows the message diagram.
- * @param {import("./story.js").Look} look
+ * Adds the story's sequence to an appearance that shows the message diagram.
+ * @param {import("./story.js").Appearance} appearance
  * @param {{ all: (calls: Call[]) => Promise<unknown[]> }} engine
  * @param {StepMoments[]} steps
  */
-export async function withSequence(look, engine, steps) {
-  if (!look.messages) return look;
+export async function withSequence(appearance, engine, steps) {
+  if (!appearance.messages) return appearance;
 
   /** @param {StepMoments[]} some the steps of one run */
   const sequenceFor = async (some) => {
@@ -85,7 +85,7 @@ export async function withSequence(look, engine, steps) {
   const ending = steps.filter(({ moment }) => isRestored(moment.info, moment.frame));
   const restoredSequence = ending.length > 0 ? await sequenceFor(ending) : null;
   return {
-    ...look,
+    ...appearance,
     sequence: await sequenceFor(steps.filter((step) => !ending.includes(step))),
     restoredSequence,
   };

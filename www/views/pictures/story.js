@@ -28,7 +28,7 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
 /** @import { StepMoments } from "./story-moments.js" */
 
 /**
- * @typedef {object} Look
+ * @typedef {object} Appearance
  * @property {number} [width] of one card
  * @property {Colours} [colours]
  * @property {Preset} [preset] the sandbox's, with the protocol's own message names, unless it is set
@@ -50,7 +50,7 @@ import { note, paragraph, SMALL, STRONG, TEXT } from "./words.js";
  * @property {number} pitch the distance between log rows
  * @property {import("../log-grid/survey.js").Survey} survey
  * @property {import("../log-grid/reserve.js").Reserve | null} reserve
- * @property {Look} look
+ * @property {Appearance} appearance
  */
 
 /** The height of a figure's picture, and that of the servers when the logs are below them. In pixels. */
@@ -74,16 +74,16 @@ const END_MS = 1_500;
 /**
  * Returns the frames of a story's animation.
  * @param {StepMoments[]} steps
- * @param {Look} [look]
+ * @param {Appearance} [appearance]
  * @returns {{ draw: () => Shape, delay: number, isKey: boolean }[]} the delays are in milliseconds
  */
-export function animationOf(steps, look = {}) {
-  const card = cardOf(steps, look);
+export function animationOf(steps, appearance = {}) {
+  const card = cardOf(steps, appearance);
   /** @type {(moment: PictureInput, n: number, isDimmed: boolean) => () => Shape} */
   const drawing = (moment, n, isDimmed) => () => {
     const band = bandShape(steps, n, card, { isDimmed });
     const shapes = [...pictureShapes({ ...steps[n], moment }, n, card), band];
-    return sheet(card.width, card.height, steps[n].caption, shapes, look.colours ?? "light");
+    return sheet(card.width, card.height, steps[n].caption, shapes, appearance.colours ?? "light");
   };
 
   return steps.flatMap(({ caption, moment, approach }, n) => [
@@ -101,41 +101,41 @@ export function animationOf(steps, look = {}) {
  * Returns one step as a picture, which has no number because it stands alone.
  * @param {StepMoments[]} steps
  * @param {number} n
- * @param {Look} [look]
+ * @param {Appearance} [appearance]
  * @returns {Shape} an `svg`
  */
-export function stepPicture(steps, n, look = {}) {
-  const card = cardOf(steps, look);
+export function stepPicture(steps, n, appearance = {}) {
+  const card = cardOf(steps, appearance);
   return sheet(
     card.width,
     card.height,
     steps[n].caption,
     cardShapes(steps, n, card, false),
-    look.colours ?? "auto",
+    appearance.colours ?? "auto",
   );
 }
 
 /**
  * Returns each step as a picture of its own.
  * @param {StepMoments[]} steps
- * @param {Look} [look]
+ * @param {Appearance} [appearance]
  * @returns {Shape[]} an `svg` for each
  */
-export function cardsOf(steps, look = {}) {
-  const card = cardOf(steps, look);
+export function cardsOf(steps, appearance = {}) {
+  const card = cardOf(steps, appearance);
   return steps.map(({ caption }, n) =>
-    sheet(card.width, card.height, caption, cardShapes(steps, n, card), look.colours ?? "auto"),
+    sheet(card.width, card.height, caption, cardShapes(steps, n, card), appearance.colours ?? "auto"),
   );
 }
 
 /**
  * Returns one picture of all the steps, below the story's title.
  * @param {StepMoments[]} steps
- * @param {Look} [look]
+ * @param {Appearance} [appearance]
  * @returns {Shape} an `svg`
  */
-export function stripOf(steps, look = {}) {
-  const card = cardOf(steps, look);
+export function stripOf(steps, appearance = {}) {
+  const card = cardOf(steps, appearance);
   const { columns, gap } = STRIP;
   const width = columns * (card.width + gap) + gap;
 
@@ -154,16 +154,16 @@ export function stripOf(steps, look = {}) {
 
   const height = top + Math.ceil(steps.length / columns) * (card.height + gap);
   const shapes = [...title.shapes, note("about", gap, title.bottom + SMALL, about, "dim"), ...cards];
-  return sheet(width, height, name, shapes, look.colours ?? "auto");
+  return sheet(width, height, name, shapes, appearance.colours ?? "auto");
 }
 
 /**
  * @param {StepMoments[]} steps
- * @param {Look} look
+ * @param {Appearance} appearance
  * @returns {Card}
  */
-function cardOf(steps, look) {
-  const { width = 640, servers = true, messages = false } = look;
+function cardOf(steps, appearance) {
+  const { width = 640, servers = true, messages = false } = appearance;
   const { info } = steps[0].moment;
   const frames = steps.map(({ moment }) => moment.frame);
   const survey = surveyOf(
@@ -172,13 +172,13 @@ function cardOf(steps, look) {
     steps.map(({ caption }) => caption),
   );
 
-  const { logs = frames.some(({ nodes }) => nodes.some(({ cells }) => cells.length > 0)) } = look;
+  const { logs = frames.some(({ nodes }) => nodes.some(({ cells }) => cells.length > 0)) } = appearance;
   const places = placesOf({ ...logNeedsOf(survey, info), servers: servers || messages, logs }, width);
   const grid = places.logs && survey.hasLogs ? { info, width: places.logs.w, size: SMALL } : null;
 
   const band = Math.max(...steps.map((step) => captionShapes(step, width).bottom)) + BAND_PADDING;
   const reserve = grid && reserveFor(survey.steps, grid);
-  return { ...places, width, height: places.picture + band, survey, reserve, look };
+  return { ...places, width, height: places.picture + band, survey, reserve, appearance };
 }
 
 /**
@@ -229,9 +229,9 @@ function cardShapes(steps, n, card, isNumbered = true) {
  * @param {Card} card
  * @returns {Shape[]}
  */
-function pictureShapes({ moment, caption }, n, { stage, logs, pitch, survey, reserve, look }) {
-  const { preset, messages } = look;
-  const sequence = isRestored(moment.info, moment.frame) ? look.restoredSequence : look.sequence;
+function pictureShapes({ moment, caption }, n, { stage, logs, pitch, survey, reserve, appearance }) {
+  const { preset, messages } = appearance;
+  const sequence = isRestored(moment.info, moment.frame) ? appearance.restoredSequence : appearance.sequence;
   const shapes = [];
 
   if (stage) {
@@ -257,7 +257,7 @@ function pictureShapes({ moment, caption }, n, { stage, logs, pitch, survey, res
  * @param {StepMoments[]} steps
  * @param {number} n
  * @param {Card} card
- * @param {{ isDimmed?: boolean, isNumbered?: boolean }} look
+ * @param {{ isDimmed?: boolean, isNumbered?: boolean }} appearance
  */
 function bandShape(steps, n, { width, picture, height }, { isDimmed = false, isNumbered = true }) {
   const number = `${n + 1} of ${steps.length}`;

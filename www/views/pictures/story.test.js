@@ -29,8 +29,8 @@ test("a write's cards keep their columns, show the state and leave out the idle 
 });
 
 test("a picture has the parts that were chosen, and no number if it stands alone", () => {
-  const partsOf = (look) =>
-    ["stage", "logs"].filter((part) => keyed(stepPicture(steps, 1, look), part).length > 0);
+  const partsOf = (appearance) =>
+    ["stage", "logs"].filter((part) => keyed(stepPicture(steps, 1, appearance), part).length > 0);
   expect([{}, { logs: false }, { servers: false }].map(partsOf)).toEqual([
     ["stage", "logs"],
     ["stage"],

@@ -35,17 +35,17 @@ function shapeOf(stroke) {
   if (stroke.kind === "line") {
     const { x1, y1, x2, y2, width, dash = [], alpha = 1 } = stroke;
     const ends = { x1: round(x1), y1: round(y1), x2: round(x2), y2: round(y2) };
-    const look = { stroke: colour(stroke.colour), "stroke-width": round(width) };
-    return { tag: "line", attrs: { ...ends, ...look, ...dashes(dash), ...faint(alpha) } };
+    const style = { stroke: colour(stroke.colour), "stroke-width": round(width) };
+    return { tag: "line", attrs: { ...ends, ...style, ...dashes(dash), ...faint(alpha) } };
   }
 
   if (stroke.kind === "dot") {
     const { x, y, r, hollow } = stroke;
     /** @type {Shape["attrs"]} */
-    const look = hollow
+    const style = hollow
       ? { fill: colour("ground"), stroke: colour(stroke.colour), "stroke-width": 1.6 }
       : { fill: colour(stroke.colour) };
-    return { tag: "circle", attrs: { cx: round(x), cy: round(y), r, ...look } };
+    return { tag: "circle", attrs: { cx: round(x), cy: round(y), r, ...style } };
   }
 
   if (stroke.kind === "box") {
@@ -57,8 +57,8 @@ function shapeOf(stroke) {
 
   const { x, y, size, text, align = "left", bold } = stroke;
   const words = { x: round(x), y: round(y), "font-size": size, "text-anchor": ANCHORS[align] };
-  const look = { fill: colour(stroke.colour), "font-weight": bold ? 600 : 400 };
-  return { tag: "text", attrs: { ...words, ...look, ...OUTLINED }, text };
+  const style = { fill: colour(stroke.colour), "font-weight": bold ? 600 : 400 };
+  return { tag: "text", attrs: { ...words, ...style, ...OUTLINED }, text };
 }
 
 /** The outline for text drawn on top of lines. */

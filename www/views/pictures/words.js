@@ -167,7 +167,7 @@ export function paragraph(sentence, x, top, face) {
   const { size, colour, bold } = face;
   const lineHeight = Math.round(size * 1.4);
   const lines = linesOf(sentence, face);
-  const look = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})` };
+  const style = { "font-weight": bold ? 600 : 400, fill: `var(--${colour})` };
   const hasChips = lines.flat().some(({ state }) => state);
   const isMirrored = isRightToLeft(textOf(lines.flat()));
 
@@ -177,12 +177,12 @@ export function paragraph(sentence, x, top, face) {
     // resvg ignores SVG's `direction`, so an embedding sets it. Chips would need the line's visual order.
     if (isMirrored)
       return words(key, `\u202b${textOf(line)}\u202c`, x + face.width, baseline, size, {
-        ...look,
+        ...style,
         "text-anchor": "end",
       });
     return hasChips
-      ? group(key, look, lineWithChips(line, x, baseline, face))
-      : words(key, textOf(line), x, baseline, size, look);
+      ? group(key, style, lineWithChips(line, x, baseline, face))
+      : words(key, textOf(line), x, baseline, size, style);
   });
 
   return { shapes, bottom: top + lines.length * lineHeight };
@@ -250,8 +250,8 @@ function chipShape(key, command, status, { left, baseline, width }, size) {
  * @param {number} y
  * @param {string} text
  * @param {string} colour
- * @param {Shape["attrs"]} [look]
+ * @param {Shape["attrs"]} [style]
  */
-export function note(key, x, y, text, colour, look = {}) {
-  return words(key, text, x, y, SMALL, { fill: `var(--${colour})`, ...look });
+export function note(key, x, y, text, colour, style = {}) {
+  return words(key, text, x, y, SMALL, { fill: `var(--${colour})`, ...style });
 }

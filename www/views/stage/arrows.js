@@ -87,15 +87,15 @@ function sharedPaths(arrows, scene) {
   /** @type {Map<string, { trails: string, heads: string }>} */
   const styles = new Map();
   for (const arrow of arrows) {
-    const look = classesOf(arrow, scene);
-    const paths = styles.get(look) ?? { trails: "", heads: "" };
-    styles.set(look, paths);
+    const className = classesOf(arrow, scene);
+    const paths = styles.get(className) ?? { trails: "", heads: "" };
+    styles.set(className, paths);
     paths.trails += trailOf(arrow, SHORT_REACH);
     if (scene.isMoving) paths.heads += `M${cornersAt(PLAIN_HEAD, arrow.path, arrow.t, arrow.head, scene)}Z`;
   }
 
-  return [...styles].map(([look, { trails, heads }]) =>
-    group(`trails ${look}`, silent(`trails ${look}`), [
+  return [...styles].map(([className, { trails, heads }]) =>
+    group(`trails ${className}`, silent(`trails ${className}`), [
       part("trail", "path", { d: trails }),
       ...(heads ? [part("heads", "path", { d: heads })] : []),
     ]),
@@ -196,11 +196,11 @@ function flightAttrs(arrow, scene) {
   if (known && known.pointOfView === pointOfView && known.tone === tone && known.emphasis === emphasis)
     return known.attrs;
 
-  const look = `flight ${classesOf(arrow, scene)}`;
+  const className = `flight ${classesOf(arrow, scene)}`;
   // Nothing can be done to a message that is no longer in flight.
   const attrs = message.isPast
-    ? { class: `${look} past`, role: "img", "aria-label": messageText(message) }
-    : pressable(`m${message.id}`, look, `${messageText(message)}. Actions`);
+    ? { class: `${className} past`, role: "img", "aria-label": messageText(message) }
+    : pressable(`m${message.id}`, className, `${messageText(message)}. Actions`);
   flights.set(message, { pointOfView, tone, emphasis, attrs });
   return attrs;
 }

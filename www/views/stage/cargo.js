@@ -65,8 +65,8 @@ export function cargoShapes(arrows, scene, fixed) {
     if (overlap(box, boxOfHead(arrow)) || !isFree(box, taken, layout)) return [];
 
     taken.push(box);
-    const look = `label cargo${unseenClass(knowsMessage(pointOfView, message))}`;
-    return group(`label m${message.id}`, { ...movedTo(box.x, box.y), ...silent(look) }, [
+    const className = `label cargo${unseenClass(knowsMessage(pointOfView, message))}`;
+    return group(`label m${message.id}`, { ...movedTo(box.x, box.y), ...silent(className) }, [
       part("moat", "rect", { width: round(box.w), height: box.h, rx: 6 }),
       ...entries.map((entry, n) =>
         entryShape(`command ${n}`, entry, { x: n && widths[0] + GAP, y: 0, w: widths[n] }, small),

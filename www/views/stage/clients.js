@@ -60,11 +60,11 @@ export function clientShapes(client, scene) {
         ];
 
   const outcome = ops.some(({ isWrong }) => isWrong) ? "wrong" : (op?.outcome ?? "unused");
-  const look = `client ${outcome}${distant ? " stranded" : ""}`;
+  const className = `client ${outcome}${distant ? " stranded" : ""}`;
   const unseen = unseenClass(!pointOfView || pointOfView.place === name);
   const description = [...summary, reach].filter(Boolean).join(", ") || "idle";
   const label = labelOf(title, description, parts);
-  const attrs = pressable(name, look + unseen, `${label}. Actions`);
+  const attrs = pressable(name, className + unseen, `${label}. Actions`);
 
   return [
     group(name, { ...movedTo(x, y), ...attrs }, parts),
@@ -196,11 +196,11 @@ function replyParts(ops, layout) {
   const lines = ops.flatMap((op, n) => {
     const y = middleOf(n) + size * 0.36;
     const sign = signOf(op);
-    const look = { class: `answer ${op.isWrong ? "wrong" : op.outcome}` };
+    const answerAttrs = { class: `answer ${op.isWrong ? "wrong" : op.outcome}` };
     const answer = fitted(answersOf(op), (room - textWidth(sign, size) - 2) / BOLD, size);
     return [
-      words(`answer ${op.seq}`, `${answer} `, left, y, size, look),
-      words(`sign ${op.seq}`, sign, -left, y, size, { ...look, "text-anchor": "end" }),
+      words(`answer ${op.seq}`, `${answer} `, left, y, size, answerAttrs),
+      words(`sign ${op.seq}`, sign, -left, y, size, { ...answerAttrs, "text-anchor": "end" }),
     ];
   });
 

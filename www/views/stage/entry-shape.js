@@ -47,9 +47,11 @@ export const entryWidth = ({ text }, size) => round(textWidth(text, size) * BOLD
 export function entryShape(key, entry, { x, y, w }, size) {
   const { state, text, isPlain, isUnsaved, isDamaged } = entry;
   const height = entryHeight(size);
-  const look = [entryClasses(entry), isPlain && "plain", isUnsaved && "unsaved"].filter(Boolean).join(" ");
+  const className = [entryClasses(entry), isPlain && "plain", isUnsaved && "unsaved"]
+    .filter(Boolean)
+    .join(" ");
 
-  return group(key, { ...movedTo(x, y), class: look }, [
+  return group(key, { ...movedTo(x, y), class: className }, [
     part("cell", "rect", { width: round(w), height, rx: round(height * 0.28) }),
     ...hatchShapes(state, { x: 0, y: 0, w, h: height }),
     ...(isDamaged ? [part("crack", "path", { d: crackPath(w, height) })] : []),

@@ -93,8 +93,8 @@ export function groupShapes(scene) {
 
   const majority = bandOf(scene);
   if (!majority) return [];
-  const look = `${bandClass(majority)}${unseenClass(knowsMajority(pointOfView, frame))}`;
-  return [bandShape("majority", look, namesOf(majority), scene)];
+  const className = `${bandClass(majority)}${unseenClass(knowsMajority(pointOfView, frame))}`;
+  return [bandShape("majority", className, namesOf(majority), scene)];
 }
 
 /** @param {{ nodes: number[] }} majority */
@@ -102,14 +102,14 @@ const namesOf = ({ nodes }) => nodes.map((id) => `n${id}`);
 
 /**
  * @param {string} key
- * @param {string} look
+ * @param {string} className
  * @param {string[]} members
  * @param {Scene} scene
  * @param {number} [pad] extra padding, in pixels
  */
-function bandShape(key, look, members, scene, pad = 0) {
+function bandShape(key, className, members, scene, pad = 0) {
   const d = outlineOf(members, scene, Math.min(scene.layout.shore, scene.layout.radius * BAND + pad));
-  return group(key, silent(look), [part("body", "path", { d })]);
+  return group(key, silent(className), [part("body", "path", { d })]);
 }
 
 /**
@@ -228,8 +228,14 @@ function labelsOf(scene) {
 
   const { nodes, need, of, groups, what, data } = majority;
   const more = !isEnough(majority) ? `${need} needed` : data ? "is enough" : what;
-  const look = `plain count${unseenClass(knowsMajority(pointOfView, frame))}`;
-  const label = { key: "count", class: look, text: groups ?? `${nodes.length} of ${of}`, more, size: text };
+  const className = `plain count${unseenClass(knowsMajority(pointOfView, frame))}`;
+  const label = {
+    key: "count",
+    class: className,
+    text: groups ?? `${nodes.length} of ${of}`,
+    more,
+    size: text,
+  };
   return [labelAt(namesOf(majority), scene, label)];
 }
 

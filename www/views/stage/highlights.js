@@ -57,12 +57,12 @@ function markEntry(shape, { name, cells }, answers, frame) {
 
 /**
  * @param {Shape} shape
- * @param {string} look
+ * @param {string} className
  * @param {Shape["attrs"]} [more]
  * @returns {Shape}
  */
-function withClass(shape, look, more) {
-  return { ...shape, attrs: { ...shape.attrs, ...more, class: `${shape.attrs.class} ${look}` } };
+function withClass(shape, className, more) {
+  return { ...shape, attrs: { ...shape.attrs, ...more, class: `${shape.attrs.class} ${className}` } };
 }
 
 /**

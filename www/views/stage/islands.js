@@ -61,8 +61,8 @@ export function islandShapes({ frame, layout, pointOfView }) {
   const isEnclosed = layout.sides.some(({ enclosure }) => enclosure);
   const islands = layout.sides.map(({ servers, enclosure }, n) => {
     const hasQuorum = showsQuorums(frame) && quorumOf(servers, frame).status === "quorum";
-    const look = { class: hasQuorum ? "island quorum" : "island" };
-    if (enclosure) return part(`island ${n}`, "path", { ...look, d: `${through(enclosure)}Z` });
+    const style = { class: hasQuorum ? "island quorum" : "island" };
+    if (enclosure) return part(`island ${n}`, "path", { ...style, d: `${through(enclosure)}Z` });
 
     const points = servers.map((name) => positionOf(layout, name));
     // An island that wraps round a curved border is drawn in towards the centre.
@@ -70,7 +70,7 @@ export function islandShapes({ frame, layout, pointOfView }) {
     const mouth = lerp(points[0], points[points.length - 1], 0.5);
     const corners = isDented ? [...points, lerp(layout.centre, mouth, 0.2)] : points;
     const d = `${through([...corners, corners[0]])}Z`;
-    return part(`island ${n}`, "path", { ...look, d, "stroke-width": 2 * layout.shore });
+    return part(`island ${n}`, "path", { ...style, d, "stroke-width": 2 * layout.shore });
   });
   // An enclosed island lies on top of the one that it crosses.
   const below = islands.filter((_, n) => !layout.sides[n].enclosure);

@@ -21,9 +21,9 @@ import { group, movedTo, part, silent, words } from "./scene.js";
  * @param {Box} box
  * @returns {Shape}
  */
-export function labelShape({ key, class: look, text, more, size, small = size }, { x, y, w, h }) {
+export function labelShape({ key, class: className, text, more, size, small = size }, { x, y, w, h }) {
   const back = { x: round(-w / 2), y: round(-h / 2), width: round(w), height: round(h), rx: 8 };
-  return group(key, { ...silent(`label ${look}`), ...movedTo(x + w / 2, y + h / 2) }, [
+  return group(key, { ...silent(`label ${className}`), ...movedTo(x + w / 2, y + h / 2) }, [
     part("back", "rect", back),
     words("text", text, 0, more ? size * -0.2 : size * 0.36, size),
     ...(more ? [words("more", more, 0, size * 0.95, small)] : []),

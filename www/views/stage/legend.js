@@ -119,10 +119,10 @@ function entrySigns({ info, layout: { preset } }) {
   const { committed, term } = info.protocol;
   /**
    * @param {string} text
-   * @param {Omit<DrawnEntry, "text">} look
+   * @param {Omit<DrawnEntry, "text">} appearance
    */
-  const sign = (text, look) => {
-    const entry = { ...look, text: "x=1" };
+  const sign = (text, appearance) => {
+    const entry = { ...appearance, text: "x=1" };
     const w = entryWidth(entry, SMALL);
     const place = { x: CENTRE.x - w / 2, y: CENTRE.y - entryHeight(SMALL) / 2, w };
     return { text, shapes: [entryShape("entry", entry, place, SMALL)] };
@@ -149,7 +149,7 @@ function entrySigns({ info, layout: { preset } }) {
 
 /**
  * Explains the bar in the log grid, which has no room for its own legend on a small screen.
- * @param {(text: string, look: Omit<DrawnEntry, "text">) => Sign} entrySign
+ * @param {(text: string, appearance: Omit<DrawnEntry, "text">) => Sign} entrySign
  * @param {string} committed the protocol's word for it
  * @returns {Sign}
  */

@@ -80,8 +80,8 @@ function linkShape(a, b, isCutThere, isCutBack, layout, isKnown) {
   const [from, to] = isCutThere ? [a, b] : [b, a];
   const cut = isOneWay ? `cut from ${from} to ${to}` : "cut both ways";
   const label = `Link between ${a} and ${b}${isOpen ? ". Cut it" : `, ${cut}. Actions`}`;
-  const look = `link${isOpen ? "" : unseenClass(isKnown)}`;
-  return group(`${a}-${b}`, pressable(`${a}-${b}`, look, label, !isOpen), children);
+  const className = `link${isOpen ? "" : unseenClass(isKnown)}`;
+  return group(`${a}-${b}`, pressable(`${a}-${b}`, className, label, !isOpen), children);
 }
 
 /**

@@ -172,11 +172,11 @@ export function messageLabelShape(
 ) {
   const { message, tone } = route;
   const { small } = layout.sizes;
-  const look = `label message ${tone}${unseenClass(knowsMessage(pointOfView, message))}`;
+  const className = `label message ${tone}${unseenClass(knowsMessage(pointOfView, message))}`;
   const chipWidth = chip ? entryWidth(chip, small) : 0;
   const chipPlace = { x: w - chipWidth - PADDING.entry, y: PADDING.entry, w: chipWidth };
 
-  return group(`label m${message.id}`, { ...silent(look), ...movedTo(x, y) }, [
+  return group(`label m${message.id}`, { ...silent(className), ...movedTo(x, y) }, [
     part(text ? "back" : "moat", "rect", { width: round(w), height: h, rx: chip ? 8 : h / 2 }),
     ...(text ? [words("text", text, (w - chipWidth) / 2, h / 2 + small * 0.36, small)] : []),
     ...(chip ? [entryShape("entry", chip, chipPlace, small)] : []),

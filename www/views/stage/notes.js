@@ -44,8 +44,10 @@ export function noteShapes(scene, taken) {
     const [text, more] = lines.map((line) => withNames(line, scene.info));
     const box = boxNextTo(node.name, text, more, layout, taken, note.isRed);
     if (!box) return [];
-    const look = note.isRed ? "plain remark red" : "plain remark";
-    return [labelShape({ key: `${node.name} note`, class: look, text, more, size: layout.sizes.small }, box)];
+    const className = note.isRed ? "plain remark red" : "plain remark";
+    return [
+      labelShape({ key: `${node.name} note`, class: className, text, more, size: layout.sizes.small }, box),
+    ];
   });
 }
 

@@ -36,12 +36,12 @@ export function routesShape(routes, scene) {
     if (message.lost || message.isPast || emphasis === "aside" || !hasHead(route, scene)) continue;
 
     const weight = message.routine && emphasis !== "looked" ? " routine" : "";
-    const look = `route ${tone}${weight}${unseenClass(knowsMessage(pointOfView, message))}`;
-    styles.set(look, (styles.get(look) ?? new Set()).add(path));
+    const className = `route ${tone}${weight}${unseenClass(knowsMessage(pointOfView, message))}`;
+    styles.set(className, (styles.get(className) ?? new Set()).add(path));
   }
 
-  const paths = [...styles].map(([look, curves]) =>
-    part(look, "path", { d: [...curves].map((curve) => curvePart(curve, 0, 1)).join("") }),
+  const paths = [...styles].map(([className, curves]) =>
+    part(className, "path", { d: [...curves].map((curve) => curvePart(curve, 0, 1)).join("") }),
   );
   return group("routes", silent("routes"), paths);
 }
@@ -67,8 +67,8 @@ export function discShapes(routes, { layout, pointOfView = null }) {
 
     const { x, y } = pointAt(path, (before.length * 2 * radius) / Math.max(1, distance(path.a, path.b)));
     const transform = `translate(${round(x)} ${round(y)}) scale(${round(radius) / DISC})`;
-    const look = `vote ${disc} ${tone} ${emphasis}${unseenClass(knowsMessage(pointOfView, message))}`;
-    return group(`disc ${message.from} ${message.to} ${disc}`, { ...silent(look), transform }, [
+    const className = `vote ${disc} ${tone} ${emphasis}${unseenClass(knowsMessage(pointOfView, message))}`;
+    return group(`disc ${message.from} ${message.to} ${disc}`, { ...silent(className), transform }, [
       part("disc", "circle", { r: DISC }),
       part("tick", "path", { d: DISC_MARKS[disc] }),
     ]);

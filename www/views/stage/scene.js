@@ -93,11 +93,11 @@ export const part = (key, tag, attrs) => ({ key, tag, attrs: { class: key, ...at
  * @param {number} x
  * @param {number} y
  * @param {number} size
- * @param {Shape["attrs"]} [look]
+ * @param {Shape["attrs"]} [attrs]
  * @returns {Shape}
  */
-export function words(key, text, x, y, size, look = { class: key }) {
-  return { key, tag: "text", attrs: { x: round(x), y: round(y), "font-size": size, ...look }, text };
+export function words(key, text, x, y, size, attrs = { class: key }) {
+  return { key, tag: "text", attrs: { x: round(x), y: round(y), "font-size": size, ...attrs }, text };
 }
 
 /**
@@ -117,18 +117,18 @@ export const movedTo = (x, y) => ({ transform: `translate(${round(x)} ${round(y)
 
 /**
  * Returns the attributes of a decorative group, which is hidden from screen readers.
- * @param {string} look its class
+ * @param {string} className
  */
-export const silent = (look) => ({ class: look, "aria-hidden": "true" });
+export const silent = (className) => ({ class: className, "aria-hidden": "true" });
 
 /**
  * Returns the attributes of a group that acts as a button.
  * @param {string} target
- * @param {string} look its class
+ * @param {string} className
  * @param {string} label
  * @returns {Shape["attrs"]}
  */
-export function pressable(target, look, label, hasMenu = true) {
-  const attrs = { class: look, tabindex: 0, role: "button", "aria-label": label, "data-target": target };
+export function pressable(target, className, label, hasMenu = true) {
+  const attrs = { class: className, tabindex: 0, role: "button", "aria-label": label, "data-target": target };
   return hasMenu ? { ...attrs, "aria-haspopup": "menu" } : attrs;
 }

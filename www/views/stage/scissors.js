@@ -35,12 +35,12 @@ export function strokeShapes({ stroke = [], hintsAtCuts, layout, frame }) {
   const foot = at(-arm);
 
   const { small } = layout.sizes;
-  const look = { "text-anchor": "middle", class: "note" };
+  const style = { "text-anchor": "middle", class: "note" };
   const hint = group("hint", { ...silent("hint"), "data-target": `${a.name}-${b.name}` }, [
     part("area", "circle", { cx: round(top.x), cy: round(top.y), r: 24 }),
     part("knife", "path", { d: `M${round(top.x)} ${round(top.y)}L${round(foot.x)} ${round(foot.y)}` }),
     scissors(at(arm + 13), at(arm + 20), 1.1),
-    words("text", "drag to cut", foot.x, foot.y + small * 1.35, small, look),
+    words("text", "drag to cut", foot.x, foot.y + small * 1.35, small, style),
   ]);
   return [hint];
 }

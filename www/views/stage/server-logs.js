@@ -99,11 +99,11 @@ function entryParts(node, size, scene) {
     if (x > 0 && x + w > room) break;
 
     /** @type {Omit<DrawnEntry, "text">} */
-    const look =
+    const appearance =
       cell === held
         ? { state: stateOf(cell, node, scene), isUnsaved: !cell.durable, isDamaged: cell.damaged }
         : { state: "discarded" };
-    const entry = { ...look, text, term: cell.term, isPlain: cell.plain };
+    const entry = { ...appearance, text, term: cell.term, isPlain: cell.plain };
     parts.push(entryShape(`${cell === held ? "entry" : "lost"} ${cell.index}`, entry, { x, y: 0, w }, size));
     x += w + GAP;
   }

@@ -63,8 +63,8 @@ export function serverShape(node, scene, terms) {
     (node.fault || node.isLiar) && "fault",
     won === node.name && "won",
   ];
-  const look = ["server", form, toneOf(node, scene, terms), ...kinds].filter(Boolean).join(" ");
-  const attrs = pressable(node.name, look + seenClass(node, scene), serverText(node, scene, children));
+  const className = ["server", form, toneOf(node, scene, terms), ...kinds].filter(Boolean).join(" ");
+  const attrs = pressable(node.name, className + seenClass(node, scene), serverText(node, scene, children));
   return group(node.name, { ...movedTo(x, y), ...attrs }, children);
 }
 

@@ -7,7 +7,7 @@ import { answerText, operationText } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { textWidth } from "../draw/labels.js";
 import { SmallCache } from "../draw/small-cache.js";
-import { cross, groupedByLook, line, textLast } from "../draw/strokes.js";
+import { cross, groupedByStyle, line, textLast } from "../draw/strokes.js";
 import { axisStrokes, SIZE } from "./axis.js";
 import { heartbeatStrokes, isFolded } from "./heartbeats.js";
 import { messageStrokes, messagesOf, remainingPathStrokes } from "./messages.js";
@@ -84,9 +84,9 @@ export function eventStrokes(chart) {
   const room = new LabelRoom();
   const strokes = heartbeatStrokes(chart).concat(
     pastStrokes(chart),
-    groupedByLook(strokesOf(messagesOf(window).inFlight, chart)),
+    groupedByStyle(strokesOf(messagesOf(window).inFlight, chart)),
     laneStrokes(chart, room),
-    groupedByLook(markStrokes(chart, room)),
+    groupedByStyle(markStrokes(chart, room)),
     window.ops.flatMap((op) => opStrokes(op, chart)),
   );
   return textLast(strokes).concat(unknownStrokes(chart), chart.why ? whyStrokes(chart.why, chart) : []);
@@ -109,7 +109,7 @@ function pastStrokes(chart) {
   const known = past.get(window.messages, () => ({ inputs: [], strokes: [] }));
   if (inputs.some((input, n) => input !== known.inputs[n])) {
     known.inputs = inputs;
-    known.strokes = groupedByLook(strokesOf(messagesOf(window).over, chart));
+    known.strokes = groupedByStyle(strokesOf(messagesOf(window).over, chart));
   }
   return known.strokes;
 }

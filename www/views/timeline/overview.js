@@ -278,7 +278,7 @@ const renderCompact = (geometry, { cursor, recording }, window, info) => [
 function renderMoments({ moments, bottom, left, right }, cursor, clock) {
   return moments.map(({ at, text, isFailure }, n) => {
     const x = left + placeOfMoment(n) * (right - left);
-    const look = at > cursor ? "later" : isFailure ? "fault" : "";
+    const className = at > cursor ? "later" : isFailure ? "fault" : "";
     // A narrow timeline only shows the last label, and the one three steps before it if that doesn't run into it.
     const hasRoom =
       textWidth(text, FONT) + NAME_GAP <= (placeOfMoment(3) - placeOfMoment(0)) * (right - left);
@@ -287,7 +287,7 @@ function renderMoments({ moments, bottom, left, right }, cursor, clock) {
     return svg`
       <g class="moment">
         <line x1=${x} x2=${x} y1="-4" y2=${bottom}></line>
-        <text class="${look} ${isSpaced ? "spaced" : ""}" x=${x} y=${bottom} dy="1.3em">${text}</text>
+        <text class="${className} ${isSpaced ? "spaced" : ""}" x=${x} y=${bottom} dy="1.3em">${text}</text>
         ${clock ? svg`<text class="later" x=${x} y=${bottom} dy="2.6em">${clock(at)}</text>` : nothing}
       </g>`;
   });
@@ -338,9 +338,9 @@ function renderRoles({ end, count, bar: height, x, y }, window, { protocol }, ma
     const left = x(from);
     const right = x(Math.min(to, end));
     const middle = y(lane);
-    /** @param {string} look */
-    const across = (look, thickness = 0) => svg`
-      <line class=${look} stroke-width=${thickness || nothing}
+    /** @param {string} className */
+    const across = (className, thickness = 0) => svg`
+      <line class=${className} stroke-width=${thickness || nothing}
         x1=${left} x2=${right} y1=${middle} y2=${middle}></line>`;
     if (isDown) return [across("gap"), across("down")];
     if (!leads) return marks && role === SEEKING ? across("seeks", height * 0.6) : nothing;

@@ -126,13 +126,13 @@ export function renderLeader({ end, row: pitch, x, y }, { from, to, row, isNewes
 /**
  * Renders ticks, with the labels that have room.
  * @param {Geometry} geometry
- * @param {{ x: number, label: string, look: string }[]} ticks in order of priority
+ * @param {{ x: number, label: string, className: string }[]} ticks in order of priority
  * @param {number} [bottom] how far down their lines go
  */
 export function renderTicks({ width }, ticks, bottom = LABELS + 1) {
   return placeLabels(ticks, width, (text) => textWidth(text, FONT)).map(
-    ({ x, label, look, left }) => svg`
-      <g class="tick ${look}">
+    ({ x, label, className, left }) => svg`
+      <g class="tick ${className}">
         <line x1=${x} x2=${x} y1=${left === null ? LABELS - 3 : 1} y2=${bottom}></line>
         ${left === null ? nothing : svg`<text x=${left} y=${LABELS / 2 - 1}>${label}</text>`}
       </g>`,

@@ -252,9 +252,9 @@ export class Timeline extends Scrubber {
     if (!inputs.some(isNew)) return;
 
     const colours = coloursOfRun(palette(), this.player?.frame?.nodes);
-    const look = { width, height, colours, font: this.font };
+    const surface = { width, height, colours, font: this.font };
     const canvas = /** @type {HTMLCanvasElement} */ (this.renderRoot.querySelector("canvas"));
-    if (canvasInputs.some(isNew)) paint(canvas, timelineStrokes(chart), look);
+    if (canvasInputs.some(isNew)) paint(canvas, timelineStrokes(chart), surface);
     this.painted = inputs;
     this.placeClock(chart);
   }

@@ -70,8 +70,12 @@ export class Track extends Strip {
    */
   ticksOf({ window, info, scale }, { x }) {
     const { flags = [], stops = [] } = this;
-    /** @type {(flag: Flag, look: string) => { x: number, label: string, look: string }} */
-    const tickOf = (flag, look) => ({ x: x(placeOf(flag, scale)), label: withNames(flag.label, info), look });
+    /** @type {(flag: Flag, className: string) => { x: number, label: string, className: string }} */
+    const tickOf = (flag, className) => ({
+      x: x(placeOf(flag, scale)),
+      label: withNames(flag.label, info),
+      className,
+    });
     const named = [
       // The failure itself is the last flag, and matters most.
       ...flags.toReversed().map((flag) => tickOf(flag, "flag named fault")),

@@ -126,7 +126,7 @@ export class ProgramCluster extends RunElement {
         if (info.openAt) await player.seekMoment({ at, position });
         else if (review?.violation) await player.seekMoment(review.lastWorking ?? review.sign ?? review.end);
         else await toFirstStep(player);
-        await sandbox.arrive();
+        await sandbox.onRunOpened();
       });
       return review;
     });

@@ -31,8 +31,8 @@ export class EditorSandbox extends Sandbox {
   }
 
   /** A failing run is in manual mode, but its verdict matters more than its messages. */
-  async arrive() {
-    await super.arrive();
+  async onRunOpened() {
+    await super.onRunOpened();
     this.select({ tab: "task" });
   }
 }

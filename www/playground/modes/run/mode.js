@@ -286,7 +286,7 @@ export class RunMode {
    * Called when another run has opened.
    * @param {Source} source
    */
-  arrive(source) {
+  onRunOpened(source) {
     this.source = source;
     if (!this.isVisiting) this.returnPoint = null;
     this.hint = "";

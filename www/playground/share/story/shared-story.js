@@ -11,13 +11,13 @@ import { storyMoments, withSequence } from "../../../views/pictures/story-moment
 import { transcript } from "../transcript/transcript.js";
 import { keepingRun, withNamesLine } from "./script.js";
 
-/** @import { Look } from "../../../views/pictures/story.js" */
+/** @import { Appearance } from "../../../views/pictures/story.js" */
 /** @import { Draft } from "./draft.js" */
 /** @import { Scratch } from "./script.js" */
 
 /**
  * Where a story comes from: a draft that the author can edit, or a finished scenario such as a lesson.
- * @typedef {{ draft: (engine: Scratch) => Promise<Draft> } | { text: string, preset: NonNullable<Look["preset"]> }}
+ * @typedef {{ draft: (engine: Scratch) => Promise<Draft> } | { text: string, preset: NonNullable<Appearance["preset"]> }}
  *   StorySource
  */
 
@@ -54,10 +54,12 @@ export class SharedStory {
 
   /**
    * Returns a look with the words that a finished story uses for its messages. The look decides about the logs.
-   * @param {Look} look
+   * @param {Appearance} appearance
    */
-  withPreset(look) {
-    return "preset" in this.source ? { ...look, preset: { ...this.source.preset, logs: false } } : look;
+  withPreset(appearance) {
+    return "preset" in this.source
+      ? { ...appearance, preset: { ...this.source.preset, logs: false } }
+      : appearance;
   }
 
   /**
@@ -103,24 +105,24 @@ export class SharedStory {
   /**
    * Returns an SVG file of one step, or of all of them.
    * @param {number | "all"} step
-   * @param {Look} look
+   * @param {Appearance} appearance
    */
-  picture(step, look) {
+  picture(step, appearance) {
     return this.withStory(async () => {
       const steps = await storyMoments(this.engine);
-      const fullLook = await withSequence(this.withPreset(look), this.engine, steps);
-      return pictureFile(step === "all" ? stripOf(steps, fullLook) : stepPicture(steps, step, fullLook));
+      const complete = await withSequence(this.withPreset(appearance), this.engine, steps);
+      return pictureFile(step === "all" ? stripOf(steps, complete) : stepPicture(steps, step, complete));
     });
   }
 
   /**
-   * @param {Look} look
+   * @param {Appearance} appearance
    * @param {{ signal: AbortSignal, onProgress: (share: number) => void }} watch
    */
-  animation(look, watch) {
+  animation(appearance, watch) {
     return this.withStory(async () => {
       const { storyGif } = await track(import("../animation.js"));
-      return new Blob([await storyGif(this.engine, this.withPreset(look), pixelsOf, watch)], {
+      return new Blob([await storyGif(this.engine, this.withPreset(appearance), pixelsOf, watch)], {
         type: "image/gif",
       });
     });

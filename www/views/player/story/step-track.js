@@ -84,8 +84,8 @@ export class StepTrack extends BaseElement {
   render() {
     const { steps, now } = this;
     const segments = steps.map((_, n) => {
-      const look = n === now ? "now" : n < now ? "past" : "";
-      return html`<span class=${look} title="Step ${n + 1}" @click=${() => this.choose(n)}></span>`;
+      const className = n === now ? "now" : n < now ? "past" : "";
+      return html`<span class=${className} title="Step ${n + 1}" @click=${() => this.choose(n)}></span>`;
     });
 
     return html`

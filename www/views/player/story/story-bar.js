@@ -280,7 +280,7 @@ export class StoryBar extends BaseElement {
    * @param {Content} content
    */
   renderActions({ offer, lastAction, answers, links, note, tone, isAlone }) {
-    const look = answers.length ? "plain" : offer.lit ? "first" : "";
+    const className = answers.length ? "plain" : offer.lit ? "first" : "";
 
     const hasBack = !isAlone && tone !== "standalone" && links.length <= 2;
     const backLabel = lastAction ? "Undo" : "Back";
@@ -291,7 +291,7 @@ export class StoryBar extends BaseElement {
     return html`
       <div class="acts">
         ${answers.length ? this.renderAnswers(answers) : nothing}
-        ${this.renderButton(offer, look)}
+        ${this.renderButton(offer, className)}
         ${answers.length ? nothing : html`<hr>`}
         <div class="links">
           ${note ? html`<p class="note">${note}</p>` : nothing}
@@ -312,13 +312,13 @@ export class StoryBar extends BaseElement {
   /**
    * Renders the main button.
    * @param {Offer} offer
-   * @param {string} look its class
+   * @param {string} className
    */
-  renderButton(offer, look) {
+  renderButton(offer, className) {
     const arrow = html`<svg viewBox="0 0 16 16" aria-hidden="true">${FORWARD_ARROW}</svg>`;
     return html`
-      <button class="go ${look}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace}
-        @click=${() => this.press()}>${offer.words}${look === "plain" ? nothing : arrow}</button>`;
+      <button class="go ${className}" title="Continue (→)" @keydown=${onRepeat} @keyup=${onSpace}
+        @click=${() => this.press()}>${offer.words}${className === "plain" ? nothing : arrow}</button>`;
   }
 
   /** @param {Content["answers"]} answers */
