@@ -38,6 +38,7 @@ mod append_only_list;
 mod channel;
 mod client;
 mod config;
+mod deliver_all;
 mod disk;
 mod earlier;
 mod expiry;

@@ -11,7 +11,7 @@ use protocol::{
 };
 use sim::{
     Action, Addr, Body, Client, Config, Disk, Filter, Flight, Kind, Link, Machine, MessageRef, Refusal, Sim,
-    Target, Timer, Trace, Waiting,
+    Target, Timer, Trace,
 };
 use std::rc::Rc;
 
@@ -59,8 +59,7 @@ pub(crate) trait Cluster {
     fn waits_for_disks(&self) -> usize;
     /// Returns the messages in flight, in the order they were sent.
     fn messages(&self) -> Vec<InFlight<'_>>;
-    /// Returns the oldest message in flight that matches `wanted`.
-    fn oldest(&self, wanted: &dyn Fn(&InFlight<'_>) -> bool) -> Option<InFlight<'_>>;
+    fn next_delivery(&self) -> Option<Action>;
     fn reference(&self, id: u32) -> Option<MessageRef>;
     fn referred(&self, message: &MessageRef) -> Option<u32>;
 
@@ -355,12 +354,11 @@ impl<P: Protocol + 'static> Cluster for Sim<P> {
     }
     fn messages(&self) -> Vec<InFlight<'_>> {
         let waiting = self.waiting();
-        self.flights().into_iter().map(|flight| in_flight(&waiting, flight)).collect()
+        let in_flight = |flight| InFlight { message: Message::of(flight), is_held: waiting.has(flight) };
+        self.flights().into_iter().map(in_flight).collect()
     }
-    fn oldest(&self, wanted: &dyn Fn(&InFlight<'_>) -> bool) -> Option<InFlight<'_>> {
-        let waiting = self.waiting();
-        let found = Sim::oldest(self, |flight| wanted(&in_flight(&waiting, flight)))?;
-        Some(in_flight(&waiting, found))
+    fn next_delivery(&self) -> Option<Action> {
+        Sim::next_delivery(self)
     }
     fn reference(&self, id: u32) -> Option<MessageRef> {
         Sim::reference(self, id)
@@ -375,13 +373,6 @@ impl<P: Protocol + 'static> Cluster for Sim<P> {
     fn cut(&self, trace: &mut Trace) {
         trace.cut(self);
     }
-}
-
-fn in_flight<'a, P: Protocol + 'static>(
-    waiting: &Waiting<'_, P>,
-    flight: &'a Flight<P::Message>,
-) -> InFlight<'a> {
-    InFlight { message: Message::of(flight), is_held: waiting.has(flight) }
 }
 
 impl<P: Protocol> Server for Machine<P> {

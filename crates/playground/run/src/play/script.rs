@@ -5,7 +5,7 @@
 use crate::play::action_text::{self, ActionText};
 use crate::play::asks;
 use crate::play::budget::{Cost, Effort};
-use crate::play::cluster::{Cluster, InFlight, Message, Server};
+use crate::play::cluster::Cluster;
 use crate::play::conditions::ConditionContext;
 use crate::play::counts::Counts;
 use crate::play::journal::Journal;
@@ -17,7 +17,7 @@ use protocol::{ProtocolSpec, Time};
 use scenario::{
     Expr, Invitation, Line, Moment, Monitor, Scenario, fill, has_values, holds, parse_caption, report,
 };
-use sim::{Action, Addr};
+use sim::Action;
 use std::sync::Arc;
 
 /// The maximum number of messages that one `deliver all` delivers.
@@ -603,31 +603,12 @@ impl ScriptRunner {
         self.drifted = false;
     }
 
-    /// Returns the action that delivers the oldest deliverable message, or drops it if it can no longer
-    /// arrive. Messages that are held or waiting for a paused server are skipped.
+    /// Returns the next action of a `deliver all`, or `None` if the line is complete.
     fn next_delivery(&self) -> Option<Action> {
         if self.progress.delivered.len() >= MAX_DELIVERIES {
             return None;
         }
-
-        let is_up = |node| self.cluster.server(node).is_some_and(Server::is_up);
-        let down = |addr| matches!(addr, Addr::Server(node) if !is_up(node));
-        let lost = |message: &Message<'_>| message.is_lost || down(message.to);
-
-        let mut skipped = None;
-        loop {
-            let wanted = |InFlight { message, is_held }: &InFlight<'_>| {
-                skipped.is_none_or(|skipped| message.id > skipped) && (lost(message) || !is_held)
-            };
-            let InFlight { message, .. } = self.cluster.oldest(&wanted)?;
-
-            let reference = self.cluster.reference(message.id)?;
-            let action = if lost(&message) { Action::Drop(reference) } else { Action::Deliver(reference) };
-            if self.cluster.check(&action).is_ok() {
-                return Some(action);
-            }
-            skipped = Some(message.id);
-        }
+        self.cluster.next_delivery()
     }
 
     fn process_event(&mut self, recording: Recording<'_>) {
