@@ -179,6 +179,7 @@ test("the whole page of rules is in view, and Build Raft leads on to the course"
   await expect(button(/^Hold back/)).toBeVisible();
   await press("Skip this puzzle", "Skip this riddle", "Go on to the course");
   await expect(page).toHaveURL(/course\.html$/);
+  await page.waitForLoadState();
 });
 
 test("progress saved by a newer version gets an error and is never overwritten", async ({ page }) => {

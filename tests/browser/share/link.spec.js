@@ -265,4 +265,5 @@ test("a program link on the main page goes to Write your own", async ({ page }) 
   const link = encodeProgramLink({ source: "let term = 0;", stage: "elect", run: "", passed: null });
   await page.goto(`./#${link}`, { waitUntil: "commit" });
   await expect(page).toHaveURL(new RegExp(`/write\\.html#${link}$`));
+  await expect(page.locator(".cm-content")).toHaveText("let term = 0;");
 });
