@@ -15,6 +15,13 @@ export type Answer = {
   /** The rules that this answer overlooks. If there are any, the engine can build a what-if scenario without them, in which the answer is correct. */ without: Array<string>,
 };
 
+/** A rule that a server applied in an event. */
+export type AppliedRule = {
+  /** The rule's key. */ key: string,
+  /** The server that applied it. */ server: string,
+  /** The last result on that server. */ verdict: Sentence["verdict"],
+};
+
 /** The user's attempt at a goal. */
 export type Attempt = {
   /** The goal's line in the script. */ line: number,
@@ -42,7 +49,8 @@ export type BesideStep = {
   /** The step's time in microseconds, which is the same for all protocols. */ at: number,
   /** The possible answers. */ answers: Array<Answer>,
   /** The outcome, if the step is a question. */ decided: DecidedView | null,
-  /** The targets that the step highlights. */ looks: Array<PointView>,
+  /** The servers, clients and entries that the step highlights. */ looks: Array<PointView>,
+  /** Everything that the step looks at, including groups and messages, for each protocol. Empty if the step has no `look` line. */ spotlights: Array<Spotlight>,
 };
 
 /** The story as a whole. */
@@ -123,7 +131,7 @@ export type Cell = {
   /** True if this server has applied the entry to its state machine. */ applied: boolean,
   /** True if this is the committed entry at its index, whether or not this server knows that.
  * In Raft and ZAB, a retried command in another term is a different entry. In Paxos, a proposal counts if it has the chosen value and at least the chosen ballot, or if this server has learned the decision. */ chosen?: boolean,
-  /** True if a different entry (in Paxos, a different value) is committed at this index. This server may not know that yet. */ conflicts?: boolean,
+  /** True if a different entry (in Paxos, a different value) is committed at this index, or if the entry follows such an entry and will be removed with it. This server may not know that yet. */ conflicts?: boolean,
   /** True if the copy on this server's disk is unreadable. The server may not know that yet. */ damaged?: boolean,
   /** The servers known to have the entry on disk. Empty unless this server is counting acknowledgements. */ acks: Array<NodeId>,
   /** How many of `acks` count towards the quorum, and out of how many, if the membership can change. */ count?: [number, number],
@@ -154,7 +162,7 @@ export type Checks = {
   /** The number of invariants that hold. */ holds: number,
   /** The number of inconclusive checks. Omitted from the JSON if zero. */ unjudged?: number,
   /** The total number of invariants. */ of: number,
-  /** The violations, starting with those that a client would notice most. */ broken: Array<Violation>,
+  /** The violations, starting with those that a client would notice most or, for a program, with the earliest. */ broken: Array<Violation>,
   /** All invariants. */ promises: Array<PromiseView>,
 };
 
@@ -326,11 +334,13 @@ export type Frame = {
   /** The servers. */ nodes: Array<NodeFrame>,
   /** The clients. */ clients: Array<ClientFrame>,
   /** The messages in flight. */ messages: Array<MessageFrame>,
+  /** The messages that `looks` names and that have already arrived or been lost. */ pastMessages?: Array<MessageFrame>,
   /** The links that are cut, one item per direction. */ cuts: Array<CutView>,
   /** The sides of the partition, if the cuts form one. */ groups: Array<Array<string>>,
   /** The active message and timer holds, as scenario lines. */ holds: Array<string>,
   /** The majority to outline, if any. */ majority: Majority | null,
   /** The sizes of the quorums. Absent if they are majorities. */ quorums?: QuorumSizes,
+  /** True while the set of voters is changing, so that no single count decides what is a quorum. */ isChangingMembers?: boolean,
   /** The committed entries in the `log` range. Individual servers may not know about them yet. */ chosen: Array<ChosenView>,
   /** The results of the invariant checks. */ checks: Checks,
   /** The impact of the first violation, if there is one. */ harm?: Harm,
@@ -375,6 +385,7 @@ export type Headline = {
   /** The title, with the entries that it names. */ titleParts: Array<SentencePart>,
   /** The details, including any change of leader, discarded entry or retry since the last action. */ body: Array<SentencePart>,
   /** What to try first in an untouched cluster, or empty. An interactive view can show it in place of the body. */ hint: string,
+  /** The keys of the switched rules that haven't made a difference yet. */ dormant: Array<string>,
 };
 
 /** The subject of a headline, from the most important to the least. */
@@ -445,6 +456,7 @@ export type Info = {
   /** A note for a run that starts from preset disks; otherwise empty. */ synthetic: string,
   /** The protocol's name and terminology. */ protocol: ProtocolInfo,
   /** The keys of the protocols that the scenario runs side by side with this one. */ beside: Array<string>,
+  /** What to call the servers on screen, starting with n1. Absent if they have their usual names. */ labels?: Array<string>,
   /** The protocol's message kinds. */ kinds: Array<KindInfo>,
   /** The protocol's timers. */ timers: Array<TimerInfo>,
   /** The number of servers. */ servers: number,
@@ -456,6 +468,7 @@ export type Info = {
   /** True if the script never advances the clock (manual mode). */ byHand: boolean,
   /** The position at which the link opens. */ openAt: OpenAt | null,
   /** The steps of the story. */ story: Array<StoryStep>,
+  /** Present if the story ends by restoring the rules that it switches. */ struck?: StruckView,
   /** The engine's version information. */ engine: EngineInfo,
 };
 
@@ -518,7 +531,7 @@ export type LogSegment = {
   /** True for a snapshot. */ snapshot: boolean,
   /** True if this server knows that the entries are committed. */ committed: boolean,
   /** True if these are the committed entries, whether or not this server knows that. */ chosen: boolean,
-  /** True if different entries are committed at these indexes. */ conflicts: boolean,
+  /** True if the entries can't be committed, because they conflict with those that are. */ conflicts: boolean,
 };
 
 /** The range of log indexes in a frame. */
@@ -559,7 +572,7 @@ export type MessageEntry = {
   /** The key that the command accesses. */ key?: string,
   /** The text on the entry's chip, such as `x=1`. */ chip: string,
   /** True if this is a committed entry, as for a [cell](super::CellView::chosen). */ chosen?: boolean,
-  /** True if a different entry is committed at this index. */ conflicts?: boolean,
+  /** True if the entry can't be committed, as for a [cell](super::CellView::conflicts). */ conflicts?: boolean,
 };
 
 /** A field of a message. */
@@ -570,7 +583,7 @@ export type MessageField = {
   /** The paper's figure, such as `Figure 2`, if it defines the message without this field. */ additionTo?: string,
 };
 
-/** A message in flight. */
+/** A message in flight, or one that a step looks back at. */
 export type MessageFrame = {
   /** The message's ID. */ id: number,
   /** The name of the message kind. */ kind: string,
@@ -590,6 +603,8 @@ export type MessageFrame = {
   /** The term and fields as text, such as `term 2, success true`. */ says: string,
   /** True for keep-alive traffic such as heartbeats. */ routine: boolean,
   /** True if this response rejects the request. */ refusal?: boolean,
+  /** Whether this reply from one server to another agrees or refuses. Absent if it does neither, or if that isn't known. */ verdict?: "yes" | "no",
+  /** True if the message has already arrived or, if `lost` is set, been lost. */ isPast?: boolean,
 };
 
 /** Whether the cluster can make progress, and whether it is making any. */
@@ -633,10 +648,12 @@ export type NodeFrame = {
   /** False if the server has crashed. */ up: boolean,
   /** True if the server is paused. */ paused: boolean,
   /** The server's current term. */ term: string,
+  /** The term as a number, or 0 if it is unknown. A ballot such as `3.1` has the number 3. */ termNumber: number,
   /** The term's colour: 1 to 8, or 0 before the first term. */ hue: number,
   /** The role's display name. */ role: string,
   /** The protocol-independent kind of role. */ kind: "idle" | "seeking" | "leading" | "syncing" | "learner",
   /** `learner` if the server receives the log but doesn't vote, or `outside` if it isn't in the cluster. Absent for a voting member. */ membership?: "learner" | "outside",
+  /** True if the server has won an election, but has to synchronize its followers before it can lead. */ isElected?: boolean,
   /** True for both copies of a server that lies. The invariants don't apply to them. */ isLiar?: boolean,
   /** For a liar's second copy, the name under which it runs, such as `n1`. */ twinOf?: string,
   /** True if an imported log shows that the server is down because it is sealed. */ sealed?: boolean,
@@ -650,6 +667,8 @@ export type NodeFrame = {
   /** The highest index that the server knows to be committed. */ commit: number,
   /** The highest index applied to the state machine. */ applied: number,
   /** The state machine's key-value pairs, such as `x=1 y=2`. */ state: string,
+  /** The same pairs as data. */ store: Record<string, string>,
+  /** True if the state machine has more keys than `state` and `store` have room for. */ hasMoreKeys?: boolean,
   /** The timers that are running. */ timers: Array<TimerView>,
   /** The leader's lease, if it has one that hasn't expired. */ lease?: LeaseView,
   /** The number of writes that haven't reached the disk. */ unsynced: number,
@@ -813,7 +832,7 @@ export type PastActionView = {
 /** A point where the scenario waits for the user. */
 export type Pause = {
   /** The kind of pause. */ kind: "stop" | "ask" | "goal" | "invite",
-  /** What an invitation offers: an action, a step back in time, or a replay without a rule. Empty for other pauses. */ does: "" | "act" | "back" | "without",
+  /** What an invitation offers: an action, a step back in time, a replay without a rule, or the story's restored ending. Empty for other pauses. */ does: "" | "act" | "back" | "without" | "restore",
   /** The text shown to the user. */ text: string,
   /** The possible answers. */ answers: Array<Answer>,
   /** The line of the script that is waiting. */ line: number,
@@ -987,10 +1006,39 @@ export type Shared = {
   /** The scenario as text. */ text: string,
 };
 
+/** The lines about one role, message or extension. */
+export type SheetBoxView = {
+  /** The heading. */ title: string,
+  /** A few words after the heading, or an empty string. */ note: string,
+  /** The lines, in order. */ lines: Array<SheetLineView>,
+};
+
+/** A line of a sheet. */
+export type SheetLineView = {
+  /** The words, with the paper's variables between backticks. */ text: string,
+  /** The key of the line's rule, unless the line can't be switched off. */ rule: string | null,
+  /** The number or letter of the paper's step that begins here, or an empty string. */ number: string,
+  /** The words of the line that this one qualifies, or an empty string. */ qualifies: string,
+  /** True if a newcomer can follow the story of this line's rule. */ isGoodStart: boolean,
+};
+
+/** A protocol on one sheet. Every rule has exactly one line. */
+export type SheetView = {
+  /** Where the arrangement comes from, as a citation. */ source: string,
+  /** The boxes of the basic algorithm, in columns. */ columns: Array<Array<SheetBoxView>>,
+  /** The boxes of extensions. */ folded: Array<SheetBoxView>,
+};
+
 /** The moment at which something began, such as the first test of an invariant. */
 export type SinceView = {
   /** The position of that moment. */ position: number,
   /** The time of that moment. */ at: number,
+};
+
+/** What a step of a story looks at in one run. */
+export type Spotlight = {
+  /** The targets that exist at this moment. */ looks: Array<Look>,
+  /** The messages that `looks` names and that have already arrived or been lost. */ pastMessages: Array<MessageFrame>,
 };
 
 /** A period in which the cluster made no progress. */
@@ -1006,6 +1054,8 @@ export type StepCard = {
   /** The position after the event. */ position: number,
   /** The server or client that acted, if there is a single one. */ actor: string | null,
   /** The event in one sentence. */ title: string,
+  /** The message that was delivered or lost. */ message?: MessageFrame,
+  /** The IDs of the messages that the event sent. */ sentIds: Array<number>,
   /** The fields of the message that was delivered or lost, under the paper's names. */ fields: Array<MessageField>,
   /** The conditions that the server evaluated, in order. */ checks: Array<CheckView>,
   /** The variables that changed. Empty for a user's program, whose interpreter tracks them itself. */ changes: Array<VariableChange>,
@@ -1020,6 +1070,13 @@ export type StoryStep = {
   /** The step's line in the script. */ line: number,
   /** The kind of step. */ kind: "caption" | "stop" | "ask" | "goal" | "invite",
   /** The text shown to the user. */ text: string,
+};
+
+/** The lines of the protocol's sheet that a story strikes out, and where it restores them. */
+export type StruckView = {
+  /** The lines, in the sheet's order. */ lines: Array<SheetLineView>,
+  /** True if they aren't part of the protocol, so that the story adds them and its ending removes them. */ isAdded: boolean,
+  /** The script line of the invitation. The steps after it are the restored ending. */ restoresAt: number,
 };
 
 /** A cluster that could make progress but hasn't for a long time. */

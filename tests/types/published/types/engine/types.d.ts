@@ -1,11 +1,12 @@
 // The engine's JavaScript interface. The values it returns are described in answers.d.ts. Times are in
 // microseconds of simulated time. A *position* is the number of events executed so far. A `Place` is an
-// endpoint, such as "n1" or "c1".
+// endpoint, such as "n1" or "c1". A server can also be named by its role: "leader", "follower.1" or
+// "last-crashed". Whatever is marked as internal exists for the playground's own page, and a front end can ignore it.
 
 import type * as Answers from "./answers.js";
 import type {
-  ActionView, BranchView, Causes, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Feed, Heard, HistoryPicture, HistoryView, Inside, LinkView, Moment, NamedBranch, OfferView,
-  OptionView, Remark, RuleView, RunEvent, SearchView, Shared, StepCard, Why,
+  ActionView, AppliedRule, BranchView, Causes, Cell, Checked, Comparison, Declined, DifferenceView, Explanation, FactInside, Feed, Heard, HistoryPicture, HistoryView, Inside, LinkView, Moment, NamedBranch, OfferView,
+  OptionView, Remark, RuleView, RunEvent, SearchView, Shared, SheetView, StepCard, Why,
 } from "./answers.js";
 
 export type * from "./answers.js";
@@ -58,6 +59,8 @@ export type Numbers = number[];
 export type Position = Amount;
 /** a time in microseconds, such as 2000000 */
 export type Instant = number;
+/** a list of times in microseconds */
+export type Instants = Instant[];
 /** "time" or "steps" */
 export type Scale = "time" | "steps";
 
@@ -69,20 +72,21 @@ export type FactView = Omit<FactInside, "was" | "synced">;
 
 export interface NodeFrame extends Answers.NodeFrame {
   /**
-   * Entries just lost: overwritten by `by`, or lost in a crash if that is null. Set by `views/player/losses.js`.
+   * Entries just lost: overwritten by `by`, or lost in a crash if that is null.
+   * @internal Set by `views/player/losses.js`.
    */
   lost?: { by: Place | null; cells: Cell[] };
-  /** Shown instead of the role during a violation. `views/player/violation.js` sets this, `isWrong` and `isHarmed`. */
+  /** @internal Shown instead of the role during a violation. Set by `views/player/violation.js`. */
   fault?: Answers.Fault;
 }
 export interface OpView extends Answers.OpView {
-  /** True if the operation's result can't be correct. */
+  /** @internal True if the operation's result can't be correct. Set by `views/player/violation.js`. */
   isWrong?: boolean;
-  /** Replaces the usual description of the result. Set by the games. */
+  /** @internal Replaces the usual description of the result. Set by the games. */
   summary?: string;
 }
 export interface MessageFrame extends Answers.MessageFrame {
-  /** Replaces the usual label on the stage. Set by the games. */
+  /** @internal Replaces the usual label on the stage. Set by the games. */
   summary?: string;
 }
 export interface ClientFrame extends Answers.ClientFrame {
@@ -92,19 +96,21 @@ export interface Frame extends Omit<Answers.Frame, "nodes" | "clients" | "messag
   messages: MessageFrame[];
   nodes: NodeFrame[];
   clients: ClientFrame[];
-  /** True if this frame illustrates a violation. */
+  /** @internal True if this frame illustrates a violation. Set by `views/player/violation.js`. */
   isHarmed?: boolean;
-  /** In a side-by-side comparison, each run's frame. See `comparison/run.js`. */
+  /** @internal In a side-by-side comparison, each run's frame. See `comparison/run.js`. */
   sides?: Frame[];
 }
 export interface Info extends Answers.Info {
-  /** In a side-by-side comparison: the comparison, and each run's description and full timeline. */
+  /** @internal In a side-by-side comparison: the comparison, and each run's description and full timeline. */
   comparison?: Comparison;
+  /** @internal */
   sides?: Info[];
+  /** @internal */
   windows?: TimelineWindow[];
-  /** For the logs of a real cluster: the name to draw for each server, instead of its number. */
-  labels?: string[];
-  /** Where the servers and clients sit, if not in their usual seats. Set by whoever opens the run. */
+  /** @internal True for the logs of a real cluster. Set by the player. */
+  isRecording?: boolean;
+  /** @internal Where the servers and clients sit, if not in their usual seats. Set by whoever opens the run. */
   seats?: { servers: string[]; clients: string[] };
 }
 
@@ -119,7 +125,8 @@ export interface TimelineWindow {
   known: number;
   /**
    * Rows of [lane, from, to, term number, role kind (0 idle, 1 seeking, 2 leading, 3 syncing, 4 learner),
-   * flags (1 down, 2 paused), the term's owner (a server's number, 0 if it has none), colour].
+   * flags (1 down, 2 paused; in logs also 4 down from an unknown later time, 8 the log ends), the term's owner
+   * (a server's number, 0 if it has none), colour].
    */
   lanes: Float64Array;
   /**
@@ -140,7 +147,7 @@ export interface TimelineWindow {
   actions: PastActionView[];
   /** Rows of [from, to]: intervals during which a state-changing message is in flight. */
   beats: Float64Array;
-  /** In a side-by-side comparison, each run's window. */
+  /** @internal In a side-by-side comparison, each run's window. */
   sides?: TimelineWindow[];
 }
 
@@ -149,9 +156,28 @@ export interface TimelineWindow {
  * an Error that explains how to fix the problem.
  */
 export interface Run {
-  info(): Info;
+  // All that a front end needs.
+
+  /** Returns the current moment: the servers, the messages in flight, the clients and a caption. */
   frame(): Frame;
-  /** Returns the changes since the last call, or the whole frame, as JSON. `Engine` rebuilds the frame. */
+  /** Moves forward by one event. Returns false at the limit of a million events. */
+  step(): boolean;
+  /**
+   * Runs until a time, stopping early if the script pauses. Returns the time reached. The time counts from the
+   * start of the run, so `run(frame().at + 1_000_000)` plays one more second.
+   */
+  run(until: Instant): Instant;
+  /** Sends a command to a server. With a null target, the client picks the server it believes is the leader. */
+  submit(client: Client, target: Server | null, command: Command): void;
+  /** Cuts every link between the groups. */
+  partition(groups: Groups): void;
+  /** Restores every link. */
+  heal(): void;
+
+  // Everything else.
+
+  info(): Info;
+  /** @internal Returns the changes since the last call, or the whole frame, as JSON. `Engine` rebuilds the frame. */
   frameDelta(all: boolean): string;
   /** Returns up to `most` trace lines, one per event, starting at a position. */
   lines(from: Position, most: Amount): string[];
@@ -164,20 +190,15 @@ export interface Run {
   logs(from: Whole, count: Whole): Answers.ServerLog[];
   /** Returns a notice if the engine that created the link played this run differently. */
   differs(): string | undefined;
-  /**
-   * Moves one event forward or back. Returns false at the first event and at the limit of a million events.
-   */
-  step(): boolean;
+  /** Moves back by one event. Returns false at the first event. */
   stepBack(): boolean;
   /** Moves to the next or previous moment, or turning point. */
   nextMoment(turning?: boolean): boolean;
   previousMoment(turning?: boolean): boolean;
-  /** Runs until a time, stopping early if the script pauses. Returns the time reached. */
-  run(until: Instant): Instant;
   /** Moves the cursor to a position or a time. */
   seek(position: Position): void;
   seekTime(at: Instant): void;
-  /** Simulates up to a time without moving the cursor. Returns how far the run has been simulated. */
+  /** @internal Simulates up to a time without moving the cursor. Returns how far the run has been simulated. */
   ahead(until: Instant): Instant;
   /** Continues past the script's current pause, by answering its question or taking its suggested action. */
   proceed(answer?: Whole): void;
@@ -187,6 +208,7 @@ export interface Run {
   seekLine(line: Whole): void;
   /** Returns to the point where the user left the story. */
   toStory(): void;
+  /** @internal Returns part of the run as data for a space-time diagram. */
   window(from: Instant, to: Instant, pixels: Amount, scale: Scale): TimelineWindow;
   /** Returns the last message that a server or client received from each of the others. */
   heard(place: Place): Heard[];
@@ -198,7 +220,7 @@ export interface Run {
    */
   why(about: Subject): Why;
   moments(from: Position, to: Position): Moment[];
-  /** Returns the story's captions from roughly the given position up to the cursor. */
+  /** @internal Returns the story's captions from roughly the given position up to the cursor. */
   captions(from: Position): Moment[];
   rules(): RuleView[];
   options(): OptionView[];
@@ -210,6 +232,10 @@ export interface Run {
    * previous run is preserved as a branch.
    */
   setOption(option: string, value: string): void;
+  /** Returns the protocol's rules, arranged on one sheet. */
+  sheet(): SheetView;
+  /** Returns the rules that applied in the event that leads to a position, including the checks that passed. */
+  appliedRules(position: Position): AppliedRule[];
   /** Describes what arrived, what was checked and what changed in the event that leads to a position. */
   stepCard(position: Position): StepCard;
   /** Moves to the next or previous event that isn't a heartbeat. Returns false if there is none nearby. */
@@ -230,7 +256,6 @@ export interface Run {
   actions(target: Target): ActionView[];
   /** Executes a line of scenario text at the cursor. Acting in the past starts a new branch. */
   act(line: ActionLine): void;
-  submit(client: Client, target: Server | null, command: Command): void;
   crash(node: Server): void;
   restart(node: Server): void;
   pause(node: Server): void;
@@ -239,11 +264,10 @@ export interface Run {
   wipe(node: Server): void;
   fire(node: Server, timer: string): void;
   cut(from: Place, to: Place, both?: boolean): void;
-  /** Restores a link in both directions. `mend` is the older name. */
+  /** Restores a link in both directions. */
   restoreLink(a: Place, b: Place): void;
+  /** @deprecated Use `restoreLink`. */
   mend(a: Place, b: Place): void;
-  partition(groups: Groups): void;
-  heal(): void;
   deliver(message: Whole): void;
   drop(message: Whole): void;
   duplicate(message: Whole): void;
@@ -252,24 +276,28 @@ export interface Run {
   branches(): BranchView[];
   /** Returns the branches, each with its scenario text and a name that distinguishes it from the others. */
   namedBranches(): NamedBranch[];
-  /** The older name of `namedBranches`. */
+  /** @deprecated Use `namedBranches`. */
   ways(): NamedBranch[];
-  /** Compares this run with another scenario at the same moment. An empty string means the story. */
+  /** @internal Compares this run with another scenario at the same moment. An empty string means the story. */
   difference(other: string): DifferenceView;
-  /** Makes later frames report the consequences of the user's actions in `frame.outcome`. */
+  /** @internal Makes later frames report the consequences of the user's actions in `frame.outcome`. */
   narrate(): void;
   switchBranch(id: Whole): void;
-  /** Returns the scenario as text. `link` returns it as a URL fragment, optionally opening at the cursor. */
+  /** @deprecated Use `toText`. */
   text(): string;
   /** Returns the scenario in which the given answer is correct. Throws if it violates no invariant. */
   scenarioForAnswer(line: Whole, answer: Whole): string;
-  /** The older name of `scenarioForAnswer`. */
+  /** @deprecated Use `scenarioForAnswer`. */
   asTold(line: Whole, answer: Whole): string;
-  /** Returns two links and the text for this run, with a title and an optional caption at the cursor. */
+  /** @internal Returns two links and the text for this run, with a title and an optional caption at the cursor. */
   shared(title: string, sentence: string): Shared;
+  /** @internal Cuts a scenario without a story at some moments, and returns the text that leads up to each. */
+  cutAt(times: Instants, positions: Numbers): string[];
+  /** @deprecated Use `toLink`. */
   link(atCursor?: boolean): string;
-  /** Aliases of `text` and `link` that match the element's method names. */
+  /** Returns the scenario as text. */
   toText(): string;
+  /** Returns the scenario as a URL fragment, optionally opening at the cursor. */
   toLink(atCursor?: boolean): string;
   fingerprint(): string;
   free(): void;
@@ -278,13 +306,13 @@ export interface RunConstructor {
   fromText(text: Scenario): Run;
   /** Opens the fragment of a link, with or without #. */
   fromLink(fragment: Link): Run;
-  /** Returns a pasted link's fragment as the page would write it. Throws for a newer edition of a game. */
+  /** @internal Returns a pasted link's fragment as the page would write it. Throws for a newer edition of a game. */
   repairLink(link: Link): string;
 }
 
 export type FileKind = "scenario" | "history" | "log" | "other";
 
-/** Parses log files that are supplied one after another, in chunks. */
+/** @internal Parses log files that are supplied one after another, in chunks. */
 export interface Logs {
   /** Announces a file, with its first bytes. Call this for every file before reading any. */
   preview(name: string, beginning: Uint8Array): void;
@@ -298,7 +326,7 @@ export interface Logs {
   free(): void;
 }
 
-/** The engine that parses users' files. It doesn't simulate anything. */
+/** @internal The engine that parses users' files. It doesn't simulate anything. */
 export interface FilesEngine {
   Logs: new () => Logs;
   History: new () => History;
@@ -389,7 +417,7 @@ export interface BesideConstructor {
   lay(text: Scenario, others: Protocols): string;
 }
 
-/** A history of client operations recorded from a real store. */
+/** @internal A history of client operations recorded from a real store. */
 export interface History {
   /** Adds the next chunk of a file. */
   push(bytes: Uint8Array): void;
@@ -409,8 +437,11 @@ export interface AuthorConstructor {
   check(text: Scenario): Checked;
   /** Returns completions for the partial word at the end of `text`. */
   offers(text: string): OfferView[];
-  /** Runs a scenario to the end. It passes if all remarks are hints. `stuck` reports a long stall. */
-  verify(text: Scenario): { remarks: Remark[]; stuck: string | null };
+  /**
+   * Runs a scenario to the end. It passes if all remarks are hints. `stuck` reports a long stall, and `alsoViolated`
+   * has the keys of the violated invariants that the scenario doesn't name.
+   */
+  verify(text: Scenario): { remarks: Remark[]; stuck: string | null; alsoViolated: string[] };
   /** Formats a run the way a person would write it. `source` is the text that the run started from. */
   written(source: Scenario, text: Scenario): string;
 }
@@ -483,7 +514,7 @@ export interface PlanAnswer {
 /** The systems (key and name) and the locations (key, name, and the key and city of each cloud region). */
 export type PlanChoices = [[string, string][], [string, string, [string, string][]][]];
 
-/** A plan and its results so far. */
+/** @internal A plan and its results so far. */
 export interface Planner {
   turnTo(words: PlanText): void;
   /** Runs this many trials. Returns true once all trials are done. */
@@ -494,12 +525,12 @@ export interface Planner {
   free(): void;
 }
 
-/** The engine that simulates plans. */
+/** @internal The engine that simulates plans. */
 export interface PlannerEngine {
   Planner: { new (words: string): Planner; choices(): PlanChoices };
 }
 
-/** The WebAssembly engines. */
+/** @internal The WebAssembly engines. */
 export type EngineName = "engine" | "files" | "plan" | "program";
 
 /** The classes of the engine that plays every run. */
