@@ -109,7 +109,8 @@ export class App extends RunElement {
     this.page.scenarioText.listen();
     watchParts((error) => this.fail("", error));
     printAsPicture(this);
-    this.begin();
+    /** Resolves once the run in the URL has opened. */
+    this.begun = this.begin();
     this.page.modes.openFromAddress();
   }
 

@@ -42,6 +42,10 @@ export class PageSandbox extends Sandbox {
     return this.app.screen.hasSheet ? "sheet" : super.size;
   }
 
+  get caption() {
+    return this.app.page.modes.wants.caption ?? super.caption;
+  }
+
   /** @param {import("../sandbox/sandbox.js").Choice} choice */
   select(choice) {
     super.select(choice);

@@ -204,13 +204,11 @@ async function comparedRuns(page, address, whole) {
  * @param {string[]} [labels] the servers' names
  */
 async function singleRun(page, address, whole, title, sentence = "", labels = page.player.info?.labels) {
-  const { question, told, rarity } = page.modes.wants.futures ?? {};
-  const more = [question, told, rarity].filter(Boolean).join(" ");
-
-  const headline = sentence.trim() ? null : await headlineOnScreen(page);
-  const finding = headline ? `${headline.title} ${detailsOf(headline)}` : sentence;
-  const words = { address, whole, title, labels, finding: finding.trim(), more };
-  const caption = sentence || ownWords(page);
+  const given = sentence.trim() || (page.modes.wants.caption ?? "");
+  const headline = given ? null : await headlineOnScreen(page);
+  const finding = headline ? `${headline.title} ${detailsOf(headline)}` : given;
+  const words = { address, whole, title, labels, finding: finding.trim() };
+  const caption = given || ownWords(page);
 
   return {
     /** @param {Appearance} appearance */
@@ -238,15 +236,14 @@ async function headlineOnScreen({ root, engine, player: { frame } }) {
  * @param {Headline | null} headline replaces the caption
  * @param {Appearance} appearance
  */
-async function pictureOf({ player, engine, modes, stage }, naming, sentence, headline, appearance) {
+async function pictureOf({ player, engine, stage }, naming, sentence, headline, appearance) {
   const { frame, info } = player;
   if (!frame || !info) return "";
 
   const window = await engine.do("window", ...stretchBefore(frame, info));
   const caption = sentence ? /** @type {Caption} */ ({ ...frame.caption, text: sentence }) : frame.caption;
-  const { futures } = modes.wants;
   const losses = player.losses.recent(frame, player.window?.actions);
-  const moment = { frame: { ...frame, caption }, info: { ...info, ...naming }, window, futures, losses };
+  const moment = { frame: { ...frame, caption }, info: { ...info, ...naming }, window, losses };
 
   const shown = { colours: appearance.colours, parts: partsFor(appearance) };
   return pictureFile(still({ ...moment, headline, preset: stage()?.preset }, shown));

@@ -17,12 +17,7 @@ export const MODES = {
     load: async () => (await track(import("./counterexample/mode.js"))).Counterexample,
     suits: ({ rival }) => rival !== null,
   },
-  late: {
-    load: async () => (await track(import("./late/mode.js"))).TooLate,
-    offeredIn: "failure",
-    name: "When was it too late?",
-    option: true,
-  },
+  late: { load: async () => (await track(import("./late/mode.js"))).TooLate, option: true },
   drop: {
     load: async () => (await track(import("./drop/mode.js"))).DropMode,
     section: "learn",

@@ -1,7 +1,7 @@
 // The interface that every mode implements, and the interface that the page offers to its components.
 
 import type { Engine } from "../../engine/engine.js";
-import type { Frame, FuturesView, Info } from "../../engine/types";
+import type { Frame, Info } from "../../engine/types";
 import type { Player } from "../../views/player/player.js";
 import type { Offer } from "../../views/player/story/offer.js";
 import type { Content } from "../../views/player/story/story-bar.js";
@@ -75,8 +75,8 @@ export interface Wants {
   offer?: Offer | null;
   /** True once the run reaches the failure that was searched for, which then replaces the captions. */
   showsViolation?: boolean;
-  /** The run's possible futures, which shared images and transcripts also include. */
-  futures?: FuturesView | null;
+  /** A caption for this moment, which replaces the headline in the sandbox and in shared pictures and transcripts. */
+  caption?: string;
 }
 
 /** An entry in the mode registry. */
@@ -87,8 +87,8 @@ export interface Entry {
    * work on whichever run is open.
    */
   section?: import("../../ui/sections.js").SectionKey;
-  /** Where the mode is offered: in the Share dialog, in the “Break it” menu, or after a violation. */
-  offeredIn?: "menu" | "faults" | "failure";
+  /** Where the mode is offered: in the Share dialog or in the “Break it” menu. */
+  offeredIn?: "menu" | "faults";
   name?: string;
   /** The label while the mode is open, if choosing the entry again ends it. */
   end?: string;

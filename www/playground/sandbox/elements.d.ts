@@ -2,7 +2,6 @@
 
 declare global {
   interface HTMLElementTagNameMap {
-    "playground-overview": import("../../views/timeline/overview.js").Overview;
     "playground-rows": import("../../views/timeline/timeline.js").Timeline;
     "playground-feed": import("./feed.js").PlaygroundFeed;
     "playground-log-grid": import("../../views/log-grid/grid.js").LogGrid;

@@ -1,8 +1,8 @@
-// A search in a worker of its own, or a part of a run's futures. To cancel it, the page ends the worker.
+// The worker that runs a search or answers “When was it too late?”. To cancel a search, the page ends the worker.
 
 import { loadSearch } from "../../engine/load-wasm.js";
 import { serve } from "../../engine/worker/serve.js";
-import { futuresSession } from "./futures-session.js";
+import { lastChanceService } from "./last-chance.js";
 import { runSearch } from "./search-loop.js";
 
 /** @import { SearchOrder } from "./search-loop.js" */
@@ -13,6 +13,6 @@ serve(async (report) => {
   const { Search, Futures } = await loadSearch();
   return {
     search: (/** @type {SearchOrder} */ order) => runSearch(Search, order, PACE, report),
-    ...futuresSession(Futures),
+    ...lastChanceService(Futures),
   };
 });

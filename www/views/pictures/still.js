@@ -13,14 +13,13 @@ import { group, movedTo } from "../stage/scene.js";
 import { playheadStrokes } from "../timeline/axis.js";
 import { timelineStrokes } from "../timeline/diagram.js";
 import { playheadAt } from "../timeline/view.js";
-import { futuresShapes } from "./futures.js";
 import { logShapes } from "./logs.js";
 import { painted } from "./paint.js";
 import { stageShapes } from "./stage.js";
 import { strokeShapes } from "./strokes.js";
 import { note, paragraph, SMALL, STRONG } from "./words.js";
 
-/** @import { Frame, FuturesView, Headline, Info, TimelineWindow } from "../../engine/types" */
+/** @import { Frame, Headline, Info, TimelineWindow } from "../../engine/types" */
 /** @import { Preset } from "../stage/presets.js" */
 /** @import { Shape } from "../stage/scene.js" */
 /** @import { Colours } from "./paint.js" */
@@ -31,7 +30,6 @@ import { note, paragraph, SMALL, STRONG } from "./words.js";
  * @property {Frame} frame
  * @property {Info} info
  * @property {TimelineWindow} [window] covers the range given by `stretchBefore`
- * @property {FuturesView | null} [futures]
  * @property {Headline | null} [headline] shown instead of the frame's caption
  * @property {import("../log-grid/model.js").Input["losses"]} [losses] the entries to strike out
  * @property {boolean} [isQuiet] true to leave out idle clients
@@ -94,8 +92,7 @@ export function still(moment, { width = 640, height, colours = "auto", parts = P
   const head = has("caption") ? headShapes(moment, width, has("lanes")) : NONE;
   const logs = has("logs") ? logShapes(moment, width - 2 * EDGE) : NONE;
   const lanes = has("lanes") && moment.window ? laneShapes(moment, width - 2 * EDGE) : NONE;
-  const futures = moment.futures ? futuresShapes(moment.futures, width - 2 * EDGE) : NONE;
-  const below = [logs, lanes, futures].filter((part) => part.height > 0);
+  const below = [logs, lanes].filter((part) => part.height > 0);
 
   const others = head.height + below.reduce((sum, part) => sum + part.height + 12, 0);
   const room = height ? Math.max(STAGE.minHeight, height - others) : STAGE.height;

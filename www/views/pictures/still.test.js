@@ -59,16 +59,6 @@ test.each(["light", "dark"])("in the %s theme, entries are legible and links are
   expect(contrast(paint(link, "stroke"), palette.ground)).toBeGreaterThanOrEqual(3);
 });
 
-test("a run's futures are drawn below it with their explanation", () => {
-  const moments = [0, 40].map((broken, n) => ({ position: n + 1, broken, of: 100, text: "" }));
-  const said = { question: "Would data be lost?", told: "n1 commits.", rarity: "None of 60 runs does." };
-  const futures = { ...said, moments, fault: 1, rescues: [], isFlat: false, isDone: true };
-  const shapes = shapesIn(still({ ...moment(1262), futures }));
-  const texts = shapes.flatMap(({ text }) => text ?? []);
-  expect(texts.slice(-2)).toEqual(["Would data be lost?", "n1 commits. None of 60 runs does."]);
-  expect(shapes.find(({ key }) => key === "fault")?.attrs.cx).toBe(453); // the second of two moments
-});
-
 test("a violation is described first and highlighted", () => {
   const { frame, info } = moment(1262);
   frame.harm = {

@@ -181,13 +181,6 @@ export class Overview extends Scrubber {
     this.compact = false;
   }
 
-  /** @returns {import("./futures-curve.js").Axis} */
-  get axis() {
-    const { x } = this.geometryOf(/** @type {Player} */ (this.player));
-    const lanes = this.renderRoot.querySelector("[role=slider]");
-    return { lanes, placeOf: (at) => x(at) / Math.max(1, this.box.width) };
-  }
-
   /**
    * @param {Player} player
    * @returns {Geometry}

@@ -9,7 +9,7 @@ import { menuItem, submenu } from "../../../ui/menu-item.js";
 export async function sandboxTools(app) {
   const { page, player } = app;
   const { modes, sandbox } = page;
-  const { off = [], harm } = player.frame ?? {};
+  const { off = [], extra = [], harm } = player.frame ?? {};
 
   const findCounterexample = async () => {
     if (off.length > 0) return modes.open("counterexample", { keys: off.map(({ key }) => key) });
@@ -17,17 +17,19 @@ export async function sandboxTools(app) {
     page.notify("Strike out a line, then press “Show what breaks” to see a run that needs it.", true);
   };
 
-  const show = (/** @type {string} */ mode) => () => {
+  const compare = () => {
     sandbox.close();
-    return modes.open(mode);
+    return modes.open("comparison");
   };
 
+  const whyNoRule = off.length + extra.length > 0 ? "" : "No rule has been switched off";
+  const whyNotLate = harm ? whyNoRule : "No invariant has been violated";
   const whyNoFaults = player.info?.byHand ? "Time doesn't pass in this run" : "";
   const [faults] = modes.menuItems("faults");
   return [
     menuItem("Find a counterexample", () => page.reportErrors(findCounterexample())),
-    menuItem("When was it too late?", show("late"), harm ? "" : "No invariant has been violated"),
-    menuItem("Compare protocols", show("comparison")),
+    menuItem("When was it too late?", () => modes.open("late"), whyNotLate),
+    menuItem("Compare protocols", compare),
     menuItem(
       faults.isOpen ? faults.name : "Inject random faults",
       () => faults.open(),

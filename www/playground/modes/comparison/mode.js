@@ -172,16 +172,12 @@ export class ComparisonMode extends VisitingMode {
   }
 
   /**
-   * Continues with a branch. If the sides aren't branches of the current run, opens the chosen one as a new
-   * run.
+   * Continues with a branch.
    * @param {number} id
    */
   async take(id) {
-    const { all = [] } = this.branches ?? {};
-    const { page } = this;
     await this.dismiss();
-    if (all.some(({ current }) => current)) await page.act(["switchBranch", [id]]);
-    else await page.runMode.visit({ text: all[id].text }, { plays: true });
+    await this.page.act(["switchBranch", [id]]);
   }
 
   /**

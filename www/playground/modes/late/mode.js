@@ -1,135 +1,77 @@
-// The “When was it too late?” mode. For a run that has violated an invariant, it draws a curve under the
-// timeline that shows how many of the possible futures from each point end in the same failure. It then goes
-// to the moment at which it became too late, and the headline says what happened there. The mode stays on
-// across runs until the user closes it, and is recorded in the URL so that a shared link shows the curve too.
+// The “When was it too late?” mode. For a run that has violated an invariant, it goes to the last moment at which
+// the rule would have saved the run, and the headline says what happened there. The mode ends when the user moves on.
+// Until then it's recorded in the URL, so that a shared link shows the answer too.
 
-import "../../../views/timeline/futures-curve.js";
-import { html } from "../../../ui/element.js";
-import { RunFutures } from "../../search/futures.js";
+import { Remote } from "../../../engine/worker/remote.js";
+import { track } from "../../../ui/pending.js";
+import { changedRules } from "../../../views/player/captions.js";
+import { startSearchWorker } from "../../../workers.js";
+import { lastChanceService } from "../../search/last-chance.js";
 
-/** @import { Frame, FuturesView } from "../../../engine/types" */
+/** @import { Frame } from "../../../engine/types" */
 /** @import { Content } from "../../../views/player/story/story-bar.js" */
+/** @import { App } from "../../app/app.js" */
+/** @import { LastChance } from "../../search/last-chance.js" */
 /** @import { Page } from "../types" */
 
-/** The query parameter that turns this mode on. */
+/** The query parameter that asks the question. */
 const OPTION = "late";
+const REASON = "This is the last step at which the rule could have saved the run.";
+const NO_ANSWER = "No step was found at which a rule would have saved this run.";
 
 export class TooLate {
-  stays = true;
+  /** The answer, while the playhead is at its moment. */
+  headline = "";
+  /** Identifies that moment (see `keyOf`). */
+  moment = "";
 
   /** @param {Page} page */
   constructor(page) {
     this.page = page;
-    this.isOpen = false;
-    /** @type {RunFutures | null} */
-    this.futures = null;
-    /** @type {FuturesView | null} */
-    this.curve = null;
-    /**
-     * Identifies the run that the futures belong to, by its title, its changed rules and the position of its
-     * first violation. The position is infinite if the playhead hasn't reached a violation yet.
-     */
-    this.run = { title: "", rules: "", broken: 0 };
-    /** The position at which the user asked. The playhead only moves to the answer if it's still there. */
-    this.askedAt = -1;
-    /** True if the mode was opened by a link, which may point to a moment before the violation. */
-    this.isFromLink = false;
   }
 
-  open() {
-    const { player, address } = this.page;
-    this.isOpen = true;
-    this.isFromLink = address.has(OPTION);
-    this.askedAt = this.isFromLink ? -1 : (player.frame?.position ?? -1);
+  get isOpen() {
+    return this.headline !== "";
+  }
+
+  async open() {
+    const { root, player, engine, address, notify, redraw } = this.page;
+    await /** @type {App} */ (root.host).begun; // an address asks before its run has opened
+    this.leave();
+
+    const { frame, info } = player;
+    if (!frame || player.isFixed) return;
+
+    const answer = await lastChanceOf(await engine.do("text"), frame);
+    if (player.info !== info) return; // another run has opened in the meantime
+    if (!answer) return frame.harm && notify(NO_ANSWER, true);
+
+    await player.seek(["seek", [answer.position]]);
+    this.headline = `It was too late here: ${answer.sentence}`;
+    this.moment = keyOf(/** @type {Frame} */ (player.frame));
     address.setOption(OPTION, true);
-    if (player.frame) this.onFrame(player.frame);
-  }
-
-  /**
-   * Starts simulating once a failed run is paused, and discards the result when the run changes.
-   * @param {Frame} frame
-   */
-  onFrame(frame) {
-    const { player } = this.page;
-    const { title = "", comparison } = player.info ?? {};
-    if (comparison) return;
-
-    const rules = [...frame.off, ...frame.extra].map(({ key }) => key).join();
-    const broken = Math.min(...frame.checks.broken.map(({ position }) => position));
-    if (this.run.broken === Number.POSITIVE_INFINITY) this.run.broken = broken;
-    const isSame = frame.harm ? broken === this.run.broken : frame.position < this.run.broken;
-    if (title !== this.run.title || rules !== this.run.rules || !isSame) this.clear();
-
-    if (this.futures || !(frame.harm || this.isFromLink) || player.isPlaying) return;
-    this.isFromLink = false;
-    this.run = { title, rules, broken };
-    // Without a violation so far, there may not be one at all, and then there is nothing to draw.
-    if (frame.harm) this.page.reportErrors(this.play(frame));
-    else this.play(frame).catch(() => this.clear());
+    redraw();
   }
 
   /** @param {Frame} frame */
-  async play(frame) {
-    const { page } = this;
-    const futures = new RunFutures((view) => this.show(view));
-    this.futures = futures;
-    page.redraw();
-    // Once the script has finished, count the violation that it ends with.
-    const end = frame.scriptDone ? frame.position : undefined;
-    await futures.play(await page.engine.do("text"), end);
+  onFrame(frame) {
+    if (this.page.player.isPlaying || keyOf(frame) !== this.moment) this.leave();
   }
 
   /**
-   * Shows the curve so far, and goes to the answer as soon as it's known.
-   * @param {FuturesView} view
-   */
-  show(view) {
-    const { page } = this;
-    this.curve = view;
-    page.redraw();
-    if (!view.turn) return;
-
-    const [index] = view.turn;
-    if (this.askedAt === page.player.frame?.position) this.goTo(view.moments[index].position);
-    this.askedAt = -1;
-  }
-
-  /** @param {number} position */
-  goTo(position) {
-    return this.page.reportErrors(this.page.player.seek(["seek", [position]]));
-  }
-
-  /**
-   * Gives the answer as the headline while the playhead is at the dot.
    * @param {Content} content
    * @returns {Content}
    */
   words(content) {
-    const { frame, info, isPlaying } = this.page.player;
-    const { curve } = this;
-    if (!curve?.turn || isPlaying || info?.comparison) return content;
-
-    const [index, what] = curve.turn;
-    const { position, of, text } = curve.moments[index];
-    if (position !== frame?.position) return content;
-
-    const reason =
-      curve.fault === null ? "" : "This is the last step at which the rule could have saved the run.";
-    const detail = [reason, of > 0 && !curve.isFlat ? text : ""].filter(Boolean).join(" ");
-    return { ...content, tone: "", text: "", headline: `It was too late here: ${what}`, detail, about: "" };
+    return { ...content, tone: "", text: "", headline: this.headline, detail: REASON, about: "" };
   }
 
-  clear() {
-    if (!this.futures) return;
-    this.futures.close();
-    this.futures = null;
-    this.curve = null;
-    this.page.redraw();
+  get wants() {
+    return { caption: `${this.headline} ${REASON}` };
   }
 
   leave() {
-    this.clear();
-    this.isOpen = false;
+    this.headline = "";
     this.page.address.setOption(OPTION, false);
     this.page.redraw();
   }
@@ -137,32 +79,37 @@ export class TooLate {
   dismiss() {
     this.leave();
   }
+}
 
-  /** @param {number} position */
-  async compare(position) {
-    const pair = (await this.futures?.pair(position)) ?? [];
-    if (pair.length) await this.page.modes.open("comparison", pair);
-    else this.page.notify("Every possible future of this run ends the same way.", true);
-  }
+/**
+ * Returns a key that changes when the playhead moves or a rule is switched.
+ * @param {Frame} frame
+ */
+function keyOf(frame) {
+  return [frame.position, frame.at, ...changedRules(frame)].join();
+}
 
-  /** @returns {import("../types").Wants} */
-  get wants() {
-    const { futures, curve, page } = this;
-    // While two futures are compared, the curve is kept for the return to its run.
-    if (!futures || page.player.info?.comparison) return {};
-    return {
-      screen: "commentary",
-      belowBar: () => this.renderCurve(),
-      futures: curve?.isDone ? curve : null,
-    };
+/**
+ * Asks a worker for the answer.
+ * @param {string} text the run's scenario
+ * @param {Frame} frame the moment at which the question was asked
+ * @returns {Promise<LastChance | null>}
+ */
+async function lastChanceOf(text, { harm, scriptDone, position }) {
+  const worker = new Remote(startSearchWorker, serveOnMainThread);
+  try {
+    // The violation may have come after the end of the script.
+    return await worker.call("lastChance", text, scriptDone ? position : undefined);
+  } catch (error) {
+    if (harm) throw error;
+    return null; // an address may ask about a run that never fails
+  } finally {
+    worker.close();
   }
+}
 
-  renderCurve() {
-    const { player, root, reportErrors } = this.page;
-    const axisOf = () => root.querySelector("playground-overview")?.axis;
-    return html`<playground-futures .view=${this.curve} .player=${player} .axisOf=${axisOf}
-      @pick=${(/** @type {CustomEvent<number>} */ { detail }) => this.goTo(detail)}
-      @compare=${(/** @type {CustomEvent<number>} */ { detail }) => reportErrors(this.compare(detail))}
-      @close=${() => this.leave()}></playground-futures>`;
-  }
+/** Takes the worker's place in a page that can't start one. */
+async function serveOnMainThread() {
+  const { loadSearch } = await track(import("../../../engine/load-wasm.js"));
+  return lastChanceService((await loadSearch()).Futures);
 }

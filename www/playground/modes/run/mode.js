@@ -3,6 +3,7 @@
 
 import { courseProgress } from "../../../content/progress.js";
 import { lessonAfter, puzzleKeys, lesson as textOf } from "../../../content/scenarios.js";
+import { changedRules } from "../../../views/player/captions.js";
 import { move, toStep } from "../../../views/player/controls.js";
 import { answerKey, moveOf, pointOfViewKey } from "../../../views/player/keys.js";
 import { challengeFriend, copySolution } from "./copy-links.js";
@@ -106,14 +107,15 @@ export class RunMode {
   }
 
   /**
-   * Links to the modes that analyse a violation.
+   * The link to “When was it too late?”, after a violation that a changed rule may have caused.
    * @returns {Content["links"]}
    */
   get analysisLinks() {
     const { player, modes, engine } = this.page;
     if (!player.frame?.harm || player.isPlaying || modes.isProjected || engine.hideAnswer) return [];
-    const items = modes.menuItems("failure").filter(({ isOpen }) => !isOpen);
-    return items.map(({ key, name }) => ({ kind: key, words: name }));
+
+    const canAsk = changedRules(player.frame).length > 0 && !modes.loaded.get("late")?.isOpen;
+    return canAsk ? [{ kind: "late", words: "When was it too late?" }] : [];
   }
 
   /**

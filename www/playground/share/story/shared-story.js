@@ -138,7 +138,7 @@ export class SharedStory {
       const { engine } = this;
       const { story, title } = await engine.do("info");
       await engine.do("seekLine", story[story.length - 1].line);
-      const words = { address, whole: await engine.do("link", false), title, finding: "", more: "" };
+      const words = { address, whole: await engine.do("link", false), title, finding: "" };
       return transcript((calls) => engine.all(calls), form, words);
     });
   }

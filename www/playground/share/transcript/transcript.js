@@ -10,10 +10,9 @@ import { describeFate, stepsOf } from "./steps.js";
 /** @import { Ask, Recorded } from "./record.js" */
 
 /**
- * `address` is the full URL of this moment, `finding` is the headline and `more` is extra detail; any of them
- * may be empty. `title`, `labels` and `whole` (the bare link to the start) default to the run's own.
- * @typedef {{ address: string, finding: string, more?: string, title?: string, labels?: string[], whole?: string }}
- *   Words
+ * `address` is the full URL of this moment and `finding` is the headline. Either may be empty.
+ * `title`, `labels` and `whole` (the bare link to the start) default to the run's own.
+ * @typedef {{ address: string, finding: string, title?: string, labels?: string[], whole?: string }} Words
  */
 
 /** How many of the latest events to use: for diagrams, and for formats that list every event. */
@@ -60,7 +59,7 @@ export async function transcript(ask, form, words) {
  * @param {Words} words
  * @param {string} whole
  */
-function markdown(recorded, { address, finding, more }, whole) {
+function markdown(recorded, { address, finding }, whole) {
   const { info, frame } = recorded;
   const [broken] = frame.checks.broken;
   const found = broken
@@ -82,7 +81,6 @@ function markdown(recorded, { address, finding, more }, whole) {
   return [
     `**${escaped(withNames(finding || found, info))}**`,
     `${title}${info.protocol.name}, ${info.servers} servers.${changed.join("")}`,
-    ...(more ? [escaped(withNames(more, info))] : []),
     `\`\`\`mermaid\n${mermaid(stepsOf(recorded), info)}\`\`\``,
     ...(address ? [`[Open this run](<${address}>)`] : []),
     `\`\`\`sh\nconsensus run '${whole}' --trace\n\`\`\`\n`,
@@ -101,10 +99,10 @@ export function escaped(text) {
  * @param {Recorded} recorded
  * @param {Words} words
  */
-function plain(recorded, { finding, more }) {
-  const summary = [finding, more].filter(Boolean).map((line) => `${line}\n`);
+function plain(recorded, { finding }) {
+  const summary = finding ? `${finding}\n` : "";
   const { info } = recorded;
-  return linesOf(stepsOf(recorded), info.byHand, info) + withNames(summary.join(""), info);
+  return linesOf(stepsOf(recorded), info.byHand, info) + withNames(summary, info);
 }
 
 /**
