@@ -118,7 +118,7 @@ for (const { name } of SCREENS)
   });
 
 /** Opens and closes the message diagram, and checks that some parts of the screen stay as they were. */
-async function expectUnchangedByDiagram(page, parts, close) {
+async function expectUnchangedByDiagram(page, parts) {
   const look = () =>
     Promise.all(parts.map(async (part) => [await part.boundingBox(), await part.ariaSnapshot()]));
   const before = await look();
@@ -127,14 +127,14 @@ async function expectUnchangedByDiagram(page, parts, close) {
   await expect(page.locator("playground-rows canvas")).toBeVisible();
   expect(await look()).toEqual(before);
 
-  await chooseOption(page, close);
+  await chooseOption(page, "Message diagram");
   await expect(page.locator("playground-rows")).toHaveCount(0);
   expect(await look()).toEqual(before);
 }
 
 test("the message diagram leaves a lesson's captions and steps alone", async ({ page }) => {
   await open(page, LESSON);
-  await expectUnchangedByDiagram(page, [bar(page), steps(page)], "Message diagram");
+  await expectUnchangedByDiagram(page, [bar(page), steps(page)]);
 });
 
 test("the message diagram leaves the logs and the whole track in the sandbox and the editor", async ({
@@ -149,6 +149,6 @@ test("the message diagram leaves the logs and the whole track in the sandbox and
     await playFor(page, 20_000); // longer than the diagram's range
     await key(page, "Pause").click();
     await settled(page);
-    await expectUnchangedByDiagram(page, parts, "Ring");
+    await expectUnchangedByDiagram(page, parts);
   }
 });

@@ -299,15 +299,13 @@ test("a phone reaches the folded actions through the time bar's menu", async ({ 
   await expect(page.getByRole("tabpanel").getByRole("textbox")).toBeFocused();
 });
 
-test("the timeline by server and the message diagram take the ring's place", async ({ page }) => {
+test("the message diagram takes the ring's place", async ({ page }) => {
   await writeOnBothSides(page);
   const cell = await page.locator(".sandbox .cluster").boundingBox();
-  await chooseOption(page, "Timeline by server");
-  await expect(page.locator("playground-overview .partition.minority")).toHaveCount(2);
   await chooseOption(page, "Message diagram");
   await expect(page.locator("playground-rows")).toBeInViewport({ ratio: 0.99 });
   expect(await page.locator(".sandbox .cluster").boundingBox()).toEqual(cell);
-  await chooseOption(page, "Ring");
+  await chooseOption(page, "Message diagram");
   await expect(server(page, "n1")).toBeVisible();
 });
 

@@ -37,7 +37,7 @@ export function renderBar(app, screen) {
  */
 function renderTime({ page, player, story, renderKey }, bar) {
   if (bar === "timeline")
-    return html`<playground-overview compact labelled .player=${player} .renderKey=${renderKey}></playground-overview>`;
+    return html`<playground-overview labelled .player=${player} .renderKey=${renderKey}></playground-overview>`;
   if (bar === "lanes")
     return html`<playground-lane-track .player=${player} .renderKey=${renderKey}></playground-lane-track>`;
   if (bar === "track")

@@ -769,7 +769,7 @@ export class Figure extends RunElement {
     const hasRows = this.hasTimeline && !player.info?.comparison && this.hasWords;
 
     const timeline = html`
-      <playground-overview compact .player=${player} .renderKey=${this.renderKey}></playground-overview>`;
+      <playground-overview .player=${player} .renderKey=${this.renderKey}></playground-overview>`;
     const loading = html`
       <playground-loading class="wait" role="status">Starting the engine…</playground-loading>`;
 

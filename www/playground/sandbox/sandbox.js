@@ -56,11 +56,6 @@ import { Stepper } from "./stepper.js";
  */
 
 /**
- * What the cluster is drawn as.
- * @typedef {"ring" | "timeline" | "diagram"} Picture
- */
-
-/**
  * The tabs that a scenario's `look panel` line may name, but whose content is a client's part of another tab.
  * @type {Record<string, string>}
  */
@@ -80,8 +75,8 @@ export class Sandbox {
   rule = "";
   /** @type {{ client: string } | null} */
   focusRequest = null;
-  /** @type {Picture} */
-  picture = "ring";
+  /** True if the message diagram takes the ring's place. */
+  hasDiagram = false;
   /** The optional parts of the log grid. The legend is only optional where the grid is small. */
   logs = { showsLegend: false, showsProgress: false };
   /**
@@ -238,10 +233,10 @@ export class Sandbox {
     if (this.tab === from) this.select({ tab: to });
   }
 
-  /** @param {Picture} picture */
-  async draw(picture) {
-    if (picture === "diagram") await this.host.loadDiagram?.();
-    this.picture = picture;
+  /** @param {boolean} isShown */
+  async showDiagram(isShown) {
+    if (isShown) await this.host.loadDiagram?.();
+    this.hasDiagram = isShown;
     this.owner.redraw();
   }
 

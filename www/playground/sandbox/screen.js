@@ -3,7 +3,6 @@
 
 import "../../views/log-grid/grid.js";
 import "../../views/stage/stage.js";
-import "../../views/timeline/overview.js";
 import "./headline.js";
 import "./toolbar.js";
 import { addStyles, html, nothing } from "../../ui/element.js";
@@ -121,11 +120,8 @@ function renderCluster(sandbox, { synthetic }) {
 }
 
 /** @param {Sandbox} sandbox */
-function renderPicture({ owner, picture }) {
-  const { player, renderKey } = owner;
-  if (picture === "diagram") return owner.renderDiagram();
-  if (picture === "timeline")
-    return html`<playground-overview .player=${player} .renderKey=${renderKey}></playground-overview>`;
+function renderPicture({ owner, hasDiagram }) {
+  if (hasDiagram) return owner.renderDiagram();
   return html`<playground-stage .preset=${SANDBOX}></playground-stage>`;
 }
 

@@ -10,7 +10,7 @@ import { isCompact } from "./size.js";
 import { RATES, rateOf, setPaced, setRate } from "./speed.js";
 
 /** @import { Item } from "../../views/run/action-menus.js" */
-/** @import { Picture, Sandbox } from "./sandbox.js" */
+/** @import { Sandbox } from "./sandbox.js" */
 
 /** @param {Sandbox} sandbox */
 export function renderTimeBar(sandbox) {
@@ -60,15 +60,11 @@ function speedItems({ owner: { player }, isInExperiment }) {
  */
 function optionItems(sandbox) {
   const playback = playbackItems(sandbox);
-  const pictures = section(pictureItems(sandbox), "Draw the cluster as");
+  const views = section([...diagramItems(sandbox), ...logItems(sandbox)]);
   const others = sandbox.host.options?.() ?? [];
-  if (!isCompact(sandbox.size)) return [...playback, ...others, ...pictures, ...section(logItems(sandbox))];
+  if (!isCompact(sandbox.size)) return [...playback, ...others, ...views];
 
-  return [
-    ...actionItems(sandbox),
-    ...section([...playback, ...others]),
-    ...section([submenu("Draw the cluster as", pictureItems(sandbox)), ...logItems(sandbox)]),
-  ];
+  return [...actionItems(sandbox), ...section([...playback, ...others]), ...views];
 }
 
 /**
@@ -124,19 +120,13 @@ function playbackItems(sandbox) {
  * @param {Sandbox} sandbox
  * @returns {Item[]}
  */
-function pictureItems(sandbox) {
-  /**
-   * @param {string} label
-   * @param {Picture} picture
-   */
-  const choice = (label, picture) =>
-    radioItem(label, sandbox.picture === picture, () => sandbox.owner.reportErrors(sandbox.draw(picture)));
+function diagramItems(sandbox) {
+  const { owner, host, hasDiagram } = sandbox;
+  if (!host.loadDiagram) return [];
 
   return [
-    choice("Ring", "ring"),
-    choice("Timeline by server", "timeline"),
-    ...(sandbox.host.loadDiagram ? [choice("Message diagram", "diagram")] : []),
-    ...section(sandbox.owner.renderRoot.querySelector("playground-rows")?.menuItems() ?? []),
+    checkboxItem("Message diagram", hasDiagram, (isOn) => owner.reportErrors(sandbox.showDiagram(isOn))),
+    ...(owner.renderRoot.querySelector("playground-rows")?.menuItems() ?? []),
   ];
 }
 

@@ -37,7 +37,7 @@ const WORD = { kind: /** @type {const} */ ("text"), size: SIZE, align: /** @type
  * @param {Chart["scale"]} scale
  * @param {number} minimum
  */
-export function stepOf(scale, minimum) {
+function stepOf(scale, minimum) {
   return (scale === "time" ? TIME_STEPS : COUNT_STEPS).find((size) => size >= minimum) ?? Math.ceil(minimum);
 }
 

@@ -1,4 +1,4 @@
-// The compact timeline's axis. The latest moments of a run are spaced evenly rather than to scale, so that their
+// The axis of the timeline by server. The latest moments of a run are spaced evenly rather than to scale, so that their
 // labels don't overlap.
 
 import { answerText } from "../../ui/format.js";

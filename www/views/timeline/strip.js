@@ -1,12 +1,13 @@
 // The base class of the timelines that fit in a bar: a few rows of leaders with labelled ticks above them, followed by
 // the clock.
 
+import { guard } from "lit/directives/guard.js";
 import { css, html, nothing, svg } from "../../ui/element.js";
 import { base } from "../../ui/styles.js";
 import { textWidth } from "../draw/labels.js";
-import { markStyles, renderLeadership, whenChanged } from "./marks.js";
+import { markStyles, renderLeadership } from "./marks.js";
 import { Scrubber, scrubberStyles } from "./scrubber.js";
-import { placeLabels } from "./track-model.js";
+import { placeLabels, roomOn } from "./track-model.js";
 
 /** @import { Player } from "../player/player.js" */
 
@@ -101,8 +102,12 @@ export class Strip extends Scrubber {
     const x = (/** @type {number} */ place) => Math.round(axis.shareOf(place) * width * 2) / 2;
     const y = (/** @type {number} */ n) => LABELS + (n + 0.5) * row;
 
+    // During playback, most frames move the run's end by less than a pixel, and then only the playhead is redrawn.
+    const version = player.moving
+      ? `${Math.round(x(end))} ${player.window?.actions.length}`
+      : player.revision;
     const run = svg`
-      ${whenChanged(player, x(end), [width, height, ...inputs], () => history({ end, width, height, row, x, y }))}
+      ${guard([version, width, height, ...inputs], () => history({ end, width, height, row, x, y }))}
       <line class="playhead" transform="translate(${x(player.cursor)})" y1=${LABELS - 3} y2=${height - 1}
         stroke-width="3" stroke-linecap="round"></line>`;
     const picture = html`<svg aria-hidden="true" translate="no">${width > 0 ? run : nothing}</svg>`;
@@ -117,10 +122,12 @@ export class Strip extends Scrubber {
  * @param {string[]} names the labels to try, longest first
  * @param {number[]} [marks] the x coordinates that the label must keep clear of
  */
-export function renderLeader({ end, row: pitch, x, y }, { from, to, row, isNewest }, names, marks) {
+export function renderLeader({ end, row: pitch, x, y }, { from, to, row, isNewest }, names, marks = []) {
   const [left, right] = [x(from), x(Math.min(to, end))];
   const bar = { left, right, middle: y(row), thickness: pitch - 1.5, radius: 3, isNewest };
-  return renderLeadership(bar, { names, font: FONT, marks });
+
+  const labels = names.map((name) => ({ name, x: roomOn([left, right], marks, textWidth(name, FONT)) }));
+  return renderLeadership(bar, bar.thickness >= FONT ? labels.find((label) => label.x !== null) : undefined);
 }
 
 /**

@@ -1,9 +1,11 @@
-// Works out what the time bar's track shows: its scale, the row of each leader, and the labels that have room.
+// Works out what the time bar's track shows: its scale, the leaders, commits, actions and partitions, and the labels
+// that have room.
 
-import { extentOf } from "./overview-model.js";
-import { lanesOf, rankOf } from "./window.js";
+import { MARK, WIDTHS } from "../../engine/window-format.js";
+import { capital } from "../../ui/format.js";
+import { lanesOf, rankOf, rows } from "./window.js";
 
-/** @import { TimelineWindow } from "../../engine/types" */
+/** @import { PastActionView, TimelineWindow } from "../../engine/types" */
 /** @import { Scale } from "../player/player.js" */
 
 /**
@@ -24,6 +26,41 @@ export const LEADER_ROWS = 2;
 const LABEL_GAP = 6;
 /** The room after an experiment's last stop, for its label, in stretches. */
 const LAST_LABEL = 1;
+/** The extent of an empty timeline, in microseconds or events. */
+const MIN_EXTENT = { time: 3_600_000, steps: 24 };
+/** The factor by which the extent grows. Growing in jumps keeps the marks still most of the time. */
+const GROWTH = 1.5;
+/** The room that a commit needs on either side, in pixels. */
+const MARK_ROOM = 9;
+/** Commits that are closer than this many pixels share a mark. */
+const COMMIT_GAP = 6;
+
+/**
+ * Labels for the actions whose keyword in a scenario isn't the best name for them.
+ * @type {Record<string, string>}
+ */
+const LABELS = { mend: "Restore", fire: "Timeout", wipe: "Erase" };
+const FAULTS = ["partition", "cut", "crash", "pause", "drop", "wipe", "damage"];
+
+/**
+ * Returns the extent of the axis for a run that has reached `end`.
+ * @param {Scale} scale
+ * @param {number} end
+ */
+export function extentOf(scale, end) {
+  let extent = MIN_EXTENT[scale];
+  while (end > extent * 0.97) extent *= GROWTH;
+  return extent;
+}
+
+/**
+ * Returns a moment's position on the axis.
+ * @param {{ at: number, position: number }} moment
+ * @param {Scale} scale
+ */
+export function placeOf({ at, position }, scale) {
+  return scale === "time" ? at : position;
+}
 
 /**
  * Returns an axis that is to scale, and has room for a run that has reached `end`.
@@ -117,4 +154,78 @@ export function placeLabels(ticks, width, widthOf) {
     if (span) taken.push(span);
     return { ...tick, left: span ? span[0] + LABEL_GAP / 2 : null };
   });
+}
+
+/**
+ * Returns the label for an action, and whether it is a fault.
+ * @param {PastActionView} action
+ */
+export function pinOf({ text }) {
+  const [, keyword = "", rest = ""] = /^(\S+) ?(.*)$/.exec(text) ?? [];
+
+  if (keyword === "submit") {
+    const label = rest.replace(/^\S+ (-> \S+ )?(set )?/, "");
+    return { label: label.length > 14 ? `${label.slice(0, 13)}…` : label, isFault: false };
+  }
+
+  const [server] = rest.split(" ");
+  const namesServer = keyword !== "partition" && /^n\d+$/.test(server);
+  const name = LABELS[keyword] ?? capital(keyword);
+  return { label: namesServer ? `${name} ${server}` : name, isFault: FAULTS.includes(keyword) };
+}
+
+/**
+ * Returns where a label of the given width fits on a bar without covering a mark, or null if it doesn't.
+ * @param {[number, number]} bar its left and right edges
+ * @param {number[]} marks their positions, in order
+ * @param {number} width
+ */
+export function roomOn([left, right], marks, width) {
+  let start = left + 5;
+  for (const mark of marks) {
+    if (mark - MARK_ROOM >= start + width) break;
+    start = Math.max(start, mark + MARK_ROOM);
+  }
+  return start + width + 3 <= right ? start : null;
+}
+
+/**
+ * Returns the periods in which the servers were partitioned. `to` is null if that is still the case.
+ * @param {PastActionView[]} actions
+ * @param {Scale} scale
+ */
+export function partitionsOf(actions, scale) {
+  /** @type {{ from: number, to: number | null }[]} */
+  const periods = [];
+  let current = "[]";
+  for (const action of actions) {
+    const { groups = [] } = action;
+    if (JSON.stringify(groups) === current) continue;
+    current = JSON.stringify(groups);
+
+    const last = periods.at(-1);
+    if (last) last.to ??= placeOf(action, scale);
+    if (groups.length > 0) periods.push({ from: placeOf(action, scale), to: null });
+  }
+  return periods;
+}
+
+/**
+ * Returns the first moments at which any server knew that another entry was committed.
+ * @param {TimelineWindow} window
+ * @param {(place: number) => number} x converts a time or event number to pixels
+ */
+export function commitsOf({ marks }, x) {
+  const all = rows(marks, WIDTHS.marks).filter(([, , kind]) => kind === MARK.committed);
+
+  /** @type {{ x: number, lane: number }[]} */
+  const commits = [];
+  let highest = 0;
+  for (const [lane, at, , index] of all.sort(([, a], [, b]) => a - b)) {
+    if (index <= highest) continue;
+    highest = index;
+    const last = commits.at(-1);
+    if (!last || x(at) - last.x >= COMMIT_GAP) commits.push({ x: x(at), lane });
+  }
+  return commits;
 }

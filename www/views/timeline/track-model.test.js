@@ -1,5 +1,13 @@
 import { expect, test } from "vitest";
-import { leadershipsOf, placeLabels, steppedAxis } from "./track-model.js";
+import {
+  extentOf,
+  leadershipsOf,
+  partitionsOf,
+  pinOf,
+  placeLabels,
+  roomOn,
+  steppedAxis,
+} from "./track-model.js";
 import { LEADING } from "./window.js";
 
 /** Returns a window in which servers lead, from rows of [lane, from, to, term]. */
@@ -32,4 +40,43 @@ test("an experiment's stretches have equal widths, and steps at the same time sh
 test("a label goes to the right of its tick, to the left at the end, or nowhere if an earlier one is in the way", () => {
   const ticks = [10, 20, 195].map((x) => ({ x, label: "Heal" }));
   expect(placeLabels(ticks, 200, () => 30).map(({ left }) => left)).toEqual([13, null, 162]);
+});
+
+test.each([
+  ["submit c1 -> n5 set x=2", "x=2", false],
+  ["submit c2 get x", "get x", false],
+  ["submit c1 -> leader append log a-very-long-value", "append log a-…", false],
+  ["partition n4 n5 c1 | n1 n2 n3 c2", "Partition", true],
+  ["crash n1", "Crash n1", true],
+  ["fire n2 election", "Timeout n2", false],
+  ["mend n1<->n2", "Restore", false],
+  ["heal", "Heal", false],
+])("`%s` is pinned as “%s”", (text, label, isFault) => {
+  expect(pinOf({ text })).toEqual({ label, isFault });
+});
+
+test("a leader's bar is labelled in the first gap between its marks, if there is one", () => {
+  expect(roomOn([0, 200], [], 40)).toBe(5);
+  expect(roomOn([0, 200], [10, 30, 150], 40)).toBe(39);
+  expect(roomOn([0, 70], [10, 30], 40)).toBeNull();
+});
+
+test("a partition lasts until an action changes its sides", () => {
+  const [a, b] = [
+    [["n1"], ["n2", "n3"]],
+    [["n1", "n2"], ["n3"]],
+  ];
+  const actions = [undefined, a, a, undefined, a, b].map((groups, at) => ({ at, groups }));
+  expect(partitionsOf(actions, "time")).toEqual([
+    { from: 1, to: 3 },
+    { from: 4, to: 5 },
+    { from: 5, to: null },
+  ]);
+});
+
+test("the axis always has room for the whole run, and isn't mostly empty", () => {
+  for (const end of [4e6, 1e7, 3.3e8]) {
+    expect(extentOf("time", end)).toBeGreaterThan(end);
+    expect(extentOf("time", end)).toBeLessThan(1.6 * end);
+  }
 });

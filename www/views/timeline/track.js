@@ -5,9 +5,17 @@ import { define, nothing, svg } from "../../ui/element.js";
 import { formatPosition, formatSeconds } from "../../ui/format.js";
 import { withNames } from "../../ui/names.js";
 import { renderCommits } from "./marks.js";
-import { commitsOf, partitionsOf, pinOf, placeOf } from "./overview-model.js";
 import { renderLeader, renderTicks, Strip } from "./strip.js";
-import { evenAxis, LEADER_ROWS, leadershipsOf, steppedAxis } from "./track-model.js";
+import {
+  commitsOf,
+  evenAxis,
+  LEADER_ROWS,
+  leadershipsOf,
+  partitionsOf,
+  pinOf,
+  placeOf,
+  steppedAxis,
+} from "./track-model.js";
 import { termText } from "./window.js";
 
 /** @import { Info, TimelineWindow } from "../../engine/types" */
