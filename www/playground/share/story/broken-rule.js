@@ -7,7 +7,7 @@ import { looksAt } from "./looks.js";
 import { captionLine, cutAt, storyText, withoutStory } from "./script.js";
 import { merged } from "./wording.js";
 
-/** @import { Explanation, Feed, Frame, Info, KeyEvent, StepCard, TimelineWindow } from "../../../engine/types" */
+/** @import { Explanation, Feed, Frame, Info, KeyEvent, StepCard, TimelineWindow, Why } from "../../../engine/types" */
 /** @import { Call } from "../../../engine/worker-host.js" */
 /** @import { Step } from "./draft.js" */
 /** @import { Scratch } from "./script.js" */
@@ -31,14 +31,11 @@ export async function brokenRuleStory(engine, text) {
   const run = withoutStory(text);
   await engine.open({ text: `${run}${invitation(1)}replay\n` });
   const [{ title, struck }] = /** @type {Info[]} */ (await engine.all([["info"]]));
-  const keys = struck?.lines.map(({ rule }) => rule) ?? [];
 
-  await engine.all([["seekLine", [(struck?.restoresAt ?? 0) + 1]]]);
-  const restored = await framesOf(engine);
   await engine.open({ text: run });
   const frames = await framesOf(engine);
 
-  const decisive = await decisiveStep(engine, frames, restored, keys);
+  const decisive = await decisiveStep(engine, frames.length);
   const failures = failureSteps(frames, decisive?.position ?? 0);
   const last = failures.at(-1);
   const end = last?.position ?? frames.length;
@@ -50,9 +47,10 @@ export async function brokenRuleStory(engine, text) {
   ]);
 
   const broken = storyText(await cutAt(engine, run, steps), title, steps);
-  const firstHalf = broken.replace(/stop\n$/, `${expectations(frames[end - 1])}${invitation(keys.length)}`);
+  const restore = invitation(struck?.lines.length ?? 0);
+  const firstHalf = broken.replace(/stop\n$/, `${expectations(frames[end - 1])}${restore}`);
   const decisiveNumber = steps.findIndex(({ position }) => position === decisive?.position) + 1;
-  return `${firstHalf}\n${await ending(engine, firstHalf, decisiveNumber, keys)}`;
+  return `${firstHalf}\n${await ending(engine, firstHalf, decisiveNumber, decisive?.rule)}`;
 }
 
 /**
@@ -76,56 +74,32 @@ async function framesOf(engine) {
 }
 
 /**
- * Returns what the user can see of each server and client.
- * @param {Frame} [frame]
- */
-function appearanceOf(frame) {
-  const servers = frame?.nodes.map(({ name, role, term, cells }) => [
-    name,
-    JSON.stringify([role, term, cells]),
-  ]);
-  const clients = frame?.clients.map(({ name, ops }) => [name, JSON.stringify(ops)]);
-  return Object.fromEntries([...(servers ?? []), ...(clients ?? [])]);
-}
-
-/**
- * Finds the step at which a missing rule would have changed the outcome. A rule may be broken many times without
- * any effect, so this is the last time before the two runs visibly differ, preferably on the server where they do.
+ * Returns the step and the rule that the violation's causal chain blames, or null if it blames no rule.
  * @param {Scratch} engine
- * @param {Frame[]} frames
- * @param {Frame[]} restored
- * @param {(string | null)[]} keys the rules that are off
- * @returns {Promise<Step | null>}
+ * @param {number} end the position at which the run ends
+ * @returns {Promise<(Step & { rule: string }) | null>}
  */
-async function decisiveStep(engine, frames, restored, keys) {
-  const differing = frames.map((frame, n) => {
-    const [ours, theirs] = [appearanceOf(frame), appearanceOf(restored[n])];
-    return Object.keys(ours).find((name) => ours[name] !== theirs[name]);
-  });
-  const fork = differing.findIndex(Boolean);
+async function decisiveStep(engine, end) {
+  const [, why] = await engine.all([
+    ["seek", [end]],
+    ["why", ["violation"]],
+  ]);
+  const fault = /** @type {Why} */ (why).steps.find(({ rule }) => rule);
+  if (!fault?.rule) return null;
 
-  const calls = frames.map(({ position }) => /** @type {Call} */ (["appliedRules", [position]]));
-  const applied = /** @type {import("../../../engine/types").AppliedRule[][]} */ (await engine.all(calls));
-  const objections = applied.flatMap((rules, index) =>
-    rules.filter(({ verdict }) => verdict === "overridden").map(({ server }) => ({ index, server })),
-  );
-  const earlier = objections.filter(({ index }) => index <= fork);
-  const objection =
-    earlier.findLast(({ server }) => server === differing[fork]) ?? earlier.at(-1) ?? objections[0];
-  if (!objection) return null;
-
-  const { at, position } = frames[objection.index];
-  const { caption, looks } = await ruleAt(engine, position, keys);
-  return { at, position, caption, looks: looks.length > 0 ? looks : [`look ${objection.server}`] };
+  const { at, position, place, rule } = fault;
+  const { caption, looks } = await ruleAt(engine, position, rule.key);
+  if (looks.length === 0 && place) looks.push(`look ${place}`);
+  return { at, position, caption, looks, rule: rule.key };
 }
 
 /**
- * Returns what one of the rules says about an event, and a look at the message that arrived in it.
+ * Returns what a rule says about an event, and a look at the message that arrived in it.
  * @param {Scratch} engine
  * @param {number} position
- * @param {(string | null)[]} keys
+ * @param {string} [key]
  */
-async function ruleAt(engine, position, keys) {
+async function ruleAt(engine, position, key) {
   const [{ sentences }, { message }] = /** @type {[Explanation, StepCard]} */ (
     await engine.all([
       ["explain", [position]],
@@ -133,7 +107,7 @@ async function ruleAt(engine, position, keys) {
     ])
   );
 
-  const own = sentences.filter(({ rule }) => keys.includes(rule.key));
+  const own = sentences.filter(({ rule }) => rule.key === key);
   const sentence = own.find(({ verdict }) => verdict !== "held") ?? own[0];
   const looks = message ? [`look message ${message.kind} ${message.from}->${message.to}`] : [];
   return { caption: sentence?.text ?? "", looks };
@@ -220,16 +194,16 @@ function expectations({ checks }) {
  * @param {Scratch} engine
  * @param {string} firstHalf
  * @param {number} decisive the number of the decisive step, or 0 if there is none
- * @param {(string | null)[]} keys
+ * @param {string} [rule] the key of that step's rule
  */
-async function ending(engine, firstHalf, decisive, keys) {
+async function ending(engine, firstHalf, decisive, rule) {
   const replay = decisive > 0 ? `replay to step ${decisive}\n` : "";
   await engine.open({ text: `${firstHalf}${replay}stop\nreplay\nstop\n` });
   const [{ story }] = /** @type {Info[]} */ (await engine.all([["info"]]));
   const [atRule, atEnd] = story.slice(-2).map(({ line }) => /** @type {Call} */ (["seekLine", [line]]));
 
   const [, { position }] = /** @type {[unknown, Frame]} */ (await engine.all([atRule, ["frame"]]));
-  const { caption, looks } = await ruleAt(engine, position, keys);
+  const { caption, looks } = await ruleAt(engine, position, rule);
   const ruleStep = replay && caption ? `${replay}${[captionLine(caption), ...looks].join("\n")}\nstop\n` : "";
 
   const [, frame, { headline }] = /** @type {[unknown, Frame, Feed]} */ (
