@@ -194,18 +194,18 @@ fn the_correct_answer_depends_on_all_the_runs() {
         let asked = story.steps.into_iter().filter(|step| step.kind == "ask");
         asked.map(|step| step.decided.expect("the question is decided").right).collect::<Vec<_>>()
     };
-    assert_eq!(right(&text), [Some(1), Some(2), Some(1)]);
+    assert_eq!(right(&text), [Some(1), Some(0), Some(2)]);
     // If n1 crashes too, no survivor has the entry, so the same questions have different answers.
     let gone = text.replace("crash follower.4\ncrash leader\n", "crash leader\ncrash follower.1\n");
     let gone = gone.replace("clients 2\n", "clients 2\nclient-retries 0\n");
     assert_ne!(gone, text);
-    assert_eq!(right(&gone)[1], Some(0));
+    assert_eq!(right(&gone)[1], Some(1));
     let twice = text.replace(
-        "answer \"All three commit it\" if leader.kv[x] == 2",
+        "answer \"All three protocols will commit it\" if leader.kv[x] == 2",
         "answer \"No\" if not zab(leader.kv[x] == 1)",
     );
     assert_ne!(twice, text);
-    assert_eq!(right(&twice)[1], Some(2));
+    assert_eq!(right(&twice)[1], Some(0));
     let none = text.replace("if leader.kv[x] == 2\n", "if leader.kv[x] == 3\n");
     let run = compared(&none);
     let found = run.failures().iter().any(|(_, found)| found.contains("0 answers to this question"));

@@ -75,7 +75,7 @@ test("on a phone, the highlighted button doesn't move after a wrong answer or a 
   for (const key of ["a-heartbeat-commits-an-entry-that-it-never-checked", "which-value-will-be-chosen"]) {
     await page.goto("about:blank");
     await page.goto(`./#${key}`);
-    const { blind, cut, moved } = await walk(page);
+    const { blind, cut, moved } = await walk(page, { choice: 2 });
     expect({ blind, cut, moved }, key).toEqual({ blind: [], cut: [], moved: [] });
   }
 });
