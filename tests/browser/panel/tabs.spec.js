@@ -204,7 +204,7 @@ test("stepping swaps the feed for the card, but leaves any other tab open", asyn
 });
 
 test("a story that mentions a tab offers to open it but doesn't open it automatically", async ({ page }) => {
-  await open(page, "#two-leaders-at-once-are-legal-in-two-terms/4");
+  await open(page, "#the-consensus-problem/11");
   const button = page.getByRole("button", { name: "See the invariants" });
   await expect(button).toBeVisible();
   await expect(page.getByRole("tab")).toHaveCount(0);

@@ -29,7 +29,7 @@ function surveyText(text) {
 }
 
 test.each([
-  ["is about an election", "a-majority-of-votes-makes-a-leader", { needsRing: true, needsLogs: false }],
+  ["is about an election", "a-split-vote-elects-nobody", { needsRing: true, needsLogs: false }],
   ["has conflicting logs", LOG_REPAIR, { needsRing: false, needsLogs: true }],
   ["asks for an entry", "how-much-is-safe", { needsRing: false, needsLogs: true }],
   ["also cuts a link", "which-write-will-stay", { needsRing: true, needsLogs: true }],
