@@ -177,13 +177,12 @@ function actionWording(report, about, { frame: { attempt } }) {
 }
 
 /**
- * Returns the subject that `why` needs to explain the event behind a caption.
+ * Returns the subject that `why` needs to explain the event behind a caption. An author's caption has none, because
+ * it needn't be about the event that it follows.
  * @param {{ position: number, authored?: boolean } | null | undefined} caption
  */
 function aboutOf(caption) {
-  if (!caption) return "";
-  // An author's caption is often about an earlier event than the one that it follows.
-  return caption.authored ? "caption" : `event ${caption.position}`;
+  return caption && !caption.authored ? `event ${caption.position}` : "";
 }
 
 /**
@@ -217,7 +216,7 @@ function ruleOffWording({ frame, moving, difference, isAhead }) {
  * @param {Context} context
  * @returns {Wording}
  */
-function stepWording({ story, frame, moving, ending = "", impact }) {
+function stepWording({ story, moving, ending = "", impact }) {
   const { step, question, isOver } = story;
   // The question stays visible until the run answers it.
   const isUndecided = moving && step.kind !== "caption" && !question;
@@ -225,7 +224,7 @@ function stepWording({ story, frame, moving, ending = "", impact }) {
     text: isUndecided ? story.textOf(step) : story.words,
     headline: question,
     detail: isOver && !moving ? ending : "",
-    about: impact ? VIOLATION : aboutOf(frame.caption),
+    about: impact ? VIOLATION : "",
   };
 }
 

@@ -22,6 +22,35 @@ test("a question stays visible during playback until the run decides it", () => 
   expect(contentOf({ story, frame, moving: true, offer: OFFER }).text).toBe(text);
 });
 
+/** Returns the context at a step of a story with two captions. */
+function atStep(/** @type {number} */ step, info = {}) {
+  const lines = ["caption", "stop", "caption", "stop"].map((kind, line) => ({
+    line,
+    kind,
+    text: "n1 leads.",
+  }));
+  const story = new Story();
+  story.begin(/** @type {any} */ ({ story: lines, ...info }));
+
+  const pause = lines[2 * step - 1];
+  const caption = { authored: true, position: 3 };
+  const frame = /** @type {any} */ ({
+    onStory: true,
+    line: pause.line,
+    pause,
+    caption,
+    said: [],
+    checks: { broken: [] },
+  });
+  story.update(frame);
+  return { story, frame, moving: false, offer: OFFER };
+}
+
+test("an author's caption only offers Why? at a violation", () => {
+  expect(contentOf(atStep(1)).about).toBe("");
+  expect(contentOf({ ...atStep(1), impact: /** @type {any} */ ({}) }).about).toBe("violation");
+});
+
 const ended = (/** @type {object} */ more = {}) => {
   const story = /** @type {any} */ ({ steps: [{}], now: 0, onStory: false, isFree: true });
   const frame = /** @type {any} */ ({
