@@ -151,7 +151,7 @@ export function lessonAfter(title) {
 
 /**
  * Parses a lesson address such as `a-split-vote-elects-nobody` or `a-split-vote-elects-nobody/4`. Trailing
- * punctuation, such as a copied full stop, is ignored. A non-numeric step becomes NaN, which no lesson has.
+ * punctuation, such as a copied full stop, is ignored. A non-numeric step becomes NaN, which opens the first step.
  *
  * A mistyped name also counts as a lesson address, because no run link starts with lowercase letters and a
  * hyphen. `lesson` then suggests the right name.

@@ -190,20 +190,14 @@ test("a lesson's URL contains its name and step", { tag: "@everyday" }, async ({
   await expect(step(page)).toHaveText(/^Step 4 /);
 });
 
-test("a URL with an invalid step opens the lesson and shows a notice", async ({ page }) => {
-  const notice = page
-    .getByRole("status")
-    .filter({ hasText: "There is no such step: this story only has 7." });
+test("a URL with an invalid step opens the lesson's first or last step", async ({ page }) => {
   await open(page, "#a-split-vote-elects-nobody/abc");
   await expect(step(page)).toHaveText(/^Step 1 /);
-  await expect(notice).toBeVisible();
   await open(page, "#a-split-vote-elects-nobody/4.");
   await expect(step(page)).toHaveText(/^Step 4 /);
-  await expect(notice).toHaveCount(0);
   await open(page, "#a-split-vote-elects-nobody/99999999999999999999");
-  await expect(notice).toBeVisible();
-  await page.goto("./embed.html#a-split-vote-elects-nobody/abc");
-  await expect(notice).toBeVisible();
+  await expect(step(page)).toHaveText("Step 7 of 7");
+  await expect(page.locator(".notice")).toHaveCount(0);
 });
 
 test("links to lessons, games and plans open after being escaped", async ({ page }) => {

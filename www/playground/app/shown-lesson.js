@@ -193,9 +193,9 @@ export class ShownLesson {
    * @param {Source} source
    */
   async toFirstStep({ step = 1 }) {
-    const warning = await toNamedStep(this.page.player, this.page.story, step);
+    await toNamedStep(this.page.player, this.page.story, step);
     if (step > Math.max(1, courseProgress().lessons[this.key]?.step ?? 0)) this.jumpedTo = this.position;
     const error = this.key && progressError();
-    if (error || warning) this.page.notify(error || warning, !error);
+    if (error) this.page.notify(error);
   }
 }

@@ -318,8 +318,7 @@ export class Figure extends RunElement {
         await this.loadSandbox();
         await toFirstStep(player);
       });
-      const missingStep = await toNamedStep(player, this.story, source.step);
-      if (missingStep) this.notify(missingStep, true);
+      await toNamedStep(player, this.story, source.step);
 
       this.program?.setState("running");
       this.dispatch("open", player.info);

@@ -167,15 +167,13 @@ function positionKey({ frame }) {
 }
 
 /**
- * Jumps to the step named in a URL.
+ * Jumps to the step named in a URL, or to the last one if the story has since become shorter.
  * @param {Player} player
  * @param {Story} story
  * @param {number} [step] the step number, starting at 1
- * @returns {Promise<string>} an error message if there is no such step, otherwise an empty string
  */
 export async function toNamedStep(player, { steps }, step = 1) {
   // Visit the previous step first, so that entries lost since then are shown struck out.
   const route = step > 1 ? steps.slice(0, step).slice(-2) : [];
   for (const { line } of route) await toStep(player, line);
-  return step === 1 || steps[step - 1] ? "" : `There is no such step: this story only has ${steps.length}.`;
 }
