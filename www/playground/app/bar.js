@@ -24,7 +24,7 @@ export function renderBar(app, screen) {
   const isTimeline = bar === "timeline";
   return html`
     <section class=${isTimeline ? "run" : "steps"} aria-label="History">
-      ${hasTools ? renderSmallPlayback(app.page, !isTimeline) : nothing}
+      ${hasTools ? renderSmallPlayback(app.page) : nothing}
       ${renderTime(app, bar)}
       ${renderLinks(app, screen)}
       ${app.page.modes.wants.belowBar?.() ?? nothing}
@@ -51,9 +51,8 @@ function renderTime({ page, player, story, renderKey }, bar) {
 /**
  * Renders Play or Pause and, while the run is paused, the buttons that step by one event.
  * @param {Page} page
- * @param {boolean} [isSteady] true to disable the step buttons instead of hiding them, so that nothing moves
  */
-export function renderSmallPlayback({ player, runMode, firstScreen }, isSteady = false) {
+export function renderSmallPlayback({ player, runMode, firstScreen }) {
   const { frame, clock } = player;
   if (!frame) return nothing;
 
@@ -62,8 +61,7 @@ export function renderSmallPlayback({ player, runMode, firstScreen }, isSteady =
   const isPlaying = player.isPlaying && !isReplaying;
   // At a story pause, the story's own button continues.
   const canStep = !isPlaying && !isReplaying && (clock.state === "paused" || !frame.pause);
-  const steps = canStep ? "enabled" : isSteady ? "disabled" : "hidden";
-  return renderPlayback((move) => runMode.move(move), { isPlaying, isSmall: true, steps });
+  return renderPlayback((move) => runMode.move(move), { isPlaying, isSmall: true, canStep });
 }
 
 /**

@@ -79,6 +79,10 @@ const anySize = css`
     border-top: 1px solid var(--line);
     font-size: var(--s1);
   }
+  /* The event buttons come and go, which mustn't move the track. */
+  .steps > .playback {
+    flex: 0 0 84px;
+  }
   .steps > :is(playground-steps, playground-track, playground-lane-track) {
     flex: 1;
     min-width: 0;

@@ -19,26 +19,23 @@ export const playbackStyles = css`
     border: 0;
     background: none;
   }
-  .playback.small > button:disabled {
-    color: var(--line);
-  }
 `;
 
 /**
  * @param {(move: "play" | "step" | "stepBack") => unknown} move
- * @param {{ isPlaying: boolean, isSmall?: boolean, steps?: "enabled" | "disabled" | "hidden" }} state
+ * @param {{ isPlaying: boolean, isSmall?: boolean, canStep?: boolean }} state
  */
-export function renderPlayback(move, { isPlaying, isSmall = false, steps = "enabled" }) {
+export function renderPlayback(move, { isPlaying, isSmall = false, canStep = true }) {
   const play = html`<button aria-label=${isPlaying ? "Pause" : "Play"} title="Play or pause (space)"
     @click=${() => move("play")}>${icon(isPlaying ? "pause" : "play")}</button>`;
   // A story has a Back button of its own.
   const stepping = html`
     <button aria-label=${isSmall ? "Previous event" : "Back"} title="Go back one event (,)"
-      ?disabled=${steps === "disabled"} @click=${() => move("stepBack")}>${icon("back")}</button>
+      @click=${() => move("stepBack")}>${icon("back")}</button>
     <button class=${isSmall ? nothing : "first"} aria-label=${isSmall ? "Next event" : nothing}
-      title="Run the next event (.)" ?disabled=${steps === "disabled"}
+      title="Run the next event (.)"
       @click=${() => move("step")}>${isSmall ? nothing : "Step"}${icon("step")}</button>`;
 
-  const buttons = isSmall ? [play, steps === "hidden" ? nothing : stepping] : [stepping, play];
+  const buttons = isSmall ? [play, canStep ? stepping : nothing] : [stepping, play];
   return html`<div class="playback ${isSmall ? "small" : ""}" role="group" aria-label="Playback">${buttons}</div>`;
 }

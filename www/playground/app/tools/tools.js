@@ -4,6 +4,7 @@ import { nextSave } from "../../../engine/next-value.js";
 import { html, nothing } from "../../../ui/element.js";
 import { renderSmallPlayback } from "../bar.js";
 
+/** @import { Frame } from "../../../engine/types" */
 /** @import { Page } from "../../modes/types" */
 
 /**
@@ -11,21 +12,30 @@ import { renderSmallPlayback } from "../bar.js";
  * @param {Page} page
  * @param {import("../screens.js").Screen} screen
  */
-export function renderTools(page, { bar, hasTools }) {
+export function renderTools(page, { name, bar, hasTools }) {
   const { player, runMode, firstScreen } = page;
   if (!player.frame) return nothing;
   if (!hasTools) return html`<span slot="tools">${renderPause(page)}</span>`;
 
   // Show at most three items below the main button.
   const linkCount = player.isFixed ? Number.POSITIVE_INFINITY : (runMode.content?.links.length ?? 0);
+  const offersWrite = isAtGoal(player.frame) || name !== "lesson";
 
   return html`
     <span slot="tools">
-      ${linkCount < 1 ? renderWrite(page, player.frame) : nothing}
+      ${offersWrite && linkCount < 1 ? renderWrite(page, player.frame) : nothing}
       ${linkCount < 2 ? renderMenuButton("Break it…", "") : nothing}
       ${bar === "none" ? renderSmallPlayback(page) : nothing}
       ${firstScreen.isReplaying ? renderPause(page) : nothing}
     </span>`;
+}
+
+/**
+ * True if the story has set a goal, which the user may already be attempting.
+ * @param {Frame} frame
+ */
+function isAtGoal({ attempt, pause }) {
+  return Boolean(attempt) || pause?.kind === "goal";
 }
 
 /**
@@ -46,14 +56,14 @@ function renderPause({ player, story, runMode, firstScreen, reportErrors }) {
 
 /**
  * @param {Page} page
- * @param {import("../../../engine/types").Frame} frame
+ * @param {Frame} frame
  */
 function renderWrite({ submit }, frame) {
   const next = nextSave(frame);
   if (!next) return nothing;
 
   // A goal may ask for a particular write, which the client's menu offers.
-  if (frame.attempt || frame.pause?.kind === "goal") return renderMenuButton("Write…", next.client);
+  if (isAtGoal(frame)) return renderMenuButton("Write…", next.client);
 
   const save = () => submit({ client: next.client, target: null, command: `set ${next.pair}` });
   return html`<button class="plain" @click=${save}>Write ${next.pair}</button>`;
