@@ -93,7 +93,7 @@ fn a_synthetic_run_is_marked_wherever_it_is_shown() {
     let mut opened = open("raft", &settings, "run 10ms\n");
     let run = opened.run.as_mut();
     let synthetic = info(run, None).synthetic;
-    assert!(synthetic.starts_with("Synthetic start: "), "{synthetic}");
+    assert!(synthetic.starts_with("This run starts with data"), "{synthetic}");
     assert!(run.lines(0, 1)[0].contains("n5 up (term 7, log 12)"), "{:?}", run.lines(0, 1));
     let message = run.moments(0, 1)[0].text.clone();
     assert!(message.starts_with("7 servers start with disk contents preset by the scenario."), "{message}");

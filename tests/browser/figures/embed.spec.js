@@ -154,7 +154,6 @@ test("a small figure shows seven logs, which don't move between steps", async ({
       await expect(page.locator("playground-log-grid tbody tr")).toHaveCount(7);
       places.push(await logs.boundingBox());
     }
-    await expect(page.getByText("Synthetic start")).toBeVisible();
     expect(places, `${width} × ${height}`).toEqual(Array(3).fill(places[0]));
   }
 });

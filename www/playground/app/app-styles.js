@@ -41,11 +41,6 @@ const anySize = css`
   .why button:not(:last-child) {
     margin-inline-end: 0.5em;
   }
-  .mark {
-    padding: 0 20px 4px;
-    color: var(--dim);
-    font-size: var(--s1);
-  }
   .run {
     grid-area: run;
     display: grid;

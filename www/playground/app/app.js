@@ -358,16 +358,14 @@ export class App extends RunElement {
 
   /**
    * @param {import("../../engine/types").Frame} frame
-   * @param {import("../../engine/types").Info} info
    */
-  drawAround(frame, info) {
+  drawAround(frame) {
     const { modes, firstScreen } = this.page;
     const { text = "", headline = "" } = this.hasStoryBar
       ? (this.page.runMode.content ?? {})
       : { text: this.screen.hasSheet ? "Rules" : "Sandbox" };
     const documentTitle = pageTitle(
       modes.replacingMode?.title || text || plainText(headline),
-      info,
       frame.off.length > 0 || this.engine.hideAnswer !== null,
       frame.extra.length > 0,
     );

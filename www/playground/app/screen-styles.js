@@ -28,7 +28,7 @@ const anySize = css`
       / auto minmax(0, 1fr);
   }
   /* A notice covers the picture instead of shrinking it. */
-  :host([steady]) .marks .notice {
+  :host([steady]) .notices .notice {
     position: absolute;
     inset: 0 0 auto;
     z-index: 3;
@@ -185,9 +185,6 @@ const projected = css`
     height: auto;
     font-size: var(--s2);
     zoom: max(1, min(tan(atan2(100vh, 720px)), tan(atan2(100vw, 960px))));
-  }
-  :host([projected]) .mark {
-    padding-top: 12px;
   }
   :host([projected]) header {
     height: 48px;

@@ -36,9 +36,6 @@ export const sheetScreenStyles = css`
   :host([screen="rule story"]) main > .picture {
     margin: 0 12px 8px 22px;
   }
-  :host([screen="rule story"]) .mark {
-    padding-left: 34px;
-  }
   :host([screen="rule story"]) .steps {
     padding-left: 0;
   }

@@ -72,7 +72,7 @@ function renderColumns(app, screen) {
   return html`
     ${renderStory(app)}
     <main aria-label=${modes.on.find(({ title }) => title)?.title ?? nothing}>
-      <div class="marks">${renderMarks(app)} ${app.renderNotice()}</div>
+      <div class="notices">${app.renderNotice()}</div>
       ${renderPicture(app, screen)}
       <playground-loading class="wait" role="status">${status}</playground-loading>
       ${app.menus?.render() ?? nothing}
@@ -152,17 +152,4 @@ function renderWhy(app, content) {
       ${tab ? tabButton : nothing}
       ${about && !answers.length ? whyButton : nothing}
     </span>`;
-}
-
-/**
- * Renders the note that this run's starting state was preset, not reached by simulation.
- * @param {App} app
- */
-function renderMarks(app) {
-  const { synthetic = "" } = app.player.info ?? {};
-  if (!synthetic || app.replacingMode) return nothing;
-
-  // Beside the sheet, the whole sentence would take two lines from the picture.
-  const words = app.screen.hasSheet ? synthetic.split(":")[0] : synthetic;
-  return html`<p class="mark" title=${synthetic}>${words}</p>`;
 }

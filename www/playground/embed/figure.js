@@ -25,7 +25,7 @@ import { bandContent, figureBar, figureContent, showsHeadline } from "./controls
 import { EventReporter } from "./events.js";
 import { looksOf, withServerNames } from "./highlight.js";
 import { fragmentOf, inlineSource } from "./inline.js";
-import { figureNotes, figureOrigin } from "./notes.js";
+import { figureNotes } from "./notes.js";
 import { FigurePicture } from "./picture.js";
 import { PlaygroundLink } from "./playground-link.js";
 import { preparePrint } from "./printing.js";
@@ -825,7 +825,7 @@ export class Figure extends RunElement {
       @click=${() => this.act(["heal"])}>Heal</button>`;
     const hasLink = parts.has("link") && this.playgroundLink.isPossible;
     const tools = html`
-      ${figureOrigin(this)} ${hasLink && this.program ? this.program.renderLink() : nothing}
+      ${hasLink && this.program ? this.program.renderLink() : nothing}
       ${canHeal ? heal : nothing}
       ${hasLink ? this.playgroundLink.render() : nothing}`;
 

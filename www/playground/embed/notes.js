@@ -44,16 +44,6 @@ export function figureNotes(figure, parts, content) {
 }
 
 /**
- * Renders the note that a run starts from a synthetic state. It goes in the story bar to leave room for the
- * stage.
- * @param {Figure} figure
- */
-export function figureOrigin({ player: { info } }) {
-  const [name] = info?.synthetic.split(":") ?? [];
-  return name ? html`<span class="origin" slot="tools" title=${info?.synthetic}>${name}</span>` : nothing;
-}
-
-/**
  * Describes the log entries that the story highlights, for a figure without a stage.
  * @param {Frame} frame
  * @param {Info} info

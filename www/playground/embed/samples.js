@@ -40,7 +40,7 @@ export function samplesOf(info, survey) {
     return {
       text: withNames(text, info),
       headline: withNames(question, info),
-      detail: n === steps.length - 1 ? ending : "",
+      detail: n === steps.length - 1 ? ending : story.openingNote,
       verdict: longestVerdict(
         steps[n - 1]?.kind === "ask" ? survey.steps[n - 1].frame.pause?.answers : undefined,
       ),

@@ -154,10 +154,6 @@ export const figureStyles = css`
   .figure:has(> playground-story > [slot="tools"]) .out span {
     display: none;
   }
-  .origin {
-    color: var(--dim);
-    font-size: var(--s1);
-  }
   .marks p {
     margin: 0;
     overflow-wrap: anywhere;

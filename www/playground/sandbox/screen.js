@@ -112,10 +112,12 @@ function renderHeadline(sandbox, info) {
  * @param {Info} info
  */
 function renderCluster(sandbox, { synthetic }) {
+  // A story mentions a preset start at its first step.
+  const note = sandbox.owner.story.steps.length > 0 ? "" : synthetic;
   return html`
     <div class="cluster">
       ${renderPicture(sandbox)}
-      ${synthetic ? html`<p class="mark">${synthetic}</p>` : nothing}
+      ${note ? html`<p class="mark">${note}</p>` : nothing}
     </div>`;
 }
 

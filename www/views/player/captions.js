@@ -1,6 +1,6 @@
 // Holds playback after each new story caption for long enough that the user can read it.
 
-/** @import { Caption, Frame, Info } from "../../engine/types" */
+/** @import { Caption, Frame } from "../../engine/types" */
 /** @import { Player } from "./player.js" */
 
 /** Reading speed in characters per second, as used for subtitles. `MIN_MS` is the minimum display time. */
@@ -20,12 +20,11 @@ export const NAME = "Consensus Playground";
 /**
  * Returns the page title: the story's title, followed by any caveats about the run.
  * @param {string} title
- * @param {Info} info
  * @param {boolean} off
  * @param {boolean} added
  */
-export function pageTitle(title, { synthetic }, off, added) {
-  const marks = [synthetic ? "synthetic" : "", off ? "a rule is off" : "", added ? "a rule is added" : ""];
+export function pageTitle(title, off, added) {
+  const marks = [off ? "a rule is off" : "", added ? "a rule is added" : ""];
   return [title, ...marks, NAME].filter(Boolean).join(" · ");
 }
 

@@ -296,7 +296,7 @@ fn synthetic(config: &sim::Config) -> String {
     if config.presets.is_empty() {
         return String::new();
     }
-    "Synthetic start: the scenario sets the disk contents directly, so no run led to this state.".to_owned()
+    "This run starts with data already on the servers' disks.".to_owned()
 }
 
 /// A description of a rule.

@@ -223,7 +223,7 @@ function stepWording({ story, moving, ending = "", impact }) {
   return {
     text: isUndecided ? story.textOf(step) : story.words,
     headline: question,
-    detail: isOver && !moving ? ending : "",
+    detail: isOver && !moving ? ending : story.openingNote,
     about: impact ? VIOLATION : "",
   };
 }

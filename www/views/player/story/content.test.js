@@ -51,6 +51,11 @@ test("an author's caption only offers Why? at a violation", () => {
   expect(contentOf({ ...atStep(1), impact: /** @type {any} */ ({}) }).about).toBe("violation");
 });
 
+test("a preset start is only mentioned at the first step", () => {
+  const synthetic = "The disks aren't empty.";
+  expect([1, 2].map((step) => contentOf(atStep(step, { synthetic })).detail)).toEqual([synthetic, ""]);
+});
+
 const ended = (/** @type {object} */ more = {}) => {
   const story = /** @type {any} */ ({ steps: [{}], now: 0, onStory: false, isFree: true });
   const frame = /** @type {any} */ ({

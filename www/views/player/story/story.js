@@ -105,6 +105,8 @@ export class Story {
   length = Number.POSITIVE_INFINITY;
   /** True if the user may keep playing after the story ends. */
   endsFree = false;
+  /** Says that the run starts from preset disks, or is empty. */
+  presetNote = "";
   /** True if the story ended in the latest frame. */
   hasJustEnded = false;
   /**
@@ -115,7 +117,7 @@ export class Story {
 
   /**
    * Starts the story of a new run.
-   * @param {Pick<Info, "story">} info
+   * @param {Pick<Info, "story" | "synthetic">} info
    */
   begin(info) {
     this.stopTimer();
@@ -123,6 +125,7 @@ export class Story {
     Object.assign(this, new Story(), { autoplay, endsFree });
     this.steps = stepsOf(info);
     this.end = info.story.at(-1)?.line ?? -1;
+    this.presetNote = info.synthetic;
   }
 
   /** @param {Frame} frame */
@@ -194,6 +197,11 @@ export class Story {
     if (pause?.kind !== "ask" && pause?.kind !== "goal") return this.textOf(step);
     const before = this.steps[this.now - 1];
     return before?.kind === "caption" && !before.waits ? this.textOf(before) : "";
+  }
+
+  /** The small print below the first caption. It is empty at every other step. */
+  get openingNote() {
+    return this.now === 0 ? this.presetNote : "";
   }
 
   /** The latest question that the run has decided. It stays available until the end of the following step. */
