@@ -42,9 +42,8 @@ export function submenu(label, more) {
  * Sets some items apart from the ones above them.
  * @template {object} T
  * @param {T[]} items
- * @param {string} [heading]
  * @returns {T[]}
  */
-export function section(items, heading = "") {
-  return items.map((item, n) => (n === 0 ? { ...item, section: heading } : item));
+export function section(items) {
+  return items.map((item, n) => (n === 0 ? { ...item, startsSection: true } : item));
 }

@@ -14,7 +14,7 @@ import { base, controls } from "./styles.js";
  * @property {MenuItem[]} [row] short alternatives, such as numbers, that are shown side by side below its label
  * @property {"radio" | "checkbox"} [control] set if the item is one of several alternatives, or a switch
  * @property {boolean} [checked]
- * @property {string} [section] starts a new section, with this heading unless it's empty
+ * @property {boolean} [startsSection] true to draw a line above the item
  */
 
 /**
@@ -143,7 +143,7 @@ export class Menu extends BaseElement {
     if (!this.view) return nothing;
 
     const items = this.view.items.map((item) => [
-      renderSection(item),
+      item.startsSection ? html`<hr>` : nothing,
       item.row ? this.renderRow(item) : this.renderItem(item),
     ]);
     const menu = html`
@@ -256,15 +256,6 @@ export class Menu extends BaseElement {
     const order = [...this.items.slice(at + 1), ...this.items.slice(0, at + 1)];
     order.find((item) => item.textContent?.trim().toLowerCase().startsWith(letter.toLowerCase()))?.focus();
   }
-}
-
-/**
- * Renders the line and the heading above the first item of a section.
- * @param {MenuItem} item
- */
-function renderSection({ section }) {
-  if (section === undefined) return nothing;
-  return html`<hr>${section ? html`<div class="title" aria-hidden="true">${section}</div>` : nothing}`;
 }
 
 define("playground-menu", Menu);
